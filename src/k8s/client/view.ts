@@ -47,7 +47,7 @@ export class CacheView extends BaseView {
   }
 }
 
-/** A view of just these objects: for tests of reconcilers. */
+/** A view of just these objects. */
 export class FixedView extends BaseView {
   readonly nowMs: number;
   private readonly stores = new Map<string, Store<ApiObject>>();

@@ -32,7 +32,10 @@ interface ImagePull {
 }
 
 /** Returns the credentials that an image pull Secret has for an image's registry. */
-function credentialsOf({ type, data }: Secret, image: ImageReference): Credentials | undefined {
+export function credentialsOf(
+  { type, data }: Secret,
+  image: ImageReference,
+): Credentials | undefined {
   if (type !== 'kubernetes.io/dockerconfigjson') return undefined;
   return credentialsIn(decodeBase64(data?.['.dockerconfigjson'] ?? '') ?? '', image.domain);
 }

@@ -22,6 +22,14 @@ import {
 } from '../diagrams/image-store-reader.ts';
 import { type NetworkSettings, readNetwork } from '../diagnosis/network/network-reader.ts';
 import { readShell, type ShellDetails, type ShellQuery } from '../command-help/shell-reader.ts';
+import {
+  type ContainerRun,
+  type ImageAvailability,
+  readBuiltImages,
+  readContainerRun,
+  readImageAvailability,
+} from '../diagnosis/workloads/runtime-reader.ts';
+import type { ImageReference } from '../../host/runtime/index.ts';
 import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
@@ -43,6 +51,9 @@ export type MachineQuery =
     }
   | { readonly type: 'directory'; readonly path: string; readonly hasText: boolean }
   | { readonly type: 'layers' }
+  | { readonly type: 'image-availability'; readonly reference: ImageReference }
+  | { readonly type: 'built-images'; readonly engine: EngineName }
+  | { readonly type: 'container-run'; readonly id: string }
   | { readonly type: 'chart'; readonly scope: ChartScope; readonly instance: string | undefined }
   | { readonly type: 'queues'; readonly since: number }
   | { readonly type: 'network'; readonly uid?: string | undefined }
@@ -59,6 +70,9 @@ export interface MachineDetails extends ShellDetails {
   readonly tables: readonly Table[];
   readonly health?: MachineHealth;
   readonly usage?: UsageSample;
+  readonly availability?: ImageAvailability | undefined;
+  readonly builtImages?: readonly string[];
+  readonly run?: ContainerRun | undefined;
   readonly completion?: Completion;
   readonly configValues?: readonly ConfigValue[];
   readonly directory?: DirectoryListing | undefined;
@@ -90,6 +104,12 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
       };
     case 'directory':
       return { ...noDetails, directory: readDirectory(machine, request.path, request.hasText) };
+    case 'image-availability':
+      return { ...noDetails, availability: readImageAvailability(machine, request.reference) };
+    case 'built-images':
+      return { ...noDetails, builtImages: readBuiltImages(machine, request.engine) };
+    case 'container-run':
+      return { ...noDetails, run: readContainerRun(machine, request.id) };
     case 'layers':
       return { ...noDetails, layers: readLayers(machine) };
     case 'chart':

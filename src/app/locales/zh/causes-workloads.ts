@@ -1,5 +1,136 @@
 /** The causes of problems with Pods, workloads, their configuration and their storage. */
-import type { WorkloadCauses } from '../../../worker/protocol.ts';
+import type { ChainLink, WorkloadCauses } from '../../../worker/protocol.ts';
 import type { CauseTexts } from '../../learning/diagnosis/cause-texts.ts';
 
-export const messages: CauseTexts<WorkloadCauses> = {};
+const the = ({ kind, name }: ChainLink): string => `${kind} \`${name}\``;
+
+/** Says where to make a change. Most fields of a Pod or a Job are immutable. */
+const fixIn = (kind: string, name: string): string =>
+  kind === 'Pod' || kind === 'Job'
+    ? `要修改这一项，需要删除并重建 ${kind} \`${name}\`。`
+    : `请在 ${kind} \`${name}\` 的 Pod 模板中修改${kind.startsWith('Replica') ? '，再删除它的 Pod' : ''}。`;
+
+const effectOf = (probe: string): string =>
+  probe === 'readinessProbe'
+    ? '探测成功之前，Pod 不会就绪。'
+    : '这个探针连续失败时，kubelet 会重启容器。';
+
+const remedies = {
+  push: '请推送镜像，并确认推送成功。',
+  login: '请先用镜像名称中的用户名登录，再推送。',
+  rename: '请把它命名为 `用户名/名称:标签` 后推送，并让容器使用这个名称。',
+  load: '可以用 `minikube image load` 把它复制到节点。',
+};
+
+export const messages: CauseTexts<WorkloadCauses> = {
+  imageNameInvalid: ({ image }) =>
+    `\`${image}\` 不是合法的镜像名称。格式应为 \`仓库:标签\`，仓库名只能小写，且不能有空格。`,
+  imageUnknown: ({ image, near }) =>
+    `镜像仓库里没有 \`${image}\`，节点无法拉取。${near ? `你要用的是 \`${near}\` 吗？` : '请检查拼写；自己的镜像需要先构建并推送。'}`,
+  imageTagUnknown: ({ image, tag, near }) =>
+    `镜像仓库里有 \`${image}\`，但没有 \`${tag}\` 这个标签。${near ? `你要用的是 \`${near}\` 吗？` : '请改用存在的标签。'}`,
+  imageNotPushed: ({ image, machine, remedy }) =>
+    `你的镜像 \`${image}\` 在 \`${machine}\` 上，但还不在镜像仓库里，节点拉取不到。${remedies[remedy]}`,
+  imageNotSimulated: ({ image }) =>
+    `Kubarium 模拟的镜像仓库里没有 \`${image}\`。如果这是你自己的镜像，请先构建并推送；如果不是，真实的镜像仓库里可能有它。`,
+  imageNeverPulled: ({ node, image }) =>
+    `节点 \`${node}\` 上没有镜像 \`${image}\`，而 \`imagePullPolicy: Never\` 禁止拉取。请把镜像导入节点，或改用其他拉取策略。`,
+  imageOnlyOnNode: ({ image, node, ownerKind, owner }) =>
+    `\`${image}\` 在节点 \`${node}\` 上，但不在镜像仓库里，所以 \`imagePullPolicy\` 应为 \`IfNotPresent\`，而不是 \`Always\`。${fixIn(ownerKind, owner)}`,
+  imageNeedsCredentials: ({ registry }) =>
+    `镜像仓库 \`${registry}\` 要求登录。Pod 的 \`imagePullSecrets\` 必须引用一个 \`docker-registry\` Secret，且其中的服务器地址与之完全一致。`,
+  imageCredentialsRefused: ({ registry, secret }) =>
+    `镜像仓库 \`${registry}\` 不接受 Secret \`${secret}\` 中的用户名或密码。`,
+  registryUnreachable: ({ node, registry, message }) =>
+    `节点 \`${node}\` 上次拉取时没能连上镜像仓库 \`${registry}\`：\`${message}\`。kubelet 会在五分钟内重试。`,
+  requiredObjectMissing: ({ kind, name, elsewhere, near }, at) =>
+    `${the(at)} 需要 ${kind} \`${name}\`，但命名空间 \`${at.namespace}\` 中没有它。${elsewhere ? `\`${elsewhere}\` 中有一个同名的，但不能跨命名空间引用。` : near ? `你要用的是 \`${near}\` 吗？` : '请创建它，或改用其他名称。'}`,
+  requiredKeyMissing: ({ key, kind, name, found }, at) =>
+    `${the(at)} 需要键 \`${key}\`，但 ${kind} \`${name}\` 中${found ? `只有 \`${found}\`` : '没有任何键'}。`,
+  configurationOutdated: ({ source, name, via }, at) =>
+    `\`${source}\` 已经修改，但 Pod \`${at.name}\` 里的 \`${name}\` 没有变。${via === 'env' ? '环境变量只在容器启动时设置' : '用 `subPath` 挂载的文件不会更新'}，新建的 Pod 才会得到新值。`,
+  secretEndsWithNewline: ({ source, key, name }) =>
+    `Secret \`${source}\` 中 \`${key}\` 的值以换行符结尾，环境变量 \`${name}\` 也会带上它。\`echo\` 默认会加换行符，\`echo -n\` 则不会。`,
+  dataOutsideVolume: ({ container, dataPath, mountPath }) =>
+    `容器 \`${container}\` 的镜像把数据存放在 \`${dataPath}\`，但卷挂载在 \`${mountPath}\`。卷以外的数据会随容器一起丢失。`,
+  executableNotFound: ({ container, executable, ownerKind, owner }) =>
+    `容器 \`${container}\` 无法启动：镜像里没有 \`${executable}\` 这个程序。${executable.includes(' ') ? '每个参数都要写成 `command` 中单独的一项。' : ''}${fixIn(ownerKind, owner)}`,
+  programEnds: ({ container }) =>
+    `容器 \`${container}\` 中的程序以退出码 0 结束，kubelet 每次都会重启它。容器需要一条持续运行的命令；会结束的任务请用 Job。`,
+  programFails: ({ container, code, line }, at) =>
+    `Pod \`${at.name}\` 的容器 \`${container}\` 以退出码 ${code} 结束${line ? `，它报告：\`${line}\`` : '，日志里没有错误信息。'}`,
+  containersSharePort: ({ container, port }) =>
+    `容器 \`${container}\` 无法监听 ${port} 端口，同一 Pod 的另一个容器已经占用了它。请让其中一个程序改用别的端口，或拆成两个 Pod。\`containerPort\` 不会改变程序监听的端口。`,
+  memoryLimitExceeded: ({ container, limit, ownerKind, owner }) =>
+    `容器 \`${container}\` 需要的内存超过了${limit ? `限制值 \`${limit}\`` : '节点的空闲内存'}，因此被终止（OOMKilled）。${fixIn(ownerKind, owner)}`,
+  rootNotAllowed: ({ container, ownerKind, owner }) =>
+    `容器 \`${container}\` 设置了 \`runAsNonRoot\`，却没有 root 以外的数字用户 ID。它需要 \`runAsUser\`，例如 1000。${fixIn(ownerKind, owner)}`,
+  initWaitsForService: ({ container, name, namespace }) =>
+    `Init 容器 \`${container}\` 在等待名称 \`${name}\`，但命名空间 \`${namespace}\` 中没有这个 Service。它结束后，其他容器才会启动。`,
+  initStillRuns: ({ container }) =>
+    `Init 容器 \`${container}\` 已运行一分多钟。它结束后，其他容器才会启动。`,
+  probePortClosed: ({ container, probe, wanted, found, ownerKind, owner }) =>
+    `容器 \`${container}\` 的 \`${probe}\` 检查 ${wanted} 端口，但 Pod ${found ? `监听的是 ${found}。${fixIn(ownerKind, owner)}` : '没有监听任何端口。'}`,
+  probeGetsError: ({ container, probe, path, status }) =>
+    `容器 \`${container}\` 的 \`${probe}\` 上次请求 \`${path}\` 时得到 HTTP ${status}。${effectOf(probe)}`,
+  probeTooEarly: ({ container, port, probe }) =>
+    `容器 \`${container}\` 还没开始监听 ${port} 端口，就因 \`${probe}\` 失败而被重启。如果程序启动较慢，请${probe === 'startupProbe' ? '调大 `failureThreshold`' : '添加 `startupProbe`'}，多给它一些时间。`,
+  probeFails: ({ container, probe, message }) =>
+    `容器 \`${container}\` 的 \`${probe}\` 上次探测失败${message && `：\`${message}\``}。${effectOf(probe)}`,
+  schedulingGated: ({ gates }, at) =>
+    `从 \`schedulingGates\` 中移除 \`${gates}\` 之后，${the(at)} 才会被调度。`,
+  noNodeHasLabels: ({ wanted, found }, at) =>
+    `${the(at)} 要求节点满足 \`${wanted}\`，但没有这样的节点。${found && `节点现有的标签是 \`${found}\`。`}`,
+  taintNotTolerated: ({ nodes, taint }, at) =>
+    `${the(at)} 不能容忍 \`${nodes}\` 上的污点 \`${taint}\`，其他节点也不合适。请添加容忍度，或移除污点。`,
+  suitableNodesCordoned: ({ nodes }, at) =>
+    `\`${nodes}\` 已被标记为不可调度，其他节点又不适合 ${the(at)}。\`kubectl uncordon\` 可以让节点恢复调度。`,
+  requestTooLarge: ({ resource, wanted, free }, at) =>
+    `${the(at)} 请求 \`${resource}: ${wanted}\`，但它可用的节点最多只剩 \`${free}\`。调度器计算的是请求量，而不是实际用量。`,
+  volumeOnOtherNode: ({ volume }, at) =>
+    `${the(at)} 可用的节点都不满足 PersistentVolume \`${volume}\` 的 \`nodeAffinity\`。`,
+  placementRuleUnmet: ({ field }, at) =>
+    `${the(at)} 无法调度：其他条件都合适的节点${field === 'hostPort' ? '上，它的 `hostPort` 已被占用' : `全被 \`${field}\` 规则排除了`}。`,
+  nodesFull: (_, at) => `${the(at)} 无法调度：它可用的节点上，Pod 数量已达上限。`,
+  claimWithoutClass: ({ found }, at) =>
+    `${the(at)} 没有 StorageClass，也没有合适的 PersistentVolume。请创建一个卷，或${found ? `重建申领并指定 \`storageClassName\`：\`${found}\`` : '安装制备器并设置默认 StorageClass'}。`,
+  claimClassUnknown: ({ wanted, found }, at) =>
+    `${the(at)} 要求存储类 \`${wanted}\`，但既没有这个 StorageClass，也没有属于该类的卷。${found && `集群中有 \`${found}\`。更换存储类需要删除并重建申领。`}`,
+  claimWithoutProvisioner: ({ storageClass, provisioner }, at) =>
+    `${the(at)} 在等待 StorageClass \`${storageClass}\` 的制备器 \`${provisioner}\`，但集群中没有运行它。`,
+  claimWithoutVolume: ({ wanted }, at) =>
+    `${the(at)} ${wanted ? `指定的 PersistentVolume \`${wanted}\` 不可用` : '找不到可用的 PersistentVolume，也没有制备器为它创建'}。`,
+  claimDiffersFromVolume: ({ field, wanted, volume, found }, at) =>
+    `${the(at)} 要求 \`${field}: ${wanted}\`，但 PersistentVolume \`${volume}\` 是 \`${found}\`。请提供匹配的卷，或删除申领，修改后重建。`,
+  claimVolumeReleased: ({ volume }, at) =>
+    `PersistentVolume \`${volume}\` 符合申领 \`${at.name}\` 的要求，但处于 Released 状态：它的 \`claimRef\` 仍指向已删除的申领。移除 \`claimRef\` 后即可重新使用这个卷和其中的数据。`,
+  claimVolumeTaken: ({ volume, claim }, at) =>
+    `${the(at)} 需要单独的卷。PersistentVolume \`${volume}\` 已经属于申领 \`${claim}\`。`,
+  provisioningFails: ({ message }, at) => `制备器没能为申领 \`${at.name}\` 创建卷：\`${message}\``,
+  quotaExceeded: ({ quota, resource, hard, used, wanted }, at) =>
+    `ResourceQuota \`${quota}\` 的上限是 \`${resource}: ${hard}\`，已用 \`${used}\`。${the(at)} 的下一个 Pod 还需要 \`${wanted}\`，因此被 API 服务器拒绝。`,
+  quotaNeedsResources: ({ quota, resources, ownerKind, owner }) =>
+    `ResourceQuota \`${quota}\` 要求每个容器都设置 \`${resources}\`，否则不能创建 Pod。${fixIn(ownerKind, owner)}`,
+  podSecurityRefuses: ({ level, reasons, ownerKind, owner }, at) =>
+    `命名空间 \`${at.namespace}\` 强制执行 Pod 安全级别 \`${level}\`，新 Pod 因此被拒绝：\`${reasons}\`。${fixIn(ownerKind, owner)}`,
+  admissionRefuses: ({ by, message }, at) =>
+    `${the(at)} 上次创建 Pod 时被 ${by ? `${by} ` : 'API 服务器'}拒绝：\`${message}\``,
+  rolloutPaused: (_, at) =>
+    `${the(at)} 已暂停，修改后的 Pod 模板不会上线。用 \`kubectl rollout resume\` 可以继续。`,
+  noReplicasWanted: (_, at) => `${the(at)} 设置了 \`replicas: 0\`，所以不运行任何 Pod。`,
+  daemonSetMatchesNoNode: ({ wanted }, at) =>
+    `${the(at)} 只在带有 \`${wanted}\` 的节点上运行，目前没有这样的节点。`,
+  statefulPodOutdated: ({ owner }, at) =>
+    `${the(at)} 仍在使用旧模板，无法就绪。StatefulSet \`${owner}\` 会一直等它，而不会替换它。删除这个 Pod，它就会按当前模板重建。`,
+  jobSuspended: (_, at) =>
+    `${the(at)} 设置了 \`suspend: true\`，所以不会创建 ${at.kind === 'Job' ? 'Pod' : 'Job'}。`,
+  jobFailed: ({ field, value }, at) =>
+    `${the(at)} 达到 \`${field}: ${value}\`，已经失败，不会再创建 Pod。要重试，需要新建一个 Job。`,
+  jobKeptRunning: ({ finished, container }) =>
+    `容器 \`${finished}\` 已结束，但 \`${container}\` 仍在运行，所以 Job 无法完成。边车容器应写在 \`initContainers\` 中，并设置 \`restartPolicy: Always\`。已有的 Job 仍用旧模板，需要删除。`,
+  autoscalerWithoutMetrics: (_, at) => `集群没有安装 metrics-server，所以 ${the(at)} 得不到指标。`,
+  autoscalerWithoutRequest: ({ resource, container, ownerKind, owner }, at) =>
+    `${the(at)} 按请求量的百分比计算 \`${resource}\` 用量，但容器 \`${container}\` 没有设置这项请求。${fixIn(ownerKind, owner)}`,
+  budgetBlocksDrain: ({ wanted, found, node }, at) =>
+    `${the(at)} 要求 ${wanted} 个 Pod 就绪，目前是 ${found} 个，不允许驱逐，所以无法腾空 \`${node}\`。请增加副本，或放宽预算。`,
+};

@@ -10,7 +10,7 @@ import { examinePolicy } from './policies.ts';
 import { examineService } from './service.ts';
 
 /** Whether the cluster only holds templates for other clusters, as Karmada's control plane does. */
-const hasNoNetwork = ({ world, observer }: Examination): boolean =>
+export const hasNoNetwork = ({ world, observer }: Examination): boolean =>
   world.definition.clusters?.some(
     ({ name, podSubnet }) => name === observer.clusterName && !podSubnet,
   ) === true;
@@ -25,7 +25,7 @@ const inUse =
       ? []
       : rule(object, examination);
 
-const endingNamespaces = ({ cluster }: Examination): ReadonlySet<string | undefined> =>
+export const endingNamespaces = ({ cluster }: Examination): ReadonlySet<string | undefined> =>
   new Set(
     [...cluster.of('Namespace').values()].flatMap(({ metadata }) =>
       metadata.deletionTimestamp ? metadata.name : [],

@@ -1,2 +1,77 @@
 /** The causes of problems with Pods, workloads, their configuration and their storage. */
-export interface WorkloadCauses {}
+
+type Texts<Name extends string> = Readonly<Record<Name, string>>;
+
+/** The workload whose template defines a Pod, or else the Pod itself. */
+export type Origin = Texts<'ownerKind' | 'owner'>;
+
+type OfContainer<Name extends string = never> = Origin & Texts<'container' | Name>;
+
+/** A value that is not known or does not apply is empty. */
+export interface WorkloadCauses {
+  imageNameInvalid: Texts<'image'>;
+  imageUnknown: Texts<'image' | 'near'>;
+  imageTagUnknown: Texts<'image' | 'tag' | 'near'>;
+  imageNotPushed: Texts<'image' | 'machine'> & {
+    readonly remedy: 'push' | 'login' | 'rename' | 'load';
+  };
+  imageNotSimulated: Texts<'image'>;
+  imageNeverPulled: Texts<'image' | 'node'>;
+  imageOnlyOnNode: Origin & Texts<'image' | 'node'>;
+  imageNeedsCredentials: Texts<'registry'>;
+  imageCredentialsRefused: Texts<'registry' | 'secret'>;
+  registryUnreachable: Texts<'registry' | 'node' | 'message'>;
+
+  requiredObjectMissing: Texts<'kind' | 'name' | 'near' | 'elsewhere'>;
+  requiredKeyMissing: Texts<'kind' | 'name' | 'key' | 'found'>;
+  configurationOutdated: Texts<'source' | 'name' | 'via'>;
+  secretEndsWithNewline: Texts<'source' | 'key' | 'name'>;
+  dataOutsideVolume: Texts<'container' | 'dataPath' | 'mountPath'>;
+
+  executableNotFound: OfContainer<'executable'>;
+  programEnds: Texts<'container'>;
+  programFails: Texts<'container' | 'code' | 'line'>;
+  containersSharePort: Texts<'container' | 'port'>;
+  memoryLimitExceeded: OfContainer<'limit'>;
+  rootNotAllowed: OfContainer;
+  initWaitsForService: Texts<'container' | 'name' | 'namespace'>;
+  initStillRuns: Texts<'container'>;
+  probePortClosed: OfContainer<'probe' | 'wanted' | 'found'>;
+  probeGetsError: Texts<'container' | 'probe' | 'path' | 'status'>;
+  probeTooEarly: Texts<'container' | 'probe' | 'port'>;
+  probeFails: Texts<'container' | 'probe' | 'message'>;
+
+  schedulingGated: Texts<'gates'>;
+  noNodeHasLabels: Texts<'wanted' | 'found'>;
+  taintNotTolerated: Texts<'taint' | 'nodes'>;
+  suitableNodesCordoned: Texts<'nodes'>;
+  requestTooLarge: Texts<'resource' | 'wanted' | 'free'>;
+  volumeOnOtherNode: Texts<'volume'>;
+  placementRuleUnmet: Texts<'field'>;
+  nodesFull: object;
+
+  claimWithoutClass: Texts<'found'>;
+  claimClassUnknown: Texts<'wanted' | 'found'>;
+  claimWithoutProvisioner: Texts<'storageClass' | 'provisioner'>;
+  claimWithoutVolume: Texts<'wanted'>;
+  claimDiffersFromVolume: Texts<'volume' | 'field' | 'wanted' | 'found'>;
+  claimVolumeReleased: Texts<'volume'>;
+  claimVolumeTaken: Texts<'volume' | 'claim'>;
+  provisioningFails: Texts<'message'>;
+
+  quotaExceeded: Texts<'quota' | 'resource' | 'wanted' | 'used' | 'hard'>;
+  quotaNeedsResources: Origin & Texts<'quota' | 'resources'>;
+  podSecurityRefuses: Origin & Texts<'level' | 'reasons'>;
+  admissionRefuses: Texts<'by' | 'message'>;
+
+  rolloutPaused: object;
+  noReplicasWanted: object;
+  daemonSetMatchesNoNode: Texts<'wanted'>;
+  statefulPodOutdated: Origin;
+  jobSuspended: object;
+  jobFailed: Texts<'field' | 'value'>;
+  jobKeptRunning: Texts<'container' | 'finished'>;
+  autoscalerWithoutMetrics: object;
+  autoscalerWithoutRequest: OfContainer<'resource'>;
+  budgetBlocksDrain: Texts<'node' | 'wanted' | 'found'>;
+}

@@ -1,0 +1,126 @@
+/** Finds why a container has exited. */
+import { restartPolicyOf } from '../../../api/kinds/pod/queries.ts';
+import type { ContainerStateTerminated } from '../../../api/types.gen.ts';
+import { normalizeReference } from '../../../host/runtime/reference.ts';
+import type { Finding } from '../diagnosis.ts';
+import type { Examination } from '../examination.ts';
+import { allServices, nameOf } from '../network/objects.ts';
+import { openPorts } from '../network/ports.ts';
+import { quoteOutput, settingsOf } from './configuration.ts';
+import {
+  described,
+  isChangedSince,
+  logsCommand,
+  originOf,
+  patienceMs,
+  type PodContainer,
+  queryRun,
+} from './objects.ts';
+
+const errorWords =
+  /error|fatal|emerg|panic|fail|denied|not found|no such|invalid|unknown|cannot|can't|must |refused/i;
+/** Banners and last words, which say that a program fails but not why. */
+const uninformative = /^\W*\*\*\*|still could not|aborting|exiting/i;
+const logPrefix = /^[\d/:. TZ+-]{19,}(\[\w+\] \d+#\d+: )?/;
+
+/** Returns the log line that most likely says why a program failed. */
+function decisiveLine(lines: readonly string[]): string {
+  const telling = lines.filter((line) => /^\S/.test(line) && !uninformative.test(line));
+  const at = telling.findLastIndex((line) => errorWords.test(line));
+  // Redis prints the rejected setting on the line before its error.
+  const setting = /^>>> (.*)/.exec(telling[at - 1] ?? '')?.[1];
+  return (setting ? `${setting}: ` : '') + (telling.at(at) ?? '').replace(logPrefix, '');
+}
+
+const durationOf = ({
+  startedAt = '',
+  finishedAt = '',
+  reason,
+}: ContainerStateTerminated): number =>
+  reason === 'StartError' ? 0 : Date.parse(finishedAt) - Date.parse(startedAt);
+
+/** Returns the last exit of a container that has failed for good, or that keeps exiting. */
+function lastExit(
+  { pod, spec, status }: PodContainer,
+  examination: Examination,
+): ContainerStateTerminated | undefined {
+  const { state, lastState, restartCount } = status;
+  const exit = state?.terminated ?? lastState?.terminated;
+  // After a reboot, containers have ended for an unknown reason.
+  if (exit === undefined || exit.reason?.endsWith('Unknown')) return undefined;
+  const policy = restartPolicyOf(spec, pod.spec);
+  const shouldRun =
+    policy === 'Always' && (pod.spec.containers.includes(spec) || spec.restartPolicy === 'Always');
+  if (exit.exitCode === 0 && !shouldRun) return undefined;
+  if (policy === 'Never') return exit;
+  if (!state?.running) return restartCount > 0 ? exit : undefined;
+  // A crash loop goes on until a run lasts longer than the one before.
+  const ms = durationOf(exit);
+  return restartCount > 1 &&
+    ms < patienceMs &&
+    examination.since(state.running.startedAt) < ms + 2_000
+    ? exit
+    : undefined;
+}
+
+/** Whether the next run gets other settings, or finds a Service that this run complained about. */
+function mayRecover(
+  { pod, spec }: PodContainer,
+  { finishedAt }: ContainerStateTerminated,
+  line: string,
+  examination: Examination,
+): boolean {
+  if (restartPolicyOf(spec, pod.spec) === 'Never') return false;
+  return [
+    ...settingsOf(pod, examination).map(({ object }) => object),
+    ...examination.once(allServices).filter((service) => line.includes(nameOf(service))),
+  ].some((object) => isChangedSince(object, finishedAt));
+}
+
+export async function checkExit(
+  container: PodContainer,
+  examination: Examination,
+): Promise<Finding[]> {
+  const { pod, spec, status } = container;
+  const exit = lastExit(container, examination);
+  if (exit === undefined) return [];
+  const { exitCode, reason, message = '', containerID } = exit;
+  const { lines, image } = await queryRun(pod, containerID, examination);
+  if (image !== undefined && normalizeReference(image) !== normalizeReference(spec.image ?? ''))
+    return [];
+  const line = decisiveLine(lines) || message.replace(/.*container (process|init): /, '');
+  if (mayRecover(container, exit, line, examination)) return [];
+  const values = { container: spec.name, ...originOf(pod, examination) };
+  const limit = spec.resources?.limits?.['memory'];
+  if (reason === 'OOMKilled')
+    return described(pod, { is: 'memoryLimitExceeded', ...values, limit: limit ?? '' });
+  const executable = /exec: "(.*)": (executable file not found|stat )/.exec(message)?.[1];
+  if (executable !== undefined)
+    return described(pod, {
+      is: 'executableNotFound',
+      ...values,
+      executable: quoteOutput(executable, pod, examination),
+    });
+  // A program that was stopped by a signal is not at fault.
+  if (exitCode === 137 || exitCode === 143) return [];
+  if (exitCode === 0) {
+    if (lines.some((each) => /SIG(TERM|QUIT|INT|WINCH)|shut(ting )?down/i.test(each))) return [];
+    return described(pod, { is: 'programEnds', container: spec.name });
+  }
+  const command = logsCommand(container) + (status.state?.running ? ' --previous' : '');
+  const conflict = lines.find((each) => /address (already )?in use/i.test(each)) ?? '';
+  const port = openPorts(pod, examination)?.find((open) =>
+    new RegExp(`:${open}\\b`).test(conflict),
+  );
+  if (port !== undefined)
+    return [
+      { cause: { is: 'containersSharePort', container: spec.name, port: `${port}` }, command },
+    ];
+  const cause = {
+    is: 'programFails',
+    container: spec.name,
+    code: `${exitCode}`,
+    line: quoteOutput(line, pod, examination),
+  } as const;
+  return lines.length === 0 ? described(pod, cause) : [{ cause, command }];
+}

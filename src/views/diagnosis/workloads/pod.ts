@@ -1,0 +1,116 @@
+/** The rule for Pods. */
+import { isPodActive, isPodReady, podPhase } from '../../../api/kinds/pod/queries.ts';
+import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
+import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
+import { requirementsOf } from '../../observer/references.ts';
+import type { Finding } from '../diagnosis.ts';
+import { type Examination, type Findings, isCertain } from '../examination.ts';
+import { isOutdated, workloadOf } from '../network/objects.ts';
+import { checkDataPath, checkSettings } from './configuration.ts';
+import { checkContainer, referenceError } from './containers.ts';
+import {
+  asFacts,
+  described,
+  isBeingInstalled,
+  originOf,
+  patienceMs,
+  type PodContainer,
+  unknownCause,
+} from './objects.ts';
+import { checkReferences } from './references.ts';
+import { checkScheduling } from './scheduling.ts';
+
+function containersOf(pod: Pod): PodContainer[] {
+  const statuses = [
+    ...(pod.status?.initContainerStatuses ?? []),
+    ...(pod.status?.containerStatuses ?? []),
+  ];
+  return [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap((spec) => {
+    const status = statuses.find(({ name }) => name === spec.name);
+    return status ? { pod, spec, status } : [];
+  });
+}
+
+export async function examinePod(pod: Pod, examination: Examination): Promise<Findings> {
+  const owner = controllerRefOf(pod)?.kind;
+  // The cluster's rules answer for the control plane's static Pods.
+  if (owner === 'Node' && pod.metadata.namespace === 'kube-system') return [];
+  // A controller replaces its failed Pods, and a Job reports them itself.
+  if (!isPodActive(pod))
+    return podPhase(pod) === 'Failed' && !owner ? checkFailedPod(pod, examination) : [];
+  if (!isOutdated(pod, examination)) return checkActivePod(pod, examination);
+  if (owner !== 'StatefulSet' || isPodReady(pod)) return [];
+  const findings = await checkActivePod(pod, examination);
+  const { spec, status } = workloadOf(pod, examination) as StatefulSet;
+  const ordinal = Number(/\d+$/.exec(pod.metadata.name)?.[0]);
+  if (
+    !findings.some(isCertain) ||
+    !status?.updateRevision ||
+    ordinal < (spec.updateStrategy?.rollingUpdate?.partition ?? 0)
+  )
+    return findings;
+  if (spec.podManagementPolicy === 'Parallel' && spec.updateStrategy?.type !== 'OnDelete')
+    return [];
+  return described(pod, { is: 'statefulPodOutdated', ...originOf(pod, examination) });
+}
+
+export async function checkFailedPod(pod: Pod, examination: Examination): Promise<Findings> {
+  // An interactive Pod ends with the code of its user's last command.
+  if (pod.spec.containers.some(({ stdin }) => stdin)) return [];
+  const message = pod.status?.message;
+  return message ? unknownCause(pod, message) : checkContainers(pod, examination);
+}
+
+async function checkContainers(pod: Pod, examination: Examination): Promise<Findings> {
+  const findings: Finding[] = [];
+  for (const container of containersOf(pod))
+    if (
+      !container.status.ready ||
+      container.status.restartCount > 0 ||
+      container.spec.livenessProbe
+    )
+      findings.push(...(await checkContainer(container, examination)));
+  return findings;
+}
+
+async function checkActivePod(pod: Pod, examination: Examination): Promise<Findings> {
+  const requirements = requirementsOf(pod);
+  const broken = checkReferences(pod, requirements, examination);
+  if (broken.length > 0) return isBeingInstalled(pod, examination) ? [] : broken;
+  if (!pod.spec.nodeName) return checkScheduling(pod, examination);
+  const findings = await checkContainers(pod, examination);
+  const facts: Finding[] = [];
+  for (const container of requirements.length > 0 ? containersOf(pod) : [])
+    facts.push(
+      ...(await checkSettings(container, examination)),
+      ...(await checkDataPath(container, examination)),
+    );
+  // A failing probe says little, and a wrong setting is then unlikely to be on purpose.
+  if (findings.some(({ cause }) => cause.is === 'probeFails')) return [...facts, ...findings];
+  if (findings.length > 0 || isPodReady(pod)) return [...findings, ...asFacts(facts)];
+  return [
+    ...checkJobContainers(pod, examination),
+    ...checkSetup(pod, examination),
+    ...asFacts(facts),
+  ];
+}
+
+/** Reports a container that keeps a Job's Pod running long after another has finished. */
+function checkJobContainers(pod: Pod, examination: Examination): Finding[] {
+  const statuses = pod.status?.containerStatuses ?? [];
+  const running = statuses.find(({ state }) => state?.running);
+  const finished = statuses.find(
+    ({ state }) => examination.since(state?.terminated?.finishedAt) > 3 * patienceMs,
+  );
+  if (controllerRefOf(pod)?.kind !== 'Job' || !running || !finished) return [];
+  return described(pod, { is: 'jobKeptRunning', container: running.name, finished: finished.name });
+}
+
+/** Reports the kubelet's warning about a Pod whose volumes or sandbox it cannot set up. */
+function checkSetup(pod: Pod, examination: Examination): Finding[] {
+  if (podPhase(pod) !== 'Pending' || examination.since(pod.status?.startTime) < 2 * patienceMs)
+    return [];
+  const { reason = '', message = '' } = examination.eventsOf(pod).at(-1) ?? {};
+  const isFailing = /^Failed(Mount|Attach|CreatePod)/.test(reason) && !referenceError.test(message);
+  return isFailing ? unknownCause(pod, message) : [];
+}

@@ -1,0 +1,136 @@
+/** Finds why a container's probes fail. */
+import type { Finding } from '../diagnosis.ts';
+import type { CoreEvent, Examination } from '../examination.ts';
+import { listOf } from '../network/findings.ts';
+import { checkLoopback, openPorts } from '../network/ports.ts';
+import { quoteOutput } from './configuration.ts';
+import {
+  asFacts,
+  described,
+  originOf,
+  patienceMs,
+  type PodContainer,
+  unknownCause,
+} from './objects.ts';
+
+type ProbeType = 'startup' | 'liveness' | 'readiness';
+
+/** A program may need this many simulated ms to become ready. */
+const startMs = 30_000;
+
+function lastEvent(
+  { pod, spec }: PodContainer,
+  text: string,
+  examination: Examination,
+): CoreEvent | undefined {
+  return examination
+    .eventsOf(pod)
+    .findLast(
+      ({ message = '', involvedObject }) =>
+        involvedObject.fieldPath?.endsWith(`{${spec.name}}`) &&
+        message.toLowerCase().includes(text),
+    );
+}
+
+/** Returns the probe for which the kubelet has killed a container, if any. */
+export const fatalProbeOf = (
+  container: PodContainer,
+  examination: Examination,
+): ProbeType | undefined =>
+  (['liveness', 'startup'] as const).find(
+    (type) =>
+      container.spec[`${type}Probe`] && lastEvent(container, `failed ${type} probe`, examination),
+  );
+
+export function checkProbes(container: PodContainer, examination: Examination): Finding[] {
+  const { spec, status } = container;
+  const types: ProbeType[] = status.state?.running
+    ? status.started
+      ? ['liveness', 'readiness']
+      : ['startup']
+    : ['liveness', 'startup'];
+  return types
+    .filter((type) => spec[`${type}Probe`] && !(type === 'readiness' && status.ready))
+    .flatMap((type) => checkProbe(container, type, examination))
+    .slice(0, 1);
+}
+
+function checkProbe(container: PodContainer, type: ProbeType, examination: Examination): Finding[] {
+  const { pod, spec, status } = container;
+  const event =
+    lastEvent(container, `${type} probe failed`, examination) ??
+    lastEvent(container, `${type} probe errored`, examination);
+  if (event === undefined) return [];
+  const probe = `${type}Probe` as const;
+  const { httpGet, exec } = spec[probe] ?? {};
+  const output = (event.message ?? '').replace(/^.*?probe [^:]*: ?/, '');
+  const values = { container: spec.name, probe };
+  const { running } = status.state ?? {};
+  if (running && !exec && output.includes('connection refused'))
+    return checkPort(container, type, examination);
+  if (!isStillFailing(container, type, event, examination)) return [];
+  const code = /statuscode: (\d+)/.exec(output)?.[1];
+  const isStarting = type === 'readiness' && examination.since(running?.startedAt) < startMs;
+  if (isStarting && code !== '404' && code !== '403') return [];
+  if (code !== undefined)
+    return described(pod, {
+      is: 'probeGetsError',
+      ...values,
+      path: httpGet?.path ?? '/',
+      status: code,
+    });
+  const message = quoteOutput(output, pod, examination);
+  // A probe that calls another server fails for a cause outside this Pod.
+  if (/\b(curl|wget|nc|nslookup|kubectl) /.test(exec?.command?.join(' ') ?? ''))
+    return unknownCause(pod, message);
+  return described(pod, { is: 'probeFails', ...values, message });
+}
+
+function isStillFailing(
+  container: PodContainer,
+  type: ProbeType,
+  { lastTimestamp = '' }: CoreEvent,
+  examination: Examination,
+): boolean {
+  const {
+    spec,
+    status: { state, restartCount },
+  } = container;
+  if (type === 'readiness') return true;
+  // One restart may be the probe doing its job.
+  if (restartCount === 0 || fatalProbeOf(container, examination) !== type) return false;
+  if (!state?.running) return true;
+  const periodMs = 1_000 * (spec[`${type}Probe`]?.periodSeconds ?? 10);
+  return (
+    lastTimestamp > (state.running.startedAt ?? '') &&
+    examination.since(lastTimestamp) < periodMs + 2_000
+  );
+}
+
+/** Compares the port of a probe that was refused with the ports that are open now. */
+function checkPort(container: PodContainer, type: ProbeType, examination: Examination): Finding[] {
+  const { pod, spec, status } = container;
+  const probe = `${type}Probe` as const;
+  const { httpGet, tcpSocket, grpc } = spec[probe] ?? {};
+  const target = (httpGet ?? tcpSocket ?? grpc)?.port;
+  const port = spec.ports?.find(({ name }) => name === target)?.containerPort ?? Number(target);
+  const open = openPorts(pod, examination);
+  if (open === undefined) return [];
+  if (open.includes(port))
+    return checkLoopback(pod, port, examination).map(({ cause, command }) => ({ cause, command }));
+  const values = { container: spec.name, probe };
+  const ageMs = examination.since(status.state?.running?.startedAt);
+  const wasKilled = fatalProbeOf(container, examination) === type;
+  const closed = described(pod, {
+    is: 'probePortClosed',
+    ...values,
+    ...originOf(pod, examination),
+    wanted: `${port}`,
+    found: listOf(open),
+  });
+  if (open.length > 0) return wasKilled || ageMs >= patienceMs ? closed : [];
+  // Even a quick program has no port in its first moments.
+  if (wasKilled)
+    return ageMs < 2_000 ? [] : described(pod, { is: 'probeTooEarly', ...values, port: `${port}` });
+  return type === 'readiness' && ageMs >= startMs ? asFacts(closed) : [];
+}

@@ -1,0 +1,75 @@
+/** Reads facts about images and containers, in the machine's thread. */
+import type { Machine } from '../../../host/index.ts';
+import { findPublicImage, userRepositoryAt } from '../../../host/runtime/distribution/hub.ts';
+import { type ImageReference, runtimeOf } from '../../../host/runtime/index.ts';
+import { officialImages } from '../../../host/runtime/known-images.ts';
+import { publishedOf } from '../../../host/runtime/published.ts';
+import { familiarName, fullNameOf } from '../../../host/runtime/reference.ts';
+import type { MissingImage } from '../../../host/runtime/registry.ts';
+import { standInOptionsOf } from '../../../host/runtime/stand-ins.ts';
+import { findEngine } from '../../../programs/docker/engine/engine.ts';
+import type { EngineName } from '../../diagrams/image-store-reader.ts';
+import { nearestName } from '../../yaml/names.ts';
+
+const maxLogLines = 30;
+
+export interface ImageAvailability {
+  readonly isOnNode: boolean;
+  readonly hasStandIn: boolean;
+  /** Whether the repository belongs to an account that a user has logged in to. */
+  readonly hasAccount: boolean;
+  /** The answer of a registry on the internet. Undefined for any other host. */
+  readonly answer: MissingImage | 'found' | undefined;
+  /** A similar repository, if this one is not known. */
+  readonly nearRepository: string | undefined;
+}
+
+export function readImageAvailability(
+  machine: Machine,
+  reference: ImageReference,
+): ImageAvailability | undefined {
+  const registry = publishedOf(machine)?.registry;
+  if (registry === undefined) return undefined;
+  const { repository, domain } = reference;
+  const found = registry.hasHost(domain)
+    ? findPublicImage({ machine, registry }, repository, reference)
+    : undefined;
+  const known = new Set([
+    ...registry.images.map((image) => familiarName(image.repository)),
+    ...officialImages,
+  ]);
+  const name = familiarName(repository);
+  return {
+    isOnNode: runtimeOf(machine)?.findImage(fullNameOf(reference)) !== undefined,
+    hasStandIn: standInOptionsOf(machine, fullNameOf(reference)) !== undefined,
+    hasAccount: userRepositoryAt(machine, repository) !== undefined,
+    answer: typeof found === 'object' ? 'found' : found,
+    nearRepository: known.has(name) ? undefined : nearestName(name, known),
+  };
+}
+
+/** Returns the full names of the images in an engine's store that a user has built. */
+export const readBuiltImages = (machine: Machine, { client, user }: EngineName): string[] =>
+  (findEngine(machine, client, user)?.images.all ?? []).flatMap(({ image, names }) =>
+    image.built ? [...names] : [],
+  );
+
+export interface ContainerRun {
+  readonly image?: string;
+  /** The end of its log. */
+  readonly lines: readonly string[];
+  /** The directories that its image declares as volumes. */
+  readonly dataPaths: readonly string[];
+}
+
+/** @param containerId the id as a Pod's status has it. */
+export function readContainerRun(machine: Machine, containerId: string): ContainerRun | undefined {
+  const container = runtimeOf(machine)?.containers.get(containerId.replace(/^.*\//, ''));
+  return (
+    container && {
+      lines: container.log.lines.slice(-maxLogLines).map(({ text }) => text),
+      image: container.config.image,
+      dataPaths: container.image.volumes ?? [],
+    }
+  );
+}
