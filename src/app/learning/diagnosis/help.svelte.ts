@@ -1,6 +1,6 @@
 /** Decides which causes the page may show, so that help does not spoil a task. */
 import { parseTaskName } from '../../../worker/for-lessons.ts';
-import type { AddressDiagnosis, RootCause } from '../../../worker/protocol.ts';
+import type { RootCause } from '../../../worker/protocol.ts';
 import { readAttempt } from '../../exams/sitting/running.ts';
 import { isAudience } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -28,8 +28,6 @@ class Help {
   #inputBeforeRequest = $state<number>();
   /** In an audience window: the causes that the presenter's page shows. */
   relayed = $state.raw<readonly RootCause[]>([]);
-  /** The diagnosis of the browser's address. An audience window gets it from the presenter. */
-  address = $state.raw<AddressDiagnosis>();
 
   /** `none` in an exam, `on-request` in a last task, a challenge, a drill or an exam's review. */
   readonly level = $derived.by((): HelpLevel => {

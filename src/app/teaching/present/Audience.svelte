@@ -10,6 +10,7 @@
   import TerminalConsole from '../../workspace/console/TerminalConsole.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../../state/settings.svelte.ts';
+  import { shownFailure } from '../../workspace/browser/shown-failure.svelte.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -27,6 +28,9 @@
   onPresenterState((now) => (presenter = now));
 
   $effect.pre(() => applySettings());
+  $effect(() => {
+    shownFailure.current = presenter?.failure;
+  });
   $effect(() => {
     document.title = i18n.current.appName;
   });

@@ -4,7 +4,7 @@
  * BroadcastChannel, so each can be closed, reloaded or opened by hand, and there can be several
  * projectors.
  */
-import type { LessonPane, UpdateMessage } from '../../../worker/protocol.ts';
+import type { AddressDiagnosis, LessonPane, UpdateMessage } from '../../../worker/protocol.ts';
 import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
 import type { RemoteCommand } from './remote.ts';
@@ -22,6 +22,8 @@ export interface PresenterState {
   readonly diagram: OpenDiagram | undefined;
   /** The line being typed. */
   readonly line: { readonly text: string; readonly cursor: number };
+  /** The browser's "Why?". */
+  readonly failure: AddressDiagnosis | undefined;
 }
 
 export type ToAudience =

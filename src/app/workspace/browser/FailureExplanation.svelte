@@ -8,6 +8,7 @@
   import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
+  import { shownFailure } from './shown-failure.svelte.ts';
 
   let {
     url,
@@ -34,7 +35,7 @@
     timer = undefined;
     delay = POLL_MS;
     const found = isAudience()
-      ? help.address
+      ? shownFailure.current
       : await world.director?.diagnoseAddress(url).catch(() => undefined);
     if (JSON.stringify(found) !== JSON.stringify(result)) result = found;
     hadCause ||= found?.diagnosis !== undefined;
@@ -43,13 +44,13 @@
   }
 
   $effect(() => {
-    void [world.now, world.version, world.resets, isAudience() && help.address];
+    void [world.now, world.version, world.resets, isAudience() && shownFailure.current];
     if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
   });
   $effect(() => {
     if (isAudience()) return undefined;
-    help.address = result;
-    return () => (help.address = undefined);
+    shownFailure.current = result;
+    return () => (shownFailure.current = undefined);
   });
   onDestroy(() => clearTimeout(timer));
 </script>
