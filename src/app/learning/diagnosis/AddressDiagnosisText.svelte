@@ -1,12 +1,10 @@
 <script lang="ts">
   /** Why an address does not answer, and the address that was probably meant. */
   import type { AddressDiagnosis } from '../../../worker/protocol.ts';
-  import CodeText from './CodeText.svelte';
   import DiagnosisText from './DiagnosisText.svelte';
   import { diagnosisMessages } from './messages.ts';
 
-  /** With `onvisit`, the other address is a button. */
-  let { result, onvisit }: { result: AddressDiagnosis; onvisit?: (url: string) => void } = $props();
+  let { result, onvisit }: { result: AddressDiagnosis; onvisit: (url: string) => void } = $props();
 
   const words = $derived(diagnosisMessages.current);
   const { diagnosis, instead } = $derived(result);
@@ -16,12 +14,10 @@
   <p>{words.noBrokenLink}</p>
 {:else}
   <DiagnosisText {diagnosis}>
-    {#if instead !== undefined && onvisit}
+    {#if instead !== undefined}
       <button class="button strong instead" onclick={() => onvisit(instead)}>
         {words.openAddress(instead)}
       </button>
-    {:else if instead !== undefined}
-      <p class="instead"><CodeText text={words.tryAddress(instead)} /></p>
     {/if}
   </DiagnosisText>
 {/if}

@@ -13,7 +13,6 @@ export const messages: typeof english = {
   noBrokenLink:
     'Kubarium 目前没有在通往这个地址的路径上发现故障，不知道请求失败的原因。请再试一次。',
   openAddress: (address) => `打开 ${address}`,
-  tryAddress: (address) => `可以试试 \`${address}\`。`,
   unknown: (object, message) =>
     `${object} 没有正常工作，Kubarium 不知道原因。${message && `Kubernetes 报告：${message}`}`,
   others: (count) => `还有 ${count} 个问题`,
