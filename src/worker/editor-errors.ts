@@ -1,5 +1,5 @@
 /**
- * Makes the editor report exactly the YAML errors that kubectl reports, with kubectl's messages.
+ * Makes an exam's editor report exactly the YAML errors that kubectl reports, in kubectl's words.
  * The editor's own parser accepts some texts that kubectl rejects, and the reverse.
  */
 import { type Document, YAMLParseError } from 'yaml';

@@ -270,3 +270,118 @@ test('the console and the editor follow a theme change, even while hidden', asyn
     .poll(() => backgroundOf('.monaco-menu-container .monaco-scrollable-element'))
     .toBe('rgb(255, 255, 255)');
 });
+
+async function openEditor(page: Page): Promise<void> {
+  await openHeld(page);
+  await page.locator('#toggle-editor').click();
+  await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
+}
+
+async function newFile(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'New file' }).click();
+  await page.getByLabel('File name').fill(name);
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.editor select').first()).toHaveValue(name);
+  await expect(page.locator('.monaco-editor').first()).toHaveClass(/focused/);
+}
+
+async function typeAtEnd(page: Page, text: string): Promise<void> {
+  await page.locator('.monaco-editor .view-lines').first().click();
+  await page.keyboard.press(keys.end);
+  await page.keyboard.insertText(text);
+}
+
+test('Enter and a dash indent a list, and a full-width colon is explained and fixed', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  await openEditor(page);
+  await newFile(page, 'values.yaml');
+  await page.keyboard.type('a:\n- name: x\nb: 1\n- c:\nd:\n- e\n- f: |\ng\n- h');
+  const typed = [
+    'a:',
+    '  - name: x',
+    '    b: 1',
+    '  - c:',
+    '      d:',
+    '        - e',
+    '        - f: |',
+    '            g',
+    '            - h',
+  ];
+  await expect.poll(() => editorLines(page)).toEqual(typed);
+
+  await page.evaluate(() => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', '\ni:\n- j: 1\n  k：你好，世界');
+    document.activeElement?.dispatchEvent(
+      new ClipboardEvent('paste', { clipboardData, bubbles: true }),
+    );
+  });
+  const pasted = async (): Promise<string[]> => (await editorLines(page)).slice(-3);
+  const problem = page.locator('.editor .slip');
+  await expect(problem).toContainText(/Line 12:.*full-width/s);
+  await page.getByRole('button', { name: 'Fix', exact: true }).click();
+  await expect.poll(pasted).toEqual(['i:', '- j: 1', '  k: 你好，世界']);
+  await expect(problem).toBeHidden();
+  await page.keyboard.press('ControlOrMeta+z');
+  await page.getByRole('button', { name: /中文/ }).click();
+  await expect(problem).toContainText('全角');
+  await problem.click();
+  await page.keyboard.press('Alt+Enter');
+  await expect.poll(pasted).toContain('  k: 你好，世界');
+  expect(errors).toEqual([]);
+});
+
+test('every command saves the drafts first, except one whose file has changed', async ({
+  page,
+}) => {
+  await openEditor(page);
+  const status = page.locator('.editor .state');
+  await newFile(page, 'a.txt');
+  await page.keyboard.insertText('one');
+  await newFile(page, 'b.txt');
+  await page.keyboard.insertText('two');
+  await run(page, 'cat a.txt b.txt; echo');
+  await expect.poll(() => consoleText(page)).toContain('onetwo');
+  await expect(status).toHaveText('Saved before the command: a.txt, b.txt');
+
+  await untilFinished(page, async () => {
+    await startCommand(page, 'sleep 3; echo theirs > b.txt');
+    await typeAtEnd(page, '-mine');
+  });
+  await expect(status).toContainText('changed while you were editing');
+  await run(page, 'cat a.txt b.txt');
+  await expect.poll(() => consoleText(page)).toContain('onetheirs');
+  await expect(page.locator('.notice')).toContainText('does not see your edits of b.txt');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await run(page, 'cat a.txt b.txt; echo');
+  await expect.poll(() => consoleText(page)).toContain('onetwo-mine');
+
+  // A command that deletes the file at once neither loses the text nor is undone by the next one.
+  await typeAtEnd(page, '!');
+  await run(page, 'rm b.txt; sleep 1');
+  await run(page, 'cat b.txt');
+  await expect.poll(() => consoleText(page)).toContain('b.txt: No such file');
+  expect(await editorLines(page)).toEqual(['two-mine!']);
+});
+
+test("two tabs' drafts of one file are both kept", async ({ page, context }) => {
+  const other = await context.newPage();
+  await openEditor(page);
+  await openEditor(other);
+  await typeAtEnd(page, '#first');
+  await waitUntilStored(page, '#first');
+  await typeAtEnd(other, '#second');
+  await waitUntilStored(other, '#second');
+  expect(await editorLines(page)).toContain('#first');
+
+  const files = other.locator('.editor select').first();
+  const copy = files.locator('option', { hasText: '.copy-' });
+  await reloadHeld(other);
+  await other.locator('#toggle-editor').click();
+  await files.selectOption(await copy.getAttribute('value'));
+  await other.locator('.monaco-editor .view-lines').first().click();
+  await other.keyboard.press(keys.end);
+  await expect.poll(() => editorLines(other)).toContain('#first');
+});

@@ -1,5 +1,5 @@
 /**
- * The JSON Schema that the editor uses to validate and complete manifests. It is derived from the
+ * The JSON Schema that the editor uses to complete and describe fields. It is derived from the
  * kinds and Kubernetes' OpenAPI.
  */
 import { apiVersionOf, type Kind } from '../../api/kind.ts';

@@ -91,9 +91,10 @@ function correctedValue(value: string, isName: boolean, schema?: Schema): string
   if (isAscii(value)) return value;
   if (/^[[{].*[\]}]$/.test(ascii) && schema?.type !== 'string') return correctedFlow(value);
   if ((isName && isAscii(ascii)) || /^([|>][-+]?|\d+)$/.test(ascii)) return ascii;
-  // Typographic quotes around Chinese text are its punctuation, unless a plain quote opens it.
+  // Typographic quotes around Chinese text or a sentence are its punctuation, unless a plain quote opens it.
   const isQuoted = /^("[^"]*"|'[^']*')$/.test(ascii);
-  if (isQuoted && (isAscii(ascii) || /^["']/.test(value))) return withAsciiEnds(value.trim());
+  const isProse = !isAscii(ascii) || / .*[.?!].$/.test(ascii);
+  if (isQuoted && (!isProse || /^["']/.test(value))) return withAsciiEnds(value.trim());
   return /^--?[a-z][\w-]*(=[!-~]*)?$/i.test(ascii) ? ascii : value;
 }
 

@@ -8,14 +8,14 @@ import {
   schemaOfKind,
   type Violation,
 } from './check.ts';
-import { findIndentationProblem, type Rating } from './indentation.ts';
+import { findIndentationProblem, findSwallowedLines, type Rating } from './indentation.ts';
 import { applyEdits } from './lines.ts';
 import { locateProblems } from './locate.ts';
 import type { LineEdit, YamlProblem } from './problem.ts';
 import { findPastedLines, findPunctuationProblems, findTabs } from './punctuation.ts';
 
 const SEPARATOR = /^---[ \t]*(#.*)?$/;
-const TEMPLATE_ACTION = /^[^#"']*\{\{-? *([.$/]|(if|range|with|end|include|define|toYaml)\b)/;
+const TEMPLATE_ACTION = /^[^#"']*\{\{-? *([.$/]|(else|end)\b|\w+ +[.$"(\w])/;
 const MAX_PROBLEMS = 50;
 /** A larger document, or one with a longer line, gets only the checks that take linear time. */
 const MAX_LINES = 3000;
@@ -68,7 +68,8 @@ function problemsInDocument(lines: readonly string[], mayBePatch: boolean): Yaml
   const isText =
     typeof parsed.value === 'string' && lines.some((text) => /^\W*apiVersion/.test(text));
   const [first] = symptoms;
-  if (characters.length > 0 || (first === undefined && !isText)) return characters;
+  if (characters.length > 0) return characters;
+  if (first === undefined && !isText) return root ? findSwallowedLines(lines) : [];
 
   const rate = (fix: readonly LineEdit[]): Rating => rateDocument(applyEdits(lines, fix));
   const causes =

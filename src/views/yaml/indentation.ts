@@ -8,6 +8,7 @@ import {
   indentOf,
   type OutlineLine,
   parentAt,
+  readLine,
   readOutline,
   schemaAtPath,
 } from './lines.ts';
@@ -157,4 +158,26 @@ function repairsOf(
       ? [at.column, at.indent].flatMap((indent) => repairs('remove-dash', indent, ''))
       : [at.indent - 2, at.indent].flatMap((indent) => repairs('add-dash', indent, '- '))),
   ];
+}
+
+/** Finds indentation that is valid YAML, but silently drops or joins lines of a manifest. */
+export function findSwallowedLines(lines: readonly string[]): YamlProblem[] {
+  const outline = readOutline(lines);
+  const move = (at: OutlineLine, to: OutlineLine): YamlProblem => {
+    const fix = [{ line: at.line, text: ' '.repeat(to.indent) + at.text.trimStart() }];
+    return { line: at.line, cause: causeOf({ at, change: 'move', fix, size: 0 }, to), fix };
+  };
+  // The parser ends a document at a line that is indented less than the first.
+  const [first, second] = outline;
+  if (first?.key !== undefined && second?.key !== undefined && first.indent > second.indent)
+    return [move(first, second)];
+  // An item that is indented more than a plain item before it continues that item's text.
+  return outline.flatMap((item) => {
+    if (!item.hasDash || item.key !== undefined || !/^[\w./-]\S*$/.test(item.value)) return [];
+    const next = readLine(lines[item.line] ?? '', item.line + 1);
+    if (!next.hasDash || next.indent <= item.indent) return [];
+    return [
+      item.indent % 2 === 1 ? move(item, { ...item, indent: next.indent }) : move(next, item),
+    ];
+  });
 }

@@ -100,7 +100,14 @@ export const messages = {
   applyHint: 'Saves the file and runs kubectl apply',
   save: 'Save',
   saved: 'Saved on the laptop',
-  unsaved: 'Not saved on the laptop yet',
+  unsaved: 'Not saved yet. Any command saves it first.',
+  savedForCommand: (paths: string) => `Saved before the command: ${paths}`,
+  notSavedForCommand: (paths: string) =>
+    `This command does not see your edits of ${paths}, because the file changed on the laptop meanwhile. In the editor, choose Save or Load it.`,
+  replacedByDraft: (paths: string) =>
+    `Your earlier edits of ${paths} were saved before this command, and replaced the file on the laptop.`,
+  fix: 'Fix',
+  fixApplied: 'Fixed. Ctrl+Z undoes it.',
   diff: 'Compare',
   diffHint: 'Shows what Apply would change in the cluster',
   diffNothing: 'Applying this would change nothing.',
@@ -116,7 +123,8 @@ export const messages = {
   applying: 'Applying…',
   revert: 'Revert',
   revertHint: 'Loads the saved file. Ctrl+Z brings your text back.',
-  fileChanged: 'The file on the laptop changed while you were editing.',
+  fileChanged:
+    'The file on the laptop changed while you were editing. Commands use that file until you press Save.',
   loadFile: 'Load it',
   shownFile: 'Read-only during Show me. Your own text is kept.',
   // Show me

@@ -50,8 +50,10 @@ class Console {
   waiting = $state.raw<readonly ClickedCommand[]>([]);
   /** The clicked commands that have been typed. */
   typed = $state.raw<ReadonlySet<string>>(new Set());
-  /** Called right before a line goes to the shell. */
-  beforeLine: ((line: string) => void) | undefined;
+  /** Runs before a line goes to the shell. */
+  beforeLine: (() => Promise<void>) | undefined;
+  /** Resolves when `beforeLine` has run for every line so far. Later input waits, to keep its order. */
+  #prepared = Promise.resolve();
   #typing: ClickedCommand | undefined;
   /** The line that was entered at the prompt, until the next prompt. */
   #running: { readonly job: ClickedCommand | undefined; output: string } | undefined;
@@ -67,7 +69,10 @@ class Console {
       if (others.length > 0 && line.text === '' && !world.onExamInput)
         this.editor.history = [...others, ...history];
     });
-    world.stall.onRestart = () => (this.sent = []);
+    world.stall.onRestart = () => {
+      this.sent = [];
+      this.#prepared = Promise.resolve();
+    };
     world.onTerminal(({ text, prompts }, isWhole) => {
       const hasPrompted = prompts !== this.#prompts && world.isAtPrompt;
       if (world.isAtPrompt) this.#prompts = prompts;
@@ -151,6 +156,7 @@ class Console {
       this.view?.redraw();
       const type = action.do;
       const send = async (): Promise<void> => {
+        await this.#prepared;
         await world.act({ type, terminal });
         // Until the worker answers, the line that it is busy with stays visible.
         this.sent = [];
@@ -174,7 +180,8 @@ class Console {
   async #enter(text: string): Promise<void> {
     const refused = world.lesson?.isRestricted && (await world.director?.refusedIn(text));
     if (refused === undefined) {
-      this.beforeLine?.(text);
+      this.#prepared = this.#prepared.then(this.beforeLine).catch(console.warn);
+      await this.#prepared;
       return world.act({ type: 'line', terminal: world.terminal, text });
     }
     if (world.isAtPrompt) this.#finish(undefined);

@@ -3,16 +3,18 @@
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
+  import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { messages } from '../../learning/lesson/messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { watchDrafts } from '../../session/drafts.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { answerIn, type ApplyAnswer, applyCommand, sendsFile } from './apply.ts';
+  import { answerIn, type ApplyAnswer, applyCommand } from './apply.ts';
   import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
-  import { yamlFormatOf } from './format.ts';
+  import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
   import type { ManifestEditor, Diagnostic } from './monaco.ts';
+  import { EditorProblems } from './problems.svelte.ts';
   import type { EditorRequest } from './request.ts';
   import Status from './Status.svelte';
 
@@ -25,7 +27,7 @@
     children,
   }: {
     request: EditorRequest | undefined;
-    /** Whether manifests are checked and completed. */
+    /** Whether manifests are completed, and their errors explained. */
     hasSchema?: boolean;
     isVisible: boolean;
     /** Called unless kubectl reports an error, which is shown in the editor. */
@@ -45,7 +47,7 @@
   let hasFailed = $state(false);
   let isLoaded = $state(false);
   let message = $state('');
-  /** The first schema error. */
+  /** The first syntax error in kubectl's words, where errors are not explained. */
   let diagnostic = $state.raw<Diagnostic | undefined>();
   let answer = $state.raw<ApplyAnswer | undefined>();
   let isApplying = $state(false);
@@ -69,6 +71,19 @@
   const key = $derived(files.key);
   const text = $derived(files.text);
   const isEditing = $derived(files.edited !== undefined);
+  const isHelping = $derived(hasSchema && help.level !== 'none');
+  const format = $derived.by((): Format => {
+    const { edited, path } = files;
+    // `vi` also opens files such as /etc/fstab.
+    const isYaml = edited === undefined ? !isOtherText : /\.(ya?ml|json)$/i.test(edited.path);
+    const found = isYaml ? yamlFormatOf(edited?.path ?? path, text ?? '') : 'plaintext';
+    return found === 'manifest' && !isHelping ? 'yaml' : found;
+  });
+  const problems = new EditorProblems(() => {
+    if (!isHelping || !isReady || format === 'plaintext' || text === undefined) return undefined;
+    const path = files.edited?.path.replace(/^\/home\/[^/]+\//, '') ?? files.path;
+    return { key, text, mayBePatch: mayBePatch(path, files.names) };
+  });
 
   onMount(() => {
     let isGone = false;
@@ -89,13 +104,15 @@
       ]);
       if (isGone) return;
       configure(schema);
-      editor = createManifestEditor(host, compareHost, typed, (first) => (diagnostic = first));
+      editor = createManifestEditor(
+        host,
+        compareHost,
+        typed,
+        (first) => (diagnostic = first),
+        () => void fix(),
+      );
     }
-    // In a lesson, `kubectl apply -f` typed in the console uses what the editor shows.
-    shell.beforeLine = (line) => {
-      const isCurrent = world.lessonId !== undefined && files.isUnsaved && !files.isOutdated;
-      if (isCurrent && sendsFile(line, files.path)) void files.save();
-    };
+    shell.beforeLine = saveBeforeCommand;
     return () => {
       isGone = true;
       shell.beforeLine = undefined;
@@ -150,19 +167,10 @@
   });
 
   $effect(() => {
-    // `vi` also opens files such as /etc/fstab.
-    const isYaml =
-      files.edited === undefined ? !isOtherText : /\.(ya?ml|json)$/i.test(files.edited.path);
-    if (isReady && text !== undefined) {
-      const format = isYaml ? yamlFormatOf(files.edited?.path ?? files.path, text) : 'plaintext';
-      editor?.open(
-        key,
-        text,
-        files.isReadOnly,
-        format === 'manifest' && !hasSchema ? 'yaml' : format,
-      );
-    }
+    if (isReady && text !== undefined) editor?.open(key, text, files.isReadOnly, format);
   });
+
+  $effect(() => editor?.mark(isHelping ? problems.diagnostics : undefined));
 
   $effect(() => {
     if (!isVisible || isEditing || text === undefined || subject?.path !== files.path) return;
@@ -211,6 +219,24 @@
   async function save(): Promise<void> {
     await files.save();
     message = messages.current.saved;
+  }
+
+  /** Saves what was typed, so that every command sees it, and reports the result. */
+  async function saveBeforeCommand(): Promise<void> {
+    const { saved, replaced, conflicts } = await files.saveAll(isVisible);
+    const words = messages.current;
+    if (saved.length > 0) message = words.savedForCommand(saved.join(', '));
+    if (conflicts.length > 0) world.notify(words.notSavedForCommand(conflicts.join(', ')), 'bad');
+    else if (replaced.length > 0) world.notify(words.replacedByDraft(replaced.join(', ')), 'good');
+  }
+
+  async function fix(): Promise<void> {
+    // The text may have changed since it was last checked.
+    const edits = (await problems.check()) ? problems.fix : undefined;
+    if (edits === undefined) return;
+    editor?.edit(edits);
+    message = messages.current.fixApplied;
+    await problems.check();
   }
 
   async function apply(): Promise<void> {
@@ -370,7 +396,8 @@
     {files}
     {answer}
     message={isApplying ? messages.current.applying : message}
-    slip={comparison ? undefined : diagnostic}
+    slip={comparison ? undefined : isHelping ? problems.diagnostics[0] : diagnostic}
+    onfix={editor && problems.fix && !files.isReadOnly ? () => void fix() : undefined}
     ongo={(found) => editor?.goTo(found)}
   />
   <p class="unseen">{messages.current.tabMoves}</p>

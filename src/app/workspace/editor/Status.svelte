@@ -1,5 +1,6 @@
 <script lang="ts">
-  /** Below the editor: kubectl's answer, the first schema error, and whether the file is saved. */
+  /** Below the editor: kubectl's answer, the first error with its fix, and whether the file is saved. */
+  import CodeText from '../../learning/diagnosis/CodeText.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
   import type { ApplyAnswer } from './apply.ts';
   import type { EditorFiles } from './files.svelte.ts';
@@ -11,12 +12,15 @@
     message,
     slip,
     ongo,
+    onfix,
   }: {
     files: EditorFiles;
     answer: ApplyAnswer | undefined;
     message: string;
     slip: Diagnostic | undefined;
     ongo: (slip: Diagnostic) => void;
+    /** Undefined if the error has no certain fix. */
+    onfix: (() => void) | undefined;
   } = $props();
 
   const state = $derived.by(() => {
@@ -37,14 +41,26 @@
   </div>
   {#if slip && files.text?.trim()}
     {@const found = slip}
-    <button class="slip" title={found.message} onclick={() => ongo(found)}>
-      <b>{messages.current.line(found.line)}</b>
-      {found.message}
-    </button>
+    <div class="problem">
+      <button class="slip" onclick={() => ongo(found)}>
+        <b>{messages.current.line(found.line)}</b>
+        <CodeText text={found.message} />
+      </button>
+      {#if onfix}
+        <button
+          class="button strong"
+          title="Alt+Enter"
+          aria-keyshortcuts="Alt+Enter"
+          onclick={onfix}
+        >
+          {messages.current.fix}
+        </button>
+      {/if}
+    </div>
   {/if}
   <div class="state" class:outdated={files.isOutdated}>
     <span role="status">{state}</span>
-    {#if files.isUnsaved && files.onLaptop !== undefined}
+    {#if files.isOutdated || (files.isUnsaved && files.onLaptop !== undefined)}
       <button class="button" title={messages.current.revertHint} onclick={() => files.discard()}>
         {files.isOutdated ? messages.current.loadFile : messages.current.revert}
       </button>
@@ -75,15 +91,21 @@
     border-color: var(--failed);
     background: color-mix(in srgb, var(--failed) 10%, transparent);
   }
+  .problem {
+    display: flex;
+    align-items: start;
+    gap: 8px;
+    max-height: min(98px, 20vh);
+    padding: 3px 6px 3px 14px;
+    overflow: auto;
+  }
   .slip {
-    display: block;
-    width: 100%;
-    padding: 2px 14px;
+    flex: 1;
+    min-width: 0;
+    padding: 3px 0;
     color: var(--failed);
     text-align: left;
-    max-height: 38px;
     line-height: 18px;
-    overflow: hidden;
   }
   .slip:hover {
     text-decoration: underline;
@@ -93,14 +115,18 @@
     align-items: center;
     justify-content: space-between;
     gap: 8px;
-    line-height: 22px;
+    line-height: 18px;
     padding: 0 6px 0 14px;
     color: var(--quiet);
+  }
+  .state span:not(:empty) {
+    padding-block: 2px;
   }
   .outdated {
     color: var(--warning);
   }
   .button {
+    flex: none;
     height: 24px;
     font-size: inherit;
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerIn, applyCommand, sendsFile } from './apply.ts';
+import { answerIn, applyCommand } from './apply.ts';
 
 const printed = (text: string): string => `kubectl apply -f a.yaml\n${text}\n\x1b[32m$\x1b[0m `;
 
@@ -34,17 +34,5 @@ describe('Apply', () => {
     '^C',
   ])('treats this output as an error: %s', (text) => {
     expect(answerIn(printed(text)).isError).toBe(true);
-  });
-
-  it('detects command lines that send a file to the cluster', () => {
-    expect(sendsFile('kubectl apply -f web.yaml', 'web.yaml')).toBe(true);
-    expect(sendsFile('kubectl -n a replace --force --filename=./web.yaml; ls', 'web.yaml')).toBe(
-      true,
-    );
-    expect(sendsFile('kubectl apply -k staging', 'base/web.yaml')).toBe(true);
-    expect(sendsFile('kubectl kustomize staging', 'staging/kustomization.yaml')).toBe(true);
-    expect(sendsFile('kubectl exec web -- curl -k https://shop', 'web.yaml')).toBe(false);
-    expect(sendsFile('kubectl apply -f my-web.yaml', 'web.yaml')).toBe(false);
-    expect(sendsFile('kubectl create deployment web -o yaml > web.yaml', 'web.yaml')).toBe(false);
   });
 });

@@ -24,16 +24,6 @@ export function applyCommand(path: string, clusters: readonly string[] = []): st
   return withContext(`kubectl apply ${source}`, cluster);
 }
 
-/** Returns whether a command line sends this file to the cluster. Kustomize may read any file. */
-export function sendsFile(line: string, path: string): boolean {
-  if (/\bkubectl\b[^|;&]*?\s(?:-k|(?:--)?kustomize)(?:[=\s]|$)/.test(line.split(' -- ')[0] ?? ''))
-    return true;
-  const found = line.matchAll(
-    /\bkubectl\b[^|;&]*?\b(?:apply|create|replace|diff)\b[^|;&]*?\s(?:-f|--filename)[= ]\s*(?:\.\/|~\/)?([^\s|;&]+)/g,
-  );
-  return [...found].some(([, name]) => name === path);
-}
-
 /** @param output what the console printed, from the echo of the command to the next prompt. */
 export function answerIn(output: string): ApplyAnswer {
   const lines = output

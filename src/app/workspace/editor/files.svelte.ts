@@ -1,7 +1,8 @@
 /**
  * The file in the editor, and the drafts: what was typed and is not on the laptop yet. Drafts are
- * stored in this browser at once, separately for each lesson.
+ * stored in this browser at once, separately for each lesson, and saved before each command.
  */
+import { SvelteMap } from 'svelte/reactivity';
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
 import { loadDrafts, saveDraft } from '../../session/drafts.ts';
@@ -11,6 +12,27 @@ const FIRST = 'nginx-deployment.yaml';
 /** Drafts of lessons and of `kubectl edit` have a prefix; those of the sandbox are plain paths. */
 const PREFIXED = /^(lesson|edit):/;
 const STORE_AFTER_MS = 250;
+/** A saved text has reached the laptop after this many simulated ms, in any thread. */
+const WRITE_MS = 100;
+
+/** The paths that `saveAll` has handled. */
+interface SaveReport {
+  readonly saved: string[];
+  /** Saved over a file, from a draft that was not started from it in this visit. */
+  readonly replaced: string[];
+  /** Not saved, because the file has changed since the draft was started. */
+  readonly conflicts: string[];
+}
+
+/** A saved text that has not been read back yet. */
+interface PendingWrite {
+  readonly path: string;
+  readonly text: string;
+  readonly at: number;
+  readonly resets: number;
+}
+
+const simulatedTime = async (): Promise<number> => (await world.director?.stats())?.now ?? 0;
 
 export class EditorFiles {
   names = $state.raw<readonly string[]>([]);
@@ -21,7 +43,14 @@ export class EditorFiles {
   /** The file as it was last read from the laptop. */
   #read = $state.raw<{ readonly key: string; readonly text: string | undefined }>();
   /** By draft: what the laptop had when the draft was started. */
-  readonly #bases = new Map<string, string | undefined>();
+  readonly #bases = new SvelteMap<string, string | undefined>();
+  /** The drafts that were typed in this session. Others come from storage, or from going back in time. */
+  readonly #typed = new Set<string>();
+  /** The drafts from storage. Their file may have changed since they were started. */
+  readonly #inherited = new Set<string>();
+  /** By draft: its text when its conflict was last reported. */
+  readonly #reported = new Map<string, string>();
+  readonly #pending = new Map<string, PendingWrite>();
   /** By file: what the user saved last, and on which replay of the history. */
   readonly #saved = new Map<string, { readonly text: string; readonly resets: number }>();
   /** The drafts as this tab last read or wrote them in the database. */
@@ -64,11 +93,11 @@ export class EditorFiles {
     return this.edited === undefined && this.#drafts.has(this.key);
   }
 
-  /** Whether something else has written the file since the draft was started. */
+  /** Whether something else has written or deleted the file since the draft was started. */
   get isOutdated(): boolean {
     const { key, onLaptop } = this;
     const base = this.#bases.has(key) ? this.#bases.get(key) : onLaptop;
-    return this.isUnsaved && onLaptop !== undefined && base !== onLaptop;
+    return this.isUnsaved && this.#read?.key === key && base !== onLaptop;
   }
 
   hasDraft(path: string): boolean {
@@ -82,18 +111,24 @@ export class EditorFiles {
       ([key, text]) =>
         !this.#touched.has(key) && key !== this.#read?.key && text !== this.#drafts.get(key),
     );
-    for (const [key, text] of added) this.#stored.set(key, text);
+    for (const [key, text] of added) {
+      this.#stored.set(key, text);
+      this.#inherited.add(key);
+    }
     if (added.length > 0) this.#drafts = new Map([...this.#drafts, ...added]);
   }
 
   /** Lists the editable files on the laptop, and the drafts. */
   async list(): Promise<void> {
     const found = (await world.director?.files()) ?? [];
+    this.names = [...new Set([...found, ...this.#draftPaths])].toSorted();
+  }
+
+  get #draftPaths(): string[] {
     const prefix = this.#prefix;
-    const drafts = [...this.#drafts.keys()]
+    return [...this.#drafts.keys()]
       .filter((key) => (prefix === '' ? !PREFIXED.test(key) : key.startsWith(prefix)))
       .map((key) => key.slice(prefix.length));
-    this.names = [...new Set([...found, ...drafts])].toSorted();
   }
 
   get defaultPath(): string {
@@ -105,6 +140,7 @@ export class EditorFiles {
   async refresh(): Promise<void> {
     const { key, path, edited } = this;
     if (edited !== undefined || world.isOpening || world.playback.isSeeking) return;
+    await this.#confirmWrites();
     const text = await world.director?.readFile(path);
     if (key !== this.key) return;
     const { resets } = world;
@@ -119,12 +155,35 @@ export class EditorFiles {
     } else if (draft === undefined && saved !== undefined && saved.resets !== resets) {
       // Going back in time took the file away. What the user wrote is a draft again.
       this.write(saved.text);
+      this.#typed.delete(key);
+    }
+  }
+
+  /** Ends the drafts that have reached the laptop. One that a command replaced at once is kept. */
+  async #confirmWrites(): Promise<void> {
+    for (const [key, write] of this.#pending) {
+      const isDue = (await simulatedTime()) > write.at + WRITE_MS;
+      const found = await world.director?.readFile(write.path);
+      if (this.#pending.get(key) !== write) continue;
+      const { text, resets } = write;
+      if (resets !== world.resets) {
+        this.#pending.delete(key);
+        if (this.#drafts.get(key) === text) this.#typed.delete(key);
+      } else if (isDue || found === text) {
+        this.#pending.delete(key);
+        if (this.#read?.key === key) this.#read = { key, text: found };
+        if (this.#drafts.has(key)) this.#bases.set(key, text);
+        if (found === text) this.#saved.set(key, { text, resets });
+        if (this.#drafts.get(key) === text && (found === text || text === '')) this.discard(key);
+      }
     }
   }
 
   /** Another session starts from its own files. */
   forgetSaved(): void {
     this.#saved.clear();
+    this.#pending.clear();
+    this.#typed.clear();
   }
 
   /** Makes a text the draft of the file that is shown, or of the one at `path`. */
@@ -132,6 +191,7 @@ export class EditorFiles {
     const key = path === undefined ? this.key : this.#prefix + path;
     if (!this.#drafts.has(key) && this.#read?.key === key) this.#bases.set(key, this.#read.text);
     this.#drafts = new Map(this.#drafts).set(key, text);
+    this.#typed.add(key);
     this.#storeSoon(key);
   }
 
@@ -139,7 +199,8 @@ export class EditorFiles {
     const drafts = new Map(this.#drafts);
     drafts.delete(key);
     this.#drafts = drafts;
-    this.#bases.delete(key);
+    for (const byDraft of [this.#bases, this.#typed, this.#inherited, this.#reported])
+      byDraft.delete(key);
     this.#storeSoon(key);
   }
 
@@ -147,8 +208,42 @@ export class EditorFiles {
   async save(): Promise<void> {
     const { path, text } = this;
     if (text === undefined || this.isReadOnly || text === this.onLaptop) return;
-    await world.act({ type: 'file', path, text });
+    await this.#send(path, text);
     await this.refresh();
+  }
+
+  /**
+   * Saves the drafts that were typed in this session, and the one in view. A draft whose file has changed
+   * is left for the user to decide, and reported once.
+   */
+  async saveAll(isInView: boolean): Promise<SaveReport> {
+    const report: SaveReport = { saved: [], replaced: [], conflicts: [] };
+    if (world.lesson?.isShown === true || world.isOpening) return report;
+    await this.#confirmWrites();
+    for (const path of this.#draftPaths) {
+      const key = this.#prefix + path;
+      if (!this.#typed.has(key) && !(isInView && key === this.key)) continue;
+      const found = await world.director?.readFile(path);
+      const text = this.#drafts.get(key);
+      const pending = this.#pending.get(key);
+      if (text === undefined || text === (pending?.text ?? found)) continue;
+      if (!pending && this.#bases.has(key) && this.#bases.get(key) !== found) {
+        if (this.#reported.get(key) !== text) report.conflicts.push(path);
+        this.#reported.set(key, text);
+        continue;
+      }
+      if (found !== undefined && this.#inherited.has(key)) report.replaced.push(path);
+      report.saved.push(path);
+      await this.#send(path, text);
+    }
+    return report;
+  }
+
+  async #send(path: string, text: string): Promise<void> {
+    const key = this.#prefix + path;
+    await world.act({ type: 'file', path, text });
+    this.#inherited.delete(key);
+    this.#pending.set(key, { path, text, at: await simulatedTime(), resets: world.resets });
   }
 
   /** Ends `kubectl edit`, with the text or without it. */

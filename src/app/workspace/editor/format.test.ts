@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { yamlFormatOf } from './format.ts';
+import { mayBePatch, yamlFormatOf } from './format.ts';
 
 it.each([
   ['web.yaml', '', 'manifest'],
@@ -18,4 +18,9 @@ it.each([
   ['shop/templates/web.yaml', 'name: {{ .Release.Name }}', 'plaintext'],
 ])('%s with %j is checked as %s', (path, text, format) => {
   expect(yamlFormatOf(path, text)).toBe(format);
+});
+
+it("takes a file for a patch by its name or a kustomization's folder", () => {
+  const paths = ['dev/kustomization.yaml', 'dev/debug.yaml', 'patch.yaml', 'dispatch.yaml'];
+  expect(paths.slice(1).map((path) => mayBePatch(path, paths))).toEqual([true, true, false]);
 });

@@ -1,6 +1,6 @@
-/** Decides how the editor checks a file. */
+/** Decides how the editor reads a file. */
 
-/** Only a `manifest` is checked against the schema of the built-in kinds; other `yaml` for its syntax. */
+/** Only a `manifest` gets completions from the schema of the built-in kinds. `plaintext` is not checked. */
 export type Format = 'manifest' | 'yaml' | 'plaintext';
 
 const KUSTOMIZATION = /(^|\/)kustomization\.ya?ml$/;
@@ -12,7 +12,7 @@ const UNSTORED_KIND =
 /** A built-in API group has no dot, or ends in `.k8s.io`. The Gateway API's is not built in. */
 const CUSTOM_GROUP = /\..*(?<!\.k8s\.io)\/|\bgateway\.networking\.k8s\.io\//;
 
-/** The schema would report errors in a correct kustomization, kubeconfig, chart or custom resource. */
+/** The schema does not describe a kustomization, kubeconfig, chart or custom resource. */
 export function yamlFormatOf(path: string, text: string): Format {
   if (CHART_TEMPLATE.test(path) && text.includes('{{')) return 'plaintext';
   if (CHART_FILE.test(path) && !/^kind:/m.test(text)) return 'yaml';
@@ -20,3 +20,10 @@ export function yamlFormatOf(path: string, text: string): Format {
   const isCustom = versions?.every((version) => CUSTOM_GROUP.test(version)) === true;
   return isCustom || KUSTOMIZATION.test(path) || UNSTORED_KIND.test(text) ? 'yaml' : 'manifest';
 }
+
+/** Whether a file may hold only a part of an object: it is named so, or is in a kustomization's folder. */
+export const mayBePatch = (path: string, allPaths: readonly string[]): boolean =>
+  /(?<![a-z])patch/i.test(path) ||
+  allPaths.some(
+    (other) => KUSTOMIZATION.test(other) && path.startsWith(other.replace(/[^/]*$/, '')),
+  );

@@ -2,10 +2,12 @@
 import * as monaco from 'monaco-editor/editor';
 import './features.ts';
 import 'monaco-editor/languages/definitions/yaml/register';
-import { configureMonacoYaml } from 'monaco-yaml';
+import { configureMonacoYaml, type MonacoYaml } from 'monaco-yaml';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 import YamlWorker from './yaml.worker.ts?worker';
+import type { LineEdit } from '../../../worker/protocol.ts';
 import type { Format } from './format.ts';
+import { bindKeys } from './keys.ts';
 import { labelLines } from './label-lines.ts';
 import { firstChangedLine, firstLineFor } from './subject-lines.ts';
 
@@ -36,19 +38,19 @@ const bridged = {
   },
 } as unknown as typeof monaco;
 
-let isConfigured = false;
+let languageServer: MonacoYaml | undefined;
 
 /** Sets the schema. Only the first call counts, since every world has the same kinds. */
 export function configure(schema: unknown): void {
-  if (isConfigured) return;
-  isConfigured = true;
+  if (languageServer !== undefined) return;
   // Tab accepts the first suggestion even if none is selected.
   monaco.editor.addKeybindingRule({
     keybinding: monaco.KeyCode.Tab,
     command: 'focusAndAcceptSuggestion',
     when: 'suggestWidgetVisible && textInputFocus && !suggestWidgetHasFocusedSuggestion',
   });
-  configureMonacoYaml(bridged, {
+  languageServer = configureMonacoYaml(bridged, {
+    validate: false,
     isKubernetes: true,
     enableSchemaRequest: false,
     format: { enable: false },
@@ -80,6 +82,10 @@ export interface ManifestEditor {
   scrollToTerms(terms: readonly string[]): void;
   /** Moves the cursor to an error. */
   goTo(diagnostic: Diagnostic): void;
+  /** Underlines these errors. Without a list, it underlines syntax errors in kubectl's words. */
+  mark(diagnostics: readonly Diagnostic[] | undefined): void;
+  /** Changes lines, as one step for Ctrl+Z. */
+  edit(edits: readonly LineEdit[]): void;
   dispose(): void;
 }
 
@@ -100,6 +106,7 @@ const EDITOR_OPTIONS = {
   tabSize: 2,
   // An empty file has no indentation to detect, and YAML allows no tabs.
   detectIndentation: false,
+  autoIndentOnPaste: false,
   lineNumbersMinChars: 3,
   // Dimmed, the last line's number has too little contrast.
   renderFinalNewline: 'on',
@@ -118,13 +125,14 @@ export function createManifestEditor(
   compareHost: HTMLElement,
   changed: (path: string, text: string) => void,
   onDiagnostic: (first: Diagnostic | undefined) => void,
+  onFix: () => void,
 ): ManifestEditor {
   restyle(host);
   const editor = monaco.editor.create(host, { ...EDITOR_OPTIONS, ariaLabel: 'YAML', model: null });
   let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
   let path = '';
   let isLoading = false;
-  let hasSchema = true;
+  const keys = bindKeys(editor, onFix);
   const models = new Map<string, monaco.editor.ITextModel>();
   const flags = editor.createDecorationsCollection();
   const colour = (): void => void flags.set(labelDecorations(editor.getValue()));
@@ -137,11 +145,7 @@ export function createManifestEditor(
     colour();
     reportDiagnostic();
   });
-  const markerListener = monaco.editor.onDidChangeMarkers(() => {
-    // Monaco does not draw a change that is made during this event.
-    if (!hasSchema) queueMicrotask(() => removeSchemaMarkers(editor.getModel()));
-    reportDiagnostic();
-  });
+  const markerListener = monaco.editor.onDidChangeMarkers(reportDiagnostic);
 
   function leaveComparison(): void {
     const pair = diffEditor?.getModel();
@@ -158,7 +162,6 @@ export function createManifestEditor(
       const model = models.get(next) ?? monaco.editor.createModel(text, language, uri);
       models.set(next, model);
       path = next;
-      hasSchema = format === 'manifest';
       const before = model.getValue();
       if (before !== text) {
         // As an edit, so that Ctrl+Z brings back the text before it.
@@ -207,8 +210,44 @@ export function createManifestEditor(
       editor.revealLineInCenterIfOutsideViewport(line);
       editor.focus();
     },
+    mark(diagnostics) {
+      const validate = diagnostics === undefined;
+      if (languageServer?.getOptions().validate !== validate)
+        void languageServer?.update({ validate });
+      const model = editor.getModel();
+      if (model === null) return;
+      const markers = (diagnostics ?? [])
+        .filter(({ line }) => line <= model.getLineCount())
+        .map(({ line, column, message }) => ({
+          startLineNumber: line,
+          startColumn: column,
+          endLineNumber: line,
+          endColumn: model.getLineMaxColumn(line),
+          severity: monaco.MarkerSeverity.Error,
+          message,
+        }));
+      monaco.editor.setModelMarkers(model, 'kubarium', markers);
+    },
+    edit(edits) {
+      const model = editor.getModel();
+      if (model === null) return;
+      const operations = edits.map(({ line, text }) => ({
+        range:
+          text === null
+            ? new monaco.Range(line, 1, line + 1, 1)
+            : new monaco.Range(line, 1, line, model.getLineMaxColumn(line)),
+        text,
+      }));
+      editor.pushUndoStop();
+      editor.executeEdits('fix', operations, (undo) =>
+        undo.slice(0, 1).map(({ range }) => monaco.Selection.fromPositions(range.getEndPosition())),
+      );
+      editor.pushUndoStop();
+      editor.revealLineInCenterIfOutsideViewport(edits[0]?.line ?? 1);
+      editor.focus();
+    },
     dispose() {
-      markerListener.dispose();
+      for (const listener of [markerListener, ...keys]) listener.dispose();
       leaveComparison();
       editor.dispose();
       for (const model of models.values()) model.dispose();
@@ -216,19 +255,11 @@ export function createManifestEditor(
   };
 }
 
-/** A model keeps its schema for life, but an empty file may become a custom resource. */
-function removeSchemaMarkers(model: monaco.editor.ITextModel | null): void {
-  if (model === null) return;
-  const all = monaco.editor.getModelMarkers({ owner: 'yaml', resource: model.uri });
-  const kept = all.filter(({ source = '' }) => !source.startsWith('yaml-schema'));
-  if (kept.length < all.length) monaco.editor.setModelMarkers(model, 'yaml', kept);
-}
-
-/** Returns the most severe diagnostic, and among those the first in the file. */
+/** Returns the language server's most severe diagnostic, and among those the first in the file. */
 function firstDiagnostic(resource: monaco.Uri | undefined): Diagnostic | undefined {
   if (resource === undefined) return undefined;
   const [first] = monaco.editor
-    .getModelMarkers({ resource })
+    .getModelMarkers({ owner: 'yaml', resource })
     .toSorted((a, b) => b.severity - a.severity || a.startLineNumber - b.startLineNumber);
   if (first === undefined || first.severity < monaco.MarkerSeverity.Warning) return undefined;
   return { line: first.startLineNumber, column: first.startColumn, message: first.message };

@@ -1,0 +1,72 @@
+/** The problems of the text in the editor. The director's worker finds them. */
+import type { LineEdit, YamlProblem } from '../../../worker/protocol.ts';
+import { help } from '../../learning/diagnosis/help.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import type { Diagnostic } from './monaco.ts';
+import { explainYamlCause } from './problem-text.ts';
+
+export interface CheckedText {
+  /** Identifies the file. */
+  readonly key: string;
+  readonly text: string;
+  readonly mayBePatch: boolean;
+}
+
+/** A text is checked after this pause in typing, in real ms. */
+const PAUSE_MS = 450;
+
+/** Whether the cause is a character that looks right, so that it is hard to correct by hand. */
+const isLookalike = ({ cause }: YamlProblem): boolean =>
+  ['character', 'unusualSpace', 'tab'].includes(cause.key);
+
+export class EditorProblems {
+  #found = $state.raw<CheckedText & { readonly problems: readonly YamlProblem[] }>();
+  readonly #shown: () => CheckedText | undefined;
+
+  /** @param shown returns the text to check, or undefined for none. */
+  constructor(shown: () => CheckedText | undefined) {
+    this.#shown = shown;
+    $effect(() => {
+      if (shown() === undefined) return undefined;
+      const timer = setTimeout(() => void this.check(), PAUSE_MS);
+      return () => clearTimeout(timer);
+    });
+  }
+
+  readonly #problems = $derived.by(() =>
+    this.#found?.key === this.#shown()?.key ? this.#found?.problems : undefined,
+  );
+
+  /** The problems in the page's language. */
+  readonly diagnostics = $derived.by((): readonly Diagnostic[] => {
+    const lines = this.#found?.text.split('\n') ?? [];
+    return (this.#problems ?? []).map(({ line, cause }) => ({
+      line,
+      column: (lines[line - 1] ?? '').search(/[^ ]|$/) + 1,
+      message: explainYamlCause(cause),
+    }));
+  });
+
+  /** The fix of the first problem. In a task to solve alone, only lookalike characters have one. */
+  get fix(): readonly LineEdit[] | undefined {
+    const problems = this.#problems ?? [];
+    const [first] = problems;
+    if (first === undefined) return undefined;
+    if (!isLookalike(first)) return help.level === 'automatic' ? first.fix : undefined;
+    const edits = problems.filter(isLookalike).flatMap(({ fix = [] }) => fix);
+    return [...new Map(edits.map((edit) => [edit.line, edit])).values()];
+  }
+
+  /** Checks the text now. Returns false if there is no result for the text that is then shown. */
+  async check(): Promise<boolean> {
+    const checked = this.#shown();
+    if (checked === undefined) return false;
+    const problems = await world.director
+      ?.yamlProblems(checked.text, checked.mayBePatch)
+      .catch((error: unknown) => console.warn('the text could not be checked', error));
+    const shown = this.#shown();
+    if (shown?.key !== checked.key || shown.text !== checked.text) return false;
+    this.#found = { ...checked, problems: problems || [] };
+    return true;
+  }
+}
