@@ -28,7 +28,11 @@ const UNSERVED_KIND =
   /^(Config|Status|Scale|Binding|Eviction|TokenRequest|\w*(List|Review|Options))$/;
 /** Fields that the server writes, and the directives of a patch. */
 const UNCHECKED_FIELD = /^(status$|managedFields$|\$)/;
+/** Fields that the schema requires, although the API server has a default for them. */
+const DEFAULTED_FIELD = /^(status|apiGroup)$/;
 const QUANTITY = /^[+-]?(\d+\.?\d*|\.\d+)([KMGTPE]i|[numkMGTPE]|[eE][+-]?\d+)?$/;
+/** The schema does not list the values of a list's items. */
+const ACCESS_MODES = ['ReadWriteOnce', 'ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOncePod'];
 /** A misplaced field's parent is looked for this many levels down. */
 const SEARCH_DEPTH = 6;
 
@@ -53,6 +57,7 @@ const groupOf = (apiVersion: string): string => apiVersion.split('/')[0] ?? '';
 function isCustom(apiVersion: string): boolean {
   const group = groupOf(apiVersion);
   const builtIn = kinds.map((kind) => groupOf(apiVersionOf(kind)));
+  if (builtIn.some((name) => name.startsWith(group))) return false;
   return /\.[a-z]/.test(group) && nearestName(group, builtIn) === undefined;
 }
 
@@ -167,7 +172,8 @@ class SchemaChecker {
     }
     const isContainer = schema.definition?.().name === 'core.v1.Container';
     for (const [key, { required, presence }] of fields) {
-      const isNeeded = required === true || (isContainer && key === 'image');
+      const isNeeded =
+        (required === true && !DEFAULTED_FIELD.test(key)) || (isContainer && key === 'image');
       // An empty struct, such as `podSelector:`, is a value.
       const isMissing = value[key] === undefined || (value[key] === null && presence !== 'struct');
       if (isNeeded && isMissing) this.violations.push(missingField(key, path));
@@ -183,12 +189,23 @@ class SchemaChecker {
     const path = [...own.path, field];
     const fields = fieldsOf(own.schema);
     const near = nearestName(field, fields.keys());
-    const home = homeOf(field, siblings[field] ?? null, places);
+    const isLabel = fields.has('matchLabels') && typeof siblings[field] === 'string';
+    const home = isLabel
+      ? [...own.path, 'matchLabels']
+      : homeOf(field, siblings[field] ?? null, places);
     const isTypo =
       near !== undefined &&
       !Object.hasOwn(siblings, near) &&
       (home === undefined || hasShape(siblings[field] ?? null, fields.get(near)));
     if (isTypo) return { path, cause: misspelling(field, near), newKey: near };
+    const content = siblings[field];
+    const inner = isMap(content) ? Object.keys(content) : [];
+    if (home === undefined && inner.length > 0 && inner.every((key) => fields.has(key)))
+      return { path, cause: { key: 'extraLevel', field, parent: parentAt(own.path) } };
+    if (fields.has('requests') && /^(cpu|memory|storage)$/.test(field))
+      return { path, cause: { key: 'resourceLevel', field } };
+    if (isEnvVar(own.schema) && home === undefined && siblings['name'] === undefined)
+      return { path, cause: { key: 'envItem' } };
     const names = (home ?? own.path).slice(this.depth).filter((part) => typeof part === 'string');
     const cause: YamlCause = home
       ? { key: 'misplaced', field, parent: parentAt(home), path: [...names, field].join('.') }
@@ -196,6 +213,8 @@ class SchemaChecker {
     return { path, cause };
   }
 }
+
+const isEnvVar = (schema?: Schema): boolean => schema?.definition?.().name === 'core.v1.EnvVar';
 
 const hasShape = (value: Json, schema: Schema | undefined): boolean =>
   value === null ||
@@ -208,6 +227,9 @@ function homeOf(field: string, value: Json, places: readonly SchemaPlace[]): Fie
   let level = places.slice(0, 1);
   for (let distance = 1; distance <= SEARCH_DEPTH; distance++) {
     const inner = level
+
+      // The many types of volume have fields of almost any name.
+      .filter((place) => places.includes(place) || !place.path.includes('volumes'))
       .flatMap(innerPlaces)
       .filter(({ schema }) => !seen.has(schema.definition?.()));
     level = [...places.slice(distance, distance + 1), ...inner];
@@ -220,12 +242,11 @@ function homeOf(field: string, value: Json, places: readonly SchemaPlace[]): Fie
   return undefined;
 }
 
-/** Fields that repeat the names of more common ones, or have so many that any name would be found. */
+/** Fields that repeat the names of more common ones, or are rarely meant. */
 const UNLIKELY_PARENT =
   /^(status|managedFields|ownerReferences|(init|ephemeral)Containers|affinity|lifecycle|dnsConfig|os)$/;
 
 function innerPlaces({ schema, path }: SchemaPlace): SchemaPlace[] {
-  if (path.includes('volumes')) return [];
   return [...fieldsOf(schema)].flatMap(([key, field]) => {
     if (UNLIKELY_PARENT.test(key)) return [];
     if (field.type === 'object') return [{ schema: field, path: [...path, key] }];
@@ -243,6 +264,10 @@ function checkType(value: Json, schema: Schema, path: FieldPath): Violation | un
     path,
     cause: { key: 'wrongType', parent, type, example: exampleOf(schema, value) },
   });
+  if (isEnvVar(schema.item ?? schema) && !(isMap(value) && 'name' in value))
+    return { path, cause: { key: 'envItem' } };
+  if (field === 'matchLabels' && isMap(value))
+    return { path, cause: { key: 'extraLevel', field, parent: parentAt(path.slice(0, -1)) } };
   switch (schema.type) {
     case 'list':
       return isMap(value) ? { path, cause: { key: 'missingDash', field } } : wrongType('list');
@@ -268,10 +293,12 @@ function checkType(value: Json, schema: Schema, path: FieldPath): Violation | un
 
 function checkText(
   value: string | number | boolean,
-  { type, values }: Schema,
+  { type, values: declared }: Schema,
   path: FieldPath,
 ): Violation | undefined {
   const { field } = parentAt(path);
+  const values =
+    field === 'accessModes' && typeof path.at(-1) === 'number' ? ACCESS_MODES : declared;
   const found = String(value);
   if (type === 'quantity')
     return QUANTITY.test(found.trim())

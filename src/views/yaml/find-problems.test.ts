@@ -86,6 +86,11 @@ describe('findYamlProblems', () => {
     ['Pod', 'Website', 2, { key: 'unknownKind' }],
     ['Always', 'yes', 11, { key: 'unknownValue', found: 'yes' }],
     ['containerPort: 80', '80', 17, { key: 'wrongType', example: 'containerPort: …' }],
+    ['app: web', 'matchLabels:\n      app: web', 6, { key: 'extraLevel' }],
+    ['limits:\n          ', '', 22, { key: 'resourceLevel' }],
+    ['name: DEBUG\n          value: ', 'DEBUG=', 19, { key: 'envItem' }],
+    ['"yes"', '|\n          a=1\n          b=2', 21, { key: 'blockText', wanted: 12 }],
+    ['"sh",', '"sh" ', 12, { key: 'unreadable' }],
     ['64Mi', '64MB', 23, { key: 'quantity' }],
     ['Pod', 'P\0o\0d', 2, { key: 'controlCharacters' }],
   ])('explains %j written as %j, and offers no fix', (right, wrong, line, cause) => {

@@ -17,9 +17,10 @@ import { findPastedLines, findPunctuationProblems, findTabs } from './punctuatio
 const SEPARATOR = /^---[ \t]*(#.*)?$/;
 const TEMPLATE_ACTION = /^[^#"']*\{\{-? *([.$/]|(else|end)\b|\w+ +[.$"(\w])/;
 const MAX_PROBLEMS = 50;
-/** A larger document, or one with a longer line, gets only the checks that take linear time. */
-const MAX_LINES = 3000;
+/** A larger document, or one with a longer line or gap, gets only the checks that take linear time. */
+const MAX_LINES = 1000;
 const MAX_LINE_LENGTH = 10_000;
+const MAX_GAP = /\s{120}/;
 /** A syntax error costs more than any number of violations, and less the later it comes. */
 const SYNTAX_COST = 1e6;
 
@@ -59,7 +60,10 @@ function problemsInDocument(lines: readonly string[], mayBePatch: boolean): Yaml
   }
   if (error && lines.some((text) => TEMPLATE_ACTION.test(text))) return [];
   const symptoms = symptomsOf(lines, parsed, mayBePatch);
-  if (lines.length > MAX_LINES || lines.some(({ length }) => length > MAX_LINE_LENGTH))
+  if (
+    lines.length > MAX_LINES ||
+    lines.some((text) => text.length > MAX_LINE_LENGTH || MAX_GAP.test(text))
+  )
     return symptoms;
 
   const root = guessSchema(lines);
@@ -92,7 +96,9 @@ function symptomsOf(
   const separator = lines.findIndex((text) => text.startsWith('---'));
   if (separator >= 0) return [{ line: separator + 1, cause: { key: 'badSeparator' } }];
   if (error) {
-    const line = Math.min(error.line, lines.findLastIndex((text) => text !== '') + 1);
+    // go-yaml counts the line of a missing comma from 0.
+    const stop = error.line + Number(error.detail.includes("','"));
+    const line = Math.min(stop, lines.findLastIndex((text) => text !== '') + 1);
     return [{ line, cause: { key: 'unreadable', detail: error.detail } }];
   }
   const all = checkManifest(value);
@@ -104,7 +110,7 @@ function symptomsOf(
 
 function rateDocument(lines: readonly string[]): Rating {
   const { value, error, duplicates } = parse(lines);
-  if (error) return { cost: SYNTAX_COST - error.line, meaning: undefined };
+  if (error) return { cost: SYNTAX_COST - error.line, meaning: undefined, emptyFields: 0 };
   const meaning = JSON.stringify(value);
   const violations = checkManifest(value);
   // A wrong field hides the errors inside it, so it costs as much as all that it holds.
@@ -118,7 +124,7 @@ function rateDocument(lines: readonly string[]): Rating {
   const emptyFields = meaning.split('":null').length - 1;
   const cost =
     violations.length + duplicates + hidden.reduce((a, b) => a + b, 0) + emptyFields / 16;
-  return { cost, meaning };
+  return { cost, meaning, emptyFields };
 }
 
 /** Returns the schema of the kind that a document names, even if it cannot be parsed. */

@@ -20,6 +20,7 @@ export interface Rating {
   readonly cost: number;
   /** The parsed value as JSON, or undefined after a syntax error. */
   readonly meaning: string | undefined;
+  readonly emptyFields: number;
 }
 
 interface Repair {
@@ -56,7 +57,10 @@ export function findIndentationProblem(
       // A line that became part of a text is hidden, not corrected.
       if (moved === undefined || after.length < outline.length) return [];
       const fits = fitsSchema(moved, outline, root);
-      if (isParsed && !fits) return [];
+      const next = readLine(lines[moved.line] ?? '', 0);
+      const isJoined = moved.key === undefined && !next.hasDash && next.indent >= repair.at.indent;
+      if (repair.change === 'add-dash' && isJoined) return [];
+      if (isParsed && (!fits || repair.emptyFields > before.emptyFields)) return [];
       return [{ ...repair, moved, cost: repair.cost + (fits ? 0 : 0.01) }];
     })
     .toSorted((a, b) => a.cost - b.cost || a.size - b.size);

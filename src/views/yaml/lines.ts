@@ -25,9 +25,7 @@ export interface OutlineLine {
 const KEY = /^("[^"]*"|'[^']*'|[^\s"'[{#](?:(?! #).)*?) *:(?:[ \t]+|$)/;
 export const QUOTED = /"(?:[^"\\]|\\[^])*"|'(?:[^']|'')*'/g;
 const STARTS_QUOTED = new RegExp(`^(?:${QUOTED.source})`);
-const BLOCK_HEADER = /^(?:[&!]\S* +)*[|>][-+\d]*$/;
-/** A quote or bracket that is still open after so many lines counts as unclosed. */
-const MAX_VALUE_LINES = 2000;
+export const BLOCK_HEADER = /^(?:[&!]\S* +)*[|>][-+\d]*$/;
 
 export const indentOf = (text: string): number => text.length - text.trimStart().length;
 
@@ -41,7 +39,7 @@ function withoutComment(value: string): string {
 
 /** Returns how many more lines a quoted or bracketed value takes, or undefined if it never ends. */
 export function linesToClose(start: OutlineLine, lines: readonly string[]): number | undefined {
-  const rest = [start.value, ...lines.slice(start.line, start.line + MAX_VALUE_LINES)].join('\n');
+  const rest = [start.value, ...lines.slice(start.line)].join('\n');
   const linesBefore = (end: number): number => rest.slice(0, end).split('\n').length - 1;
   if (/^["']/.test(rest)) {
     const end = STARTS_QUOTED.exec(rest)?.[0].length;
@@ -114,10 +112,12 @@ export const schemaAtPath = (root: Schema | undefined, path: FieldPath): Schema 
     return schema?.type === 'list' ? schema.item : undefined;
   }, root);
 
-export const parentAt = (path: FieldPath): FieldParent => ({
-  field: path.findLast((part) => typeof part === 'string') ?? '',
-  isItem: typeof path.at(-1) === 'number',
-});
+export function parentAt(path: FieldPath): FieldParent {
+  const names = path.filter((part) => typeof part === 'string');
+  // A manifest has several of these, so they are named with their own parent: `template.spec`.
+  const count = /^(spec|metadata)$/.test(names.at(-1) ?? '') ? 2 : 1;
+  return { field: names.slice(-count).join('.'), isItem: typeof path.at(-1) === 'number' };
+}
 
 export function applyEdits(lines: readonly string[], edits: readonly LineEdit[]): string[] {
   const edited: (string | null)[] = [...lines];

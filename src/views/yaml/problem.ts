@@ -36,6 +36,10 @@ export interface YamlCauses {
   misspelt: { found: string; wanted: string };
   wrongCase: { found: string; wanted: string };
   misplaced: { field: string; parent: FieldParent; path: string };
+  extraLevel: { field: string; parent: FieldParent };
+  resourceLevel: { field: string };
+  envItem: object;
+  blockText: { field: string; wanted: number };
   unknownField: { field: string; path: string };
   unknownKind: { found: string };
   apiVersion: { kind: string; found: string; wanted: string };

@@ -2,6 +2,7 @@
 import { fieldsOf, type Schema } from '../../api/schema.ts';
 import { parse } from './check.ts';
 import {
+  BLOCK_HEADER,
   indentOf,
   linesToClose,
   type OutlineLine,
@@ -73,6 +74,7 @@ export function findPunctuationProblems(lines: readonly string[], root?: Schema)
     const after = lines.slice(line.line, line.line + 20).find((text) => !/^\s*(#|$)/.test(text));
     const next = readLine(after ?? '', 0);
     const [cause, text] =
+      checkBlockText(line, previous) ??
       checkDash(line, next, schema) ??
       (mustBeField(line, previous, next, schema) ? checkColon(line, next, schema) : undefined) ??
       checkValue(line, next, lines, schema) ??
@@ -81,7 +83,17 @@ export function findPunctuationProblems(lines: readonly string[], root?: Schema)
     if (cause) problems.push({ line: line.line, cause, fix });
     return text ?? line.text;
   });
-  return problems;
+  // The lines after such a text's first line are not YAML.
+  return problems.slice(
+    0,
+    problems.findIndex(({ cause }) => cause.key === 'blockText') + 1 || undefined,
+  );
+}
+
+function checkBlockText(line: OutlineLine, previous?: OutlineLine): Correction | undefined {
+  if (previous?.key === undefined || !BLOCK_HEADER.test(previous.value)) return undefined;
+  if (line.key !== undefined || line.line !== previous.line + 1) return undefined;
+  return [{ key: 'blockText', field: previous.key, wanted: previous.column + 2 }];
 }
 
 function checkDash(line: OutlineLine, next: OutlineLine, schema?: Schema): Correction | undefined {
@@ -134,6 +146,8 @@ function checkValue(
 ): Correction | undefined {
   const { key, value } = line;
   const first = value.charAt(0);
+  if (value === '[*]')
+    return [{ key: 'needsQuotes', found: '*', wanted: '["*"]' }, withValue(line, '["*"]')];
   if (/^["'[{]/.test(value)) {
     const more = linesToClose(line, lines);
     const quote = /(?<!\w)'|"/.exec(value.replace(QUOTED, ''))?.[0];

@@ -59,6 +59,13 @@ export const messages: { [Key in keyof YamlCauses]: (cause: YamlCauses[Key]) => 
     `Upper and lower case matter. Write \`${wanted}\`, not \`${found}\`.`,
   misplaced: ({ field, parent, path }) =>
     `\`${field}\` is not a field at this level. It belongs ${where(parent)}: \`${path}\`.`,
+  extraLevel: ({ field, parent }) =>
+    `This kind has no \`${field}\` here. Delete this line, and write its content directly ${where(parent)}.`,
+  resourceLevel: ({ field }) =>
+    `\`${field}\` belongs one level deeper, under \`requests\`${field === 'storage' ? '' : ' or `limits`'}.`,
+  envItem: () => 'Each variable in `env` takes two lines: `- name: …`, and below it `value: …`.',
+  blockText: ({ field, wanted }) =>
+    `The text of \`${field}\` must be indented more than its name. Indent its lines by ${spaces(wanted)}.`,
   unknownField: ({ field, path }) =>
     `\`${field}\` is not a field at this level. \`kubectl explain ${path}\` lists the fields.`,
   unknownKind: ({ found }) =>

@@ -48,6 +48,13 @@ export const messages: typeof english = {
   wrongCase: ({ found, wanted }) => `这里区分大小写：应写成 \`${wanted}\`，而不是 \`${found}\`。`,
   misplaced: ({ field, parent, path }) =>
     `这一层没有 \`${field}\` 字段。它应该写在${where(parent)}：\`${path}\`。`,
+  extraLevel: ({ field, parent }) =>
+    `这类资源在这里没有 \`${field}\` 这一层。请删掉这一行，把它的内容直接写在${where(parent)}。`,
+  resourceLevel: ({ field }) =>
+    `\`${field}\` 要再往里一层，写在 \`requests\`${field === 'storage' ? '' : ' 或 `limits`'} 下面。`,
+  envItem: () => '`env` 里的每个变量要写两行：先写 `- name: …`，下一行写 `value: …`。',
+  blockText: ({ field, wanted }) =>
+    `\`${field}\` 的多行文本要比字段名缩进得更深。请把这些行缩进 ${wanted} 个空格。`,
   unknownField: ({ field, path }) =>
     `这一层没有 \`${field}\` 字段。用 \`kubectl explain ${path}\` 可以查看有哪些字段。`,
   unknownKind: ({ found }) =>
