@@ -30,9 +30,9 @@ wrong:
     misses: [nothing-left]
     when: 'typed.exists(t, t.contains("/finalize"))'
     en: >-
-      You forced the namespace to disappear, but its ConfigMap is still stored. Start the challenge again, and get
-      the ConfigMap deleted first.
-    zh: 命名空间被强行删掉了，但它的 ConfigMap 还留在集群里。请重新开始挑战，先把 ConfigMap 删干净。
+      `/finalize` can force a namespace to disappear while its objects are still stored. If the namespace is gone
+      now, start the challenge again, and get its objects deleted first.
+    zh: '`/finalize` 能强行让命名空间消失，但里面的对象仍然保存着。如果命名空间已经不见了，请重新开始挑战，先让其中的对象被删除。'
 title:
   en: A namespace stuck in Terminating
   zh: 命名空间卡在 Terminating

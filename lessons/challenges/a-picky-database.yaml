@@ -35,9 +35,9 @@ wrong:
     misses: [ready]
     when: 'nodes.exists(n, n.spec.taints.exists(t, t.key == "disk"))'
     en: >-
-      A taint keeps Pods away from a node, so now no new Pod can use `worker-2`. Remove it with `kubectl taint node
-      worker-2 disk-`. The node needs a label.
-    zh: 污点的作用是让 Pod 远离节点，现在新的 Pod 都用不了 `worker-2` 了。请用 `kubectl taint node worker-2 disk-` 去掉它。节点需要的是标签。
+      A taint keeps new Pods away from a node, but this node needs a label. Add the label, and remove the taint:
+      `kubectl taint node` with the node's name and `disk-`.
+    zh: 污点会让新的 Pod 避开节点，而这里需要的是标签。请添加标签，并移除污点：在 `kubectl taint node` 后面写上节点名和 `disk-`。
   talked-it-out-of-it:
     run:
       - >-

@@ -44,8 +44,10 @@ wrong:
         -p '[{"op": "remove", "path": "/spec/template/spec/containers/1/args"}]'
     misses: [nothing-removed]
     when: 'deploy["shop"].spec.template.spec.containers.all(c, !(c.command + c.args).join(" ").matches("--appendonly|[.]conf"))'
-    en: The crash is gone, but so is a setting that the team needs. `--appendonly` makes Redis save each change in a file. Correct its value instead.
-    zh: 崩溃没有了，但团队需要的设置也没有了。`--appendonly` 让 Redis 把每次修改都保存到文件里。请改正它的值，而不是删掉它。
+    en: >-
+      You removed a setting that the team needs. `--appendonly` makes Redis save each change in a file. Correct its
+      value instead.
+    zh: 你去掉了团队需要的设置。`--appendonly` 让 Redis 把每次修改都存入文件，应该改正它的值。
 wait: 30s
 title:
   en: A crash, but no error in the log

@@ -41,11 +41,11 @@ wrong:
     run:
       - for pod in $(kubectl get pods -l app=web -o name); do kubectl exec $pod -- touch /usr/share/nginx/html/healthz; done
     misses: [newcomers]
-    when: 'typed.exists(t, t.contains(" exec ") && t.contains("healthz"))'
+    when: 'typed.exists(t, t.contains(" exec ") && t.contains("healthz") && !t.matches("curl|wget| ls "))'
     en: >-
-      These Pods have the file now, but a new Pod starts from the image and will not have it. Fix the Deployment
-      instead.
-    zh: 这些 Pod 现在有这个文件了，但新的 Pod 从镜像启动，不会有它。请修改 Deployment。
+      A change inside a running container is lost with its Pod, because a new Pod starts from the image. Fix the
+      Deployment instead.
+    zh: 在运行中的容器里做的修改会随 Pod 一起消失，因为新的 Pod 是从镜像启动的。请修改 Deployment。
   no-more-questions:
     run:
       - >-

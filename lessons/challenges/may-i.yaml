@@ -58,11 +58,11 @@ wrong:
   a-user-of-that-name:
     run: ['kubectl create rolebinding reader-views --clusterrole=view --user=reader']
     misses: [may-list]
-    when: 'rolebindings.exists(b, b.subjects.exists(s, s.kind == "User"))'
+    when: 'rolebindings.exists(b, b.subjects.exists(s, s.kind == "User" && s.name != "system:serviceaccount:default:reader"))'
     en: >-
-      That binding is for a user named `reader`. The Pod uses a ServiceAccount, which is a different identity. Use
-      `--serviceaccount=default:reader`.
-    zh: 这个绑定授权的是名为 `reader` 的用户，而 Pod 用的是 ServiceAccount，两者是不同的身份。请用 `--serviceaccount=default:reader`。
+      That binding names a user. The Pod uses a ServiceAccount, which is a different identity from a user named
+      `reader`. Use `--serviceaccount=default:reader`.
+    zh: 这个绑定指定的是用户。Pod 使用的是 ServiceAccount，它和名为 `reader` 的用户是不同的身份。请使用 `--serviceaccount=default:reader`。
   all-power-to-the-wrong-one:
     run: ['kubectl create clusterrolebinding power --clusterrole=cluster-admin --serviceaccount=default:default']
     misses: [may-list, only-looks]

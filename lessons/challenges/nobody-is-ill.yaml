@@ -28,7 +28,7 @@ wrong:
   restarted:
     run: ['kubectl rollout restart deployment web']
     misses: [ready]
-    when: 'typed.exists(t, t.contains("rollout restart"))'
+    when: 'typed.exists(t, t.contains("rollout restart")) && resourcequotas.exists(q, q.spec.hard["pods"] in ["2", "3"])'
     en: >-
       A rolling update creates one extra Pod first, and that Pod is refused, too. The update now needs room for four
       Pods.

@@ -18,8 +18,8 @@ wrong:
   newer-image:
     run: ['kubectl set image deployment/web nginx=nginx:1.28']
     when: 'deploy["web"].spec.template.spec.containers[0].image != start.deploy["web"].spec.template.spec.containers[0].image'
-    en: The new image fails in the same way. The problem is in how the Deployment starts the container.
-    zh: 换了镜像，还是同样的错误。问题出在 Deployment 启动容器的方式上。
+    en: The original image was fine. Another image does not change how the Deployment starts the container.
+    zh: 原来的镜像没有问题。换镜像并不会改变 Deployment 启动容器的方式。
   only-sleeps:
     run:
       - >-

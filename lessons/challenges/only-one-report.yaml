@@ -63,8 +63,10 @@ wrong:
       - >-
         kubectl patch cronjob report -p '{"spec": {"concurrencyPolicy": "Allow"}}'
     when: 'cronjobs.exists(c, c.spec.concurrencyPolicy != "Forbid")'
-    en: New Jobs can start now, but none of them completes. Find out why, and keep `Forbid`.
-    zh: 现在新的 Job 能启动了，但没有一个能完成。请找出原因，并保留 `Forbid`。
+    en: >-
+      Without `Forbid`, a new Job no longer waits for the previous one. Keep `Forbid`, and make sure that each Job
+      completes.
+    zh: 去掉 `Forbid` 之后，新的 Job 就不再等待上一个了。请保留 `Forbid`，并让每个 Job 都能完成。
   old-job-remains:
     run:
       - >-

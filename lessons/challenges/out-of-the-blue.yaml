@@ -37,10 +37,8 @@ wrong:
     run: ['kubectl set env deployment/web COLOUR-']
     misses: [knows-its-colour]
     when: '!("COLOUR" in envOf(deploy["web"]))'
-    en: >-
-      The container can start now, but it no longer gets `COLOUR`. Restore the variable with `kubectl apply -f
-      web.yaml`.
-    zh: 容器现在能启动了，但也得不到 `COLOUR` 了。请用 `kubectl apply -f web.yaml` 恢复这个变量。
+    en: The container no longer gets `COLOUR`, which it needs. Restore the variable with `kubectl apply -f web.yaml`.
+    zh: 容器拿不到它需要的 `COLOUR` 了。请用 `kubectl apply -f web.yaml` 恢复这个变量。
   fixed-value:
     run:
       - kubectl set env deployment/web COLOUR=blue

@@ -81,24 +81,24 @@ goals:
 advice:
   restarted:
     when: 'typed.exists(t, t.contains("rollout restart"))'
-    en: The restart created new Pods from the same template, so they have the same problem.
-    zh: 重启只是按同一个模板新建了 Pod，所以问题依旧。
+    en: A restart only replaces Pods with new ones from the template. It helps only if you have already fixed the cause.
+    zh: 重启只是按模板换一批新的 Pod。只有先消除了原因，重启才有用。
   deleted-the-pod:
     when: 'typed.exists(t, t.matches("delete (pods?|po)[ /]"))'
-    en: A new Pod has the same problem. Deleting a Pod does not remove the cause.
-    zh: 新的 Pod 也有同样的问题。删除 Pod 并不能消除原因。
+    en: Deleting a Pod does not remove the cause. Unless you have fixed that, a new Pod has the same problem.
+    zh: 删除 Pod 并不能消除原因。只要原因还在，新的 Pod 就会有同样的问题。
   more-of-them:
     when: 'typed.exists(t, t.contains(" scale "))'
-    en: All replicas come from the same template, so each has the same problem.
-    zh: 所有副本都来自同一个模板，所以每一个都有同样的问题。
+    en: The number of replicas is not the cause, so scaling alone does not fix this.
+    zh: 原因不在副本数量，所以只靠扩缩容解决不了问题。
   with-force:
     when: 'typed.exists(t, t.contains("--force"))'
     en: '`--force` skips the grace period, but that is not what this deletion is waiting for.'
     zh: '`--force` 跳过的是宽限期，而这次删除等的并不是宽限期。'
   uncordoned:
     when: 'typed.exists(t, t.contains("uncordon"))'
-    en: 'kubectl answered `already uncordoned`: the node was not cordoned. The cause is something else.'
-    zh: kubectl 的回答是 `already uncordoned`：节点本来就没有被封锁，原因在别处。
+    en: No node was cordoned when the problem began. The cause is something else.
+    zh: 问题出现时并没有节点被封锁，原因在别处。
   wrote-the-port-down:
     when: >-
       deployments.exists(d, d.metadata.name in start.deploy && d.spec.template.spec.containers.exists(c, size(c.ports) > 0

@@ -50,9 +50,9 @@ wrong:
     misses: [always-two]
     when: 'typed.exists(t, t.matches("delete (pods?|po)[ /]"))'
     en: >-
-      `kubectl delete` skips the check that `kubectl drain` makes, so fewer than two Pods were ready for a moment.
-      Start the challenge again.
-    zh: '`kubectl delete` 会跳过 `kubectl drain` 所做的检查，所以有一段时间就绪的 Pod 不足两个。请重新开始挑战。'
+      `kubectl delete` skips the check that `kubectl drain` makes. If that left fewer than two Pods ready, start the
+      challenge again.
+    zh: '`kubectl delete` 会跳过 `kubectl drain` 所做的检查。如果就绪的 Pod 因此少于两个，请重新开始挑战。'
   lowered-the-budget:
     run:
       - >-

@@ -26,7 +26,7 @@ wrong:
     zh: 有一个工作节点可以接收 Pod 了，另一个仍然是 `SchedulingDisabled`。
   restarted-the-machine:
     run: ['ssh worker-1 sudo reboot', {wait: 60s}]
-    when: 'typed.exists(t, t.matches("reboot|power"))'
+    when: 'typed.exists(t, t.matches("reboot|power ?(off|cycle|reset)"))'
     en: A reboot does not change this. The setting is stored in the Node object, not on the machine.
     zh: 重启没有用：这项设置保存在 Node 对象里，不在机器上。
 title:

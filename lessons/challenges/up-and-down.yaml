@@ -19,10 +19,8 @@ wrong:
     run: ['kubectl exec deployment/db -- env POSTGRES_PASSWORD=secret postgres']
     misses: [runs]
     when: 'typed.exists(t, t.contains(" exec "))'
-    en: >-
-      `kubectl exec` needs a running container, and changes nothing for the next one. The fix belongs in the
-      Deployment.
-    zh: '`kubectl exec` 需要容器正在运行，而且对下一个容器不起作用。要修改的是 Deployment。'
+    en: '`kubectl exec` needs a running container, and changes nothing for the next one.'
+    zh: '`kubectl exec` 需要容器正在运行，而且它做的修改不会留给下一个容器。'
   restarted: {run: ['kubectl rollout restart deployment db'], misses: [runs]}
   trusted-everyone:
     run:

@@ -31,8 +31,8 @@ wrong:
     run: ['kubectl rollout restart deployment web']
     misses: [updated]
     when: 'typed.exists(t, t.contains("rollout restart"))'
-    en: The restart uses the same Pod template, so it is stuck too. Read the warning that kubectl printed.
-    zh: 重启用的还是同一个 Pod 模板，所以同样卡住了。请阅读 kubectl 打印的警告。
+    en: A restart uses the same Pod template, so it does not fix a problem there. Did kubectl print a warning?
+    zh: 重启用的还是同一个 Pod 模板，解决不了模板里的问题。kubectl 有没有输出警告？
   removed-the-label:
     run: ['kubectl label namespace default pod-security.kubernetes.io/enforce-', 'kubectl rollout restart deployment web']
     misses: [house-rules]

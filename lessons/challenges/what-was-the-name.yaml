@@ -21,12 +21,14 @@ wrong:
     run: ['kubectl delete service web', 'kubectl expose deployment web --port=80']
     misses: [visited]
     when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid'
-    en: The new Service cannot be reached by its name, either. The Service was not the problem.
-    zh: 新的 Service 同样无法通过名字访问。问题不在 Service 上。
+    en: The original Service was correct, so creating it again does not fix the name.
+    zh: 原来的 Service 是正确的，重新创建它并不能让名字恢复解析。
   restarted-nobody:
     run: ['kubectl rollout restart deployment coredns -n kube-system']
     misses: [visited]
-    when: 'typed.exists(t, t.contains("rollout restart"))'
+    when: >-
+      typed.exists(t, t.contains("rollout restart") && t.contains("coredns"))
+      && allDeployments.byName("kube-system", "coredns").spec.replicas == 0
     en: A restart only replaces the Pods that a Deployment has. How many does `coredns` have?
     zh: 重启只会替换 Deployment 现有的 Pod。`coredns` 现在有几个 Pod？
 title:

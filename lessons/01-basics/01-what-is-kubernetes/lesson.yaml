@@ -53,7 +53,7 @@ steps:
       - {id: last-command}
       - {id: the-form}
       - id: wrong-image
-        when: '!po["cache"].spec.containers[0].image.matches("(^|/)redis(:|$)")'
+        when: '!po["cache"].spec.containers[0].image.matches("(^|/)redis([:@]|$)")'
       - id: wrong-name
         when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +[^ -]") && !t.matches("run +cache( |$)"))'
       - id: capital-letters

@@ -32,7 +32,10 @@ steps:
       - id: no-such-image
         when: 'web.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason in ["ErrImagePull", "ImagePullBackOff"])'
       - id: nothing-to-do
-        when: 'web.status.containerStatuses.exists(c, (has(c.state.terminated) && c.state.terminated.exitCode == 0) || (has(c.lastState.terminated) && c.lastState.terminated.exitCode == 0))'
+        when: >-
+          web.status.containerStatuses.exists(c, (has(c.state.terminated) && c.state.terminated.exitCode == 0)
+          || (has(c.lastState.terminated) && c.lastState.terminated.exitCode == 0))
+          && (!containerOf(web).image.contains("nginx") || size(commandOf(web)) > 0)
       - {id: hired-a-guard, when: 'size(deployments) > 0'}
     wait: 30s
   - id: kill-the-program
@@ -138,7 +141,7 @@ steps:
       - id: now-it-crashes
         when: >-
           po["orders"].status.containerStatuses.exists(c, has(c.lastState.terminated) || has(c.state.terminated))
-          && !files["orders.yaml"].contains("env:")
+          && !files["orders.yaml"].contains("env:") && containerOf(po["orders"]).image.endsWith("mysql:8.4")
       - id: other-variable
         when: 'fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, size(c.env) > 0 && !has(c.envFrom) && !c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD")))'
       - id: replace-the-pod

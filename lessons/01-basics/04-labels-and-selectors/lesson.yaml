@@ -36,7 +36,9 @@ steps:
       - {id: whose-tag}
       - {id: read-the-tags}
       - id: not-without-overwrite
-        when: 'typed.exists(t, t.contains(" label ") && !t.contains("--overwrite")) && pods.all(p, size(p.metadata.ownerReferences) > 0)'
+        when: >-
+          typed.exists(t, t.matches(" label .* app=") && !t.contains("--overwrite"))
+          && pods.all(p, size(p.metadata.ownerReferences) > 0)
       - id: tag-on-the-boss
         when: '"web" in deploy && deploy["web"].metadata.labels != start.deploy["web"].metadata.labels'
       - id: all-of-them
@@ -88,7 +90,9 @@ steps:
       - id: still-adrift
         when: '"web" in deploy && size(pods) == 4 && start.pods.all(s, s.metadata.name in po && size(po[s.metadata.name].metadata.ownerReferences) == 0)'
       - id: another-family
-        when: 'replicasets.exists(r, r.spec.selector.matchLabels["app"] != "web")'
+        when: >-
+          replicasets.exists(r, r.spec.selector.matchLabels["app"] != "web")
+          && !replicasets.exists(r, selects({"app": "web"}, r.spec.template))
       - id: sent-away
         when: 'size(pods) > 0 && start.pods.all(s, !(s.metadata.name in po))'
     wait: 30s

@@ -106,7 +106,9 @@ steps:
       - id: still-on-their-way-out
         when: 'pods.exists(p, has(p.metadata.deletionTimestamp) && machines[p.spec.nodeName].isCableCut)'
       - id: one-on-each-machine
-        when: 'typed.exists(t, t.contains(" drain ") && !t.contains("--ignore-daemonsets"))'
+        when: >-
+          typed.exists(t, t.contains(" drain ") && !t.contains("--ignore-daemonsets"))
+          && nodes.exists(n, n.spec.unschedulable)
       - id: not-replaceable
         when: 'no[here].spec.unschedulable && typed.exists(t, t.contains(" drain ")) && !typed.exists(t, t.contains("--force"))'
     wait: 90s

@@ -39,7 +39,7 @@ steps:
     hints:
       - {id: what-not-how}
       - {id: two-numbers}
-      - {id: name-of-the-container, when: 'typed.exists(t, t.contains(" web="))'}
+      - {id: name-of-the-container, when: 'typed.exists(t, t.matches("set +image .* web="))'}
       - {id: tell-the-boss, when: 'wanted.contains("blue") && pods.exists(p, p.spec.containers[0].image.contains("purple"))'}
       - {id: door-was-closed, when: 'serving < 3 && (!("web" in deploy) || deploy["web"].metadata.uid != start.deploy["web"].metadata.uid)'}
     wait: 60s
@@ -118,7 +118,7 @@ steps:
       - {id: never-fewer, always: 'serving >= 3'}
     hints:
       - {id: which-ones}
-      - {id: that-one-worked, when: 'start.pods.all(s, !(s.metadata.name in po))'}
+      - {id: that-one-worked, when: 'start.pods.all(s, !(s.metadata.name in po)) && typed.exists(t, t.matches("delete +(rs|replicaset)"))'}
     wait: 60s
   - id: your-turn
     edition: 2

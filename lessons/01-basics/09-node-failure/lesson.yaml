@@ -60,7 +60,7 @@ steps:
       - {id: five-minutes}
       - {id: or-decide-yourself}
       - {id: leave-it-off, when: 'machines.all(m, machines[m].isOn)'}
-      - {id: not-the-sign, when: 'typed.exists(t, t.contains("uncordon"))'}
+      - {id: not-the-sign, when: 'typed.exists(t, t.contains("uncordon")) && machines.exists(m, !machines[m].isOn)'}
     wait: 7m
   - id: lights-on
     predict:

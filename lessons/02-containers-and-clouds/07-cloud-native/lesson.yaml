@@ -77,7 +77,7 @@ steps:
     hints:
       - {id: read-the-pod}
       - {id: generate-the-manifest}
-      - {id: labels-differ, when: 'deploy["shop"].status.readyReplicas == 3 && served == 1'}
+      - {id: labels-differ, when: 'deploy["shop"].status.readyReplicas == 3 && served == 1 && !selects(svc["shop"].spec.selector, deploy["shop"].spec.template)'}
       - {id: deleted-too-early, when: '!("shop" in svc) || served == 0'}
     wait: 20s
     earlierGoals:

@@ -42,7 +42,7 @@ steps:
       - {id: page-loaded, traffic: {to: svc/web, success: '>0'}}
     hints:
       - {id: name-the-service}
-      - {id: not-on-the-laptop, when: 'typed.exists(t, t.contains("localhost"))'}
+      - {id: not-on-the-laptop, when: 'typed.exists(t, t.contains("localhost")) && !typed.exists(t, t.contains("port-forward"))'}
     wait: 5s
   - id: run-the-tunnel
     pane: application

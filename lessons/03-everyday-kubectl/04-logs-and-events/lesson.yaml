@@ -42,7 +42,7 @@ steps:
     hints:
       - {id: combine-them}
       - id: only-ten-lines
-        when: 'typed.exists(t, t.contains("grep") && t.contains("app=web")) && !typed.exists(t, t.contains("--tail"))'
+        when: 'typed.exists(t, t.matches("logs.*grep") && t.contains("app=web")) && !typed.exists(t, t.contains("--tail"))'
     wait: 5s
   - id: previous-container
     setup:

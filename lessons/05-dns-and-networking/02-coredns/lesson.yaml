@@ -100,7 +100,7 @@ steps:
       - {id: start-with-the-log}
       - {id: test-each-kind}
       - {id: wrong-domain, when: 'server.status.readyReplicas > 0 && corefile.contains("cluster.locale")'}
-      - {id: two-hosts-blocks, when: 'corefile.matches("(?s)hosts.*hosts")'}
+      - {id: two-hosts-blocks, when: 'corefile.matches("(?s)\\n *hosts[ {].*\\n *hosts[ {]")'}
     wait: 15s
     earlierGoals:
       1:

@@ -116,7 +116,9 @@ steps:
         when: 'reports.status.conditions.exists(c, c.message.contains("exceeded quota")) && reports.spec.template.spec.containers.exists(c, quantity(c.resources.limits["memory"]).isGreaterThan(quantity("256Mi")) || quantity(c.resources.requests["cpu"]).isGreaterThan(quantity("200m")))'
       - {id: quota-removed, when: 'allResourcequotas.all(q, q.metadata.namespace != "finance")'}
       - id: out-of-memory
-        when: 'podsOf(reports).exists(p, p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))'
+        when: >-
+          podsOf(reports).exists(p, containerOf(p).resources.limits == containerOf(reports).resources.limits
+          && p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))
     wait: 20s
     earlierGoals:
       1:

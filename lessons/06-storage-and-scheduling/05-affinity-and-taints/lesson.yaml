@@ -133,7 +133,7 @@ steps:
       - {id: node-commands}
       - {id: three-fields}
       - id: no-toleration
-        when: '!tolerates(deploy["payments"], "team=payments:NoSchedule")'
+        when: '!tolerates(deploy["payments"], "team=payments:NoSchedule") && no["worker-1"].spec.taints.exists(t, t.key == "team")'
       - id: only-tolerates
         when: 'deployments.exists(d, d.metadata.name == "payments" && size(d.spec.template.spec.tolerations) > 0 && size(d.spec.template.spec.nodeSelector) == 0 && !has(d.spec.template.spec.affinity))'
     wait: 20s

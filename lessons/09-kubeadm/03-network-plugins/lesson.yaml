@@ -94,7 +94,7 @@ steps:
       - {id: find-the-range}
       - {id: ask-the-pod}
       - id: old-kubeconfig
-        when: 'typed.exists(t, t.startsWith("kubectl")) && !typed.exists(t, t.contains("admin.conf"))'
+        when: 'typed.exists(t, t.matches("^kubectl +(apply|create|run|taint) ")) && !typed.exists(t, t.contains("admin.conf"))'
       - id: wrong-range
         when: 'allConfigmaps.exists(m, m.metadata.name == "kube-flannel-cfg" && !m.data["net-conf.json"].contains("10.50.")) && allPods.exists(p, p.metadata.namespace == "kube-flannel" && p.status.containerStatuses.exists(c, c.restartCount > 0))'
     wait: 45s

@@ -90,7 +90,7 @@ steps:
       - {id: api-server-first}
       - {id: find-the-file}
       - {id: then-the-node}
-      - {id: flag-deleted, when: '!manifest.contains("--client-ca-file=")'}
+      - {id: flag-deleted, when: '!manifest.contains("--client-ca-file=") && manifest.contains("kube-apiserver")'}
       - id: copy-in-manifests
         when: >-
           ["/etc/kubernetes/manifests/kube-apiserver.yaml.bak" in machines["control-plane"].files,

@@ -25,7 +25,7 @@ steps:
       - {id: new-kubeadm, cel: 'packages.matches("Package: kubeadm\n(.+\n)*Version: 1.33.1")'}
     hints:
       - {id: update-first}
-      - {id: still-held, when: 'typed.exists(t, t.contains("install")) && !typed.exists(t, t.matches("unhold|change-held"))'}
+      - {id: still-held, when: 'typed.exists(t, t.matches("install.* kubeadm")) && !typed.exists(t, t.matches("unhold|change-held"))'}
     wait: 5s
   - id: upgrade-the-control-plane
     predict:
