@@ -77,6 +77,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The \`${probe}\` restarts the container \`${container}\` before it listens on port ${port}. If the program starts slowly, give it more time with ${probe === 'startupProbe' ? 'a higher `failureThreshold`' : 'a `startupProbe`'}.`,
   probeFails: ({ probe, container, message }) =>
     `The last \`${probe}\` of the container \`${container}\` failed${message && `: \`${message}\``}. ${effectOf(probe)}`,
+  schedulerNameUnserved: ({ name }, at) =>
+    `${the(at)} has \`schedulerName: ${name}\`, and no scheduler with that name has handled it. The default scheduler ignores it.`,
   schedulingGated: ({ gates }, at) =>
     `${the(at)} is not scheduled until \`${gates}\` is removed from its \`schedulingGates\`.`,
   noNodeHasLabels: ({ wanted, found }, at) =>

@@ -41,6 +41,7 @@ export interface WorkloadCauses {
   probeTooEarly: Texts<'container' | 'probe' | 'port'>;
   probeFails: Texts<'container' | 'probe' | 'message'>;
 
+  schedulerNameUnserved: Texts<'name'>;
   schedulingGated: Texts<'gates'>;
   noNodeHasLabels: Texts<'wanted' | 'found'>;
   taintNotTolerated: Texts<'taint' | 'nodes'>;

@@ -68,7 +68,7 @@ export async function checkSettings(
     ];
   }
   const startedAt = status.state?.running?.startedAt;
-  const changed = settings.filter(({ object }) => startedAt && isChangedSince(object, startedAt));
+  const changed = settings.filter(({ object }) => isChangedSince(object, startedAt, examination));
   if (changed.length === 0) return [];
   const bindings = changed.map(({ binding }) => binding);
   const { configValues = [] } =

@@ -14,22 +14,21 @@ import type {
 } from '../../../api/types.gen.ts';
 import { findNewSet } from '../../../k8s/controllers/deployment/deployment-util.ts';
 import { requirementsOf } from '../../observer/references.ts';
-import type { Cause, Finding } from '../diagnosis.ts';
-import { type Examination, type Findings, isCertain, namespaceFlag } from '../examination.ts';
+import type { Finding } from '../diagnosis.ts';
+import { type Examination, type Findings, isCertain } from '../examination.ts';
 import { via } from '../network/findings.ts';
 import { listAll, workloadOf } from '../network/objects.ts';
 import { checkAdmission } from './admission.ts';
-import { asFacts, dependentsOf, described, isBeingInstalled, unknownCause } from './objects.ts';
+import {
+  asFacts,
+  dependentsOf,
+  described,
+  fieldFinding,
+  isBeingInstalled,
+  unknownCause,
+} from './objects.ts';
 import { checkFailedPod } from './pod.ts';
 import { checkReferences } from './references.ts';
-
-/** Reports a cause that is one field of an object's spec. */
-const fieldFinding = ({ kind, metadata }: ApiObject, field: string, cause: Cause): Finding[] => [
-  {
-    cause,
-    command: `kubectl get ${kind.toLowerCase()} ${metadata.name}${namespaceFlag(metadata.namespace)} -o yaml | grep ' ${field}:'`,
-  },
-];
 
 const newestOf = <T extends ApiObject>(objects: readonly T[]): T | undefined =>
   objects

@@ -74,7 +74,7 @@ function mayRecover(
   return [
     ...settingsOf(pod, examination).map(({ object }) => object),
     ...examination.once(allServices).filter((service) => line.includes(nameOf(service))),
-  ].some((object) => isChangedSince(object, finishedAt));
+  ].some((object) => isChangedSince(object, finishedAt, examination));
 }
 
 export async function checkExit(

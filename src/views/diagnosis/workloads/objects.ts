@@ -35,6 +35,18 @@ export const described = (object: ApiObject, cause: Cause): Finding[] => [
   { cause, command: describeCommand(object) },
 ];
 
+/** Reports a cause that is one field of an object's spec. */
+export const fieldFinding = (
+  { kind, metadata }: ApiObject,
+  field: string,
+  cause: Cause,
+): Finding[] => [
+  {
+    cause,
+    command: `kubectl get ${kind.toLowerCase()} ${metadata.name}${namespaceFlag(metadata.namespace)} -o yaml | grep ' ${field}:'`,
+  },
+];
+
 export const unknownCause = (object: ApiObject, message?: string): Finding[] =>
   described(object, { is: 'unknown', message: quote(message) });
 
@@ -50,10 +62,12 @@ export function originOf(object: ApiObject, examination: Examination): Origin {
 }
 
 /** Whether an object was created or written in or after the second of a timestamp. */
-export const isChangedSince = ({ metadata }: ApiObject, timestamp = ''): boolean =>
-  [metadata.creationTimestamp, ...(metadata.managedFields ?? []).map(({ time }) => time)].some(
-    (time) => (time ?? '') >= timestamp,
-  );
+export const isChangedSince = (
+  { metadata }: ApiObject,
+  timestamp: string | undefined,
+  { observer, world }: Examination,
+): boolean =>
+  world.epoch + (observer.causes.get(metadata.uid)?.at(-1)?.at ?? 0) >= Date.parse(timestamp ?? '');
 
 function indexDependents(examination: Examination): ReadonlyMap<string, readonly ApiObject[]> {
   const index = new Map<string, ApiObject[]>();

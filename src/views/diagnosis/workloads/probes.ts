@@ -33,14 +33,20 @@ function lastEvent(
 }
 
 /** Returns the probe for which the kubelet has killed a container, if any. */
-export const fatalProbeOf = (
+export function fatalProbeOf(
   container: PodContainer,
   examination: Examination,
-): ProbeType | undefined =>
-  (['liveness', 'startup'] as const).find(
-    (type) =>
-      container.spec[`${type}Probe`] && lastEvent(container, `failed ${type} probe`, examination),
-  );
+): ProbeType | undefined {
+  const { state, lastState } = container.status;
+  const { exitCode = 0, reason, startedAt = '' } = state?.terminated ?? lastState?.terminated ?? {};
+  // The kubelet drops repeated events, so an old one counts if the last run ended as after a signal.
+  const wasStopped = reason !== 'OOMKilled' && [0, 137, 143].includes(exitCode);
+  return (['liveness', 'startup'] as const).find((type) => {
+    const event =
+      container.spec[`${type}Probe`] && lastEvent(container, `failed ${type} probe`, examination);
+    return event && (wasStopped || (event.lastTimestamp ?? '') > startedAt);
+  });
+}
 
 export function checkProbes(container: PodContainer, examination: Examination): Finding[] {
   const { spec, status } = container;
@@ -128,7 +134,9 @@ function checkPort(container: PodContainer, type: ProbeType, examination: Examin
     wanted: `${port}`,
     found: listOf(open),
   });
-  if (open.length > 0) return wasKilled || ageMs >= patienceMs ? closed : [];
+  // The open ports may be another container's, while this one still starts.
+  const minMs = pod.spec.containers.length > 1 ? 2 * startMs : patienceMs;
+  if (open.length > 0) return wasKilled || ageMs >= minMs ? closed : [];
   // Even a quick program has no port in its first moments.
   if (wasKilled)
     return ageMs < 2_000 ? [] : described(pod, { is: 'probeTooEarly', ...values, port: `${port}` });

@@ -65,6 +65,12 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
   ],
   containers: [
     [
+      { is: 'programFails', code: '1' },
+      `k create cm c --from-literal=A=false; ${web('envFrom: [{configMapRef: {name: c}}], command: [sh, -c, "$A && sleep 999"]')}`,
+      'Exit Code',
+      `k patch cm c -p '{"data":{"A":"true"}}'`,
+    ],
+    [
       { is: 'executableNotFound', executable: 'ngnix' },
       web('command: [ngnix]'),
       'not found',
@@ -184,6 +190,7 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
     [{ is: 'claimWithoutClass' }, claim(''), 'no storage class', 'k delete pvc web'],
   ],
   placement: [
+    [{ is: 'schedulerNameUnserved' }, web('', 'schedulerName: mine'), 'mine', web()],
     [
       { is: 'claimDiffersFromVolume', found: '1Gi' },
       `${volume('small', '1Gi')}; ${claim('small')}`,

@@ -12,13 +12,14 @@ import { matchesVolumeAffinity } from '../../../k8s/client/volume-match.ts';
 import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
 import { SchedulerCache, type SchedulerSnapshot } from '../../../k8s/scheduler/cache.ts';
 import { type NodeInfo, podInfo } from '../../../k8s/scheduler/node-info.ts';
+import { defaultSchedulerName } from '../../../k8s/scheduler/plugin.ts';
 import { plugins } from '../../../k8s/scheduler/plugins/index.ts';
 import { findNodesThatFitPod, type RejectedNode } from '../../../k8s/scheduler/schedule.ts';
 import type { Cause, Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst, listOf } from '../network/findings.ts';
 import { activePods, isOutdated, listAll, nameOf, workloadOf } from '../network/objects.ts';
-import { described, patienceMs, placementView, unknownCause } from './objects.ts';
+import { described, fieldFinding, patienceMs, placementView, unknownCause } from './objects.ts';
 
 function takeSnapshot(examination: Examination): SchedulerSnapshot {
   const cache = new SchedulerCache();
@@ -80,6 +81,7 @@ export async function checkScheduling(pod: Pod, examination: Examination): Promi
   );
   const unbound = await followFirst(claims, examination);
   if (unbound.length > 0) return unbound;
+  if (!podCondition(pod, 'PodScheduled')) return checkSchedulerName(pod, examination);
   if (podCondition(pod, 'PodScheduled')?.status !== 'False' || status?.nominatedNodeName) return [];
   const rejected = rejectionsOf(pod, examination);
   if (rejected.length === 0 || rejected[0]?.isFromPreFilter) return [];
@@ -93,6 +95,16 @@ export async function checkScheduling(pod: Pod, examination: Examination): Promi
       return described(volume, { is: 'volumeOnOtherNode', volume: nameOf(volume) });
   }
   return explainRejections(pod, candidates, examination);
+}
+
+function checkSchedulerName(pod: Pod, examination: Examination): Finding[] {
+  const { schedulerName: name = defaultSchedulerName } = pod.spec;
+  if (
+    name === defaultSchedulerName ||
+    examination.since(pod.metadata.creationTimestamp) < patienceMs
+  )
+    return [];
+  return fieldFinding(pod, 'schedulerName', { is: 'schedulerNameUnserved', name });
 }
 
 function labelFinding({ spec }: Pod, rejected: readonly RejectedNode[]): Finding {
