@@ -385,3 +385,13 @@ test("two tabs' drafts of one file are both kept", async ({ page, context }) => 
   await other.keyboard.press(keys.end);
   await expect.poll(() => editorLines(other)).toContain('#first');
 });
+
+test("an exam's editor shows kubectl's syntax error, and offers no fix", async ({ page }) => {
+  await page.goto('./?lang=en#exam=ckad-1&seed=7');
+  await page.getByRole('button', { name: 'Start the exam' }).click();
+  await expect.poll(() => consoleText(page)).toContain('$');
+  await startCommand(page, String.raw`printf 'a:\n\tb: 1\n' > a.yaml; vi a.yaml`);
+  await expect(page.locator('.monaco-editor.focused')).toBeVisible();
+  await expect(page.locator('.editor .slip')).toContainText('cannot start any token');
+  await expect(page.getByRole('button', { name: 'Fix', exact: true })).toBeHidden();
+});

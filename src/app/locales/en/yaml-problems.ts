@@ -4,6 +4,15 @@ import type { FieldParent, WantedValue, YamlCauses } from '../../../worker/proto
 const where = ({ field, isItem }: FieldParent): string =>
   field === '' ? 'at the top level' : `${isItem ? 'in an item of' : 'under'} \`${field}\``;
 
+const signs: Record<string, string> = {
+  ':': 'colon',
+  ',': 'comma',
+  '.': 'dot',
+  '-': 'dash',
+  '"': 'quote',
+  "'": 'quote',
+};
+
 const spaces = (count: number): string => (count === 1 ? '1 space' : `${count} spaces`);
 
 const needs = (example: string): Record<WantedValue, string> => ({
@@ -17,7 +26,7 @@ const needs = (example: string): Record<WantedValue, string> => ({
 
 export const messages: { [Key in keyof YamlCauses]: (cause: YamlCauses[Key]) => string } = {
   character: ({ found, wanted }) =>
-    `\`${found}\` is a full-width or typographic character. Write \`${wanted}\` here.`,
+    `\`${found}\` is a full-width or typographic ${signs[wanted] ?? 'character'}. Write a plain \`${wanted}\` here.`,
   unusualSpace: () =>
     'This line has a full-width, no-break or invisible space. YAML needs ordinary spaces.',
   tab: () => 'This line is indented with a tab. YAML allows only spaces.',

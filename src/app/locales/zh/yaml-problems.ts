@@ -4,6 +4,15 @@ import type { messages as english } from '../en/yaml-problems.ts';
 const where = ({ field, isItem }: FieldParent): string =>
   field === '' ? '最外层' : ` \`${field}\` ${isItem ? '的列表项里' : '下面'}`;
 
+const signs: Record<string, string> = {
+  ':': '冒号',
+  ',': '逗号',
+  '.': '句号',
+  '-': '横线或破折号',
+  '"': '引号',
+  "'": '引号',
+};
+
 const types = { number: '数字', boolean: '布尔值' };
 
 const needs = (example: string): Record<WantedValue, string> => ({
@@ -15,7 +24,8 @@ const needs = (example: string): Record<WantedValue, string> => ({
 });
 
 export const messages: typeof english = {
-  character: ({ found, wanted }) => `\`${found}\` 是全角或排版字符，这里要用半角的 \`${wanted}\`。`,
+  character: ({ found, wanted }) =>
+    `\`${found}\` 是全角${signs[wanted] ?? '字符'}，这里要用英文半角的 \`${wanted}\`。`,
   unusualSpace: () => '这一行有全角空格、不换行空格或不可见字符。YAML 只认普通的半角空格。',
   tab: () => '这一行用了制表符（Tab）缩进。YAML 只能用空格缩进。',
   codeFence: () => '这一行是 Markdown 的代码块标记，不是 YAML，请删掉。',

@@ -499,6 +499,10 @@
     --vscode-cornerRadius-medium: 7px;
     --vscode-shadow-lg: 0 12px 36px var(--shade);
   }
+  /* This row of a hover says that there is no fix, even while the Fix button offers one. */
+  .sheet :global(.monaco-hover .hover-row.status-bar) {
+    display: none;
+  }
   .sheet[hidden] {
     display: none;
   }
