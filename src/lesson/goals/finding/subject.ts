@@ -1,6 +1,7 @@
 /** Finds the object, file or field that a part of an expression reads. */
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { isComparison } from '../functions/access/index.ts';
+import { containersOf, type Workload } from '../functions/pod-spec.ts';
 import { kindOfVariable, namespaceOfVariable } from '../resources.ts';
 import type { Finding, Subject } from './finding.ts';
 import type { Binding, Frame } from './frame.ts';
@@ -214,7 +215,13 @@ function sourceOfCall(node: ASTNode, frame: Frame): Source {
   }
   const part = partsOfObjects[name];
   if (part === undefined) return {};
-  const key = keys.length > 0 || name === 'containerOf' ? `[${keys[0] ?? ''}]` : '';
+  // The name of an only container would say nothing.
+  const workload = keys.length > 0 ? (frame.valueOf(first) as Workload | undefined) : undefined;
+  const hasKey =
+    name === 'mountAt' ||
+    name === 'containerOf' ||
+    (workload?.spec && containersOf(workload).length > 1);
+  const key = hasKey ? `[${keys[0] ?? ''}]` : '';
   const isPresent = part === 'pods' && name !== 'startPodsOf';
   return { ...source, field: part + key, ...(isPresent && { isAtStart: undefined }) };
 }

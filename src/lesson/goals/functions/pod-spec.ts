@@ -8,7 +8,7 @@ import { cleanPath } from '../meaning.ts';
 import { toApiObject } from '../values.ts';
 import type { FunctionContext, LessonFunction } from './lesson-function.ts';
 
-interface Workload {
+export interface Workload {
   readonly spec: PodSpec & { readonly template?: Workload; readonly jobTemplate?: Workload };
 }
 
@@ -116,7 +116,7 @@ function podSpecOf({ spec }: Workload): PodSpec {
   return template === undefined ? spec : podSpecOf(template);
 }
 
-function containersOf(workload: Workload): Container[] {
+export function containersOf(workload: Workload): Container[] {
   const { containers = [], initContainers = [] } = podSpecOf(workload);
   return [...containers, ...initContainers];
 }
