@@ -29,7 +29,11 @@ it('the node view names the revealed system Pods, and no others', () => {
 });
 
 it('the application view draws them without the rest of their namespace', () => {
-  const { sections } = buildGraph(revealing('etcd'), { marksProblems: true, opened: new Set() });
+  const { sections } = buildGraph(revealing('etcd'), {
+    diagnoses: [],
+    allowsExtras: true,
+    opened: new Set(),
+  });
   expect(sections.map(({ namespace, nodes }) => [namespace, nodes.length])).toEqual([
     ['kube-system', 1],
   ]);

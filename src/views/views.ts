@@ -269,16 +269,3 @@ export interface ClusterPreview {
   /** The top-level Pod owners. */
   readonly owners: readonly Pick<OwnerView, 'kind' | 'name' | 'ready' | 'wanted'>[];
 }
-
-/** One of the user's objects that is not making progress. */
-export interface StuckObject extends InCluster {
-  readonly kind: string;
-  readonly namespace: string;
-  readonly name: string;
-  /** Kubernetes' reason, such as `ImagePullBackOff`, or our `NoPods`, `NoAddress`, `Finalizers`. */
-  readonly reason: string;
-  /** Kubernetes' message. May be empty. */
-  readonly message: string;
-  /** For an image that cannot be pulled: the command that creates the missing stand-ins. */
-  readonly standInCommand?: string;
-}

@@ -8,8 +8,8 @@ import { ApplicationCluster } from './cluster.ts';
 let cluster: ApplicationCluster;
 
 /** Returns the texts of the picture in a large pane, and those of the text form. */
-function texts(marksProblems: boolean): string[] {
-  const graph = cluster.graph(marksProblems);
+function texts(allowsExtras: boolean): string[] {
+  const graph = cluster.graph(allowsExtras);
   const { glyphs } = layOut(graph, {
     messages,
     fontSize: 11,

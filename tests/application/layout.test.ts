@@ -163,7 +163,10 @@ it('summarizes 1,000 Pods, and lists the failing one', () => {
   const pod = [...pods.values()].find(({ namespace }) => namespace === 'default')!;
   for (let index = 0; index < 997; index++) pods.set(`u${index}`, { ...pod, uid: `u${index}` });
   pods.set('bad', { ...pod, uid: 'bad', look: 'backoff', status: 'CrashLoopBackOff' });
-  const graph = buildGraph({ ...cluster.model, pods }, { marksProblems: true, opened: new Set() });
+  const graph = buildGraph(
+    { ...cluster.model, pods },
+    { diagnoses: [], allowsExtras: true, opened: new Set() },
+  );
   const layout = inPane(graph, 1366, 564);
   expect(textsOf(layout)).toContain('1 CrashLoopBackOff · 999 Ready');
   expect(layout.glyphs.length).toBeLessThan(100);

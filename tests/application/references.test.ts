@@ -6,6 +6,7 @@ import type { ApplicationGraph } from '../../src/scene/application/graph.ts';
 import { layOut } from '../../src/scene/application/layout.ts';
 import { outlineOf } from '../../src/scene/application/outline.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
+import { diagnose } from '../../src/views/diagnosis/diagnose.ts';
 import { ApplicationCluster } from './cluster.ts';
 
 const nodesOf = ({ sections }: ApplicationGraph) => sections.flatMap(({ nodes }) => nodes);
@@ -20,14 +21,14 @@ const edgesOf = ({ edges }: ApplicationGraph) =>
     ({ from, to, isBroken }) =>
       `${from.kind}/${from.name} ${isBroken ? 'x' : '>'} ${to.kind}/${to.name}`,
   );
-const checked = { marksProblems: true, opened: new Set<string>() };
+const checked = { diagnoses: [], allowsExtras: true, opened: new Set<string>() };
 
 let cluster: ApplicationCluster;
 let empty: ApplicationGraph;
 let working: ApplicationGraph;
 let broken: ApplicationGraph;
 
-beforeAll(() => {
+beforeAll(async () => {
   cluster = new ApplicationCluster();
   empty = cluster.graph();
   const pod = (name: string, container: object, volumes: object[] = []) =>
@@ -102,7 +103,7 @@ beforeAll(() => {
     { name: 'b', persistentVolumeClaim: { claimName: 'data' } },
   ]);
   cluster.advance(30_000);
-  working = cluster.graph();
+  working = await cluster.markedGraph();
 
   cluster.run(
     'kubectl create deployment api --image=nginx',
@@ -118,12 +119,12 @@ beforeAll(() => {
     { name: 'a', secret: { secretName: 'token' } },
     { name: 'b', persistentVolumeClaim: { claimName: 'photos' } },
   ]);
-  broken = cluster.graph();
+  broken = await cluster.markedGraph();
 });
 
-it('shows nothing of a new cluster, until a system namespace is opened', () => {
+it('shows nothing of a new cluster, until a system namespace is opened', async () => {
   expect(empty.sections).toEqual([]);
-  const opened = cluster.graph(true, ['kube-system']);
+  const opened = await cluster.markedGraph(['kube-system']);
   expect(edgesOf(opened)).toContain('Service/kube-dns > Deployment/coredns');
   expect(problemsOf(opened)).toEqual(problemsOf(broken));
 });
@@ -195,13 +196,14 @@ it('marks nothing in a picture that an earlier release stored', () => {
   expect(problemsOf(graph)).toEqual({});
 });
 
-it('marks nothing until all objects have arrived after a seek', () => {
+it('does not take an object that has not arrived after a seek for a missing one', async () => {
   cluster.run('for i in $(seq 300); do kubectl create configmap c$i; done');
   const { observer, now } = cluster.engine;
   const model = applyUpdate(emptyModel(), observer.update(now, true));
-  expect(problemsOf(buildGraph(model, checked))).toEqual({});
+  const options = { ...checked, diagnoses: await diagnose(cluster.engine) };
+  expect(problemsOf(broken)).toMatchObject(problemsOf(buildGraph(model, options)));
   applyUpdate(model, observer.update(now, false));
-  expect(problemsOf(buildGraph(model, checked))).toEqual(problemsOf(broken));
+  expect(problemsOf(buildGraph(model, options))).toEqual(problemsOf(broken));
 });
 
 it("keeps a StatefulSet's claim beside it while the Pod is gone", () => {
@@ -213,7 +215,7 @@ it("keeps a StatefulSet's claim beside it while the Pod is gone", () => {
   expect([...cluster.model.pods.values()].map(({ name }) => name)).not.toContain('web-0');
 });
 
-it("names a route's Gateway in another namespace, and why it refuses the route", () => {
+it("names a route's Gateway in another namespace, and why it refuses the route", async () => {
   const parentRef = { name: 'edge', namespace: 'default' };
   const conditions = [{ type: 'Accepted', status: 'False', reason: 'NotAllowedByListeners' }];
   cluster.apply(
@@ -225,7 +227,7 @@ it("names a route's Gateway in another namespace, and why it refuses the route",
       status: { parents: [{ parentRef, conditions }] },
     }),
   );
-  const { glyphs } = layOut(cluster.graph(), {
+  const { glyphs } = layOut(await cluster.markedGraph(), {
     width: 1006,
     height: 312,
     fontSize: 11,

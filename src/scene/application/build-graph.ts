@@ -1,5 +1,5 @@
 /** Builds the application's graph from the page's model. */
-import { type CardView, isInfrastructureNamespace } from '../../worker/protocol.ts';
+import { type CardView, type Diagnosis, isInfrastructureNamespace } from '../../worker/protocol.ts';
 import { isRevealed, type SceneModel } from '../model.ts';
 import {
   type ApplicationGraph,
@@ -15,8 +15,9 @@ import { isApiService, Links } from './links.ts';
 import { workloadNodes } from './workloads.ts';
 
 export interface GraphOptions {
-  /** False where finding a broken reference is the learner's task. */
-  readonly marksProblems: boolean;
+  /** The diagnoses whose broken references are marked. */
+  readonly diagnoses: readonly Diagnosis[];
+  readonly allowsExtras: boolean;
   /** The system's and add-ons' namespaces that are open. */
   readonly opened: ReadonlySet<string>;
 }
@@ -38,7 +39,7 @@ function columnOf({ kind, backends, selector, leadsTo }: CardView): number {
 
 export function buildGraph(
   model: SceneModel,
-  { marksProblems, opened }: GraphOptions,
+  { diagnoses, allowsExtras, opened }: GraphOptions,
 ): ApplicationGraph {
   const shown = <View extends Scope & { readonly name: string }>(
     views: ReadonlyMap<string, View>,
@@ -59,7 +60,7 @@ export function buildGraph(
       createNode(card, { kind: card.kind, column: columnOf(card), card }),
     ),
   ].sort(byName);
-  const { edges, missing } = new Links(nodes, marksProblems && model.isPartial !== true);
+  const { edges, missing } = new Links(nodes, diagnoses);
 
   const sections = new Map<string, Section>();
   function addSection({ cluster, namespace }: Scope, uid?: string): void {
@@ -75,7 +76,7 @@ export function buildGraph(
   for (const node of drawn.sort(byName)) sections.get(node.section)?.nodes.push(node);
   return {
     edges,
-    allowsExtras: marksProblems,
+    allowsExtras,
     sections: [...sections.values()].sort(
       (a, b) => rankOf(a) - rankOf(b) || (a.key < b.key ? -1 : 1),
     ),

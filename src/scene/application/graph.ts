@@ -1,5 +1,11 @@
 /** The application as a graph: objects, and the references between them. */
-import type { CardView, OwnerView, PodView, ServiceView } from '../../worker/protocol.ts';
+import type {
+  BrokenReference,
+  CardView,
+  OwnerView,
+  PodView,
+  ServiceView,
+} from '../../worker/protocol.ts';
 
 export type Labels = PodView['labels'];
 
@@ -13,21 +19,6 @@ export const COLUMN = {
   volume: 5,
   role: 6,
 } as const;
-
-/** A broken reference, with the values of both sides. */
-export interface Problem {
-  readonly type:
-    | 'selector'
-    | 'missing'
-    | 'key'
-    | 'servicePort'
-    | 'targetPort'
-    | 'portName'
-    | 'refused';
-  readonly wanted: string;
-  /** Empty if the other side has nothing to compare. */
-  readonly found: string;
-}
 
 /** The Pods of one controller. */
 export interface PodGroup {
@@ -55,7 +46,7 @@ export interface GraphNode extends Scope {
   column: number;
   /** The key of the section that it is drawn in. */
   section: string;
-  readonly problems: Problem[];
+  readonly problems: BrokenReference[];
   readonly service?: ServiceView;
   readonly card?: CardView;
   readonly owner?: OwnerView;

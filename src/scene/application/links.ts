@@ -1,8 +1,8 @@
-/** Resolves the references between the graph's nodes. */
+/** Resolves the references between the graph's nodes, and marks those that the diagnosis finds broken. */
 import {
   type CardView,
-  isInfrastructureNamespace,
-  type PodView,
+  type ChainLink,
+  type Diagnosis,
   type ServiceView,
 } from '../../worker/protocol.ts';
 import {
@@ -13,14 +13,18 @@ import {
   groupBy,
   type Labels,
   podsOf,
-  type Problem,
   type Scope,
   sectionKey,
 } from './graph.ts';
-import { backendProblems, keyProblems, selectorProblem, targetPortProblems } from './problems.ts';
 
 const idOf = (scope: Scope, reference: string): string => `${sectionKey(scope)}/${reference}`;
-const isActive = ({ look }: PodView): boolean => !/^(succeeded|failed|terminating)$/.test(look);
+
+const COLUMN_OF_MISSING: ReadonlyMap<string, number> = new Map([
+  ['Gateway', COLUMN.gateway],
+  ['Service', COLUMN.service],
+  ['Deployment', COLUMN.workload],
+  ['Role', COLUMN.role],
+]);
 
 /** Whether this is the API server's Service, which is drawn only if something refers to it. */
 export const isApiService = ({ kind, namespace, name }: GraphNode): boolean =>
@@ -32,98 +36,76 @@ export class Links {
   readonly #edges = new Map<string, GraphEdge>();
   readonly #nodes: Map<string, GraphNode>;
   readonly #workloads: Map<string, GraphNode[]>;
-  readonly #marksProblems: boolean;
 
-  constructor(nodes: readonly GraphNode[], marksProblems: boolean) {
+  constructor(nodes: readonly GraphNode[], diagnoses: readonly Diagnosis[]) {
     const workloads = nodes.filter(({ column }) => column === COLUMN.workload);
     this.#nodes = new Map(nodes.map((node) => [idOf(node, `${node.kind}/${node.name}`), node]));
     this.#workloads = groupBy(workloads, sectionKey);
-    this.#marksProblems = marksProblems;
-    const unmatched = nodes.filter(
-      (node) => node.service && !this.#linkService(node, node.service),
-    );
-    const served = new Set(this.edges.map(({ to }) => to));
-    for (const node of unmatched) this.#linkNearest(node, served);
+    for (const node of nodes) if (node.service) this.#linkService(node, node.service);
     for (const node of workloads) this.#linkWorkload(node);
     for (const node of nodes) if (node.card) this.#linkCard(node, node.card);
+    const byUid = indexByUid(diagnoses.length === 0 ? [] : nodes);
+    for (const diagnosis of diagnoses) this.#mark(diagnosis, byUid);
   }
 
   get edges(): GraphEdge[] {
     return [...this.#edges.values()];
   }
 
-  #isChecked({ namespace }: Scope): boolean {
-    return this.#marksProblems && !isInfrastructureNamespace(namespace);
-  }
-
-  #link(from: GraphNode | undefined, to: GraphNode | undefined, hasProblem = false): void {
+  #link(from: GraphNode | undefined, to: GraphNode | undefined, isBroken = false): void {
     if (from === undefined || to === undefined || from === to) return;
-    const key = `${from.key}>${to.key}`;
-    const isBroken = hasProblem || this.missing.includes(from) || this.missing.includes(to);
-    if (isBroken || !this.#edges.has(key)) this.#edges.set(key, { from, to, isBroken });
+    this.#edges.set(`${from.key}>${to.key}`, { from, to, isBroken });
   }
 
-  /** Adds problems to a node, if they are marked there. Returns whether there are any. */
-  #report(node: GraphNode, problems: readonly Problem[]): boolean {
-    if (!this.#isChecked(node)) return false;
-    for (const problem of problems)
-      if (!node.problems.some(({ wanted }) => wanted === problem.wanted))
-        node.problems.push(problem);
-    return problems.length > 0;
+  #find(scope: Scope, kind: string, name: string): GraphNode | undefined {
+    return this.#nodes.get(idOf(scope, `${kind}/${name}`));
   }
 
-  /** Returns an object's node, or else a placeholder if problems are marked. */
-  #require(scope: Scope, kind: string, name: string, column: number): GraphNode | undefined {
-    const id = idOf(scope, `${kind}/${name}`);
-    const uid = `missing/${id}`;
-    const known = this.#nodes.get(id) ?? this.#nodes.get(uid);
-    if (known !== undefined || !this.#isChecked(scope)) return known;
-    const problems: Problem[] = [{ type: 'missing', wanted: name, found: '' }];
-    const node = createNode({ ...scope, uid, name }, { kind, column, problems });
-    this.#nodes.set(uid, node);
+  #mark({ chain, reference }: Diagnosis, byUid: ReadonlyMap<string, GraphNode>): void {
+    const node = byUid.get(chain.findLast(({ uid }) => uid !== undefined)?.uid ?? '');
+    if (node === undefined || reference === undefined) return;
+    const { type, to, wanted } = reference;
+    const other = type === 'missing' ? to && this.#placeholder(node, to) : byUid.get(to?.uid ?? '');
+    const problems = (type === 'missing' || type === 'key' ? other : node)?.problems;
+    if (!problems?.some((each) => each.wanted === wanted)) problems?.push(reference);
+    if (type === 'targetPort' || type === 'portName') {
+      for (const edge of this.edges) if (edge.from === node) this.#link(node, edge.to, true);
+    } else if (other?.kind === 'Gateway') this.#link(other, node, true);
+    else this.#link(node, other, true);
+  }
+
+  /** Returns undefined if the object has been created since the diagnosis. */
+  #placeholder(
+    user: GraphNode,
+    { kind, name, namespace = user.namespace }: ChainLink,
+  ): GraphNode | undefined {
+    const scope = { cluster: user.cluster, namespace };
+    if (this.#find(scope, kind, name) !== undefined) return undefined;
+    const uid = `missing/${idOf(scope, `${kind}/${name}`)}`;
+    const known = this.missing.find(({ key }) => key === uid);
+    if (known !== undefined) return known;
+    const column = COLUMN_OF_MISSING.get(kind) ?? Math.min(user.column + 1, COLUMN.data);
+    const node = createNode({ ...scope, uid, name }, { kind, column });
     this.missing.push(node);
     return node;
   }
 
   /** Finds the workloads whose Pods or Pod template match, and has them show the selector's labels. */
-  #select(scope: Scope, selector: Labels): { workload: GraphNode; pods: PodView[] }[] {
+  #select(scope: Scope, selector: Labels): GraphNode[] {
     const pairs = Object.entries(selector);
     const matches = (labels: Labels | undefined): boolean =>
       pairs.every(([key, value]) => labels?.[key] === value);
     return (this.#workloads.get(sectionKey(scope)) ?? []).flatMap((workload) => {
-      const pods = workload.groups.flatMap((group) =>
-        group.pods.filter(({ labels }) => matches(labels)),
-      );
-      if (pods.length === 0 && !matches(templateLabels(workload, selector))) return [];
+      const hasPod = podsOf(workload).some(({ labels }) => matches(labels));
+      if (!hasPod && !matches(templateLabels(workload, selector))) return [];
       for (const [key] of pairs) workload.labelKeys.add(key);
-      return { workload, pods };
+      return workload;
     });
   }
 
-  /** Links a Service to its workloads. Returns false if its selector matches nothing. */
-  #linkService(node: GraphNode, service: ServiceView): boolean {
-    if (service.type === 'ExternalName' || Object.keys(service.selector).length === 0) return true;
-    const selected = this.#select(node, service.selector);
-    const isBroken = this.#report(
-      node,
-      targetPortProblems(
-        service,
-        selected.flatMap(({ pods }) => pods),
-      ),
-    );
-    for (const { workload } of selected) this.#link(node, workload, isBroken);
-    return selected.length > 0;
-  }
-
-  #linkNearest(node: GraphNode, served: ReadonlySet<GraphNode>): void {
-    // An earlier release's picture has no Pod templates to compare with.
-    if (node.service?.mappings === undefined) return;
-    const { problem, nearest } = selectorProblem(
-      node.service,
-      this.#workloads.get(node.section) ?? [],
-      served,
-    );
-    if (this.#report(node, [problem])) this.#link(node, nearest, true);
+  #linkService(node: GraphNode, { type, selector }: ServiceView): void {
+    if (type === 'ExternalName' || Object.keys(selector).length === 0) return;
+    for (const workload of this.#select(node, selector)) this.#link(node, workload);
   }
 
   #linkWorkload(node: GraphNode): void {
@@ -137,48 +119,21 @@ export class Links {
       for (const [id, claim] of this.#nodes)
         if (id.startsWith(prefix) && /^\d+$/.test(id.slice(prefix.length))) this.#link(node, claim);
     }
-    // A Job needs its objects only while it has Pods to run.
-    const users = [owner?.kind === 'Job' ? undefined : owner, ...pods.filter(isActive)];
-    const needs = users.flatMap((user) => user?.needs ?? []);
-    const distinct = new Map(needs.map((need) => [`${need.kind}/${need.name}/${need.key}`, need]));
-    for (const { kind, name, key } of distinct.values()) {
-      const target = this.#require(node, kind, name, COLUMN.data);
-      if (target) this.#link(node, target, this.#report(target, keyProblems(key, target.card)));
-    }
   }
 
   #linkCard(node: GraphNode, card: CardView): void {
     const { cluster } = node;
-    for (const { namespace, name } of card.gateways ?? []) {
-      const problems = (card.refusals ?? [])
-        .filter(({ gateway }) => gateway === name)
-        .map(({ reason }): Problem => ({ type: 'refused', wanted: name, found: reason }));
-      this.#link(
-        this.#require({ cluster, namespace }, 'Gateway', name, COLUMN.gateway),
-        node,
-        this.#report(node, problems),
-      );
-    }
-    for (const backend of card.backends ?? []) {
-      const target = this.#require(
-        { ...backend, cluster },
-        'Service',
-        backend.name,
-        COLUMN.service,
-      );
-      this.#link(
-        node,
-        target,
-        this.#report(node, backendProblems(card.kind, backend, target?.service)),
-      );
-    }
+    for (const { namespace, name } of card.gateways ?? [])
+      this.#link(this.#find({ cluster, namespace }, 'Gateway', name), node);
+    for (const { namespace, name } of card.backends ?? [])
+      this.#link(node, this.#find({ cluster, namespace }, 'Service', name));
     for (const { kind, name } of card.needs ?? []) {
-      const secret = this.#require(node, kind, name, COLUMN.data);
+      const secret = this.#find(node, kind, name);
       if (secret && !this.edges.some(({ to }) => to === secret)) secret.column = node.column + 1;
       this.#link(node, secret);
     }
     if (card.selector && !card.hasExpressions)
-      for (const { workload } of this.#select(node, card.selector)) this.#link(node, workload);
+      for (const workload of this.#select(node, card.selector)) this.#link(node, workload);
     for (const reference of card.leadsTo ?? []) {
       const target =
         this.#nodes.get(idOf(node, reference)) ??
@@ -188,6 +143,15 @@ export class Links {
       this.#link(node, target);
     }
   }
+}
+
+/** Maps each object's uid to the node that draws it. A workload also draws its Pods and their owners. */
+function indexByUid(nodes: readonly GraphNode[]): Map<string, GraphNode> {
+  const index = new Map(nodes.map((node) => [node.key, node]));
+  for (const node of nodes)
+    for (const { owner, pods } of node.groups)
+      for (const { uid } of owner ? [owner, ...pods] : pods) index.set(uid, node);
+  return index;
 }
 
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';

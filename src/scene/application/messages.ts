@@ -1,4 +1,4 @@
-import type { Problem } from './graph.ts';
+import type { BrokenReference } from '../../worker/protocol.ts';
 
 /** The texts that the application view's picture and text form need. */
 export interface ApplicationMessages {
@@ -18,6 +18,6 @@ export interface ApplicationMessages {
   readonly brokenTo: (objects: string) => string;
   /** For each kind of problem: one line for each side of the reference. */
   readonly problems: Readonly<
-    Record<Problem['type'], (wanted: string, found: string) => readonly string[]>
+    Record<BrokenReference['type'], (wanted: string, found: string) => readonly string[]>
   >;
 }

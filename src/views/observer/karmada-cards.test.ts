@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { DiagramHarness } from '../diagrams/testing.ts';
-import { findStuckObject } from '../queries/stuck.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
 
-it('follows a workload from Karmada to the members, and away from a lost one', () => {
+it('follows a workload from Karmada to the members, and away from a lost one', async () => {
   const world = new DiagramHarness('federation');
   const { observer } = world.engine;
   const snapshot = () => {
@@ -42,8 +42,7 @@ it('follows a workload from Karmada to the members, and away from a lost one', (
     ]),
   );
   // The Service selects no Pod in Karmada's control plane, which is normal there.
-  const clock = world.engine.epoch + world.engine.now;
-  expect(findStuckObject(observer.cluster, clock, observer.definition.clusters)).toBeUndefined();
+  expect(await diagnose(world.engine)).toEqual([]);
 
   world.give({ type: 'fault', fault: { do: 'power-off', machine: 'member2-control-plane' } });
   world.advance(60_000);

@@ -6,8 +6,8 @@ import type { RequestPathData, SchedulingData, StatechartData, ViewUpdate } from
 import { completeAt } from '../queries/console-queries.ts';
 import { followContext } from '../queries/current-context.ts';
 import { inspect } from '../queries/inspect.ts';
-import { findStuckObject } from '../queries/stuck.ts';
 import { diagnoseAddress } from '../diagnosis/diagnose-address.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
 
 let world: DiagramHarness;
 let update: ViewUpdate;
@@ -102,10 +102,10 @@ it('offers a node of the cluster whose ClusterIP was visited', async () => {
   expect(cause.instead).toBe('192.168.56.21:30080');
 });
 
-it('names the cluster of a stuck object', () => {
-  const { observer, epoch, now } = world.engine;
-  const stuck = findStuckObject(observer.cluster, epoch + now, observer.definition.clusters);
-  expect(stuck).toMatchObject({ name: 'lonely', cluster: 'member2' });
+it('names the cluster of a cause, also in its command', async () => {
+  const found = (await diagnose(world.engine)).find(({ chain }) => chain[0]?.name === 'lonely');
+  expect(found?.cluster).toBe('member2');
+  expect(found?.command).toContain('--context member2');
 });
 
 it('completes names from the cluster that the command goes to', async () => {

@@ -16,6 +16,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Caption from './Caption.svelte';
   import { consoleRowsFor } from './console-rows.ts';
+  import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
   import type { PresenterState } from './channel.ts';
   import { remoteCommandOf } from './remote.ts';
@@ -25,7 +26,10 @@
   let isFull = $state(false);
   /** The state of the presenter's page. */
   let presenter = $state.raw<PresenterState | undefined>();
-  onPresenterState((now) => (presenter = now));
+  onPresenterState((now) => {
+    presenter = now;
+    help.relayed = now.causes;
+  });
 
   $effect.pre(() => applySettings());
   $effect(() => {

@@ -4,6 +4,7 @@ import { shownFailure } from '../../workspace/browser/shown-failure.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import { panes } from '../../workspace/layout/panes.svelte.ts';
+import { help } from '../../learning/diagnosis/help.svelte.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { viewSnapshotOf } from '../../session/view-snapshot.ts';
 import { settings } from '../../state/settings.svelte.ts';
@@ -88,6 +89,7 @@ class Audience {
         isBlack,
         isAtEnd,
         hovered,
+        causes: help.causes,
         line: this.#line,
         view: shownDiagram.enlarged ? 'diagram' : view,
         diagram: shownDiagram.enlarged ?? shownDiagram.current,

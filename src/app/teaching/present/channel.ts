@@ -4,7 +4,12 @@
  * BroadcastChannel, so each can be closed, reloaded or opened by hand, and there can be several
  * projectors.
  */
-import type { AddressDiagnosis, LessonPane, UpdateMessage } from '../../../worker/protocol.ts';
+import type {
+  AddressDiagnosis,
+  LessonPane,
+  RootCause,
+  UpdateMessage,
+} from '../../../worker/protocol.ts';
 import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
 import type { RemoteCommand } from './remote.ts';
@@ -20,6 +25,8 @@ export interface PresenterState {
   readonly hovered: string | undefined;
   readonly view: LessonPane;
   readonly diagram: OpenDiagram | undefined;
+  /** The causes that the application view marks. */
+  readonly causes: readonly RootCause[];
   /** The line being typed. */
   readonly line: { readonly text: string; readonly cursor: number };
   /** The browser's "Why?". */

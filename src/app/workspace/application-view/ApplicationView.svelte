@@ -15,6 +15,7 @@
   import { outlineOf } from '../../../scene/application/outline.ts';
   import { labelKey } from '../../../scene/highlight.ts';
   import { parseTaskName } from '../../../worker/for-lessons.ts';
+  import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -71,7 +72,7 @@
   });
 
   /** False in challenges, exams and drills, and until a lesson's kind is known. */
-  const marksProblems = $derived(
+  const allowsExtras = $derived(
     [world.lessonId, world.lesson?.id].every(
       (id) =>
         id === undefined ||
@@ -94,7 +95,7 @@
       ...cued.keys.flatMap((key) => objectOf(key)?.namespace ?? []),
     ]);
     return {
-      graph: buildGraph(model, { marksProblems, opened: shown }),
+      graph: buildGraph(model, { diagnoses: help.causes, allowsExtras, opened: shown }),
       folded: foldedNamespaces(model),
       canAnimate: model.pods.size <= MANY_PODS && !isSlow(),
     };
