@@ -21,8 +21,6 @@ export interface SceneModel {
   now: number;
   /** Increases whenever anything but the clock and the flights changes. */
   version: number;
-  /** Whether some objects have not arrived yet after a reset. */
-  isPartial?: boolean;
   /** The names of the system workloads that a lesson's step is about. */
   revealed?: readonly string[] | undefined;
   readonly machines: Map<string, MachineView>;
@@ -67,7 +65,6 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   const touched =
     revealed?.join() !== model.revealed?.join() ||
     update.reset ||
-    model.isPartial === true ||
     (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
     (update.hollowNodes ?? update.podChanges ?? update.hasOtherWrites) !== undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
@@ -75,7 +72,6 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
     update.ticks.some((tick) => tick.kind === 'input');
   model.now = update.now;
   model.revealed = revealed;
-  model.isPartial = update.isPartial === true;
   for (const uid of update.removed) remove(model, uid);
   for (const machine of update.machines) model.machines.set(machine.name, machine);
   for (const node of update.hollowNodes ?? []) model.hollowNodes.set(node.name, node);

@@ -193,8 +193,6 @@ export interface Tick {
 export interface ViewUpdate {
   readonly now: number;
   readonly reset: boolean;
-  /** Set until all objects have been sent after a reset. */
-  readonly isPartial?: true;
   readonly machines: readonly MachineView[];
   /** Absent when there are none. */
   readonly hollowNodes?: readonly HollowNodeView[];

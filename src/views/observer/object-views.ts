@@ -21,7 +21,6 @@ export class ObjectViews {
   private readonly endpoints = new ServiceSlices();
   private readonly changed = new Set<string>();
   private readonly removed = new Set<string>();
-  private isPartial = false;
 
   /** @param openedAt the calendar time at which the world opens. */
   constructor(state: ClusterState, openedAt: number, podViewOf: (pod: Pod) => PodView) {
@@ -51,7 +50,7 @@ export class ObjectViews {
   /** Returns the next changed objects. `reset` marks all as changed first. */
   update(
     reset: boolean,
-  ): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed' | 'isPartial'> {
+  ): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed'> {
     if (reset) {
       // Use creation order, whichever objects changed since the last update.
       this.changed.clear();
@@ -78,14 +77,12 @@ export class ObjectViews {
     }
     const removed = reset ? [] : [...this.removed];
     this.removed.clear();
-    this.isPartial = (reset || this.isPartial) && this.hasChanges;
     return {
       pods,
       owners,
       services,
       ...(cards.length === 0 ? {} : { cards }),
       removed,
-      ...(this.isPartial && { isPartial: true }),
     };
   }
 
