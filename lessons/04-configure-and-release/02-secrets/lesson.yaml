@@ -46,6 +46,7 @@ steps:
     quiz: {id: who-can-read, type: multi, options: [reader, pod-creator, thief], answer: [reader, pod-creator]}
     wait: 5s
   - id: repair-a-manifest
+    diagnosis: on-request
     setup: {files: [client.yaml]}
     open: client.yaml
     goals:

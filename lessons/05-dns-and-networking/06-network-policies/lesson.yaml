@@ -43,6 +43,7 @@ steps:
       - {id: wait-then-repeat}
     wait: 10s
   - id: allow-the-frontend
+    diagnosis: on-request
     setup: {files: [allow-frontend.yaml]}
     open: allow-frontend.yaml
     diagram: {show: request-path, of: svc/api}

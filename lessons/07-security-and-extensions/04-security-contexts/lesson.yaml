@@ -28,6 +28,7 @@ steps:
       - {id: below-the-command}
     wait: 10s
   - id: add-a-capability
+    diagnosis: on-request
     setup: {apply: [uploads.yaml], until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "uploads" && c.restartCount > 0))'}
     open: uploads.yaml
     goals:

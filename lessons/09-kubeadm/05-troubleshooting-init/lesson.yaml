@@ -55,6 +55,7 @@ steps:
       - {id: four-minutes}
     wait: 10s
   - id: ask-the-kubelet
+    diagnosis: on-request
     goals:
       - {id: kubelet-lives, cel: '"kubelet" in box.daemons && "kube-apiserver" in box.daemons'}
       - {id: init-is-through, cel: '"addon" in box.kubeadm.done'}

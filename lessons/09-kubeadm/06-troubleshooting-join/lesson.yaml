@@ -57,6 +57,7 @@ steps:
       - {id: one-each}
     wait: 15s
   - id: follow-the-trail
+    diagnosis: on-request
     goals:
       - id: it-runs-there
         cel: 'pods.exists(p, p.spec.nodeName == "worker-2" && p.status.containerStatuses.exists(c, c.ready))'

@@ -20,6 +20,7 @@ names:
   manifest: 'machines["control-plane"].files["/etc/kubernetes/manifests/kube-apiserver.yaml"]'
 steps:
   - id: scale-up
+    diagnosis: on-request
     predict:
       id: result
       done: 'deploy["web"].spec.replicas != 2'
@@ -35,6 +36,7 @@ steps:
       - {id: run-both}
     wait: 5s
   - id: controller-manager
+    diagnosis: on-request
     goals:
       - {id: three-ready, cel: 'deploy["web"].status.readyReplicas == 3 && "kube-controller-manager" in host.daemons'}
     hints:
@@ -45,6 +47,7 @@ steps:
       - {id: mirror-pod, when: 'typed.exists(t, t.matches("kubectl.*(edit|delete) .*kube-controller-manager"))'}
     wait: 40s
   - id: pending-pod
+    diagnosis: on-request
     setup:
       run:
         - 'ssh control-plane "sed -i ''s/^ *- --leader-elect/   - --leader-elect/'' /etc/kubernetes/manifests/kube-scheduler.yaml"; sleep 22'
@@ -57,6 +60,7 @@ steps:
       - {id: count-the-spaces}
     wait: 40s
   - id: node-not-ready
+    diagnosis: on-request
     setup:
       run:
         - 'ssh worker-1 "sed -i s/:6443/:6444/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet"'
