@@ -63,11 +63,6 @@ export interface PodView extends InCluster {
   readonly grace?: Wait;
   /** The ConfigMaps, Secrets, claims and ServiceAccount that it uses, as in `ConfigMap/web`. */
   readonly uses?: readonly string[];
-  /** The references in `uses` that are not optional. */
-  readonly needs?: readonly Requirement[];
-  readonly namedPorts?: readonly { readonly name: string; readonly port: number }[];
-  /** The TCP ports that its processes listen on. Absent if none was opened in its own network. */
-  readonly listening?: readonly number[];
   readonly createdAt: number;
 }
 
@@ -90,7 +85,6 @@ export interface OwnerView extends InCluster {
   /** For a ReplicaSet: its revision. The highest is the Deployment's desired version. */
   readonly revision?: number;
   readonly uses?: PodView['uses'];
-  readonly needs?: PodView['needs'];
   /** The labels of its Pod template. */
   readonly podLabels?: PodView['labels'];
   /** For a StatefulSet: the names of its volume claim templates. */
@@ -139,8 +133,6 @@ export interface CardView extends InCluster {
   /** For an Ingress, a Gateway or a route: its Services, parent Gateways and TLS Secrets. */
   readonly backends?: readonly BackendView[];
   readonly gateways?: readonly NamespacedName[];
-  /** For a route: the Gateways that refuse it or its backends, with the reason in its status. */
-  readonly refusals?: readonly { readonly gateway: string; readonly reason: string }[];
   readonly needs?: readonly Requirement[];
   /** Set for Karmada's Cluster. */
   readonly member?: MemberState;

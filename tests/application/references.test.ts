@@ -23,6 +23,8 @@ const edgesOf = ({ edges }: ApplicationGraph) =>
   );
 const checked = { diagnoses: [], allowsExtras: true, opened: new Set<string>() };
 
+const gateway = 'gateway.networking.k8s.io';
+
 let cluster: ApplicationCluster;
 let empty: ApplicationGraph;
 let working: ApplicationGraph;
@@ -37,29 +39,9 @@ beforeAll(async () => {
     name,
     valueFrom: { configMapKeyRef: { name: 'conf', key: name, optional } },
   });
-  const gateway = 'gateway.networking.k8s.io';
-  for (const kind of ['Gateway', 'HTTPRoute']) {
-    const plural = `${kind.toLowerCase()}s`;
-    const schema = {
-      openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
-    };
-    cluster.apply(
-      JSON.stringify({
-        apiVersion: 'apiextensions.k8s.io/v1',
-        kind: 'CustomResourceDefinition',
-        metadata: {
-          name: `${plural}.${gateway}`,
-          annotations: { 'api-approved.kubernetes.io': 'unapproved' },
-        },
-        spec: {
-          group: gateway,
-          scope: 'Namespaced',
-          names: { kind, plural },
-          versions: [{ name: 'v1', served: true, storage: true, schema }],
-        },
-      }),
-    );
-  }
+  cluster.run(
+    'kubectl apply -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.3.0/standard-install.yaml; sleep 2',
+  );
   const route = (name: string, parent: string, port: number) =>
     cluster.create(
       'HTTPRoute',
@@ -80,11 +62,10 @@ beforeAll(async () => {
     'kubectl create configmap conf --from-literal=A=1',
   );
   cluster.create('Service', 'manual', { ports: [{ port: 80 }] });
-  cluster.create('Gateway', 'edge', {}, `${gateway}/v1`);
   cluster.create(
-    'HTTPRoute',
-    'odd',
-    { parentRefs: null, rules: [7, null], hostnames: {} },
+    'Gateway',
+    'edge',
+    { gatewayClassName: 'nginx', listeners: [{ name: 'http', port: 80, protocol: 'HTTP' }] },
     `${gateway}/v1`,
   );
   route('site', 'edge', 81);
@@ -131,9 +112,7 @@ it('shows nothing of a new cluster, until a system namespace is opened', async (
 
 it('links references that work, and marks none of them', () => {
   expect(problemsOf(working)).toEqual({});
-  expect(nodesOf(working).map(({ name }) => name)).toEqual(
-    expect.arrayContaining(['manual', 'odd']),
-  );
+  expect(nodesOf(working).map(({ name }) => name)).toContain('manual');
   expect(edgesOf(working).sort()).toEqual([
     'Gateway/edge > HTTPRoute/site',
     'HTTPRoute/site > Service/web',
@@ -185,15 +164,14 @@ it('gives nothing away where the learner must find the problem', () => {
   expect(outlineOf(graph, messages).filter(({ problem }) => problem)).toEqual([]);
 });
 
-it('marks nothing in a picture that an earlier release stored', () => {
-  const newer = /^(cards|needs|mappings|podLabels|listening|namedPorts|externalName)$/;
+it('links the objects of a picture that an earlier release stored', () => {
+  const newer = /^(cards|needs|mappings|podLabels|externalName)$/;
   const stored = JSON.stringify(
     cluster.engine.observer.update(cluster.engine.now, true),
     (key, value) => (newer.test(key) ? undefined : value),
   );
   const graph = buildGraph(applyUpdate(emptyModel(), JSON.parse(stored)), checked);
   expect(edgesOf(graph)).toContain('Service/web > Deployment/web');
-  expect(problemsOf(graph)).toEqual({});
 });
 
 it('does not take an object that has not arrived after a seek for a missing one', async () => {
@@ -217,14 +195,12 @@ it("keeps a StatefulSet's claim beside it while the Pod is gone", () => {
 
 it("names a route's Gateway in another namespace, and why it refuses the route", async () => {
   const parentRef = { name: 'edge', namespace: 'default' };
-  const conditions = [{ type: 'Accepted', status: 'False', reason: 'NotAllowedByListeners' }];
   cluster.apply(
     JSON.stringify({
       apiVersion: 'gateway.networking.k8s.io/v1',
       kind: 'HTTPRoute',
       metadata: { name: 'blog', namespace: 'other' },
       spec: { parentRefs: [parentRef] },
-      status: { parents: [{ parentRef, conditions }] },
     }),
   );
   const { glyphs } = layOut(await cluster.markedGraph(), {
@@ -253,4 +229,35 @@ it('resolves references within one cluster', () => {
   const { sections, edges } = two.graph();
   expect(sections.map((section) => section.cluster)).toEqual(['member1', 'member2']);
   expect(edges).toEqual([]);
+});
+
+it("draws a route of any shape, as a user's own definition allows", async () => {
+  const own = new ApplicationCluster();
+  const schema = {
+    openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+  };
+  own.apply(
+    JSON.stringify({
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: {
+        name: `httproutes.${gateway}`,
+        annotations: { 'api-approved.kubernetes.io': 'unapproved' },
+      },
+      spec: {
+        group: gateway,
+        scope: 'Namespaced',
+        names: { kind: 'HTTPRoute', plural: 'httproutes' },
+        versions: [{ name: 'v1', served: true, storage: true, schema }],
+      },
+    }),
+  );
+  own.advance(2000);
+  own.create(
+    'HTTPRoute',
+    'odd',
+    { parentRefs: null, rules: [7, null], hostnames: {} },
+    `${gateway}/v1`,
+  );
+  expect(nodesOf(await own.markedGraph())).toMatchObject([{ name: 'odd', problems: [] }]);
 });

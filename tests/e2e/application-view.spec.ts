@@ -96,11 +96,18 @@ test('Pods start from their place in the other view', async ({ page }) => {
   }
 });
 
-test('a challenge does not mark broken references', async ({ page }) => {
+test('a challenge marks a broken reference only on request', async ({ page }) => {
   await openLesson(page, 'site-answers-503');
   await openTab(page, 'Application');
   await run(page, 'kubectl create service clusterip lonely --tcp=80');
   await expect(viewOf(page).locator('[data-shape=service]', { hasText: 'lonely' })).toBeVisible();
   await expect(viewOf(page).locator('[data-broken], [data-type=broken]')).toHaveCount(0);
   expect(await savedSvg(page)).not.toMatch(/Selector needs|Broken/);
+
+  await viewOf(page).locator('[data-shape=service]', { hasText: 'lonely' }).click();
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await inspector.getByRole('button', { name: 'Diagnose (counts as a hint)' }).click();
+  await expect(inspector).toContainText('app=lonely');
+  await expect(viewOf(page)).toContainText('Selector needs app=lonely');
+  await expect(viewOf(page)).not.toContainText('Sends to');
 });

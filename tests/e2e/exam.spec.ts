@@ -37,6 +37,7 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await expect(page.getByRole('heading', { name: 'Protect a database password' })).toBeVisible();
   await expectConsole('$');
   await run(page, 'echo second task');
+  await run(page, 'Kubectl get pods');
   await expectConsole('\nsecond task');
   expect(await consoleText(page)).not.toContain('ssh control-plane');
   await button('All tasks').focus();
@@ -44,6 +45,8 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await page.keyboard.press('Shift+F8');
   const { violations } = await new AxeBuilder({ page }).setLegacyMode().analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);
+
+  await expect(page.locator('.command-note, .diagnose, .diagnosis')).toHaveCount(0);
 
   // The page comes back 110 minutes later.
   await page.addInitScript(() => {

@@ -7,6 +7,7 @@ import {
   advanceUntil,
   collectErrors,
   openHeld,
+  openLesson,
   openPage,
   readyPods,
   run,
@@ -22,7 +23,7 @@ test('the panel explains a stuck object and suggests a command; a rollout marks 
   await advanceToCount(page, readyPods(page, 'web'), 4);
   await run(page, 'kubectl set image deployment/web nginx=nginx:1.277');
   await advance(page, 15_000);
-  await advanceUntil(page, reader.filter({ hasText: 'its image cannot be pulled' }));
+  await advanceUntil(page, reader.locator('.diagnosis', { hasText: '1.277' }));
   await expect(reader.getByRole('button', { name: 'kubectl describe pod web-' })).toBeVisible();
   await expect(page.locator('g.version[data-new]')).toHaveText(['1.277', '1.277']);
   await expect(page.locator('g.version:not([data-new])')).toHaveText(['1.27', '1.27', '1.27']);
@@ -39,8 +40,24 @@ test('the panel explains a stuck object and suggests a command; a rollout marks 
   await guess(page);
   await run(page, 'kubectl create service clusterip shop --tcp=80');
   await advance(page, 10_000);
-  await advanceUntil(page, reader.filter({ hasText: 'Service shop has no endpoints' }));
+  await advanceUntil(page, reader.locator('.diagnosis', { hasText: 'app=shop' }));
+  await run(page, 'kubectl run shop --image=nginx --labels=app=shop');
+  await expect(reader.locator('.diagnosis')).toHaveCount(0);
   expect(errors).toEqual([]);
+});
+
+test('a challenge names its cause only on request, and counts that as a hint', async ({ page }) => {
+  await openLesson(page, 'the-morning-after');
+  await run(page, 'kubectl get pods; sleep 20');
+  const reader = page.getByRole('region', { name: 'Lesson' });
+  const diagnosis = reader.locator('.diagnosis');
+  await expect(diagnosis).toHaveCount(0);
+  await reader.getByRole('button', { name: 'Diagnose' }).click();
+  await expect(diagnosis).toContainText('cordon');
+  await run(page, 'kubectl uncordon worker-1');
+  await expect(diagnosis).toHaveCount(0);
+  await run(page, 'kubectl uncordon worker-2');
+  await advanceUntil(page, reader.getByText('You used 1 hint.'));
 });
 
 test('an idle page pauses, and says so when the user returns', async ({ page }) => {

@@ -216,7 +216,7 @@ test('a new step opens at its task, also with a note about a stuck object', asyn
   await openLesson(page, 'helm');
   await run(page, 'helm repo add bitnami https://charts.bitnami.com/bitnami');
   await run(page, 'helm install web bitnami/nginx');
-  const note = inPanel(page, '.lesson-note.stuck').filter({ hasText: 'load balancer' });
+  const note = inPanel(page, '.lesson-note.cause').filter({ hasText: 'load balancer' });
   await advanceUntil(page, note);
   await inPanel(page, '.goals input').fill('1.29.0');
   await page.keyboard.press('Enter');

@@ -42,7 +42,7 @@ export interface BrokenReference {
   readonly found: string;
 }
 
-/** What a rule reports about one object. */
+/** A rule's report about one object. */
 export interface Finding {
   readonly cause: Cause;
   /** A read-only command that reveals the cause on a real cluster, without `--context`. */

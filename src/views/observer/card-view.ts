@@ -24,7 +24,7 @@ import type {
 import { type CardView, isInfrastructureNamespace, type PodView } from '../views.ts';
 import { isReleaseSecret } from './activity/helm-releases.ts';
 import { karmadaFacts } from './karmada-cards.ts';
-import { requirementsOf, routingOf } from './references.ts';
+import { routingOf } from './references.ts';
 
 /** Kinds that get no card: internal ones, and those with their own shape in the cluster view. */
 const hiddenKinds = new RegExp(
@@ -141,9 +141,9 @@ export function cardView(object: ApiObject): CardView {
 }
 
 /** Returns the references of a Pod's or a workload's view. System namespaces have no cards to use. */
-export const usesOf = (pod: Pod, namespace = ''): Pick<PodView, 'uses' | 'needs'> =>
+export const usesOf = (pod: Pod, namespace = ''): Pick<PodView, 'uses'> =>
   !systemNamespaces.test(namespace) && mayReferenceObjects(pod)
-    ? { uses: referencesOfPod(pod), needs: requirementsOf(pod) }
+    ? { uses: referencesOfPod(pod) }
     : {};
 
 /** Whether a Pod has environment variables, its own ServiceAccount, or volumes other than its token. */

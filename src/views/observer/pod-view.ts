@@ -3,7 +3,6 @@ import type { Container, ContainerStatus, Pod } from '../../api/types.gen.ts';
 import { isPodFinished, isPodReady } from '../../api/kinds/pod/queries.ts';
 import { podSummary } from '../../api/kinds/pod/status-text.ts';
 import { usesOf } from './card-view.ts';
-import { namedPortsOf } from './references.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ContainerView, DisplayState, PodView, Wait } from '../views.ts';
 
@@ -67,8 +66,6 @@ export function podView(pod: Pod, context: PodViewContext): PodView {
     containers: own,
     ...graceOf(pod, context.epoch),
     ...usesOf(pod, pod.metadata.namespace),
-    ...namedPortsOf(pod),
-    ...(context.runtime?.listening && { listening: context.runtime.listening }),
     createdAt: (parseTime(metadata.creationTimestamp) ?? context.epoch) - context.epoch,
   };
 }

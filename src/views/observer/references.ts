@@ -1,7 +1,7 @@
-/** Reads the references that the application view draws and checks. */
+/** Reads the references that the application view draws. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Container, Ingress, IngressBackend, Pod, Volume } from '../../api/types.gen.ts';
-import type { BackendView, CardView, PodView, Requirement } from '../views.ts';
+import type { BackendView, CardView, Requirement } from '../views.ts';
 
 interface Source {
   readonly name?: string | undefined;
@@ -55,13 +55,7 @@ export const requirementsOf = (pod: Pod): Requirement[] =>
     ...containersOf(pod).flatMap(requiredByEnvironment),
   ].filter(({ name }) => name !== 'kube-root-ca.crt');
 
-export function namedPortsOf(pod: Pod): Pick<PodView, 'namedPorts'> {
-  const named = containersOf(pod).flatMap(({ ports = [] }) => ports.filter(({ name }) => name));
-  if (named.length === 0) return {};
-  return { namedPorts: named.map(({ name = '', containerPort: port }) => ({ name, port })) };
-}
-
-type Routing = Pick<CardView, 'backends' | 'gateways' | 'needs' | 'refusals'>;
+type Routing = Pick<CardView, 'backends' | 'gateways' | 'needs'>;
 
 /** Returns the references of an Ingress, a Gateway or a route. Other objects have none. */
 export function routingOf(object: ApiObject): Routing {
@@ -70,10 +64,7 @@ export function routingOf(object: ApiObject): Routing {
     return ingressRouting(object as Ingress);
   if (!apiVersion.startsWith('gateway.networking.k8s.io/') || !/^Gateway$|Route$/.test(kind))
     return {};
-  return {
-    ...gatewayRouting(fieldOf(object, 'spec'), metadata.namespace ?? ''),
-    refusals: refusalsIn(fieldOf(object, 'status')),
-  };
+  return gatewayRouting(fieldOf(object, 'spec'), metadata.namespace ?? '');
 }
 
 function ingressRouting({ spec, metadata: { namespace = '' } }: Ingress): Routing {
@@ -101,17 +92,6 @@ function weightOf(backend: unknown): number {
   const weight = fieldOf(backend, 'weight');
   return typeof weight === 'number' ? weight : 1;
 }
-
-const refusalsIn = (status: unknown): NonNullable<CardView['refusals']> =>
-  listOf(status, 'parents').flatMap((parent) =>
-    listOf(parent, 'conditions')
-      .map((condition) => textOr(fieldOf(condition, 'reason'), ''))
-      .filter((reason) => /^(NotAllowedByListeners|NoMatching\w+|RefNotPermitted)$/.test(reason))
-      .map((reason) => ({
-        reason,
-        gateway: textOr(fieldOf(fieldOf(parent, 'parentRef'), 'name'), ''),
-      })),
-  );
 
 function gatewayRouting(spec: unknown, namespace: string): Routing {
   const referencesIn = (
