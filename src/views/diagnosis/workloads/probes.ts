@@ -86,9 +86,10 @@ function checkProbe(container: PodContainer, type: ProbeType, examination: Exami
       status: code,
     });
   const message = quoteOutput(output, pod, examination);
-  // A probe that calls another server fails for a cause outside this Pod.
-  if (/\b(curl|wget|nc|nslookup|kubectl) /.test(exec?.command?.join(' ') ?? ''))
-    return unknownCause(pod, message);
+  const command = exec?.command?.join(' ') ?? '';
+  // The cause is outside this Pod. A server that refuses connections has its own diagnosis.
+  if (/\b(curl|wget|nc|nslookup|kubectl) /.test(command) && !/localhost|127\.0/.test(command))
+    return output.includes('refused') ? [] : unknownCause(pod, message);
   return described(pod, { is: 'probeFails', ...values, message });
 }
 
