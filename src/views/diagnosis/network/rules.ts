@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../../api/object.ts';
 import type { Examination, Rule, Rules } from '../examination.ts';
 import { examineClientPod } from './client-pod.ts';
-import { checkDnsService } from './dns.ts';
+import { checkDnsService, examineDnsDeployment } from './dns.ts';
 import { examineGateway, examineRoute } from './gateway.ts';
 import { examineIngress } from './ingress.ts';
 import { isBuiltIn } from './objects.ts';
@@ -37,6 +37,7 @@ const builtIn = <T extends ApiObject>(rule: Rule<T>): Rule<T> =>
 
 export const networkRules: Rules = {
   kinds: {
+    Deployment: builtIn(examineDnsDeployment),
     Gateway: inUse(examineGateway),
     GRPCRoute: inUse(examineRoute),
     HTTPRoute: inUse(examineRoute),

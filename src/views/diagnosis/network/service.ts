@@ -2,7 +2,7 @@
 import { gatewayLabel } from '../../../addons/gateway/provisioner.ts';
 import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import { formatLabels } from '../../../api/selectors.ts';
-import type { Deployment, Service, ServicePort } from '../../../api/types.gen.ts';
+import type { Service, ServicePort } from '../../../api/types.gen.ts';
 import { hasSelector } from '../../../k8s/controllers/endpoints/backends.ts';
 import { hasReadyEndpoints } from '../../diagrams/request-path/services.ts';
 import { isInfrastructureNamespace } from '../../reference-views.ts';
@@ -14,7 +14,7 @@ import {
   linkTo,
   namespaceFlag,
 } from '../examination.ts';
-import { followFirst, listOf, via } from './findings.ts';
+import { followFirst, listOf } from './findings.ts';
 import { checkKubeProxy } from './kube-proxy.ts';
 import { checkLoadBalancer } from './load-balancer.ts';
 import { findService, nameOf, selectedPods, workloadOf } from './objects.ts';
@@ -23,6 +23,11 @@ import { explainSelector, selectedSources } from './selector.ts';
 
 export const dnsService = (examination: Examination): Service | undefined =>
   findService(examination, 'kube-dns', 'kube-system');
+
+export const dnsWithoutPods = (isScaledToZero: boolean): Finding => ({
+  cause: { is: 'dnsWithoutPods', isScaledToZero },
+  command: 'kubectl get deployments -n kube-system',
+});
 
 export async function examineService(
   service: Service,
@@ -74,12 +79,8 @@ export async function checkBackends(
 
 async function explainNoPods(service: Service, examination: Examination): Promise<Findings> {
   const owners = selectedSources(service, examination).map(({ owner }) => owner);
-  const isStopped = owners.every((owner) => (owner as Deployment).spec.replicas === 0);
-  if (isStopped && service === examination.once(dnsService)) {
-    const cause = { is: 'dnsWithoutPods', isScaledToZero: owners.length > 0 } as const;
-    const found = [{ cause, command: 'kubectl get deployments -n kube-system' }];
-    return owners[0] ? via(owners[0], found) : found;
-  }
+  if (owners.length === 0 && service === examination.once(dnsService))
+    return [dnsWithoutPods(false)];
   return owners.length > 0
     ? followFirst(owners, examination)
     : [explainSelector(service, examination)];
