@@ -11,7 +11,9 @@
   const words = $derived(diagnosisMessages.current);
   const isHint = $derived(help.level === 'on-request');
 
-  async function ask(): Promise<void> {
+  async function ask({ detail }: MouseEvent): Promise<void> {
+    // A double click must not reveal two causes.
+    if (detail > 1) return;
     await help.requestDiagnosis(subject);
     await tick();
     if (isInFoot) reveal(document.querySelector('.lesson-note.cause'));
@@ -23,7 +25,7 @@
     class="button diagnose"
     class:framed={!isInFoot}
     title={isHint && isInFoot ? words.diagnoseAsHint : words.diagnoseAbout}
-    onclick={() => void ask()}
+    onclick={(event) => void ask(event)}
   >
     {isHint && !isInFoot ? words.diagnoseAsHint : words.diagnose}
   </button>

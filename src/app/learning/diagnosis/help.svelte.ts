@@ -15,7 +15,7 @@ const CLUSTER = '';
 const about = (causes: readonly RootCause[], subject: string): readonly RootCause[] =>
   subject === CLUSTER ? causes : causes.filter(({ affects }) => affects.includes(subject));
 
-/** Identifies what a request reveals: the first cause, or that the subject has none. */
+/** Identifies what a first request reveals: the first cause, or that the subject has none. */
 const answerId = (causes: readonly RootCause[], subject: string): string =>
   about(causes, subject)[0]?.id ?? `none/${subject}`;
 
@@ -44,14 +44,16 @@ class Help {
     return helpLevelIn(open, view);
   });
 
-  /** The causes that may be shown. A request reveals one, so a task's second problem stays hidden. */
+  /** The causes that may be shown, the last requested first. A task's second problem needs a second request. */
   readonly causes = $derived.by((): readonly RootCause[] => {
     if (isAudience()) return this.relayed;
     const isAutomatic = this.level === 'automatic';
     if (this.level === 'none' || (!isAutomatic && lesson.diagnoses.length === 0)) return [];
-    return (rootCauses.current ?? []).filter(
-      ({ id, mayBeIntended }) => lesson.diagnoses.includes(id) || (isAutomatic && !mayBeIntended),
-    );
+    return (rootCauses.current ?? [])
+      .filter(
+        ({ id, mayBeIntended }) => lesson.diagnoses.includes(id) || (isAutomatic && !mayBeIntended),
+      )
+      .sort((a, b) => lesson.diagnoses.indexOf(b.id) - lesson.diagnoses.indexOf(a.id));
   });
 
   /** Whether other help may reveal the cluster's state, such as why a page does not load. */
@@ -75,10 +77,13 @@ class Help {
     return causes !== undefined && lesson.diagnoses.includes(answerId(causes, subject));
   }
 
+  /** Reveals a subject's next cause. */
   async requestDiagnosis(subject = CLUSTER): Promise<void> {
     const causes = this.level === 'none' ? undefined : await rootCauses.refresh();
     this.#inputBeforeRequest = timeOfLastInput();
-    if (causes !== undefined) lesson.addDiagnosis(answerId(causes, subject));
+    if (causes === undefined) return;
+    const next = about(causes, subject).find(({ id }) => !lesson.diagnoses.includes(id));
+    lesson.addDiagnosis(next?.id ?? answerId(causes, subject));
   }
 }
 

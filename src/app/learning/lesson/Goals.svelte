@@ -104,7 +104,8 @@
     display: flex;
     flex: none;
     flex-direction: column;
-    max-height: 33cqh;
+    /* In a low panel, some lines of the task stay visible. */
+    max-height: min(33cqh, max(56px, 100cqh - 180px));
     padding: 2px var(--inset) 0;
     border-top: 1px solid var(--hairline);
     background: var(--sunken);
