@@ -151,7 +151,7 @@ async function check(
   const onVerdict = (id: string, verdict: TimedVerdict): void => {
     isPassing &&= verdict.problems.length === 0;
     if (isRestoreOnly && verdict.problems.length === 0)
-      console.log(`${id} has no dead end, ${verdict.seconds.toFixed(1)} s`);
+      console.log(`${id} ${deadEndVerdict(folder, id)}, ${verdict.seconds.toFixed(1)} s`);
     else printVerdict(folder, id, verdict, port, step);
   };
   const options = {
@@ -168,6 +168,11 @@ async function check(
     isPassing = false;
   }
   return isPassing ? 0 : 1;
+}
+
+function deadEndVerdict(folder: string, id: string): string {
+  const { kind } = loadLesson(folder, id).lesson;
+  return kind === 'demo' || kind === 'sandbox' ? `is skipped as a ${kind}` : 'has no dead end';
 }
 
 /** Throws if a lesson lacks the step that `--step` names. */
