@@ -17,7 +17,7 @@ import { shell } from '../../workspace/console/console.svelte.ts';
 import { clearPromptBlocker } from '../../workspace/console/prompt-blocker.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';
-import { sleep, performAction, typeLines, waitUntil } from './perform.ts';
+import { sleep, performAction, typeLines, untilOpen, waitUntil } from './perform.ts';
 import { fetchSolutions, restore } from '../restore/restore.svelte.ts';
 import { withTimeLimit } from './time-limit.ts';
 
@@ -71,6 +71,7 @@ class Demonstration {
 
   /** Switches to a branch for the step's next solution. Returns its actions, unless that was cancelled. */
   async #begin(lessonId: string): Promise<readonly LearnerAction[] | undefined> {
+    await untilOpen();
     const { step = '', isShown, earned } = world.lesson ?? {};
     const solutions = await fetchSolutions();
     if (solutions === undefined) return undefined;
@@ -142,6 +143,9 @@ class Demonstration {
     this.#number += 1;
     this.isRunning = false;
     shell.cancelWaiting();
+    await untilOpen();
+    // A second click must not switch branches again.
+    if (world.lesson?.isShown !== true) return;
     const { playback } = world;
     const [, ...others] = playback.branches;
     // After a reload, return to the branch that was left last. Earlier releases kept no such order.

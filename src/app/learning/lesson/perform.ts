@@ -103,3 +103,6 @@ export const sleep = (ms: number): Promise<void> =>
 export async function waitUntil(condition: () => boolean): Promise<void> {
   while (!condition()) await sleep(POLL_MS);
 }
+
+/** Waits for the session. After a reload, the page first shows a snapshot, whose branches have other ids. */
+export const untilOpen = (): Promise<void> => waitUntil(() => world.isOpen && !world.isOpening);

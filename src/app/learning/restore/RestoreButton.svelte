@@ -5,7 +5,7 @@
   import { restore } from './restore.svelte.ts';
 </script>
 
-<button disabled={lesson.isInPast || lesson.isPreparing} onclick={() => restore.ask()}>
+<button disabled={lesson.isInPast || lesson.isPreparing} onclick={() => void restore.ask()}>
   {messages.current.title}
 </button>
 
@@ -22,8 +22,7 @@
     outline-offset: -2px;
   }
   :global(.foot) > button {
-    flex: 0 1 124px;
-    min-width: 104px;
+    width: 122px;
     padding: 0 2px;
     text-underline-offset: 1px;
   }

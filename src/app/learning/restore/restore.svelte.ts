@@ -6,6 +6,7 @@ import { shell } from '../../workspace/console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { messages as lessonMessages } from '../lesson/messages.ts';
 import { messages } from './messages.ts';
+import { untilOpen } from '../lesson/perform.ts';
 
 /** Real ms between two questions for the progress. */
 const POLL_MS = 200;
@@ -34,7 +35,8 @@ class Restore {
     return this.#last?.branch === world.playback.branch ? this.#last.copies : [];
   }
 
-  ask(): void {
+  async ask(): Promise<void> {
+    await untilOpen();
     this.phase ??= 'asking';
   }
 
