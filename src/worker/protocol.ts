@@ -169,8 +169,8 @@ export interface RestoreRequest {
   /** The solutions to try for the earlier steps, in order. */
   readonly solutions: Solutions;
   readonly waits: LessonModule['waits'];
-  /** Starts a demonstration, which has only the lesson's files. */
-  readonly isShown?: boolean;
+  /** Starts a demonstration of the solution with this index. It has only the lesson's files. */
+  readonly shown?: number | undefined;
 }
 
 export type RestoreOutcome =

@@ -198,7 +198,7 @@ class World {
   }
 
   async restoreStep(request: RestoreRequest): Promise<RestoreOutcome> {
-    if (!request.isShown) this.restores += 1;
+    if (request.shown === undefined) this.restores += 1;
     const outcome = await this.director?.restoreStep(request);
     showInAddress(this.lessonId);
     void this.sessions.saveNow();

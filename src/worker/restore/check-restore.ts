@@ -50,7 +50,7 @@ class RestoreCheck {
   /** Plays a learner who breaks the cluster in every step, and then solves it on a working one. */
   restoreEachStep(): boolean {
     const { lesson } = this.source;
-    let player = this.newPlayer();
+    let player = this.newPlayer(0);
     finish(player.setUp());
     for (const step of lesson.steps) {
       finish(player.prepare(step));
@@ -77,7 +77,7 @@ class RestoreCheck {
           distinctSolutions(this.solutions, id).includes(solution),
         );
       if (count === 0 || solution === this.proven) continue;
-      const player = this.newPlayer();
+      const player = this.newPlayer(number);
       const played = finish(playSteps(player, count, solution, proofs.waits, this.context));
       const step = lesson.steps[Math.max(0, played)];
       const name = Object.keys(proofs.solutions)[number];
@@ -117,11 +117,12 @@ class RestoreCheck {
       : `the solution does not solve it on a working cluster${missedGoals(player)}`;
   }
 
-  private newPlayer(): SolutionPlayer {
+  private newPlayer(number: number): SolutionPlayer {
     const { name, seed } = this.source.lesson.world;
     return new SolutionPlayer(
       Timeline.fresh(name, seed, worldByName(name)?.openAt ?? 0),
       this.context,
+      number,
     );
   }
 

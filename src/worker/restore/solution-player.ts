@@ -45,11 +45,15 @@ export class SolutionPlayer {
   readonly engine: InlineEngine;
   private readonly context: PlayContext;
   private readonly progress: Progress;
+  /** The pause at the beginning of each step. */
+  readonly readingMs: Ms;
   private slice: AdvanceLimits;
   private isAtPrompt = true;
   private page: PageResponse | undefined;
 
-  constructor({ world, seed, epoch }: Timeline, context: PlayContext) {
+  /** @param number the solution's index. The checker gives each further one a longer pause. */
+  constructor({ world, seed, epoch }: Timeline, context: PlayContext, number: number) {
+    this.readingMs = readingMs * (number + 1);
     this.context = context;
     this.slice = context.limits();
     this.timeline = new Timeline(world, seed, epoch, 0);
@@ -93,7 +97,7 @@ export class SolutionPlayer {
 
   /** Plays the actions of the step that has begun. Returns whether they solve it. */
   *solve({ predict }: Step, actions: readonly LearnerAction[], timeoutMs: Ms): Sliced<boolean> {
-    yield* this.wait(readingMs);
+    yield* this.wait(this.readingMs);
     for (const action of actions) if (!(yield* this.perform(action))) return false;
     if (!(yield* this.until(() => this.isSolved, timeoutMs))) return false;
     if (predict === undefined) return true;

@@ -137,9 +137,9 @@ describe('a working cluster', { timeout: 120_000 }, () => {
 
   it("gives Show me the lesson's files, and no credit", async () => {
     const { director, type, reached } = await open(restored);
-    await director.restoreStep({ ...request, isShown: true });
+    await director.restoreStep({ ...request, shown: 0 });
     await type(create('b'));
-    await director.restoreStep({ ...request, isShown: true });
+    await director.restoreStep({ ...request, shown: 0 });
     expect(await reached()).toEqual(['a']);
     expect(await director.readFile('mine.txt')).toBeUndefined();
     const { branches = [] } = await director.export();

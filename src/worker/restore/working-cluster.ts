@@ -10,7 +10,6 @@ import type { RestoreRequest } from '../protocol.ts';
 import type { EarnedSteps } from './earned-steps.ts';
 import { type FileCopy, keepFiles } from './kept-files.ts';
 import { type PlayContext, type Sliced, SolutionPlayer } from './solution-player.ts';
-import { readingMs } from '../../lesson/check/play-attempts.ts';
 import { fileUse } from './file-use.ts';
 
 type Solution = Solutions[number];
@@ -37,7 +36,7 @@ export interface WorkingCluster {
 /** Uses the first solution that reaches the current step. Returns undefined if none does. */
 export function* buildWorkingCluster(
   { timeline, engine, earned }: LeftBranch,
-  { solutions, waits, isShown }: RestoreRequest,
+  { solutions, waits, shown }: RestoreRequest,
   context: BuildContext,
 ): Sliced<WorkingCluster | undefined> {
   const { lesson } = context;
@@ -45,14 +44,16 @@ export function* buildWorkingCluster(
   const index = lesson.steps.findIndex(({ id }) => id === view?.step);
   const step = lesson.steps[index];
   if (view === undefined || step === undefined) return undefined;
+  const isShown = shown !== undefined;
   const moves = [earned.carry(timeline.session(), view), beginMove(lesson, step.id)];
   if (isShown) moves.push({ do: 'show' });
   const own = isShown ? [] : homeFilesOf(engine);
   const resize = inputsOf(timeline.current.inputs).findLast(({ input }) => input.type === 'resize');
-  for (const solution of solutions.length > 0 ? solutions : [{}]) {
+  for (const [number, solution] of (solutions.length > 0 ? solutions : [{}]).entries()) {
+    if (isShown && number !== shown) continue;
     // If the learner's files alone solve the step, the second round moves them all aside.
     for (const use of [fileUse(lesson, index, solution), undefined]) {
-      const player = new SolutionPlayer(timeline, context);
+      const player = new SolutionPlayer(timeline, context, number);
       const played = yield* playSteps(player, index, solution, waits, context);
       if (played < index || !(yield* player.prepare(step))) break;
       const { files, copies } = keepFiles(own, homeFilesOf(player.engine), use);
@@ -62,7 +63,7 @@ export function* buildWorkingCluster(
       yield* player.move(...moves);
       if (player.isSolved) continue;
       // A demonstration acts at once, but its solution was checked after this pause.
-      if (isShown) yield* player.wait(readingMs);
+      if (isShown) yield* player.wait(player.readingMs);
       return { player, solution, copies };
     }
   }

@@ -72,11 +72,12 @@ class Demonstration {
   /** Switches to a branch for the step's next solution. Returns its actions, unless that was cancelled. */
   async #begin(lessonId: string): Promise<readonly LearnerAction[] | undefined> {
     await untilOpen();
-    const { step = '', isShown, earned } = world.lesson ?? {};
+    const { step = '', isShown } = world.lesson ?? {};
     const solutions = await fetchSolutions();
     if (solutions === undefined) return undefined;
     const variants = distinctSolutions(solutions, step);
-    const login = parseTaskName(lessonId) === undefined ? [] : await loginOf(lessonId);
+    const isTask = parseTaskName(lessonId) !== undefined;
+    const login = isTask ? await loginOf(lessonId) : [];
     const { branch, isPlaying, pace } = world.playback;
     if (isShown !== true) {
       this.#returnPoint = { branch, at: lesson.isInPast ? world.now : undefined, isPlaying, pace };
@@ -87,9 +88,10 @@ class Demonstration {
     this.actions = [];
     this.isDone = this.hasFailed = false;
     this.isRunning = true;
-    // Only a first step begins with nothing of the learner's. A later one follows its own solution.
-    const isUntouched = lesson.stepIndex <= 0 && earned === undefined;
-    const outcome = isUntouched ? undefined : await restore.build([solution], true);
+    // A task has one step, which begins with nothing of the learner's.
+    const outcome = isTask
+      ? undefined
+      : await restore.build(solutions, solutions.indexOf(solution));
     if (outcome?.is === 'cancelled') return undefined;
     if (outcome?.is !== 'ready') await world.move({ do: 'show' });
     const hasBegun = (): boolean =>

@@ -55,7 +55,7 @@ class Restore {
     const { branch, isPlaying } = world.playback;
     const solutions = await fetchSolutions();
     if (solutions === undefined || this.phase !== 'asking') return;
-    const outcome = await this.build(solutions, false);
+    const outcome = await this.build(solutions);
     if (outcome.is === 'failed') this.phase = 'failed';
     if (outcome.is !== 'ready') return;
     this.#last = outcome;
@@ -71,8 +71,8 @@ class Restore {
     };
   }
 
-  /** Builds a working cluster for the learner or for "Show me", and shows the progress. */
-  async build(solutions: Solutions, isShown: boolean): Promise<RestoreOutcome> {
+  /** Builds a working cluster and shows the progress. "Show me" passes its solution's index. */
+  async build(solutions: Solutions, shown?: number): Promise<RestoreOutcome> {
     this.phase = 'building';
     this.played = 0;
     shell.cancelWaiting();
@@ -83,7 +83,7 @@ class Restore {
     try {
       await world.sessions.saveNow();
       if (this.phase !== 'building') return { is: 'cancelled' };
-      return await world.restoreStep({ solutions, waits: lesson.module?.waits, isShown });
+      return await world.restoreStep({ solutions, waits: lesson.module?.waits, shown });
     } finally {
       clearInterval(timer);
       this.phase = undefined;
