@@ -1,4 +1,4 @@
-/** What several of the workloads' rules need to know about objects. */
+/** Lookups and findings that several of the workloads' rules share. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Container, ContainerStatus, Pod } from '../../../api/types.gen.ts';
 import { FixedView } from '../../../k8s/client/view.ts';
