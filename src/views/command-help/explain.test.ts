@@ -193,6 +193,7 @@ describe('a line that is explained without a guess', () => {
   it.each(
     rows(`
     kubectl describe pod NAME → placeholder
+    kubectl describe serviceaccount NAME → placeholder
     kubectl logs POD → placeholder
     kubectl logs {x} → placeholder
     kubectl get pods -n <namespace> → placeholder

@@ -23,7 +23,7 @@ import { tableOf } from './tool-tables.ts';
 const maxProblems = 8;
 const maxCommands = 12;
 /** The program has said itself that the cause is a limit of the simulation. */
-const notSimulated = /(is|are) not simulated|^kubarium: /m;
+const notSimulated = /(is|are) not simulated|does not simulate|^kubarium: /m;
 
 type Setting = Pick<Invocation, 'world' | 'last' | 'line' | 'address' | 'outer' | 'isCorrected'>;
 

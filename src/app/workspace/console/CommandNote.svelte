@@ -46,10 +46,15 @@
     const isWaiting = world.isAtPrompt || /[$#>] $/.test(world.transcript.slice(-2));
     if (!isWaiting || help.level === 'none' || isAudience()) return close();
     const asked = (round += 1);
-    const answer = await world.director?.explainCommand(world.terminal, help.showsCauses);
+    const start = performance.now();
+    const answer = await world.director
+      ?.explainCommand(world.terminal, help.showsCauses)
+      .catch(() => undefined);
     if (asked !== round) return;
     if (JSON.stringify(answer) !== JSON.stringify(note)) note = answer;
-    if (answer !== undefined) timer = setTimeout(() => void explain(), RECHECK_MS);
+    // A slow query, as for a huge manifest, must leave time for the simulation.
+    const delay = RECHECK_MS + 3 * (performance.now() - start);
+    if (answer !== undefined) timer = setTimeout(() => void explain(), delay);
   }
 
   $effect(() =>

@@ -5,10 +5,12 @@ import { kubectlCommand, namesOf, objectsOf, scopeOf, targetsOf } from '../kubec
 import { only } from '../near-miss.ts';
 
 const nouns =
-  'NAME|POD|NODE|NAMESPACE|CONTAINER|IMAGE|FILE|TYPE|KIND|RESOURCE|SERVICE|DEPLOYMENT|RELEASE|CHART|CONTEXT|HOST|ADDRESS|IP|PORT|ID|COUNT|COMMAND';
+  'NAME|POD|NODE|NAMESPACE|CONTAINER|IMAGE|FILE|TYPE|KIND|RESOURCE|SERVICE|DEPLOYMENT|RELEASE|CHART|CONTEXT|HOST|ADDRESS|IP|PORT|ID|COUNT|COMMAND|MACHINE|DIRECTORY|VERSION|TAG|URL|UNIT|PLURAL';
+/** Objects that every cluster has, and that a manual hardly means. */
+const builtIn = /^(kubernetes|default|kube-.*)$/;
 const inBrackets = /<[^<>]+>/;
 const inWords = new RegExp(
-  `(?<=^|[/=:])(?:\\{+[\\p{L}_-]+\\}+|\\[[\\p{L}_-]+\\]|(?:[A-Z]+[_-])*(?:${nouns})+|(?:your|pod|node|service|deployment)[_-]?name|[\\w-]*-x{3,}[x-]*)(?=$|[/:])`,
+  `(?<=^|[/=:])(?:\\{+[\\p{L}_-]+\\}+|\\[[\\p{L}_-]+\\]|(?:[A-Z]+[_-])*(?:${nouns})+(?:[:/][A-Z]+)*|(?:your|pod|node|service|deployment)[_-]?name|[\\w-]*-x{3,}[x-]*)(?=$|[/:])`,
   'u',
 );
 
@@ -66,7 +68,10 @@ function describePlaceholder(
     const names = namesOf(objectsOf(scope, type.kind));
     if (names.includes(name.text.toLowerCase())) return undefined;
     const bare = name.text.replaceAll(/[<>{}[\]]/g, '');
-    const guess = isDestructive(invocation) || name.text !== typed ? undefined : only(names);
+    const guess =
+      isDestructive(invocation) || name.text !== typed
+        ? undefined
+        : only(names.filter((each) => !builtIn.test(each)));
     const meant = names.includes(bare) ? bare : guess;
     return {
       problem,
