@@ -17,7 +17,7 @@ export interface EventLine {
 }
 
 /** One write in an object's chain of causes. Chains are ordered newest first. */
-export interface Cause {
+export interface ChangeCause {
   readonly at: number;
   /** The writer: `deployment-controller`, `kubelet worker-1`, `kubectl`. */
   readonly by: string;
@@ -33,7 +33,7 @@ export interface Inspection {
   readonly events: readonly EventLine[];
   /** Whether the statechart diagram has something to show for it. */
   readonly hasCharts: boolean;
-  readonly why: readonly Cause[];
+  readonly why: readonly ChangeCause[];
   /** Tables, such as a machine's processes and routes, or a scheduling decision's scores. */
   readonly tables: readonly {
     readonly title: string;

@@ -101,7 +101,7 @@ export class HeldPage {
     }, input);
   }
 
-  move(move: LessonMove): Promise<void> {
+  move(move: Exclude<LessonMove, { do: 'restore' }>): Promise<void> {
     return this.page.evaluate((made) => kubarium.world.move(made), move);
   }
 

@@ -4,6 +4,7 @@
  * history.
  */
 import { diagnose } from '../../views/diagnosis/diagnose.ts';
+import { findYamlProblems } from '../../views/yaml/find-problems.ts';
 import { diagnoseAddress } from '../../views/diagnosis/diagnose-address.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
@@ -41,6 +42,8 @@ import type {
   SessionProblem,
   SessionFile,
   RootCause,
+  GoalFindings,
+  YamlProblem,
   AddressDiagnosis,
   RequestOrigin,
   ViewUpdate,
@@ -196,6 +199,14 @@ export class LiveDirector implements Director {
 
   /** A served world has no lesson. */
   async refusedIn(): Promise<undefined> {}
+
+  async explainGoals(): Promise<GoalFindings> {
+    return {};
+  }
+
+  async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {
+    return findYamlProblems(text, mayBePatch);
+  }
 
   async files(): Promise<readonly string[]> {
     return filesAt(this.live.world.engine);

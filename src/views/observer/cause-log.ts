@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { Reason } from '../../k8s/client/reason.ts';
 import type { Ms } from '../../kernel/index.ts';
-import type { Cause } from '../views.ts';
+import type { ChangeCause } from '../views.ts';
 
 /** How many causes are remembered for each object. */
 const maxCauses = 60;
@@ -10,7 +10,7 @@ const maxCauses = 60;
 const maxDeleted = 1_000;
 
 export class CauseLog {
-  private readonly byUid = new Map<string, Cause[]>();
+  private readonly byUid = new Map<string, ChangeCause[]>();
   /** Uids of deleted objects whose causes are still kept. */
   private readonly deleted: string[] = [];
 
@@ -20,7 +20,7 @@ export class CauseLog {
   }
 
   /** Returns an object's causes, oldest first. */
-  get(uid: string): readonly Cause[] | undefined {
+  get(uid: string): readonly ChangeCause[] | undefined {
     return this.byUid.get(uid);
   }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The "Why?" tab: the writes to an object and to its owners, back to the user's command. */
-  import type { Cause } from '../../../worker/protocol.ts';
+  import type { ChangeCause } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { reasonText } from '../narration/reasons.ts';
   import { displayUser } from '../../ui/display-user.ts';
@@ -9,7 +9,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { groupCauses } from './cause-groups.ts';
 
-  let { causes }: { causes: readonly Cause[] } = $props();
+  let { causes }: { causes: readonly ChangeCause[] } = $props();
 
   const chain = $derived(groupCauses(causes));
 

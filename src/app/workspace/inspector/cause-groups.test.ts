@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Cause, Reason } from '../../../worker/protocol.ts';
+import type { ChangeCause, Reason } from '../../../worker/protocol.ts';
 import { groupCauses } from './cause-groups.ts';
 
-const cause = (at: number, by: string, what: string, because: Reason): Cause => ({
+const cause = (at: number, by: string, what: string, because: Reason): ChangeCause => ({
   at,
   by,
   what,

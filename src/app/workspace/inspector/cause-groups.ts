@@ -1,5 +1,5 @@
 /** Prepares a chain of causes for display: grouped by object, with repeated writes merged. */
-import type { Cause, Reason } from '../../../worker/protocol.ts';
+import type { ChangeCause, Reason } from '../../../worker/protocol.ts';
 
 export interface CauseStep {
   /** The time of the latest repetition. */
@@ -20,7 +20,7 @@ export interface CauseGroup {
  * Groups causes by object.
  * @param causes newest first, each with `what` as `VERB KIND NAME`.
  */
-export function groupCauses(causes: readonly Cause[]): CauseGroup[] {
+export function groupCauses(causes: readonly ChangeCause[]): CauseGroup[] {
   const links: { what: string; steps: CauseStep[] }[] = [];
   for (const { at, by, what: change, because } of causes) {
     const [, verb = '', what = ''] = /^(\S+) (.*)$/.exec(change) ?? [];

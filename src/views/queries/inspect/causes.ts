@@ -1,7 +1,7 @@
 /** Answers "Why did this happen?" with the writes to an object and to its owners. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Observer } from '../../observer/observer.ts';
-import type { Cause } from '../../views.ts';
+import type { ChangeCause } from '../../views.ts';
 
 /** The maximum depth of owners, and the maximum number of writes listed for each. */
 const maxDepth = 6;
@@ -11,8 +11,8 @@ const maxCausesPerOwner = 5;
  * Returns an object's causes, newest first: its own writes, then its owner's writes from before it
  * was created, and so on up to the user's command.
  */
-export function causesOf(observer: Observer, object: ApiObject): Cause[] {
-  const chain: Cause[] = [];
+export function causesOf(observer: Observer, object: ApiObject): ChangeCause[] {
+  const chain: ChangeCause[] = [];
   let at: { readonly uid: string; readonly name: string } | undefined = {
     uid: object.metadata.uid,
     name: `${object.kind} ${object.metadata.name}`,
@@ -20,7 +20,7 @@ export function causesOf(observer: Observer, object: ApiObject): Cause[] {
   let before = Infinity;
   for (let depth = 0; at !== undefined && depth < maxDepth; depth++) {
     const { uid, name } = at;
-    const causes: readonly Cause[] = observer.causes.get(uid) ?? [];
+    const causes: readonly ChangeCause[] = observer.causes.get(uid) ?? [];
     const earlier = causes.filter(({ at: moment }) => moment <= before).toReversed();
     const shown = depth === 0 ? earlier : shortened(earlier);
     chain.push(...shown.map((cause) => ({ ...cause, what: `${cause.what} ${name}` })));
@@ -31,7 +31,7 @@ export function causesOf(observer: Observer, object: ApiObject): Cause[] {
 }
 
 /** Keeps the newest few writes and the oldest one, which created the object. */
-const shortened = (causes: readonly Cause[]): readonly Cause[] =>
+const shortened = (causes: readonly ChangeCause[]): readonly ChangeCause[] =>
   causes.length <= maxCausesPerOwner
     ? causes
     : [...causes.slice(0, maxCausesPerOwner - 1), ...causes.slice(-1)];
