@@ -151,7 +151,7 @@ class SchemaChecker {
       this.checkFields(value, { schema, path }, around);
     } else if (type === 'map' && item && isMap(value)) {
       for (const [key, each] of Object.entries(value))
-        this.check(each, item, [...path, key], around);
+        this.check(each ?? null, item, [...path, key], around);
     } else if (type === 'list' && item && Array.isArray(value)) {
       value.forEach((each: Json, index) => this.check(each, item, [...path, index], around));
     } else {
@@ -167,7 +167,7 @@ class SchemaChecker {
     for (const [key, each] of Object.entries(value)) {
       const field = fields.get(key);
       if (UNCHECKED_FIELD.test(key) && (field || key.startsWith('$'))) continue;
-      if (field) this.check(each, field, [...path, key], places);
+      if (field) this.check(each ?? null, field, [...path, key], places);
       else this.violations.push(this.explainUnknown(key, value, place, places));
     }
     const isContainer = schema.definition?.().name === 'core.v1.Container';
