@@ -11,6 +11,8 @@ import { workloadRules } from './workloads/rules.ts';
 const rules = [clusterRules, networkRules, workloadRules];
 /** An object counts as new for this many simulated ms. */
 const newMs = 4_000;
+/** At most this many of the objects that a cause affects keep a chain of their own. */
+const maxSubjects = 20;
 
 export const examine = (world: ObservedWorld, cluster?: string): Examination =>
   new Examination(world, cluster, rules);
@@ -27,41 +29,62 @@ const doubtOf = ({ cause, mayBeIntended }: Diagnosis): number =>
   cause.is === 'unknown' ? 2 : Number(mayBeIntended === true);
 
 async function diagnoseCluster(examination: Examination): Promise<RootCause[]> {
-  const { cluster, observer } = examination;
+  const { cluster } = examination;
   const diagnoses: Diagnosis[] = [];
   for (const check of rules.flatMap(({ checks = [] }) => checks))
     diagnoses.push(...(await check(examination)));
   const objects = [...cluster.objects.values()].filter(({ kind }) => kind !== 'Event');
   for (const object of objects) diagnoses.push(...(await examination.follow(object)));
 
-  const groups = new Map<string, { longest: Diagnosis; affects: Set<string>; isNew: boolean }>();
+  const groups = new Map<string, Diagnosis[]>();
   for (const diagnosis of diagnoses) {
-    const { chain, cause, reference } = diagnosis;
-    const root = chain.at(-1) as ChainLink;
-    const metadata = cluster.objects.get(root.uid ?? '')?.metadata;
-    // The replicas of a workload have one cause.
-    const owner = root.kind === 'Pod' ? metadata?.ownerReferences?.[0]?.uid : undefined;
-    const key = JSON.stringify([
-      observer.clusterName,
-      owner ?? idOf(root),
-      cause.is,
-      reference?.to?.kind,
-      reference?.wanted,
-    ]);
-    const group = groups.get(key) ?? { longest: diagnosis, affects: new Set(), isNew: true };
-    groups.set(key, group);
-    if (chain.length > group.longest.chain.length) group.longest = diagnosis;
-    for (const link of chain) group.affects.add(idOf(link));
-    group.isNew &&= examination.since(metadata?.creationTimestamp) < newMs;
+    const id = causeId(diagnosis, examination);
+    if (groups.get(id)?.push(diagnosis) === undefined) groups.set(id, [diagnosis]);
   }
-  return [...groups].map(([id, { longest, affects, isNew }]) => ({
-    ...longest,
-    id,
-    command: withTarget(longest.command, examination.world, observer.clusterName),
-    cluster: observer.clusterName,
-    affects: [...affects],
-    isNew,
-  }));
+  return [...groups].map(([id, group]) => merge(id, group, examination));
 }
+
+function causeId(
+  { chain, cause, reference }: Diagnosis,
+  { cluster, observer }: Examination,
+): string {
+  const root = chain.at(-1) as ChainLink;
+  // The replicas of a workload have one cause.
+  const pod = cluster.of('Pod').get(root.uid ?? '');
+  const place = pod?.metadata.ownerReferences?.[0]?.uid ?? idOf(root);
+  return JSON.stringify([
+    observer.clusterName,
+    place,
+    cause.is,
+    reference?.to?.kind,
+    reference?.wanted,
+  ]);
+}
+
+/** Merges the diagnoses that lead to one cause. */
+function merge(id: string, group: readonly Diagnosis[], examination: Examination): RootCause {
+  const { world, observer, cluster } = examination;
+  const kept = group
+    .toSorted((a, b) => reachOf(b) - reachOf(a))
+    .slice(0, maxSubjects)
+    .map((diagnosis) => ({
+      ...diagnosis,
+      command: withTarget(diagnosis.command, world, observer.clusterName),
+      cluster: observer.clusterName,
+    }));
+  const ageOf = ({ chain }: Diagnosis): number =>
+    examination.since(cluster.objects.get(chain.at(-1)?.uid ?? '')?.metadata.creationTimestamp);
+  return {
+    ...(kept[0] as Diagnosis),
+    id,
+    affects: [...new Set(group.flatMap(({ chain }) => chain.map(idOf)))],
+    bySubject: Object.fromEntries(kept.map((each) => [idOf(each.chain[0] as ChainLink), each])),
+    isNew: group.every((diagnosis) => ageOf(diagnosis) < newMs),
+  };
+}
+
+/** Ranks a chain by its length. The path of a request says more than a Pod's owners do. */
+const reachOf = ({ chain }: Diagnosis): number =>
+  chain.length + (chain.some(({ kind }) => kind === 'Service') ? 2 : 0);
 
 const idOf = ({ kind, uid, name }: ChainLink): string => (kind === 'Node' ? name : (uid ?? name));

@@ -61,12 +61,14 @@ export interface Diagnosis extends Finding {
   readonly cluster?: string | undefined;
 }
 
-/** One cause, with the longest chain that leads to it. */
+/** One cause, with the chain that starts furthest from it. */
 export interface RootCause extends Diagnosis {
   /** Stays the same while the cause lasts. */
   readonly id: string;
   /** The uids of all objects that it affects, and the names of such nodes and machines. */
   readonly affects: readonly string[];
+  /** The diagnoses that start at these objects. If there are very many, some are left out. */
+  readonly bySubject: Readonly<Record<string, Diagnosis>>;
   /** Whether the object with the cause is only seconds old, so its counterpart may still come. */
   readonly isNew: boolean;
 }

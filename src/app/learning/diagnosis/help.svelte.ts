@@ -13,7 +13,11 @@ import { rootCauses } from './root-causes.svelte.ts';
 const CLUSTER = '';
 
 const about = (causes: readonly RootCause[], subject: string): readonly RootCause[] =>
-  subject === CLUSTER ? causes : causes.filter(({ affects }) => affects.includes(subject));
+  subject === CLUSTER
+    ? causes
+    : causes
+        .filter(({ affects }) => affects.includes(subject))
+        .map((cause) => ({ ...cause, ...cause.bySubject[subject] }));
 
 /** Identifies what a first request reveals: the first cause, or that the subject has none. */
 const answerId = (causes: readonly RootCause[], subject: string): string =>
