@@ -146,7 +146,7 @@ test('follows the routes of a Gateway', async () => {
 
 test("knows minikube's machine and tunnel", async () => {
   ({ player, world } = observedPlayer('minikube'));
-  await check('192.168.49.2:30080', { is: 'targetPoweredOff' });
+  await check('192.168.49.2:30080', { is: 'machinePoweredOff' });
   run('minikube start');
   run('kubectl create deployment web --image=nginx; kubectl rollout status deployment web');
   run('kubectl expose deployment web --port=80 --type=LoadBalancer');

@@ -17,7 +17,7 @@ export const messages: CauseTexts<ClusterCauses> = {
     `The network cable of \`${at.name}\` is cut. It is still running, but no other machine can reach it.`,
   minikubeStopped: () => 'The minikube cluster is stopped. Start it with `minikube start`.',
   nodeWasReset: (_, at) =>
-    `\`kubeadm reset\` was run on \`${at.name}\`, but its Node object still exists. Join the machine again, or delete the Node.`,
+    `\`kubeadm reset\` was run on \`${at.name}\`, but its Node object still exists. Delete the Node. The machine can then join again.`,
   unitStopped: ({ unit, isEnabled }, at) =>
     `The systemd service \`${unit}\` on \`${at.name}\` is stopped${isEnabled ? '' : ' and disabled'}. Start it there with \`sudo systemctl ${isEnabled ? 'start' : 'enable --now'} ${unit}\`.`,
   unitFails: ({ unit, line }, at) =>

@@ -89,8 +89,6 @@ export const messages: CauseTexts<NetworkCauses> = {
     `No machine, Service or active Pod has the address \`${ip}\`.${host === ip ? '' : ` It comes from the first line for \`${host}\` in \`/etc/hosts\`.`}`,
   addressOnlyInCluster: ({ ip }, at) =>
     `\`${ip}\` is the ${at.kind === 'Pod' ? 'IP address' : 'ClusterIP'} of the ${at.kind} \`${at.name}\`. It works only inside the cluster, and this request comes from outside.`,
-  targetPoweredOff: (_, at) => `\`${at.name}\` is powered off.`,
-  targetCableCut: (_, at) => `The network cable of \`${at.name}\` is cut.`,
   localPortClosed: ({ port, forwarded }, at) =>
     `This address means \`${at.name}\` itself, and no program there listens on port ${port}. \`kubectl port-forward\` ${forwarded ? `is listening on ${forwarded}` : 'can forward the port to a Pod, for as long as it runs'}.`,
   forwardedPortClosed: ({ wanted, found }, at) =>

@@ -16,7 +16,7 @@ export const messages: CauseTexts<ClusterCauses> = {
   machineCableCut: (_, at) => `\`${at.name}\` 的网线断了。它还在运行，但其他机器都连不上它。`,
   minikubeStopped: () => 'minikube 集群已停止。请用 `minikube start` 启动。',
   nodeWasReset: (_, at) =>
-    `\`${at.name}\` 上执行过 \`kubeadm reset\`，但它的 Node 对象还在。请让这台机器重新加入集群，或删除这个 Node。`,
+    `\`${at.name}\` 上执行过 \`kubeadm reset\`，但它的 Node 对象还在。请删除这个 Node，之后这台机器可以重新加入集群。`,
   unitStopped: ({ unit, isEnabled }, at) =>
     `\`${at.name}\` 上的 systemd 服务 \`${unit}\` 已停止${isEnabled ? '' : '，也没有设为开机启动'}。请在那台机器上执行 \`sudo systemctl ${isEnabled ? 'start' : 'enable --now'} ${unit}\`。`,
   unitFails: ({ unit, line }, at) =>

@@ -88,8 +88,6 @@ export const messages: CauseTexts<NetworkCauses> = {
     `\`${ip}\` 不是任何机器、Service 或活跃 Pod 的地址。${host === ip ? '' : `它来自 \`/etc/hosts\` 中 \`${host}\` 的第一条记录。`}`,
   addressOnlyInCluster: ({ ip }, at) =>
     `\`${ip}\` 是 ${the(at)} 的 ${at.kind === 'Pod' ? 'IP 地址' : 'ClusterIP'}，只能在集群内部使用，而这个请求来自集群外部。`,
-  targetPoweredOff: (_, at) => `\`${at.name}\` 关机了。`,
-  targetCableCut: (_, at) => `\`${at.name}\` 的网线断了。`,
   localPortClosed: ({ port, forwarded }, at) =>
     `这个地址指的是 \`${at.name}\` 本机，它的 ${port} 端口上没有程序在监听。\`kubectl port-forward\` ${forwarded ? `正在监听的是 ${forwarded}` : '可以把这个端口转发到 Pod，但要保持运行'}。`,
   forwardedPortClosed: ({ wanted, found }, at) =>

@@ -3,7 +3,8 @@ import type { Pod } from '../../../api/types.gen.ts';
 import { normalizePath } from '../../../host/index.ts';
 import type { Diagnosis, Finding } from '../diagnosis.ts';
 import { type Examination, linkTo } from '../examination.ts';
-import { errorLine } from './error-line.ts';
+import { isWithin } from '../objects.ts';
+import { errorLine } from '../error-line.ts';
 import { type ExaminedMachine, examineMachines, nodeUnits, onMachine } from './machines.ts';
 import type { StaticManifests, StaticPod } from './manifest-reader.ts';
 
@@ -176,9 +177,8 @@ function unmountedData(
 ): Finding | undefined {
   const directory = flagOf(pod, 'data-dir');
   if (instance.component !== 'etcd' || !isRunning || directory === undefined) return undefined;
-  const withSlash = (path: string): string => normalizePath(path).replace(/\/?$/, '/');
   const mounts = pod.spec.containers[0]?.volumeMounts ?? [];
-  if (mounts.some(({ mountPath }) => withSlash(directory).startsWith(withSlash(mountPath))))
+  if (mounts.some(({ mountPath }) => isWithin(normalizePath(directory), mountPath)))
     return undefined;
   return {
     cause: { is: 'etcdDataNotMounted', ...instance, directory },

@@ -7,8 +7,8 @@ import {
   volumeFinalizer,
 } from '../../../k8s/controllers/persistent-volume/protection.ts';
 import { describeCommand, type Examination, type Findings, namespaceFlag } from '../examination.ts';
-import { followFirst } from '../network/findings.ts';
-import { isBuiltIn, listAll } from '../network/objects.ts';
+import { followFirst } from '../findings.ts';
+import { isBuiltIn, listAll } from '../objects.ts';
 import { followComponent } from './waiting.ts';
 
 /** The simulated ms in which a controller reacts to a deletion. */

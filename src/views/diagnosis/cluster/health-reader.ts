@@ -3,7 +3,7 @@ import type { Machine } from '../../../host/index.ts';
 import { swapsInFstab, swapsOf } from '../../../host/kernel-facts/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { type Service, systemdOf } from '../../../host/systemd.ts';
-import { errorLine, haveFilesChanged } from './error-line.ts';
+import { errorLine, haveFilesChanged } from '../error-line.ts';
 import { readManifests, type StaticManifests } from './manifest-reader.ts';
 
 /** A systemd service that does not run. */

@@ -1,9 +1,9 @@
 /** Finds the machines that are off or cut off, or whose services do not run. */
-import type { DaemonSet, Node } from '../../../api/types.gen.ts';
+import type { Node } from '../../../api/types.gen.ts';
 import { type MachineFacts, notReadyOf } from '../../observer/machine-view.ts';
 import type { Diagnosis, Finding } from '../diagnosis.ts';
 import { describeCommand, type Examination, linkTo } from '../examination.ts';
-import { isMinikube, listAll } from '../network/objects.ts';
+import { isMinikube, networkPlugins } from '../objects.ts';
 import type { DownUnit, MachineHealth } from './health-reader.ts';
 
 export interface ExaminedMachine {
@@ -102,7 +102,7 @@ function softwareProblem(
     !node ||
     health.hasPodNetwork ||
     notReadyOf(node)?.cause !== 'network' ||
-    hasNetworkPlugin(examination)
+    networkPlugins(examination).length > 0
   )
     return undefined;
   return { cause: { is: 'noNetworkPlugin' }, command: describeCommand(node) };
@@ -127,9 +127,3 @@ function unitProblem(
     ? { cause: { is: 'kubeletRefusesSwap', isInFstab: health.hasSwapAtBoot }, command }
     : undefined;
 }
-
-/** Whether a DaemonSet installs a CNI configuration. If it fails to, its own Pods show why. */
-const hasNetworkPlugin = (examination: Examination): boolean =>
-  listAll<DaemonSet>(examination, 'DaemonSet').some(({ spec }) =>
-    spec.template.spec?.volumes?.some(({ hostPath }) => hostPath?.path.startsWith('/etc/cni')),
-  );

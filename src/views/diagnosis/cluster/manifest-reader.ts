@@ -4,7 +4,7 @@ import type { Machine } from '../../../host/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { readYaml } from '../../../k8s/client/read-yaml.ts';
 import { readStaticPods } from '../../../k8s/kubelet/static-pods.ts';
-import { errorLine, haveFilesChanged } from './error-line.ts';
+import { errorLine, haveFilesChanged } from '../error-line.ts';
 
 /** A valid manifest. Times are in ms since 1970. */
 export interface StaticPod {

@@ -6,7 +6,7 @@ import type { RequestReport } from '../../../k8s/apiserver/request-report.ts';
 import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import type { Ms } from '../../../kernel/index.ts';
 import type { Examination, Findings } from '../examination.ts';
-import { isOutdated } from '../network/objects.ts';
+import { isOutdated } from '../objects.ts';
 import { explainForbidden } from './refusal.ts';
 
 /** A ready Pod's request is forgotten after this many simulated ms. */

@@ -4,11 +4,12 @@ import type { AccessAttributes } from '../../../k8s/apiserver/authorization.ts';
 import { isAllowedByRule, subjectsOf } from '../../../k8s/apiserver/rbac.ts';
 import type { User } from '../../../k8s/apiserver/request-context.ts';
 import { editDistance } from '../../../lib/suggestions.ts';
+import { quoteForTrace } from '../../../shell/reporting.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { fieldsOf, subjectIn } from '../../diagrams/rbac-grants.ts';
 import type { Diagnosis, Finding } from '../diagnosis.ts';
 import { describeCommand, linkTo, namespaceFlag } from '../examination.ts';
-import { listOf } from '../network/findings.ts';
+import { listOf } from '../findings.ts';
 import { isDefaultRbac, isRbac, missingRole, roleOf } from './bindings.ts';
 import type { RefusedRequest } from './causes.ts';
 
@@ -56,10 +57,7 @@ export function explainForbidden(
 function listCommand({ name, groups }: User, { namespace }: AccessAttributes): string {
   const own = groups.filter((group) => !group.startsWith('system:'));
   const flags = [`--as=${name}`, ...own.map((group) => `--as-group=${group}`)];
-  const words = flags.map((flag) =>
-    /^[\w=:@.-]+$/.test(flag) ? flag : `'${flag.replaceAll("'", "'\\''")}'`,
-  );
-  return `kubectl auth can-i --list ${words.join(' ')}${namespaceFlag(namespace)}`;
+  return `kubectl auth can-i --list ${flags.map(quoteForTrace).join(' ')}${namespaceFlag(namespace)}`;
 }
 
 const candidatesFor = (

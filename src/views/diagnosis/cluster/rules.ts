@@ -3,7 +3,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { isMirror } from '../../../k8s/kubelet/static-pods.ts';
 import type { Examination, Findings, Rule, Rules } from '../examination.ts';
-import { isBuiltIn } from '../network/objects.ts';
+import { isBuiltIn } from '../objects.ts';
 import { examineBinding } from './bindings.ts';
 import { checkComponents } from './control-plane.ts';
 import { examineDeletion } from './deletion.ts';

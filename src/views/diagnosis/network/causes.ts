@@ -61,8 +61,6 @@ interface AddressCauses {
   hostIsNoService: { readonly host: string; readonly namespace: string; readonly found: string };
   addressUnused: { readonly ip: string; readonly host: string };
   addressOnlyInCluster: { readonly ip: string };
-  targetPoweredOff: object;
-  targetCableCut: object;
   localPortClosed: { readonly port: number; readonly forwarded: string };
   forwardedPortClosed: Mismatch;
   machinePortClosed: { readonly port: number; readonly nodePorts: string };

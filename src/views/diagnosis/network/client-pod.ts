@@ -5,7 +5,7 @@ import { parseUrl, type WebAddress } from '../../../shell/commands/net/url.ts';
 import type { Cause } from '../diagnosis.ts';
 import type { Examination, Findings } from '../examination.ts';
 import { followRequest } from './address/follow-request.ts';
-import { isOutdated } from './objects.ts';
+import { isOutdated } from '../objects.ts';
 
 /** The causes that may pass by themselves. */
 const temporary: ReadonlySet<Cause['is']> = new Set([
@@ -16,7 +16,7 @@ const temporary: ReadonlySet<Cause['is']> = new Set([
 ]);
 
 /** Returns the remote address that the probe of a running but unready container fetches. */
-function probedAddress({ spec, status }: Pod): WebAddress | undefined {
+export function probedAddress({ spec, status }: Pod): WebAddress | undefined {
   const unready = status?.containerStatuses?.find(({ ready, state }) => !ready && state?.running);
   const command =
     spec.containers

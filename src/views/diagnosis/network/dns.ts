@@ -2,7 +2,7 @@
 import type { Deployment } from '../../../api/types.gen.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Examination, Findings } from '../examination.ts';
-import { selectedPods } from './objects.ts';
+import { selectedPods } from '../objects.ts';
 import { selectedSources } from './selector.ts';
 import { dnsService, dnsWithoutPods } from './service.ts';
 

@@ -21,9 +21,9 @@ import { resolveBackend } from '../../../addons/gateway/rules.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Cause, Finding } from '../diagnosis.ts';
 import { describeCommand, type Examination, type Findings, linkTo } from '../examination.ts';
-import { followFirst, listOf, missingTarget } from './findings.ts';
+import { followFirst, listOf, missingTarget } from '../findings.ts';
 import { type Backend, checkBackend } from './ingress.ts';
-import { findService, isBuiltIn, nameOf, sourcesWithImage } from './objects.ts';
+import { findService, isBuiltIn, nameOf, sourcesWithImage } from '../objects.ts';
 import { unknownBackendPort } from './service.ts';
 
 /** Returns the objects that have a known schema: Kubernetes' own, and those of Gateway API's CRDs. */

@@ -10,7 +10,7 @@ import type {
 import { isServedBy } from '../../../trace/ingress-controller.ts';
 import type { Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
-import { followFirst, listOf, missingTarget, via } from './findings.ts';
+import { followFirst, listOf, missingTarget, via } from '../findings.ts';
 import {
   activePods,
   findService,
@@ -19,7 +19,7 @@ import {
   listAll,
   nameOf,
   sourcesWithImage,
-} from './objects.ts';
+} from '../objects.ts';
 import { checkBackends, unknownBackendPort } from './service.ts';
 
 export const ingressImage = /ingress-nginx[/-]controller|nginx-ingress-controller/;

@@ -3,7 +3,7 @@ import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, Service } from '../../../api/types.gen.ts';
 import { type Examination, type Findings, linkTo } from '../examination.ts';
-import { podsWithLabel, selectedPods } from './objects.ts';
+import { podsWithLabel, selectedPods } from '../objects.ts';
 
 /** A new node or Service gets its rules within this many simulated ms. */
 const setUpMs = 3_000;

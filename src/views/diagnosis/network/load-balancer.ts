@@ -1,8 +1,8 @@
 /** Examines the external address of a Service of type LoadBalancer. */
 import type { Service } from '../../../api/types.gen.ts';
 import { describeCommand, type Examination, type Findings, namespaceFlag } from '../examination.ts';
-import { followFirst } from './findings.ts';
-import { isMinikube, sourcesWithImage } from './objects.ts';
+import { followFirst } from '../findings.ts';
+import { isMinikube, sourcesWithImage } from '../objects.ts';
 
 export async function checkLoadBalancer(
   service: Service,

@@ -13,7 +13,7 @@ import { selectorMatches } from '../../../k8s/client/index.ts';
 import { ipOf, podWithIp, portOf } from '../../diagrams/request-path/services.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { describeCommand, type Examination, type Findings, namespaceFlag } from '../examination.ts';
-import { via } from './findings.ts';
+import { via } from '../findings.ts';
 import {
   activePods,
   hasImage,
@@ -23,7 +23,7 @@ import {
   selectedPods,
   sourcesWithImage,
   workloadOf,
-} from './objects.ts';
+} from '../objects.ts';
 import { dnsService } from './service.ts';
 
 const enforcerImage = /kube-network-policies/;

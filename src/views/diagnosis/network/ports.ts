@@ -10,8 +10,8 @@ import {
   linkTo,
   namespaceFlag,
 } from '../examination.ts';
-import { listOf, via } from './findings.ts';
-import { isOutdated, nameOf, workloadOf } from './objects.ts';
+import { listOf, via } from '../findings.ts';
+import { isOutdated, nameOf, workloadOf } from '../objects.ts';
 
 /** A program without a readiness probe may need this many simulated ms to open its port. */
 const startMs = 20_000;

@@ -1,19 +1,13 @@
 /** The rules for Ingresses, Gateways, Services, DNS and NetworkPolicies. */
 import type { ApiObject } from '../../../api/object.ts';
-import type { Examination, Rule, Rules } from '../examination.ts';
+import type { Rule, Rules } from '../examination.ts';
 import { examineClientPod } from './client-pod.ts';
 import { checkDnsService, examineDnsDeployment } from './dns.ts';
 import { examineGateway, examineRoute } from './gateway.ts';
 import { examineIngress } from './ingress.ts';
-import { isBuiltIn } from './objects.ts';
+import { endingNamespaces, hasNoNetwork, isBuiltIn } from '../objects.ts';
 import { examinePolicy } from './policies.ts';
 import { examineService } from './service.ts';
-
-/** Whether the cluster only holds templates for other clusters, as Karmada's control plane does. */
-export const hasNoNetwork = ({ world, observer }: Examination): boolean =>
-  world.definition.clusters?.some(
-    ({ name, podSubnet }) => name === observer.clusterName && !podSubnet,
-  ) === true;
 
 /** Limits a rule to objects that should carry traffic. */
 const inUse =
@@ -24,13 +18,6 @@ const inUse =
     examination.once(endingNamespaces).has(object.metadata.namespace)
       ? []
       : rule(object, examination);
-
-export const endingNamespaces = ({ cluster }: Examination): ReadonlySet<string | undefined> =>
-  new Set(
-    [...cluster.of('Namespace').values()].flatMap(({ metadata }) =>
-      metadata.deletionTimestamp ? metadata.name : [],
-    ),
-  );
 
 const builtIn = <T extends ApiObject>(rule: Rule<T>): Rule<T> =>
   inUse((object, examination) => (isBuiltIn(object) ? rule(object, examination) : []));

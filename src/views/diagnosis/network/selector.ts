@@ -4,8 +4,8 @@ import type { Service } from '../../../api/types.gen.ts';
 import { isInfrastructureNamespace } from '../../reference-views.ts';
 import type { Finding } from '../diagnosis.ts';
 import { type Examination, linkTo, namespaceFlag } from '../examination.ts';
-import { listOf } from './findings.ts';
-import { nameOf, type PodSource, podSources, servicesOf } from './objects.ts';
+import { listOf } from '../findings.ts';
+import { nameOf, type PodSource, podSources, servicesOf } from '../objects.ts';
 
 const podNameLabel = 'statefulset.kubernetes.io/pod-name';
 

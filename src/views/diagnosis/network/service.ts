@@ -14,10 +14,10 @@ import {
   linkTo,
   namespaceFlag,
 } from '../examination.ts';
-import { followFirst, listOf } from './findings.ts';
+import { followFirst, listOf } from '../findings.ts';
 import { checkKubeProxy } from './kube-proxy.ts';
 import { checkLoadBalancer } from './load-balancer.ts';
-import { findService, nameOf, selectedPods, workloadOf } from './objects.ts';
+import { findService, nameOf, selectedPods, workloadOf } from '../objects.ts';
 import { checkTargetPort } from './ports.ts';
 import { explainSelector, selectedSources } from './selector.ts';
 

@@ -9,7 +9,7 @@ import {
 import { policyOf } from '../../../k8s/apiserver/admission/pod-security/policy.ts';
 import type { Finding } from '../diagnosis.ts';
 import type { CoreEvent, Examination } from '../examination.ts';
-import { listAll } from '../network/objects.ts';
+import { listAll } from '../objects.ts';
 import { described, originOf, quote } from './objects.ts';
 import { missingObject } from './references.ts';
 

@@ -1,8 +1,8 @@
 /** The rule for HorizontalPodAutoscalers. */
 import type { Deployment, HorizontalPodAutoscaler, Pod } from '../../../api/types.gen.ts';
 import type { Examination, Findings } from '../examination.ts';
-import { followFirst } from '../network/findings.ts';
-import { activePods, isOutdated, sourcesWithImage, workloadOf } from '../network/objects.ts';
+import { followFirst } from '../findings.ts';
+import { activePods, isOutdated, sourcesWithImage, workloadOf } from '../objects.ts';
 import { checkConditions } from './conditions.ts';
 import { described, originOf } from './objects.ts';
 import { missingObject } from './references.ts';

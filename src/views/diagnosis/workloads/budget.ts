@@ -2,8 +2,8 @@
 import { matches, toSelector } from '../../../api/selectors.ts';
 import type { Node, PodDisruptionBudget } from '../../../api/types.gen.ts';
 import type { Examination, Findings } from '../examination.ts';
-import { followFirst } from '../network/findings.ts';
-import { activePods, isOutdated } from '../network/objects.ts';
+import { followFirst } from '../findings.ts';
+import { activePods, isOutdated } from '../objects.ts';
 import { described } from './objects.ts';
 
 /** Reports a budget that keeps a Pod on a cordoned node. */

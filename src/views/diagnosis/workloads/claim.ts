@@ -11,10 +11,11 @@ import {
   volumeMismatch,
   waitsForConsumer,
 } from '../../../k8s/client/volume-match.ts';
+import { claimsOf } from '../../../k8s/controllers/persistent-volume/protection.ts';
 import type { Cause } from '../diagnosis.ts';
 import type { Examination, Findings } from '../examination.ts';
-import { followFirst, listOf } from '../network/findings.ts';
-import { activePods, nameOf, sourcesWithImage } from '../network/objects.ts';
+import { followFirst, listOf } from '../findings.ts';
+import { activePods, nameOf, sourcesWithImage } from '../objects.ts';
 import { described, placementView, quote, unknownCause } from './objects.ts';
 
 /** The images of the provisioners that can run in the simulation. */
@@ -27,16 +28,7 @@ const isDefaultClass = ({ metadata }: StorageClass): boolean =>
   metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true';
 
 const usedClaims = (examination: Examination): ReadonlySet<string> =>
-  new Set(
-    examination
-      .once(activePods)
-      .flatMap(({ metadata, spec }) =>
-        (spec.volumes ?? []).map(
-          ({ name, persistentVolumeClaim }) =>
-            `${metadata.namespace}/${persistentVolumeClaim?.claimName ?? `${metadata.name}-${name}`}`,
-        ),
-      ),
-  );
+  new Set(examination.once(activePods).flatMap(claimsOf));
 
 export async function examineClaim(
   claim: PersistentVolumeClaim,

@@ -4,7 +4,7 @@ import { decodeBase64 } from '../../../lib/base64.ts';
 import { bindingsOf, type ConfigBinding } from '../../diagrams/config-bindings.ts';
 import type { Finding } from '../diagnosis.ts';
 import { type Examination, namespaceFlag } from '../examination.ts';
-import { isBuiltIn, nameOf } from '../network/objects.ts';
+import { isBuiltIn, isWithin, nameOf } from '../objects.ts';
 import { described, isChangedSince, type PodContainer, queryRun, quote } from './objects.ts';
 
 interface Setting {
@@ -89,9 +89,6 @@ export async function checkSettings(
     },
   ];
 }
-
-const isWithin = (path: string, directory: string): boolean =>
-  `${path}/`.startsWith(directory.replace(/\/*$/, '/'));
 
 /** Reports a claim that is mounted beside the directory in which the image keeps its data. */
 export async function checkDataPath(

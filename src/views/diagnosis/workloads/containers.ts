@@ -2,7 +2,7 @@
 import { isSidecar } from '../../../api/kinds/pod/queries.ts';
 import { isPullFailure } from '../../../api/kinds/pod/unpulled-images.ts';
 import type { Examination, Findings } from '../examination.ts';
-import { findService } from '../network/objects.ts';
+import { findService } from '../objects.ts';
 import { checkExit } from './crashes.ts';
 import { checkImage } from './images.ts';
 import {

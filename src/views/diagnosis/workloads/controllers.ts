@@ -16,8 +16,8 @@ import { findNewSet } from '../../../k8s/controllers/deployment/deployment-util.
 import { requirementsOf } from '../../observer/references.ts';
 import type { Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
-import { via } from '../network/findings.ts';
-import { listAll, workloadOf } from '../network/objects.ts';
+import { via } from '../findings.ts';
+import { listAll, workloadOf } from '../objects.ts';
 import { checkAdmission } from './admission.ts';
 import {
   asFacts,

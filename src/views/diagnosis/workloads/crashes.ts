@@ -4,8 +4,9 @@ import type { ContainerStateTerminated } from '../../../api/types.gen.ts';
 import { normalizeReference } from '../../../host/runtime/reference.ts';
 import type { Finding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';
-import { allServices, nameOf } from '../network/objects.ts';
+import { allServices, nameOf } from '../objects.ts';
 import { openPorts } from '../network/ports.ts';
+import { withoutLogFrame } from '../error-line.ts';
 import { quoteOutput, settingsOf } from './configuration.ts';
 import {
   described,
@@ -29,7 +30,9 @@ function decisiveLine(lines: readonly string[]): string {
   const at = telling.findLastIndex((line) => errorWords.test(line));
   // Redis prints the rejected setting on the line before its error.
   const setting = /^>>> (.*)/.exec(telling[at - 1] ?? '')?.[1];
-  return (setting ? `${setting}: ` : '') + (telling.at(at) ?? '').replace(logPrefix, '');
+  return (
+    (setting ? `${setting}: ` : '') + withoutLogFrame(telling.at(at) ?? '').replace(logPrefix, '')
+  );
 }
 
 const durationOf = ({

@@ -11,7 +11,7 @@ import {
 import { credentialsOf } from '../../../k8s/kubelet/image-manager.ts';
 import type { Cause, Finding } from '../diagnosis.ts';
 import { describeCommand, type Examination } from '../examination.ts';
-import { isMinikube, nameOf } from '../network/objects.ts';
+import { isMinikube, nameOf } from '../objects.ts';
 import type { WorkloadCauses } from './causes.ts';
 import { described, originOf, type PodContainer, quote } from './objects.ts';
 import { missingObject } from './references.ts';

@@ -6,7 +6,7 @@ import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
 import { isInfrastructureNamespace } from '../../reference-views.ts';
 import type { Cause, Finding } from '../diagnosis.ts';
 import { describeCommand, type Examination, namespaceFlag } from '../examination.ts';
-import { isBuiltIn, listAll, workloadOf } from '../network/objects.ts';
+import { isBuiltIn, listAll, workloadOf } from '../objects.ts';
 import type { Origin } from './causes.ts';
 import type { ContainerRun } from './runtime-reader.ts';
 

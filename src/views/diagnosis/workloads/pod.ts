@@ -1,11 +1,12 @@
 /** The rule for Pods. */
 import { isPodActive, isPodReady, podPhase } from '../../../api/kinds/pod/queries.ts';
+import { unpulledImagesOf } from '../../../api/kinds/pod/unpulled-images.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
 import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
 import { requirementsOf } from '../../observer/references.ts';
 import type { Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
-import { isOutdated, workloadOf } from '../network/objects.ts';
+import { isOutdated, networkPlugins, workloadOf } from '../objects.ts';
 import { checkDataPath, checkSettings } from './configuration.ts';
 import { checkContainer, referenceError } from './containers.ts';
 import {
@@ -33,8 +34,13 @@ function containersOf(pod: Pod): PodContainer[] {
 
 export async function examinePod(pod: Pod, examination: Examination): Promise<Findings> {
   const owner = controllerRefOf(pod)?.kind;
-  // The cluster's rules answer for the control plane's static Pods.
-  if (owner === 'Node' && pod.metadata.namespace === 'kube-system') return [];
+  // The cluster's rules answer for the control plane's static Pods, once they have an image.
+  if (
+    owner === 'Node' &&
+    pod.metadata.labels?.['tier'] === 'control-plane' &&
+    !unpulledImagesOf(pod).some(({ hasFailed }) => hasFailed)
+  )
+    return [];
   // A controller replaces its failed Pods, and a Job reports them itself.
   if (!isPodActive(pod))
     return podPhase(pod) === 'Failed' && !owner ? checkFailedPod(pod, examination) : [];
@@ -112,5 +118,10 @@ function checkSetup(pod: Pod, examination: Examination): Finding[] {
     return [];
   const { reason = '', message = '' } = examination.eventsOf(pod).at(-1) ?? {};
   const isFailing = /^Failed(Mount|Attach|CreatePod)/.test(reason) && !referenceError.test(message);
-  return isFailing ? unknownCause(pod, message) : [];
+  // The cluster's rules know whether the container runtime is still down.
+  if (!isFailing || message.includes('code = Unavailable')) return [];
+  const mayRecover =
+    message.includes('setup network') &&
+    networkPlugins(examination).some((one) => isBeingInstalled(one, examination));
+  return mayRecover ? [] : unknownCause(pod, message);
 }

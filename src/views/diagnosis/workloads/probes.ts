@@ -1,8 +1,9 @@
 /** Finds why a container's probes fail. */
 import type { Finding } from '../diagnosis.ts';
 import type { CoreEvent, Examination } from '../examination.ts';
-import { listOf } from '../network/findings.ts';
+import { listOf } from '../findings.ts';
 import { checkLoopback, openPorts } from '../network/ports.ts';
+import { probedAddress } from '../network/client-pod.ts';
 import { quoteOutput } from './configuration.ts';
 import {
   asFacts,
@@ -86,6 +87,8 @@ function checkProbe(container: PodContainer, type: ProbeType, examination: Exami
       status: code,
     });
   const message = quoteOutput(output, pod, examination);
+  // The network's rules know whether the connection would still fail.
+  if (probedAddress(pod) && /connect|timed out|bad address|resolve/.test(output)) return [];
   const command = exec?.command?.join(' ') ?? '';
   // The cause is outside this Pod. A server that refuses connections has its own diagnosis.
   if (/\b(curl|wget|nc|nslookup|kubectl) /.test(command) && !/localhost|127\.0/.test(command))

@@ -5,8 +5,8 @@ import type { Requirement } from '../../views.ts';
 import { nearestName } from '../../yaml/names.ts';
 import type { Finding } from '../diagnosis.ts';
 import { describeCommand, type Examination, linkTo, namespaceFlag } from '../examination.ts';
-import { listOf } from '../network/findings.ts';
-import { listAll, nameOf } from '../network/objects.ts';
+import { listOf } from '../findings.ts';
+import { listAll, nameOf } from '../objects.ts';
 
 /** Reports an object that is not in its user's namespace, with what was probably meant. */
 export function missingObject(

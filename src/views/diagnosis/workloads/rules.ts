@@ -1,7 +1,7 @@
 /** The rules for Pods, workloads, their configuration and their storage. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Examination, Findings, Rule, Rules } from '../examination.ts';
-import { endingNamespaces, hasNoNetwork } from '../network/rules.ts';
+import { endingNamespaces, hasNoNetwork } from '../objects.ts';
 import { examineAutoscaler } from './autoscaler.ts';
 import { examineBudget } from './budget.ts';
 import { examineClaim } from './claim.ts';

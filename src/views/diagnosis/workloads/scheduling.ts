@@ -17,8 +17,8 @@ import { plugins } from '../../../k8s/scheduler/plugins/index.ts';
 import { findNodesThatFitPod, type RejectedNode } from '../../../k8s/scheduler/schedule.ts';
 import type { Cause, Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
-import { followFirst, listOf } from '../network/findings.ts';
-import { activePods, isOutdated, listAll, nameOf, workloadOf } from '../network/objects.ts';
+import { followFirst, listOf } from '../findings.ts';
+import { activePods, isOutdated, listAll, nameOf, workloadOf } from '../objects.ts';
 import { described, fieldFinding, patienceMs, placementView, unknownCause } from './objects.ts';
 
 function takeSnapshot(examination: Examination): SchedulerSnapshot {

@@ -8,10 +8,10 @@ import {
 } from '../../../../k8s/controllers/endpoints/backends.ts';
 import type { AddressDiagnosis } from '../../diagnosis.ts';
 import { namespaceFlag } from '../../examination.ts';
-import { listOf } from '../findings.ts';
+import { listOf } from '../../findings.ts';
 import type { Backend } from '../ingress.ts';
 import { checkKubeProxy } from '../kube-proxy.ts';
-import { isOutdated, selectedPods } from '../objects.ts';
+import { isOutdated, selectedPods } from '../../objects.ts';
 import { checkConnection } from '../policies.ts';
 import { checkLoopback, openPorts, socketsCommand } from '../ports.ts';
 import { checkBackends } from '../service.ts';

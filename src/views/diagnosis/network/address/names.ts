@@ -9,8 +9,8 @@ import { editDistance } from '../../../../lib/suggestions.ts';
 import type { AddressDiagnosis } from '../../diagnosis.ts';
 import { namespaceFlag } from '../../examination.ts';
 import { checkDnsService } from '../dns.ts';
-import { listOf } from '../findings.ts';
-import { allServices, findService, nameOf, selectedPods, servicesOf } from '../objects.ts';
+import { listOf } from '../../findings.ts';
+import { allServices, findService, nameOf, selectedPods, servicesOf } from '../../objects.ts';
 import { checkDnsEgress } from '../policies.ts';
 import { checkBackends, dnsService } from '../service.ts';
 import {

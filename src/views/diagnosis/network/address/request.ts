@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../../../api/types.gen.ts';
 import type { WebAddress } from '../../../../shell/commands/net/url.ts';
 import type { AddressDiagnosis, Cause } from '../../diagnosis.ts';
 import { describeCommand, type Examination, type Findings, isCertain } from '../../examination.ts';
-import { via } from '../findings.ts';
+import { via } from '../../findings.ts';
 import type { NetworkSettings } from '../network-reader.ts';
 
 export interface Request {
@@ -83,7 +83,7 @@ export function checkHardware(
   if (machine === undefined || (machine.isOn && !machine.isCableCut)) return undefined;
   return failsOn(
     name,
-    { is: machine.isOn ? 'targetCableCut' : 'targetPoweredOff' },
+    { is: machine.isOn ? 'machineCableCut' : 'machinePoweredOff' },
     `ping -c 1 ${machine.description.ip}`,
   );
 }

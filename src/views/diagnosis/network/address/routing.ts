@@ -10,7 +10,7 @@ import { findLocation, nginxServersOf } from '../../../../lesson/goals/ingress-m
 import { isServedBy } from '../../../../trace/ingress-controller.ts';
 import type { AddressDiagnosis, Finding } from '../../diagnosis.ts';
 import type { Examination } from '../../examination.ts';
-import { listOf } from '../findings.ts';
+import { listOf } from '../../findings.ts';
 import { allGateways, checkParents, gatewayObjects, resolveRouteBackend } from '../gateway.ts';
 import {
   type Backend,
@@ -18,7 +18,7 @@ import {
   ingressImage,
   resolveIngressBackend,
 } from '../ingress.ts';
-import { activePods, hasImage, listAll, nameOf } from '../objects.ts';
+import { activePods, hasImage, listAll, nameOf } from '../../objects.ts';
 import { addressAt, failsAt, firstOf, type Request } from './request.ts';
 
 /** The backends of the matching rule, or why no rule matches. */

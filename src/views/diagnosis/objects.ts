@@ -1,10 +1,10 @@
-/** Finds the objects that the network's rules compare. */
-import { isPodActive } from '../../../api/kinds/pod/queries.ts';
-import type { ApiObject } from '../../../api/object.ts';
-import type { Pod, Service, StatefulSet } from '../../../api/types.gen.ts';
-import { hasSelector, selects } from '../../../k8s/controllers/endpoints/backends.ts';
-import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
-import type { Examination } from '../examination.ts';
+/** Finds the objects that the rules compare. */
+import { isPodActive } from '../../api/kinds/pod/queries.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { DaemonSet, Pod, Service, StatefulSet } from '../../api/types.gen.ts';
+import { hasSelector, selects } from '../../k8s/controllers/endpoints/backends.ts';
+import { controllerRefOf } from '../../k8s/controllers/owner.ts';
+import type { Examination } from './examination.ts';
 
 /** A workload with its Pod template, or a Pod without a workload with itself. */
 export interface PodSource {
@@ -115,3 +115,26 @@ export function isOutdated(pod: Pod, examination: Examination): boolean {
 
 export const isMinikube = ({ world }: Examination): boolean =>
   world.definition.setup === 'minikube';
+
+/** Whether the cluster only holds templates for other clusters, as Karmada's control plane does. */
+export const hasNoNetwork = ({ world, observer }: Examination): boolean =>
+  world.definition.clusters?.some(
+    ({ name, podSubnet }) => name === observer.clusterName && !podSubnet,
+  ) === true;
+
+export const endingNamespaces = ({ cluster }: Examination): ReadonlySet<string | undefined> =>
+  new Set(
+    [...cluster.of('Namespace').values()].flatMap(({ metadata }) =>
+      metadata.deletionTimestamp ? metadata.name : [],
+    ),
+  );
+
+/** Returns the DaemonSets that install a CNI configuration. */
+export const networkPlugins = (examination: Examination): DaemonSet[] =>
+  listAll<DaemonSet>(examination, 'DaemonSet').filter(({ spec }) =>
+    spec.template.spec?.volumes?.some(({ hostPath }) => hostPath?.path.startsWith('/etc/cni')),
+  );
+
+/** Whether a path is a directory, such as a mount path, or inside it. */
+export const isWithin = (path: string, directory: string): boolean =>
+  `${path}/`.startsWith(directory.replace(/\/*$/, '/'));

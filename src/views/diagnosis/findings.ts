@@ -1,7 +1,7 @@
-/** Builds the findings and chains that several of the network's rules share. */
-import type { ApiObject } from '../../../api/object.ts';
-import type { Diagnosis, Finding } from '../diagnosis.ts';
-import { type Examination, type Findings, linkTo, namespaceFlag } from '../examination.ts';
+/** Builds the findings and chains that several rules share. */
+import type { ApiObject } from '../../api/object.ts';
+import type { Diagnosis, Finding } from './diagnosis.ts';
+import { type Examination, type Findings, linkTo, namespaceFlag } from './examination.ts';
 import { nameOf } from './objects.ts';
 
 const maxListed = 5;
