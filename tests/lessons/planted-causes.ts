@@ -6,53 +6,132 @@ type ExpectedCause = Partial<Cause> & { readonly at: string };
 
 /** The planted cause comes first, then any other true finding. An empty row means that no rule names it. */
 export const plantedCauses: Readonly<Record<string, readonly ExpectedCause[]>> = {
-  'a-ghost': [],
-  'a-long-goodbye': [],
-  'a-picky-database': [],
-  'after-you': [],
-  'all-pods-are-gone': [],
-  'an-empty-house': [],
-  'any-minute-now': [],
-  'autoscaler-does-not-scale': [],
-  'crashes-with-a-clean-log': [],
-  'data-lost-on-every-restart': [],
-  'database-pending-after-reinstall': [],
-  'down-since-the-security-review': [],
-  'empty-after-the-restore': [],
-  'forbidden-in-production': [],
-  'half-a-shop': [],
-  'in-mid-sentence': [],
-  'labels-match-but-no-answer': [],
-  'left-outside': [],
-  'may-i': [],
-  'must-be-logged-in': [],
-  'never-heard-of-it': [],
-  'new-service-does-not-answer': [],
-  'no-comment': [],
-  'no-morning-person': [],
-  'nobody-is-ill': [],
-  'nobody-opens': [],
-  'not-a-word': [],
-  'not-ready-after-a-reboot': [],
-  'one-app-cannot-connect': [],
-  'one-site-answers-404': [],
-  'only-one-report': [],
-  'out-of-the-blue': [],
-  'page-stays-old': [],
-  'password-rejected': [],
+  'a-ghost': [{ is: 'unitStopped', at: 'Node worker-1', unit: 'kubelet' }],
+  'a-long-goodbye': [
+    { is: 'finalizerRemains', at: 'ConfigMap settings', finalizer: 'example.com/cleanup' },
+  ],
+  'a-picky-database': [{ is: 'noNodeHasLabels', at: 'Pod db-.*', wanted: 'disk=ssd' }],
+  'after-you': [{ is: 'claimWithoutClass', at: 'PersistentVolumeClaim data' }],
+  'all-pods-are-gone': [
+    { is: 'contextNamespaceMissing', at: 'machine laptop', namespace: 'load-test' },
+  ],
+  'an-empty-house': [
+    { is: 'selectorMismatch', at: 'Service frontend', wanted: 'app=frontend', found: 'app=web' },
+  ],
+  'any-minute-now': [{ is: 'initWaitsForService', at: 'Pod web-.*', name: 'db' }],
+  'autoscaler-does-not-scale': [
+    { is: 'autoscalerWithoutRequest', at: 'HorizontalPodAutoscaler web', container: 'log-agent' },
+  ],
+  'crashes-with-a-clean-log': [
+    {
+      is: 'programFails',
+      at: 'Pod shop-.*',
+      container: 'carts',
+      line: `'appendonly "true"': argument must be 'yes' or 'no'`,
+    },
+  ],
+  'data-lost-on-every-restart': [
+    { is: 'dataOutsideVolume', at: 'Pod carts-.*', dataPath: '/data', mountPath: '/var/lib/redis' },
+  ],
+  'database-pending-after-reinstall': [
+    { is: 'claimVolumeReleased', at: 'PersistentVolumeClaim db-data', volume: 'db-disk' },
+  ],
+  'down-since-the-security-review': [
+    { is: 'policyBlocksDns', at: 'NetworkPolicy baseline', allowsTcp: true },
+  ],
+  'empty-after-the-restore': [
+    { is: 'etcdDataNotMounted', at: 'Pod etcd-control-plane', directory: '/var/lib/etcd-restored' },
+  ],
+  'forbidden-in-production': [
+    {
+      is: 'accessSubjectMismatch',
+      at: 'RoleBinding reporter',
+      found: 'ServiceAccount staging:reporter',
+    },
+  ],
+  'half-a-shop': [{ is: 'containersSharePort', at: 'Pod shop-.*', container: 'admin', port: '80' }],
+  'in-mid-sentence': [{ is: 'memoryLimitExceeded', at: 'Pod report-.*', limit: '100Mi' }],
+  'labels-match-but-no-answer': [
+    { is: 'podsInOtherNamespace', at: 'Service web', namespace: 'shop' },
+  ],
+  'left-outside': [{ is: 'probeGetsError', at: 'Pod web-.*', path: '/healthz', status: '404' }],
+  'may-i': [{ is: 'accessRuleMismatch', at: 'Role reader', wanted: 'list', found: 'get' }],
+  'must-be-logged-in': [{ is: 'clientCertificateUntrusted', at: 'machine laptop', user: 'jane' }],
+  'never-heard-of-it': [
+    { is: 'imageUnknown', at: 'Pod web-.*', image: 'ngnix:1.27', near: 'nginx' },
+  ],
+  'new-service-does-not-answer': [
+    {
+      is: 'programFails',
+      at: 'Pod kube-proxy-.*',
+      line: 'failed complete: open /var/lib/kube-proxy/config.yaml: no such file or directory',
+    },
+  ],
+  'no-comment': [{ is: 'componentManifestMissing', at: 'Pod kube-scheduler-control-plane' }],
+  'no-morning-person': [{ is: 'probeTooEarly', at: 'Pod web-.*', probe: 'livenessProbe' }],
+  'nobody-is-ill': [{ is: 'quotaExceeded', at: 'ReplicaSet web-.*', quota: 'team', hard: '2' }],
+  'nobody-opens': [{ is: 'targetPortClosed', at: 'Service web', wanted: '8080', found: '80' }],
+  'not-a-word': [{ is: 'executableNotFound', at: 'Pod web-.*', executable: 'ngnix' }],
+  'not-ready-after-a-reboot': [{ is: 'kubeletRefusesSwap', at: 'Node worker-2', isInFstab: true }],
+  'one-app-cannot-connect': [
+    { is: 'dnsPolicySkipsCluster', at: 'Pod reports-.*', setting: 'dnsPolicy: Default' },
+  ],
+  'one-site-answers-404': [
+    { is: 'listenerUnknown', at: 'HTTPRoute shop', wanted: 'http', found: 'public' },
+  ],
+  'only-one-report': [{ is: 'jobKeptRunning', at: 'Pod report-.*', container: 'logs' }],
+  'out-of-the-blue': [
+    { is: 'requiredKeyMissing', at: 'Pod web-.*', key: 'colour', found: 'color' },
+  ],
+  'page-stays-old': [
+    { is: 'configurationOutdated', at: 'Pod web-.*', source: 'ConfigMap/page', via: 'subPath' },
+  ],
+  'password-rejected': [
+    { is: 'secretEndsWithNewline', at: 'Pod shop-.*', source: 'shop', key: 'password' },
+    { is: 'probeFails', at: 'Pod shop-.*', probe: 'readinessProbe' },
+  ],
+  // The cause is in a kustomization on the laptop. The cluster itself is healthy.
   'release-changes-nothing': [],
-  'rollback-has-no-effect': [],
-  'site-answers-503': [],
-  'sometimes-the-wrong-page': [],
-  'still-here': [],
-  'stuck-after-review': [],
-  'the-fix-has-no-effect': [],
-  'the-last-guest': [],
-  'the-morning-after': [],
-  'the-third-man': [],
-  'two-empty-machines': [],
-  'up-and-down': [],
-  'update-does-not-arrive': [],
-  'what-was-the-name': [],
-  'works-only-with-port-forward': [],
+  'rollback-has-no-effect': [{ is: 'statefulPodOutdated', at: 'Pod db-2' }],
+  'site-answers-503': [
+    { is: 'backendPortUnknown', at: 'Ingress shop', wanted: 'http', found: 'web' },
+  ],
+  'sometimes-the-wrong-page': [
+    {
+      is: 'selectorMatchesSeveral',
+      at: 'Service shop',
+      owners: 'deployment/shop-blue, deployment/shop-green',
+    },
+  ],
+  'still-here': [
+    { is: 'finalizerRemains', at: 'ConfigMap settings', finalizer: 'example.com/cleanup' },
+  ],
+  'stuck-after-review': [{ is: 'rootNotAllowed', at: 'Pod worker-.*' }],
+  'the-fix-has-no-effect': [
+    {
+      is: 'componentManifestDuplicated',
+      at: 'Pod kube-controller-manager-control-plane',
+      used: 'kube-controller-manager.bak',
+    },
+  ],
+  'the-last-guest': [{ is: 'budgetBlocksDrain', at: 'PodDisruptionBudget web', node: 'worker-1' }],
+  'the-morning-after': [
+    { is: 'suitableNodesCordoned', at: 'Pod web-.*', nodes: 'worker-1, worker-2' },
+  ],
+  'the-third-man': [{ is: 'requestTooLarge', at: 'Pod web-.*', wanted: '1200m', free: '700m' }],
+  'two-empty-machines': [
+    { is: 'taintNotTolerated', at: 'Pod web-.*', taint: 'team=blue:NoSchedule' },
+  ],
+  'up-and-down': [
+    {
+      is: 'programFails',
+      at: 'Pod db-.*',
+      line: 'Error: Database is uninitialized and superuser password is not specified.',
+    },
+  ],
+  'update-does-not-arrive': [
+    { is: 'podSecurityRefuses', at: 'ReplicaSet web-.*', reasons: 'non-default capabilities' },
+  ],
+  'what-was-the-name': [{ is: 'dnsWithoutPods', at: 'Deployment coredns', isScaledToZero: true }],
+  'works-only-with-port-forward': [{ is: 'listensOnLoopback', at: 'Pod api-.*', port: 8080 }],
 };
