@@ -60,6 +60,8 @@ export const messages: CauseTexts<ClusterCauses> = {
     `The current context \`${context}\` makes kubectl use the namespace \`${namespace}\`, which does not exist. Create it, or choose another with \`kubectl config set-context --current --namespace=NAME\`.`,
   contextServerWrong: ({ context, wanted, found }) =>
     `The current context \`${context}\` in \`~/.kube/config\` connects to \`${wanted}\`, but the API server is at \`${found}\`.`,
+  contextAuthorityWrong: ({ context }) =>
+    `The current context \`${context}\` in \`~/.kube/config\` trusts another CA than this cluster’s. After a new \`kubeadm init\`, copy \`/etc/kubernetes/admin.conf\` from the control plane again.`,
   clientCertificateUntrusted: ({ user }) =>
     `The API server rejects the client certificate of \`${user}\` in \`~/.kube/config\`, because the cluster’s CA did not sign it.`,
   clientCertificateExpired: ({ user }) =>

@@ -58,6 +58,8 @@ export const messages: CauseTexts<ClusterCauses> = {
     `当前上下文 \`${context}\` 让 kubectl 使用命名空间 \`${namespace}\`，但它不存在。请创建它，或用 \`kubectl config set-context --current --namespace=名称\` 换一个。`,
   contextServerWrong: ({ context, wanted, found }) =>
     `\`~/.kube/config\` 的当前上下文 \`${context}\` 连接的是 \`${wanted}\`，而 API 服务器在 \`${found}\`。`,
+  contextAuthorityWrong: ({ context }) =>
+    `\`~/.kube/config\` 的当前上下文 \`${context}\` 信任的不是这个集群的 CA。重新执行 \`kubeadm init\` 后，要从控制平面再复制一次 \`/etc/kubernetes/admin.conf\`。`,
   clientCertificateUntrusted: ({ user }) =>
     `\`~/.kube/config\` 中 \`${user}\` 的客户端证书不是集群的 CA 签发的，所以 API 服务器不接受它。`,
   clientCertificateExpired: ({ user }) =>

@@ -57,6 +57,7 @@ export interface ClusterCauses {
 
   contextNamespaceMissing: { readonly context: string; readonly namespace: string };
   contextServerWrong: { readonly context: string; readonly wanted: string; readonly found: string };
+  contextAuthorityWrong: { readonly context: string };
   clientCertificateUntrusted: { readonly user: string };
   clientCertificateExpired: { readonly user: string };
 }

@@ -45,7 +45,7 @@ function examineContext(
   laptop: Machine,
   examination: Examination,
 ): Finding | undefined {
-  const { name, server, namespace, url } = context;
+  const { name, server, namespace, url, trust } = context;
   const { cluster, observer } = examination;
   const role = [...observer.machines.values()].find(
     ({ description }) => description.ip === server.ip,
@@ -69,7 +69,15 @@ function examineContext(
       command: viewCommand,
     };
   }
-  const finding = certificateProblem(context, laptop, examination);
+  const authority = cluster.find<ConfigMap>('ConfigMap', 'kube-root-ca.crt', 'default')?.data?.[
+    'ca.crt'
+  ];
+  const key = verifyOptionsFor(authority, '')?.authorityKey;
+  if (key && trust && [trust, ...(trust.others ?? [])].every((one) => one.authorityKey !== key))
+    return isCurrent
+      ? { cause: { is: 'contextAuthorityWrong', context: name }, command: 'kubectl version' }
+      : undefined;
+  const finding = key === undefined ? undefined : certificateProblem(context, laptop, examination);
   if (finding || !isCurrent || namespace === 'default' || cluster.find('Namespace', namespace))
     return finding;
   return {

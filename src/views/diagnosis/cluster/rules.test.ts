@@ -20,7 +20,7 @@ function check(worldName: string, setup: string, rows: readonly Row[]): void {
     const printed = run(found[0]?.command ?? 'true');
     run(repair);
     const remaining = [];
-    for (const ms of [500, 4_000, 10_000, 25_000]) {
+    for (const ms of [500, 4_000, 10_000, 25_000, 60_000]) {
       player.advance(ms);
       remaining.push(...(await diagnose(world)).map(({ cause }) => cause));
     }
@@ -255,6 +255,13 @@ describe('access and deletion', () => {
       {},
       `openssl genrsa -out a.key 2048; openssl req -x509 -new -key a.key -out a.crt -subj /CN=jane; ${useCertificate}`,
       /issuer=.*jane/,
+      restore,
+    ],
+    [
+      'contextAuthorityWrong',
+      {},
+      'kubectl config set-cluster kubernetes --certificate-authority=a.crt',
+      /unknown authority/,
       restore,
     ],
     [

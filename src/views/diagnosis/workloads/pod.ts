@@ -11,6 +11,7 @@ import { checkDataPath, checkSettings } from './configuration.ts';
 import { checkContainer, referenceError } from './containers.ts';
 import {
   asFacts,
+  dependentsOf,
   described,
   isBeingInstalled,
   originOf,
@@ -96,7 +97,7 @@ async function checkActivePod(pod: Pod, examination: Examination): Promise<Findi
   if (findings.length > 0 || isPodReady(pod)) return [...findings, ...asFacts(facts)];
   return [
     ...checkJobContainers(pod, examination),
-    ...checkSetup(pod, examination),
+    ...(await checkSetup(pod, examination)),
     ...asFacts(facts),
   ];
 }
@@ -113,15 +114,22 @@ function checkJobContainers(pod: Pod, examination: Examination): Finding[] {
 }
 
 /** Reports the kubelet's warning about a Pod whose volumes or sandbox it cannot set up. */
-function checkSetup(pod: Pod, examination: Examination): Finding[] {
+async function checkSetup(pod: Pod, examination: Examination): Promise<Findings> {
   if (podPhase(pod) !== 'Pending' || examination.since(pod.status?.startTime) < 2 * patienceMs)
     return [];
   const { reason = '', message = '' } = examination.eventsOf(pod).at(-1) ?? {};
   const isFailing = /^Failed(Mount|Attach|CreatePod)/.test(reason) && !referenceError.test(message);
   // The cluster's rules know whether the container runtime is still down.
   if (!isFailing || message.includes('code = Unavailable')) return [];
-  const mayRecover =
+  const plugin =
     message.includes('setup network') &&
-    networkPlugins(examination).some((one) => isBeingInstalled(one, examination));
-  return mayRecover ? [] : unknownCause(pod, message);
+    networkPlugins(examination)
+      .flatMap((set) => dependentsOf<Pod>(set, 'Pod', examination))
+      .find(({ spec }) => spec.nodeName === pod.spec.nodeName);
+  // The next attempt may succeed if the network plugin has only just started.
+  const isSettled =
+    !plugin ||
+    examination.since(plugin.status?.containerStatuses?.[0]?.state?.running?.startedAt) >
+      3 * patienceMs;
+  return isSettled ? unknownCause(pod, message) : examination.follow(plugin);
 }

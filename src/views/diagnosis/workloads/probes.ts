@@ -1,4 +1,5 @@
 /** Finds why a container's probes fail. */
+import { isInfrastructureNamespace } from '../../reference-views.ts';
 import type { Finding } from '../diagnosis.ts';
 import type { CoreEvent, Examination } from '../examination.ts';
 import { listOf } from '../findings.ts';
@@ -11,6 +12,7 @@ import {
   originOf,
   patienceMs,
   type PodContainer,
+  queryRun,
   unknownCause,
 } from './objects.ts';
 
@@ -18,6 +20,8 @@ type ProbeType = 'startup' | 'liveness' | 'readiness';
 
 /** A program may need this many simulated ms to become ready. */
 const startMs = 30_000;
+/** The same for a program that shows progress, such as a database that joins its cluster. */
+const slowStartMs = 180_000;
 
 function lastEvent(
   { pod, spec }: PodContainer,
@@ -49,20 +53,29 @@ export function fatalProbeOf(
   });
 }
 
-export function checkProbes(container: PodContainer, examination: Examination): Finding[] {
+export async function checkProbes(
+  container: PodContainer,
+  examination: Examination,
+): Promise<Finding[]> {
   const { spec, status } = container;
   const types: ProbeType[] = status.state?.running
     ? status.started
       ? ['liveness', 'readiness']
       : ['startup']
     : ['liveness', 'startup'];
-  return types
-    .filter((type) => spec[`${type}Probe`] && !(type === 'readiness' && status.ready))
-    .flatMap((type) => checkProbe(container, type, examination))
-    .slice(0, 1);
+  for (const type of types) {
+    if (!spec[`${type}Probe`] || (type === 'readiness' && status.ready)) continue;
+    const [finding] = await checkProbe(container, type, examination);
+    if (finding !== undefined) return [finding];
+  }
+  return [];
 }
 
-function checkProbe(container: PodContainer, type: ProbeType, examination: Examination): Finding[] {
+async function checkProbe(
+  container: PodContainer,
+  type: ProbeType,
+  examination: Examination,
+): Promise<Finding[]> {
   const { pod, spec, status } = container;
   const event =
     lastEvent(container, `${type} probe failed`, examination) ??
@@ -77,7 +90,9 @@ function checkProbe(container: PodContainer, type: ProbeType, examination: Exami
     return checkPort(container, type, examination);
   if (!isStillFailing(container, type, event, examination)) return [];
   const code = /statuscode: (\d+)/.exec(output)?.[1];
-  const isStarting = type === 'readiness' && examination.since(running?.startedAt) < startMs;
+  // After a reboot, add-ons such as CoreDNS wait for the rest of the cluster.
+  const readyMs = isInfrastructureNamespace(pod.metadata.namespace ?? '') ? 3 * startMs : startMs;
+  const isStarting = type === 'readiness' && examination.since(running?.startedAt) < readyMs;
   if (isStarting && code !== '404' && code !== '403') return [];
   if (code !== undefined)
     return described(pod, {
@@ -118,7 +133,11 @@ function isStillFailing(
 }
 
 /** Compares the port of a probe that was refused with the ports that are open now. */
-function checkPort(container: PodContainer, type: ProbeType, examination: Examination): Finding[] {
+async function checkPort(
+  container: PodContainer,
+  type: ProbeType,
+  examination: Examination,
+): Promise<Finding[]> {
   const { pod, spec, status } = container;
   const probe = `${type}Probe` as const;
   const { httpGet, tcpSocket, grpc } = spec[probe] ?? {};
@@ -140,7 +159,12 @@ function checkPort(container: PodContainer, type: ProbeType, examination: Examin
   });
   // The open ports may be another container's, while this one still starts.
   const minMs = pod.spec.containers.length > 1 ? 2 * startMs : patienceMs;
-  if (open.length > 0) return wasKilled || ageMs >= minMs ? closed : [];
+  // A program may open the ports of its image one after another.
+  const { ports = [] } = await queryRun(pod, status.containerID, examination);
+  const isOpening =
+    ageMs < slowStartMs && ports.includes(port) && open.some((one) => ports.includes(one));
+  if (isOpening && !wasKilled) return [];
+  if (open.length > 0 && !isOpening) return wasKilled || ageMs >= minMs ? closed : [];
   // Even a quick program has no port in its first moments.
   if (wasKilled)
     return ageMs < 2_000 ? [] : described(pod, { is: 'probeTooEarly', ...values, port: `${port}` });

@@ -310,6 +310,7 @@ test('is silent while healthy workloads and add-ons start', async () => {
     'apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
     'create deployment web --image=nginx',
     'create pdb web --selector=app=web --min-available=1',
+    `run ring --image=cassandra --override-type=strategic --overrides='{"spec":{"containers":[{"name":"ring","readinessProbe":{"tcpSocket":{"port":9042},"periodSeconds":2}}]}}'`,
     'create job once --image=busybox -- true',
   ])
     expect(player.command('console', `kubectl ${command}`)).toContain('created');

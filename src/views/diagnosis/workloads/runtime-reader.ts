@@ -60,6 +60,8 @@ export interface ContainerRun {
   readonly lines: readonly string[];
   /** The directories that its image declares as volumes. */
   readonly dataPaths: readonly string[];
+  /** The ports that its image exposes. */
+  readonly ports?: readonly number[];
 }
 
 /** @param containerId the id as a Pod's status has it. */
@@ -69,6 +71,7 @@ export function readContainerRun(machine: Machine, containerId: string): Contain
     container && {
       lines: container.log.lines.slice(-maxLogLines).map(({ text }) => text),
       image: container.config.image,
+      ports: container.image.ports,
       dataPaths: container.image.volumes ?? [],
     }
   );
