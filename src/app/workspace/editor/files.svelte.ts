@@ -141,9 +141,11 @@ export class EditorFiles {
     const { key, path, edited } = this;
     if (edited !== undefined || world.isOpening || world.playback.isSeeking) return;
     await this.#confirmWrites();
+    const { resets, now } = world;
     const text = await world.director?.readFile(path);
-    if (key !== this.key) return;
-    const { resets } = world;
+    // The director may have gone back in time before the page hears of it. Its update refreshes again.
+    const isAhead = this.#saved.has(key) && (await simulatedTime()) < now;
+    if (key !== this.key || resets !== world.resets || isAhead) return;
     const saved = this.#saved.get(key);
     const draft = this.#drafts.get(key);
     if (key !== this.#read?.key || text !== this.#read.text) this.#read = { key, text };
