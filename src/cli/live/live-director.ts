@@ -5,6 +5,7 @@
  */
 import { diagnose } from '../../views/diagnosis/diagnose.ts';
 import { findYamlProblems } from '../../views/yaml/find-problems.ts';
+import type { GoalFindings } from '../../lesson/goals/finding/finding.ts';
 import { diagnoseAddress } from '../../views/diagnosis/diagnose-address.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
@@ -42,7 +43,6 @@ import type {
   SessionProblem,
   SessionFile,
   RootCause,
-  GoalFindings,
   YamlProblem,
   AddressDiagnosis,
   RequestOrigin,
