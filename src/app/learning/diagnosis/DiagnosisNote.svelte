@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The causes that may be shown for one object or for the cluster, or the answer that there is none. */
+  import { lesson } from '../lesson/lesson.svelte.ts';
   import Note from '../lesson/Note.svelte';
   import { help } from './help.svelte.ts';
   import { diagnosisMessages } from './messages.ts';
@@ -37,7 +38,12 @@
     </Note>
   {/key}
 {:else if !first && isAnswered && help.hasJustAsked}
-  <Note kind="cause" {title}><p>{words.nothingFound}</p></Note>
+  <Note kind="cause" {title}>
+    <p>
+      {words.nothingFound}
+      {#if subject === undefined && lesson.goals.length > 0}{words.seeGoals}{/if}
+    </p>
+  </Note>
 {/if}
 
 <style>

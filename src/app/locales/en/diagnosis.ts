@@ -9,10 +9,11 @@ export const messages = {
   chain: 'From the symptom to the cause',
   onRealCluster: 'To see it on a real cluster:',
   nothingFound:
-    'Kubarium finds nothing broken right now. If something does not work, it does not know the cause.',
+    'Kubarium finds nothing broken in the cluster right now. It does not know every cause.',
   noBrokenLink:
     'Kubarium finds nothing broken on the way to this address now, and does not know why the request failed. Try again.',
   openAddress: (address: string): string => `Open ${address}`,
+  seeGoals: 'The open goals say what the task still needs.',
   unknown: (object: string, message: string): string =>
     `${object} does not work, and Kubarium does not know the cause.${message && ` Kubernetes reports: ${message}`}`,
   others: (count: number): string => `${count} more ${count === 1 ? 'problem' : 'problems'}`,

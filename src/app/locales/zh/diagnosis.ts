@@ -9,10 +9,11 @@ export const messages: typeof english = {
   mayBeIntended: '这也可能是有意为之。',
   chain: '从现象到原因',
   onRealCluster: '在真实集群里这样查看：',
-  nothingFound: 'Kubarium 目前没有发现故障。如果仍有问题，它还不知道原因。',
+  nothingFound: 'Kubarium 目前没有在集群里发现故障，不过它并不能识别所有原因。',
   noBrokenLink:
     'Kubarium 目前没有在通往这个地址的路径上发现故障，不知道请求失败的原因。请再试一次。',
   openAddress: (address) => `打开 ${address}`,
+  seeGoals: '任务还差什么，请看未完成的目标。',
   unknown: (object, message) =>
     `${object} 没有正常工作，Kubarium 不知道原因。${message && `Kubernetes 报告：${message}`}`,
   others: (count) => `还有 ${count} 个问题`,
