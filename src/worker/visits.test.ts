@@ -32,6 +32,8 @@ test('a browser visit can be rewound, undone and saved like any other input', as
   expect(browser?.page).toMatchObject({
     url: '192.168.56.12:30080',
     problem: 'ERR_CONNECTION_REFUSED',
-    why: { because: 'closed-port' },
+  });
+  expect(await other.director.diagnoseAddress('192.168.56.12:30080')).toMatchObject({
+    diagnosis: { cause: { is: 'machinePortClosed' } },
   });
 }, 60_000);

@@ -68,6 +68,12 @@ beforeAll(async () => {
     { gatewayClassName: 'nginx', listeners: [{ name: 'http', port: 80, protocol: 'HTTP' }] },
     `${gateway}/v1`,
   );
+  cluster.create(
+    'GatewayClass',
+    'nginx',
+    { controllerName: 'gateway.nginx.org/nginx-gateway-controller' },
+    `${gateway}/v1`,
+  );
   route('site', 'edge', 81);
   const storage = { accessModes: ['ReadWriteOnce'], storageClassName: 'manual' };
   cluster.create('PersistentVolume', 'disk', {
