@@ -211,13 +211,13 @@ test("a lesson does not change the user's own cluster, and the user can return t
   await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
 });
 
-test('a new step opens at its task, also with a note about a stuck object', async ({ page }) => {
+test('a new step opens at its task, also with a diagnosis', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openLesson(page, 'helm');
   await run(page, 'helm repo add bitnami https://charts.bitnami.com/bitnami');
   await run(page, 'helm install web bitnami/nginx');
   const note = inPanel(page, '.lesson-note.cause').filter({ hasText: 'load balancer' });
-  await advanceUntil(page, note);
+  await run(page, 'sleep 20');
   await inPanel(page, '.goals input').fill('1.29.0');
   await page.keyboard.press('Enter');
   await finishStep(page);

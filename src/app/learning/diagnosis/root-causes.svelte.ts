@@ -3,6 +3,7 @@ import { createSubscriber } from 'svelte/reactivity';
 import type { RootCause } from '../../../worker/protocol.ts';
 import { world } from '../../state/world.svelte.ts';
 import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
+import { newestFirst } from './newest-first.ts';
 
 /** Real ms between two polls. A poll visits every object, so each Pod adds a millisecond. */
 const POLL_MS = 400;
@@ -35,7 +36,8 @@ class RootCauses {
 
   async refresh(): Promise<readonly RootCause[] | undefined> {
     const { resets } = world;
-    const causes = await world.director?.diagnose().catch(() => undefined);
+    const answer = await world.director?.diagnose().catch(() => undefined);
+    const causes = answer && newestFirst(answer, this.#found?.causes ?? []);
     const found = causes && { resets, causes };
     if (JSON.stringify(found) !== JSON.stringify(this.#found)) this.#found = found;
     return causes;
