@@ -26,9 +26,9 @@
 
 <div class="diagnosis" data-cause={diagnosis.cause.is}>
   <p>
+    {#if mayBeIntended}{words.mayBeIntended}{/if}
     {#if cluster}[{cluster}]{/if}
     <CodeText text={describeCause(diagnosis)} />
-    {#if mayBeIntended}{words.mayBeIntended}{/if}
   </p>
   {@render children?.()}
   {#if chain.length > 1}

@@ -5,11 +5,11 @@ export const messages = {
   diagnose: 'Diagnose',
   diagnoseAbout: 'Looks for what is broken in the cluster',
   diagnoseAsHint: 'Diagnose (counts as a hint)',
-  mayBeIntended: 'This may be on purpose.',
+  mayBeIntended: 'Possibly on purpose, or unrelated:',
   chain: 'From the symptom to the cause',
   onRealCluster: 'To see it on a real cluster:',
   nothingFound:
-    'Kubarium finds nothing broken in the cluster right now. It does not know every cause.',
+    'Kubarium finds no fault in the objects that exist now. It does not know every cause.',
   noBrokenLink:
     'Kubarium finds nothing broken on the way to this address now, and does not know why the request failed. Try again.',
   openAddress: (address: string): string => `Open ${address}`,

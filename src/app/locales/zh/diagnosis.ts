@@ -6,10 +6,10 @@ export const messages: typeof english = {
   diagnose: '诊断',
   diagnoseAbout: '查找集群里的故障',
   diagnoseAsHint: '诊断（算一次提示）',
-  mayBeIntended: '这也可能是有意为之。',
+  mayBeIntended: '以下情况可能是有意为之，也可能与你的问题无关：',
   chain: '从现象到原因',
   onRealCluster: '在真实集群里这样查看：',
-  nothingFound: 'Kubarium 目前没有在集群里发现故障，不过它并不能识别所有原因。',
+  nothingFound: 'Kubarium 在现有的对象里没有发现故障，不过它并不能识别所有原因。',
   noBrokenLink:
     'Kubarium 目前没有在通往这个地址的路径上发现故障，不知道请求失败的原因。请再试一次。',
   openAddress: (address) => `打开 ${address}`,
