@@ -42,6 +42,7 @@ steps:
       - {id: the-last-word}
     wait: 2s
   - id: a-removed-version
+    diagnosis: on-request
     setup: {files: [report.yaml]}
     open: report.yaml
     goals:

@@ -207,8 +207,17 @@ class SchemaChecker {
     if (isEnvVar(own.schema) && home === undefined && siblings['name'] === undefined)
       return { path, cause: { key: 'envItem' } };
     const names = (home ?? own.path).slice(this.depth).filter((part) => typeof part === 'string');
+    const beside = home?.every((part, at) => part === own.path[at])
+      ? own.path[home.length]?.toString()
+      : undefined;
     const cause: YamlCause = home
-      ? { key: 'misplaced', field, parent: parentAt(home), path: [...names, field].join('.') }
+      ? {
+          key: 'misplaced',
+          field,
+          parent: parentAt(home),
+          path: [...names, field].join('.'),
+          beside,
+        }
       : { key: 'unknownField', field, path: [this.kind.toLowerCase(), ...names].join('.') };
     return { path, cause };
   }
@@ -328,6 +337,8 @@ function exampleOf(schema: Schema, found: Json): string {
   if (schema.type === 'list' && schema.item) return `- ${exampleOf(schema.item, found)}`;
   if (schema.type === 'map') return 'key: value';
   const fields = [...fieldsOf(schema)];
+  const numeric = fields.find(([name]) => /^(number|port|containerPort)$/.test(name));
+  if (typeof found === 'number' && numeric) return `${numeric[0]}: ${found}`;
   const [key] =
     fields.find(([, { required }]) => required) ??
     fields.find(([name]) => /^(name|type|matchLabels|requests)$/.test(name)) ??

@@ -79,13 +79,19 @@ describe('findYamlProblems', () => {
     ['nginx:1.27', 'nginx: 1.27', 10, { key: 'secondColon' }],
     ['metadata:', 'metadata: web', 3, { key: 'valueAndFields' }],
     ['spec:', 'spec:\n  image: a', 8, { key: 'misplaced', path: 'spec.containers.image' }],
+    [
+      '      ports:',
+      '      nodeName: a\n      ports:',
+      16,
+      { key: 'misplaced', beside: 'containers' },
+    ],
     ['spec:', 'spec:\n  replicas: 2', 8, { key: 'unknownField', path: 'pod.spec' }],
     ['app: web', 'app: web\n    app: b', 7, { key: 'duplicate', firstLine: 6 }],
     ['      image: nginx:1.27\n', '', 9, { key: 'missingField', field: 'image' }],
     ['kind: Pod\n', '', 1, { key: 'missingField', field: 'kind' }],
     ['Pod', 'Website', 2, { key: 'unknownKind' }],
     ['Always', 'yes', 11, { key: 'unknownValue', found: 'yes' }],
-    ['containerPort: 80', '80', 17, { key: 'wrongType', example: 'containerPort: …' }],
+    ['containerPort: 80', '80', 17, { key: 'wrongType', example: 'containerPort: 80' }],
     ['app: web', 'matchLabels:\n      app: web', 6, { key: 'extraLevel' }],
     ['limits:\n          ', '', 22, { key: 'resourceLevel' }],
     ['name: DEBUG\n          value: ', 'DEBUG=', 19, { key: 'envItem' }],
@@ -101,6 +107,12 @@ describe('findYamlProblems', () => {
 
   it.each(['', '--\n', '----\n', '———\n'])('fixes the separator %j', (separator) => {
     expect(fixed(pod + separator + pod)).toBe(`${pod}---\n${pod}`);
+  });
+
+  it("suggests `number` for the port of an Ingress's backend", () => {
+    const text =
+      'apiVersion: networking.k8s.io/v1\nkind: Ingress\nspec: {defaultBackend: {service: {name: a, port: 80}}}';
+    expect(findYamlProblems(text)).toMatchObject([{ cause: { example: 'number: 80' } }]);
   });
 
   it('counts lines across documents, with a BOM and CRLF', () => {

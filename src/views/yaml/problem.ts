@@ -35,7 +35,8 @@ export interface YamlCauses {
   duplicate: { field: string; firstLine: number; isInItem: boolean };
   misspelt: { found: string; wanted: string };
   wrongCase: { found: string; wanted: string };
-  misplaced: { field: string; parent: FieldParent; path: string };
+  /** `beside` is set if the field is too deep: the field of the right level that now holds it. */
+  misplaced: { field: string; parent: FieldParent; path: string; beside: string | undefined };
   extraLevel: { field: string; parent: FieldParent };
   resourceLevel: { field: string };
   envItem: object;

@@ -66,8 +66,8 @@ export const messages: { [Key in keyof YamlCauses]: (cause: YamlCauses[Key]) => 
   misspelt: ({ found, wanted }) => `\`${found}\` is not known here. Did you mean \`${wanted}\`?`,
   wrongCase: ({ found, wanted }) =>
     `Upper and lower case matter. Write \`${wanted}\`, not \`${found}\`.`,
-  misplaced: ({ field, parent, path }) =>
-    `\`${field}\` is not a field at this level. It belongs ${where(parent)}: \`${path}\`.`,
+  misplaced: ({ field, parent, path, beside }) =>
+    `\`${field}\` is not a field at this level. It belongs ${beside ? `further out, indented like \`${beside}\`` : where(parent)}: \`${path}\`.`,
   extraLevel: ({ field, parent }) =>
     `This kind has no \`${field}\` here. Delete this line, and write its content directly ${where(parent)}.`,
   resourceLevel: ({ field }) =>

@@ -25,7 +25,7 @@ const needs = (example: string): Record<WantedValue, string> => ({
 
 export const messages: typeof english = {
   character: ({ found, wanted }) =>
-    `\`${found}\` 是全角${signs[wanted] ?? '字符'}，这里要用英文半角的 \`${wanted}\`。`,
+    `这里写的是全角${signs[wanted] ?? '字符'} \`${found}\`，要改用英文半角的 \`${wanted}\`。`,
   unusualSpace: () => '这一行有全角空格、不换行空格或不可见字符。YAML 只认普通的半角空格。',
   tab: () => '这一行用了制表符（Tab）缩进。YAML 只能用空格缩进。',
   codeFence: () => '这一行是 Markdown 的代码块标记，不是 YAML，请删掉。',
@@ -56,8 +56,8 @@ export const messages: typeof english = {
     `第 ${firstLine} 行已经写过 \`${field}\`，只有最后一个会生效。${isInItem ? '请删掉一个，或用 `-` 另起一项。' : '请只保留一个。'}`,
   misspelt: ({ found, wanted }) => `这里不能写 \`${found}\`。你是想写 \`${wanted}\` 吗？`,
   wrongCase: ({ found, wanted }) => `这里区分大小写：应写成 \`${wanted}\`，而不是 \`${found}\`。`,
-  misplaced: ({ field, parent, path }) =>
-    `这一层没有 \`${field}\` 字段。它应该写在${where(parent)}：\`${path}\`。`,
+  misplaced: ({ field, parent, path, beside }) =>
+    `这一层没有 \`${field}\` 字段。它应该写在${beside ? `外层，和 \`${beside}\` 对齐` : where(parent)}：\`${path}\`。`,
   extraLevel: ({ field, parent }) =>
     `这类资源在这里没有 \`${field}\` 这一层。请删掉这一行，把它的内容直接写在${where(parent)}。`,
   resourceLevel: ({ field }) =>

@@ -14,7 +14,7 @@
   import { EditorFiles } from './files.svelte.ts';
   import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
   import type { ManifestEditor, Diagnostic } from './monaco.ts';
-  import { EditorProblems } from './problems.svelte.ts';
+  import { EditorProblems, isUntriedStarter } from './problems.svelte.ts';
   import type { EditorRequest } from './request.ts';
   import Status from './Status.svelte';
 
@@ -82,6 +82,7 @@
   const problems = new EditorProblems(() => {
     if (!isHelping || !isReady || format === 'plaintext' || text === undefined) return undefined;
     const path = files.edited?.path.replace(/^\/home\/[^/]+\//, '') ?? files.path;
+    if (answer?.isError !== true && isUntriedStarter(path, text)) return undefined;
     return { key, text, mayBePatch: mayBePatch(path, files.names) };
   });
 

@@ -1,6 +1,7 @@
 /** The problems of the text in the editor. The director's worker finds them. */
 import type { LineEdit, YamlProblem } from '../../../worker/protocol.ts';
 import { help } from '../../learning/diagnosis/help.svelte.ts';
+import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Diagnostic } from './monaco.ts';
 import { explainYamlCause } from './problem-text.ts';
@@ -18,6 +19,17 @@ const PAUSE_MS = 450;
 /** Whether the cause is a character that looks right, so that it is hard to correct by hand. */
 const isLookalike = ({ cause }: YamlProblem): boolean =>
   ['character', 'unusualSpace', 'tab'].includes(cause.key);
+
+/** Whether a text is an unchanged file of the lesson, whose errors the learner is to find. */
+export function isUntriedStarter(path: string, text: string): boolean {
+  const open = lesson.module?.lesson;
+  if (open === undefined || help.showsCauses) return false;
+  const starters = [open, ...open.steps].flatMap(({ setup }) => setup?.files ?? []);
+  if (!starters.some((file) => file.text === text)) return false;
+  // The transcript is read again after each command.
+  void world.isAtPrompt;
+  return !world.transcript.split('\n').some((line) => /error/i.test(line) && line.includes(path));
+}
 
 export class EditorProblems {
   #found = $state.raw<CheckedText & { readonly problems: readonly YamlProblem[] }>();
