@@ -35,7 +35,7 @@ const rows = (table: string) =>
   table
     .trim()
     .split('\n')
-    .map((row) => row.trim().split(' → ') as [string, string, string]);
+    .map((row) => row.trim().split(' → ') as [string, string, string, string]);
 
 let shared: ReturnType<typeof consoleIn>;
 const run = (line: string) => shared.run(line);
@@ -173,6 +173,12 @@ describe('a line that can be corrected', () => {
     docker build -t Site:V1 site → imageCase → docker build -t site:V1 site
     docker ps -all --quite → dashes misspelt → docker ps --all --quiet
     docker logs porxy → misspelt → docker logs proxy
+    kubectl get pods -l app=web -l run=x → repeatedFlag → kubectl get pods -l app=web,run=x
+    kubectl get discovery.k8s.io/v1 EndpointSlice → versionAsType → kubectl get EndpointSlice
+    kubectl get deploy apps/v1 → versionAsType → kubectl get deploy
+    kubectl get pod pod/solo → extraWord → kubectl get pod/solo
+    ssh worker-1 echo 1 > /proc/sys/net/ipv4/ip_forward → localRedirect → ssh worker-1 'echo 1 > /proc/sys/net/ipv4/ip_forward'
+    kubectl exec solo -- echo hi > /tmp/hi → localRedirect → kubectl exec solo -- sh -c 'echo hi > /tmp/hi'
     helm lsit → misspelt → helm list
     helm get valeus blog -n shop → misspelt → helm get values blog -n shop
     helm status blog → otherNamespace → helm status blog -n shop
@@ -240,6 +246,8 @@ describe('a line that is explained without a guess', () => {
     kubectl taint node worker-1 a=b → format
     kubectl run pod e --image=nginx → typeAsName
     ls /etc/kubernetes/manifests → fileOnNode
+    rm /usr/share/nginx/html/index.html → fileInPod
+    ls /var/log/pods → fileOnNode
     apiVersion: v1 → pastedYaml
     crictl ps → runOnNode
     kubeadm token list → runOnNode
@@ -254,6 +262,27 @@ describe('a line that is explained without a guess', () => {
     docker rm proxy → containerRuns
     helm install blog ./chart -n shop → releaseExists
     helm install e charts/nginx → noRepository
+    kubectl get daemonsets -o custom-columns=NAME:.metadata.name → otherNamespace
+    kubectl delete pods -l app=blog -l env=test → repeatedFlag
+    kubectl get pods -l run=a -l run=b → repeatedFlag
+    sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd——first#' job.sh → characters
+    ssh control-plane sudo mv /root/etcd.yaml /tmp/ → fileElsewhere
+    mv /tmp/nothing.yaml . → noFile
+    ssh control-plane kubeadm init → kubeadmHasRun
+    ssh worker-1 kubeadm join control-plane:6443 → joinFlag
+    ssh worker-1 kubeadm join control-plane:6443 --token abcdef.0123456789abcdef → joinFlag
+    ssh control-plane etcdctl member list → etcdCertificates
+    ssh control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /tmp/a.db; etcdutl snapshot restore /tmp/a.db --data-dir=/var/lib/etcd' → dataDirectoryInUse
+    helm install e nginx → chartReference
+    helm search repo nginx → noRepository
+    helm repo add bitnami https://charts.bitnami.com/bitnami; helm install e bitnami/ngnix → noChart
+    helm install e bitnami/nginx --version 1.27 → noChart
+    helm install e ./chart --set replicaCount:2 → keyValue
+    helm install e ./chart --set fullnameOverride=web → notInRelease
+    printf 'a: 1\\nb:2\\n' > v.yaml; helm install e ./chart -f v.yaml → yaml
+    helm rollback blog 9 -n shop → noRevision
+    helm upgrade blog ./chart -n shop --set service.port=81 → droppedValues
+    helm upgrade blog ./chart -n shop --set replicas=0 → misspeltValue
     helm install ./chart → usage
   `),
   )('%s', async (line, problems) => {
@@ -269,6 +298,12 @@ describe('a line that gets no note', () => {
     kubectl get pods | grep nothing
     kubectl get pods -o custom-columns=NAME:.metadata.name | grep NAME; false
     kubectl get jobs
+    ssh worker-1 cat /etc/hosts > /tmp/hosts
+    kubectl get nodes -o jsonpath={.kind}
+    kubectl get daemonsets -A -o jsonpath={.kind}
+    sed -i 's#etcd——first#etcd-first#' job.sh
+    rm -rf /tmp/etcd——first
+    helm upgrade blog ./chart -n shop --set replicaCount=0
     kubectl get daemonsets
     kubectl get pods -l app=nothing
     kubectl auth can-i get pods --as=nobody
@@ -383,3 +418,48 @@ it('explains Forbidden until the permission is granted', async () => {
   shared.player.command('second', 'kubectl create rolebinding near --clusterrole=view --user=bob');
   expect(await shared.explain()).toBeUndefined();
 });
+
+it.each(
+  rows(`
+  kubectl create quota q --hard=pods=0 -n shop → kubectl run e --image=nginx -n shop → quotaExceeded → kubectl delete quota q -n shop
+  kubectl create quota q --hard=limits.cpu=1 -n shop; kubectl run e --image=nginx -n shop --dry-run=client -o yaml > e.yaml → kubectl apply -f e.yaml → quotaNeedsResources → kubectl delete quota q -n shop
+  kubectl label ns shop pod-security.kubernetes.io/enforce=restricted → kubectl apply -f e.yaml → podSecurity → kubectl label ns shop pod-security.kubernetes.io/enforce-
+  echo '{"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"r"},"spec":{"limits":[{"type":"Container","max":{"cpu":"1"}}]}}' | kubectl create -n shop -f - → sed 's/resources: {}/resources: {limits: {cpu: 2}}/' e.yaml | kubectl apply -n shop -f - → outsideLimitRange → kubectl delete limitrange r -n shop
+  docker rm -f proxy; mv .kube/config saved → kubectl get pods → noContext → cp saved .kube/config
+  sed -i s/6443/6444/ .kube/config → helm list → diagnosis → cp saved .kube/config
+  ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; sleep 40 → kubectl apply -f web.yaml → diagnosis → ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests
+`),
+)(
+  'after %s, explains %s until the cause is gone',
+  async (cause, line, problems, repair) => {
+    await run(`${cause}; sleep 2`);
+    const result = await run(line);
+    shared.player.command('second', `${repair}; sleep 2`);
+    expect(result.problems, result.output).toBe(problems);
+    expect(await shared.explain()).toBeUndefined();
+  },
+  60_000,
+);
+
+it("explains kubeadm's preflight errors, and kubectl with sudo", async () => {
+  const servers = consoleIn('prepared');
+  await servers.run('ssh learner@control-plane');
+  for (const [line, problems] of rows(`
+    sudo sysctl -w net.ipv4.ip_forward=0; sudo kubeadm init → kernelSetting
+    sudo sysctl -w net.ipv4.ip_forward=1; sudo systemctl stop containerd; sudo kubeadm init → noRuntime
+    echo 'disabled_plugins = ["cri"]' | sudo tee /etc/containerd/config.toml; sudo systemctl start containerd; sudo kubeadm init → criDisabled
+    kubectl config set-context a; kubectl config use-context a; sudo kubectl get nodes → rootKubeconfig
+  `)) {
+    const result = await servers.run(line);
+    expect(result.problems, result.output).toBe(problems);
+  }
+}, 60_000);
+
+it('names the members that etcd lacks for a quorum', async () => {
+  const cluster = consoleIn('ha');
+  await cluster.run('ssh control-plane-2 poweroff; ssh control-plane-3 poweroff; sleep 20');
+  const { note, output } = await cluster.run('kubectl create cm a');
+  expect(note?.problems, output).toEqual([
+    { is: 'noQuorum', machines: ['control-plane-2', 'control-plane-3'] },
+  ]);
+}, 60_000);

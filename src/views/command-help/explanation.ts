@@ -51,6 +51,7 @@ export interface CommandProblems {
   unknownFlag: Texts<'command' | 'flag'>;
   emptyVariable: Texts<'name'>;
   missingFlag: Texts<'command' | 'flag'>;
+  repeatedFlag: Texts<'flag' | 'used' | 'joined'>;
   missingValue: Texts<'flag'>;
   wholeNumber: Texts<'flag' | 'typed'>;
   usage: Texts<'usage'>;
@@ -63,18 +64,31 @@ export interface CommandProblems {
   };
   runOnNode: Texts<'program' | 'example'>;
   noKubeconfig: Texts<'machine'> & { readonly hasAdminConfig: boolean };
+  noContext: object;
+  rootKubeconfig: object;
+  noQuorum: Lists<'machines'>;
   needsRoot: object;
+  localRedirect: Texts<'path'> & { readonly machine: string | undefined };
   rootRedirect: Texts<'path'>;
+  kubeadmHasRun: Texts<'machine'>;
+  kernelSetting: Texts<'machine' | 'setting'>;
+  noRuntime: Texts<'machine'>;
+  criDisabled: Texts<'machine'>;
+  joinFlag: Texts<'flag'>;
+  dataDirectoryInUse: Texts<'path'>;
+  etcdCertificates: Lists<'flags'>;
   notExecutable: Texts<'path'>;
   manifestAsCommand: Texts<'path'>;
   sshToPod: Texts<'name'>;
   fileOnNode: Texts<'path' | 'machine'>;
+  fileInPod: Texts<'path' | 'pod'>;
   noFile: Texts<'path'> & { readonly directory: string | undefined };
   fileElsewhere: Texts<'path' | 'found'>;
 
   // The objects that kubectl names.
   missingType: Texts<'name'> & Lists<'kinds'>;
   typeWithSlash: Texts<'verb' | 'meant'>;
+  versionAsType: Texts<'typed'>;
   typeList: Texts<'meant'>;
   misspeltName: Texts<'kind' | 'typed' | 'meant'>;
   ownerAsPod: Texts<'kind' | 'name'>;
@@ -100,7 +114,10 @@ export interface CommandProblems {
   removeKey: Texts<'key'>;
   typeAsName: Texts<'name' | 'meant'>;
   forwardedPort: Texts<'name'> & Lists<'ports'>;
-  alreadyExists: Texts<'kind' | 'name'> & { readonly isFromFile: boolean };
+  alreadyExists: Texts<'kind' | 'name'> & {
+    readonly namespace: string | undefined;
+    readonly remedy: 'apply' | 'recreate' | 'edit' | 'namespace' | 'none';
+  };
   overwrite: Texts<'key'>;
   drain: {
     readonly flags: readonly ('--ignore-daemonsets' | '--delete-emptydir-data' | '--force')[];
@@ -119,6 +136,12 @@ export interface CommandProblems {
   requestAboveLimit: Texts<'resource'>;
   wrongApiVersion: Texts<'kind' | 'typed' | 'meant'>;
   unknownKind: Texts<'kind'>;
+  quotaExceeded: Texts<'quota' | 'resource' | 'wanted' | 'used' | 'hard'>;
+  quotaNeedsResources: Texts<'quota'> & Lists<'resources'>;
+  outsideLimitRange: Texts<'resource' | 'kind' | 'bound' | 'found'> & {
+    readonly isMaximum: boolean;
+  };
+  podSecurity: Texts<'namespace' | 'level'>;
   namespaceConflict: Texts<'inFile' | 'inFlag'>;
 
   // Docker and Helm.
@@ -132,6 +155,12 @@ export interface CommandProblems {
   containerRuns: Texts<'program'>;
   portInUse: Texts<'port'>;
   releaseExists: Texts<'name'>;
+  chartReference: Texts<'typed'>;
+  noChart: Texts<'name' | 'repository' | 'version'>;
+  noRevision: Texts<'name' | 'revision'>;
+  notInRelease: Texts<'kind' | 'name'>;
+  misspeltValue: Texts<'typed' | 'meant'>;
+  droppedValues: Lists<'keys'>;
   noRepository: Texts<'name'>;
 }
 

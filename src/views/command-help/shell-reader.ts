@@ -55,7 +55,7 @@ export interface PathFacts {
   readonly writtenAt: number;
   /** An existing path with nearly this spelling. */
   readonly similar: string | undefined;
-  /** The only file with this name in the home directory, or in a directory below the current one. */
+  /** The only file with this name in the home directory, below the current one, or in a usual place. */
   readonly elsewhere: string | undefined;
 }
 
@@ -158,6 +158,9 @@ function readContexts({
   return { contexts, currentContext };
 }
 
+/** Where a file often ends up when it is moved. The empty name is the root directory. */
+const usualFolders = ['', '/root', '/tmp', '/etc', '/etc/kubernetes', '/etc/kubernetes/manifests'];
+
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 function pathFacts({ files, cwd, home }: Surroundings, path: string): PathFacts {
@@ -186,14 +189,16 @@ function pathFacts({ files, cwd, home }: Surroundings, path: string): PathFacts 
     ...(cwd === home ? [] : ['~']),
     ...(files.list(cwd) ?? []).filter((name) => !name.startsWith('.')),
   ];
+  const findIn = (places: readonly string[]): string | undefined =>
+    only([...new Set(places)].map((folder) => `${folder}/${baseName(path)}`).filter(exists));
   return {
     exists: exists(path),
     cwd,
     text: files.read(resolve(path)),
     writtenAt: files.writtenAt(resolve(path)),
     similar: similar !== path && exists(similar) ? similar : undefined,
-    elsewhere: /^\/|\/$/.test(path)
-      ? undefined
-      : only(folders.map((folder) => `${folder}/${baseName(path)}`).filter(exists)),
+    elsewhere:
+      (/^\/|\/$/.test(path) ? undefined : findIn(folders)) ??
+      (/\w\.\w+$/.test(path) ? findIn([home, ...usualFolders]) : undefined),
   };
 }

@@ -26,6 +26,14 @@ const drainFlags = {
   '--force': '`--force` also deletes Pods without a controller, which nothing creates again.',
 };
 
+const remedies = {
+  apply: '`kubectl apply` also updates existing objects.',
+  recreate: 'If it needs other settings, delete it and run the command again.',
+  edit: 'If it needs other settings, change it with `kubectl edit`.',
+  namespace: 'If you meant another namespace, choose it with `-n`.',
+  none: 'You can use it as it is.',
+};
+
 const codes = (texts: readonly string[], separator = ', '): string =>
   texts.map((text) => `\`${text}\``).join(separator);
 
@@ -68,6 +76,8 @@ const problems: {
   emptyVariable: ({ name }) =>
     `The variable \`$${name}\` is empty in this shell. Set it first, or type the real value.`,
   missingFlag: ({ command, flag }) => `\`${command}\` needs \`${flag}\` here.`,
+  repeatedFlag: ({ flag, used, joined }) =>
+    `kubectl uses only the last \`${flag}\`, here \`${used}\`.${joined && ` To combine them, write one with commas: \`${joined}\`.`}`,
   missingValue: ({ flag }) => `\`${flag}\` needs a value after it.`,
   wholeNumber: ({ flag, typed }) =>
     `\`${flag}\` takes one whole number${typed ? `, not \`${typed}\`` : ''}.`,
@@ -82,10 +92,32 @@ const problems: {
     `You are on the laptop, but \`${program}\` must run on a node. Log in to the node first, for example with \`${example}\`.`,
   noKubeconfig: ({ machine, hasAdminConfig }) =>
     `kubectl found no kubeconfig on \`${machine}\`, so it tried localhost:8080. ${hasAdminConfig ? 'Copy `/etc/kubernetes/admin.conf` to `~/.kube/config`, and make your user its owner.' : '`kubeadm init` creates one on the control plane.'}`,
+  noContext: () =>
+    'No current context was found, so the command tried localhost:8080. Contexts come from the file that `$KUBECONFIG` names, or else from `~/.kube/config`.',
+  rootKubeconfig: () =>
+    "With `sudo`, the command looks for root's kubeconfig, not yours. Leave out `sudo`.",
+  noQuorum: ({ machines }) =>
+    `etcd cannot be reached on ${codes(machines)}. The API server works only while more than half of etcd's members do.`,
   needsRoot: () =>
     'Your user is not allowed to do this. Put `sudo` before the command to run it as root.',
+  localRedirect: ({ path, machine }) =>
+    `Your own shell handles \`>\`, so it means \`${path}\` here, not ${machine ? `on \`${machine}\`` : 'in the container'}. Put the command and its \`>\` in quotes${machine ? '' : ', after `sh -c`'}.`,
   rootRedirect: ({ path }) =>
     `Your user may not write \`${path}\`, and \`sudo\` does not apply to \`>\`. Use \`| sudo tee ${path}\`, or \`tee -a\` to append.`,
+  kubeadmHasRun: ({ machine }) =>
+    `\`${machine}\` has files from an earlier \`kubeadm init\` or \`join\`. If that run worked, do not repeat it. To start again, \`kubeadm reset\` erases this machine's part of the cluster.`,
+  kernelSetting: ({ machine, setting }) =>
+    `kubeadm needs the kernel setting \`${setting}=1\` on \`${machine}\`. \`sysctl -w\` sets it until the next reboot; a file in \`/etc/sysctl.d\` sets it at every boot.`,
+  noRuntime: ({ machine }) =>
+    `kubeadm needs a container runtime, but containerd is not running on \`${machine}\`. Check that it is installed and started.`,
+  criDisabled: ({ machine }) =>
+    `containerd on \`${machine}\` answered without its CRI plugin, which Kubernetes needs. Check \`disabled_plugins\` in \`/etc/containerd/config.toml\`, and restart containerd after a change.`,
+  joinFlag: ({ flag }) =>
+    `\`${flag}\` is missing, or the cluster did not confirm it. On the control plane, \`kubeadm token create --print-join-command\` prints a complete new command.`,
+  dataDirectoryInUse: ({ path }) =>
+    `Nothing was restored, because \`${path}\` is not empty. Give \`--data-dir\` a directory that does not exist yet.`,
+  etcdCertificates: ({ flags }) =>
+    `etcd answers only clients with a certificate, and this command lacks ${codes(flags)}. kubeadm keeps the files in \`/etc/kubernetes/pki/etcd\`.`,
   notExecutable: ({ path }) => `To run the script \`${path}\`, put \`bash\` before it.`,
   manifestAsCommand: ({ path }) =>
     `\`${path}\` is a file, not a command. \`kubectl apply -f\` sends a manifest to the cluster.`,
@@ -93,10 +125,11 @@ const problems: {
     `\`${name}\` is a Pod, not a machine. \`kubectl exec\` opens a shell in a Pod.`,
   fileOnNode: ({ path, machine }) =>
     `You are on the laptop, which has no \`${path}\`. The node \`${machine}\` has it: log in with \`ssh\` first.`,
+  fileInPod: ({ path, pod }) =>
+    `You are on the laptop, which has no \`${path}\`. It exists in a container, for example in the Pod \`${pod}\`. \`kubectl exec\` runs a command there.`,
   noFile: ({ path, directory }) =>
     `\`${path}\` does not exist${directory ? ` in the current directory, \`${directory}\`` : ' on this machine'}.`,
-  fileElsewhere: ({ path, found }) =>
-    `\`${path}\` is not in the current directory, but there is \`${found}\`.`,
+  fileElsewhere: ({ path, found }) => `There is no \`${path}\` here, but there is \`${found}\`.`,
 
   missingType: ({ name, kinds }) =>
     `kubectl needs the resource type before the name${
@@ -109,6 +142,8 @@ const problems: {
     }.`,
   typeWithSlash: ({ verb, meant }) =>
     `\`kubectl ${verb}\` takes a Pod's name alone, or a type and a name with a slash: \`${meant}\`.`,
+  versionAsType: ({ typed }) =>
+    `\`${typed}\` is an \`apiVersion\`, which belongs in a manifest. This command needs only the resource type.`,
   typeList: ({ meant }) => `Join several resource types with a comma: \`${meant}\`.`,
   misspeltName: ({ kind, typed, meant }) =>
     `There is no ${kind} \`${typed}\`. Did you mean \`${meant}\`?`,
@@ -121,7 +156,7 @@ const problems: {
   noObject: ({ kind, name, namespace }) =>
     `There is no ${kind} \`${name}\`${namespace ? ` in the namespace \`${namespace}\`` : ''}.`,
   otherNamespace: ({ kind, name, searched, found }) =>
-    `The command looked only in the namespace \`${searched}\`. ${name ? `The ${kind} \`${name}\` is` : `There are ${kind} objects`} in ${codes(found)}. \`-n\` chooses the namespace.`,
+    `The command looked only in the namespace \`${searched}\`. ${name ? `The ${kind} \`${name}\` is` : `There are ${kind} objects`} in ${codes(found)}. \`-n\` chooses the namespace${name ? '' : ', and `-A` lists all'}.`,
   otherContext: ({ kind, name, searched, found }) =>
     `The command used the context \`${searched}\`. The ${kind} \`${name}\` is in the cluster of the context \`${found}\`.`,
   noNamespace: ({ name }) =>
@@ -150,8 +185,8 @@ const problems: {
     `\`kubectl run\` takes no resource type. It created a Pod named \`${name}\`, and passed \`${meant}\` to its container.`,
   forwardedPort: ({ name, ports }) =>
     `In \`LOCAL:REMOTE\`, the second number must be a port of the Service. \`${name}\` has ${codes(ports)}.`,
-  alreadyExists: ({ kind, name, isFromFile }) =>
-    `The ${kind} \`${name}\` already exists, and this command did not change it. ${isFromFile ? '`kubectl apply` also updates existing objects.' : 'Check whether it is already what you need.'}`,
+  alreadyExists: ({ kind, name, namespace, remedy }) =>
+    `The ${kind} \`${name}\` already exists${namespace ? ` in the namespace \`${namespace}\`` : ''}, and this command did not change it. ${remedies[remedy]}`,
   overwrite: ({ key }) => `\`${key}\` already has a value. Add \`--overwrite\` to replace it.`,
   drain: ({ flags }) =>
     `The drain stopped, because some Pods need an extra flag. ${flags.map((flag) => drainFlags[flag]).join(' ')}`,
@@ -182,6 +217,14 @@ const problems: {
     `The kind ${kind} needs \`apiVersion: ${meant}\`, not \`${typed}\`.`,
   unknownKind: ({ kind }) =>
     `This cluster does not know the kind \`${kind}\` in that API group. A custom kind needs its CustomResourceDefinition first.`,
+  quotaExceeded: ({ quota, resource, wanted, used, hard }) =>
+    `The ResourceQuota \`${quota}\` allows \`${resource}: ${hard}\` for the whole namespace, with \`${used}\` in use. This request needs \`${wanted}\` more, so the API server refused it.`,
+  quotaNeedsResources: ({ quota, resources }) =>
+    `The ResourceQuota \`${quota}\` counts ${codes(resources)}, so every container needs a value: from its \`resources\`, or from a LimitRange's defaults.`,
+  outsideLimitRange: ({ isMaximum, resource, kind, bound, found }) =>
+    `A LimitRange ${isMaximum ? 'allows at most' : 'requires at least'} \`${resource}: ${bound}\` per ${kind} in this namespace. This one has \`${found}\`.`,
+  podSecurity: ({ namespace, level }) =>
+    `The namespace \`${namespace}\` enforces the Pod Security level \`${level}\`, and this Pod does not meet it. Each pair of brackets in the error names a setting to change.`,
   namespaceConflict: ({ inFile, inFlag }) =>
     `The manifest names the namespace \`${inFile}\`, but the command names \`${inFlag}\`. Change one of them.`,
 
@@ -204,8 +247,20 @@ const problems: {
     `Another container already publishes port ${port}. Stop it, or choose another port before the colon in \`-p\`.`,
   releaseExists: ({ name }) =>
     `The release \`${name}\` already exists. \`helm upgrade\` changes a release.`,
+  chartReference: ({ typed }) =>
+    `Helm took \`${typed}\` as the chart. Write a chart as \`REPOSITORY/CHART\`, or as the path of its directory. A release's name comes before it.`,
+  noChart: ({ name, repository, version }) =>
+    `Helm's index of the repository \`${repository}\` has no chart \`${name}\`${version && ` in version \`${version}\`. \`--version\` means the chart's version, not the application's`}.`,
+  noRevision: ({ name, revision }) =>
+    `The release \`${name}\` has no ${revision === '0' ? 'earlier revision' : `revision ${revision}`}.`,
+  notInRelease: ({ kind, name }) =>
+    `The chart creates the ${kind} \`${name}\`, but Helm found one that does not belong to this release. Most charts name their objects after the release, so another release name may help.`,
+  misspeltValue: ({ typed, meant }) =>
+    `The chart's default values have no \`${typed}\`, and Helm does not report unknown keys. Did you mean \`${meant}\`?`,
+  droppedValues: ({ keys }) =>
+    `This upgrade reset ${codes(keys)} to the chart's defaults. With \`--set\`, Helm keeps the previous revision's values only if you ask, as with \`--reuse-values\`.`,
   noRepository: ({ name }) =>
-    `Helm knows no repository \`${name}\`. Add it first with \`helm repo add\`.`,
+    `Helm knows no repository${name && ` \`${name}\``}. Add ${name ? 'it' : 'one'} first with \`helm repo add\`.`,
 };
 
 export const messages = {

@@ -26,6 +26,14 @@ const drainFlags = {
   '--force': '`--force` 会删除没有控制器的 Pod，它们不会被重建。',
 };
 
+const remedies = {
+  apply: '`kubectl apply` 可以更新已有的对象。',
+  recreate: '如果要换成别的设置，请先删除它，再执行这条命令。',
+  edit: '如果要换成别的设置，可以用 `kubectl edit` 修改。',
+  namespace: '如果想建在别的命名空间，请用 `-n` 指定。',
+  none: '直接使用它即可。',
+};
+
 const codes = (texts: readonly string[], separator = '、'): string =>
   texts.map((text) => `\`${text}\``).join(separator);
 
@@ -62,6 +70,8 @@ const problems: typeof english.problems = {
   emptyVariable: ({ name }) =>
     `变量 \`$${name}\` 在当前 shell 里是空的。请先给它赋值，或者直接写实际的值。`,
   missingFlag: ({ command, flag }) => `这里的 \`${command}\` 需要加上 \`${flag}\`。`,
+  repeatedFlag: ({ flag, used, joined }) =>
+    `写了多个 \`${flag}\` 时，只有最后一个 \`${used}\` 生效。${joined && `要同时生效，请用逗号连成一个：\`${joined}\`。`}`,
   missingValue: ({ flag }) => `\`${flag}\` 后面需要跟一个值。`,
   wholeNumber: ({ flag, typed }) =>
     `\`${flag}\` 的值必须是一个整数${typed ? `，不能是 \`${typed}\`` : ''}。`,
@@ -75,18 +85,42 @@ const problems: typeof english.problems = {
     `你现在在笔记本电脑上，而 \`${program}\` 要在节点上执行。请先登录节点，例如 \`${example}\`。`,
   noKubeconfig: ({ machine, hasAdminConfig }) =>
     `kubectl 在 \`${machine}\` 上没有找到 kubeconfig，所以去连接 localhost:8080。${hasAdminConfig ? '请把 `/etc/kubernetes/admin.conf` 复制为 `~/.kube/config`，并把属主改为当前用户。' : '`kubeadm init` 会在控制平面上生成 kubeconfig。'}`,
+  noContext: () =>
+    '没有找到当前上下文，所以命令尝试连接 localhost:8080。上下文来自 `$KUBECONFIG` 指定的文件，未指定时来自 `~/.kube/config`。',
+  rootKubeconfig: () =>
+    '加了 `sudo` 后，命令找的是 root 的 kubeconfig，而不是你的。请去掉 `sudo`。',
+  noQuorum: ({ machines }) =>
+    `${codes(machines)} 上的 etcd 无法访问。etcd 要有超过半数的成员正常，API 服务器才能工作。`,
   needsRoot: () => '当前用户没有权限。在命令前加上 `sudo`，以 root 身份执行。',
+  localRedirect: ({ path, machine }) =>
+    `重定向 \`>\` 由当前的 shell 处理，所以 \`${path}\` 指的是本机的文件，而不是${machine ? ` \`${machine}\` 上` : '容器里'}的。请把命令连同 \`>\` 一起放进引号${machine ? '' : '，交给 `sh -c` 执行'}。`,
   rootRedirect: ({ path }) =>
     `当前用户不能写入 \`${path}\`，而 \`sudo\` 对 \`>\` 不起作用。请改用 \`| sudo tee ${path}\`，追加内容则用 \`tee -a\`。`,
+  kubeadmHasRun: ({ machine }) =>
+    `\`${machine}\` 上有之前 \`kubeadm init\` 或 \`join\` 留下的文件。如果那次成功了，就不必再执行。要从头再来，可以用 \`kubeadm reset\` 清除这台机器上的集群数据。`,
+  kernelSetting: ({ machine, setting }) =>
+    `kubeadm 要求 \`${machine}\` 的内核参数为 \`${setting}=1\`。用 \`sysctl -w\` 设置只在重启前有效；写进 \`/etc/sysctl.d\` 下的文件，则每次开机都会生效。`,
+  noRuntime: ({ machine }) =>
+    `kubeadm 需要容器运行时，但 \`${machine}\` 上的 containerd 没有运行。请检查它是否已经安装并启动。`,
+  criDisabled: ({ machine }) =>
+    `\`${machine}\` 上的 containerd 没有启用 Kubernetes 需要的 CRI 插件。请检查 \`/etc/containerd/config.toml\` 里的 \`disabled_plugins\`，改完后重启 containerd。`,
+  joinFlag: ({ flag }) =>
+    `缺少 \`${flag}\`，或者它没有通过集群的验证。在控制平面上执行 \`kubeadm token create --print-join-command\`，可以得到一条完整的新命令。`,
+  dataDirectoryInUse: ({ path }) =>
+    `\`${path}\` 不是空目录，所以没有恢复任何数据。请给 \`--data-dir\` 指定一个还不存在的目录。`,
+  etcdCertificates: ({ flags }) =>
+    `etcd 只响应带证书的客户端，而这条命令缺少 ${codes(flags)}。kubeadm 把这些文件放在 \`/etc/kubernetes/pki/etcd\`。`,
   notExecutable: ({ path }) => `要运行脚本 \`${path}\`，请在前面加上 \`bash\`。`,
   manifestAsCommand: ({ path }) =>
     `\`${path}\` 是文件，不是命令。把清单提交给集群要用 \`kubectl apply -f\`。`,
   sshToPod: ({ name }) => `\`${name}\` 是 Pod，不是主机。进入 Pod 要用 \`kubectl exec\`。`,
   fileOnNode: ({ path, machine }) =>
     `你现在在笔记本电脑上，这里没有 \`${path}\`。节点 \`${machine}\` 上有，请先用 \`ssh\` 登录。`,
+  fileInPod: ({ path, pod }) =>
+    `你现在在笔记本电脑上，这里没有 \`${path}\`。它在容器里，例如 Pod \`${pod}\` 中就有。要在容器里执行命令，请用 \`kubectl exec\`。`,
   noFile: ({ path, directory }) =>
     `${directory ? `当前目录 \`${directory}\` 下` : '这台机器上'}没有 \`${path}\`。`,
-  fileElsewhere: ({ path, found }) => `当前目录下没有 \`${path}\`，不过找到了 \`${found}\`。`,
+  fileElsewhere: ({ path, found }) => `这里没有 \`${path}\`，不过找到了 \`${found}\`。`,
 
   missingType: ({ name, kinds }) =>
     `名称前面要先写资源类型${
@@ -99,6 +133,8 @@ const problems: typeof english.problems = {
     }。`,
   typeWithSlash: ({ verb, meant }) =>
     `\`kubectl ${verb}\` 后面直接写 Pod 的名称，或者用斜杠连接类型和名称：\`${meant}\`。`,
+  versionAsType: ({ typed }) =>
+    `\`${typed}\` 是写在清单里的 \`apiVersion\`。这条命令只需要资源类型。`,
   typeList: ({ meant }) => `多个资源类型要用逗号连接：\`${meant}\`。`,
   misspeltName: ({ kind, typed, meant }) =>
     `没有名为 \`${typed}\` 的 ${kind}。是不是想写 \`${meant}\`？`,
@@ -111,7 +147,7 @@ const problems: typeof english.problems = {
   noObject: ({ kind, name, namespace }) =>
     `${namespace ? `命名空间 \`${namespace}\` 里` : ''}没有名为 \`${name}\` 的 ${kind}。`,
   otherNamespace: ({ kind, name, searched, found }) =>
-    `这条命令只查找了命名空间 \`${searched}\`，而 ${name ? `${kind} \`${name}\` 在 ${codes(found)} 里` : `${codes(found)} 里有 ${kind}`}。可以用 \`-n\` 指定命名空间。`,
+    `这条命令只查找了命名空间 \`${searched}\`，而 ${name ? `${kind} \`${name}\` 在 ${codes(found)} 里` : `${codes(found)} 里有 ${kind}`}。可以用 \`-n\` 指定命名空间${name ? '' : '，或用 `-A` 查看全部'}。`,
   otherContext: ({ kind, name, searched, found }) =>
     `这条命令使用的上下文是 \`${searched}\`，而 ${kind} \`${name}\` 在上下文 \`${found}\` 的集群里。`,
   noNamespace: ({ name }) => `命名空间 \`${name}\` 不存在。请检查名称，或者先创建它。`,
@@ -135,8 +171,8 @@ const problems: typeof english.problems = {
     `\`kubectl run\` 后面不写资源类型。刚才创建的 Pod 名叫 \`${name}\`，\`${meant}\` 被当成参数传给了容器。`,
   forwardedPort: ({ name, ports }) =>
     `\`本地端口:远程端口\` 中的第二个数必须是 Service 的端口。\`${name}\` 的端口是 ${codes(ports)}。`,
-  alreadyExists: ({ kind, name, isFromFile }) =>
-    `${kind} \`${name}\` 已经存在，这条命令没有改动它。${isFromFile ? '`kubectl apply` 可以更新已有的对象。' : '先看看它是否已经符合要求。'}`,
+  alreadyExists: ({ kind, name, namespace, remedy }) =>
+    `${namespace ? `命名空间 \`${namespace}\` 里` : ''}已经有 ${kind} \`${name}\` 了，这条命令没有改动它。${remedies[remedy]}`,
   overwrite: ({ key }) => `\`${key}\` 已经有值了。要覆盖它，请加上 \`--overwrite\`。`,
   drain: ({ flags }) =>
     `有些 Pod 需要额外的参数，所以节点没有腾空。${flags.map((flag) => drainFlags[flag]).join('')}`,
@@ -163,6 +199,14 @@ const problems: typeof english.problems = {
     `${kind} 要写 \`apiVersion: ${meant}\`，而不是 \`${typed}\`。`,
   unknownKind: ({ kind }) =>
     `集群在这个 API 组里找不到 \`${kind}\`。使用自定义资源之前，要先安装它的 CustomResourceDefinition。`,
+  quotaExceeded: ({ quota, resource, wanted, used, hard }) =>
+    `ResourceQuota \`${quota}\` 给整个命名空间的配额是 \`${resource}: ${hard}\`，已用 \`${used}\`。这次还需要 \`${wanted}\`，所以被 API 服务器拒绝了。`,
+  quotaNeedsResources: ({ quota, resources }) =>
+    `ResourceQuota \`${quota}\` 要统计 ${codes(resources)}，所以每个容器都得有相应的值：写在 \`resources\` 里，或由 LimitRange 提供默认值。`,
+  outsideLimitRange: ({ isMaximum, resource, kind, bound, found }) =>
+    `这个命名空间的 LimitRange 规定，每个 ${kind} 的 \`${resource}\` ${isMaximum ? '最多' : '至少'}是 \`${bound}\`，而这里是 \`${found}\`。`,
+  podSecurity: ({ namespace, level }) =>
+    `命名空间 \`${namespace}\` 强制执行 Pod 安全级别 \`${level}\`，这个 Pod 不符合要求。报错里的每对括号都指出了一处要改的设置。`,
   namespaceConflict: ({ inFile, inFlag }) =>
     `清单里的命名空间是 \`${inFile}\`，命令里却是 \`${inFlag}\`。请修改其中一处。`,
 
@@ -180,7 +224,20 @@ const problems: typeof english.problems = {
   portInUse: ({ port }) =>
     `端口 ${port} 已被另一个容器占用。请停止那个容器，或者修改 \`-p\` 中冒号前面的端口。`,
   releaseExists: ({ name }) => `release \`${name}\` 已经存在。修改它要用 \`helm upgrade\`。`,
-  noRepository: ({ name }) => `Helm 里还没有 \`${name}\` 这个仓库。请先用 \`helm repo add\` 添加。`,
+  chartReference: ({ typed }) =>
+    `Helm 把 \`${typed}\` 当成了 Chart。Chart 要写成 \`仓库名/Chart名\` 或它的目录路径；release 的名称写在它前面。`,
+  noChart: ({ name, repository, version }) =>
+    `仓库 \`${repository}\` 的索引里没有 Chart \`${name}\`${version && ` 的 \`${version}\` 版本。\`--version\` 指的是 Chart 的版本，不是应用的版本`}。`,
+  noRevision: ({ name, revision }) =>
+    `release \`${name}\` 没有${revision === '0' ? '更早的修订版本' : `修订版本 ${revision}`}。`,
+  notInRelease: ({ kind, name }) =>
+    `这个 Chart 要创建 ${kind} \`${name}\`，但 Helm 发现了一个不属于这个 release 的同名对象。多数 Chart 按 release 的名称给对象命名，可以换个名称试试。`,
+  misspeltValue: ({ typed, meant }) =>
+    `这个 Chart 的默认值里没有 \`${typed}\`，而 Helm 不会对未知的键报错。你是想写 \`${meant}\` 吗？`,
+  droppedValues: ({ keys }) =>
+    `这次升级把 ${codes(keys)} 恢复成了 Chart 的默认值。使用 \`--set\` 时，要加上 \`--reuse-values\` 等参数，Helm 才会保留上一个修订版本的值。`,
+  noRepository: ({ name }) =>
+    `Helm 里还没有${name ? ` \`${name}\` 这个` : '任何'}仓库。请先用 \`helm repo add\` 添加。`,
 };
 
 export const messages: typeof english = {

@@ -58,9 +58,11 @@ export function checkCharacters(line: string, last: LastCommand): CommandFinding
             meant: [...new Set(visible.map(([, meant]) => meant))],
             hasRun,
           },
-    // The same command would now fail, because its result exists.
+    // The same command cannot be repeated, because its result exists.
     corrected:
-      hasRun && /\b(create|run|install|annotate)\b/.test(line) && !line.includes('--dry-run')
+      hasRun &&
+      /\b(create|run|install|annotate|sed|mv)\b|>>/.test(line) &&
+      !line.includes('--dry-run')
         ? undefined
         : corrected,
     isFinal: hasRun,
@@ -75,6 +77,8 @@ function mayBeMeant(
 ): boolean {
   if (invisible.test(typed)) return false;
   const [before, after] = [line.slice(0, at), line.slice(at + typed.length)];
+  if (!hasFailed && isSearched(before, after)) return true;
+  if (isInsideName(before, typed, after)) return false;
   const passage = [...line.matchAll(passages)].find(
     ({ index, 0: text }) => index <= at && at < index + text.length,
   );
@@ -107,6 +111,20 @@ function mayBeMeant(
     !(before.endsWith(' ') && /^[a-z]/i.test(after))
   );
 }
+
+/** Whether a character is in something to find or remove, as when the learner repairs this mistake. */
+const isSearched = (before: string, after: string): boolean =>
+  /\bsed .*['" ]s([/#|,@])(?:(?!\1).)*$/.test(before) ||
+  (/\w$/.test(before) &&
+    /^\w/.test(after) &&
+    /\b(grep|rm|rmdir|ls|cat|cd) [^|;&>]*$|\bmv \S*$/.test(before));
+
+/** Whether a character is in the middle of a path, a `key=value` word or sed's replacement. */
+const isInsideName = (before: string, typed: string, after: string): boolean =>
+  /^(——|[－：。．／＿])$/.test(typed) &&
+  /([/=]|\bsed .*)[\w.-]*\w$/.test(before) &&
+  /^ ?\w/.test(after) &&
+  !chinese.test(before + after);
 
 function plainForm(typed: string, before: string, after: string): string {
   if (invisible.test(typed)) return '';

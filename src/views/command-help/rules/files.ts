@@ -1,4 +1,6 @@
 /** Files and directories that a command does not find. */
+import type { Pod } from '../../../api/types.gen.ts';
+import { isNode } from '../../../world/definition.ts';
 import { partOf, replaceSpan, type Word } from '../command-line.ts';
 import {
   type CommandFinding,
@@ -7,7 +9,9 @@ import {
   readPath,
   respell,
 } from '../invocation.ts';
+import { objectsOf, scopeOf } from '../kubectl-scope.ts';
 import { nearMiss } from '../near-miss.ts';
+import type { ShellAddress } from '../shell-reader.ts';
 import { isTool } from '../tool-tables.ts';
 import { isOnLaptop } from './machines.ts';
 
@@ -35,19 +39,26 @@ export async function checkFiles(invocation: Invocation): Promise<CommandFinding
       (text.startsWith('~/') && errors.some((each) => each.includes(text.slice(1))));
     const facts = isInput || isMentioned ? await readPath(invocation, text) : undefined;
     if (facts === undefined || facts.exists) continue;
+    const remote = await findInCluster(invocation, text);
+    if (remote !== undefined) return remote;
     const { similar, elsewhere, cwd } = facts;
     const mayGuess = !isDestructive(invocation);
     if (similar !== undefined && isPlain(similar) && (mayGuess || nearMiss(text, [similar], true)))
       return respell(invocation, 'file', word, similar);
-    if (elsewhere !== undefined && isPlain(elsewhere))
+    // The last argument of `mv` or `cp` is not meant to exist, and often has the source's name.
+    const isTarget = /^(mv|cp)$/.test(program) && word === invocation.args.at(-1);
+    if (elsewhere !== undefined && isPlain(elsewhere) && !isTarget)
       return {
         problem: { is: 'fileElsewhere', path: text, found: elsewhere },
         corrected: mayGuess ? replaceSpan(line, word, elsewhere) : undefined,
+        revealsState: elsewhere.startsWith('/') && !isOnLaptop(invocation),
       };
-    const machine = await nodeWith(invocation, text);
-    if (machine !== undefined) return { problem: { is: 'fileOnNode', path: text, machine } };
     // Looking for a file that may be gone is a normal experiment.
-    if (shell.isContainer || !(isTool(program) || /^[^/]+$/.test(text))) continue;
+    if (
+      shell.isContainer ||
+      !(isTool(program) || (/^(mv|cp)$/.test(program) && !isTarget) || /^[^/]+$/.test(text))
+    )
+      continue;
     const isRelative = !/^[/~]/.test(text);
     return {
       problem: { is: 'noFile', path: text, directory: isRelative ? cwd : undefined },
@@ -57,15 +68,32 @@ export async function checkFiles(invocation: Invocation): Promise<CommandFinding
   return undefined;
 }
 
-/** Returns a node that has one of Kubernetes' files, if the command ran on the laptop. */
-async function nodeWith(invocation: Invocation, path: string): Promise<string | undefined> {
-  if (!isOnLaptop(invocation) || !/^\/(etc|var\/lib)\/(kube|etcd|cni|containerd)/.test(path))
-    return undefined;
-  const machine =
-    invocation.world.definition.machines.find(({ role }) => role === 'control-plane')?.name ?? '';
-  return (await readPath({ ...invocation, address: { machine } }, path))?.exists
-    ? machine
-    : undefined;
+/** The most Pods, and the most nodes, in which a file is looked for. */
+const maxSearched = 8;
+
+/** Looks on the nodes and in the Pods for an absolute path that the laptop does not have. */
+async function findInCluster(
+  invocation: Invocation,
+  path: string,
+): Promise<CommandFinding | undefined> {
+  const { world } = invocation;
+  if (!isOnLaptop(invocation) || !path.startsWith('/')) return undefined;
+  const hasFile = async (address: ShellAddress): Promise<boolean> =>
+    (await readPath({ ...invocation, address }, path))?.exists === true;
+  const isWellKnown = /^\/(etc|var\/lib)\/(kube|etcd|cni|containerd)/.test(path);
+  for (const { name: machine } of world.definition.machines.filter(isNode).slice(0, maxSearched))
+    if (await hasFile({ machine }))
+      return { problem: { is: 'fileOnNode', path, machine }, revealsState: !isWellKnown };
+  const scope = scopeOf(invocation);
+  for (const pod of scope ? objectsOf<Pod>(scope, 'Pod').slice(0, maxSearched) : []) {
+    const machine = world.observer.forCluster(scope?.clusterName).machineOf(pod);
+    for (const { containerID } of pod.status?.containerStatuses ?? []) {
+      const containerId = containerID?.split('//')[1];
+      if (containerId && (await hasFile({ machine, containerId })))
+        return { problem: { is: 'fileInPod', path, pod: pod.metadata.name }, revealsState: true };
+    }
+  }
+  return undefined;
 }
 
 /** Whether a path can be put into a command without quotes. */

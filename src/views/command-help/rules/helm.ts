@@ -33,6 +33,12 @@ export function checkRelease(invocation: Invocation, scope: Scope): CommandFindi
       metadata.namespace === namespace ? (metadata.labels?.['name'] ?? []) : [],
     ),
   );
+  const [revision] = errorOf(invocation, /release has no (\d+) version/) ?? [];
+  if (names.has(word.text) && revision !== undefined)
+    return {
+      problem: { is: 'noRevision', name: word.text, revision },
+      next: `helm history ${word.text} -n ${namespace}`,
+    };
   if (names.has(word.text))
     return (
       errorOf(invocation, /name that is still in use/) && {
@@ -60,4 +66,26 @@ export async function checkRepository(invocation: Invocation): Promise<CommandFi
   return meant === undefined
     ? { problem: { is: 'noRepository', name } }
     : respell(invocation, 'repository', word, meant);
+}
+
+export function checkChart(invocation: Invocation): CommandFinding | undefined {
+  const [bare] = errorOf(invocation, /repo_name\/path_to_chart, got: ([\w.-]+)$/m) ?? [];
+  if (bare !== undefined) return { problem: { is: 'chartReference', typed: bare } };
+  const [name, version = '', repository = ''] =
+    errorOf(invocation, /chart "([\w.-]+)" matching (\S*) not found in ([\w.-]+) index/) ?? [];
+  if (name !== undefined)
+    return errorOf(invocation, /no chart name found/)
+      ? {
+          problem: { is: 'noChart', name, repository, version: '' },
+          next: `helm search repo ${repository}/`,
+        }
+      : {
+          problem: { is: 'noChart', name, repository, version },
+          next: `helm search repo ${repository}/${name} --versions`,
+        };
+  if (errorOf(invocation, /no repositories (configured|found\.)/))
+    return { problem: { is: 'noRepository', name: '' } };
+  const [kind, object = ''] =
+    errorOf(invocation, /(\w+) "([^"]+)" in namespace \S+ exists and cannot be imported/) ?? [];
+  return kind === undefined ? undefined : { problem: { is: 'notInRelease', kind, name: object } };
 }

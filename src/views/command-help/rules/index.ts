@@ -1,11 +1,13 @@
 /** The rules for one command, in the order in which the shell and the tool read it. */
 import type { CommandRule, Invocation } from '../invocation.ts';
 import { type Scope, scopeOf } from '../kubectl-scope.ts';
+import { checkConnection } from './connection.ts';
 import { checkBuild, checkEngineContainer, checkImage } from './docker.ts';
 import { checkFiles } from './files.ts';
 import { checkArgumentCount, checkFlags, checkSpaces, checkValues } from './flags.ts';
 import { checkForbidden } from './forbidden.ts';
-import { checkRelease, checkRepository } from './helm.ts';
+import { checkReleasedValues, checkValuesSyntax } from './helm-values.ts';
+import { checkChart, checkRelease, checkRepository } from './helm.ts';
 import { checkEmptyList, checkNames } from './kubectl-names.ts';
 import { checkDrain, checkPairs, checkRequiredFlags, checkSeparators } from './kubectl-syntax.ts';
 import {
@@ -19,10 +21,13 @@ import {
   checkExplainedField,
   checkFormats,
   checkForwardedPort,
+  checkRepeatedFlag,
   checkRunName,
+  checkTypeForm,
 } from './kubectl-values.ts';
-import { checkHost, checkMachine, checkRoot, checkUnit } from './machines.ts';
+import { checkHost, checkMachine, checkRedirect, checkRoot, checkUnit } from './machines.ts';
 import { checkManifests } from './manifests.ts';
+import { checkEtcdTool, checkKubeadm } from './node-tools.ts';
 import { checkPlaceholders } from './placeholders.ts';
 import { checkProgram } from './program.ts';
 import { checkRequest } from './requests.ts';
@@ -49,10 +54,14 @@ export const rules: readonly CommandRule[] = [
   checkFlags,
   checkValues,
   checkMachine,
+  checkRedirect,
   checkRoot,
   checkHost,
   checkUnit,
   checkFiles,
+  ...forProgram(/^(kubectl|helm)$/, checkConnection),
+  ...forProgram(/^kubeadm$/, checkKubeadm),
+  ...forProgram(/^etcd[cu]tl$/, checkEtcdTool),
   ...forProgram(
     /^kubectl$/,
     checkRequiredFlags,
@@ -60,7 +69,9 @@ export const rules: readonly CommandRule[] = [
     checkContext,
     checkFormats,
     checkExplainedField,
+    checkRepeatedFlag,
     ...[
+      checkTypeForm,
       checkTypes,
       checkNamespace,
       checkNames,
@@ -74,7 +85,14 @@ export const rules: readonly CommandRule[] = [
     checkDrain,
   ),
   ...forProgram(/^(docker|podman)$/, checkBuild, checkImage, checkEngineContainer),
-  ...forProgram(/^helm$/, checkRepository, inCluster(checkRelease)),
+  ...forProgram(
+    /^helm$/,
+    checkRepository,
+    checkChart,
+    checkValuesSyntax,
+    inCluster(checkRelease),
+    inCluster(checkReleasedValues),
+  ),
   ...forProgram(/^(kubectl|helm)$/, checkForbidden),
   checkRequest,
   checkArgumentCount,

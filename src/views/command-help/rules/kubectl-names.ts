@@ -266,16 +266,26 @@ export function inOtherNamespaces(
 
 /** Explains an empty list, if the learner's objects of that type are in another namespace. */
 export function checkEmptyList(invocation: Invocation, scope: Scope): CommandFinding | undefined {
-  const { last, isCorrected } = invocation;
+  const { last, isCorrected, verb, line } = invocation;
+  // With `-o`, kubectl prints at most a header, and does not say where it has looked.
+  const isSilent =
+    verb === 'get' &&
+    last.status === 0 &&
+    flagOf(invocation, 'output') !== undefined &&
+    !/[|>;&]/.test(line) &&
+    /^.*\n?$|items"?: \[\]/.test(last.output) &&
+    !last.output.startsWith('No resources');
   if (
     isCorrected ||
-    last.output !== `No resources found in ${scope.namespace} namespace.\n` ||
+    !(isSilent || last.output === `No resources found in ${scope.namespace} namespace.\n`) ||
+    flagOf(invocation, 'all-namespaces') ||
     flagOf(invocation, 'field-selector')
   )
     return undefined;
-  const { type, typeWord } = only(targetsOf(invocation, scope)) ?? {};
+  const { type, typeWord, name } = only(targetsOf(invocation, scope)) ?? {};
   const kind = typeWord?.text === 'all' ? 'Pod' : type?.kind;
-  if (kind === undefined || kind === 'Event') return undefined;
+  if (kind === undefined || kind === 'Event' || name || type?.namespaced === false)
+    return undefined;
   const pairs = flagOf(invocation, 'selector')
     ?.value?.text.split(',')
     .map((pair) => pair.split(/==?/));
@@ -283,7 +293,7 @@ export function checkEmptyList(invocation: Invocation, scope: Scope): CommandFin
     ({ metadata: { labels, namespace = '' } }) =>
       pairs
         ? pairs.every(([key = '', value = '']) => labels?.[key] === value)
-        : namespace === scope.namespace || !systemNamespace.test(namespace),
+        : isSilent || namespace === scope.namespace || !systemNamespace.test(namespace),
   );
   if (
     objects.length === 0 ||
@@ -299,6 +309,8 @@ export function checkEmptyList(invocation: Invocation, scope: Scope): CommandFin
     return undefined;
   return {
     ...inOtherNamespaces(invocation, scope, kind, undefined, objects),
-    next: kubectlCommand(invocation, `get ${typeWord?.text} -A`),
+    next: isSilent
+      ? withWords(invocation, '-A')
+      : kubectlCommand(invocation, `get ${typeWord?.text} -A`),
   };
 }

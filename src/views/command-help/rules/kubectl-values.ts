@@ -3,7 +3,7 @@ import { kinds } from '../../../api/kinds/index.ts';
 import { childOf, fieldsOf, type Schema, schemaOf } from '../../../api/schema.ts';
 import type { Service } from '../../../api/types.gen.ts';
 import { flagOf } from '../arguments.ts';
-import { insertBefore, replaceSpan, splitWord } from '../command-line.ts';
+import { insertBefore, removeWord, replaceSpan, splitWord } from '../command-line.ts';
 import {
   checkWord,
   type CommandFinding,
@@ -109,5 +109,72 @@ export function checkRunName(
     verb === 'run' && last.output === `pod/${name} created\n` && findObject(scope, 'Pod', name);
   return isCreated && meant && /^(po|pods?|deploy(ment)?)$/.test(name)
     ? { problem: { is: 'typeAsName', name, meant } }
+    : undefined;
+}
+
+/** Notices a filter that is given twice, of which kubectl silently uses the last. */
+export function checkRepeatedFlag(invocation: Invocation): CommandFinding | undefined {
+  const { flags, line, verb, last, isCorrected } = invocation;
+  if (last.hasFailed && !isCorrected) return undefined;
+  for (const name of ['selector', 'field-selector', 'labels', 'namespace']) {
+    const given = flags.flatMap((flag) =>
+      flag.name === name && flag.value?.isLiteral ? [{ word: flag.word, value: flag.value }] : [],
+    );
+    const texts = given.map(({ value }) => value.text);
+    const [first, ...others] = given;
+    if (first === undefined || new Set(texts).size < 2) continue;
+    // No object has two values for one key.
+    const canJoin =
+      name !== 'namespace' &&
+      new Set(texts.map((text) => text.split('=')[0])).size === texts.length;
+    const joined = canJoin ? texts.join(',') : '';
+    const flag = /^--[\w-]+|^-\w/.exec(first.word.text)?.[0] ?? '';
+    const shortened = others.reduceRight(
+      (rest, { word, value }) =>
+        removeWord(rest, { from: word.from, to: Math.max(word.to, value.to) }),
+      line,
+    );
+    return {
+      problem: { is: 'repeatedFlag', flag, used: texts.at(-1) ?? '', joined },
+      corrected:
+        verb === 'get' && /^[\w=,./-]+$/.test(joined)
+          ? replaceSpan(shortened, first.value, joined)
+          : undefined,
+    };
+  }
+  return undefined;
+}
+
+/** Explains an `apiVersion` among the arguments, and a type that is given twice. */
+export function checkTypeForm(
+  invocation: Invocation,
+  { types }: Scope,
+): CommandFinding | undefined {
+  const { args, line } = invocation;
+  const [first, second] = args;
+  if (
+    !first ||
+    !second ||
+    !isConfirmed(
+      invocation,
+      /no need to specify a resource type|have a resource type|resource\/name form/,
+    )
+  )
+    return undefined;
+  const version = [first, second].find(
+    ({ text }) =>
+      /^([\w.]+\/)?v\d+((alpha|beta)\d+)?$/.test(text) &&
+      !typeNamed(types, text.split(/[/.]/)[0] ?? ''),
+  );
+  const type = typeNamed(types, (version === first ? second : first).text);
+  if (type === undefined) return undefined;
+  if (version !== undefined)
+    return {
+      problem: { is: 'versionAsType', typed: version.text },
+      corrected: removeWord(line, version),
+    };
+  const [prefix = '', name] = second.text.split('/');
+  return name !== undefined && typeNamed(types, prefix) === type
+    ? { problem: { is: 'extraWord', typed: first.text }, corrected: removeWord(line, first) }
     : undefined;
 }

@@ -1,7 +1,7 @@
 /** Commands that ran on the wrong machine or as the wrong user, and names of hosts and units. */
 import { isNode } from '../../../world/definition.ts';
 import { machineOfTerminal } from '../../queries/complete.ts';
-import { insertBefore, partOf, replaceSpan, splitWord } from '../command-line.ts';
+import { insertBefore, partOf, replaceSpan, splitWord, withoutPrefixes } from '../command-line.ts';
 import {
   checkWord,
   type CommandFinding,
@@ -90,6 +90,32 @@ export async function checkMachine(invocation: Invocation): Promise<CommandFindi
   return {
     problem: { is: 'noKubeconfig', machine: address.machine, hasAdminConfig },
     revealsState: true,
+  };
+}
+
+/** Notices a `>` after `ssh` or `kubectl exec` that is meant for the other side. */
+export function checkRedirect(invocation: Invocation): CommandFinding | undefined {
+  const { program, verb, rest, args, line } = invocation;
+  const [first, last] = [rest[0], rest.at(-1)];
+  if (!first || !last || !(program === 'ssh' || (program === 'kubectl' && verb === 'exec')))
+    return undefined;
+  const [redirect = '', path] = /^ *>>? *(\/(?!dev\/)[\w./-]+)/.exec(line.slice(last.to)) ?? [];
+  // Other commands have output that is worth saving on this side.
+  if (
+    path === undefined ||
+    !/^(echo|printf|date|containerd)\b/.test(withoutPrefixes(rest)[0]?.text ?? '')
+  )
+    return undefined;
+  const span = { from: first.from, to: last.to + redirect.length };
+  const script = line.slice(span.from, span.to);
+  const machine = program === 'ssh' ? args[0]?.text.split('@').at(-1) : undefined;
+  const canQuote = !/^"|['$]/.test(script);
+  return {
+    problem: { is: 'localRedirect', path, machine },
+    corrected: canQuote
+      ? replaceSpan(line, span, `${machine ? '' : 'sh -c '}'${script}'`)
+      : undefined,
+    isFinal: true,
   };
 }
 

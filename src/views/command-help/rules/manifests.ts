@@ -2,6 +2,7 @@
 import { findYamlProblems } from '../../yaml/find-problems.ts';
 import { type CommandFinding, type Invocation, readPath } from '../invocation.ts';
 import type { Scope } from '../kubectl-scope.ts';
+import { only } from '../near-miss.ts';
 import { explainRefusal } from './refusals.ts';
 
 /** The errors of a manifest that cannot be read, or does not fit its schema. */
@@ -37,7 +38,10 @@ export async function checkManifests(
         },
       };
   }
-  return explainRefusal(invocation, scope);
+  const texts = [hereDocumentOf(invocation), ...files.map((file) => file?.text)].join('\n');
+  const namespace =
+    only([...new Set(texts.match(/(?<=^ {2}namespace: )[\w-]+/gm))]) ?? scope.namespace;
+  return explainRefusal(invocation, { ...scope, namespace });
 }
 
 /** Returns the here-document, unless the shell has changed it. */

@@ -1,7 +1,7 @@
 /** Objects that the API server refuses to create or to change. */
 import { flagOf } from '../arguments.ts';
 import { replaceSpan } from '../command-line.ts';
-import type { CommandProblem } from '../explanation.ts';
+import type { CommandProblem, CommandProblems } from '../explanation.ts';
 import {
   type CommandFinding,
   errorOf,
@@ -11,9 +11,19 @@ import {
 } from '../invocation.ts';
 import { findObject, kubectlCommand, namesOf, type Scope, typeNamed } from '../kubectl-scope.ts';
 import { nearMiss } from '../near-miss.ts';
+import { checkAdmission } from './admission.ts';
+
+/** The advice for an existing object, for the kinds that should not be deleted and created again. */
+const remedies: Readonly<Record<string, CommandProblems['alreadyExists']['remedy']>> = {
+  Namespace: 'none',
+  ServiceAccount: 'namespace',
+  Deployment: 'edit',
+  ClusterRole: 'edit',
+};
 
 export function explainRefusal(invocation: Invocation, scope: Scope): CommandFinding | undefined {
-  const finding = checkExisting(invocation, scope) ?? checkName(invocation);
+  const finding =
+    checkExisting(invocation, scope) ?? checkName(invocation) ?? checkAdmission(invocation, scope);
   if (finding !== undefined) return finding;
   const problem = checkKind(invocation, scope) ?? checkFields(invocation, scope);
   return problem && { problem };
@@ -33,7 +43,13 @@ function checkExisting(invocation: Invocation, scope: Scope): CommandFinding | u
   )
     return undefined;
   return {
-    problem: { is: 'alreadyExists', kind, name, isFromFile },
+    problem: {
+      is: 'alreadyExists',
+      kind,
+      name,
+      namespace: findObject(scope, kind, name)?.metadata.namespace,
+      remedy: isFromFile ? 'apply' : (remedies[kind] ?? 'recreate'),
+    },
     corrected: isFromFile && verbWords[0] ? replaceSpan(line, verbWords[0], 'apply') : undefined,
     next: kubectlCommand(invocation, `get ${singular} ${name}`),
   };
