@@ -26,12 +26,12 @@
 {#if first && loaded}
   {#key first.id}
     <Note kind="cause" {title} isRevealed={isAnswered}>
-      <loaded.default diagnosis={first} />
+      <loaded.default diagnosis={first} isDoubtful={first.mayBeIntended} />
       {#if others.length > 0}
         <details>
           <summary>{words.others(Math.min(others.length, MAX_OTHERS))}</summary>
           {#each others.slice(0, MAX_OTHERS) as diagnosis (diagnosis.id)}
-            <div><loaded.default {diagnosis} /></div>
+            <div><loaded.default {diagnosis} isDoubtful={diagnosis.mayBeIntended} /></div>
           {/each}
         </details>
       {/if}

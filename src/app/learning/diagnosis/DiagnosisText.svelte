@@ -12,11 +12,18 @@
   import { describeCause } from './describe-cause.ts';
   import { diagnosisMessages } from './messages.ts';
 
-  /** `children` follow the sentence. */
-  let { diagnosis, children }: { diagnosis: Diagnosis; children?: Snippet } = $props();
+  interface Props {
+    diagnosis: Diagnosis;
+    /** Whether the fact may have nothing to do with the learner's problem. */
+    isDoubtful?: boolean | undefined;
+    /** Shown after the sentence. */
+    children?: Snippet;
+  }
+
+  let { diagnosis, isDoubtful = false, children }: Props = $props();
 
   const words = $derived(diagnosisMessages.current);
-  const { chain, cluster, command, mayBeIntended, workaround } = $derived(diagnosis);
+  const { chain, cluster, command, workaround } = $derived(diagnosis);
 
   function run({ text }: Action): void {
     panes.showOutput();
@@ -26,7 +33,7 @@
 
 <div class="diagnosis" data-cause={diagnosis.cause.is}>
   <p>
-    {#if mayBeIntended}{words.mayBeIntended}{/if}
+    {#if isDoubtful}{words.mayBeIntended}{/if}
     {#if cluster}[{cluster}]{/if}
     <CodeText text={describeCause(diagnosis)} />
   </p>
