@@ -111,6 +111,12 @@
     background: var(--sunken);
     font-size: max(13px, 0.92em);
   }
+  /* In a narrow panel, the title and the buttons take more lines. */
+  @container (max-width: 300px) {
+    .pinned {
+      max-height: calc(33cqh - 40px);
+    }
+  }
   .folded {
     flex-direction: row-reverse;
     gap: 10px;

@@ -183,7 +183,7 @@
     {#if !isAsking && lesson.goals.length > 0}<AskForDiagnosis isInFoot />{/if}
     <span class="space"></span>
     <button
-      class="button"
+      class="button again"
       class:small={isNarrow()}
       disabled={lesson.isInPast}
       onclick={() => void resetStep()}
@@ -214,6 +214,20 @@
     font-size: var(--type-small);
     line-height: 1.2;
     white-space: normal;
+  }
+  @container (max-width: 320px) {
+    .help {
+      padding: 0 8px;
+    }
+    .help ~ :global(.button) {
+      padding: 0 4px;
+      font-size: var(--type-small);
+    }
+    .again {
+      flex: 0 1 auto;
+      line-height: 1.2;
+      white-space: normal;
+    }
   }
   .busy {
     display: flex;
