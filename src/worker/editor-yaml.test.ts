@@ -1,7 +1,13 @@
 import { Composer, Parser } from 'yaml';
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { decodeYaml } from '../programs/kubectl/manifest/decode.ts';
-import './editor-yaml.ts';
+
+// The module changes the YAML library, which later test files in this process share.
+const { compose } = Composer.prototype;
+await import('./editor-yaml.ts');
+afterAll(() => {
+  Composer.prototype.compose = compose;
+});
 
 /** Parses a text the way the language server does. */
 function documentsIn(text: string) {

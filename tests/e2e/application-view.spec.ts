@@ -3,6 +3,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import {
   advanceToCount,
+  advanceUntil,
   collectErrors,
   openHeld,
   openLesson,
@@ -32,7 +33,7 @@ test('the application view works with the pointer and the keyboard, as text and 
   );
   await advanceToCount(page, view.locator('[data-shape=pod][data-look=ready]'), 3);
   const service = view.locator('[data-shape=service]');
-  await expect(service).toContainText('Pods listen on 80');
+  await advanceUntil(page, service.filter({ hasText: 'Pods listen on 80' }));
   await service.hover({ position: { x: 30, y: 10 } });
   await expect(view.locator('[data-highlights=pod]')).toHaveCount(2);
   await service.click({ button: 'right' });

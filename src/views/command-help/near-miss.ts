@@ -1,7 +1,7 @@
 /** Finds the name that a misspelt word probably means. */
 import { editDistance } from '../../lib/suggestions.ts';
 
-const simplified = (name: string): string => name.toLowerCase().replaceAll(/[-_]/g, '');
+const normalize = (name: string): string => name.toLowerCase().replaceAll(/[-_]/g, '');
 const withoutDigits = (name: string): string => name.replaceAll(/\d+/g, '');
 
 /** Whether two words differ only in the order of two neighbouring letters. */
@@ -13,7 +13,7 @@ function isSwap(a: string, b: string): boolean {
 /** Returns how unlikely it is that `typed` is a typo of `name`; Infinity if it is another word. */
 function cost(typed: string, name: string): number {
   if (typed.toLowerCase() === name.toLowerCase()) return 0;
-  const [a, b] = [simplified(typed), simplified(name)];
+  const [a, b] = [normalize(typed), normalize(name)];
   if (a === b) return a === '' ? Infinity : 0.25;
   // `web-1` and `web-2` are two names, and so are `team-a` and `team-b`.
   if (Math.abs(a.length - b.length) > 2 || withoutDigits(a) === withoutDigits(b)) return Infinity;
