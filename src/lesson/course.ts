@@ -76,6 +76,8 @@ export interface LessonModule {
   readonly par: Readonly<Record<string, number>>;
   /** The simulated ms that each step's goals may take after a solution's last action. */
   readonly waits?: Readonly<Record<string, number>> | undefined;
+  /** The option of each step's prediction that comes true if the learner follows the task. */
+  readonly outcomes?: Readonly<Record<string, string | undefined>> | undefined;
 }
 
 export type Bilingual<Text = string> = Readonly<Record<LessonLanguage, Text>>;

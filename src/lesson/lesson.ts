@@ -258,6 +258,8 @@ export interface Hint {
   readonly id: string;
   /** Shows the hint automatically when true. Without it, the hint is shown on request, in order. */
   readonly when?: Expression;
+  /** Whether a hint about an action stays after the learner's next action. */
+  readonly isLasting?: boolean;
 }
 
 /** A question with a fixed answer, asked when its step is solved. */
@@ -304,6 +306,8 @@ export interface ScriptedFault {
 export interface StepCost {
   /** The number of commands and faults that changed something. */
   readonly actions: number;
+  /** Set if a command may have made changes that cannot be counted. */
+  readonly isEstimate?: true;
   /** The number of objects written. One `apply` can write many. */
   readonly objects: number;
   /** Simulated seconds from the first action until it was solved. */

@@ -7,6 +7,7 @@ export const moduleOf = ({ lesson, words, par, proofs }: LessonSource): LessonMo
   words,
   par,
   waits: proofs.waits,
+  outcomes: proofs.outcomes,
 });
 
 export const solutionsOf = ({ proofs }: LessonSource): Solutions =>

@@ -247,6 +247,15 @@ describe('a long made-up step', () => {
     expect(inPanel('.quote')).toEqual([]);
   });
 
+  it('keeps a right guess right if a mistake leads to another outcome', async () => {
+    const { view } = await show('outcome');
+    lesson.module = { ...stepWith(long), outcomes: { only: 'id-0' } };
+    const prediction = { id: 'guess', options: [], isOpen: false, answer: 'id-0', outcome: 'id-1' };
+    world.lesson = { ...view, prediction };
+    await settle();
+    expect(part('.outcome .guess').textContent).toMatch(/You guessed right.*had a different one/s);
+  });
+
   it('scrolls through the explanation with F9 before it goes on', async () => {
     const advance = vi.spyOn(lesson, 'advance').mockResolvedValue();
     await show('outcome');

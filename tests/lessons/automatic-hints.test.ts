@@ -5,8 +5,12 @@ import { isLooking } from '../../src/lesson/progress/hints/action-log.ts';
 import { mainTerminal } from '../../src/world/index.ts';
 
 /** Starts a step with these hints. `type` and `wait` return the hints that are shown afterwards. */
-function begin(conditions: Record<string, string>, names: Record<string, string> = {}) {
-  const hints = Object.entries(conditions).map(([id, when]) => ({ id, when }));
+function begin(
+  conditions: Record<string, string>,
+  names: Record<string, string> = {},
+  isLasting = false,
+) {
+  const hints = Object.entries(conditions).map(([id, when]) => ({ id, when, isLasting }));
   const learner = new Learner({
     id: 'hints',
     minutes: 1,
@@ -90,6 +94,13 @@ describe('a hint about an action', () => {
     expect(type('kubectl stop web')).toEqual(['stop']);
   });
 
+  it('stays until its condition is false if it is lasting', () => {
+    const { type } = begin({ old: '"echo old" in typed && !("echo new" in typed)' }, {}, true);
+    expect(type('echo old')).toEqual(['old']);
+    expect(type('kubectl create namespace shop')).toEqual(['old']);
+    expect(type('echo new', 500)).toEqual([]);
+  });
+
   it('goes with the next look if a look was the mistake', () => {
     const { type } = begin({ kind: 'typed.exists(t, t.contains("logs pod "))' });
     expect(type('kubectl logs pod db')).toEqual(['kind']);
@@ -138,6 +149,7 @@ describe('a hint about an action', () => {
 it.each([
   ['k -n shop get pods | grep web', true],
   ['ssh worker-1 sudo journalctl -u kubelet | tail', true],
+  ['sort answers.txt | uniq -c', true],
   ['kubectl drain --help', true],
   ['kubectl get pods > pods.txt', false],
   ['cat web.yaml | kubectl apply -f -', false],

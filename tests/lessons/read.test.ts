@@ -286,6 +286,7 @@ describe('YAML files imported as modules', () => {
       lesson,
       words,
       par,
+      outcomes: {},
       waits: { 'let-it-go': 60_000, 'take-it-back': 120_000 },
     });
     const courses = import.meta.glob('../fixtures/lessons/courses/*.yaml', { import: 'default' });

@@ -35,7 +35,11 @@ export interface CompiledStep {
   readonly questions: readonly Quiz[];
   readonly prediction: CompiledPrediction | undefined;
   /** Hints that appear automatically. */
-  readonly automaticHints: readonly { readonly id: string; readonly when: CompiledExpression }[];
+  readonly automaticHints: readonly {
+    readonly id: string;
+    readonly when: CompiledExpression;
+    readonly isLasting: boolean;
+  }[];
   /** The ids of the hints that are shown on request, in order. */
   readonly ladder: readonly string[];
   readonly quiz: Quiz | undefined;
@@ -114,5 +118,5 @@ const compilePrediction = (scope: LessonScope, predict: Prediction): CompiledPre
   })),
 });
 
-const compileAutomaticHint = (scope: LessonScope, { id, when }: Hint) =>
-  when === undefined ? [] : [{ id, when: scope.compile(when) }];
+const compileAutomaticHint = (scope: LessonScope, { id, when, isLasting = false }: Hint) =>
+  when === undefined ? [] : [{ id, when: scope.compile(when), isLasting }];

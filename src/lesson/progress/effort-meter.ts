@@ -12,8 +12,11 @@ import type { StepCost } from '../lesson.ts';
 /** Matches commands that act on another machine or inside a container. */
 const remoteCommand =
   /\b(ssh|exec|attach|debug|ipmitool|cell (restart|power)|minikube (start|stop|delete))\b/;
+/** Matches commands whose changes may not be in the trace, such as a file edited over ssh. */
+const untracedCommand = /\b(ssh|scp|exec|attach|debug|kubectl cp|git push)\b/;
 /** The types of trace records that count as a change made by such a command. */
 const remoteChangeTypes: ReadonlySet<string> = new Set([
+  'fault',
   'power',
   'cable',
   'unit',
@@ -25,6 +28,7 @@ const remoteChangeTypes: ReadonlySet<string> = new Set([
 export class EffortMeter {
   /** The number of actions that changed something, including the running command. */
   actions = 0;
+  private isEstimate = false;
   private readonly touched = new Set<string>();
   private firstAt: Ms | undefined;
   /** The command that is running. */
@@ -50,11 +54,12 @@ export class EffortMeter {
       this.touched.add(object.metadata.uid);
       this.count(at);
     } else if (type === 'input') {
-      const isInside = remoteCommand.test(String(record['what']));
-      this.running = { at, isInside, isCounted: false };
+      const line = String(record['what']);
+      this.isEstimate ||= untracedCommand.test(line);
+      this.running = { at, isInside: remoteCommand.test(line), isCounted: false };
     } else if (type === 'prompt') {
       if (record['isAtPrompt'] === true) this.running = undefined;
-    } else if (type === 'fault') {
+    } else if (type === 'fault' && this.running?.isInside !== true) {
       this.actions += 1;
       this.firstAt ??= at;
     } else if (this.running?.isInside === true && remoteChangeTypes.has(type)) this.count(at);
@@ -65,6 +70,7 @@ export class EffortMeter {
     const unready = this.unreadyMs + (this.unready.size > 0 ? now - this.unreadySince : 0);
     return {
       actions: this.actions,
+      ...(this.isEstimate && { isEstimate: true }),
       objects: this.touched.size,
       seconds: seconds(now - (this.firstAt ?? now)),
       unreadySeconds: seconds(unready),

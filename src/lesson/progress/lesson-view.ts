@@ -49,6 +49,8 @@ export interface DeletedObject {
 
 export interface StepView {
   readonly id: string;
+  /** When the step's own setup started. It lasts until `begunAt`. */
+  readonly setupAt?: number;
   readonly begunAt?: number;
   readonly solvedAt?: number;
   /** The cost of the solved step, to be compared with its par. */

@@ -59,6 +59,8 @@ export class Progress {
   private earned: readonly string[] = [];
   /** The step whose setup has started and which has not begun. */
   private preparing: { readonly step: string; hasScriptEnded: boolean } | undefined;
+  /** When each step's setup started, by step. */
+  private readonly setupTimes = new Map<string, Ms>();
 
   /**
    * @param cluster the current cluster state, which the caller keeps up to date.
@@ -187,6 +189,7 @@ export class Progress {
         return this.begin(at, move.step, move.edition);
       case 'setup':
         this.preparing = { step: move.step, hasScriptEnded: false };
+        this.setupTimes.set(move.step, at);
         return;
       case 'restore':
         this.restored = { played: this.steps, moves: move.moves ?? [] };
@@ -339,8 +342,10 @@ export class Progress {
         const isPlayed = step !== undefined && restored?.played.includes(step) === true;
         const solvedAt = isPlayed && !earned.includes(id) ? undefined : step?.solvedAt;
         const effort = isPlayed ? undefined : step?.effort;
+        const setupAt = this.setupTimes.get(id);
         return {
           id,
+          ...(setupAt === undefined ? {} : { setupAt }),
           ...(step === undefined ? {} : { begunAt: step.begunAt }),
           ...(solvedAt === undefined ? {} : { solvedAt }),
           ...(effort === undefined ? {} : { effort }),

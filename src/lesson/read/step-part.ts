@@ -105,7 +105,7 @@ export function readStep(
   };
 }
 
-/** Parses a prediction. Its `answer` is returned apart, because only the checker may know it. */
+/** Parses a prediction. Its `answer` is returned apart, because the simulation must not use it. */
 function readPrediction(
   part: YamlPart,
   step: string,
@@ -135,8 +135,13 @@ function readPrediction(
 }
 
 function readHint(part: YamlPart): Hint {
-  const { id, when } = part.fields(['id'], ['when']);
-  return { id: id.id(), ...(when === undefined ? {} : { when: when.text() }) };
+  const { id, when, lasting } = part.fields(['id'], ['when', 'lasting']);
+  if (when === undefined) lasting?.report('"lasting" needs "when"');
+  return {
+    id: id.id(),
+    ...(when && { when: when.text() }),
+    ...(lasting && { isLasting: lasting.oneOf(['true', 'false']) === 'true' }),
+  };
 }
 
 /** Records the location of a key, or reports it as a duplicate. */

@@ -10,15 +10,15 @@
   let { words }: { words: StepWords } = $props();
 
   const isGuided = $derived(words.task.some(isButton));
-  const actions = $derived(lesson.actions ?? 0);
+  const actions = $derived(lesson.cost?.actions ?? 0);
   const hints = $derived(lesson.hints.length + lesson.diagnoses.length);
 </script>
 
 {#if lesson.par > 0 && actions > 0 && !isGuided}
   <p>
-    {actions > lesson.par
-      ? messages.current.cost(actions, lesson.par)
-      : messages.current.costLeast(actions)}
+    {#if lesson.cost?.isEstimate}{messages.current.costUnknown(lesson.par)}
+    {:else if actions > lesson.par}{messages.current.cost(actions, lesson.par)}
+    {:else}{messages.current.costLeast(actions)}{/if}
   </p>
 {/if}
 {#if hints > 0 && help.level === 'on-request'}<p>

@@ -13,7 +13,8 @@
   const { answer, outcome, isOpen } = $derived(
     lesson.prediction ?? ({} as Partial<PredictionView>),
   );
-  const isRight = $derived(answer !== undefined && answer === outcome);
+  const right = $derived(lesson.rightOption);
+  const isRight = $derived(answer !== undefined && answer === right);
 </script>
 
 {#if answer !== undefined || outcome !== undefined || isOpen}
@@ -32,9 +33,15 @@
         {/if}
       </p>
     {/if}
-    {#if outcome !== undefined}
+    {#if right !== undefined}
       <p class="true">
         <span>{isRight ? messages.current.guessedRight : messages.current.itWas}</span>
+        <RichText spans={words.options[right] ?? [right]} />
+      </p>
+    {/if}
+    {#if outcome !== undefined && outcome !== right}
+      <p>
+        <span>{messages.current.otherOutcome}</span>
         <RichText spans={words.options[outcome] ?? [outcome]} />
       </p>
     {/if}

@@ -8,6 +8,7 @@ import type {
   LessonModule,
   LessonWords,
   PredictionView,
+  StepCost,
   StepWords,
 } from '../../../worker/protocol.ts';
 import { plainText } from '../../../worker/for-lessons.ts';
@@ -157,9 +158,9 @@ class OpenLesson {
     return this.words?.steps[world.lesson?.step ?? ''];
   }
 
-  /** The number of changes that the learner made in this step. Known once it is solved. */
-  get actions(): number | undefined {
-    return world.lesson?.steps[this.stepIndex]?.effort?.actions;
+  /** What this step cost the learner. Known once it is solved. */
+  get cost(): StepCost | undefined {
+    return world.lesson?.steps[this.stepIndex]?.effort;
   }
 
   /** The minimum number of changes that solves the step. */
@@ -201,6 +202,12 @@ class OpenLesson {
 
   get prediction(): PredictionView | undefined {
     return world.lesson?.prediction;
+  }
+
+  /** The prediction's right option, once it has an outcome. After a mistake, the two may differ. */
+  get rightOption(): string | undefined {
+    const outcome = this.prediction?.outcome;
+    return outcome && (this.module?.outcomes?.[world.lesson?.step ?? ''] ?? outcome);
   }
 
   /** Whether a guess is still to come before the action. */

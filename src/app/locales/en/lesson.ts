@@ -46,12 +46,15 @@ export const messages = {
     `You made ${actions} changes. It can be done with ${least}: a whole command line counts as one.`,
   costLeast: (actions: number) =>
     `You made ${actions === 1 ? 'one change' : `${actions} changes`}, the fewest possible.`,
+  costUnknown: (least: number) =>
+    `This can be done with ${least === 1 ? 'one change' : `${least} changes`}: a whole command line counts as one.`,
   // Predictions and quizzes
   guess: 'First, make a guess',
   skip: 'Skip the question',
   watch: 'Watch what happens…',
   youGuessed: 'You guessed:',
   itWas: 'The answer:',
+  otherOutcome: 'That is the result of the steps as written. Your attempt had a different one:',
   guessedRight: 'You guessed right:',
   notGuessed: 'You have not guessed.',
   guessNow: 'Guess now',

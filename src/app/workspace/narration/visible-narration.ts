@@ -1,5 +1,5 @@
 /**
- * The narration that is shown. It hides a lesson's setup, and does not attribute the lesson's
+ * The narration that is shown. It hides a lesson's setups, and does not attribute the lesson's
  * faults to the learner.
  */
 import type { Activity } from '../../../worker/protocol.ts';
@@ -16,7 +16,9 @@ export function visibleNarration(): readonly Activity[] {
   const { steps = [], troubleAt: faultTimes = [] } = world.lesson ?? {};
   const from = steps[0]?.begunAt;
   if (from === undefined) return none;
-  const visible = story.filter(({ at }) => at >= from);
+  const isInSetup = (at: number): boolean =>
+    steps.some(({ setupAt = Infinity, begunAt = Infinity }) => at >= setupAt && at < begunAt);
+  const visible = story.filter(({ at }) => at >= from && !isInSetup(at));
   return faultTimes.length === 0
     ? visible
     : visible.map((activity) => attributeFault(activity, faultTimes));

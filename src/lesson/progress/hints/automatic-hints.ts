@@ -25,6 +25,7 @@ const changeRecords: ReadonlySet<string> = new Set(['saved', 'power', 'cable']);
 interface AutomaticHint {
   readonly id: string;
   readonly when: CompiledExpression;
+  readonly isLasting: boolean;
   /** Since when the condition has been true; undefined while it is false. */
   trueSince?: Ms | undefined;
   /** The action that first made the condition true. */
@@ -144,11 +145,13 @@ export class AutomaticHints {
 
   /**
    * Whether the condition is also true if the latest action takes the place of the one that triggered
-   * it, and terminating objects are gone.
+   * it (unless the hint is lasting), and terminating objects are gone.
    */
-  private isAboutThePresent({ when, trigger }: AutomaticHint): boolean {
+  private isAboutThePresent({ when, trigger, isLasting }: AutomaticHint): boolean {
     if (trigger === undefined) return false;
-    const recent = this.actions.without(trigger.action, this.latestAction(trigger.isLooking));
+    const recent = isLasting
+      ? this.context.lookUp
+      : this.actions.without(trigger.action, this.latestAction(trigger.isLooking));
     return (
       when.value(asksAboutDeletion(when) ? recent : this.terminating.hideFrom(recent)) === true
     );
