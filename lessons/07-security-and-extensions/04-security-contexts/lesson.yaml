@@ -85,6 +85,7 @@ steps:
     hints:
       - {id: read-the-warning}
       - {id: the-fields}
+      - {id: the-volume}
       - {id: image-runs-as-root, when: 'web.spec.template.spec.containers[0].image == "nginx:1.27" && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'}
       - {id: cannot-write, when: 'size(web.spec.template.spec.volumes) == 0 && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0)) && containerOf(web).securityContext.readOnlyRootFilesystem && containerOf(web).image.contains("unprivileged") && size(commandOf(web)) == 0'}
       - {id: label-removed, when: '!("pod-security.kubernetes.io/enforce" in ns["shop"].metadata.labels) || ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce"] != "restricted"'}

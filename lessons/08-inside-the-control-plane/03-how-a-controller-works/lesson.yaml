@@ -36,7 +36,7 @@ steps:
       - {id: is-four, cel: 'deploy["web"].spec.replicas == 4', needs: [was-ten, was-zero]}
     hints:
       - {id: scale-three-times}
-      - {id: still-running, when: 'size(pods) > 6 && "kube-controller-manager" in machines["control-plane"].daemons'}
+      - {id: still-running, when: 'set.spec.replicas != start.set.spec.replicas'}
     wait: 10s
   - id: start-them-again
     pane: application

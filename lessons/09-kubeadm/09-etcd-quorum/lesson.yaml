@@ -36,6 +36,7 @@ steps:
         cel: 'machines.exists(m, m != start.leader && machines[m].raft.role == "leader")'
     hints:
       - {id: ask-etcd}
+      - {id: only-drained, when: 'dead == null && nodes.exists(n, n.spec.unschedulable)'}
       - {id: not-the-leader, when: 'dead != null && machines[start.leader].isOn'}
     wait: 5s
   - id: business-as-usual
@@ -126,6 +127,11 @@ rejects:
       run: [{do: power-off, machine: '{follower}'}]
       fails: [leader-is-off, the-others-have-noticed]
       hint: not-the-leader
+  cordoned-it:
+    a-dead-leader:
+      run: ['kubectl cordon {leader}']
+      fails: [leader-is-off, the-others-have-noticed]
+      hint: only-drained
   struck-them-off:
     a-majority:
       run: ['kubectl delete node {dead}  # ^C after 5s']

@@ -91,11 +91,13 @@ steps:
       - {id: compare-the-snapshots}
       - {id: same-procedure}
       - {id: created-again, when: '"orders" in deploy && !("team" in deploy["orders"].metadata.annotations)'}
-      - id: older-snapshot
-        when: 'typed.exists(t, t.matches("restore.*nightly-b")) && !typed.exists(t, t.matches("restore.*nightly-a"))'
       - id: no-bump
         # `typed` has only the first 200 characters of a line.
         when: 'typed.exists(t, t.matches("snapshot restore") && size(t) < 200) && !typed.exists(t, t.matches("bump-revision"))'
+        lasting: true
+      - id: older-snapshot
+        when: 'typed.exists(t, t.matches("restore.*nightly-b")) && !typed.exists(t, t.matches("restore.*nightly-a"))'
+        lasting: true
     wait: 90s
     earlierGoals:
       1:
