@@ -40,6 +40,7 @@ steps:
       answer: two
     wait: 30s
   - id: cut-it
+    diagnosis: on-request
     predict:
       id: who-gets-the-page
       done: 'cut != null'
@@ -89,6 +90,7 @@ steps:
         when: 'typed.exists(t, t.matches("^(ssh|ipmitool) ")) && machines.exists(m, machines[m].isCableCut)'
     wait: 60s
   - id: without-a-word
+    diagnosis: on-request
     goals:
       - id: cut-again
         cel: 'machines["worker-1"].isCableCut != machines["worker-2"].isCableCut && !machines["control-plane"].isCableCut'

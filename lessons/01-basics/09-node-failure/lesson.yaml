@@ -16,6 +16,7 @@ names:
   busy: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp))[0].spec.nodeName'
 steps:
   - id: lights-out
+    diagnosis: on-request
     predict:
       id: what-the-list-says
       done: 'machines.exists(m, !machines[m].isOn)'
@@ -42,6 +43,7 @@ steps:
         when: 'nodes.exists(n, n.spec.unschedulable && machines[n.metadata.name].isOn)'
     wait: 90s
   - id: wait-or-act
+    diagnosis: on-request
     predict:
       id: what-becomes-of-them
       done: 'pods.exists(p, !(p.metadata.name in start.po))'

@@ -30,6 +30,7 @@ steps:
       - {id: run-the-script}
     wait: 5s
   - id: lose-a-machine
+    diagnosis: on-request
     diagram: {show: machine, of: machine/worker-2}
     predict:
       id: does-restart-help
@@ -78,6 +79,7 @@ steps:
       - {id: pods-are-not-in-docker, when: 'typed.exists(t, t.matches("docker (container )?(ps|ls)"))'}
     wait: 15s
   - id: compare-recovery
+    diagnosis: on-request
     predict:
       id: who-recovers
       done: '!machines["worker-2"].isOn'

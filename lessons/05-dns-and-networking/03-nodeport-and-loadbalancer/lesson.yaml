@@ -116,6 +116,7 @@ steps:
       - {id: external-ips, when: 'size(svc["site"].spec.externalIPs) > 0'}
     wait: 3s
   - id: lose-a-node
+    diagnosis: on-request
     edition: 2
     setup:
       files: [advertisement.yaml]

@@ -20,6 +20,7 @@ steps:
       - {id: the-third-column}
     wait: 2s
   - id: two-versions
+    diagnosis: on-request
     setup: {files: [hpa-v1.yaml], apply: [hpa-v2.yaml], until: '"web" in hpa'}
     predict:
       id: how-many-objects

@@ -28,6 +28,7 @@ steps:
       answer: once
     wait: 10s
   - id: stop-the-controllers
+    diagnosis: on-request
     diagram: *queue
     goals:
       - {id: manager-is-stopped, cel: '!("kube-controller-manager" in machines["control-plane"].daemons)'}

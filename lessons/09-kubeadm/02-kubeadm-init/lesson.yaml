@@ -26,6 +26,7 @@ steps:
         when: 'box.kubeadm.problem.contains("phase kubeconfig")'
     wait: 10s
   - id: a-folder
+    diagnosis: on-request
     predict:
       id: without-a-list
       done: '"control-plane" in box.kubeadm.done && "kubelet-start" in box.kubeadm.done'
@@ -42,6 +43,7 @@ steps:
       - {id: look-into-it}
     wait: 30s
   - id: a-memory
+    diagnosis: on-request
     goals:
       - {id: etcd-runs, cel: '"etcd" in box.daemons'}
       - {id: on-the-list, assert: {kind: Node, metadata: {name: control-plane}}}
@@ -51,6 +53,7 @@ steps:
         when: 'typed.exists(t, t.contains("restart")) && !("etcd/local" in box.kubeadm.done)'
     wait: 60s
   - id: entries
+    diagnosis: on-request
     goals:
       - {id: a-token, assert: {kind: ConfigMap, metadata: {name: cluster-info, namespace: kube-public}}}
       - {id: settings, assert: {kind: ConfigMap, metadata: {name: kubelet-config, namespace: kube-system}}}
@@ -64,6 +67,7 @@ steps:
       answer: [certificates, kubelet, api-server, add-ons]
     wait: 10s
   - id: no-scheduler
+    diagnosis: on-request
     goals:
       - id: it-stays-away
         cel: '!("kube-scheduler" in box.daemons) && !allPods.exists(p, p.metadata.name.startsWith("kube-scheduler"))'

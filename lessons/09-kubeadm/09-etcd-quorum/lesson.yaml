@@ -21,6 +21,7 @@ names:
   dead: 'machines.filter(m, !machines[m].isOn)'
 steps:
   - id: a-dead-leader
+    diagnosis: on-request
     predict:
       id: who-leads
       done: '!machines[start.leader].isOn'
@@ -40,12 +41,14 @@ steps:
       - {id: not-the-leader, when: 'dead != null && machines[start.leader].isOn'}
     wait: 5s
   - id: business-as-usual
+    diagnosis: on-request
     goals:
       - {id: it-is-written, cel: 'members in [2] && nodes.exists(n, "mood" in n.metadata.labels)'}
     hints:
       - {id: a-moment}
     wait: 5s
   - id: the-last-one
+    diagnosis: on-request
     predict:
       id: all-alone
       done: 'members < 2'

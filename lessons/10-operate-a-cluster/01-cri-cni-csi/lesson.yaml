@@ -16,6 +16,7 @@ names:
   firstIsReady: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
 steps:
   - id: stop-the-runtime
+    diagnosis: on-request
     predict:
       id: without-containerd
       done: 'machines["worker-1"].units["containerd"] == "inactive"'
@@ -32,6 +33,7 @@ steps:
       - {id: wrong-service, when: 'machines["worker-1"].units["kubelet"] == "inactive"'}
     wait: 45s
   - id: remove-the-plugin
+    diagnosis: on-request
     setup:
       run: ['ssh worker-1 systemctl start containerd kubelet']
       until: 'firstIsReady && no["worker-1"].spec.taints.size() == 0'

@@ -48,6 +48,7 @@ steps:
       - {id: new-directory}
     wait: 5s
   - id: switch-etcd
+    diagnosis: on-request
     predict:
       id: what-about-blog
       done: '"shop" in deploy && serving'

@@ -48,6 +48,7 @@ steps:
       answer: none-may-fail
     wait: 5s
   - id: stop-the-load-balancer
+    diagnosis: on-request
     setup:
       run:
         - >-

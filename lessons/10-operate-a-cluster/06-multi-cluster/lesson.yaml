@@ -52,6 +52,7 @@ steps:
       - {id: changed-everywhere, when: 'web1.spec.template.spec.containers[0].image == "nginx:1.28"'}
     wait: 20s
   - id: lose-karmada
+    diagnosis: on-request
     predict:
       id: what-happens
       done: '!machines["karmada"].isOn && web2.status.readyReplicas < 2'
