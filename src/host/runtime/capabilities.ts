@@ -2,7 +2,7 @@
 import type { SecurityConfig } from './config.ts';
 
 /** All capabilities, in the order of their numbers (include/uapi/linux/capability.h). */
-const allCapabilities = (
+export const allCapabilities = (
   'CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE ' +
   'NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO ' +
   'SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME ' +
@@ -15,7 +15,7 @@ const defaultCapabilities = (
   'SYS_CHROOT KILL AUDIT_WRITE'
 ).split(' ');
 
-const canonicalName = (name: string) => name.toUpperCase().replace(/^CAP_/, '');
+export const canonicalName = (name: string): string => name.toUpperCase().replace(/^CAP_/, '');
 
 /** The capabilities that a container may have. */
 export function capabilitiesOf({

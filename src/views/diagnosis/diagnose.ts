@@ -1,5 +1,6 @@
 /** Finds the causes of what does not work, from the present state of a world. */
 import type { ObservedWorld } from '../observed-world.ts';
+import { isInfrastructureNamespace } from '../reference-views.ts';
 import { clusterRules } from './cluster/rules.ts';
 import type { ChainLink, Diagnosis, RootCause } from './diagnosis.ts';
 import { Examination } from './examination.ts';
@@ -25,8 +26,12 @@ export async function diagnose(world: ObservedWorld): Promise<readonly RootCause
   return found.sort((a, b) => doubtOf(a) - doubtOf(b) || b.affects.length - a.affects.length);
 }
 
-const doubtOf = ({ cause, mayBeIntended }: Diagnosis): number =>
-  cause.is === 'unknown' ? 2 : Number(mayBeIntended === true);
+function doubtOf({ cause, mayBeIntended }: Diagnosis): number {
+  if (cause.is === 'unknown') return 3;
+  if (mayBeIntended) return 2;
+  // Every new cluster lacks a network plugin, so any other cause matters more.
+  return Number(cause.is === 'noNetworkPlugin');
+}
 
 async function diagnoseCluster(examination: Examination): Promise<RootCause[]> {
   const { cluster } = examination;
@@ -84,7 +89,11 @@ function merge(id: string, group: readonly Diagnosis[], examination: Examination
 }
 
 /** Ranks a chain by its length. The path of a request says more than a Pod's owners do. */
-const reachOf = ({ chain }: Diagnosis): number =>
-  chain.length + (chain.some(({ kind }) => kind === 'Service') ? 2 : 0);
+function reachOf({ chain }: Diagnosis): number {
+  // Every node has system Pods, so they say nothing about its failure.
+  if (chain.at(-1)?.kind === 'Node' && isInfrastructureNamespace(chain[0]?.namespace ?? ''))
+    return 0;
+  return chain.length + (chain.some(({ kind }) => kind === 'Service') ? 2 : 0);
+}
 
 const idOf = ({ kind, uid, name }: ChainLink): string => (kind === 'Node' ? name : (uid ?? name));

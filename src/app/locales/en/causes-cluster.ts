@@ -12,7 +12,8 @@ const refused = ({
   `The ${subjectKind === 'User' ? 'user' : subjectKind} \`${subject}\` may not \`${verb} ${resource}\` ${namespace ? `in the namespace \`${namespace}\`` : 'at the cluster scope'}.`;
 
 export const messages: CauseTexts<ClusterCauses> = {
-  machinePoweredOff: (_, at) => `\`${at.name}\` is powered off, so nothing runs on it.`,
+  machinePoweredOff: (_, at) =>
+    `\`${at.name}\` is powered off, so nothing runs on it. To start it, select it and choose “Power on”.`,
   machineCableCut: (_, at) =>
     `The network cable of \`${at.name}\` is cut. It is still running, but no other machine can reach it.`,
   minikubeStopped: () => 'The minikube cluster is stopped. Start it with `minikube start`.',
@@ -24,17 +25,23 @@ export const messages: CauseTexts<ClusterCauses> = {
     `The systemd service \`${unit}\` on \`${at.name}\` cannot start. Its last attempt logged: \`${line}\``,
   kubeletRefusesSwap: ({ isInFstab }, at) =>
     `The kubelet on \`${at.name}\` does not start, because swap is on. Run \`sudo swapoff -a\` there.${isInFstab ? ' Also remove the swap line from `/etc/fstab`, or swap returns at the next boot.' : ''}`,
+  kubeletFlagsIgnored: ({ file, line }, at) =>
+    `The line \`${line}\` in \`${file}\` on \`${at.name}\` has no effect. Flags must follow \`KUBELET_EXTRA_ARGS=\` at the start of the line. Restart the kubelet after changing it.`,
+  kubeletMissesPod: ({ machine }, at) =>
+    `The Pod \`${at.name}\` is listed as \`Running\`, but \`${machine}\` does not run it. After an etcd restore, a kubelet can keep its old list of Pods. Run \`sudo systemctl restart kubelet\` there.`,
   noNetworkPlugin: (_, at) =>
-    `The node \`${at.name}\` is \`NotReady\`, because the cluster has no network plugin. Install one, such as Flannel.`,
+    `The node \`${at.name}\` is \`NotReady\`, because the cluster has no network plugin. That is normal after \`kubeadm init\`, until you install one, such as Flannel.`,
 
-  componentManifestMissing: ({ component, machine, directory }) =>
-    `\`${component}\` is not running on \`${machine}\`. ${directory ? `The kubelet starts static Pods from \`${directory}\`, and there is no manifest for it.` : 'It is a static Pod, but the kubelet’s configuration has no `staticPodPath`.'}`,
+  componentManifestMissing: ({ component, machine, directory, elsewhere }) =>
+    `\`${component}\` is not running on \`${machine}\`. ${directory ? `The kubelet starts static Pods from \`${directory}\`, and there is no manifest for it.${elsewhere && ` \`${elsewhere}\` is outside that directory.`}` : 'It is a static Pod, but the kubelet’s configuration has no `staticPodPath`.'}`,
   componentManifestInvalid: ({ machine, file, error }) =>
     `The kubelet on \`${machine}\` cannot read \`${file}\` as a Pod: \`${error}\``,
   componentManifestDuplicated: ({ component, machine, used, ignored }) =>
     `Two manifests on \`${machine}\` define \`${component}\`. The kubelet runs \`${used}\`, so \`${ignored}\` has no effect. Keep backups outside the manifest directory.`,
   componentCrashes: ({ component, machine, file, line }) =>
     `\`${component}\` on \`${machine}\` exits with \`${line}\`. Its manifest is \`${file}\`.`,
+  etcdStartedEmpty: ({ machine, directory, found }) =>
+    `etcd uses \`${directory}\` on \`${machine}\`, which does not have the cluster’s objects. There is other etcd data in \`${found}\`. Check the \`hostPath\` in etcd’s manifest.`,
   etcdDataNotMounted: ({ machine, directory }) =>
     `etcd has \`--data-dir=${directory}\`, but its manifest mounts no volume there. So it uses a new directory inside its container, not the data on \`${machine}\`. Mount the data with a \`hostPath\` volume.`,
 
@@ -43,6 +50,8 @@ export const messages: CauseTexts<ClusterCauses> = {
   deletedWhileInUse: ({ kind, name }, at) =>
     `The ${at.kind} \`${at.name}\` stays \`Terminating\` as long as the ${kind} \`${name}\` uses it.`,
 
+  adminBindingMissing: ({ user }) =>
+    `\`${user}\` gets its permissions from the ClusterRoleBinding \`kubeadm:cluster-admins\`, which does not exist. If you changed etcd’s data directory, check the path: with a wrong one, etcd starts empty. \`/etc/kubernetes/super-admin.conf\` on the control plane needs no binding.`,
   accessNotGranted: (request) =>
     `${refused(request)} No binding gives it a role with that permission.`,
   accessRuleMismatch: ({ kind, name, field, wanted, found, ...request }) =>

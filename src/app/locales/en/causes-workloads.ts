@@ -8,7 +8,7 @@ const the = ({ kind, name }: ChainLink): string => `The ${kind} \`${name}\``;
 const fixIn = (kind: string, name: string): string =>
   kind === 'Pod' || kind === 'Job'
     ? `To change this, delete the ${kind} \`${name}\` and create it again.`
-    : `Change this in the Pod template of the ${kind} \`${name}\`${kind.startsWith('Replica') ? ', then delete its Pods' : ''}.`;
+    : `You can change this in the Pod template of the ${kind} \`${name}\`${kind.startsWith('Replica') ? ', then delete its Pods' : ''}.`;
 
 const effectOf = (probe: string): string =>
   probe === 'readinessProbe'
@@ -65,6 +65,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The container \`${container}\` was killed (OOMKilled), because it needs more memory than ${limit ? `its limit of \`${limit}\`` : 'its node has free'}. ${fixIn(ownerKind, owner)}`,
   rootNotAllowed: ({ container, ownerKind, owner }) =>
     `The container \`${container}\` has \`runAsNonRoot\`, but no numeric user other than root. It needs a \`runAsUser\`, such as 1000. ${fixIn(ownerKind, owner)}`,
+  capabilityUnknown: ({ container, name, near, ownerKind, owner }) =>
+    `The container \`${container}\` lists \`${name}\` under \`capabilities\`, but Linux has no such capability. ${near && `Did you mean \`${near}\`? `}${fixIn(ownerKind, owner)}`,
   initWaitsForService: ({ container, name, namespace }) =>
     `The init container \`${container}\` waits for the name \`${name}\`, but the namespace \`${namespace}\` has no such Service. The other containers start only after it has finished.`,
   initStillRuns: ({ container }) =>
@@ -84,7 +86,9 @@ export const messages: CauseTexts<WorkloadCauses> = {
   noNodeHasLabels: ({ wanted, found }, at) =>
     `${the(at)} asks for a node with \`${wanted}\`, but no node matches.${found && ` The nodes have \`${found}\`.`}`,
   taintNotTolerated: ({ taint, nodes }, at) =>
-    `${the(at)} does not tolerate the taint \`${taint}\` on \`${nodes}\`, and no other node fits. Add a toleration, or remove the taint.`,
+    `${the(at)} does not tolerate the taint \`${taint}\` on \`${nodes}\`, and no other node fits. Only Pods with a matching toleration are scheduled there.`,
+  tolerationDiffers: ({ taint, nodes, field, wanted, found }, at) =>
+    `${the(at)} has a toleration with \`${field}: ${found}\`, but the taint \`${taint}\` on \`${nodes}\` needs \`${field}: ${wanted}\`. No other node fits.`,
   suitableNodesCordoned: ({ nodes }, at) =>
     `${the(at)} cannot go to a cordoned node (\`${nodes}\`), and no other node fits. \`kubectl uncordon\` makes a node schedulable again.`,
   requestTooLarge: ({ resource, wanted, free }, at) =>
@@ -114,7 +118,7 @@ export const messages: CauseTexts<WorkloadCauses> = {
   quotaExceeded: ({ quota, resource, hard, used, wanted }, at) =>
     `The ResourceQuota \`${quota}\` allows \`${resource}: ${hard}\`, with \`${used}\` in use. ${the(at)} needs \`${wanted}\` more for its next Pod, so the API server refuses it.`,
   quotaNeedsResources: ({ quota, resources, ownerKind, owner }) =>
-    `The ResourceQuota \`${quota}\` refuses Pods unless every container sets \`${resources}\`. ${fixIn(ownerKind, owner)}`,
+    `The ResourceQuota \`${quota}\` refuses Pods unless every container has \`${resources}\`. The values can come from the Pod template of the ${ownerKind} \`${owner}\`, or from a LimitRange’s defaults.`,
   podSecurityRefuses: ({ level, reasons, ownerKind, owner }, at) =>
     `The namespace \`${at.namespace}\` enforces the Pod Security level \`${level}\`, which refuses the new Pods: \`${reasons}\`. ${fixIn(ownerKind, owner)}`,
   admissionRefuses: ({ by, message }, at) =>

@@ -12,7 +12,8 @@ const refused = ({
   `${subjectKind === 'User' ? '用户' : subjectKind} \`${subject}\` 无权在${namespace ? `命名空间 \`${namespace}\` 中` : '集群范围内'}执行 \`${verb} ${resource}\`。`;
 
 export const messages: CauseTexts<ClusterCauses> = {
-  machinePoweredOff: (_, at) => `\`${at.name}\` 关机了，上面的程序都已停止。`,
+  machinePoweredOff: (_, at) =>
+    `\`${at.name}\` 关机了，上面的程序都已停止。要开机，可以选中它，再点“通电”。`,
   machineCableCut: (_, at) => `\`${at.name}\` 的网线断了。它还在运行，但其他机器都连不上它。`,
   minikubeStopped: () => 'minikube 集群已停止。请用 `minikube start` 启动。',
   nodeWasReset: (_, at) =>
@@ -23,17 +24,23 @@ export const messages: CauseTexts<ClusterCauses> = {
     `\`${at.name}\` 上的 systemd 服务 \`${unit}\` 无法启动。最近一次的日志是：\`${line}\``,
   kubeletRefusesSwap: ({ isInFstab }, at) =>
     `\`${at.name}\` 开启了交换分区，所以 kubelet 无法启动。请在那台机器上执行 \`sudo swapoff -a\`。${isInFstab ? '还要删除 `/etc/fstab` 中的 swap 行，否则重启后又会开启。' : ''}`,
+  kubeletFlagsIgnored: ({ file, line }, at) =>
+    `\`${at.name}\` 的 \`${file}\` 中，\`${line}\` 这一行不起作用。这一行要以 \`KUBELET_EXTRA_ARGS=\` 开头，后面再写参数。改完后请重启 kubelet。`,
+  kubeletMissesPod: ({ machine }, at) =>
+    `Pod \`${at.name}\` 显示为 \`Running\`，但 \`${machine}\` 上并没有运行它。恢复 etcd 后，kubelet 可能还在用旧的 Pod 列表。请在该节点上执行 \`sudo systemctl restart kubelet\`。`,
   noNetworkPlugin: (_, at) =>
-    `集群没有网络插件，所以节点 \`${at.name}\` 处于 \`NotReady\`。请安装一个，例如 Flannel。`,
+    `集群没有网络插件，所以节点 \`${at.name}\` 处于 \`NotReady\`。在 \`kubeadm init\` 之后、安装 Flannel 等插件之前，这是正常的。`,
 
-  componentManifestMissing: ({ component, machine, directory }) =>
-    `\`${machine}\` 上没有运行 \`${component}\`。${directory ? `kubelet 从 \`${directory}\` 启动静态 Pod，而那里没有它的清单。` : '它是静态 Pod，但 kubelet 的配置中没有 `staticPodPath`。'}`,
+  componentManifestMissing: ({ component, machine, directory, elsewhere }) =>
+    `\`${machine}\` 上没有运行 \`${component}\`。${directory ? `kubelet 从 \`${directory}\` 启动静态 Pod，而那里没有它的清单。${elsewhere && `\`${elsewhere}\` 不在这个目录里。`}` : '它是静态 Pod，但 kubelet 的配置中没有 `staticPodPath`。'}`,
   componentManifestInvalid: ({ machine, file, error }) =>
     `\`${machine}\` 上的 kubelet 无法把 \`${file}\` 解析为 Pod：\`${error}\``,
   componentManifestDuplicated: ({ component, machine, used, ignored }) =>
     `\`${machine}\` 上有两份清单都定义了 \`${component}\`。kubelet 运行的是 \`${used}\`，所以 \`${ignored}\` 不起作用。备份要放在清单目录之外。`,
   componentCrashes: ({ component, machine, file, line }) =>
     `\`${machine}\` 上的 \`${component}\` 报错退出：\`${line}\`。它的清单是 \`${file}\`。`,
+  etcdStartedEmpty: ({ machine, directory, found }) =>
+    `etcd 用的是 \`${machine}\` 上的 \`${directory}\`，里面没有集群原来的对象。\`${found}\` 中另有 etcd 数据。请检查 etcd 清单中的 \`hostPath\`。`,
   etcdDataNotMounted: ({ machine, directory }) =>
     `etcd 的参数是 \`--data-dir=${directory}\`，但清单没有在这个路径挂载卷。所以它用的是容器里新建的目录，而不是 \`${machine}\` 上的数据。请用 \`hostPath\` 卷挂载数据目录。`,
 
@@ -42,6 +49,8 @@ export const messages: CauseTexts<ClusterCauses> = {
   deletedWhileInUse: ({ kind, name }, at) =>
     `只要 ${kind} \`${name}\` 还在使用 ${at.kind} \`${at.name}\`，后者就会停在 \`Terminating\`。`,
 
+  adminBindingMissing: ({ user }) =>
+    `\`${user}\` 的权限来自 ClusterRoleBinding \`kubeadm:cluster-admins\`，但它不存在。如果改过 etcd 的数据目录，请检查路径：路径写错时，etcd 会以空数据启动。控制平面上的 \`/etc/kubernetes/super-admin.conf\` 不需要绑定也能使用。`,
   accessNotGranted: (request) => `${refused(request)}它没有绑定任何带有这项权限的角色。`,
   accessRuleMismatch: ({ kind, name, field, wanted, found, ...request }) =>
     `${refused(request)}${kind} \`${name}\` 中最接近的规则写的是 \`${field}: [${found}]\`，${wanted ? `不含 \`${wanted}\`` : '而这个请求没有指定对象名称'}。`,

@@ -8,7 +8,7 @@ const the = ({ kind, name }: ChainLink): string => `${kind} \`${name}\``;
 const fixIn = (kind: string, name: string): string =>
   kind === 'Pod' || kind === 'Job'
     ? `要修改这一项，需要删除并重建 ${kind} \`${name}\`。`
-    : `请在 ${kind} \`${name}\` 的 Pod 模板中修改${kind.startsWith('Replica') ? '，再删除它的 Pod' : ''}。`;
+    : `可以在 ${kind} \`${name}\` 的 Pod 模板中修改${kind.startsWith('Replica') ? '，再删除它的 Pod' : ''}。`;
 
 const effectOf = (probe: string): string =>
   probe === 'readinessProbe'
@@ -65,6 +65,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `容器 \`${container}\` 需要的内存超过了${limit ? `限制值 \`${limit}\`` : '节点的空闲内存'}，因此被终止（OOMKilled）。${fixIn(ownerKind, owner)}`,
   rootNotAllowed: ({ container, ownerKind, owner }) =>
     `容器 \`${container}\` 设置了 \`runAsNonRoot\`，却没有 root 以外的数字用户 ID。它需要 \`runAsUser\`，例如 1000。${fixIn(ownerKind, owner)}`,
+  capabilityUnknown: ({ container, name, near, ownerKind, owner }) =>
+    `容器 \`${container}\` 的 \`capabilities\` 中写了 \`${name}\`，但 Linux 没有这项权能。${near && `你要用的是 \`${near}\` 吗？`}${fixIn(ownerKind, owner)}`,
   initWaitsForService: ({ container, name, namespace }) =>
     `Init 容器 \`${container}\` 在等待名称 \`${name}\`，但命名空间 \`${namespace}\` 中没有这个 Service。它结束后，其他容器才会启动。`,
   initStillRuns: ({ container }) =>
@@ -84,7 +86,9 @@ export const messages: CauseTexts<WorkloadCauses> = {
   noNodeHasLabels: ({ wanted, found }, at) =>
     `${the(at)} 要求节点满足 \`${wanted}\`，但没有这样的节点。${found && `节点现有的标签是 \`${found}\`。`}`,
   taintNotTolerated: ({ nodes, taint }, at) =>
-    `${the(at)} 不能容忍 \`${nodes}\` 上的污点 \`${taint}\`，其他节点也不合适。请添加容忍度，或移除污点。`,
+    `${the(at)} 不能容忍 \`${nodes}\` 上的污点 \`${taint}\`，其他节点也不合适。只有带相应容忍度的 Pod 才能调度到那里。`,
+  tolerationDiffers: ({ taint, nodes, field, wanted, found }, at) =>
+    `${the(at)} 的容忍度写的是 \`${field}: ${found}\`，而 \`${nodes}\` 上的污点 \`${taint}\` 需要 \`${field}: ${wanted}\`。其他节点也不合适。`,
   suitableNodesCordoned: ({ nodes }, at) =>
     `\`${nodes}\` 已被标记为不可调度，其他节点又不适合 ${the(at)}。\`kubectl uncordon\` 可以让节点恢复调度。`,
   requestTooLarge: ({ resource, wanted, free }, at) =>
@@ -112,7 +116,7 @@ export const messages: CauseTexts<WorkloadCauses> = {
   quotaExceeded: ({ quota, resource, hard, used, wanted }, at) =>
     `ResourceQuota \`${quota}\` 的上限是 \`${resource}: ${hard}\`，已用 \`${used}\`。${the(at)} 的下一个 Pod 还需要 \`${wanted}\`，因此被 API 服务器拒绝。`,
   quotaNeedsResources: ({ quota, resources, ownerKind, owner }) =>
-    `ResourceQuota \`${quota}\` 要求每个容器都设置 \`${resources}\`，否则不能创建 Pod。${fixIn(ownerKind, owner)}`,
+    `ResourceQuota \`${quota}\` 要求每个容器都设置 \`${resources}\`，否则不能创建 Pod。这些值可以来自 ${ownerKind} \`${owner}\` 的 Pod 模板，也可以来自 LimitRange 的默认值。`,
   podSecurityRefuses: ({ level, reasons, ownerKind, owner }, at) =>
     `命名空间 \`${at.namespace}\` 强制执行 Pod 安全级别 \`${level}\`，新 Pod 因此被拒绝：\`${reasons}\`。${fixIn(ownerKind, owner)}`,
   admissionRefuses: ({ by, message }, at) =>

@@ -52,3 +52,9 @@ export function examineBinding(binding: RoleBinding, { cluster }: Examination): 
     mayBeIntended: true,
   }));
 }
+
+/** The group of the user in admin.conf. kubeadm gives its binding the same name. */
+export const adminGroup = 'kubeadm:cluster-admins';
+
+export const hasAdminBinding = (cluster: ClusterState): boolean =>
+  cluster.find('ClusterRoleBinding', adminGroup) !== undefined;

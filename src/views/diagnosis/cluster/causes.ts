@@ -31,17 +31,22 @@ export interface ClusterCauses {
   unitStopped: { readonly unit: string; readonly isEnabled: boolean };
   unitFails: { readonly unit: string; readonly line: string };
   kubeletRefusesSwap: { readonly isInFstab: boolean };
+  kubeletFlagsIgnored: { readonly file: string; readonly line: string };
+  kubeletMissesPod: { readonly machine: string };
   noNetworkPlugin: object;
 
-  componentManifestMissing: Component & { readonly directory: string };
+  /** `elsewhere` is the path of a file with the manifest's name, or empty. */
+  componentManifestMissing: Component & { readonly directory: string; readonly elsewhere: string };
   componentManifestInvalid: Component & { readonly file: string; readonly error: string };
   componentManifestDuplicated: Component & { readonly used: string; readonly ignored: string };
   componentCrashes: Component & { readonly file: string; readonly line: string };
   etcdDataNotMounted: Component & { readonly directory: string };
+  etcdStartedEmpty: Component & { readonly directory: string; readonly found: string };
 
   finalizerRemains: { readonly finalizer: string };
   deletedWhileInUse: { readonly kind: string; readonly name: string };
 
+  adminBindingMissing: { readonly user: string };
   accessNotGranted: RefusedRequest;
   accessRuleMismatch: NearMiss & { readonly field: string };
   accessBoundElsewhere: RefusedRequest & { readonly name: string; readonly found: string };

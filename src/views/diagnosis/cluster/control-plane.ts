@@ -1,10 +1,13 @@
 /** Finds why a static Pod of the control plane does not run as its manifest says. */
 import type { Pod } from '../../../api/types.gen.ts';
 import { normalizePath } from '../../../host/index.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { Diagnosis, Finding } from '../diagnosis.ts';
 import { type Examination, linkTo } from '../examination.ts';
+import { listOf } from '../findings.ts';
 import { isWithin } from '../objects.ts';
 import { errorLine } from '../error-line.ts';
+import { hasAdminBinding } from './bindings.ts';
 import { type ExaminedMachine, examineMachines, nodeUnits, onMachine } from './machines.ts';
 import type { StaticManifests, StaticPod } from './manifest-reader.ts';
 
@@ -67,7 +70,7 @@ const podsOf = ({ pods }: StaticManifests, component: string): StaticPod[] =>
 function examineInstance(
   instance: Instance,
   { facts, health: { manifests } }: ExaminedMachine,
-  { world }: Examination,
+  { world, cluster }: Examination,
 ): Finding | undefined {
   if (manifests === undefined) return undefined;
   const { component, machine } = instance;
@@ -83,7 +86,8 @@ function examineInstance(
   const finding =
     duplicate(instance, used, manifests) ??
     crash(instance, used, manifests) ??
-    unmountedData(instance, used);
+    unmountedData(instance, used) ??
+    emptyData(instance, used, manifests, cluster);
   const isStuck =
     used.attemptedAt === undefined && world.epoch + world.now - (used.createdAt ?? 0) > startMs;
   if (finding !== undefined || !isStuck) return finding;
@@ -107,8 +111,9 @@ function missingManifest(
       command: onMachine(machine, 'journalctl -u kubelet | grep manifest'),
     };
   if (isRunning || (component === 'etcd' && hasExternalEtcd(manifests))) return undefined;
+  const elsewhere = manifests.otherFiles.find((path) => path.includes(`/${component}.`)) ?? '';
   return {
-    cause: { is: 'componentManifestMissing', ...instance, directory },
+    cause: { is: 'componentManifestMissing', ...instance, directory, elsewhere },
     command: onMachine(machine, directory ? `ls ${directory}` : 'cat /var/lib/kubelet/config.yaml'),
   };
 }
@@ -183,5 +188,29 @@ function unmountedData(
   return {
     cause: { is: 'etcdDataNotMounted', ...instance, directory },
     command: onMachine(instance.machine, `grep -e data-dir -e mountPath ${file}`),
+  };
+}
+
+/** Reports an etcd without kubeadm's objects, while another directory has data. */
+function emptyData(
+  instance: Instance,
+  { pod, file, isRunning }: StaticPod,
+  { etcdDirectories }: StaticManifests,
+  cluster: ClusterState,
+): Finding | undefined {
+  if (instance.component !== 'etcd' || !isRunning) return undefined;
+  if (hasAdminBinding(cluster) || cluster.of('Deployment').size > 0) return undefined;
+  const inside = normalizePath(flagOf(pod, 'data-dir') ?? '/');
+  const mount = pod.spec.containers[0]?.volumeMounts?.find(({ mountPath }) =>
+    isWithin(inside, mountPath),
+  );
+  const path = pod.spec.volumes?.find(({ name }) => name === mount?.name)?.hostPath?.path;
+  if (mount === undefined || path === undefined) return undefined;
+  const directory = normalizePath(`${path}/${inside.slice(mount.mountPath.length)}`);
+  const found = listOf(etcdDirectories.filter((other) => other !== directory));
+  if (!found) return undefined;
+  return {
+    cause: { is: 'etcdStartedEmpty', ...instance, directory, found },
+    command: onMachine(instance.machine, `grep path: ${file}`),
   };
 }

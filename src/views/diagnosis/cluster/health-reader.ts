@@ -4,6 +4,7 @@ import { swapsInFstab, swapsOf } from '../../../host/kernel-facts/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { type Service, systemdOf } from '../../../host/systemd.ts';
 import { errorLine, haveFilesChanged } from '../error-line.ts';
+import type { ClusterCauses } from './causes.ts';
 import { readManifests, type StaticManifests } from './manifest-reader.ts';
 
 /** A systemd service that does not run. */
@@ -22,6 +23,11 @@ export interface MachineHealth {
   readonly hasSwap: boolean;
   readonly hasSwapAtBoot: boolean;
   readonly hasPodNetwork: boolean;
+  readonly ignoredFlags: ClusterCauses['kubeletFlagsIgnored'] | undefined;
+  /** In ms since 1970. Absent if the kubelet does not run. */
+  readonly kubeletStartedAt: number | undefined;
+  /** The Pods that have a sandbox. */
+  readonly podUids: ReadonlySet<string>;
   /** Read only on a control plane. */
   readonly manifests: StaticManifests | undefined;
 }
@@ -38,6 +44,7 @@ const kubeletFiles = [
 export function readHealth(machine: Machine): MachineHealth {
   const { files, isOn, description } = machine;
   const systemd = systemdOf(machine);
+  const kubelet = systemd?.services.get('kubelet');
   const isChanging = isOn ? systemd?.isShuttingDown : machine.hasPower;
   const down = [...(systemd?.services.values() ?? [])].filter(({ state }) => state !== 'active');
   return {
@@ -46,8 +53,26 @@ export function readHealth(machine: Machine): MachineHealth {
     hasSwap: swapsOf(files).length > 0,
     hasSwapAtBoot: swapsInFstab(files).length > 0,
     hasPodNetwork: isOn && runtimeOf(machine)?.networks.problem === undefined,
+    ignoredFlags: readIgnoredFlags(machine),
+    kubeletStartedAt: kubelet?.state === 'active' ? kubelet.changedAt : undefined,
+    podUids: new Set(
+      [...(runtimeOf(machine)?.sandboxes.values() ?? [])].map(({ config }) => config.uid),
+    ),
     manifests: isOn && description.role === 'control-plane' ? readManifests(machine) : undefined,
   };
+}
+
+/** Finds a line of the kubelet's environment file whose flags are in no variable that its unit uses. */
+function readIgnoredFlags({ files }: Machine): MachineHealth['ignoredFlags'] {
+  for (const file of ['/etc/default/kubelet', '/etc/sysconfig/kubelet']) {
+    const line = (files.read(file) ?? '')
+      .replaceAll('\\\n', '')
+      .split('\n')
+      .map((text) => text.trim())
+      .find((text) => /(^|[\s="'])--\w/.test(text) && !/^([#;]|KUBELET_\w+_ARGS\s*=)/.test(text));
+    if (line !== undefined) return { file, line: errorLine([line]) };
+  }
+  return undefined;
 }
 
 function readUnit(service: Service, machine: Machine): DownUnit {

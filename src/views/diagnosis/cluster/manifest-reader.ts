@@ -1,6 +1,6 @@
 /** Reads a machine's static Pod manifests, and what the container runtime has made of them. */
 import type { Pod } from '../../../api/types.gen.ts';
-import type { Machine } from '../../../host/index.ts';
+import { type Files, type Machine, normalizePath } from '../../../host/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { readYaml } from '../../../k8s/client/read-yaml.ts';
 import { readStaticPods } from '../../../k8s/kubelet/static-pods.ts';
@@ -25,6 +25,30 @@ export interface StaticManifests {
   readonly pods: readonly StaticPod[];
   /** The errors of invalid files, by path. */
   readonly problems: ReadonlyMap<string, string>;
+  /** The YAML files in the directories to which people move manifests. */
+  readonly otherFiles: readonly string[];
+  /** The directories in the usual places that hold etcd data. */
+  readonly etcdDirectories: readonly string[];
+}
+
+const entriesOf = (files: Files, directories: readonly string[]): string[] =>
+  directories.flatMap((directory) =>
+    (files.list(directory) ?? []).map((name) => normalizePath(`${directory}/${name}`)),
+  );
+
+function readSurroundings(files: Files): Pick<StaticManifests, 'otherFiles' | 'etcdDirectories'> {
+  const paths = entriesOf(files, [
+    '/etc/kubernetes',
+    '/root',
+    '/tmp',
+    '/var/lib',
+    '/',
+    ...entriesOf(files, ['/home']),
+  ]);
+  return {
+    otherFiles: paths.filter((path) => path.includes('.yaml')),
+    etcdDirectories: paths.filter((path) => files.stat(`${path}/member`) !== undefined),
+  };
 }
 
 /** Returns undefined if the kubelet's configuration or the manifests cannot be read. */
@@ -34,12 +58,14 @@ export function readManifests(machine: Machine): StaticManifests | undefined {
   if (config === undefined) return undefined;
   try {
     const { staticPodPath: directory = '' } = readYaml(config) as { staticPodPath?: string };
-    if (!directory) return { directory: '', pods: [], problems: new Map() };
+    if (!directory)
+      return { directory: '', pods: [], problems: new Map(), ...readSurroundings(files) };
     const nodeName = (files.read('/etc/hostname') ?? machine.name).trim().toLowerCase();
     const { pods, problems } = readStaticPods(machine, directory, nodeName);
     return {
       directory,
       problems,
+      ...readSurroundings(files),
       pods: [...pods].map(([file, pod]) => readPod(machine, file, pod)),
     };
   } catch {

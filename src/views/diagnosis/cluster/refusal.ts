@@ -10,7 +10,14 @@ import { fieldsOf, subjectIn } from '../../diagrams/rbac-grants.ts';
 import type { Diagnosis, Finding } from '../diagnosis.ts';
 import { describeCommand, linkTo, namespaceFlag } from '../examination.ts';
 import { listOf } from '../findings.ts';
-import { isDefaultRbac, isRbac, missingRole, roleOf } from './bindings.ts';
+import {
+  adminGroup,
+  hasAdminBinding,
+  isDefaultRbac,
+  isRbac,
+  missingRole,
+  roleOf,
+} from './bindings.ts';
 import type { RefusedRequest } from './causes.ts';
 
 /** A binding, compared with a request. It allows the request if all three are true. */
@@ -35,6 +42,11 @@ export function explainForbidden(
     return undefined;
   const all = candidatesFor(cluster, user, attempted);
   if (all.some((one) => one.hasSubject && one.hasScope && one.hasRule)) return undefined;
+  if (user.groups.includes(adminGroup) && !hasAdminBinding(cluster))
+    return {
+      cause: { is: 'adminBindingMissing', user: user.name },
+      command: 'kubectl auth can-i --list',
+    };
   const request = requestOf(user, attempted);
   const candidates = all.filter(({ binding }) => !isDefaultRbac(binding));
   const applying = candidates.filter((one) => one.hasSubject && one.hasScope);

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { ClusterState } from '../../../trace/cluster-state.ts';
 import { diagnose } from '../diagnose.ts';
 import { observedPlayer } from '../testing.ts';
+import { explainForbidden } from './refusal.ts';
 
 /** A cause with its values, how to plant it, what its command prints, and the repair. */
 type Row = readonly [is: string, values: object, plant: string, output: RegExp, repair: string];
@@ -60,6 +62,13 @@ describe('nodes', () => {
       on(`mv /root/config.yaml ${config}`),
     ],
     [
+      'kubeletFlagsIgnored',
+      { line: '--max-pods=200' },
+      on('echo --max-pods=200 >/etc/default/kubelet'),
+      /^--max/,
+      on('sed -i s/^/KUBELET_EXTRA_ARGS=/ /etc/default/kubelet'),
+    ],
+    [
       'kubeletRefusesSwap',
       { isInFstab: true },
       on('sed -i s,^#/swap,/swap, /etc/fstab; reboot'),
@@ -102,8 +111,8 @@ describe('the control plane', () => {
   check('nodes-1', edit('cp * /root'), [
     [
       'componentManifestMissing',
-      { component: 'kube-scheduler' },
-      `${edit('rm kube-scheduler.yaml')}; sleep 3; kubectl run web --image=nginx`,
+      { component: 'kube-scheduler', elsewhere: '/etc/kubernetes/kube-scheduler.yaml' },
+      `${edit('mv kube-scheduler.yaml ..')}; sleep 3; kubectl run web --image=nginx`,
       /manager\.yaml\s*$/,
       restore,
     ],
@@ -151,7 +160,32 @@ describe('the control plane', () => {
       /etcd2/,
       restore,
     ],
+    [
+      'etcdStartedEmpty',
+      { directory: '/var/lib/etcd3', found: '/var/lib/etcd' },
+      edit('sed -i "s,path: /var/lib/etcd,&3," etcd.yaml'),
+      /etcd3/,
+      restore,
+    ],
   ]);
+  const save = edit(
+    'cd ../pki/etcd; etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /root/a.db',
+  );
+  check(
+    'nodes-1',
+    `kubectl run web --image=nginx; sleep 20; ${save}; kubectl delete pod web; sleep 90`,
+    [
+      [
+        'kubeletMissesPod',
+        { machine: 'worker-1' },
+        edit(
+          'etcdutl snapshot restore /root/a.db --data-dir=/var/lib/etcd2; mv kube-apiserver.yaml /root; sleep 5; sed -i "s,path: /var/lib/etcd,&2," etcd.yaml; sleep 5; mv /root/kube-apiserver.yaml .; sleep 60',
+        ),
+        /^(?!.*web).*kube-proxy/s,
+        'ssh worker-1 systemctl restart kubelet',
+      ],
+    ],
+  );
 });
 
 describe('access and deletion', () => {
@@ -272,6 +306,27 @@ describe('access and deletion', () => {
       restore,
     ],
   ]);
+});
+
+test('a dead node is not introduced by its system Pods', async () => {
+  const { player, world } = observedPlayer();
+  player.fault('power-off worker-1');
+  player.advance(60_000);
+  expect(await diagnose(world)).toMatchObject([{ chain: [{ name: 'worker-1' }] }]);
+});
+
+test('the administrator of an empty cluster lacks the binding that kubeadm creates', () => {
+  const user = { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins'] };
+  const request = {
+    verb: 'list',
+    group: '',
+    resource: 'pods',
+    subresource: '',
+    path: undefined,
+    namespace: '',
+    name: '',
+  };
+  expect(explainForbidden(new ClusterState(), user, request)?.cause.is).toBe('adminBindingMissing');
 });
 
 test.each(['bare', 'prepared', 'bare-ha', 'minikube', 'fleet-10', 'federation'])(

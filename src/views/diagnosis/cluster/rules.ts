@@ -8,6 +8,7 @@ import { examineBinding } from './bindings.ts';
 import { checkComponents } from './control-plane.ts';
 import { examineDeletion } from './deletion.ts';
 import { checkKubeconfig } from './kubeconfig.ts';
+import { checkKubelets } from './kubelet.ts';
 import { checkOtherMachines, examineNode, examinePodsNode } from './nodes.ts';
 import { examinePodAccess } from './pod-access.ts';
 import { examineMirrorPod, examineUnscheduled, examineWorkload } from './waiting.ts';
@@ -37,5 +38,5 @@ export const clusterRules: Rules = {
     RoleBinding: examineBinding,
     StatefulSet: builtIn(examineWorkload),
   },
-  checks: [checkOtherMachines, checkComponents, checkKubeconfig],
+  checks: [checkOtherMachines, checkComponents, checkKubelets, checkKubeconfig],
 };

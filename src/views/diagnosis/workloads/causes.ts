@@ -34,6 +34,7 @@ export interface WorkloadCauses {
   containersSharePort: Texts<'container' | 'port'>;
   memoryLimitExceeded: OfContainer<'limit'>;
   rootNotAllowed: OfContainer;
+  capabilityUnknown: OfContainer<'name' | 'near'>;
   initWaitsForService: Texts<'container' | 'name' | 'namespace'>;
   initStillRuns: Texts<'container'>;
   probePortClosed: OfContainer<'probe' | 'wanted' | 'found'>;
@@ -45,6 +46,7 @@ export interface WorkloadCauses {
   schedulingGated: Texts<'gates'>;
   noNodeHasLabels: Texts<'wanted' | 'found'>;
   taintNotTolerated: Texts<'taint' | 'nodes'>;
+  tolerationDiffers: Texts<'taint' | 'nodes' | 'field' | 'wanted' | 'found'>;
   suitableNodesCordoned: Texts<'nodes'>;
   requestTooLarge: Texts<'resource' | 'wanted' | 'free'>;
   volumeOnOtherNode: Texts<'volume'>;

@@ -110,7 +110,7 @@ async function missingImageCause(
   pull: FailedPull,
   examination: Examination,
 ): Promise<Cause | undefined> {
-  const { image, reference, answer, message, nearRepository = '' } = pull;
+  const { image, reference, answer, message, nearTag, nearRepository = '' } = pull;
   const wanted = fullNameOf(reference);
   const pushed = examination.observer.history.imageReports.flatMap((report) =>
     report.type === 'image-transfer' ? report.image : [],
@@ -135,12 +135,12 @@ async function missingImageCause(
     };
   const own = pushed.findLast(isSimilar) ?? built.map(({ name }) => name).findLast(isSimilar);
   const near = own === undefined ? '' : familiarName(own);
-  if (answer === 'not-found' && !nearRepository)
+  if (nearTag || (answer === 'not-found' && !nearRepository))
     return {
       is: 'imageTagUnknown',
       image: familiarName(reference.repository),
       tag: reference.digest ?? reference.tag ?? 'latest',
-      near,
+      near: nearTag ? `${familiarName(reference.repository)}:${nearTag}` : near,
     };
   if (!near && !nearRepository && message.includes(lackingImageNote))
     return { is: 'imageNotSimulated', image };

@@ -7,6 +7,7 @@ import { requirementsOf } from '../../observer/references.ts';
 import type { Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
 import { isOutdated, networkPlugins, workloadOf } from '../objects.ts';
+import { checkCapabilities } from './capabilities.ts';
 import { checkDataPath, checkSettings } from './configuration.ts';
 import { checkContainer, referenceError } from './containers.ts';
 import {
@@ -44,7 +45,7 @@ export async function examinePod(pod: Pod, examination: Examination): Promise<Fi
     return [];
   // A controller replaces its failed Pods, and a Job reports them itself.
   if (!isPodActive(pod))
-    return podPhase(pod) === 'Failed' && !owner ? checkFailedPod(pod, examination) : [];
+    return podPhase(pod) === 'Failed' && !owner ? checkOneOffPod(pod, examination) : [];
   if (!isOutdated(pod, examination)) return checkActivePod(pod, examination);
   if (owner !== 'StatefulSet' || isPodReady(pod)) return [];
   const findings = await checkActivePod(pod, examination);
@@ -60,6 +61,13 @@ export async function examinePod(pod: Pod, examination: Examination): Promise<Fi
     return [];
   return described(pod, { is: 'statefulPodOutdated', ...originOf(pod, examination) });
 }
+
+/** A command that is run once, such as a test of a connection, may be meant to fail. */
+const checkOneOffPod = async (pod: Pod, examination: Examination): Promise<Findings> =>
+  (await checkFailedPod(pod, examination)).map((finding) => ({
+    ...finding,
+    mayBeIntended: finding.cause.is === 'programFails',
+  }));
 
 export async function checkFailedPod(pod: Pod, examination: Examination): Promise<Findings> {
   // An interactive Pod ends with the code of its user's last command.
@@ -86,7 +94,9 @@ async function checkActivePod(pod: Pod, examination: Examination): Promise<Findi
   if (broken.length > 0) return isBeingInstalled(pod, examination) ? [] : broken;
   if (!pod.spec.nodeName) return checkScheduling(pod, examination);
   const findings = await checkContainers(pod, examination);
-  const facts: Finding[] = [];
+  const facts = checkCapabilities(pod, examination);
+  if (facts.length > 0 && findings.some(({ cause }) => cause.is === 'programFails'))
+    return [...facts, ...findings];
   for (const container of requirements.length > 0 ? containersOf(pod) : [])
     facts.push(
       ...(await checkSettings(container, examination)),

@@ -35,6 +35,11 @@ const job = (containers: string): string =>
     'Job',
     `backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [${containers}]}}`,
   );
+const tolerating = (rest: string): string =>
+  web(
+    '',
+    `nodeSelector: {kubernetes.io/hostname: control-plane}, tolerations: [{key: node-role.kubernetes.io/${rest}}]`,
+  );
 const usesClaim = 'volumes: [{name: v, persistentVolumeClaim: {claimName: web}}]';
 const fixImage = 'k set image pod/web web=nginx:1.27';
 const onWorker = 'nodeSelector: {kubernetes.io/hostname: worker-2}';
@@ -43,6 +48,18 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
   images: [
     [{ is: 'imageUnknown', near: 'nginx' }, 'k run web --image=ngnix', 'does not exist', fixImage],
     [{ is: 'imageTagUnknown', tag: '77' }, 'k run web --image=nginx:77', 'not found', fixImage],
+    [
+      { is: 'imageTagUnknown', near: 'nginx:1.27' },
+      'k run web --image=nginx:v1.27',
+      'Failed to pull',
+      fixImage,
+    ],
+    [
+      { is: 'imageTagUnknown', near: 'nginx:latest' },
+      'k run web --image=nginx:lastest',
+      'not found',
+      fixImage,
+    ],
     [{ is: 'imageNotSimulated' }, 'k run web --image=solr', 'Kubarium', 'standin solr'],
     [
       { is: 'imageNeverPulled' },
@@ -95,6 +112,12 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
         '}, {name: big, image: polinux/stress, command: [stress, --vm, "1"], resources: {limits: {memory: 50Mi}}',
       ),
       'OOMKilled',
+      web(),
+    ],
+    [
+      { is: 'capabilityUnknown', near: 'NET_ADMIN' },
+      web('securityContext: {capabilities: {add: [chown, NET-ADMIN]}}'),
+      'NET-ADMIN',
       web(),
     ],
     [{ is: 'rootNotAllowed' }, web('securityContext: {runAsNonRoot: true}'), 'runAsNonRoot', web()],
@@ -215,6 +238,19 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
       'NoSchedule',
       web(),
     ],
+    [{ is: 'tolerationDiffers', field: 'key' }, tolerating('controlplane'), 'NoSchedule', web()],
+    [
+      { is: 'tolerationDiffers', field: 'value' },
+      tolerating('control-plane, value: data'),
+      'NoSchedule',
+      web(),
+    ],
+    [
+      { is: 'tolerationDiffers', field: 'effect' },
+      tolerating('control-plane, effect: NoExecute'),
+      'NoSchedule',
+      web(),
+    ],
     [{ is: 'schedulingGated' }, web('', 'schedulingGates: [{name: later}]'), 'later', web()],
     [
       { is: 'budgetBlocksDrain' },
@@ -299,6 +335,17 @@ describe.each(Object.entries(areas))('%s', (_, rows) => {
       expect(inRow(await diagnose(world), at)).toEqual([]);
     },
   );
+});
+
+test('a failed one-off command may be intended, unlike one that cannot start', async () => {
+  const { player, world } = observedPlayer('nodes-1');
+  for (const name of ['false', 'no-such'])
+    player.command('console', `kubectl run ${name} --image=busybox --restart=Never -- ${name}`);
+  player.advance(20_000);
+  expect(await diagnose(world)).toMatchObject([
+    { cause: { is: 'executableNotFound' }, mayBeIntended: false },
+    { cause: { is: 'programFails' }, mayBeIntended: true },
+  ]);
 });
 
 test('is silent while healthy workloads and add-ons start', async () => {

@@ -22,6 +22,8 @@ export interface ImageAvailability {
   readonly answer: MissingImage | 'found' | undefined;
   /** A similar repository, if this one is not known. */
   readonly nearRepository: string | undefined;
+  /** A tag of this repository that was probably meant. */
+  readonly nearTag: string | undefined;
 }
 
 export function readImageAvailability(
@@ -45,7 +47,20 @@ export function readImageAvailability(
     hasAccount: userRepositoryAt(machine, repository) !== undefined,
     answer: typeof found === 'object' ? 'found' : found,
     nearRepository: known.has(name) ? undefined : nearestName(name, known),
+    nearTag: nearestTag(
+      reference.tag ?? '',
+      registry.images.filter((image) => image.repository === repository).map(({ tag }) => tag),
+    ),
   };
+}
+
+/** Finds a tag that differs in its spelling. One with other numbers is another version. */
+function nearestTag(tag: string, tags: readonly string[]): string | undefined {
+  const numbersOf = (text: string): string | undefined => text.match(/\d+/g)?.join('.');
+  const alike = tags.filter((other) => other !== tag && numbersOf(other) === numbersOf(tag));
+  return (
+    alike.find((other) => tag === `v${other}` || other === `v${tag}`) ?? nearestName(tag, alike)
+  );
 }
 
 /** Returns the full names of the images in an engine's store that a user has built. */

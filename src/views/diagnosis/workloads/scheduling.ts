@@ -2,7 +2,7 @@
 import { podCondition } from '../../../api/kinds/pod/queries.ts';
 import { formatQuantity, quantityOfMillis } from '../../../api/quantity.ts';
 import { formatLabels } from '../../../api/selectors.ts';
-import type { Node, Pod } from '../../../api/types.gen.ts';
+import type { Node, Pod, Taint } from '../../../api/types.gen.ts';
 import {
   hardEffects,
   matchesRequiredAffinity,
@@ -15,6 +15,7 @@ import { type NodeInfo, podInfo } from '../../../k8s/scheduler/node-info.ts';
 import { defaultSchedulerName } from '../../../k8s/scheduler/plugin.ts';
 import { plugins } from '../../../k8s/scheduler/plugins/index.ts';
 import { findNodesThatFitPod, type RejectedNode } from '../../../k8s/scheduler/schedule.ts';
+import { nearestName } from '../../yaml/names.ts';
 import type { Cause, Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst, listOf } from '../findings.ts';
@@ -163,12 +164,7 @@ async function explainRejections(
       alike.map(({ node }) => node),
       examination,
     );
-  if (taint)
-    return described(best.node.node, {
-      is: 'taintNotTolerated',
-      nodes,
-      taint: `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}`,
-    });
+  if (taint) return described(best.node.node, taintCause(pod, taint, nodes));
   const isNew = examination.since(pod.metadata.creationTimestamp) < patienceMs;
   if (isNew && examination.once(rollingWorkloads).has(workloadOf(pod, examination))) return [];
   if (best.plugin === 'NodeResourcesFit') return described(pod, resourceCause(pod, reason, alike));
@@ -179,6 +175,27 @@ async function explainRejections(
   }[best.plugin];
   if (field !== undefined) return described(pod, { is: 'placementRuleUnmet', field });
   return isNew ? [] : unknownCause(pod, reason);
+}
+
+/** Compares a taint with the toleration that was probably meant for it. */
+function taintCause({ spec: { tolerations = [] } }: Pod, taint: Taint, nodes: string): Cause {
+  const { key, value = '', effect } = taint;
+  const values = { nodes, taint: `${key}${value && `=${value}`}:${effect}` };
+  const nearKey = nearestName(
+    key,
+    tolerations.flatMap((one) => one.key ?? []),
+  );
+  const near = tolerations.find((one) => one.key === (nearKey ?? key));
+  if (near === undefined) return { is: 'taintNotTolerated', ...values };
+  const hasValue = near.operator === 'Exists' || (near.value ?? '') === value;
+  const field = near.key === key ? (hasValue ? 'effect' : 'value') : 'key';
+  return {
+    is: 'tolerationDiffers',
+    ...values,
+    field,
+    wanted: taint[field] || '""',
+    found: near[field] || '""',
+  };
 }
 
 function resourceCause(pod: Pod, reason: string, nodes: readonly NodeInfo[]): Cause {
