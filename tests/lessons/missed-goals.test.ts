@@ -10,11 +10,11 @@ import { playAlone } from '../../src/lesson/check/play-attempts.ts';
 import { plainText } from '../../src/lesson/plain-text.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
 
-function explanationsOf(learner, words, disclosure) {
-  const findings = learner.evaluator.progress.explainGoals(() => ['web.yml']);
+function explanationsOf(learner, words, disclosure, situation) {
+  const findings = learner.evaluator.progress.explainGoals(() => ['web.yml', 'my-files/old.txt']);
   return learner.view.goals.map((goal) => {
     const { found = [], advice = [] } =
-      explainGoal(goal, findings[goal.id], disclosure, words, messages) ?? {};
+      explainGoal(goal, findings[goal.id], disclosure, words, messages, situation) ?? {};
     return { found: plainText(found), advice: plainText(advice) };
   });
 }
@@ -144,11 +144,57 @@ describe('a lesson without texts for its goals', () => {
       { history: { used: ['kubectl logs'], notUsed: [] } },
       'kubectl logs wbe failed. Not used yet: kubectl logs',
     ],
+    [{ cel: '"old.txt" in files' }, 'There is no file old.txt.'],
+    [
+      { cel: 'allDeployments.filter(d, d.metadata.namespace == "team")[0].metadata.name == "web"' },
+      'Deployment web exists, but in the namespace default, not in team.',
+    ],
+    [
+      {
+        cel: 'allPods.exists(p, p.status.containerStatuses.exists(c, c.name == "uploads" && c.ready))',
+      },
+      'No Pod meets the goal.',
+    ],
+    [
+      { cel: 'size(runningContainersOf(deploy["web"])) > 0' },
+      'Deployment web has no running container at the moment.',
+    ],
+    [
+      { cel: 'deploy["web"].status.replicas == 1' },
+      'The rollout of Deployment web has not finished.',
+    ],
+    [
+      { cel: 'ns["default"].metadata.labels["a.io/b"] == "c"' },
+      'The label a.io/b is on the Service kubernetes, but not on the Namespace default.',
+    ],
+    [{ cel: 'machines["laptop"].kubeadm.outcome == "done"' }, ''],
+    ...[
+      ['v1', 'v1 is only a part of the answer.'],
+      ['app', 'app is not the answer.'],
+      ['Apps/V1', 'Check the upper and lower case of Apps/V1.'],
+      ['"apps/v1"', '"apps/v1" has more than the answer. Enter only the value itself.'],
+      ['setings', 'You named the ConfigMap setings. That is not the answer.'],
+      [
+        '10.96.0.1',
+        '10.96.0.1 is the IP address of the Service kubernetes. That is not the answer.',
+      ],
+      ['v1.12.0', 'v1.12.0 is the version of the image coredns. That is not the answer.'],
+      ['hunter22', 'hunter22 is the value of key in the Secret db. That is not the answer.'],
+    ].map(([typed, sentence]) => [
+      { answer: { type: 'text', cel: 'answer.matches("^(apiVersion: )?apps/v1$")' } },
+      sentence,
+      typed,
+    ]),
+    [
+      { answer: { type: 'text', cel: 'answer in ["default/" + pods[0].metadata.name]' } },
+      'default/web is only a part of the answer.',
+      'default/web',
+    ],
   ];
   const goals = cases.map(([goal], i) => ({ id: `${i}`, ...goal }));
   let learner;
-  const explain = (disclosure, task = '', fails = {}) =>
-    explanationsOf(learner, { task: [{ text: [task] }], goals: {}, fails }, disclosure);
+  const explain = (disclosure, task = '', fails = {}, situation = {}) =>
+    explanationsOf(learner, { task: [{ text: [task] }], goals: {}, fails }, disclosure, situation);
 
   beforeAll(() => {
     const steps = [{ id: 'step', goals, hints: [] }];
@@ -166,9 +212,11 @@ describe('a lesson without texts for its goals', () => {
       'kubectl create configmap setings',
       'kubectl create secret generic db --from-literal=key=hunter22',
       'kubectl set env deployment/web mode=a KEY=hunter22',
+      'kubectl label service kubernetes a.io/b=c',
       'echo 7 > answer.txt; kubectl logs wbe; true',
     ];
     learner.act(commands.map((command) => ({ command })));
+    learner.act(cases.flatMap(([, , answer], i) => (answer ? { tell: `${i}`, answer } : [])));
     learner.wait(2_000);
   });
 
@@ -184,6 +232,15 @@ describe('a lesson without texts for its goals', () => {
   it('leaves out the status while a prediction is open', () => {
     expect(explain('slips', 'Create web.')[1].found).toContain('0 ready');
     expect(explain('settings', 'Create web.')[1].found).toBe('');
+  });
+
+  it.each([
+    [{}, ['Scale it.', 'Apply it.']],
+    [{ isCatchingUp: true }, ['Scale it.', '']],
+    [{ mustGoBack: true }, ['', '']],
+  ])("leaves out the author's text where it may be out of date: %j", (situation, texts) => {
+    const shown = explain('all', '', { 0: ['Scale it.'], 1: ['Apply it.'] }, situation);
+    expect(shown.slice(0, 2).map(({ advice }) => advice)).toEqual(texts);
   });
 
   it("adds the author's text, which may quote the values itself", () => {

@@ -4,8 +4,10 @@ import { explainCommandRule, findNearestCommand } from '../goals/command-goal.ts
 import type { CompiledGoal } from '../goals/compiled-goal.ts';
 import { examine } from '../goals/finding/examine.ts';
 import type { Finding } from '../goals/finding/finding.ts';
+import { Frame } from '../goals/finding/frame.ts';
 import { subjectOfObject } from '../goals/finding/near-names.ts';
 import { examinePartialObject } from '../goals/finding/partial-object.ts';
+import { examineAnswer } from '../goals/finding/wrong-answer.ts';
 import type { GoalView, PartialObject, UnmetReason } from '../lesson.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { matches } from '../goals/match.ts';
@@ -181,9 +183,11 @@ export class GoalProgress {
     }
   }
 
-  /** The fact because of which the goal is missed. An `answer` goal has none: it would be the answer. */
+  /** The fact because of which the goal is missed. */
   get finding(): Finding | undefined {
     if (this.heldSince !== undefined) return undefined;
+    // What an answer means depends on kinds whose changes do not evaluate the goal again.
+    if (this.goal.test.type === 'answer') return this.findFact();
     return (this.broken ?? (this.examined ??= { finding: this.findFact() })).finding;
   }
 
@@ -204,6 +208,11 @@ export class GoalProgress {
       case 'history':
         return this.why.is === 'unused' ? findNearestCommand(test.rule, this.context) : undefined;
       case 'answer':
+        return examineAnswer(
+          test.expr,
+          new Frame(this.context.parts, this.lookUp),
+          this.context.state,
+        );
       case 'request':
       case 'traffic':
         return undefined;

@@ -18,7 +18,7 @@ import { unlimited } from '../engine.ts';
 import { Timeline } from '../playback/timeline.ts';
 import { finish } from '../sessions/migrate-session.ts';
 import { EarnedSteps, replayAttempt } from './earned-steps.ts';
-import { inCopyFolder } from './kept-files.ts';
+import { inCopyFolder } from '../../lib/copy-folders.ts';
 import { type PlayContext, SolutionPlayer } from './solution-player.ts';
 import { buildWorkingCluster, playSteps } from './working-cluster.ts';
 

@@ -1,4 +1,5 @@
 /** Decides where the learner's files go in the home folder of a working cluster. */
+import { inCopyFolder } from '../../lib/copy-folders.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 
 /** A file that has two versions, or that belongs to the old cluster. */
@@ -27,7 +28,6 @@ export interface FileUse {
 
 /** Copies are in folders of their own, where `kubectl apply -f .`, Helm and Docker do not read them. */
 const folders = { learner: 'my-files', lesson: 'lesson-files' } as const;
-export const inCopyFolder = /^((my|lesson)-files(-\d+)?|\.replaced)\//;
 const cache = /^\.(kube\/cache|cache)\//;
 /** Matches a kubeconfig and a ServiceAccount's token. */
 const credential = /certificate-authority-data:|client-certificate-data:|\beyJ[\w-]+\.eyJ/;

@@ -16,6 +16,8 @@ const MAX_VALUE = 70;
 const MAX_LIST = 110;
 const MAX_SEGMENTS = 4;
 const READY_COUNT = /^status\.(readyReplicas|availableReplicas|numberReady)$/;
+const SIMULATOR_FIELD = /^(kubeadm|raft|units|atBoot|pods\.containers)\b/;
+const DEEP_STATUS = /^status\.(\w+Statuses|conditions)\b/;
 const READY_FLAG = /^status\.(conditions\[Ready\]|containerStatuses\[.*\]\.ready)/;
 
 /** Marks a value as code. Its own backquotes are escaped until `toSpans`. */
@@ -33,6 +35,12 @@ export function describeFinding(finding: Finding, words: FindingMessages): strin
   switch (finding.is) {
     case 'absent':
       return describeAbsent(finding, words);
+    case 'answer':
+      return words.answers[finding.meaning](
+        code(finding.actual),
+        named(finding.subject ?? {}),
+        code(finding.detail),
+      );
     case 'present':
       return (finding.isDeleting ? words.deleting : words.present)(
         describeOwner(finding.subject, words),
@@ -92,7 +100,10 @@ function describeAbsent({ subject, near }: AbsentFinding, words: FindingMessages
   if (near === undefined) {
     if (file) return words.noManifest(code(file), named(subject));
     if (name && subject.isFiltered) return words.notMatching(owner);
-    return words.absent(owner, namespace && namespace !== 'default' ? code(namespace) : '');
+    const place = namespace && namespace !== 'default' ? code(namespace) : '';
+    return name
+      ? words.absent(owner, place)
+      : words.noneMatches(describeOwner({ ...subject, isFiltered: undefined }, words), place);
   }
   if (near.kind !== kind) return words.otherKind(code(name), near.kind ?? '', kind);
   if (name !== undefined && near.name !== name) return words.otherName(owner, code(near.name));
@@ -178,8 +189,10 @@ function describeState(
   owner: string,
   words: FindingMessages,
 ): string | undefined {
-  const { subject, relation, actual, want } = finding;
+  const { subject, relation, actual, want, misplaced } = finding;
   const { field = '', machine } = subject;
+  if (misplaced) return words.misplacedLabel(code(misplaced.key), named(misplaced.on), owner);
+  if (finding.isRollingOut) return words.rollingOut(owner);
   if (machine && words.machineStates[field])
     return words.machineIs(owner, words.machineStates[field][actual === 'true' ? 0 : 1]);
   if (machine && relation === 'contains' && field === 'daemons')
@@ -200,9 +213,28 @@ function describeState(
   if (READY_COUNT.test(field) && /^[=>]=$/.test(relation))
     return words.readyPods(owner, actual, want);
   if (/^status\.(updated|observedGeneration)/.test(field)) return words.rollingOut(owner);
-  if (/^(pods|status\.containerStatuses)$/.test(field) && relation === 'any')
-    return words.notRunning(owner);
-  return undefined;
+  if (field.endsWith('.user.linux.uid') && relation === '==' && actual)
+    return words.runsAs(owner, code(actual), code(want));
+  return hasNoContainer(finding) ? words.notRunning(owner) : undefined;
+}
+
+const hasNoContainer = ({ subject, relation, actual }: ValueFinding): boolean =>
+  relation === 'any'
+    ? /^(pods|pods\.containers|status\.containerStatuses)$/.test(subject.field ?? '')
+    : subject.field === 'pods.containers' && !subject.isFiltered && actual === '0';
+
+/**
+ * Whether a finding would only quote a field that a learner neither writes nor reads.
+ * @param hasAdvice whether the goal has its own text. Otherwise, a field of the API is better than nothing.
+ */
+export function isObscure(finding: Finding, hasAdvice: boolean, words: FindingMessages): boolean {
+  if (finding.is !== 'value' || describeState(finding, '', words) !== undefined) return false;
+  const { field = '', kind, file } = finding.subject;
+  if (file !== undefined) return false;
+  return (
+    SIMULATOR_FIELD.test(field) ||
+    (hasAdvice && (kind === 'EndpointSlice' || DEEP_STATUS.test(field)))
+  );
 }
 
 function describePermission(finding: PermissionFinding, words: FindingMessages): string {

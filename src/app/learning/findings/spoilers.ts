@@ -17,7 +17,7 @@ export type Disclosure = 'all' | 'settings' | 'slips' | 'none';
 const READINESS =
   /^status\.(conditions\[Ready\]|containerStatuses\[.*\]\.ready|(ready|updated)Replicas)/;
 
-function textOfBlock(block: Block): string {
+export function textOfBlock(block: Block): string {
   if ('text' in block) return plainText(block.text);
   return 'list' in block ? block.list.map(plainText).join('\n') : Object.values(block).join('\n');
 }
@@ -80,7 +80,7 @@ export function withoutSpoilers(
 function isOutcome(finding: Finding): boolean {
   if (finding.is === 'value') return finding.isTransient === true;
   if (finding.is === 'response') return finding.last !== undefined && !finding.isOwn;
-  return finding.is !== 'absent' && finding.is !== 'command' && !finding.isOwn;
+  return !['absent', 'command', 'answer'].includes(finding.is) && !finding.isOwn;
 }
 
 /** Whether a finding is only a symptom, or the learner's own deviation from what the task states. */
@@ -120,6 +120,7 @@ function isSlip(finding: Finding, stated: string): boolean {
           isOwn &&
           (!/^missing(Permissions|Traffic)/.test(comparison) || isStated(stated, finding.actual))
         );
+      if (finding.misplaced) return isStated(stated, name, finding.misplaced.key);
       if (READINESS.test(field)) return isStated(stated, name);
       return (
         isOwn &&

@@ -7,14 +7,18 @@
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { help } from '../diagnosis/help.svelte.ts';
   import { watchFindings } from '../findings/goal-findings.svelte.ts';
-  import type { Disclosure } from '../findings/spoilers.ts';
+  import { type Disclosure, textOfBlock } from '../findings/spoilers.ts';
+  import { missingObject } from '../restore/missing-object.svelte.ts';
   import { hasAttempted } from './attempts.ts';
   import { explainGoal } from './explain-goal.ts';
   import Goal from './Goal.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
 
-  let { words }: { words: Pick<StepWords, 'task' | 'goals' | 'fails'> } = $props();
+  let { words }: { words: Pick<StepWords, 'task' | 'goals' | 'fails' | 'hints'> } = $props();
+
+  /** Simulated ms after a change in which a status may only be late. */
+  const CATCH_UP_MS = 8_000;
 
   let list: HTMLElement;
   let isFolded = $derived(isNarrow());
@@ -48,9 +52,27 @@
     return help.showsCauses ? 'all' : 'slips';
   });
   const isRequested = $derived(help.isAnswered());
+  const mustGoBack = $derived(
+    missingObject.current !== undefined ||
+      (words.hints[world.lesson?.advice.at(-1) ?? ''] ?? []).some((block) =>
+        textOfBlock(block).includes(messages.current.again),
+      ),
+  );
+  const isCatchingUp = $derived.by(() => {
+    void world.version;
+    const { now, model } = world;
+    const since = Math.max(lesson.begunAt, now - CATCH_UP_MS);
+    const inputs = model.ticks.filter(
+      ({ at, kind }) => at >= since && at <= now && kind === 'input',
+    );
+    return current !== undefined && hasAttempted(current, inputs, since);
+  });
   const reasons = $derived(
     lesson.goals.map((goal) =>
-      explainGoal(goal, findings.current[goal.id], disclosure, words, messages.current),
+      explainGoal(goal, findings.current[goal.id], disclosure, words, messages.current, {
+        mustGoBack,
+        isCatchingUp,
+      }),
     ),
   );
   /** The first goal that the learner got wrong. Later ones often follow from it. */

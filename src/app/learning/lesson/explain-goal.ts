@@ -2,7 +2,7 @@
 import { type Finding, plainText, valuesOf } from '../../../worker/for-lessons.ts';
 import type { GoalView, UnmetReason, Span, StepWords } from '../../../worker/protocol.ts';
 import type { LessonMessages } from '../../locales/en/lesson.ts';
-import { describeFinding, toSpans } from '../findings/describe-finding.ts';
+import { describeFinding, isObscure, toSpans } from '../findings/describe-finding.ts';
 import { type Disclosure, statedText, withoutSpoilers } from '../findings/spoilers.ts';
 import { describeRequest } from './describe-request.ts';
 
@@ -13,6 +13,14 @@ export interface GoalExplanation {
   readonly isMistake: boolean;
 }
 
+/** The circumstances in which an author's advice may be out of date. */
+export interface Situation {
+  /** Whether a note tells the learner to undo a mistake or to start the step again. */
+  readonly mustGoBack?: boolean;
+  /** Whether the cluster may still be reacting to the learner's last change. */
+  readonly isCatchingUp?: boolean;
+}
+
 /** Returns undefined if there is nothing helpful to say. */
 export function explainGoal(
   { id, why, brokenAt }: GoalView,
@@ -20,22 +28,25 @@ export function explainGoal(
   disclosure: Disclosure,
   step: Pick<StepWords, 'task' | 'goals' | 'fails'>,
   words: LessonMessages,
+  { mustGoBack, isCatchingUp }: Situation = {},
 ): GoalExplanation | undefined {
   // An unanswered goal shows its input instead, and a waiting one comes after another goal.
   if (why === undefined || why.is === 'unanswered' || why.is === 'waiting') return undefined;
   if (why.is === 'unsent') return { found: [], advice: [words.whyUnsent], isMistake: false };
-  const own = step.fails?.[id];
-  const shown =
+  const written = step.fails?.[id];
+  const own = mustGoBack && brokenAt === undefined ? undefined : written;
+  const allowed =
     finding && withoutSpoilers(finding, disclosure, statedText(step, words.findings.numbers));
+  const shown = allowed && withoutObscure(allowed, written !== undefined, words);
   const values =
     why.is === 'request' ? describeRequest(why, words.requestOutcomes) : valuesOf(why, finding);
   const quotesValue = plainText(own ?? []).includes('{actual}');
   const isRepeated = quotesValue
-    ? shown?.is !== 'absent'
+    ? shown?.is !== 'absent' && shown?.is !== 'answer'
     : own?.length && shown && onlyNegatesGoal(shown);
   const fact = shown && !isRepeated && describeFinding(shown, words.findings);
   const reason =
-    own === undefined ||
+    (own === undefined && shown?.is !== 'answer') ||
     why.is === 'request' ||
     (why.is === 'traffic' && !quotesValue && disclosure === 'all')
       ? describeReason({ ...why, ...values }, words)
@@ -44,7 +55,8 @@ export function explainGoal(
     ...(fact ? toSpans(brokenAt === undefined ? fact : words.findings.atThatTime(fact)) : []),
     ...(reason ? [(fact ? words.findings.gap : '') + reason] : []),
   ];
-  const advice = (own ?? []).map((span, i) =>
+  const isEarly = isCatchingUp && fact && shown.isTransient && brokenAt === undefined;
+  const advice = (isEarly ? [] : (own ?? [])).map((span, i) =>
     fillValues(
       i === 0 && fact && typeof span === 'string'
         ? span.replace(new RegExp(words.findings.notYet), '')
@@ -56,13 +68,27 @@ export function explainGoal(
   return {
     found,
     advice,
-    isMistake: shown?.isOwn === true && (shown.is !== 'value' || shown.actual !== ''),
+    isMistake:
+      shown?.isOwn === true &&
+      (shown.is !== 'value' || shown.actual !== '' || shown.misplaced !== undefined),
   };
+}
+
+function withoutObscure(
+  finding: Finding,
+  hasAdvice: boolean,
+  { findings }: LessonMessages,
+): Finding | undefined {
+  if (isObscure(finding, hasAdvice, findings)) return undefined;
+  return finding.is === 'value' && finding.nearest && isObscure(finding.nearest, true, findings)
+    ? { ...finding, nearest: undefined }
+    : finding;
 }
 
 /** Whether a finding adds nothing to an author's text about the goal. */
 const onlyNegatesGoal = (finding: Finding): boolean =>
   (finding.is === 'present' && !finding.isDeleting) ||
+  (finding.is === 'absent' && !(finding.near ?? finding.subject.name ?? finding.subject.file)) ||
   (finding.is === 'response' && !finding.last) ||
   (finding.is === 'value' &&
     !(

@@ -1,27 +1,21 @@
 <script lang="ts">
   /** Notes below a task: a deleted object that the step needs, and where a working cluster put files. */
-  import { missingObjects } from '../../../worker/for-lessons.ts';
-  import type { Solutions } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import CodeText from '../diagnosis/CodeText.svelte';
-  import { lesson } from '../lesson/lesson.svelte.ts';
   import Note from '../lesson/Note.svelte';
   import { messages } from './messages.ts';
+  import { missingObject } from './missing-object.svelte.ts';
   import { fetchSolutions, restore } from './restore.svelte.ts';
 
   const MAX_LISTED = 3;
 
-  let solutions = $state.raw<Solutions | undefined>();
   const hasDeleted = $derived(world.lesson?.deleted !== undefined);
   $effect(() => {
-    if (hasDeleted) void fetchSolutions().then((found) => (solutions = found));
+    if (hasDeleted) void fetchSolutions().then((found) => (missingObject.solutions = found));
+    return () => (missingObject.solutions = undefined);
   });
 
-  const missing = $derived(
-    world.lesson && lesson.module && solutions && !lesson.isInPast
-      ? missingObjects(world.lesson, lesson.module, solutions)[0]
-      : undefined,
-  );
+  const missing = $derived(missingObject.current);
 </script>
 
 {#if restore.copies.length > 0}

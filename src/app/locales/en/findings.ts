@@ -1,8 +1,13 @@
 /** The sentences for what a missed goal has found. Names and values arrive in backquotes. */
-import type { Relation } from '../../../worker/for-lessons.ts';
+import type { AnswerFinding, Relation } from '../../../worker/for-lessons.ts';
 
 const plural = (kind: string): string =>
   kind === 'Endpoints' ? kind : `${kind.replace(/s$/, 'se').replace(/cy$/, 'cie')}s`;
+
+/** `detail` is the key of a value, or the image of a version. */
+type AnswerText = (typed: string, owner: string, detail: string) => string;
+
+const otherAnswer = 'That is not the answer.';
 
 export const findings = {
   /** Stands between two sentences. */
@@ -65,6 +70,10 @@ export const findings = {
   on: (what: string, machine: string) => `${what} on ${machine}`,
   absent: (what: string, namespace: string) =>
     `There is no ${what}${namespace && ` in the namespace ${namespace}`}.`,
+  noneMatches: (kind: string, namespace: string) =>
+    `No ${kind}${namespace && ` in the namespace ${namespace}`} meets the goal.`,
+  misplacedLabel: (key: string, found: string, wanted: string) =>
+    `The label ${key} is on the ${found}, but not on the ${wanted}.`,
   notMatching: (what: string) => `${what} exists, but does not meet the goal.`,
   noFile: (file: string) => `There is no file ${file}.`,
   noManifest: (file: string, what: string) =>
@@ -111,6 +120,8 @@ export const findings = {
     `${program} is ${isRunning ? '' : 'not '}running on ${machine} at the moment.`,
   phase: (phase: string, machine: string, isDone: boolean) =>
     `kubeadm has ${isDone ? 'already' : 'not'} finished the phase ${phase} on ${machine}.`,
+  runsAs: (what: string, found: string, wanted: string) =>
+    `${what} runs as the user ${found}. The goal needs ${wanted}.`,
   noOwner: (what: string) => `${what} has no owner.`,
   hasOwner: (what: string) => `${what} has an owner.`,
   noBuild: 'No such image has been built in this step.',
@@ -136,6 +147,18 @@ export const findings = {
     `${binding} grants the ${role}, which does not allow ${action}.`,
   roleAllows: (binding: string, role: string, action: string) =>
     `${binding} grants the ${role}, which allows ${action}.`,
+  answers: {
+    case: (typed) => `Check the upper and lower case of ${typed}.`,
+    excess: (typed) => `${typed} has more than the answer. Enter only the value itself.`,
+    part: (typed) => `${typed} is only a part of the answer.`,
+    name: (_, owner) => `You named the ${owner}. ${otherAnswer}`,
+    address: (typed, owner) => `${typed} is the IP address of the ${owner}. ${otherAnswer}`,
+    image: (typed, owner) => `${typed} is an image of the ${owner}. ${otherAnswer}`,
+    version: (typed, _, image) => `${typed} is the version of the image ${image}. ${otherAnswer}`,
+    value: (typed, owner, key) => `${typed} is the value of ${key} in the ${owner}. ${otherAnswer}`,
+    encoded: (typed, owner, key) =>
+      `${typed} is the base64-encoded value of ${key} in the ${owner}. ${otherAnswer}`,
+  } as Readonly<Record<AnswerFinding['meaning'], AnswerText>>,
   // Requests and commands
   noRequest: 'No such request has been sent in this step.',
   noPage: 'The browser has not opened a page in this step.',

@@ -50,6 +50,9 @@ export const findings: FindingMessages = {
   inside: (what, place) => `${place} 中的 ${what}`,
   on: (what, machine) => `${machine} 上的 ${what}`,
   absent: (what, namespace) => `${namespace && `命名空间 ${namespace} 中`}没有${spaced(what)}。`,
+  noneMatches: (kind, namespace) =>
+    `${namespace && `命名空间 ${namespace} 中`}没有哪个 ${kind} 满足这个目标。`,
+  misplacedLabel: (key, found, wanted) => `标签 ${key} 加在了 ${found} 上，${wanted} 上还没有。`,
   notMatching: (what) => `${what} 已存在，但还不符合要求。`,
   noFile: (file) => `找不到 ${file} 这个文件。`,
   noManifest: (file, what) =>
@@ -88,6 +91,7 @@ export const findings: FindingMessages = {
     `${program} 目前${isRunning ? '正在' : '没有在'} ${machine} 上运行。`,
   phase: (phase, machine, isDone) =>
     `kubeadm 在 ${machine} 上${isDone ? '已经' : '尚未'}完成 ${phase} 阶段。`,
+  runsAs: (what, found, wanted) => `${what} 以用户 ${found} 运行，目标要求的是 ${wanted}。`,
   noOwner: (what) => `${what} 没有属主。`,
   hasOwner: (what) => `${what} 有属主。`,
   noBuild: '这一步还没有构建出这样的镜像。',
@@ -108,6 +112,18 @@ export const findings: FindingMessages = {
     `${binding} 引用的 ${role} ${namespace && `在 ${namespace} 中`}不存在。`,
   roleLacks: (binding, role, action) => `${binding} 授予的 ${role} 不允许${action}。`,
   roleAllows: (binding, role, action) => `${binding} 授予的 ${role} 允许${action}。`,
+  answers: {
+    case: (typed) => `请检查 ${typed} 的大小写。`,
+    excess: (typed) => `${typed} 里有多余的内容，只填值本身就行。`,
+    part: (typed) => `${typed} 只是答案的一部分。`,
+    name: (_, owner) => `你填的是 ${owner} 的名称，这里问的不是它。`,
+    address: (typed, owner) => `${typed} 是 ${owner} 的 IP 地址，这里问的不是它。`,
+    image: (typed, owner) => `${typed} 是 ${owner} 使用的镜像，这里问的不是它。`,
+    version: (typed, _, image) => `${typed} 是镜像 ${image} 的版本，这里问的不是它。`,
+    value: (typed, owner, key) => `${typed} 是 ${owner} 中 ${key} 的值，这里问的不是它。`,
+    encoded: (typed, owner, key) =>
+      `${typed} 是 ${owner} 中 ${key} 的值经 base64 编码后的结果，不是答案。`,
+  },
   noRequest: '这一步还没有发出过这样的请求。',
   noPage: '这一步还没有在浏览器中打开过页面。',
   noResponse: (address) => `最近一次${address && `发往 ${address} 的`}请求没有收到响应。`,

@@ -99,7 +99,8 @@ export function compare(
   if (name === 'compareTo' && first && second && frame.valueOf(right) === 0n)
     return compare([first, second], frame, relation, wanted);
   const missing = findMissing(left, frame) ?? findMissing(right, frame);
-  if (missing) return missing;
+  if (missing)
+    return relation === '==' && wanted ? withComparedName(missing, [left, right]) : missing;
   const [actual, want] = [left, right].map((side) => frame.valueOf(asWritten(side)));
   const source = sourceOf(left, frame);
   const mustBeEmpty = relation === '==' && wanted && /^0?$/.test(printValue(want));
@@ -127,6 +128,19 @@ export function compare(
   );
   const isConfidential = file !== undefined || sources.some(isSecretValue);
   return found?.is === 'value' && isConfidential ? { ...found, isConfidential } : found;
+}
+
+/** Names a missing object after the text with which its name is compared. */
+function withComparedName(missing: Finding, [left, right]: Sides): Finding {
+  if (missing.is !== 'absent' || !isCollection(missing.subject)) return missing;
+  const isName =
+    left.op === '.' &&
+    left.args[1] === 'name' &&
+    left.args[0].op === '.' &&
+    left.args[0].args[1] === 'metadata';
+  return isName && right.op === 'value' && typeof right.args === 'string'
+    ? { ...missing, subject: { ...missing.subject, name: right.args } }
+    : missing;
 }
 
 const isExpectation = (node: ASTNode, frame: Frame): boolean =>

@@ -183,7 +183,7 @@ function findNearest(loop: Loop, frame: Frame, items: readonly Frame[]): Finding
   if (named.length === 0) {
     if (list.variable === 'containers') return absent({ kind: 'Pod', isInContainer: true });
     const key = ['name', 'type', 'key'].find((field) => requiredOf(loop, field, frame));
-    if (key && list.kind && list.field !== 'pods') {
+    if (key && list.kind && !list.field?.startsWith('pods')) {
       const names = items.map(({ item }) => (isMap(item) ? item[key] : ''));
       return lacks(list, requiredOf(loop, key, frame) ?? '', names);
     }

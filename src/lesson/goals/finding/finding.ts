@@ -6,6 +6,7 @@ export type Finding = (
   | ValueFinding
   | PermissionFinding
   | ResponseFinding
+  | AnswerFinding
   /** The object or file exists, but must not. */
   | { readonly is: 'present'; readonly subject: Subject; readonly isDeleting?: boolean }
   /** `actual` lists the fields and objects that had to stay as they were. */
@@ -40,8 +41,25 @@ export interface ValueFinding {
   readonly isText?: true;
   /** Whether the values come from a Secret, or may be an answer in a file. */
   readonly isConfidential?: boolean | undefined;
+  /** The missing label, if it was put on another object in this step. */
+  readonly misplaced?: { readonly key: string; readonly on: Subject } | undefined;
+  /** Whether a number of Pods is too high only because the old ones are still there. */
+  readonly isRollingOut?: true;
   /** For a count that is too low: why the nearest item is not counted. */
   readonly nearest?: Finding | undefined;
+}
+
+/** A wrong typed answer. It never has the right one. */
+export interface AnswerFinding {
+  readonly is: 'answer';
+  readonly actual: string;
+  /** How it differs from the right answer, or what it is in the cluster. */
+  readonly meaning:
+    | ('case' | 'excess' | 'part')
+    | ('name' | 'address' | 'image' | 'version' | 'value' | 'encoded');
+  readonly subject?: Subject;
+  /** The key of a value, or the image of a version. */
+  readonly detail?: string | undefined;
 }
 
 export interface PermissionFinding {

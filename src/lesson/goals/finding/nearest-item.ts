@@ -2,8 +2,8 @@
 import type { ASTNode } from '@marcbachmann/cel-js';
 import type { Frame } from './frame.ts';
 import { isNearName } from './near-names.ts';
-import { conjunctsOf, type Loop, loopOf } from './syntax.ts';
-import { objectIn } from './values.ts';
+import { conditionsOn, conjunctsOf, type Loop, loopOf } from './syntax.ts';
+import { isMap, objectIn } from './values.ts';
 
 /** Returns the share of a condition that is met, from 0 to 1. */
 export function closeness(node: ASTNode, frame: Frame): number {
@@ -16,23 +16,44 @@ export function closeness(node: ASTNode, frame: Frame): number {
       ? 0.5
       : 0;
   }
+  if (node.op === 'in') {
+    const [key, map] = node.args.map((each) => frame.valueOf(each));
+    const keys = isMap(map) ? Object.keys(map) : [];
+    return typeof key === 'string' && keys.some((each) => isNearName(each, key)) ? 0.5 : 0;
+  }
   const loop = loopOf(node);
   if (loop === undefined) return 0;
-  const shares = frame.enter(loop).map((item) => closeness(loop.body, item));
+  // A container with another name is not the one that is meant, however healthy it is.
+  const names = conditionsOn(loop, /^name$/);
+  const shares = frame
+    .enter(loop)
+    .map((item) =>
+      names.every((each) => closeness(each, item) > 0) ? closeness(loop.body, item) : 0,
+    );
   return loop.method === 'all' ? mean(shares) : Math.max(0, ...shares);
 }
 
 const mean = (shares: readonly number[]): number =>
   shares.reduce((sum, share) => sum + share, 0) / (shares.length || 1);
 
-/** Returns the items that are equally close, those created in this step first. */
+/** Returns the items that are equally close, those created or changed in this step first. */
 export function nearestItems({ body }: Loop, items: readonly Frame[]): Frame[] {
   if (items.length < 2) return [...items];
   const shares = items.map((item) => closeness(body, item));
   const best = Math.max(...shares);
   return items
     .filter((_, i) => shares[i] === best)
-    .sort((a, b) => Number(isNew(b)) - Number(isNew(a)));
+    .sort(
+      (a, b) => Number(isNew(b)) - Number(isNew(a)) || Number(isEdited(b)) - Number(isEdited(a)),
+    );
+}
+
+/** Whether a frame's item is an object whose spec is not that of the step's start. */
+function isEdited({ item, context }: Frame): boolean {
+  const object = objectIn(item);
+  if (!object?.metadata.generation) return false;
+  const before = context.start(context.clusterOf(object)).of(object.kind).get(object.metadata.uid);
+  return String(before?.metadata.generation) !== String(object.metadata.generation);
 }
 
 /** Whether a frame's item is an object that was created in this step. */

@@ -25,7 +25,7 @@ const partsOfObjects: Readonly<Record<string, string>> = {
   podsOf: 'pods',
   startPodsOf: 'pods',
   podsSelectedBy: 'pods',
-  runningContainersOf: 'pods',
+  runningContainersOf: 'pods.containers',
   podSpecOf: 'spec',
   containerOf: 'containers',
   envOf: 'env',
@@ -222,7 +222,7 @@ function sourceOfCall(node: ASTNode, frame: Frame): Source {
     name === 'containerOf' ||
     (workload?.spec && containersOf(workload).length > 1);
   const key = hasKey ? `[${keys[0] ?? ''}]` : '';
-  const isPresent = part === 'pods' && name !== 'startPodsOf';
+  const isPresent = part.startsWith('pods') && name !== 'startPodsOf';
   return { ...source, field: part + key, ...(isPresent && { isAtStart: undefined }) };
 }
 

@@ -3,8 +3,9 @@
  * whether it may pass, and whether it shows a Secret.
  */
 import type { ApiObject } from '../../../api/object.ts';
-import type { Secret } from '../../../api/types.gen.ts';
+import type { Deployment, Secret } from '../../../api/types.gen.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { inCopyFolder } from '../../../lib/copy-folders.ts';
 import type { Lesson, StarterFile } from '../../lesson.ts';
 import { goalExpressions } from '../expressions.ts';
 import { changedFields } from '../functions/changed-fields.ts';
@@ -20,6 +21,7 @@ import type {
 } from './finding.ts';
 import { granteeOf } from './grantee.ts';
 import { findWrongBackend } from './last-response.ts';
+import { findMisplacedLabel } from './misplaced-label.ts';
 import { findNearObject, findNearPath, subjectOfObject } from './near-names.ts';
 import { withNearestBinding } from './nearest-binding.ts';
 import { objectIn } from './values.ts';
@@ -169,6 +171,9 @@ export class Surroundings {
     const { subject, actual, want, nearest } = finding;
     const { kind = '', name, field = '', file, machine, comparison, isInContainer } = subject;
     if (comparison) return finding;
+    const { cluster, start } = this.context;
+    const misplaced = findMisplacedLabel(finding, cluster(subject.cluster), start(subject.cluster));
+    if (misplaced) return { ...finding, misplaced, isOwn: true };
     const isTransient =
       isInContainer ??
       (file === undefined &&
@@ -184,8 +189,16 @@ export class Surroundings {
       isConfidential:
         finding.isConfidential ?? (isText && [actual, want].some((text) => this.showsSecret(text))),
       isTransient,
+      ...(this.isRollingOut(finding) && { isRollingOut: true }),
       isOwn: !isTransient && (file ?? name) !== undefined && !this.wasGiven(finding),
     };
+  }
+
+  private isRollingOut({ subject, actual, want }: ValueFinding): boolean {
+    if (subject.kind !== 'Deployment' || !/^status\.\w+eplicas$/.test(subject.field ?? ''))
+      return false;
+    const { spec } = (this.find(subject) ?? {}) as Partial<Deployment>;
+    return spec?.replicas === Number(want) && Number(actual) > Number(want);
   }
 
   /** Whether the wrong value was there when the step began, or is in a file of the lesson. */
@@ -254,7 +267,7 @@ export class Surroundings {
     );
     if (machine !== undefined) return { file, machine };
     const paths = (wanted === 'laptop' ? this.listFiles() : []).filter(
-      (path) => !this.starterFiles.some((each) => each.path === path),
+      (path) => !inCopyFolder.test(path) && !this.starterFiles.some((each) => each.path === path),
     );
     const near = findNearPath(file, paths);
     return near === undefined || this.isExpected(near) ? undefined : { file: near };
