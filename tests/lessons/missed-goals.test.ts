@@ -144,6 +144,10 @@ describe('a lesson without texts for its goals', () => {
       { history: { used: ['kubectl logs'], notUsed: [] } },
       'kubectl logs wbe failed. Not used yet: kubectl logs',
     ],
+    [
+      { cel: 'svc["kubernetes"].spec.ports[0].port == 8443' },
+      'Service kubernetes, ports.port: wanted 8443, found 443.',
+    ],
     [{ cel: '"old.txt" in files' }, 'There is no file old.txt.'],
     [
       { cel: 'allDeployments.filter(d, d.metadata.namespace == "team")[0].metadata.name == "web"' },
@@ -227,6 +231,13 @@ describe('a lesson without texts for its goals', () => {
   it('names a wanted value in a last task only if the task states it', () => {
     expect(explain('slips', 'Run three replicas.')[0].found).toContain('wanted 3');
     expect(explain('slips', 'Run one for every 30 users.')[0].found).toBe('');
+  });
+
+  it('keeps back a number that a guided step leaves to the learner', () => {
+    const port = cases.findIndex(([, sentence]) => sentence.includes('8443'));
+    expect(explain('guided')[port].found).toBe('');
+    expect(explain('guided', 'Use port 8443.')[port].found).toContain('wanted 8443');
+    expect(explain('guided')[0].found).toContain('wanted 3');
   });
 
   it('leaves out the status while a prediction is open', () => {

@@ -166,7 +166,15 @@ export class GoalProgress {
         const { requests = 0, failed = 0, share = 0 } = count ?? {};
         const { is, than } = test.traffic.success;
         const actual = requests === 0 ? noValue : percent(share);
-        return { is: 'traffic', requests, failed, actual, want: `${is} ${percent(than)}` };
+        const { least } = test.traffic;
+        return {
+          is: 'traffic',
+          requests,
+          failed,
+          ...(requests > 0 && requests < least && { least }),
+          actual,
+          want: `${is} ${percent(than)}`,
+        };
       }
       case 'history':
         return (

@@ -79,8 +79,13 @@ export type UnmetReason = { readonly actual: string; readonly want: string } &
   /** The condition on the cluster is false. The goal's `Finding` has the values. */
   (
     | { readonly is: 'untrue' }
-    /** The number of finished requests, and how many of them failed. */
-    | { readonly is: 'traffic'; readonly requests: number; readonly failed: number }
+    /** The number of finished requests, and how many of them failed. `least` is set if they are too few. */
+    | {
+        readonly is: 'traffic';
+        readonly requests: number;
+        readonly failed: number;
+        readonly least?: number;
+      }
     /** Kubarium's own request got another response, or none because of `problem`. */
     | { readonly is: 'request'; readonly request: string; readonly problem?: RequestProblem }
     /** Kubarium's own request has no outcome yet. It waits for the other goals. */

@@ -9,10 +9,10 @@ import type { Block, StepWords } from '../../../worker/protocol.ts';
 import { exampleOf } from './pattern-example.ts';
 
 /**
- * `all` in a guided step and after a request for a diagnosis, `slips` in a last task, and `none` in
- * a challenge. `settings` also leaves out what the cluster did, while a question about that is open.
+ * `all` after a request for a diagnosis, `guided` in a guided step, `slips` in a last task, and `none`
+ * in a challenge. `settings` also leaves out what the cluster did, while a question about that is open.
  */
-export type Disclosure = 'all' | 'settings' | 'slips' | 'none';
+export type Disclosure = 'all' | 'guided' | 'settings' | 'slips' | 'none';
 
 const READINESS =
   /^status\.(conditions\[Ready\]|containerStatuses\[.*\]\.ready|(ready|updated)Replicas)/;
@@ -63,7 +63,8 @@ export function withoutSpoilers(
   stated: string,
 ): Finding | undefined {
   if (disclosure === 'none') return undefined;
-  if (disclosure !== 'all' && !isSlip(finding, stated)) return undefined;
+  if (disclosure === 'guided' && isUntriedNumber(finding, stated)) return undefined;
+  if (disclosure !== 'all' && disclosure !== 'guided' && !isSlip(finding, stated)) return undefined;
   if (disclosure === 'settings' && isOutcome(finding)) return undefined;
   if (finding.is !== 'value' && finding.is !== 'response') return finding;
   const nearest = finding.nearest && withoutSpoilers(finding.nearest, disclosure, stated);
@@ -75,6 +76,14 @@ export function withoutSpoilers(
     !isWantStated(finding, stated);
   return { ...finding, nearest, ...(mayBeAnswer && { isConfidential: true }) };
 }
+
+/** Whether a finding gives a number that the learner has to work out, and has not tried to set. */
+const isUntriedNumber = (finding: Finding, stated: string): boolean =>
+  finding.is === 'value' &&
+  !finding.isOwn &&
+  !finding.isTransient &&
+  /^[1-9]/.test(finding.want) &&
+  !isWantStated(finding, stated);
 
 /** Whether a finding may show what the cluster does, rather than what the learner has set. */
 function isOutcome(finding: Finding): boolean {

@@ -49,7 +49,8 @@
     if (lesson.isChallenge && !help.showsCauses) return 'none';
     const isPredicting = prediction !== undefined && prediction.outcome === undefined;
     if (isPredicting || goals.some(({ asks, isMet }) => asks && !isMet)) return 'settings';
-    return help.showsCauses ? 'all' : 'slips';
+    if (help.isAnswered()) return 'all';
+    return help.showsCauses ? 'guided' : 'slips';
   });
   const isRequested = $derived(help.isAnswered());
   const mustGoBack = $derived(

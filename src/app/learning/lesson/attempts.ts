@@ -9,12 +9,17 @@ interface TimedAction {
 }
 
 const LOOKS_AROUND = /^(ls|cat|cd|pwd|clear|help|history|less|head|tail|tree|man)\b|--help\b|^$/;
+const ASKS_A_TOOL =
+  /^(helm (list|ls|search|show|get|status|history|template|version|repo (list|update))|(docker|crictl) (ps|images|logs|inspect)|(k|kubectl)( (-n|--namespace)[ =]\S+)? (get|describe|logs|api-resources|api-versions|version|cluster-info|diff|kustomize|auth (can-i|whoami)|config (view|current-context)))\b(?!.*\| *(k|kubectl|xargs|tee) )/;
 const APPLIES_MANIFEST = /\b(apply|create|replace)\b.* -[fk]\b/;
 
 function isAttempt(command: string, { why }: GoalView): boolean {
   if (command.includes('>') || command.startsWith('curl')) return true;
   if (LOOKS_AROUND.test(command)) return false;
-  return why?.is === 'unused' || !isReadOnlyCommand(command.replace(/^k /, 'kubectl '));
+  return (
+    why?.is === 'unused' ||
+    !(ASKS_A_TOOL.test(command) || isReadOnlyCommand(command.replace(/^k /, 'kubectl ')))
+  );
 }
 
 /**

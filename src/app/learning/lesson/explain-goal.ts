@@ -48,7 +48,7 @@ export function explainGoal(
   const reason =
     (own === undefined && shown?.is !== 'answer') ||
     why.is === 'request' ||
-    (why.is === 'traffic' && !quotesValue && disclosure === 'all')
+    (why.is === 'traffic' && !quotesValue && (disclosure === 'all' || disclosure === 'guided'))
       ? describeReason({ ...why, ...values }, words)
       : undefined;
   const found = [
@@ -104,6 +104,8 @@ function describeReason(why: UnmetReason, words: LessonMessages): string | undef
     case 'request':
       return words.whyRequest(why.request, actual, want);
     case 'traffic':
+      if (why.requests > 0 && why.failed === 0 && why.least !== undefined)
+        return words.whyFewRequests(why.requests, why.least);
       return why.requests === 0 ? words.whyNoTraffic : words.whyTraffic(why.requests, why.failed);
     case 'unused':
       return words.whyUnused(want);

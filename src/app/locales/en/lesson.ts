@@ -77,7 +77,9 @@ export const messages = {
   pick: 'Click it in the cluster view.',
   answer: 'Answer',
   findings,
-  whyNoTraffic: 'No request has been sent yet.',
+  whyNoTraffic: 'No request has reached it yet.',
+  whyFewRequests: (count: number, least: number) =>
+    `Requests answered so far: ${count} of ${least}.`,
   whyTraffic: (requests: number, failed: number) => `${failed} of ${requests} requests failed.`,
   whyUnsent: 'Kubarium tests this with a request once the other goals are met.',
   whyRequest: (request: string, actual: string, want: string) =>
