@@ -158,7 +158,7 @@ class OpenLesson {
     return this.words?.steps[world.lesson?.step ?? ''];
   }
 
-  /** What this step cost the learner. Known once it is solved. */
+  /** The cost of this step. Known once it is solved. */
   get cost(): StepCost | undefined {
     return world.lesson?.steps[this.stepIndex]?.effort;
   }
