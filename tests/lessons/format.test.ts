@@ -15,7 +15,11 @@ it('lessons/FORMAT.md is a valid lesson and lists every key', () => {
   const ids = (what: RegExp): string[] => [...yaml.matchAll(what)].map(([, id = '']) => id);
   const section = (kind: string, id: string): string => `### ${kind} ${id}\n\nSaid.\n\n`;
   const goals = ids(/^ {6}- \{id: ([\w-]+), (?!when)(?=\w+:)/gm).slice(1);
-  const others = [...goals.map((id) => section('goal', id)), section('hint', 'too-many')].join('');
+  const others = [
+    ...goals.map((id) => section('goal', id)),
+    section('hint', 'too-many'),
+    section('hint', 'forced'),
+  ].join('');
   const words = shown.replace('### done', `${others}### done`);
   const files: Record<string, string> = {
     'lesson.yaml': yaml,
