@@ -5,7 +5,9 @@ import { noCache } from '../../../lesson/check/play-cache.ts';
 import { checkpointName } from '../../../lesson/check/play-solution.ts';
 import { playAll } from '../../../lesson/check/play-all.ts';
 
-const measures: readonly (readonly [string, keyof StepCost])[] = [
+type Measure = Exclude<keyof StepCost, 'isEstimate'>;
+
+const measures: readonly (readonly [string, Measure])[] = [
   ['ACTIONS', 'actions'],
   ['OBJECTS', 'objects'],
   ['SECONDS', 'seconds'],
@@ -21,7 +23,7 @@ export function parTable(source: LessonSource): string {
     const costs = [...solutions.values()].flatMap(
       (results) => results.get(checkpointName(id, 'acted'))?.cost ?? [],
     );
-    const least = (measure: keyof StepCost): string =>
+    const least = (measure: Measure): string =>
       costs.length === 0 ? '-' : String(Math.min(...costs.map((cost) => cost[measure])));
     return [
       id.padEnd(width),
