@@ -5,7 +5,7 @@ import { mainTerminal } from '../../src/world/index.ts';
 
 it.each([
   ['kubectl get pods', 1, undefined],
-  ['ipmitool -H worker-1 power off', 2, undefined],
+  ['ipmitool -H worker-1 power off', 3, true],
   ['ssh worker-1 touch /root/notes', 1, true],
 ])('`%s` and one write count as %i (estimate: %s)', (line, actions, isEstimate) => {
   const learner = new Learner({

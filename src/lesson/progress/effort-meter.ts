@@ -12,11 +12,10 @@ import type { StepCost } from '../lesson.ts';
 /** Matches commands that act on another machine or inside a container. */
 const remoteCommand =
   /\b(ssh|exec|attach|debug|ipmitool|cell (restart|power)|minikube (start|stop|delete))\b/;
-/** Matches commands whose changes may not be in the trace, such as a file edited over ssh. */
-const untracedCommand = /\b(ssh|scp|exec|attach|debug|kubectl cp|git push)\b/;
+/** Matches commands whose count is inexact: an edit over ssh is not traced, and ipmitool also counts as a fault. */
+const inexactCommand = /\b(ssh|scp|exec|attach|debug|kubectl cp|git push|ipmitool)\b/;
 /** The types of trace records that count as a change made by such a command. */
 const remoteChangeTypes: ReadonlySet<string> = new Set([
-  'fault',
   'power',
   'cable',
   'unit',
@@ -55,11 +54,11 @@ export class EffortMeter {
       this.count(at);
     } else if (type === 'input') {
       const line = String(record['what']);
-      this.isEstimate ||= untracedCommand.test(line);
+      this.isEstimate ||= inexactCommand.test(line);
       this.running = { at, isInside: remoteCommand.test(line), isCounted: false };
     } else if (type === 'prompt') {
       if (record['isAtPrompt'] === true) this.running = undefined;
-    } else if (type === 'fault' && this.running?.isInside !== true) {
+    } else if (type === 'fault') {
       this.actions += 1;
       this.firstAt ??= at;
     } else if (this.running?.isInside === true && remoteChangeTypes.has(type)) this.count(at);
