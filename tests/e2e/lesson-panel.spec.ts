@@ -216,8 +216,8 @@ test('a new step opens at its task, also with a diagnosis', async ({ page }) => 
   await openLesson(page, 'helm');
   await run(page, 'helm repo add bitnami https://charts.bitnami.com/bitnami');
   await run(page, 'helm install web bitnami/nginx');
-  const note = inPanel(page, '.lesson-note.cause').filter({ hasText: 'load balancer' });
-  await run(page, 'sleep 20');
+  const note = inPanel(page, '.lesson-note.cause').filter({ hasText: 'lonely' });
+  await run(page, 'kubectl create service clusterip lonely --tcp=80; sleep 20');
   await inPanel(page, '.goals input').fill('1.29.0');
   await page.keyboard.press('Enter');
   await finishStep(page);
