@@ -126,6 +126,13 @@
     editor?.restyle();
   });
 
+  // kubectl's answer belongs to one step and one history.
+  const stepId = $derived(world.lesson?.step);
+  $effect(() => {
+    void [stepId, world.resets];
+    answer = undefined;
+  });
+
   $effect(() => {
     if (world.restores > 0) files.forgetSaved();
   });
@@ -224,6 +231,7 @@
 
   /** Saves what was typed, so that every command sees it, and reports the result. */
   async function saveBeforeCommand(): Promise<void> {
+    answer = undefined;
     const { saved, replaced, conflicts } = await files.saveAll(isVisible);
     const words = messages.current;
     if (saved.length > 0) message = words.savedForCommand(saved.join(', '));
