@@ -14,10 +14,9 @@
   const hints = $derived(lesson.hints.length + lesson.diagnoses.length);
 </script>
 
-{#if lesson.par > 0 && actions > 0 && !isGuided}
+{#if lesson.par > 0 && actions > 0 && !isGuided && !lesson.cost?.isEstimate}
   <p>
-    {#if lesson.cost?.isEstimate}{messages.current.costUnknown(lesson.par)}
-    {:else if actions > lesson.par}{messages.current.cost(actions, lesson.par)}
+    {#if actions > lesson.par}{messages.current.cost(actions, lesson.par)}
     {:else}{messages.current.costLeast(actions)}{/if}
   </p>
 {/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The causes that may be shown for one object or for the cluster, or the answer that there is none. */
+  import { world } from '../../state/world.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import Note from '../lesson/Note.svelte';
   import { help } from './help.svelte.ts';
@@ -40,7 +41,9 @@
 {:else if !first && isAnswered && help.hasJustAsked}
   <Note kind="cause" {title}>
     <p>
-      {words.nothingFound}
+      {subject === undefined && world.lesson?.advice.length
+        ? words.nothingMore
+        : words.nothingFound}
       {#if subject === undefined && lesson.goals.length > 0}{words.seeGoals}{/if}
     </p>
   </Note>

@@ -25,7 +25,9 @@ const answerId = (causes: readonly RootCause[], subject: string): string =>
 
 function timeOfLastInput(): number | undefined {
   void world.version;
-  return world.model.ticks.findLast(({ kind, at }) => kind === 'input' && at <= world.now)?.at;
+  return world.model.ticks.findLast(
+    ({ kind, at }) => (kind === 'input' || kind === 'fault') && at <= world.now,
+  )?.at;
 }
 
 class Help {

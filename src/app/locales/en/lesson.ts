@@ -46,8 +46,6 @@ export const messages = {
     `You made ${actions} changes. It can be done with ${least}: a whole command line counts as one.`,
   costLeast: (actions: number) =>
     `You made ${actions === 1 ? 'one change' : `${actions} changes`}, the fewest possible.`,
-  costUnknown: (least: number) =>
-    `This can be done with ${least === 1 ? 'one change' : `${least} changes`}: a whole command line counts as one.`,
   // Predictions and quizzes
   guess: 'First, make a guess',
   skip: 'Skip the question',

@@ -43,7 +43,6 @@ export const messages: LessonMessages = {
   fixed: '已修复',
   cost: (actions, least) => `你改动了 ${actions} 次，最少只需 ${least} 次（一整行命令算一次）。`,
   costLeast: (actions) => `你只改动了 ${actions} 次，这已经是最少的了。`,
-  costUnknown: (least) => `这一步最少只需改动 ${least} 次（一整行命令算一次）。`,
   guess: '先猜一猜',
   skip: '跳过这道题',
   watch: '看看接下来会发生什么……',
