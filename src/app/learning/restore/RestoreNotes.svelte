@@ -2,6 +2,8 @@
   /** Notes below a task: a deleted object that the step needs, and where a working cluster put files. */
   import { world } from '../../state/world.svelte.ts';
   import CodeText from '../diagnosis/CodeText.svelte';
+  import { help } from '../diagnosis/help.svelte.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
   import Note from '../lesson/Note.svelte';
   import { messages } from './messages.ts';
   import { missingObject } from './missing-object.svelte.ts';
@@ -16,6 +18,10 @@
   });
 
   const missing = $derived(missingObject.current);
+  /** A step may need an object without naming it, so a requested diagnosis mentions any deletion. */
+  const deleted = $derived(
+    world.lesson?.deleted?.findLast(({ step }) => step === world.lesson?.step),
+  );
 </script>
 
 {#if restore.copies.length > 0}
@@ -31,5 +37,9 @@
 {#if missing}
   <Note kind="advice">
     <p><CodeText text={messages.current.missing(missing.kind, missing.name)} /></p>
+  </Note>
+{:else if deleted && lesson.diagnoses.length > 0 && help.hasJustAsked}
+  <Note kind="advice">
+    <p><CodeText text={messages.current.deleted(deleted.kind, deleted.name)} /></p>
   </Note>
 {/if}
