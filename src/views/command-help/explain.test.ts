@@ -43,6 +43,10 @@ const run = (line: string) => shared.run(line);
 beforeAll(async () => {
   shared = consoleIn('three-nodes');
   shared.player.write('site/Dockerfile', 'FROM busybox\n');
+  shared.player.write(
+    'base/kustomization.yaml',
+    'configMapGenerator:\n- name: generated\n  literals: [a=b]\n',
+  );
   for (const line of [
     'kubectl create deployment web --image=nginx --dry-run=client -o yaml > web.yaml',
     'kubectl apply -f web.yaml; kubectl create service nodeport web --tcp=80 --node-port=30080',
@@ -61,6 +65,9 @@ describe('a line that can be corrected', () => {
   it.each(
     rows(`
     curl -s worker-1:80 → diagnosis → curl -s worker-1:30080
+    ssh worker-1 ss -tnp ｜ grep kubelet → characters → ssh worker-1 ss -tnp | grep kubelet
+    kubectl apply -f base → kustomizationAsManifest → kubectl apply -k base
+    kubectl apply -f base/kustomization.yaml → kustomizationAsManifest → kubectl apply -k base
     Kubectl get pods → wrongCase → kubectl get pods
     k Get pods → wrongCase → k get pods
     kubectl get pods -a → wrongCase → kubectl get pods -A
@@ -242,6 +249,8 @@ describe('a line that is explained without a guess', () => {
     sed 's/name: web/name:web/' web.yaml > bad.yaml; kubectl apply -f bad.yaml → yaml
     curl -s -m 2 localhost:9999 → diagnosis
     kubectl exec db -n shop -- curl -s web → diagnosis
+    curl https://worker-1:30080 → plainHttpPort
+    kubectl events --for solo → format
     kubectl logs $POD → emptyVariable
     kubectl taint node worker-1 a=b → format
     kubectl run pod e --image=nginx → typeAsName
@@ -426,6 +435,7 @@ it.each(
   kubectl label ns shop pod-security.kubernetes.io/enforce=restricted → kubectl apply -f e.yaml → podSecurity → kubectl label ns shop pod-security.kubernetes.io/enforce-
   echo '{"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"r"},"spec":{"limits":[{"type":"Container","max":{"cpu":"1"}}]}}' | kubectl create -n shop -f - → sed 's/resources: {}/resources: {limits: {cpu: 2}}/' e.yaml | kubectl apply -n shop -f - → outsideLimitRange → kubectl delete limitrange r -n shop
   docker rm -f proxy; mv .kube/config saved → kubectl get pods → noContext → cp saved .kube/config
+  mv .kube/config .kube/admin.conf → kubectl get pods → misnamedKubeconfig → cp ~/.kube/admin.conf ~/.kube/config
   sed -i s/6443/6444/ .kube/config → helm list → diagnosis → cp saved .kube/config
   ssh control-plane mv /etc/kubernetes/manifests/kube-apiserver.yaml /root; sleep 40 → kubectl apply -f web.yaml → diagnosis → ssh control-plane mv /root/kube-apiserver.yaml /etc/kubernetes/manifests
 `),

@@ -34,7 +34,9 @@ export async function explainLastCommand(
   showsCauses: boolean,
 ): Promise<CommandExplanation | undefined> {
   const last = await lastCommandOf(world, terminal);
-  if (last === undefined || notSimulated.test(last.output)) return undefined;
+  if (last === undefined) return undefined;
+  // A program may take a mistyped character for a feature that is not simulated.
+  if (notSimulated.test(last.output) && checkLine(last.line, last) === undefined) return undefined;
   const problems: CommandProblem[] = [];
   const explanation = { problems, isUnfinished: last.isUnfinished };
   const correctedCommands = new Set<number>();

@@ -65,8 +65,10 @@ export interface CommandProblems {
   runOnNode: Texts<'program' | 'example'>;
   noKubeconfig: Texts<'machine'> & { readonly hasAdminConfig: boolean };
   noContext: object;
+  misnamedKubeconfig: Texts<'path'>;
   rootKubeconfig: object;
   noQuorum: Lists<'machines'>;
+  plainHttpPort: object;
   needsRoot: object;
   localRedirect: Texts<'path'> & { readonly machine: string | undefined };
   rootRedirect: Texts<'path'>;
@@ -105,6 +107,7 @@ export interface CommandProblems {
   // Requests that kubectl or the API server refuses.
   missingDash: object;
   quotedCommand: Texts<'typed'>;
+  kustomizationAsManifest: Texts<'path'>;
   createPod: object;
   runReplicas: object;
   wrongKindForVerb: Texts<'verb' | 'kind'>;

@@ -43,6 +43,8 @@ export interface ShellFacts {
   /** The kubeconfig's contexts, with their namespaces. */
   readonly contexts: ReadonlyMap<string, string>;
   readonly currentContext: string;
+  /** The only kubeconfig in `~/.kube`, if the shell needs `~/.kube/config` and that is missing. */
+  readonly misnamedKubeconfig: string | undefined;
   /** The names that Docker or Podman knows, if that is the program. */
   readonly containers: readonly string[];
   readonly images: readonly string[];
@@ -132,6 +134,7 @@ function shellFacts(machine: Machine, around: Surroundings, typed: string): Shel
       name.replace(/\.service$/, ''),
     ),
     ...readContexts(around),
+    misnamedKubeconfig: findMisnamedKubeconfig(around),
     containers: engineNames('rm'),
     images: engineNames('rmi'),
   };
@@ -156,6 +159,15 @@ function readContexts({
     }
   }
   return { contexts, currentContext };
+}
+
+function findMisnamedKubeconfig({ files, home, variable }: Surroundings): string | undefined {
+  const names = files.list(`${home}/.kube`) ?? [];
+  if (variable('KUBECONFIG') || names.includes('config')) return undefined;
+  const name = only(
+    names.filter((each) => /^current-context: \w/m.test(files.read(`${home}/.kube/${each}`) ?? '')),
+  );
+  return name !== undefined && /^[\w.-]+$/.test(name) ? `~/.kube/${name}` : undefined;
 }
 
 /** Where a file often ends up when it is moved. The empty name is the root directory. */

@@ -94,10 +94,14 @@ const problems: {
     `kubectl found no kubeconfig on \`${machine}\`, so it tried localhost:8080. ${hasAdminConfig ? 'Copy `/etc/kubernetes/admin.conf` to `~/.kube/config`, and make your user its owner.' : '`kubeadm init` creates one on the control plane.'}`,
   noContext: () =>
     'No current context was found, so the command tried localhost:8080. Contexts come from the file that `$KUBECONFIG` names, or else from `~/.kube/config`.',
+  misnamedKubeconfig: ({ path }) =>
+    `The kubeconfig is in \`${path}\`, but kubectl and Helm read \`~/.kube/config\`, which does not exist. Copy the file to that name.`,
   rootKubeconfig: () =>
     "With `sudo`, the command looks for root's kubeconfig, not yours. Leave out `sudo`.",
   noQuorum: ({ machines }) =>
     `etcd cannot be reached on ${codes(machines)}. The API server works only while more than half of etcd's members do.`,
+  plainHttpPort: () =>
+    "The address starts with `https://`, but this port answered in plain HTTP. Use the server's HTTPS port, or `http://` if it has none.",
   needsRoot: () =>
     'Your user is not allowed to do this. Put `sudo` before the command to run it as root.',
   localRedirect: ({ path, machine }) =>
@@ -170,6 +174,8 @@ const problems: {
     "Put `--`, with a space on each side, between kubectl's arguments and the command for the container.",
   quotedCommand: ({ typed }) =>
     `The quotes make \`${typed}\` the name of one program. Leave them out, or pass the text to \`sh -c\`.`,
+  kustomizationAsManifest: ({ path }) =>
+    `\`${path}\` is a file for Kustomize, not a manifest. Use \`-k\` with its directory instead of \`-f\`.`,
   createPod: () => 'There is no `kubectl create pod`. `kubectl run` creates a Pod.',
   runReplicas: () =>
     '`kubectl run` creates one Pod, and has no `--replicas`. For several, use `kubectl create deployment`.',

@@ -87,10 +87,14 @@ const problems: typeof english.problems = {
     `kubectl 在 \`${machine}\` 上没有找到 kubeconfig，所以去连接 localhost:8080。${hasAdminConfig ? '请把 `/etc/kubernetes/admin.conf` 复制为 `~/.kube/config`，并把属主改为当前用户。' : '`kubeadm init` 会在控制平面上生成 kubeconfig。'}`,
   noContext: () =>
     '没有找到当前上下文，所以命令尝试连接 localhost:8080。上下文来自 `$KUBECONFIG` 指定的文件，未指定时来自 `~/.kube/config`。',
+  misnamedKubeconfig: ({ path }) =>
+    `kubeconfig 现在位于 \`${path}\`，而 kubectl 和 Helm 读取的 \`~/.kube/config\` 并不存在。请把文件复制为这个名称。`,
   rootKubeconfig: () =>
     '加了 `sudo` 后，命令找的是 root 的 kubeconfig，而不是你的。请去掉 `sudo`。',
   noQuorum: ({ machines }) =>
     `${codes(machines)} 上的 etcd 无法访问。etcd 要有超过半数的成员正常，API 服务器才能工作。`,
+  plainHttpPort: () =>
+    '地址以 `https://` 开头，但这个端口提供的是明文 HTTP。请改用服务器的 HTTPS 端口；如果没有，就用 `http://`。',
   needsRoot: () => '当前用户没有权限。在命令前加上 `sudo`，以 root 身份执行。',
   localRedirect: ({ path, machine }) =>
     `重定向 \`>\` 由当前的 shell 处理，所以 \`${path}\` 指的是本机的文件，而不是${machine ? ` \`${machine}\` 上` : '容器里'}的。请把命令连同 \`>\` 一起放进引号${machine ? '' : '，交给 `sh -c` 执行'}。`,
@@ -158,6 +162,8 @@ const problems: typeof english.problems = {
   missingDash: () => 'kubectl 的参数和要在容器里执行的命令之间要用 `--` 隔开，两边都留空格。',
   quotedCommand: ({ typed }) =>
     `加了引号后，\`${typed}\` 整体被当成了程序名。请去掉引号，或者交给 \`sh -c\` 执行。`,
+  kustomizationAsManifest: ({ path }) =>
+    `\`${path}\` 是 Kustomize 的配置文件，不是清单。请把 \`-f\` 换成 \`-k\`，后面写它所在的目录。`,
   createPod: () => '没有 `kubectl create pod` 这条命令。创建 Pod 要用 `kubectl run`。',
   runReplicas: () =>
     '`kubectl run` 只创建一个 Pod，没有 `--replicas` 参数。需要多个副本时请用 `kubectl create deployment`。',

@@ -55,6 +55,13 @@ export async function checkConnection(invocation: Invocation): Promise<CommandFi
 }
 
 function checkMissingContext({ shell, prefixes, line }: Invocation): CommandFinding | undefined {
+  const path = shell.misnamedKubeconfig;
+  if (path !== undefined)
+    return {
+      problem: { is: 'misnamedKubeconfig', path },
+      next: `cp ${path} ~/.kube/config`,
+      revealsState: true,
+    };
   if (shell.currentContext === '')
     return {
       problem: { is: 'noContext' },

@@ -20,6 +20,7 @@ const formats: readonly (readonly [verb: RegExp, error: RegExp, form: string])[]
   [/ingress/, /should be in format host/, '--rule="HOST/PATH=SERVICE:PORT"'],
   [/create cronjob/, /expected exactly 5 fields/, '--schedule="MINUTE HOUR DAY MONTH WEEKDAY"'],
   [/taint/, /invalid taint spec|at least one taint update/, 'KEY=VALUE:EFFECT'],
+  [/events/, /--for must be in resource/, '--for TYPE/NAME'],
   [/explain/, /accept only this format/, 'TYPE.FIELD.FIELD'],
   [/get|delete|describe/, /name cannot be provided when a selector/, 'TYPE -l KEY=VALUE,KEY=VALUE'],
 ];

@@ -77,6 +77,7 @@ export async function checkMachine(invocation: Invocation): Promise<CommandFindi
   if (
     program !== 'kubectl' ||
     shell.isContainer ||
+    shell.misnamedKubeconfig !== undefined ||
     shell.contexts.size > 0 ||
     !errorOf(invocation, /localhost:8080/)
   )

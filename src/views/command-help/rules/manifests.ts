@@ -1,5 +1,7 @@
 /** Errors in the objects that kubectl sends. */
 import { findYamlProblems } from '../../yaml/find-problems.ts';
+import { flagOf } from '../arguments.ts';
+import { replaceSpan } from '../command-line.ts';
 import { type CommandFinding, type Invocation, readPath } from '../invocation.ts';
 import type { Scope } from '../kubectl-scope.ts';
 import { only } from '../near-miss.ts';
@@ -8,6 +10,7 @@ import { explainRefusal } from './refusals.ts';
 /** The errors of a manifest that cannot be read, or does not fit its schema. */
 const malformed =
   /error (parsing|validating|converting)|unable to decode|cannot unmarshal|unknown field|cannot be handled as|no matches for kind|Required value|may not be empty|Object 'Kind' is missing|unrecognized type|invalid object/;
+const kustomizationName = /(^|\/)kustomization\.ya?ml$/;
 
 export async function checkManifests(
   invocation: Invocation,
@@ -21,6 +24,9 @@ export async function checkManifests(
   );
   // For a directory, the error names the file.
   const named = given.length > 0 ? (last.output.match(/[\w./-]+\.ya?ml\b/g) ?? []) : [];
+  const kustomization = named.find((path) => kustomizationName.test(path));
+  if (kustomization !== undefined && malformed.test(last.output))
+    return explainKustomization(invocation, kustomization);
   const paths = [...new Set([...named.slice(0, 1), ...given])];
   const files = await Promise.all(paths.map((path) => readPath(invocation, path)));
   // The error is about an earlier version of the file.
@@ -42,6 +48,25 @@ export async function checkManifests(
   const namespace =
     only([...new Set(texts.match(/(?<=^ {2}namespace: )[\w-]+/gm))]) ?? scope.namespace;
   return explainRefusal(invocation, { ...scope, namespace });
+}
+
+/** Explains a kustomization that was read with `-f`. Only `apply` and `diff` are safe to repeat. */
+function explainKustomization(invocation: Invocation, path: string): CommandFinding {
+  const { flags, verb, line } = invocation;
+  const { word, value } = only(flags.filter(({ name }) => name === 'filename')) ?? {};
+  const directory = value?.text.replace(kustomizationName, '') || '.';
+  const canRepeat =
+    /^(apply|diff)$/.test(verb) &&
+    !flagOf(invocation, 'recursive') &&
+    /^[\w./~-]+$/.test(directory);
+  return {
+    problem: { is: 'kustomizationAsManifest', path },
+    corrected:
+      canRepeat && word && value
+        ? replaceSpan(line, { from: word.from, to: Math.max(word.to, value.to) }, `-k ${directory}`)
+        : undefined,
+    isFinal: true,
+  };
 }
 
 /** Returns the here-document, unless the shell has changed it. */

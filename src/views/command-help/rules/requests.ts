@@ -29,6 +29,8 @@ export async function checkRequest(invocation: Invocation): Promise<CommandFindi
     / (--resolve|--connect-to|--proxy|-x)\b/.test(line)
   )
     return undefined;
+  if (/^curl: \(35\).*wrong version number/m.test(last.output))
+    return { problem: { is: 'plainHttpPort' } };
   const isUnanswered =
     noConnection.test(last.output) || networkStatuses[program].includes(last.status);
   if (!isUnanswered && !errorStatus.test(last.output)) return undefined;
