@@ -103,6 +103,7 @@ describe('a lesson without texts for its goals', () => {
     [{ answer: { type: 'text', cel: 'answer == "42"' } }, ''],
     [{ error: web }, 'Deployment web still exists.'],
     [{ cel: 'false' }, ''],
+    [{ cel: 'deploy["web"].status.conditions.all(c, c.status == "Unknown")' }, ''],
     [
       { cel: 'can("system:serviceaccount:shop:dev", "get", "pods", "shop")' },
       'ServiceAccount dev exists, but in the namespace default, not in shop.',
@@ -172,7 +173,32 @@ describe('a lesson without texts for its goals', () => {
       'The label a.io/b is on the Service kubernetes, but not on the Namespace default.',
     ],
     [{ cel: 'machines["laptop"].kubeadm.outcome == "done"' }, ''],
+    [{ cel: '"swarm-agent" in machines["laptop"].daemons' }, ''],
+    [
+      { cel: 'envOf(deploy["web"])["mode"].matches("^(b|c)$")' },
+      'Deployment web, env.mode: found a, which does not meet the goal.',
+    ],
+    [
+      { cel: 'deploy["web"].spec.replicas == 4 || deploy["web"].spec.replicas == 6' },
+      'Deployment web, replicas: found 1, which does not meet the goal.',
+    ],
+    [
+      {
+        cel: 'podsOf(deploy["web"]).filter(p, files["answer.txt"].contains(p.metadata.name)).size() >= 1',
+      },
+      wrongAnswer,
+    ],
+    [
+      { cel: '"/etc/systemd/system/a.wants/b" in machines["laptop"].files' },
+      expect.stringContaining('There is no file'),
+    ],
+    [
+      { cel: 'pods[0].status.containerStatuses.exists(c, c.name == "ngnix" && c.ready)' },
+      expect.stringContaining('not ready'),
+    ],
     ...[
+      ['kubernetes', 'You named the Service kubernetes. That is not the answer.'],
+      ['system:basic-user', 'system:basic-user is not the answer.'],
       ['v1', 'v1 is only a part of the answer.'],
       ['app', 'app is not the answer.'],
       ['Apps/V1', 'Check the upper and lower case of Apps/V1.'],
@@ -239,6 +265,20 @@ describe('a lesson without texts for its goals', () => {
     expect(explain('guided', 'Use port 8443.')[port].found).toContain('wanted 8443');
     expect(explain('guided')[0].found).toContain('wanted 3');
   });
+
+  const indexOf = (part) => goals.findIndex(({ cel }) => cel?.includes(part));
+
+  it('names the alternative that the task asks for', () => {
+    expect(explain('all', 'Run 4 replicas.')[indexOf('== 4 ||')].found).toContain('wanted 4');
+  });
+
+  it.each(['.wants/', '"ngnix" && c.ready'])(
+    "prefers the author's text to the check %s",
+    (part) => {
+      const i = indexOf(part);
+      expect(explain('all', '', { [i]: ['Try it.'] })[i]).toEqual({ found: '', advice: 'Try it.' });
+    },
+  );
 
   it('leaves out the status while a prediction is open', () => {
     expect(explain('slips', 'Create web.')[1].found).toContain('0 ready');

@@ -74,7 +74,14 @@ export function withoutSpoilers(
     finding.subject.file &&
     !finding.subject.kind &&
     !isWantStated(finding, stated);
-  return { ...finding, nearest, ...(mayBeAnswer && { isConfidential: true }) };
+  const isAskedFor =
+    finding.is === 'value' && finding.isAlternative && isWantStated(finding, stated);
+  return {
+    ...finding,
+    nearest,
+    ...(mayBeAnswer && { isConfidential: true }),
+    ...(isAskedFor && { isAlternative: false }),
+  };
 }
 
 /** Whether a finding gives a number that the learner has to work out, and has not tried to set. */

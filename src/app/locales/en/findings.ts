@@ -167,7 +167,7 @@ export const findings = {
   otherSender: (address: string, sender: string) =>
     `The last request${address && ` to ${address}`} came from ${sender}. The goal needs another client.`,
   otherAddress: (address: string) =>
-    `The last request went to ${address}. This goal is about another address.`,
+    `The last request went to ${address}. This goal is about another address or path.`,
   lastResponse: (address: string, status: number, text: string) =>
     `The last request to ${address} got HTTP ${status}${text && `: ${text}`}.`,
   lastPage: (title: string) => `The browser last loaded the page ${title}.`,

@@ -129,7 +129,7 @@ export const findings: FindingMessages = {
   noResponse: (address) => `最近一次${address && `发往 ${address} 的`}请求没有收到响应。`,
   otherSender: (address, sender) =>
     `最近一次${address && `发往 ${address} 的`}请求来自 ${sender}，目标要求的是另一个客户端。`,
-  otherAddress: (address) => `最近一次请求发往 ${address}，而这个目标检查的是另一个地址。`,
+  otherAddress: (address) => `最近一次请求发往 ${address}，而这个目标检查的是另一个地址或路径。`,
   lastResponse: (address, status, text) =>
     `最近一次发往 ${address} 的请求返回 HTTP ${status}${text && `：${text}`}。`,
   lastPage: (title) => `浏览器最近加载的页面是 ${title}。`,

@@ -124,6 +124,7 @@ function findInEither(alternatives: readonly ASTNode[], frame: Frame): Finding |
     .sort((a, b) => closeness(b, frame) - closeness(a, frame));
   for (const candidate of candidates) {
     const found = find(candidate, frame, true);
+    if (found?.is === 'value' && candidates.length > 1) return { ...found, isAlternative: true };
     if (found) return found;
   }
   return undefined;
@@ -247,6 +248,9 @@ function withUncounted(
   if (Number(count.actual) > Number(count.want)) return count;
   if (count.subject.kind === 'dockerContainers') return count;
   const others = frame.enter(loop).filter((item) => !item.holds(loop.body));
+  // The objects are there, and only a file does not name them.
+  const unnamed = others.find((item) => objectIn(item.item) && failsOnlyOnFile(loop, item));
+  if (unnamed) return find(loop.body, unnamed, true);
   const nearest = others.length > 0 ? findNearest(loop, frame, others) : undefined;
   const isHelpful =
     nearest?.is === 'absent' ? count.actual === '0' && nearest.subject.name : nearest;

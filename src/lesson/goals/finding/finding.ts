@@ -39,6 +39,8 @@ export interface ValueFinding {
   readonly actual: string;
   /** Whether the value is one text, in which `contains` looks for a part and not for an item. */
   readonly isText?: true;
+  /** Whether the wanted value is only one of several ways to meet the goal. */
+  readonly isAlternative?: boolean;
   /** Whether the values come from a Secret, or may be an answer in a file. */
   readonly isConfidential?: boolean | undefined;
   /** The missing label, if it was put on another object in this step. */

@@ -16,6 +16,9 @@ const maxLength = 200;
 const maxVariants = 30;
 /** Matches a text that is likely to be in the cluster by chance. */
 const commonText = /^(.{0,2}|\d+|yes|true|false|none)$/i;
+/** The kinds that a beginner knows. Internal objects often have the same names as these. */
+const familiarKinds =
+  /^(Pod|Node|Namespace|Service|Ingress|Deployment|(Replica|Stateful|Daemon)Set|(Cron)?Job|ConfigMap|Secret|PersistentVolume(Claim)?|StorageClass|NetworkPolicy|Role(Binding)?)$/;
 
 /** Returns how a text differs from an accepted answer, or else what it is in the cluster. */
 export function examineAnswer(
@@ -51,7 +54,10 @@ export function examineAnswer(
     text !== '' && value((name) => (name === 'answer' ? text : frame.lookUp(name))) === true;
   const slip = slips.find(([, texts]) => texts.slice(0, maxVariants).some(isAccepted));
   if (slip) return { is: 'answer', actual, meaning: slip[0] };
-  const found = meanings.find((each) => each.actual === actual);
+  const found = meanings.find(
+    (each) =>
+      each.actual === actual && (!each.subject?.kind || familiarKinds.test(each.subject.kind)),
+  );
   return found && !commonText.test(actual) ? { is: 'answer', ...found } : undefined;
 }
 
