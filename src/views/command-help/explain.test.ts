@@ -251,6 +251,7 @@ describe('a line that is explained without a guess', () => {
     kubectl exec db -n shop -- curl -s web → diagnosis
     curl https://worker-1:30080 → plainHttpPort
     kubectl events --for solo → format
+    kubectl patch deploy web -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"a","tolerationSeconds":5}]}}}}' → invalidField
     kubectl logs $POD → emptyVariable
     kubectl taint node worker-1 a=b → format
     kubectl run pod e --image=nginx → typeAsName

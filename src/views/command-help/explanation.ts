@@ -133,6 +133,7 @@ export interface CommandProblems {
   invalidName: Texts<'name'>;
   invalidLabel: object;
   outOfRange: Texts<'field' | 'value' | 'min' | 'max'>;
+  invalidField: Texts<'kind' | 'name' | 'field'>;
   requiredField: Texts<'field'>;
   unknownField: Texts<'field'>;
   undefinedVolume: Texts<'name'>;

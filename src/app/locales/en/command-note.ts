@@ -212,6 +212,8 @@ const problems: {
     "A label's value may have only letters, digits, `-`, `_` and `.`. It must start and end with a letter or digit.",
   outOfRange: ({ field, value, min, max }) =>
     `\`${field}\` is ${value}, but must be between ${min} and ${max}.`,
+  invalidField: ({ kind, name, field }) =>
+    `The API server rejected ${kind} \`${name}\`, so this change was not saved. The error names the field \`${field}\`, followed by the reason.`,
   requiredField: ({ field }) => `The required field \`${field}\` is missing or empty.`,
   unknownField: ({ field }) =>
     `There is no field \`${field}\`. Check its spelling and its indentation.`,

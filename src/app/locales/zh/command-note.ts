@@ -196,6 +196,8 @@ const problems: typeof english.problems = {
     '标签的值只能包含英文字母、数字、`-`、`_` 和 `.`，并且必须以字母或数字开头和结尾。',
   outOfRange: ({ field, value, min, max }) =>
     `\`${field}\` 必须在 ${min} 到 ${max} 之间，现在是 ${value}。`,
+  invalidField: ({ kind, name, field }) =>
+    `API 服务器拒绝了 ${kind} \`${name}\`，这次改动没有保存。报错指向字段 \`${field}\`，原因写在字段名后面。`,
   requiredField: ({ field }) => `必填字段 \`${field}\` 没有写，或者是空的。`,
   unknownField: ({ field }) => `没有 \`${field}\` 这个字段。请检查拼写和缩进。`,
   undefinedVolume: ({ name }) =>

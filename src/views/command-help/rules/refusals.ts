@@ -25,7 +25,10 @@ export function explainRefusal(invocation: Invocation, scope: Scope): CommandFin
   const finding =
     checkExisting(invocation, scope) ?? checkName(invocation) ?? checkAdmission(invocation, scope);
   if (finding !== undefined) return finding;
-  const problem = checkKind(invocation, scope) ?? checkFields(invocation, scope);
+  const problem =
+    checkKind(invocation, scope) ??
+    checkFields(invocation, scope) ??
+    checkInvalidField(invocation, scope);
   return problem && { problem };
 }
 
@@ -153,4 +156,14 @@ function checkFields(
       / \[?([\w.[\]]+): (?:Invalid value|Forbidden): .*(?:is immutable|may not change once set|cannot change roleRef|updates to statefulset spec)/,
     ) ?? [];
   return field === undefined ? undefined : { is: 'immutableField', kind, field };
+}
+
+/** Names the object and the first field of a validation error that has no advice of its own. */
+function checkInvalidField(invocation: Invocation, { types }: Scope): CommandProblem | undefined {
+  // These errors are no longer true once the object is deleted.
+  if (errorOf(invocation, /immutable|updates|not change/)) return undefined;
+  const [resource = '', name = '', field] =
+    errorOf(invocation, /([\w.]+) "([^"]+)" is invalid:[\s*[]+(\w[\w.[\]/-]*): [A-Z]/) ?? [];
+  const kind = typeNamed(types, resource)?.kind;
+  return kind && field ? { is: 'invalidField', kind, name, field } : undefined;
 }
