@@ -13,7 +13,7 @@ import { objectPath, resources } from '../client/resources.ts';
 import type { ApiResponse } from '../client/wire.ts';
 import { waitFor } from './task.ts';
 
-const ttlMs = 60_000;
+export const objectCacheTtlMs = 60_000;
 
 type Readable = ConfigMap | RuntimeClass | Secret;
 
@@ -70,7 +70,7 @@ export class ObjectReader {
     const path = objectPath(resources[kind], namespace === '' ? name : `${namespace}/${name}`);
     const cached = this.cache.get(path);
     const { now } = client.process.site;
-    if (cached !== undefined && now - cached.at < ttlMs) return cached.object;
+    if (cached !== undefined && now - cached.at < objectCacheTtlMs) return cached.object;
     const response = yield* waitFor<ApiResponse>((done) =>
       client.request({ method: 'GET', path }, done),
     );

@@ -77,8 +77,10 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The \`${probe}\` of the container \`${container}\` last got HTTP ${status} for \`${path}\`. ${effectOf(probe)}`,
   probeTooEarly: ({ probe, container, port }) =>
     `The \`${probe}\` restarts the container \`${container}\` before it listens on port ${port}. If the program starts slowly, give it more time with ${probe === 'startupProbe' ? 'a higher `failureThreshold`' : 'a `startupProbe`'}.`,
-  probeFails: ({ probe, container, message }) =>
-    `The last \`${probe}\` of the container \`${container}\` failed${message && `: \`${message}\``}. ${effectOf(probe)}`,
+  probeFails: ({ probe, container, message, isOutput }) =>
+    isOutput
+      ? `The \`${probe}\` command of the container \`${container}\` failed: its exit code was not 0.${message && ` Its output was \`${message}\`.`} ${effectOf(probe)}`
+      : `The last \`${probe}\` of the container \`${container}\` failed${message && `: \`${message}\``}. ${effectOf(probe)}`,
   schedulerNameUnserved: ({ name }, at) =>
     `${the(at)} has \`schedulerName: ${name}\`, and no scheduler with that name has handled it. The default scheduler ignores it.`,
   schedulingGated: ({ gates }, at) =>

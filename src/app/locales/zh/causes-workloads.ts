@@ -77,8 +77,10 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `容器 \`${container}\` 的 \`${probe}\` 上次请求 \`${path}\` 时得到 HTTP ${status}。${effectOf(probe)}`,
   probeTooEarly: ({ container, port, probe }) =>
     `容器 \`${container}\` 还没开始监听 ${port} 端口，就因 \`${probe}\` 失败而被重启。如果程序启动较慢，请${probe === 'startupProbe' ? '调大 `failureThreshold`' : '添加 `startupProbe`'}，多给它一些时间。`,
-  probeFails: ({ container, probe, message }) =>
-    `容器 \`${container}\` 的 \`${probe}\` 上次探测失败${message && `：\`${message}\``}。${effectOf(probe)}`,
+  probeFails: ({ container, probe, message, isOutput }) =>
+    isOutput
+      ? `容器 \`${container}\` 的 \`${probe}\` 命令执行失败，退出码不是 0。${message && `命令的输出是 \`${message}\`。`}${effectOf(probe)}`
+      : `容器 \`${container}\` 的 \`${probe}\` 上次探测失败${message && `：\`${message}\``}。${effectOf(probe)}`,
   schedulerNameUnserved: ({ name }, at) =>
     `${the(at)} 设置了 \`schedulerName: ${name}\`，但还没有同名的调度器处理它。默认调度器会忽略这个 Pod。`,
   schedulingGated: ({ gates }, at) =>

@@ -1,6 +1,7 @@
 /** Reads the state of a machine's services and static Pods, in the machine's thread. */
 import type { Machine } from '../../../host/index.ts';
 import { swapsInFstab, swapsOf } from '../../../host/kernel-facts/index.ts';
+import { stackOf } from '../../../host/net/index.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
 import { type Service, systemdOf } from '../../../host/systemd.ts';
 import { errorLine, haveFilesChanged } from '../error-line.ts';
@@ -23,6 +24,8 @@ export interface MachineHealth {
   readonly hasSwap: boolean;
   readonly hasSwapAtBoot: boolean;
   readonly hasPodNetwork: boolean;
+  /** Whether an iptables rule drops or rejects some of the machine's own traffic. */
+  readonly blocksTraffic: boolean;
   readonly ignoredFlags: ClusterCauses['kubeletFlagsIgnored'] | undefined;
   /** In ms since 1970. Absent if the kubelet does not run. */
   readonly kubeletStartedAt: number | undefined;
@@ -53,6 +56,7 @@ export function readHealth(machine: Machine): MachineHealth {
     hasSwap: swapsOf(files).length > 0,
     hasSwapAtBoot: swapsInFstab(files).length > 0,
     hasPodNetwork: isOn && runtimeOf(machine)?.networks.problem === undefined,
+    blocksTraffic: isOn && blocksTraffic(machine),
     ignoredFlags: readIgnoredFlags(machine),
     kubeletStartedAt: kubelet?.state === 'active' ? kubelet.changedAt : undefined,
     podUids: new Set(
@@ -60,6 +64,13 @@ export function readHealth(machine: Machine): MachineHealth {
     ),
     manifests: isOn && description.role === 'control-plane' ? readManifests(machine) : undefined,
   };
+}
+
+function blocksTraffic(machine: Machine): boolean {
+  const chains = stackOf({ machine }).filter.tables.table('filter');
+  return ['INPUT', 'OUTPUT']
+    .flatMap((name) => chains.get(name)?.rules ?? [])
+    .some(({ target }) => ['DROP', 'REJECT'].includes(target.type));
 }
 
 /** Finds a line of the kubelet's environment file whose flags are in no variable that its unit uses. */

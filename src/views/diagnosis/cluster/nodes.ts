@@ -1,7 +1,7 @@
 /** The rules for a Node, and for the Pods on a node that does not work. */
 import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import type { Node, Pod } from '../../../api/types.gen.ts';
-import { machineOfNode } from '../../observer/machine-view.ts';
+import { machineOfNode, notReadyOf } from '../../observer/machine-view.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { describeCommand, type Examination, type Findings, linkTo } from '../examination.ts';
 import { examineMachines } from './machines.ts';
@@ -26,7 +26,26 @@ export async function examineNode(node: Node, examination: Examination): Promise
   const { name, uid } = node.metadata;
   const machine = hollow?.has(name) ? name : machineOfNode(node, machines)?.description.name;
   const problem = await problemOf(machine ?? '', examination);
-  return problem?.chain[0]?.uid === uid ? [{ ...problem, chain: [] }] : [];
+  if (problem === undefined) return checkSilence(node, machine ?? '', examination);
+  return problem.chain[0]?.uid === uid ? [{ ...problem, chain: [] }] : [];
+}
+
+/** Reports a silent node whose traffic may be blocked. Any other may be about to report again. */
+async function checkSilence(
+  node: Node,
+  machine: string,
+  examination: Examination,
+): Promise<Findings> {
+  const reason = notReadyOf(node);
+  if (reason?.cause !== 'silent') return [];
+  const mayBeBlocked = [...(await examination.once(examineMachines)).values()].some(
+    ({ facts: { description }, health }) =>
+      health.blocksTraffic &&
+      (description.name === machine || description.role === 'control-plane'),
+  );
+  return mayBeBlocked
+    ? [{ cause: { is: 'unknown', message: reason.message }, command: describeCommand(node) }]
+    : [];
 }
 
 /** Reports a node's problem for the Pods that it affects. Containers outlive the kubelet and containerd. */

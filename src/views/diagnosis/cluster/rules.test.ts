@@ -41,6 +41,13 @@ describe('nodes', () => {
     ['machinePoweredOff', {}, 'power-off worker-1', /100% packet loss/, 'power-on worker-1'],
     ['machineCableCut', {}, 'cut-cable worker-1', /100% packet loss/, 'mend-cable worker-1'],
     [
+      'unknown',
+      {},
+      on('iptables -A OUTPUT -p tcp --dport 6443 -j DROP; sleep 40'),
+      /stopped posting/,
+      on('iptables -D OUTPUT -p tcp --dport 6443 -j DROP'),
+    ],
+    [
       'unitStopped',
       { unit: 'kubelet', isEnabled: false },
       on('systemctl disable --now kubelet; sleep 40'),

@@ -40,7 +40,7 @@ export interface WorkloadCauses {
   probePortClosed: OfContainer<'probe' | 'wanted' | 'found'>;
   probeGetsError: Texts<'container' | 'probe' | 'path' | 'status'>;
   probeTooEarly: Texts<'container' | 'probe' | 'port'>;
-  probeFails: Texts<'container' | 'probe' | 'message'>;
+  probeFails: Texts<'container' | 'probe' | 'message'> & { readonly isOutput: boolean };
 
   schedulerNameUnserved: Texts<'name'>;
   schedulingGated: Texts<'gates'>;

@@ -2,6 +2,7 @@
 import { restartPolicyOf } from '../../../api/kinds/pod/queries.ts';
 import type { ContainerStateTerminated } from '../../../api/types.gen.ts';
 import { normalizeReference } from '../../../host/runtime/reference.ts';
+import { objectCacheTtlMs } from '../../../k8s/kubelet/object-reader.ts';
 import type { Finding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';
 import { allServices, nameOf } from '../objects.ts';
@@ -69,13 +70,22 @@ function lastExit(
 /** Whether the next run gets other settings, or finds a Service that this run complained about. */
 function mayRecover(
   { pod, spec }: PodContainer,
-  { finishedAt }: ContainerStateTerminated,
+  exit: ContainerStateTerminated,
   line: string,
   examination: Examination,
 ): boolean {
   if (restartPolicyOf(spec, pod.spec) === 'Never') return false;
+  const { finishedAt } = exit;
+  const settings = settingsOf(pod, examination).map(({ object }) => object);
+  // A restart may get old settings from the kubelet's cache. A new Pod reads them at once.
+  const cachedAt = Math.max(
+    Date.parse(finishedAt ?? '') - durationOf(exit) - objectCacheTtlMs,
+    Date.parse(pod.status?.startTime ?? '') + 2_000,
+  );
+  if (settings.some((object) => isChangedSince(object, new Date(cachedAt).toJSON(), examination)))
+    return true;
   return [
-    ...settingsOf(pod, examination).map(({ object }) => object),
+    ...settings,
     ...examination.once(allServices).filter((service) => line.includes(nameOf(service))),
   ].some((object) => isChangedSince(object, finishedAt, examination));
 }

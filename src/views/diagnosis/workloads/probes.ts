@@ -108,7 +108,9 @@ async function checkProbe(
   // The cause is outside this Pod. A server that refuses connections has its own diagnosis.
   if (/\b(curl|wget|nc|nslookup|kubectl) /.test(command) && !/localhost|127\.0/.test(command))
     return output.includes('refused') ? [] : unknownCause(pod, message);
-  return described(pod, { is: 'probeFails', ...values, message });
+  const isOutput =
+    exec !== undefined && !/probe errored|command .*timed out/.test(event.message ?? '');
+  return described(pod, { is: 'probeFails', ...values, message, isOutput });
 }
 
 function isStillFailing(

@@ -134,6 +134,12 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
       web(),
     ],
     [
+      { is: 'probeFails', message: 'fine', isOutput: true },
+      web('readinessProbe: {exec: {command: [sh, -c, "echo fine; false"]}}'),
+      'probe failed',
+      web(),
+    ],
+    [
       { is: 'probeTooEarly' },
       web('command: [sleep, "999"], livenessProbe: {httpGet: {port: 80}, initialDelaySeconds: 35}'),
       'Liveness',
@@ -346,6 +352,17 @@ test('a failed one-off command may be intended, unlike one that cannot start', a
     { cause: { is: 'executableNotFound' }, mayBeIntended: false },
     { cause: { is: 'programFails' }, mayBeIntended: true },
   ]);
+});
+
+test('a crash with cached settings is outdated, unlike one with the new settings', async () => {
+  const { player, world } = observedPlayer('nodes-1');
+  const plant = web('envFrom: [{configMapRef: {name: c}}], command: [sh, -c, "exit $A"]');
+  const line = `k create cm c --from-literal=A=3; ${plant}; sleep 20; k patch cm c -p '{"data":{"A":"4"}}'`;
+  player.command('console', line.replaceAll(/\bk /g, 'kubectl '));
+  player.advance(40_000);
+  expect(await diagnose(world)).toEqual([]);
+  player.advance(150_000);
+  expect(await diagnose(world)).toMatchObject([{ cause: { is: 'programFails', code: '4' } }]);
 });
 
 test('is silent while healthy workloads and add-ons start', async () => {
