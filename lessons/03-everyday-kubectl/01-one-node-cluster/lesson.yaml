@@ -22,6 +22,7 @@ setup:
   until: 'files[".kube/config"].contains("current-context: minikube")'
 steps:
   - id: choose-a-context
+    diagnosis: on-request
     goals:
       - {id: context-chosen, cel: 'files[".kube/config"].contains("current-context: practice")'}
     hints:
@@ -29,6 +30,7 @@ steps:
       - {id: minikube-is-missing, when: 'typed.exists(t, t.startsWith("minikube"))'}
     wait: 5s
   - id: run-three-replicas
+    diagnosis: on-request
     predict:
       id: how-many-run
       done: '"web" in deploy'
@@ -45,6 +47,7 @@ steps:
       - {id: create-it}
     wait: 20s
   - id: remove-the-taint
+    diagnosis: on-request
     goals:
       - {id: all-run, cel: 'deploy["web"].status.readyReplicas == 3'}
     hints:

@@ -30,6 +30,7 @@ steps:
       - {id: build-and-push}
     wait: 5s
   - id: add-a-service
+    diagnosis: on-request
     deny: [standin]
     open: shop/k8s/api-service.yaml
     goals:
@@ -44,6 +45,7 @@ steps:
         when: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "web" && c.state.waiting.reason.contains("Image")))'
     wait: 25s
   - id: use-a-stand-in
+    diagnosis: on-request
     open: shop/api/main.go
     predict:
       id: without-a-database

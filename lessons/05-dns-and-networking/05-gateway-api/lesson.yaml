@@ -49,6 +49,7 @@ steps:
       - {cue: proxy-starts, when: '"web-nginx" in deploy', view: all, speed: 3}
     wait: 3s
   - id: another-namespace
+    diagnosis: on-request
     setup:
       files: [blog.yaml]
       run:

@@ -15,6 +15,7 @@ names:
   node: 'nodes'
 steps:
   - id: let-me-in
+    diagnosis: on-request
     goals:
       - {id: kubectl-works, history: {used: [kubectl get nodes]}}
     hints:
@@ -22,6 +23,7 @@ steps:
       - {id: not-with-sudo, when: 'typed.exists(t, t.startsWith("sudo kubectl"))'}
     wait: 5s
   - id: who-waits
+    diagnosis: on-request
     reveal: [coredns]
     goals:
       - id: count-them
@@ -30,6 +32,7 @@ steps:
       - {id: the-column}
     wait: 5s
   - id: a-network
+    diagnosis: on-request
     reveal: [coredns, kube-flannel]
     predict:
       id: who-starts
@@ -49,6 +52,7 @@ steps:
       - {id: nothing-is-stuck, when: 'typed.exists(t, t.matches("restart|reboot|delete po")) && !("kube-flannel" in ns)'}
     wait: 40s
   - id: staff-only
+    diagnosis: on-request
     goals:
       - {id: web-runs, assert: {kind: Pod, metadata: {name: web}, status: {phase: Running}}}
     hints:
