@@ -48,9 +48,7 @@ export class ObjectViews {
   }
 
   /** Returns the next changed objects. `reset` marks all as changed first. */
-  update(
-    reset: boolean,
-  ): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed'> {
+  update(reset: boolean): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed'> {
     if (reset) {
       // Use creation order, whichever objects changed since the last update.
       this.changed.clear();

@@ -65,10 +65,9 @@
 <style>
   .console-pane {
     display: grid;
-    grid-template: '. tools' auto 'text tools' minmax(0, 1fr) 'note note' fit-content(45%) / minmax(
-        0,
-        1fr
-      ) 34px;
+    grid-template:
+      '. tools' auto 'text tools' minmax(0, 1fr) 'note note' fit-content(45%) / minmax(0, 1fr)
+      34px;
     height: 100%;
     background: var(--screen);
   }
