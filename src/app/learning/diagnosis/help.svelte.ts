@@ -94,3 +94,4 @@ class Help {
 }
 
 export const help = new Help();
+rootCauses.poll(() => help.level === 'automatic' || lesson.diagnoses.length > 0);

@@ -1,8 +1,6 @@
-/** The diagnosis of the moment that is shown. The director is asked only while something reads it. */
-import { createSubscriber } from 'svelte/reactivity';
+/** The diagnosis of the moment that is shown. */
 import type { RootCause } from '../../../worker/protocol.ts';
 import { world } from '../../state/world.svelte.ts';
-import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
 import { newestFirst } from './newest-first.ts';
 
 /** Real ms between two polls. A poll visits every object, so each Pod adds a millisecond. */
@@ -10,27 +8,27 @@ const POLL_MS = 400;
 
 class RootCauses {
   #found = $state.raw<{ readonly resets: number; readonly causes: readonly RootCause[] }>();
-  readonly #subscribe = createSubscriber(() =>
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** Asks the director after each change of the world, while `isWanted` returns true. */
+  poll(isWanted: () => boolean): void {
     $effect.root(() => {
-      let timer: ReturnType<typeof setTimeout> | undefined;
       $effect(() => {
+        if (!world.isOpen || !isWanted()) {
+          this.#found = undefined;
+          return;
+        }
         void [world.now, world.version, world.resets];
-        if (!world.isOpen) return;
-        timer ??= drawLater(POLL_MS + world.model.pods.size, () => {
-          timer = undefined;
-          void this.refresh();
-        });
+        this.#timer ??= setTimeout(() => {
+          this.#timer = undefined;
+          if (isWanted()) void this.refresh();
+        }, POLL_MS + world.model.pods.size);
       });
-      return () => {
-        clearTimeout(timer);
-        this.#found = undefined;
-      };
-    }),
-  );
+    });
+  }
 
   /** Undefined until the director has answered, also after a seek. */
   get current(): readonly RootCause[] | undefined {
-    this.#subscribe();
     return this.#found?.resets === world.resets ? this.#found.causes : undefined;
   }
 
