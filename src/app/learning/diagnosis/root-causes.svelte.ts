@@ -8,10 +8,10 @@ const POLL_MS = 400;
 
 class RootCauses {
   #found = $state.raw<{ readonly resets: number; readonly causes: readonly RootCause[] }>();
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** Asks the director after each change of the world, while `isWanted` returns true. */
   poll(isWanted: () => boolean): void {
+    let timer: ReturnType<typeof setTimeout> | undefined;
     $effect.root(() => {
       $effect(() => {
         if (!world.isOpen || !isWanted()) {
@@ -19,8 +19,8 @@ class RootCauses {
           return;
         }
         void [world.now, world.version, world.resets];
-        this.#timer ??= setTimeout(() => {
-          this.#timer = undefined;
+        timer ??= setTimeout(() => {
+          timer = undefined;
           if (isWanted()) void this.refresh();
         }, POLL_MS + world.model.pods.size);
       });
