@@ -58,6 +58,7 @@ export interface Task {
   readonly lessonId: string;
   /** The machine to work on, through ssh. Undefined for the laptop. */
   readonly host: string | undefined;
+  readonly docs: readonly DocLink[];
   readonly points: number;
   readonly goals: readonly TaskGoal[];
   /** The edition of those goals. */
@@ -73,6 +74,12 @@ export interface Task {
   readonly module: LessonModule;
   /** Their commands are typed on the host, after `ssh`. A command may have several lines. */
   readonly solutions: Solutions;
+}
+
+/** A page of the official documentation that helps with a task. */
+export interface DocLink {
+  readonly title: Bilingual;
+  readonly url: Bilingual;
 }
 
 /** Returns a task with the goals of an edition. An edition that it lacks gives the newest. */

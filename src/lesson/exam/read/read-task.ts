@@ -10,6 +10,7 @@ import { openText, type ReadFile } from '../../read/text.ts';
 import { parseYamlFile, type YamlPart } from '../../read/yaml-part.ts';
 import type { Block, LessonWords } from '../../words.ts';
 import { drillSet, lessonIdOfTask, type Task, type TaskName, taskStep } from '../exam.ts';
+import { readTaskDocs } from './task-docs.ts';
 import { type ParsedGoal, readTaskGoals } from './task-goal.ts';
 import { readTaskSetup, setupKeys } from './task-setup.ts';
 import { substituteVariables } from './variables.ts';
@@ -58,7 +59,7 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
       ...(['minutes', 'lesson', 'vary', 'title', 'text', 'goals', 'explanation'] as const),
       ...(['solutions', 'wrong', 'undo'] as const),
     ],
-    [...setupKeys, 'bullets', 'world', 'host', 'wait', 'waive', 'earlierGoals'],
+    [...setupKeys, 'bullets', 'world', 'host', 'docs', 'wait', 'waive', 'earlierGoals'],
   );
   const places = new Map<string, SourceLocation>([['world', whole.place]]);
   for (const [key, part] of whole.entries()) places.set(key, part.place);
@@ -117,6 +118,7 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
   checkAttemptNames([...solutions, ...wrong], problems);
   const task: Task = {
     ...{ id: name.id, lessonId, host, points },
+    docs: readTaskDocs(fields.docs),
     ...editionWith(parsed),
     edition: earlier.length + 1,
     earlierEditions: earlier.map(editionWith),
