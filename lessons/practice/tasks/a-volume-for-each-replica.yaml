@@ -25,6 +25,13 @@ text:
     - 每个副本把自己的卷挂载到 `/data`。卷来自名为 `data` 的申领模板，请求 `__size__`，由集群的制备器创建。
     - 删除 StatefulSet 时必须同时删除它的申领，但缩容时不能删除。
     - 即使申领被删除，这两个卷也必须保留数据。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
+    en: StatefulSets
+    zh: StatefulSet
+  - url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+    en: Persistent Volumes
+    zh: 持久卷
 goals:
   - id: rolled-out
     points: 0

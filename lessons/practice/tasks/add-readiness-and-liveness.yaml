@@ -45,6 +45,10 @@ text:
     - 只有对 `/ready` 的 HTTP GET 请求成功时，Pod 才接收流量。这项检查在 __delay__ 秒后开始，每 5 秒执行一次。
     - TCP 连接连续失败 __failures__ 次时，重启容器。这项检查每 __period__ 秒执行一次。
     - 完成后，Deployment 的唯一副本必须已更新并就绪。
+docs:
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
+    en: Configure Liveness, Readiness and Startup Probes
+    zh: 配置存活、就绪和启动探针
 goals:
   - id: readiness-port
     points: 0

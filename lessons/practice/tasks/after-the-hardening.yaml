@@ -32,6 +32,16 @@ text:
 
     - Deployment 必须有 __replicas__ 个就绪的副本。
     - 从每个节点访问该 Service 的 ClusterIP 的 80 端口，都必须有响应。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-cluster/
+    en: Troubleshooting Clusters
+    zh: 集群故障排查
+  - url: https://kubernetes.io/docs/concepts/overview/components/
+    en: Kubernetes Components
+    zh: Kubernetes 组件
+  - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
+    en: Debug Services
+    zh: 调试 Service
 goals:
   - id: scaled
     points: 3

@@ -50,6 +50,10 @@ text:
     - 这些客户端必须能访问 Service `__app__` 的 `8080` 端口，且不能访问其他端口。
     - 不要限制出站流量，也不要限制其他 Pod 的流量。
     - 把该 Service 的 ClusterIP 写入 `/opt/answers/ip.txt`，不要包含其他内容。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/network-policies/
+    en: Network Policies
+    zh: 网络策略
 wait: 20s
 goals:
   - id: policy

@@ -36,6 +36,13 @@ text:
     - 让 `__app__` 使用新的 ServiceAccount `__app__-sa` 运行，并在 Pod 中挂载其令牌。
     - 用名称均为 `__app__-read` 的 Role 和 RoleBinding，允许该 ServiceAccount 对此命名空间的 ConfigMap 执行 `get` 和 `list`，对 Secret `webhook-key` 执行 `get`。不要授予其他权限，也不要授权给其他主体。
     - `web` 必须正常运行，且 Pod 中没有 ServiceAccount 令牌。
+docs:
+  - url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
+    en: Using RBAC Authorization
+    zh: 使用 RBAC 鉴权
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/
+    en: Configure Service Accounts for Pods
+    zh: 为 Pod 配置服务账号
 goals:
   - id: identity
     points: 1

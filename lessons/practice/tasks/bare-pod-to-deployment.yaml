@@ -42,6 +42,13 @@ text:
     - 用 Deployment `__app__` 取代该 Pod：1 个副本，策略为 `Recreate`，镜像和环境变量不变，并把该申领挂载到 `/data`。
     - 新 Pod 中必须有旧 Pod 的文件 `/data/pages.txt`。
     - Service `__app__` 必须只指向新 Pod，且不得修改其选择算符。旧 Pod 必须删除。
+docs:
+  - url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+    en: Persistent Volumes
+    zh: 持久卷
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+    en: Deployments
+    zh: Deployment
 goals:
   - id: claim
     points: 2

@@ -49,6 +49,13 @@ text:
     - 切换该 Service，使它只选中 `__app__-green` 的 Pod，即使 `__app__-blue` 还有 Pod 也是如此。
     - 该 Service 必须始终有就绪的端点。
     - 之后把 `__app__-blue` 缩容到 0，保留它和它的镜像以备回滚。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+    en: Deployments
+    zh: Deployment
+  - url: https://kubernetes.io/docs/concepts/services-networking/service/
+    en: Service
+    zh: 服务（Service）
 goals:
   - id: green
     points: 2

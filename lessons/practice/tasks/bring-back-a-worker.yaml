@@ -23,6 +23,13 @@ text:
     - 让节点恢复为 `Ready`，不得削弱任何安全设置。
     - 节点必须能接收新的 Pod。
     - 节点重启后必须能自行恢复。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-cluster/
+    en: Troubleshooting Clusters
+    zh: 集群故障排查
+  - url: https://kubernetes.io/docs/concepts/architecture/nodes/
+    en: Nodes
+    zh: 节点
 wait: 30s
 goals:
   - id: still-secure

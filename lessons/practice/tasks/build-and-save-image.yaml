@@ -35,6 +35,10 @@ text:
     - 修改 Dockerfile，使环境变量 `OUTPUT_FORMAT` 为 `__format__`，并让镜像的命令以用户 ID `__uid__` 运行。
     - 构建镜像并命名为 `registry.example.com/tools/__app__:__tag__`。把它保留在本机，不要推送。
     - 把镜像连同该名称保存到归档文件 `/opt/answers/__app__.tar`。
+docs:
+  - url: https://kubernetes.io/docs/concepts/containers/images/
+    en: Images
+    zh: 镜像
 goals:
   - id: dockerfile
     points: 2

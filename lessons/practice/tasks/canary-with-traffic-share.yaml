@@ -38,6 +38,13 @@ text:
     - 创建 Deployment `__app__-canary`，使用镜像 `nginx:1.28`。`__app__-stable` 的镜像保持不变。
     - 两个 Deployment 合计必须有 __split.total__ 个就绪的 Pod。
     - 该 Service 必须把约 __split.percent__% 的连接发往金丝雀版本，其余发往 `__app__-stable`。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/management/
+    en: Managing Workloads
+    zh: 管理工作负载
+  - url: https://kubernetes.io/docs/concepts/services-networking/service/
+    en: Service
+    zh: 服务（Service）
 goals:
   - id: canary-answers
     points: 0

@@ -33,6 +33,16 @@ text:
     - 创建名为 `__class__` 的 StorageClass，使用已安装的制备器。删除申领后它必须保留卷，并且只在有 Pod 需要时才制备卷。
     - 把它设为唯一的默认存储类。不要删除现有的存储类。
     - 命名空间 `__ns__` 中的 Deployment `db` 正在等待一个申领。创建这个申领，容量为 `__size__Gi`，由新的存储类动态制备，使 `db` 就绪。不要修改该 Deployment 的卷。
+docs:
+  - url: https://kubernetes.io/docs/concepts/storage/storage-classes/
+    en: Storage Classes
+    zh: 存储类
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/change-default-storage-class/
+    en: Change the default StorageClass
+    zh: 改变默认 StorageClass
+  - url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+    en: Persistent Volumes
+    zh: 持久卷
 wait: 40s
 goals:
   - id: class

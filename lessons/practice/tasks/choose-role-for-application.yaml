@@ -61,6 +61,13 @@ text:
     - 让它唯一的副本以现有的 ServiceAccount `__app__` 的身份运行。
     - 在该命名空间的 Role 中，选出能消除这些错误且权限最少的一个，用名为 `__app__-access` 的 RoleBinding 把它授予该 ServiceAccount。
     - 不要创建或修改任何 Role，也不要授予其他权限。
+docs:
+  - url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
+    en: Using RBAC Authorization
+    zh: 使用 RBAC 鉴权
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/
+    en: Configure Service Accounts for Pods
+    zh: 为 Pod 配置服务账号
 goals:
   - id: service-account
     points: 2

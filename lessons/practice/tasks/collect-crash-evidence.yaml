@@ -60,6 +60,13 @@ text:
 
     - 把该容器的名称和崩溃时的退出码按 `NAME:CODE` 的格式写入 `/opt/answers/crash.txt`。
     - 从崩溃的那次运行的日志中，把包含 `ERROR`（大写）的行按原样、按原顺序写入 `/opt/answers/errors.log`，不要包含其他行。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/
+    en: Debug Running Pods
+    zh: 调试运行中的 Pod
+  - url: https://kubernetes.io/docs/reference/kubectl/quick-reference/
+    en: kubectl Quick Reference
+    zh: kubectl 快速参考
 wait: 10s
 goals:
   - id: crash

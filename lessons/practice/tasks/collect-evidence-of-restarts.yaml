@@ -41,6 +41,13 @@ text:
     - 按 `NAMESPACE/NAME` 的格式，把该 Pod 的命名空间和名称写入 `/opt/answers/pod.txt`。
     - 把该容器某一次失败运行的完整日志保存到 `/opt/answers/container.log`，不要包含其他容器的日志。
     - 把该 Pod 的全部事件及其消息保存到 `/opt/answers/events.txt`，不要包含其他对象的事件。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/
+    en: Debug Running Pods
+    zh: 调试运行中的 Pod
+  - url: https://kubernetes.io/docs/reference/kubectl/quick-reference/
+    en: kubectl Quick Reference
+    zh: kubectl 快速参考
 goals:
   - id: pod
     points: 1

@@ -31,6 +31,13 @@ text:
     - 创建 ConfigMap `__app__-config`：键 `mode` 的值为 `__mode__`，键 `banner.html` 的值为 `/opt/content/banner-new.html` 的内容。
     - 为容器添加环境变量 `SHOP_MODE`，其值取自键 `mode`。
     - 把键 `banner.html` 挂载为文件 `/usr/share/nginx/html/banner.html`。镜像在该目录中原有的文件必须仍然可见。
+docs:
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/
+    en: Configure a Pod to Use a ConfigMap
+    zh: 配置 Pod 使用 ConfigMap
+  - url: https://kubernetes.io/docs/concepts/storage/volumes/
+    en: Volumes
+    zh: 卷
 goals:
   - id: configmap
     points: 1

@@ -53,6 +53,10 @@ text:
     - Pod `frontend` 必须能访问 Service `__app__` 的 80 端口。
     - `__app__` 的 Pod 必须能访问 Service `database` 的 80 端口，但不能访问 Service `vault`。
     - Deployment 的 Pod 被替换后，以上要求仍须成立。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/network-policies/
+    en: Network Policies
+    zh: 网络策略
 goals:
   - id: others-unchanged
     points: 0

@@ -62,6 +62,10 @@ text:
 
     - 把这个卷绑定到名为 `__app__-recovered` 的新申领。不要改动另一个卷。
     - 让 Deployment 使用新的申领运行，原有文件仍位于之前的路径下。
+docs:
+  - url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+    en: Persistent Volumes
+    zh: 持久卷
 goals:
   - id: other-kept
     points: 0

@@ -31,6 +31,13 @@ text:
     - 它必须是唯一带有标签 `pool=__pool__` 的节点。
     - 该 Deployment 必须通过节点亲和性强制要求这个标签，不得使用 `nodeSelector` 或 `nodeName`。
     - 3 个副本必须全部在 `__node.own__` 上就绪，之后替换它们的 Pod 也必须能在该节点上启动。
+docs:
+  - url: https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
+    en: Taints and Tolerations
+    zh: 污点和容忍度
+  - url: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
+    en: Assigning Pods to Nodes
+    zh: 将 Pod 指派给节点
 wait: 40s
 goals:
   - id: taint

@@ -51,6 +51,10 @@ text:
     - 它的一个容器崩溃过一次。把崩溃的那次运行的日志写入 `/opt/answers/crash.log`，不要包含其他运行的日志。
     - 容器 `server` 中没有 Shell。添加一个镜像为 `busybox:1.36` 的临时容器，使它能看到 `server` 的进程。
     - 把 `server` 中文件 `/var/lib/server/instance-id` 的内容复制到 `/opt/answers/instance.txt`。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/
+    en: Debug Running Pods
+    zh: 调试运行中的 Pod
 goals:
   - id: same-pod
     points: 0

@@ -51,6 +51,10 @@ text:
     - 创建 `NodePort` 类型的 Service `__app__-public`，它只有一个端口 `__port__`，节点端口为 `__nodePort__`。
     - 它必须转发到该 Deployment 所有 Pod（包括以后创建的）的 Web 端口，而不是指标端口。
     - 通过该 Service 请求 `/`，把响应体保存到 `/opt/answers/response.txt`。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/service/
+    en: Service
+    zh: 服务（Service）
 goals:
   - id: one-port
     points: 0

@@ -58,6 +58,10 @@ text:
 
     - 在带有标签 `tier=__tier__` 的 Pod 中，找出 CPU 用量最高的一个，只把它的名称写入 `/opt/answers/cpu.txt`。
     - 在该命名空间的所有容器中，找出内存用量最高的一个，按 `POD/CONTAINER` 的格式写入 `/opt/answers/memory.txt`。
+docs:
+  - url: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_top/kubectl_top_pod/
+    en: kubectl top pod
+    zh: kubectl top pod
 wait: 10s
 goals:
   - id: cpu

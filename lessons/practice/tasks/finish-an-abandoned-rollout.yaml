@@ -36,6 +36,10 @@ text:
     - 设置滚动更新：允许多出 __surge__ 个 Pod（使用绝对数值），不允许有不可用的 Pod。
     - 把镜像 `nginx:1.28` 上线到全部 3 个副本。
     - 在上线历史中，使用该镜像的修订版本的变更原因必须是 `ticket __ticket__`，现有的两个修订版本必须保留各自的变更原因。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+    en: Deployments
+    zh: Deployment
 goals:
   - id: strategy
     points: 2

@@ -40,6 +40,13 @@ text:
 
     - `/__path__` 及其下的所有路径转发到 Service `backend`，其他路径转发到 Service `frontend`。
     - 网站使用证书 `/opt/tls/site.crt`，对应的私钥是 `/opt/tls/site.key`。把它们保存在名为 `__site__-tls` 的 TLS Secret 中。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/ingress/
+    en: Ingress
+    zh: Ingress
+  - url: https://kubernetes.io/docs/concepts/configuration/secret/
+    en: Secrets
+    zh: Secret
 goals:
   - id: secret
     points: 1

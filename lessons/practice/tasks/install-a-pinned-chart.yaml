@@ -23,6 +23,13 @@ text:
     - 它必须有 __replicas__ 个就绪的副本。
     - 它的 Service 类型必须是 `NodePort`，节点端口为 `__port__`。
     - 以上设置都要通过 Release 的 values 完成。
+docs:
+  - url: https://helm.sh/docs/intro/using_helm/
+    en: Using Helm
+    zh: 使用 Helm（英文）
+  - url: https://helm.sh/docs/helm/helm_install/
+    en: helm install
+    zh: helm install（英文）
 wait: 30s
 goals:
   - id: release

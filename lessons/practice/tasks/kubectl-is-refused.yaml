@@ -24,6 +24,13 @@ text:
 
     - 在做任何修改之前，把 API 服务器最近一个容器的日志保存到 `/opt/answers/__log__.log`。
     - 让 API 服务器恢复就绪。有误的设置要改正，不要删除。其他设置保持不变，也不要添加新的设置。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-cluster/
+    en: Troubleshooting Clusters
+    zh: 集群故障排查
+  - url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/
+    en: Debugging Kubernetes nodes with crictl
+    zh: 使用 crictl 对 Kubernetes 节点进行调试
 goals:
   - id: log
     points: 2

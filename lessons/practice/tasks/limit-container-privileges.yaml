@@ -37,6 +37,10 @@ text:
     - 以用户 ID `__uid__` 和主组 ID `__gid__` 运行。
     - 不允许特权提升。丢弃所有权能，只添加 `__capability__`。
     - 根文件系统只读，并且在命令不变的前提下，唯一的副本仍能正常运行。
+docs:
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
+    en: Configure a Security Context
+    zh: 配置安全上下文
 goals:
   - id: identity
     points: 1

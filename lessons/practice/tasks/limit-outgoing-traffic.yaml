@@ -43,6 +43,10 @@ text:
     - 它的 Pod 可以访问命名空间 `__data__` 中的 Service `store`。
     - 它们可以通过集群 DNS 解析域名。DNS 端口可以对任意目标开放。
     - 它们不能连接其他任何目标，包括 `store` Pod 的其他端口。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/network-policies/
+    en: Network Policies
+    zh: 网络策略
 goals:
   - id: policy
     points: 0

@@ -21,6 +21,13 @@ text:
 
     - 每个节点（包括控制平面）上都要有一个就绪的 Pod。不要修改节点。
     - 容器能在 `/host/log` 下以只读方式访问节点的 `/var/log` 目录。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/
+    en: DaemonSet
+    zh: DaemonSet
+  - url: https://kubernetes.io/docs/concepts/storage/volumes/
+    en: Volumes
+    zh: 卷
 goals:
   - id: taints-kept
     points: 0

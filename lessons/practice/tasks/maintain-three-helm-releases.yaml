@@ -27,6 +27,13 @@ text:
     - 把命名空间 `__ns__` 中的 Release `__app__` 升级到其 Chart 最新的 `11.2.x` 版本，并保留它的自定义配置值。
     - 集群中有一个 Release 使用 `19.0.2` 版本的 Chart `node`。卸载它，不要卸载其他 Release。
     - 把 `__version__` 版本的 `bitnami/nginx` 安装到新的命名空间 `__new__` 中，Release 名为 `__new__`。通过 Chart 的配置值，把副本数设为 2，把 Service 类型设为 `ClusterIP`。
+docs:
+  - url: https://helm.sh/docs/intro/using_helm/
+    en: Using Helm
+    zh: 使用 Helm（英文）
+  - url: https://helm.sh/docs/helm/helm_upgrade/
+    en: helm upgrade
+    zh: helm upgrade（英文）
 goals:
   - id: upgraded
     points: 1

@@ -29,6 +29,10 @@ text:
     - 覆盖要给每个对象添加注解 `owner: __team__`。
     - 它要给容器添加参数 `--kubelet-insecure-tls`，并保留原有的参数。
     - `kubectl top nodes` 必须可用，且集群中的对象必须与覆盖一致。
+docs:
+  - url: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
+    en: Managing Objects with Kustomize
+    zh: 使用 Kustomize 管理对象
 goals:
   - id: base-kept
     points: 0

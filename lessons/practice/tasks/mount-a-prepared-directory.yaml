@@ -26,6 +26,13 @@ text:
     - 为它创建名为 `__name__-pv` 的 `hostPath` 类型 PersistentVolume：容量 `__size__Gi`，访问模式 `ReadWriteOnce`，存储类 `manual`。删除申领后，数据必须保留。
     - 在命名空间 `__ns__` 中创建名为 `__name__` 的 PersistentVolumeClaim，请求 `500Mi`，并绑定到这个卷。不要修改或删除其他卷。
     - 在同一命名空间中用镜像 `nginx:1.27` 运行名为 `reader` 的 Pod，把该申领以只读方式挂载到 `/data`。
+docs:
+  - url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
+    en: Persistent Volumes
+    zh: 持久卷
+  - url: https://kubernetes.io/docs/concepts/storage/volumes/
+    en: Volumes
+    zh: 卷
 wait: 30s
 goals:
   - id: volume

@@ -41,6 +41,10 @@ text:
     - 新建 Secret `__app__-db`，把该密码存放在键 `password` 下。
     - 所有保存该密码的环境变量都必须保留原名，并改为从这个键读取值。其他变量保持不变。
     - 完成后，Deployment 的唯一副本必须已更新并就绪。
+docs:
+  - url: https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/
+    en: Distribute Credentials Securely Using Secrets
+    zh: 使用 Secret 安全地分发凭据
 goals:
   - id: secret
     points: 2

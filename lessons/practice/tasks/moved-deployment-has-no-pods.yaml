@@ -38,6 +38,13 @@ text:
     - 找到说明原因的事件，把它的消息写入 `/opt/answers/reason.txt`。文件中可以有其他文字。
     - 修改该 Deployment，使 2 个副本都就绪。保留两个容器及其名称、镜像和命令；它们仍须共享挂载在 `/scratch` 的卷，其中的数据不必在 Pod 删除后保留。
     - 两个容器都必须以用户 ID `__uid__` 运行。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+    en: Deployments
+    zh: Deployment
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
+    en: Configure a Security Context
+    zh: 配置安全上下文
 goals:
   - id: reason
     points: 1

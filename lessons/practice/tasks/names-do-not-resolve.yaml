@@ -29,6 +29,10 @@ text:
     - 集群 DNS 服务器的两个副本都必须就绪。
     - 必须能通过地址 `10.96.0.10` 解析 Service 的域名，UDP 和 TCP 都要可用。
     - DNS 服务器不得拥有读取 Secret 或修改 Service 的权限。
+docs:
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
+    en: Debugging DNS Resolution
+    zh: 调试 DNS 问题
 goals:
   - id: few-rights
     points: 0

@@ -38,6 +38,13 @@ text:
     - 创建 LimitRange `containers`：容器默认请求 `__cpu__` CPU 和 `64Mi` 内存，默认限制为 `500m` CPU 和 `128Mi` 内存；任何容器的内存限制都不得超过 `__memory.max__`。
     - Deployment `portal` 正在运行的 Pod 必须带有这些默认值。不要在它的 Pod 模板中添加资源配置。
     - Deployment `search` 有一个容器超出了上限。把它的内存限制改为该上限，内存请求改为上限的一半，并完成上线。`search` 的其他资源数值保持不变。
+docs:
+  - url: https://kubernetes.io/docs/concepts/policy/limit-range/
+    en: Limit Ranges
+    zh: 限制范围
+  - url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+    en: Resource Management for Pods and Containers
+    zh: 为 Pod 和容器管理资源
 goals:
   - id: limit-range
     points: 2

@@ -29,6 +29,10 @@ text:
     - 用同一个 Role，允许它对 ConfigMap `__cm__` 执行 `get`。
     - 除了所有 ServiceAccount 都有的权限，它在任何命名空间中都不得有其他权限。
     - 其他 ServiceAccount 和用户的权限必须保持不变。
+docs:
+  - url: https://kubernetes.io/docs/reference/access-authn-authz/rbac/
+    en: Using RBAC Authorization
+    zh: 使用 RBAC 鉴权
 wait: 10s
 goals:
   - id: bound

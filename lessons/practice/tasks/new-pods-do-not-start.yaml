@@ -28,6 +28,13 @@ text:
 
     - 修复集群。每个控制平面组件都必须就绪，并以静态 Pod 的形式运行。
     - `__app__` 必须有 __replicas__ 个就绪的副本。不要修改它的 Pod 模板，也不要手动为它的 Pod 指定节点。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-cluster/
+    en: Troubleshooting Clusters
+    zh: 集群故障排查
+  - url: https://kubernetes.io/docs/concepts/overview/components/
+    en: Kubernetes Components
+    zh: Kubernetes 组件
 goals:
   - id: components-ready
     points: 5

@@ -29,6 +29,16 @@ text:
 
     - 把文件 `/opt/content/draft.html` 存入名为 `pages` 的 ConfigMap，并挂载为容器中的 `/usr/share/nginx/html/__page__.html`。镜像在该目录下的其他文件必须仍然可见。
     - 创建名为 `upstream` 的 Secret，键为 `token`，值为 `__token__`。容器通过环境变量 `UPSTREAM_TOKEN` 从该 Secret 读取这个值。
+docs:
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/
+    en: Configure a Pod to Use a ConfigMap
+    zh: 配置 Pod 使用 ConfigMap
+  - url: https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/
+    en: Distribute Credentials Securely Using Secrets
+    zh: 使用 Secret 安全地分发凭据
+  - url: https://kubernetes.io/docs/concepts/storage/volumes/
+    en: Volumes
+    zh: 卷
 goals:
   - id: page
     points: 2

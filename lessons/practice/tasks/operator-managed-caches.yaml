@@ -114,6 +114,13 @@ text:
     - 把该组所有 CustomResourceDefinition 的完整名称写入 `/opt/answers/crds.txt`，每行一个，按字母顺序排列。
     - 让 Operator 用 __members__ 个 Pod 运行现有的缓存 `sessions`。
     - 让它在同一命名空间中运行新的缓存 `__cache__`：1 个 Pod，并开启仅追加文件（append-only file）。
+docs:
+  - url: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/
+    en: Custom Resources
+    zh: 定制资源
+  - url: https://kubernetes.io/docs/concepts/extend-kubernetes/operator/
+    en: Operator pattern
+    zh: Operator 模式
 goals:
   - id: definitions
     points: 1

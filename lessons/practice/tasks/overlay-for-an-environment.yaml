@@ -56,6 +56,10 @@ text:
     - 所有对象都位于命名空间 `shop-__env__`，名称以 `__env__-` 开头。
     - Deployment 有 __replicas__ 个就绪的副本，镜像为 `nginx:1.28`。
     - 在生成的 ConfigMap 中，`LOG_LEVEL` 为 `__level__`，容器仍能得到其中的其他键。
+docs:
+  - url: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
+    en: Managing Objects with Kustomize
+    zh: 使用 Kustomize 管理对象
 goals:
   - id: base-kept
     points: 0

@@ -33,6 +33,13 @@ text:
     - 添加 `emptyDir` 卷 `site`，并挂载到容器 `nginx` 的 `/usr/share/nginx/html`。
     - 添加 Init 容器 `render`，镜像为 `busybox:1.36`，同样挂载该卷。
     - 该 Init 容器写入 `index.html`，内容只有一行 `__words__ POD`，其中 `POD` 是所在 Pod 的名称。
+docs:
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-initialization/
+    en: Configure Pod Initialization
+    zh: 配置 Pod 初始化
+  - url: https://kubernetes.io/docs/concepts/containers/container-environment/
+    en: Container Environment
+    zh: 容器环境
 goals:
   - id: volume
     points: 2

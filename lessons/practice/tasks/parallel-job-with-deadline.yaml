@@ -27,6 +27,10 @@ text:
     - 需要 __completions__ 个 Pod 成功结束，每次同时运行 __parallelism__ 个。
     - 整个 Job 的运行时间超过 __deadline.minutes__ 分钟，或重试 2 次后仍不成功，即告失败。
     - 它的 Pod 带有标签 `run=full`。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/job/
+    en: Jobs
+    zh: Job
 goals:
   - id: same-work
     points: 0

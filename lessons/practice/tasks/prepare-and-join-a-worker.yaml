@@ -27,6 +27,16 @@ text:
     - 在 `__node__` 上关闭交换分区，加载模块 `br_netfilter`，并把 `net.ipv4.ip_forward` 设为 1。这三项在重启之后都必须仍然有效。
     - 把它加入集群。节点必须处于 `Ready` 状态。
     - 给节点加上标签 `pool=__pool__`。
+docs:
+  - url: https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/
+    en: Installing kubeadm
+    zh: 安装 kubeadm
+  - url: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
+    en: Container Runtimes
+    zh: 容器运行时
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/adding-linux-nodes/
+    en: Adding Linux worker nodes
+    zh: 添加 Linux 工作节点
 goals:
   - id: joined
     points: 3

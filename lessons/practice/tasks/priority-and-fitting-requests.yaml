@@ -37,6 +37,13 @@ text:
     - 创建 PriorityClass `__app__-priority`，值为 __value__，使用它的 Pod 不得抢占其他 Pod。只让该 Deployment 使用它。
     - 设置容器的 CPU 请求：在两个工作节点上其他 Pod 保持不变、且全部副本都装得下的前提下，取 `100m` 的最大整数倍。
     - 全部 __fit.replicas__ 个副本都必须已更新并就绪。
+docs:
+  - url: https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/
+    en: Pod Priority and Preemption
+    zh: Pod 优先级和抢占
+  - url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+    en: Resource Management for Pods and Containers
+    zh: 为 Pod 和容器管理资源
 goals:
   - id: class
     points: 1

@@ -45,6 +45,13 @@ text:
     - 它的端点必须恰好是 Deployment `__app__` 的 Pod，以后再次上线后也是如此。
     - 应用必须能通过该 Service 的 `80` 端口访问。
     - 把它改为 NodePort 类型，使应用也能通过每个节点的 `__nodePort__` 端口访问。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
+    en: Debug Services
+    zh: 调试 Service
+  - url: https://kubernetes.io/docs/concepts/services-networking/service/
+    en: Service
+    zh: 服务（Service）
 goals:
   - id: workloads-kept
     points: 0

@@ -34,6 +34,10 @@ text:
     - 在该容器上声明这个端口，命名为 `__name__`。
     - 创建名为 `__app__-external` 的 `NodePort` 类型 Service。它只有一个端口 `80`，并且必须按名称引用容器的端口。
     - 这个 Service 必须让该应用在每个节点的 `__port__` 端口上都能访问，以后再次上线后也是如此。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/service/
+    en: Service
+    zh: 服务（Service）
 wait: 30s
 goals:
   - id: named-port

@@ -34,6 +34,10 @@ text:
 
     - 添加一个探针，给应用留出 __seconds.least__ 到 __seconds.most__ 秒的启动时间。它每 5 秒发送一次与存活探针相同的请求。
     - 该 Deployment 的 Pod 必须就绪，且没有发生重启。
+docs:
+  - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
+    en: Configure Liveness, Readiness and Startup Probes
+    zh: 配置存活、就绪和启动探针
 goals:
   - id: kept
     points: 0

@@ -48,6 +48,10 @@ text:
     - Service `__app__` 的端点必须是 Deployment `__app__` 的全部 Pod，且不包含其他 Pod，今后滚动更新之后也是如此。
     - `client` 必须能从该地址得到响应。
     - 不要修改或删除任何 Deployment，也不要修改任何 Pod 的标签。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
+    en: Debug Services
+    zh: 调试 Service
 wait: 20s
 goals:
   - id: workloads-unchanged

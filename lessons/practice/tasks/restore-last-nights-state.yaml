@@ -30,6 +30,10 @@ text:
     - 先把当前状态的快照保存为 `/backup/__save__.db`。
     - 恢复昨晚的快照，使 API 服务器提供其中的对象。
     - etcd 必须把恢复后的数据存放在节点的 `/var/lib/__dir__` 目录中。
+docs:
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+    en: Operating etcd clusters for Kubernetes
+    zh: 操作 Kubernetes 中的 etcd 集群
 goals:
   - id: saved
     points: 2

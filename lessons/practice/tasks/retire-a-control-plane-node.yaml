@@ -40,6 +40,16 @@ text:
     - 腾空该节点。命名空间 `__ns__` 中的 Deployment `__app__` 必须始终有一个就绪的 Pod。可以对它扩缩容，但不要修改它的 PodDisruptionBudget。
     - 从 etcd 集群中移除该节点的成员。
     - 把 etcd 所信任的 CA 证书的过期时间写入 `/opt/answers/etcd-ca.txt`，使用 OpenSSL 的格式，例如 `Mar 14 09:26:53 2031 GMT`。
+docs:
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
+    en: Safely Drain a Node
+    zh: 安全地清空一个节点
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
+    en: Operating etcd clusters for Kubernetes
+    zh: 操作 Kubernetes 中的 etcd 集群
+  - url: https://kubernetes.io/docs/setup/best-practices/certificates/
+    en: PKI certificates and requirements
+    zh: PKI 证书和要求
 goals:
   - id: stayed-up
     points: 0

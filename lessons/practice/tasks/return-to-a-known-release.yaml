@@ -33,6 +33,10 @@ text:
     - 找出使用镜像 `nginx:__good.tag__` 的最后一个修订版本，只把它当前（回滚之前）的编号写入 `/opt/answers/revision.txt`。
     - 回滚到该修订版本，3 个副本必须全部就绪。
     - 今后滚动更新时，最多可以额外创建 __surge__ 个 Pod（固定数值），且可用 Pod 的数量不得减少。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+    en: Deployments
+    zh: Deployment
 wait: 40s
 goals:
   - id: revision

@@ -42,6 +42,10 @@ text:
     - 找出最近一个能正常工作的修订版本，把它在你做任何修改之前的编号写入 `/opt/answers/revision.txt`，只写数字。
     - 回滚到该修订版本，不要删除 Deployment。3 个副本都必须已更新并就绪。
     - 设置滚动更新：允许多出 __surge__ 个 Pod，不允许有不可用的 Pod。请使用绝对数值，不要使用百分比。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+    en: Deployments
+    zh: Deployment
 goals:
   - id: number
     points: 1

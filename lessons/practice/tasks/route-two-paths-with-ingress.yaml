@@ -32,6 +32,10 @@ text:
     - `/__app__` 及其下的所有路径转发到 Service `__app__`。
     - `/status` 转发到 Service `monitor`，但它下面的路径不转发。
     - 其他路径都不转发。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/ingress/
+    en: Ingress
+    zh: Ingress
 goals:
   - id: host
     points: 1

@@ -29,6 +29,10 @@ text:
     - 创建名为 `__app__` 的 HorizontalPodAutoscaler，把副本数保持在 2 到 __max__ 之间。它唯一的指标是平均 CPU 利用率 __percent__%。
     - 利用率必须以每个 Pod `100m` 的 CPU 为基准来计算。
     - 缩容时必须使用 __window.minutes__ 分钟的稳定窗口，且每 60 秒最多减少一个 Pod。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
+    en: Horizontal Pod Autoscaling
+    zh: Pod 水平自动扩缩
 wait: 30s
 goals:
   - id: one-metric

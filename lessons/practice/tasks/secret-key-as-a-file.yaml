@@ -41,6 +41,10 @@ text:
     - 把它所用的数据库密码以明文写入 `/opt/answers/password.txt`。
     - 把 Secret `partner-api` 的键 `api-token` 挂载为其容器中的文件 `__dir__/token`。不得挂载该 Secret 的其他键，也不要修改该 Secret。
     - 该文件的权限模式必须是 `0__mode__`。
+docs:
+  - url: https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/
+    en: Distribute Credentials Securely Using Secrets
+    zh: 使用 Secret 安全地分发凭据
 goals:
   - id: password
     points: 2

@@ -47,6 +47,13 @@ text:
     - 把容器的内存请求设为配额能容纳 __size.replicas__ 个副本的最大值。
     - 把内存限制设为该请求的两倍。
     - __size.replicas__ 个副本都必须已更新并就绪。允许短暂中断服务。
+docs:
+  - url: https://kubernetes.io/docs/concepts/policy/resource-quotas/
+    en: Resource Quotas
+    zh: 资源配额
+  - url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+    en: Resource Management for Pods and Containers
+    zh: 为 Pod 和容器管理资源
 goals:
   - id: others-unchanged
     points: 0

@@ -34,6 +34,13 @@ text:
     - 在该命名空间中创建由此控制器管理的 Gateway `edge`，在端口 `80` 上设置 HTTP 监听器。
     - 在同一命名空间中创建 HTTPRoute `__app__` 并挂接到它。该路由只处理主机 `__app__.example.com`，且只处理 `/api` 及其下级路径。
     - 把这些请求的 __weight.old__% 发给 `__app__-v1`，__weight.new__% 发给 `__app__-v2`。两者都必须能通过 Gateway 响应。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/gateway/
+    en: Gateway API
+    zh: Gateway API
+  - url: https://gateway-api.sigs.k8s.io/guides/user-guides/traffic-splitting/
+    en: HTTP traffic splitting
+    zh: HTTP 流量拆分（英文）
 wait: 30s
 goals:
   - id: gateway

@@ -31,6 +31,13 @@ text:
     - 创建该 StatefulSet 所引用的无头 Service，端口为 80。
     - 把 Pod `__set__-1` 的完全限定域名写入 `/opt/answers/name.txt`。Pod 被替换后，这个名称必须仍然有效。
     - 配置 CoreDNS，使 `__alias__.corp.example` 解析为 Pod `__set__-0` 的地址，该 Pod 被替换后也是如此。Service 的域名必须仍能解析。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
+    en: DNS for Services and Pods
+    zh: Service 与 Pod 的 DNS
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/
+    en: Customizing DNS Service
+    zh: 自定义 DNS 服务
 goals:
   - id: headless
     points: 2

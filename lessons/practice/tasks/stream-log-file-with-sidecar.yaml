@@ -37,6 +37,10 @@ text:
     - 添加边车容器 `log-stream`，使用镜像 `busybox:1.36`。Kubernetes 必须在应用容器之前启动它，并在应用容器之后停止它。
     - 通过一个生命周期与 Pod 相同的卷，在两个容器之间共享日志目录。
     - 边车容器必须持续把该文件的新内容输出到自己的标准输出。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
+    en: Sidecar Containers
+    zh: 边车容器
 goals:
   - id: sidecar
     points: 2

@@ -51,6 +51,10 @@ text:
     - `web` 接受且只接受来自命名空间 `__edge__` 中任意 Pod 的连接，`api` 只接受来自 `web` 的 Pod 的连接。两者都只开放各自 Service 的 `80` 端口所对应的端口。
     - `db` 只接受来自 `api` 的 Pod 的连接。
     - `api` 只能连接 `db` 和 DNS。不要限制其他 Pod 的出站流量。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/network-policies/
+    en: Network Policies
+    zh: 网络策略
 goals:
   - id: unchanged
     points: 0

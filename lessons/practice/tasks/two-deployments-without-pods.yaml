@@ -45,6 +45,13 @@ text:
 
     - `__api__` 必须有 3 个就绪的副本。不要修改或删除该命名空间已有的策略。
     - `__cache__` 必须有 2 个就绪的副本。不要修改它的 Pod 模板，也不要修改任何节点的标签。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/
+    en: Debug Pods
+    zh: 调试 Pod
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
+    en: Deployments
+    zh: Deployment
 goals:
   - id: quota-kept
     points: 0

@@ -49,6 +49,10 @@ text:
     - `http://__site__.example.com:30080/` 及其下的所有路径必须到达 Deployment `site`。
     - `http://__second__.example.com:30080/` 及其下的所有路径必须到达 Deployment `manual`。
     - 发往其他主机名的请求不得到达这两个应用。
+docs:
+  - url: https://kubernetes.io/docs/concepts/services-networking/ingress/
+    en: Ingress
+    zh: Ingress
 goals:
   - id: only-the-ingress
     points: 0

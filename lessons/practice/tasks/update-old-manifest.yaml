@@ -72,6 +72,13 @@ text:
 
     - 更新该文件，使其中只出现本集群提供的 API 版本。每个对象的名称和各项设置的含义都必须保持不变。
     - 在集群中创建其中的三个对象。
+docs:
+  - url: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
+    en: Deprecated API Migration Guide
+    zh: 已弃用 API 的迁移指南
+  - url: https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/
+    en: Horizontal Pod Autoscaling
+    zh: Pod 水平自动扩缩
 goals:
   - id: cronjob
     points: 1

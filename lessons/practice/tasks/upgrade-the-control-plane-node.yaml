@@ -32,6 +32,13 @@ text:
     - 用 kubeadm 升级控制平面组件。
     - 升级该节点的 kubelet 和 kubectl。
     - 升级 kubelet 之前先腾空节点，允许丢失 Pod 的临时数据。完成后，`default` 中的 Deployment `__app__` 必须重新在该节点上运行。
+docs:
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/
+    en: Upgrading kubeadm clusters
+    zh: 升级 kubeadm 集群
+  - url: https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
+    en: Safely Drain a Node
+    zh: 安全地清空一个节点
 wait: 30s
 goals:
   - id: workers-unchanged

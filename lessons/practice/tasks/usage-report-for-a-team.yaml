@@ -60,6 +60,16 @@ text:
     - 把 CPU 用量最高的 Pod 的名称写入 `/opt/answers/cpu.txt`。
     - 把内存用量最高的单个容器写入 `/opt/answers/memory.txt`，格式为 `POD/CONTAINER`。
     - 把每个 Pod 的名称和 QoS 类写入 `/opt/answers/qos.txt`，以空格分隔：每行一个 Pod，按名称排序，不带表头。
+docs:
+  - url: https://kubernetes.io/docs/reference/kubectl/generated/kubectl_top/kubectl_top_pod/
+    en: kubectl top pod
+    zh: kubectl top pod
+  - url: https://kubernetes.io/docs/concepts/workloads/pods/pod-qos/
+    en: Pod Quality of Service Classes
+    zh: Pod QoS 类
+  - url: https://kubernetes.io/docs/reference/kubectl/quick-reference/
+    en: kubectl Quick Reference
+    zh: kubectl 快速参考
 goals:
   - id: cpu
     points: 1

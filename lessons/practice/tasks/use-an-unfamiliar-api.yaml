@@ -68,6 +68,13 @@ text:
     - 找出组名与之完全相同的所有 CustomResourceDefinition，把它们的名称写入 `/opt/answers/crds.txt`，每行一个，格式为 `PLURAL.GROUP`。
     - 用 kubectl 查看 `BackupPlan` 的 `spec.retention` 字段的文档，并保存到 `/opt/answers/retention.txt`。
     - 在命名空间 `__ns__` 中创建名为 `records` 的 `BackupPlan`：每天备份持久卷申领 `db-data`，并保留最近 __copies__ 份备份，不论其存在了多久。
+docs:
+  - url: https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/
+    en: Custom Resources
+    zh: 定制资源
+  - url: https://kubernetes.io/docs/reference/kubectl/quick-reference/
+    en: kubectl Quick Reference
+    zh: kubectl 快速参考
 wait: 10s
 goals:
   - id: names

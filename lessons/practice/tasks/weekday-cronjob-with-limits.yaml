@@ -27,6 +27,13 @@ text:
     - 保留 __keep__ 个成功的 Job 和 2 个失败的 Job。
     - 每个 Job 重试一次后仍不成功即告失败，总运行时间达到 __deadline__ 秒后被终止。
     - 立即基于该 CronJob 启动一个名为 `__app__-test` 的 Job。它必须成功完成。
+docs:
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
+    en: CronJob
+    zh: CronJob
+  - url: https://kubernetes.io/docs/concepts/workloads/controllers/job/
+    en: Jobs
+    zh: Job
 goals:
   - id: schedule
     points: 2

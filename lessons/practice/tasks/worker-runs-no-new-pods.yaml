@@ -32,6 +32,13 @@ text:
 
     - 让该节点恢复为 `Ready`，并且重启之后仍然正常。
     - 命名空间 `__ns__` 中 Deployment `__app__` 的 Pod 必须运行在该节点上，并使用 Pod 网络中的地址。
+docs:
+  - url: https://kubernetes.io/docs/tasks/debug/debug-cluster/
+    en: Troubleshooting Clusters
+    zh: 集群故障排查
+  - url: https://kubernetes.io/docs/concepts/architecture/nodes/
+    en: Nodes
+    zh: 节点
 goals:
   - id: runtime
     points: 1
