@@ -76,14 +76,14 @@ explanation:
 solutions:
   edit:
     - k -n __ns__ get replicasets; k -n kube-system get pods
-    - grep -e --controllers /etc/kubernetes/manifests/kube-controller-manager.yaml
-    - sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml
+    - sudo grep -e --controllers /etc/kubernetes/manifests/kube-controller-manager.yaml
+    - sudo sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml
     - k -n kube-system logs daemonset/kube-proxy
     - k -n kube-system get configmap kube-proxy -o yaml | sed 's,kube-proxy/kubeconfig$,&.conf,' | k replace -f -
     - k -n kube-system rollout restart daemonset kube-proxy
   kubeadm:
-    - kubeadm init phase control-plane controller-manager --pod-network-cidr=10.244.0.0/16
-    - kubeadm init phase addon kube-proxy --pod-network-cidr=10.244.0.0/16
+    - sudo kubeadm init phase control-plane controller-manager --pod-network-cidr=10.244.0.0/16
+    - sudo kubeadm init phase addon kube-proxy --pod-network-cidr=10.244.0.0/16
     - k -n kube-system delete pods -l k8s-app=kube-proxy
 wrong:
   only-restarted:
@@ -93,7 +93,7 @@ wrong:
       - k -n __ns__ rollout restart deployment __app__
   only-the-controller-manager:
     points: 3
-    run: ['sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml']
+    run: ['sudo sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml']
 undo:
   - k -n __ns__ delete deployment,service __app__
 earlierGoals:

@@ -12,13 +12,13 @@ until: 'no["__node__"].status.conditions.exists(c, c.type == "Ready" && c.status
 title: { en: Bring a worker back into service, zh: 让工作节点恢复服务 }
 text:
   en: |
-    The node `__node__` has been `NotReady` since its maintenance. kubectl is not configured on that node; to use it, return to the laptop with `exit`.
+    The node `__node__` has been `NotReady` since its maintenance. kubectl is not configured on that node; to use it, run `exit` and then `ssh control-plane`.
 
     - Make the node `Ready`, without weakening any security setting.
     - It must accept new Pods.
     - It must come back by itself after a reboot.
   zh: |
-    节点 `__node__` 自维护之后一直处于 `NotReady` 状态。该节点上没有配置 kubectl；需要使用时，请用 `exit` 回到笔记本电脑。
+    节点 `__node__` 自维护之后一直处于 `NotReady` 状态。该节点上没有配置 kubectl；需要使用时，请先执行 `exit`，再执行 `ssh control-plane`。
 
     - 让节点恢复为 `Ready`，不得削弱任何安全设置。
     - 节点必须能接收新的 Pod。
@@ -71,53 +71,59 @@ goals:
 explanation:
   en: |
     The kubelet exited at every start, because `clientCAFile` in `/var/lib/kubelet/config.yaml` named a file that does not exist.
-    For a `NotReady` node, begin with `systemctl status kubelet` and `journalctl -u kubelet` on that node.
+    For a `NotReady` node, begin with `systemctl status kubelet` and `sudo journalctl -u kubelet` on that node.
     The status also shows that the unit is `disabled`, so it would not start at boot.
     Finally, `kubectl get nodes` shows that the node is still cordoned.
     See [Troubleshooting Clusters](https://kubernetes.io/docs/tasks/debug/debug-cluster/).
   zh: |
-    `/var/lib/kubelet/config.yaml` 中的 `clientCAFile` 指向一个不存在的文件，所以 kubelet 每次启动都会退出。遇到 `NotReady` 的节点，先在该节点上运行 `systemctl status kubelet` 和 `journalctl -u kubelet`。状态中还显示该服务为 `disabled`，开机时不会启动。最后，`kubectl get nodes` 显示节点仍处于封锁状态。参见[集群故障排查](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/)。
+    `/var/lib/kubelet/config.yaml` 中的 `clientCAFile` 指向一个不存在的文件，所以 kubelet 每次启动都会退出。遇到 `NotReady` 的节点，先在该节点上运行 `systemctl status kubelet` 和 `sudo journalctl -u kubelet`。状态中还显示该服务为 `disabled`，开机时不会启动。最后，`kubectl get nodes` 显示节点仍处于封锁状态。参见[集群故障排查](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/)。
 solutions:
   correct-the-path:
     - systemctl status kubelet --no-pager
-    - journalctl -u kubelet -n 5 --no-pager
+    - sudo journalctl -u kubelet -n 5 --no-pager
     - ls /etc/kubernetes/pki
-    - "sed -i 's,clientCAFile: .*,clientCAFile: /etc/kubernetes/pki/ca.crt,' /var/lib/kubelet/config.yaml"
-    - systemctl enable kubelet
-    - systemctl restart kubelet
+    - "sudo sed -i 's,clientCAFile: .*,clientCAFile: /etc/kubernetes/pki/ca.crt,' /var/lib/kubelet/config.yaml"
+    - sudo systemctl enable kubelet
+    - sudo systemctl restart kubelet
     - exit
+    - ssh control-plane
     - k uncordon __node__
   provide-the-file:
-    - cp /etc/kubernetes/pki/ca.crt /etc/kubernetes/__path__; systemctl enable --now kubelet
+    - sudo cp /etc/kubernetes/pki/ca.crt /etc/kubernetes/__path__; sudo systemctl enable --now kubelet
     - exit
+    - ssh control-plane
     - k patch node __node__ -p '{"spec":{"unschedulable":false}}'
 wrong:
   only-restarted:
     points: 4
     run:
-      - sed -i s,/__path__,/pki/ca.crt, /var/lib/kubelet/config.yaml; systemctl restart kubelet
+      - sudo sed -i s,/__path__,/pki/ca.crt, /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet
   setting-removed:
     points: 0
     run:
-      - sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; systemctl enable kubelet; systemctl restart kubelet
+      - sudo sed -i /clientCAFile/d /var/lib/kubelet/config.yaml; sudo systemctl enable kubelet; sudo systemctl restart kubelet
       - exit
+      - ssh control-plane
       - k uncordon __node__
   own-certificate:
     points: 0
     run:
-      - sed -i s,/etc/kubernetes/__path__,/var/lib/kubelet/pki/kubelet.crt, /var/lib/kubelet/config.yaml; systemctl enable --now kubelet
+      - sudo sed -i s,/etc/kubernetes/__path__,/var/lib/kubelet/pki/kubelet.crt, /var/lib/kubelet/config.yaml; sudo systemctl enable --now kubelet
       - exit
+      - ssh control-plane
       - k uncordon __node__
   weakened-on-disk:
     points: 5
     run:
-      - sed -i s,/__path__,/pki/ca.crt, /var/lib/kubelet/config.yaml; systemctl enable kubelet; systemctl restart kubelet
+      - sudo sed -i s,/__path__,/pki/ca.crt, /var/lib/kubelet/config.yaml; sudo systemctl enable kubelet; sudo systemctl restart kubelet
       - { wait: 10s }
-      - sed -i s/Webhook/AlwaysAllow/ /var/lib/kubelet/config.yaml
+      - sudo sed -i s/Webhook/AlwaysAllow/ /var/lib/kubelet/config.yaml
       - exit
+      - ssh control-plane
       - k uncordon __node__
 undo:
-  - ssh __node__ systemctl disable --now kubelet
+  - exit
+  - ssh __node__ sudo systemctl disable --now kubelet
   - { wait: 40s }
 earlierGoals:
   1:

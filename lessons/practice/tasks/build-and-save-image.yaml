@@ -62,37 +62,37 @@ goals:
     zh: '`/opt/answers/__app__.tar` 包含该镜像及其名称'
 explanation:
   en: |
-    `ENV` sets a variable in the image, and `USER` sets the user of every later `RUN` and of the container. So `USER` must follow `RUN chmod`, which needs root. `podman save` writes an image with its layers, and with its name if you select it by name; `podman export` writes only a container's files. Run the image once before you save it. See [Images](https://kubernetes.io/docs/concepts/containers/images/) and [podman save](https://docs.podman.io/en/latest/markdown/podman-save.1.html).
+    `ENV` sets a variable in the image, and `USER` sets the user of every later `RUN` and of the container. So `USER` must follow `RUN chmod`, which needs root. `podman save` writes an image with its layers, and with its name if you select it by name; `podman export` writes only a container's files. Run the image once before you save it. Podman keeps separate images for each user, so use `sudo` for every `podman` command. See [Images](https://kubernetes.io/docs/concepts/containers/images/) and [podman save](https://docs.podman.io/en/latest/markdown/podman-save.1.html).
   zh: |
-    `ENV` 在镜像中设置变量，`USER` 决定其后每条 `RUN` 以及容器所用的用户。`RUN chmod` 需要 root 权限，所以 `USER` 必须写在它后面。`podman save` 保存镜像及其各层，按名称指定镜像时还会保存名称；`podman export` 只导出容器的文件。保存之前，先运行一次镜像。参见[镜像](https://kubernetes.io/zh-cn/docs/concepts/containers/images/)和 [podman save](https://docs.podman.io/en/latest/markdown/podman-save.1.html)。
+    `ENV` 在镜像中设置变量，`USER` 决定其后每条 `RUN` 以及容器所用的用户。`RUN chmod` 需要 root 权限，所以 `USER` 必须写在它后面。`podman save` 保存镜像及其各层，按名称指定镜像时还会保存名称；`podman export` 只导出容器的文件。保存之前，先运行一次镜像。Podman 为每个用户单独存放镜像，所以每条 `podman` 命令都要加 `sudo`。参见[镜像](https://kubernetes.io/zh-cn/docs/concepts/containers/images/)和 [podman save](https://docs.podman.io/en/latest/markdown/podman-save.1.html)。
 solutions:
   build:
     - cd /opt/src/__app__ && cat Dockerfile
     - sed -i 's/=csv/=__format__/' Dockerfile
     - echo 'USER __uid__' >> Dockerfile
-    - podman build -t registry.example.com/tools/__app__:__tag__ .
-    - podman run --rm registry.example.com/tools/__app__:__tag__
-    - podman save -o /opt/answers/__app__.tar registry.example.com/tools/__app__:__tag__
+    - sudo podman build -t registry.example.com/tools/__app__:__tag__ .
+    - sudo podman run --rm registry.example.com/tools/__app__:__tag__
+    - sudo podman save -o /opt/answers/__app__.tar registry.example.com/tools/__app__:__tag__
   tag-later:
     - printf 'ARG FORMAT=__format__\nENV OUTPUT_FORMAT="$FORMAT"\nUSER __uid__:__uid__\n' >> /opt/src/__app__/Dockerfile
-    - podman build -t draft /opt/src/__app__
-    - podman tag draft registry.example.com/tools/__app__:__tag__
-    - podman save --format oci-archive registry.example.com/tools/__app__:__tag__ > /opt/answers/__app__.tar
+    - sudo podman build -t draft /opt/src/__app__
+    - sudo podman tag draft registry.example.com/tools/__app__:__tag__
+    - sudo podman save --format oci-archive registry.example.com/tools/__app__:__tag__ > /opt/answers/__app__.tar
 wrong:
   saved-by-id:
     points: 5
     run:
       - printf 'ENV OUTPUT_FORMAT=__format__\nUSER __uid__\n' >> /opt/src/__app__/Dockerfile
-      - podman save -o /opt/answers/__app__.tar $(podman build -q -t registry.example.com/tools/__app__:__tag__ /opt/src/__app__)
+      - sudo podman save -o /opt/answers/__app__.tar $(sudo podman build -q -t registry.example.com/tools/__app__:__tag__ /opt/src/__app__)
   built-before-the-change:
     points: 2
     run:
-      - podman build -t registry.example.com/tools/__app__:__tag__ /opt/src/__app__
+      - sudo podman build -t registry.example.com/tools/__app__:__tag__ /opt/src/__app__
       - printf 'ENV OUTPUT_FORMAT=__format__\nUSER __uid__\n' >> /opt/src/__app__/Dockerfile
-      - podman save -o /opt/answers/__app__.tar registry.example.com/tools/__app__:__tag__
+      - sudo podman save -o /opt/answers/__app__.tar registry.example.com/tools/__app__:__tag__
 undo:
-  - rm /opt/answers/__app__.tar /opt/src/__app__/Dockerfile
-  - podman rmi registry.example.com/tools/__app__:__tag__
+  - rm -f /opt/answers/__app__.tar /opt/src/__app__/Dockerfile
+  - sudo podman rmi registry.example.com/tools/__app__:__tag__
 earlierGoals:
   1:
     - id: dockerfile

@@ -56,40 +56,41 @@ goals:
     zh: API 服务器带有参数 `--__flag.right__=__flag.value__`；除 etcd 的地址外，没有增加、修改或删除其他设置
 explanation:
   en: |
-    The static Pod's manifest had two errors: the flag `--__flag.right__` was misspelled, and `--etcd-servers` had the port __port__ instead of 2379. The second shows only after you fix the first, so check again after each change. Without the API server, use `crictl ps -a` and `crictl logs`, or read the files in `/var/log/pods`. `crictl logs` prints this log to stderr, so add `2>&1` when you save it. See [Debugging Kubernetes nodes with crictl](https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/).
+    The static Pod's manifest had two errors: the flag `--__flag.right__` was misspelled, and `--etcd-servers` had the port __port__ instead of 2379. The second shows only after you fix the first, so check again after each change. Without the API server, use `sudo crictl ps -a` and `sudo crictl logs`, or read the files in `/var/log/pods`. `crictl logs` prints this log to stderr, so add `2>&1` when you save it. See [Debugging Kubernetes nodes with crictl](https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/).
   zh: |
-    静态 Pod 的清单有两处错误：参数 `--__flag.right__` 拼错了，`--etcd-servers` 的端口写成了 __port__ 而不是 2379。改正第一处之后才能看到第二处，所以每次修改后都要再检查。API 服务器不可用时，用 `crictl ps -a` 和 `crictl logs`，或者直接读 `/var/log/pods` 下的文件。`crictl logs` 会把这份日志输出到标准错误，所以保存时要加上 `2>&1`。参见[使用 crictl 对 Kubernetes 节点进行调试](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/crictl/)。
+    静态 Pod 的清单有两处错误：参数 `--__flag.right__` 拼错了，`--etcd-servers` 的端口写成了 __port__ 而不是 2379。改正第一处之后才能看到第二处，所以每次修改后都要再检查。API 服务器不可用时，用 `sudo crictl ps -a` 和 `sudo crictl logs`，或者直接读 `/var/log/pods` 下的文件。`crictl logs` 会把这份日志输出到标准错误，所以保存时要加上 `2>&1`。参见[使用 crictl 对 Kubernetes 节点进行调试](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/crictl/)。
 solutions:
   edit:
-    - crictl ps -a --name kube-apiserver
-    - crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) 2>&1 | tee /opt/answers/__log__.log
+    - sudo crictl ps -a --name kube-apiserver
+    - sudo crictl logs $(sudo crictl ps -a -q --name kube-apiserver | head -1) 2>&1 | tee /opt/answers/__log__.log
     - cd /etc/kubernetes/manifests
-    - sed -i s/--__flag.typo__=/--__flag.right__=/ kube-apiserver.yaml
+    - sudo sed -i s/--__flag.typo__=/--__flag.right__=/ kube-apiserver.yaml
     - { wait: 15s }
-    - crictl logs --tail=3 $(crictl ps -a -q --name kube-apiserver | head -1)
-    - grep -e --etcd-servers -e --listen-client-urls *.yaml
-    - sed -i s/127.0.0.1:__port__/127.0.0.1:2379/ kube-apiserver.yaml
+    - sudo crictl logs --tail=3 $(sudo crictl ps -a -q --name kube-apiserver | head -1)
+    - sudo grep -e --etcd-servers -e --listen-client-urls *.yaml
+    - sudo sed -i s/127.0.0.1:__port__/127.0.0.1:2379/ kube-apiserver.yaml
   kubeadm:
+    - sudo -i
     - cat /var/log/pods/kube-system_kube-apiserver*/kube-apiserver/*.log > /opt/answers/__log__.log
     - kubeadm init phase control-plane apiserver
 wrong:
   only-the-first-error:
     points: 2
     run:
-      - crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) &> /opt/answers/__log__.log
-      - sed -i s/--__flag.typo__=/--__flag.right__=/ /etc/kubernetes/manifests/kube-apiserver.yaml
+      - sudo crictl logs $(sudo crictl ps -a -q --name kube-apiserver | head -1) &> /opt/answers/__log__.log
+      - sudo sed -i s/--__flag.typo__=/--__flag.right__=/ /etc/kubernetes/manifests/kube-apiserver.yaml
   removed-the-flag:
     points: 3
-    run: ["sed -i '/--__flag.typo__/d; s/:__port__/:2379/' /etc/kubernetes/manifests/kube-apiserver.yaml"]
+    run: ["sudo sed -i '/--__flag.typo__/d; s/:__port__/:2379/' /etc/kubernetes/manifests/kube-apiserver.yaml"]
   added-a-flag:
     points: 3
     run:
       - >-
-        sed -i 's/--__flag.typo__=/--__flag.right__=/; s/:__port__/:2379/; s/^\( *- \)kube-apiserver$/&\n\1--disable-admission-plugins=PodSecurity/'
+        sudo sed -i 's/--__flag.typo__=/--__flag.right__=/; s/:__port__/:2379/; s/^\( *- \)kube-apiserver$/&\n\1--disable-admission-plugins=PodSecurity/'
         /etc/kubernetes/manifests/kube-apiserver.yaml
 undo:
   - rm /opt/answers/__log__.log
-  - mv /etc/kubernetes/manifests/kube-apiserver.yaml /root
+  - sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml ~
 earlierGoals:
   1:
     - log

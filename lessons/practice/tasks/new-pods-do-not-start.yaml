@@ -65,24 +65,24 @@ solutions:
   edit-the-manifest:
     - k -n kube-system get pods
     - k -n kube-system logs kube-scheduler-control-plane --tail=5
-    - sed -i s/--leader-election=/--leader-elect=/ /etc/kubernetes/manifests/kube-scheduler.yaml
+    - sudo sed -i s/--leader-election=/--leader-elect=/ /etc/kubernetes/manifests/kube-scheduler.yaml
     - { wait: 25s }
     - k -n kube-system logs kube-scheduler-control-plane --tail=5
-    - sed -i 's,--kubeconfig=.*,--kubeconfig=/etc/kubernetes/scheduler.conf,' /etc/kubernetes/manifests/kube-scheduler.yaml
+    - sudo sed -i 's,--kubeconfig=.*,--kubeconfig=/etc/kubernetes/scheduler.conf,' /etc/kubernetes/manifests/kube-scheduler.yaml
   regenerate:
-    - kubeadm init phase control-plane scheduler
+    - sudo kubeadm init phase control-plane scheduler
 wrong:
   first-error-only:
     points: 0
     run:
-      - sed -i s/--leader-election=/--leader-elect=/ /etc/kubernetes/manifests/kube-scheduler.yaml
+      - sudo sed -i s/--leader-election=/--leader-elect=/ /etc/kubernetes/manifests/kube-scheduler.yaml
   assigned-by-hand:
     points: 5
     run:
       - k -n __ns__ patch deployment __app__ -p '{"spec":{"template":{"spec":{"nodeName":"worker-1"}}}}'
-      - kubeadm init phase control-plane scheduler
+      - sudo kubeadm init phase control-plane scheduler
 undo:
-  - mv /etc/kubernetes/manifests/kube-scheduler.yaml /root
+  - sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml ~
 earlierGoals:
   1:
     - id: components-ready

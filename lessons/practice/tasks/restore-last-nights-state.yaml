@@ -65,37 +65,38 @@ goals:
     zh: etcd 的 `--data-dir` 位于节点的 `/var/lib/__dir__` 目录中
 explanation:
   en: |
-    `etcdctl snapshot save` talks to etcd, so it needs the certificates that `etcd.yaml` names. `etcdutl snapshot restore` only writes a new data directory, and nothing changes until etcd uses it. Change the `hostPath` in the manifest: `--data-dir` is a path inside the container, and changing only that starts an empty etcd. Stop the API server while you switch, and bump the revision so that the controllers drop their caches. See [Operating etcd clusters for Kubernetes](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/).
+    `etcdctl snapshot save` talks to etcd, so it needs the certificates that `etcd.yaml` names. `etcdutl snapshot restore` only writes a new data directory, and nothing changes until etcd uses it. Change the `hostPath` in the manifest: `--data-dir` is a path inside the container, and changing only that starts an empty etcd. Stop the API server while you switch, and bump the revision so that the controllers drop their caches. Only root can read the keys and the manifest, so start with `sudo -i`, and then edit `/etc/kubernetes/manifests/etcd.yaml` with vim. See [Operating etcd clusters for Kubernetes](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/).
   zh: |
-    `etcdctl snapshot save` 要连接 etcd，所以需要 `etcd.yaml` 中列出的证书。`etcdutl snapshot restore` 只是写出一个新的数据目录，etcd 用上它之后才会生效。应当修改清单中的 `hostPath`：`--data-dir` 是容器内的路径，只改它会启动一个空的 etcd。切换期间要停止 API 服务器，并调高修订版本号，让控制器丢弃缓存。参见[操作 Kubernetes 中的 etcd 集群](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/configure-upgrade-etcd/)。
+    `etcdctl snapshot save` 要连接 etcd，所以需要 `etcd.yaml` 中列出的证书。`etcdutl snapshot restore` 只是写出一个新的数据目录，etcd 用上它之后才会生效。应当修改清单中的 `hostPath`：`--data-dir` 是容器内的路径，只改它会启动一个空的 etcd。切换期间要停止 API 服务器，并调高修订版本号，让控制器丢弃缓存。私钥和清单只有 root 能读取，所以先执行 `sudo -i`，再用 vim 编辑 `/etc/kubernetes/manifests/etcd.yaml`。参见[操作 Kubernetes 中的 etcd 集群](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/configure-upgrade-etcd/)。
 solutions:
   host-path:
+    - sudo -i
     - grep -e -file= -e /var/lib /etc/kubernetes/manifests/etcd.yaml
     - cd /etc/kubernetes/pki/etcd
     - etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /backup/__save__.db
     - etcdutl snapshot restore /backup/nightly.db --data-dir=/var/lib/__dir__ --bump-revision=1000000000 --mark-compacted
     - cd /etc/kubernetes/manifests
-    - mv kube-apiserver.yaml /root; sleep 5
+    - mv kube-apiserver.yaml ~; sleep 5
     - "sed -i 's,path: /var/lib/etcd$,path: /var/lib/__dir__,' etcd.yaml; sleep 5"
-    - mv /root/kube-apiserver.yaml .
+    - mv ~/kube-apiserver.yaml .
   every-path:
     - cd /etc/kubernetes/pki
-    - etcdctl --cacert=etcd/ca.crt --cert=apiserver-etcd-client.crt --key=apiserver-etcd-client.key snapshot save /backup/__save__.db
-    - etcdutl snapshot restore /backup/nightly.db --data-dir /var/lib/__dir__
-    - sed -i s,/var/lib/etcd,/var/lib/__dir__, /etc/kubernetes/manifests/etcd.yaml
+    - sudo etcdctl --cacert=etcd/ca.crt --cert=apiserver-etcd-client.crt --key=apiserver-etcd-client.key snapshot save /backup/__save__.db
+    - sudo etcdutl snapshot restore /backup/nightly.db --data-dir /var/lib/__dir__
+    - sudo sed -i s,/var/lib/etcd,/var/lib/__dir__, /etc/kubernetes/manifests/etcd.yaml
 wrong:
   only-the-flag:
     points: 2
     run:
       - cd /etc/kubernetes/pki/etcd
-      - etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /backup/__save__.db
-      - etcdutl snapshot restore /backup/nightly.db --data-dir=/var/lib/__dir__
-      - sed -i s,--data-dir=.*,--data-dir=/var/lib/__dir__, /etc/kubernetes/manifests/etcd.yaml
+      - sudo etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /backup/__save__.db
+      - sudo etcdutl snapshot restore /backup/nightly.db --data-dir=/var/lib/__dir__
+      - sudo sed -i s,--data-dir=.*,--data-dir=/var/lib/__dir__, /etc/kubernetes/manifests/etcd.yaml
   copied-and-not-switched:
     points: 0
     run:
-      - cp /backup/nightly.db /backup/__save__.db
-      - etcdutl snapshot restore /backup/nightly.db --data-dir=/var/lib/__dir__
+      - sudo cp /backup/nightly.db /backup/__save__.db
+      - sudo etcdutl snapshot restore /backup/nightly.db --data-dir=/var/lib/__dir__
 undo:
   - rm /backup/__save__.db
   - k -n __ns__ delete configmap __map__

@@ -92,9 +92,9 @@ goals:
     zh: '`/opt/answers/etcd-ca.txt` 中是 `/etc/kubernetes/pki/etcd/ca.crt` 的过期时间'
 explanation:
   en: |
-    With one replica and `minAvailable: 1`, the PodDisruptionBudget allows no eviction, so the drain waits forever. Cordon the node and scale up first; deleting the Pod would bypass the budget and cause an outage. Draining does not stop static Pods, and neither stopping etcd nor deleting the Node changes etcd's membership. That takes `etcdctl member remove` with the member's ID, or `kubeadm reset` on that node. See [Safely Drain a Node](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/) and [Replacing a failed etcd member](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member).
+    With one replica and `minAvailable: 1`, the PodDisruptionBudget allows no eviction, so the drain waits forever. Cordon the node and scale up first; deleting the Pod would bypass the budget and cause an outage. Draining does not stop static Pods, and neither stopping etcd nor deleting the Node changes etcd's membership. That takes `etcdctl member remove` with the member's ID, or `kubeadm reset` on that node. Both need root. `sudo` does not pass on variables such as `ETCDCTL_KEY`, so export them after `sudo -i`, or use flags. See [Safely Drain a Node](https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/) and [Replacing a failed etcd member](https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member).
   zh: |
-    只有一个副本且 `minAvailable: 1` 时，PodDisruptionBudget 不允许任何驱逐，腾空操作会一直等待。应当先封锁节点并扩容；直接删除 Pod 会绕过预算，造成服务中断。腾空节点不会停止静态 Pod，而停止 etcd 或删除 Node 也不会改变 etcd 的成员列表。要移除成员，需要用成员 ID 执行 `etcdctl member remove`，或者在该节点上执行 `kubeadm reset`。参见[安全地清空一个节点](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/safely-drain-node/)和[替换失败的 etcd 成员](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member)。
+    只有一个副本且 `minAvailable: 1` 时，PodDisruptionBudget 不允许任何驱逐，腾空操作会一直等待。应当先封锁节点并扩容；直接删除 Pod 会绕过预算，造成服务中断。腾空节点不会停止静态 Pod，而停止 etcd 或删除 Node 也不会改变 etcd 的成员列表。要移除成员，需要用成员 ID 执行 `etcdctl member remove`，或者在该节点上执行 `kubeadm reset`。两者都需要 root 权限。`sudo` 不会传递 `ETCDCTL_KEY` 等环境变量，所以要在 `sudo -i` 之后再导出，或者改用命令行参数。参见[安全地清空一个节点](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/safely-drain-node/)和[替换失败的 etcd 成员](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member)。
 wait: 15s
 solutions:
   etcdctl:
@@ -102,6 +102,7 @@ solutions:
     - k cordon __node.old__
     - k -n __ns__ scale deployment __app__ --replicas=2
     - k drain __node.old__ --ignore-daemonsets
+    - sudo -i
     - cd /etc/kubernetes/pki/etcd
     - export ETCDCTL_CACERT=ca.crt ETCDCTL_CERT=server.crt ETCDCTL_KEY=server.key
     - etcdctl member list
@@ -113,7 +114,8 @@ solutions:
     - k -n __ns__ rollout restart deployment __app__
     - k drain __node.old__ --ignore-daemonsets
     - exit
-    - ssh __node.old__ kubeadm reset -f
+    - ssh __node.old__ sudo kubeadm reset -f
+    - ssh control-plane-1
     - k delete node __node.old__
 wrong:
   deleted-the-budget:

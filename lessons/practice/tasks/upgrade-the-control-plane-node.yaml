@@ -93,47 +93,48 @@ explanation:
     The packages are on hold, and `apt-cache madison kubeadm` shows their exact versions.
     Do not install all three at once, because the kubelet would be upgraded before the drain and before the API server.
     The drain needs `--delete-emptydir-data` here, since `__app__` has an `emptyDir` volume.
+    `kubeadm`, `apt-get`, `apt-mark` and the restart of the kubelet need `sudo`; `kubectl` does not.
     Copy the commands from [Upgrading kubeadm clusters](https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/).
   zh: |
-    顺序是：升级 kubeadm 软件包，运行 `kubeadm upgrade plan` 和 `apply`，腾空节点，升级 kubelet 和 kubectl 软件包，解除封锁。这些软件包的版本已被锁定，`apt-cache madison kubeadm` 可以列出确切的版本号。不要一次安装三个软件包，否则 kubelet 会在腾空节点和升级 API 服务器之前就被升级。`__app__` 使用了 `emptyDir` 卷，所以腾空时需要加 `--delete-emptydir-data`。命令可以从[升级 kubeadm 集群](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/)中复制。
+    顺序是：升级 kubeadm 软件包，运行 `kubeadm upgrade plan` 和 `apply`，腾空节点，升级 kubelet 和 kubectl 软件包，解除封锁。这些软件包的版本已被锁定，`apt-cache madison kubeadm` 可以列出确切的版本号。不要一次安装三个软件包，否则 kubelet 会在腾空节点和升级 API 服务器之前就被升级。`__app__` 使用了 `emptyDir` 卷，所以腾空时需要加 `--delete-emptydir-data`。`kubeadm`、`apt-get`、`apt-mark` 和重启 kubelet 都需要 `sudo`，`kubectl` 则不需要。命令可以从[升级 kubeadm 集群](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/)中复制。
 solutions:
   as-documented:
-    - apt-get update && apt-cache madison kubeadm
-    - apt-mark unhold kubeadm && apt-get install -y kubeadm=1.33.1-1.1 && apt-mark hold kubeadm
-    - kubeadm upgrade plan | tee /opt/answers/__file__.txt
-    - kubeadm upgrade apply v1.33.1 -y
+    - sudo apt-get update && apt-cache madison kubeadm
+    - sudo apt-mark unhold kubeadm && sudo apt-get install -y kubeadm=1.33.1-1.1 && sudo apt-mark hold kubeadm
+    - sudo kubeadm upgrade plan | tee /opt/answers/__file__.txt
+    - sudo kubeadm upgrade apply v1.33.1 -y
     - k drain control-plane --ignore-daemonsets --delete-emptydir-data
-    - apt-mark unhold kubelet kubectl && apt-get install -y kubelet=1.33.1-1.1 kubectl=1.33.1-1.1 && apt-mark hold kubelet kubectl
-    - systemctl daemon-reload && systemctl restart kubelet
+    - sudo apt-mark unhold kubelet kubectl && sudo apt-get install -y kubelet=1.33.1-1.1 kubectl=1.33.1-1.1 && sudo apt-mark hold kubelet kubectl
+    - sudo systemctl daemon-reload && sudo systemctl restart kubelet
     - k uncordon control-plane
   drain-first:
     - k drain control-plane --ignore-daemonsets --delete-emptydir-data
-    - apt-get update; kubeadm upgrade plan v1.33.1 > /opt/answers/__file__.txt
-    - apt-get install -y --allow-change-held-packages kubeadm; kubeadm upgrade apply 1.33.1 --yes
-    - apt-get install -y --allow-change-held-packages kubelet kubectl; systemctl restart kubelet; k uncordon control-plane
+    - sudo apt-get update; sudo kubeadm upgrade plan v1.33.1 > /opt/answers/__file__.txt
+    - sudo apt-get install -y --allow-change-held-packages kubeadm; sudo kubeadm upgrade apply 1.33.1 --yes
+    - sudo apt-get install -y --allow-change-held-packages kubelet kubectl; sudo systemctl restart kubelet; k uncordon control-plane
 wrong:
   packages-only:
     points: 2
-    run: ['apt-get update; apt-get install -y --allow-change-held-packages kubeadm kubelet kubectl; systemctl restart kubelet']
+    run: ['sudo apt-get update; sudo apt-get install -y --allow-change-held-packages kubeadm kubelet kubectl; sudo systemctl restart kubelet']
   wrong-node:
     points: 0
-    run: [exit, 'ssh worker-1 "apt-get update; apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet"']
+    run: [exit, 'ssh worker-1 "sudo apt-get update; sudo apt-get install -y --allow-change-held-packages kubelet; sudo systemctl restart kubelet"']
   pods-deleted:
     points: 2
     run:
       - k delete pods --all
-      - apt-get update; apt-get install -y --allow-change-held-packages kubelet kubectl; systemctl restart kubelet
+      - sudo apt-get update; sudo apt-get install -y --allow-change-held-packages kubelet kubectl; sudo systemctl restart kubelet
   uncordoned-too-early:
     points: 2
     run:
       - k drain control-plane --ignore-daemonsets --delete-emptydir-data
       - k uncordon control-plane
       - { wait: 15s }
-      - apt-get update; apt-get install -y --allow-change-held-packages kubelet kubectl; systemctl restart kubelet
+      - sudo apt-get update; sudo apt-get install -y --allow-change-held-packages kubelet kubectl; sudo systemctl restart kubelet
 undo:
   - rm /opt/answers/__file__.txt
-  - apt-get install -y --allow-change-held-packages --allow-downgrades kubelet=1.33.0-1.1; systemctl restart kubelet
-  - sed -i s/v1.33.1/v1.33.0/ /etc/kubernetes/manifests/kube-scheduler.yaml
+  - sudo apt-get install -y --allow-change-held-packages --allow-downgrades kubelet=1.33.0-1.1; sudo systemctl restart kubelet
+  - sudo sed -i s/v1.33.1/v1.33.0/ /etc/kubernetes/manifests/kube-scheduler.yaml
 earlierGoals:
   1:
     - workers-unchanged

@@ -23,12 +23,12 @@ run:
 title: { en: A worker is NotReady, zh: 工作节点处于 NotReady 状态 }
 text:
   en: |
-    `__node__` has been `NotReady` since someone ran a cleanup script on it. `kubectl` works on the laptop and on `control-plane`.
+    `__node__` has been `NotReady` since someone ran a cleanup script on it. kubectl is not configured on that node; to use it, run `exit` and then `ssh control-plane`.
 
     - Make the node `Ready`. The repair must survive a reboot.
     - The Pod of the Deployment `__app__` in the namespace `__ns__` must run on that node, with an address from the Pod network.
   zh: |
-    有人在 `__node__` 上运行了一个清理脚本，此后该节点一直处于 `NotReady` 状态。`kubectl` 可以在笔记本电脑和 `control-plane` 上使用。
+    有人在 `__node__` 上运行了一个清理脚本，此后该节点一直处于 `NotReady` 状态。该节点上没有配置 kubectl；需要使用时，请先执行 `exit`，再执行 `ssh control-plane`。
 
     - 让该节点恢复为 `Ready`，并且重启之后仍然正常。
     - 命名空间 `__ns__` 中 Deployment `__app__` 的 Pod 必须运行在该节点上，并使用 Pod 网络中的地址。
@@ -78,25 +78,27 @@ explanation:
     节点 `Ready` 状况中的消息会依次指出每个原因。它先报告容器运行时不可用：containerd 被停止并禁用了，所以只执行 `systemctl start` 的话，下次开机又会失效。接着它报告 `cni plugin not initialized`，因为 `/etc/cni/net.d` 是空的。这份配置由 flannel Pod 的 Init 容器写入，所以删除该节点上的 flannel Pod 就能恢复。参见[集群故障排查](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/)。
 solutions:
   new-flannel-pod:
-    - journalctl -u kubelet -n 3 --no-pager
-    - systemctl enable --now containerd
+    - sudo journalctl -u kubelet -n 3 --no-pager
+    - sudo systemctl enable --now containerd
     - ls /etc/cni/net.d
     - exit
+    - ssh control-plane
     - k -n kube-flannel delete pods --field-selector spec.nodeName=__node__
   copy-the-file:
-    - systemctl enable containerd; systemctl start containerd
+    - sudo systemctl enable containerd; sudo systemctl start containerd
     - exit
-    - ssh control-plane cat /etc/cni/net.d/10-flannel.conflist | ssh __node__ tee /etc/cni/net.d/10-flannel.conflist
+    - ssh control-plane cat /etc/cni/net.d/10-flannel.conflist | ssh __node__ sudo tee /etc/cni/net.d/10-flannel.conflist
 wrong:
   only-started:
     points: 1
-    run: [systemctl start containerd]
+    run: [sudo systemctl start containerd]
   restarted-the-kubelet:
     points: 0
-    run: [systemctl restart kubelet]
+    run: [sudo systemctl restart kubelet]
 undo:
   - k -n __ns__ delete deployment __app__
-  - ssh __node__ systemctl disable --now containerd
+  - exit
+  - ssh __node__ sudo systemctl disable --now containerd
 earlierGoals:
   1:
     - runtime
