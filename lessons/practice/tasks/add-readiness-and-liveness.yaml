@@ -90,9 +90,9 @@ goals:
     zh: 存活探针每 __period__ 秒执行一次，`failureThreshold` 为 __failures__
 explanation:
   en: |
-    A readiness probe decides whether a Pod receives traffic, and a liveness probe decides whether the kubelet restarts a container. Probes go straight to the Pod, so they need the container's port `__port__`, not the Service's port `80`. The Pod template declares no port, but the Service's `targetPort` and the ConfigMap both show it. `kubectl explain pod.spec.containers.livenessProbe` lists the fields. See [Configure Liveness, Readiness and Startup Probes](https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/).
+    A readiness probe decides whether a Pod receives traffic, and a liveness probe decides whether the kubelet restarts a container. Probes go straight to the Pod, so they need the container's port `__port__`, not the Service's port `80`. The Pod template declares no port, but the Service's `targetPort` and the ConfigMap both show it. `kubectl explain pod.spec.containers.livenessProbe` lists the fields. Open the Deployment with `kubectl edit`, and add both probes to the container, with the same indentation as `name`. See [Configure Liveness, Readiness and Startup Probes](https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/).
   zh: |
-    就绪探针决定 Pod 是否接收流量，存活探针决定 kubelet 是否重启容器。探针直接访问 Pod，所以要使用容器的端口 `__port__`，而不是 Service 的端口 `80`。Pod 模板没有声明端口，但可以从 Service 的 `targetPort` 或 ConfigMap 中查到。`kubectl explain pod.spec.containers.livenessProbe` 会列出各个字段。参见[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)。
+    就绪探针决定 Pod 是否接收流量，存活探针决定 kubelet 是否重启容器。探针直接访问 Pod，所以要使用容器的端口 `__port__`，而不是 Service 的端口 `80`。Pod 模板没有声明端口，但可以从 Service 的 `targetPort` 或 ConfigMap 中查到。`kubectl explain pod.spec.containers.livenessProbe` 会列出各个字段。用 `kubectl edit` 打开 Deployment，把两个探针加到容器中，缩进与 `name` 对齐。参见[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)。
 solutions:
   patch:
     - k -n __ns__ describe service __app__

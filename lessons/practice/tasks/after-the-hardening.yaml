@@ -70,9 +70,9 @@ goals:
     zh: 从三个节点访问 Service 的 ClusterIP，都返回状态码 200
 explanation:
   en: |
-    The ReplicaSet wanted more Pods but had no new events, so nothing was acting on it: `--controllers` in the controller manager's manifest turned off `replicaset-controller`. A component can be `Running` and still be wrong. Separately, kube-proxy crashed on every node, because its ConfigMap named a kubeconfig file that does not exist. Old Services kept working, since their rules were still in the kernel. After you fix a ConfigMap, restart the Pods instead of waiting for the next retry. See [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#is-the-kube-proxy-working).
+    The ReplicaSet wanted more Pods but had no new events, so nothing was acting on it: `--controllers` in the controller manager's manifest turned off `replicaset-controller`. A component can be `Running` and still be wrong. Separately, kube-proxy crashed on every node, because its ConfigMap named a kubeconfig file that does not exist. Old Services kept working, since their rules were still in the kernel. After you fix a ConfigMap, restart the Pods instead of waiting for the next retry. Open the manifest with `sudo vim`, and the ConfigMap with `kubectl edit`. See [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#is-the-kube-proxy-working).
   zh: |
-    ReplicaSet 需要更多 Pod，却没有新的事件，说明没有控制器在处理它：控制器管理器清单中的 `--controllers` 关闭了 `replicaset-controller`。组件处于 `Running` 状态并不代表配置正确。另一方面，kube-proxy 的 ConfigMap 指向了不存在的 kubeconfig 文件，所以它在每个节点上都崩溃了。旧的 Service 仍然可用，因为它们的规则还留在内核中。修改 ConfigMap 后应重启 Pod，不必等待下一次重试。参见[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/#is-the-kube-proxy-working)。
+    ReplicaSet 需要更多 Pod，却没有新的事件，说明没有控制器在处理它：控制器管理器清单中的 `--controllers` 关闭了 `replicaset-controller`。组件处于 `Running` 状态并不代表配置正确。另一方面，kube-proxy 的 ConfigMap 指向了不存在的 kubeconfig 文件，所以它在每个节点上都崩溃了。旧的 Service 仍然可用，因为它们的规则还留在内核中。修改 ConfigMap 后应重启 Pod，不必等待下一次重试。清单用 `sudo vim` 修改，ConfigMap 用 `kubectl edit` 修改。参见[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/#is-the-kube-proxy-working)。
 solutions:
   edit:
     - k -n __ns__ get replicasets; k -n kube-system get pods

@@ -109,9 +109,9 @@ goals:
     zh: '`__app__-blue` 的副本数为 0，其他设置未变'
 explanation:
   en: |
-    In a blue-green release, both versions run in full, and one change to the Service's selector moves all traffic. Copy the blue Deployment, so that the named port and the probe stay the same. Wait until the green Pods are ready before you switch, and scale down last. Keep `app` in the selector: `slot=green` alone also matches the Pod of `reviews-green`. See [Service](https://kubernetes.io/docs/concepts/services-networking/service/).
+    In a blue-green release, both versions run in full, and one change to the Service's selector moves all traffic. Copy the blue Deployment, so that the named port and the probe stay the same. Wait until the green Pods are ready before you switch, and scale down last. Keep `app` in the selector: `slot=green` alone also matches the Pod of `reviews-green`. To make the copy, save the output of `kubectl get -o yaml` to a file, and run `:%s/blue/green/g` on it in vim. See [Service](https://kubernetes.io/docs/concepts/services-networking/service/).
   zh: |
-    蓝绿发布时两个版本都完整运行，只需修改一次 Service 的选择算符就能切换全部流量。复制蓝色版本的 Deployment，命名端口和探针就能保持一致。等绿色版本的 Pod 就绪后再切换，最后才缩容。选择算符中要保留 `app`：只写 `slot=green` 还会选中 `reviews-green` 的 Pod。参阅[服务](https://kubernetes.io/zh-cn/docs/concepts/services-networking/service/)。
+    蓝绿发布时两个版本都完整运行，只需修改一次 Service 的选择算符就能切换全部流量。复制蓝色版本的 Deployment，命名端口和探针就能保持一致。等绿色版本的 Pod 就绪后再切换，最后才缩容。选择算符中要保留 `app`：只写 `slot=green` 还会选中 `reviews-green` 的 Pod。复制时，把 `kubectl get -o yaml` 的输出存入文件，再在 vim 中执行 `:%s/blue/green/g`。参阅[服务](https://kubernetes.io/zh-cn/docs/concepts/services-networking/service/)。
 solutions:
   copy-and-switch:
     - k -n __ns__ get pods --show-labels

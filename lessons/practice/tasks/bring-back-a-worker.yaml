@@ -72,11 +72,12 @@ explanation:
   en: |
     The kubelet exited at every start, because `clientCAFile` in `/var/lib/kubelet/config.yaml` named a file that does not exist.
     For a `NotReady` node, begin with `systemctl status kubelet` and `sudo journalctl -u kubelet` on that node.
+    Fix the path with `sudo vim`, and restart the kubelet.
     The status also shows that the unit is `disabled`, so it would not start at boot.
     Finally, `kubectl get nodes` shows that the node is still cordoned.
     See [Troubleshooting Clusters](https://kubernetes.io/docs/tasks/debug/debug-cluster/).
   zh: |
-    `/var/lib/kubelet/config.yaml` 中的 `clientCAFile` 指向一个不存在的文件，所以 kubelet 每次启动都会退出。遇到 `NotReady` 的节点，先在该节点上运行 `systemctl status kubelet` 和 `sudo journalctl -u kubelet`。状态中还显示该服务为 `disabled`，开机时不会启动。最后，`kubectl get nodes` 显示节点仍处于封锁状态。参见[集群故障排查](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/)。
+    `/var/lib/kubelet/config.yaml` 中的 `clientCAFile` 指向一个不存在的文件，所以 kubelet 每次启动都会退出。遇到 `NotReady` 的节点，先在该节点上运行 `systemctl status kubelet` 和 `sudo journalctl -u kubelet`。用 `sudo vim` 改正路径，再重启 kubelet。状态中还显示该服务为 `disabled`，开机时不会启动。最后，`kubectl get nodes` 显示节点仍处于封锁状态。参见[集群故障排查](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/)。
 solutions:
   correct-the-path:
     - systemctl status kubelet --no-pager

@@ -83,9 +83,9 @@ goals:
     zh: 每个 Pod 的 `/usr/share/nginx/html` 中都有新的 `banner.html`，镜像原有的文件也仍然存在
 explanation:
   en: |
-    `--from-file=KEY=PATH` stores a file under a key of your choice; without `KEY=`, the key is the file's name. A variable whose name differs from the key needs `configMapKeyRef`. A volume that is mounted on a directory hides everything that the image has there, so mount the single file with `subPath`. Such a file is not updated when the ConfigMap changes. See [Configure a Pod to Use a ConfigMap](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/).
+    `--from-file=KEY=PATH` stores a file under a key of your choice; without `KEY=`, the key is the file's name. A variable whose name differs from the key needs `configMapKeyRef`. A volume that is mounted on a directory hides everything that the image has there, so mount the single file with `subPath`. Such a file is not updated when the ConfigMap changes. With `kubectl edit`, add `env` and `volumeMounts` to the Deployment's container, and `volumes` beside `containers`. See [Configure a Pod to Use a ConfigMap](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/).
   zh: |
-    `--from-file=KEY=PATH` 把文件存到指定的键下；省略 `KEY=` 时，键就是文件名。变量名与键名不同时，需要使用 `configMapKeyRef`。把卷挂载到目录上会遮住镜像在该目录中的全部文件，所以要用 `subPath` 只挂载一个文件。这样挂载的文件不会随 ConfigMap 更新。参见[配置 Pod 使用 ConfigMap](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-pod-configmap/)。
+    `--from-file=KEY=PATH` 把文件存到指定的键下；省略 `KEY=` 时，键就是文件名。变量名与键名不同时，需要使用 `configMapKeyRef`。把卷挂载到目录上会遮住镜像在该目录中的全部文件，所以要用 `subPath` 只挂载一个文件。这样挂载的文件不会随 ConfigMap 更新。用 `kubectl edit` 打开 Deployment，在容器中添加 `env` 和 `volumeMounts`，再添加与 `containers` 同级的 `volumes`。参见[配置 Pod 使用 ConfigMap](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-pod-configmap/)。
 solutions:
   patch:
     - k -n __ns__ get deployment __app__ -o wide

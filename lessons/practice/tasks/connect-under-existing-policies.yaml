@@ -93,9 +93,9 @@ goals:
     zh: '`__app__` 能访问 `database`'
 explanation:
   en: |
-    NetworkPolicies select Pods by their labels, so new labels are all that is needed. `from-frontend` applies to Pods with `tier=__tier__`. `to-database` admits Pods that have both `data-access=__store__` and `zone=internal`; `data-access=all` would also open `vault`. Put the labels into the Pod template: `kubectl label deployment` does not reach the Pods, and a label on one Pod is lost with it. See [Network Policies](https://kubernetes.io/docs/concepts/services-networking/network-policies/).
+    NetworkPolicies select Pods by their labels, so new labels are all that is needed. `from-frontend` applies to Pods with `tier=__tier__`. `to-database` admits Pods that have both `data-access=__store__` and `zone=internal`; `data-access=all` would also open `vault`. Put the labels into the Pod template: `kubectl label deployment` does not reach the Pods, and a label on one Pod is lost with it. Open the Deployment with `kubectl edit`, and add them under `spec.template.metadata.labels`. See [Network Policies](https://kubernetes.io/docs/concepts/services-networking/network-policies/).
   zh: |
-    NetworkPolicy 按标签选择 Pod，所以只需要添加标签。`from-frontend` 作用于带有 `tier=__tier__` 的 Pod。`to-database` 放行同时带有 `data-access=__store__` 和 `zone=internal` 的 Pod；`data-access=all` 则会连 `vault` 也一并放开。标签要写进 Pod 模板：`kubectl label deployment` 不会影响 Pod，而直接加在 Pod 上的标签会随 Pod 一起消失。参见[网络策略](https://kubernetes.io/zh-cn/docs/concepts/services-networking/network-policies/)。
+    NetworkPolicy 按标签选择 Pod，所以只需要添加标签。`from-frontend` 作用于带有 `tier=__tier__` 的 Pod。`to-database` 放行同时带有 `data-access=__store__` 和 `zone=internal` 的 Pod；`data-access=all` 则会连 `vault` 也一并放开。标签要写进 Pod 模板：`kubectl label deployment` 不会影响 Pod，而直接加在 Pod 上的标签会随 Pod 一起消失。用 `kubectl edit` 打开 Deployment，把标签加在 `spec.template.metadata.labels` 下。参见[网络策略](https://kubernetes.io/zh-cn/docs/concepts/services-networking/network-policies/)。
 solutions:
   patch:
     - k -n __ns__ get pods --show-labels

@@ -92,9 +92,9 @@ goals:
     zh: '`__app__` 使用新的申领，且 `/usr/share/nginx/html` 中是它原有的文件'
 explanation:
   en: |
-    With the reclaim policy `Retain`, a volume becomes `Released` when its claim is deleted. Its `claimRef` still names the old claim, which tells you whose data it has, and also keeps any new claim from binding. Remove `claimRef`, and the volume is `Available` again. The new claim needs the volume's StorageClass and access mode; `volumeName` makes sure that it gets this volume. See [Persistent Volumes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reserving-a-persistentvolume).
+    With the reclaim policy `Retain`, a volume becomes `Released` when its claim is deleted. Its `claimRef` still names the old claim, which tells you whose data it has, and also keeps any new claim from binding. Remove `claimRef`, and the volume is `Available` again. The new claim needs the volume's StorageClass and access mode; `volumeName` makes sure that it gets this volume. With `kubectl edit`, delete the volume's whole `claimRef` block, and change the Deployment's `claimName`. See [Persistent Volumes](https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reserving-a-persistentvolume).
   zh: |
-    回收策略为 `Retain` 时，申领被删除后，卷会进入 `Released` 状态。它的 `claimRef` 仍然指向旧的申领：由此可以看出卷里是谁的数据，但新的申领也因此无法绑定。删除 `claimRef` 后，卷就恢复为 `Available`。新申领的 StorageClass 和访问模式必须与卷一致，设置 `volumeName` 可以确保绑定的正是这个卷。参见[持久卷](https://kubernetes.io/zh-cn/docs/concepts/storage/persistent-volumes/#reserving-a-persistentvolume)。
+    回收策略为 `Retain` 时，申领被删除后，卷会进入 `Released` 状态。它的 `claimRef` 仍然指向旧的申领：由此可以看出卷里是谁的数据，但新的申领也因此无法绑定。删除 `claimRef` 后，卷就恢复为 `Available`。新申领的 StorageClass 和访问模式必须与卷一致，设置 `volumeName` 可以确保绑定的正是这个卷。用 `kubectl edit` 删除卷的整个 `claimRef` 块，并修改 Deployment 的 `claimName`。参见[持久卷](https://kubernetes.io/zh-cn/docs/concepts/storage/persistent-volumes/#reserving-a-persistentvolume)。
 wait: 40s
 solutions:
   remove-the-reference:

@@ -73,9 +73,10 @@ explanation:
     A taint keeps other Pods away, a toleration permits a Pod on the node, and only the affinity sends it there; a dedicated node needs all three.
     `NoSchedule` leaves running Pods alone, whereas `NoExecute` evicts them.
     `__node.other__` already had the label, so correct the labels before you change the Deployment: running Pods do not move when a label changes.
+    Open the Deployment with `kubectl edit`, and add `tolerations` and `affinity` under `spec.template.spec`.
     See [Taints and Tolerations](https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#example-use-cases).
   zh: |
-    污点阻止其他 Pod，容忍度允许 Pod 使用该节点，而只有亲和性才会把 Pod 引向该节点；专用节点三者缺一不可。`NoSchedule` 不影响正在运行的 Pod，`NoExecute` 则会驱逐它们。`__node.other__` 上已经有这个标签，而标签变化时运行中的 Pod 不会迁移，所以要先改好标签，再修改 Deployment。参见[污点和容忍度](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/taint-and-toleration/#example-use-cases)。
+    污点阻止其他 Pod，容忍度允许 Pod 使用该节点，而只有亲和性才会把 Pod 引向该节点；专用节点三者缺一不可。`NoSchedule` 不影响正在运行的 Pod，`NoExecute` 则会驱逐它们。`__node.other__` 上已经有这个标签，而标签变化时运行中的 Pod 不会迁移，所以要先改好标签，再修改 Deployment。用 `kubectl edit` 打开 Deployment，在 `spec.template.spec` 下添加 `tolerations` 和 `affinity`。参见[污点和容忍度](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/taint-and-toleration/#example-use-cases)。
 solutions:
   patch:
     - k get nodes -L pool

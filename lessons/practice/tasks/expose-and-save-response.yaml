@@ -91,9 +91,9 @@ goals:
     zh: '`/opt/answers/response.txt` 中是响应体（`__app__ is served by` 加上某个 Pod 的名称），不含响应头'
 explanation:
   en: |
-    `port` is the Service's own port, `targetPort` is the Pod's, and `nodePort` is opened on every node. `kubectl expose` copies the Deployment's selector, but has no flag for the node port, so set that afterwards. `kubectl create service nodeport` has the flag, but selects `app=__app__-public`, which no Pod has. A node cannot resolve a Service's name: use the node port or the ClusterIP, or send the request from a Pod. See [Service](https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport).
+    `port` is the Service's own port, `targetPort` is the Pod's, and `nodePort` is opened on every node. `kubectl expose` copies the Deployment's selector, but has no flag for the node port, so set that afterwards with `kubectl edit`. `kubectl create service nodeport` has the flag, but selects `app=__app__-public`, which no Pod has. A node cannot resolve a Service's name: use the node port or the ClusterIP, or send the request from a Pod. See [Service](https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport).
   zh: |
-    `port` 是 Service 自己的端口，`targetPort` 是 Pod 的端口，`nodePort` 则在每个节点上开放。`kubectl expose` 会复制 Deployment 的选择算符，但没有指定节点端口的参数，需要之后再设置。`kubectl create service nodeport` 有这个参数，但它选择的是 `app=__app__-public`，而没有 Pod 带这个标签。节点无法解析 Service 的名称，所以要使用节点端口或 ClusterIP，或者从 Pod 中发送请求。参见[服务](https://kubernetes.io/zh-cn/docs/concepts/services-networking/service/#type-nodeport)。
+    `port` 是 Service 自己的端口，`targetPort` 是 Pod 的端口，`nodePort` 则在每个节点上开放。`kubectl expose` 会复制 Deployment 的选择算符，但没有指定节点端口的参数，需要之后再用 `kubectl edit` 设置。`kubectl create service nodeport` 有这个参数，但它选择的是 `app=__app__-public`，而没有 Pod 带这个标签。节点无法解析 Service 的名称，所以要使用节点端口或 ClusterIP，或者从 Pod 中发送请求。参见[服务](https://kubernetes.io/zh-cn/docs/concepts/services-networking/service/#type-nodeport)。
 solutions:
   expose:
     - k -n __ns__ get deployment __app__ -o jsonpath='{..ports}{"\n"}'

@@ -78,9 +78,9 @@ goals:
     zh: 之前的修订版本的变更原因仍是 `first release` 和 `monthly update`
 explanation:
   en: |
-    The update stopped at an image that does not exist, and then the Deployment was paused. A paused Deployment accepts changes to its template, but rolls out nothing until `kubectl rollout resume`. The controller copies the annotation `kubernetes.io/change-cause` to the ReplicaSet of the current template. So change the image first and annotate afterwards, or you overwrite the previous revision's cause. See [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment).
+    The update stopped at an image that does not exist, and then the Deployment was paused. A paused Deployment accepts changes to its template, but rolls out nothing until `kubectl rollout resume`. The controller copies the annotation `kubernetes.io/change-cause` to the ReplicaSet of the current template. So change the image first and annotate afterwards, or you overwrite the previous revision's cause. Or make all changes in one `kubectl edit`: the image, the annotation, `spec.strategy` and `spec.paused`. See [Deployments](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment).
   zh: |
-    这次更新因镜像不存在而卡住，随后 Deployment 被暂停。暂停的 Deployment 可以修改模板，但在执行 `kubectl rollout resume` 之前不会上线。控制器会把注解 `kubernetes.io/change-cause` 复制到当前模板对应的 ReplicaSet 上，所以要先改镜像再加注解，否则会覆盖上一个修订版本的变更原因。参阅 [Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment)。
+    这次更新因镜像不存在而卡住，随后 Deployment 被暂停。暂停的 Deployment 可以修改模板，但在执行 `kubectl rollout resume` 之前不会上线。控制器会把注解 `kubernetes.io/change-cause` 复制到当前模板对应的 ReplicaSet 上，所以要先改镜像再加注解，否则会覆盖上一个修订版本的变更原因。也可以在一次 `kubectl edit` 中同时修改镜像、注解、`spec.strategy` 和 `spec.paused`。参阅 [Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment)。
 solutions:
   step-by-step:
     - k -n __ns__ describe deployment __app__

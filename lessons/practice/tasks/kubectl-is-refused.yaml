@@ -56,9 +56,9 @@ goals:
     zh: API 服务器带有参数 `--__flag.right__=__flag.value__`；除 etcd 的地址外，没有增加、修改或删除其他设置
 explanation:
   en: |
-    The static Pod's manifest had two errors: the flag `--__flag.right__` was misspelled, and `--etcd-servers` had the port __port__ instead of 2379. The second shows only after you fix the first, so check again after each change. Without the API server, use `sudo crictl ps -a` and `sudo crictl logs`, or read the files in `/var/log/pods`. `crictl logs` prints this log to stderr, so add `2>&1` when you save it. See [Debugging Kubernetes nodes with crictl](https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/).
+    The static Pod's manifest had two errors: the flag `--__flag.right__` was misspelled, and `--etcd-servers` had the port __port__ instead of 2379. The second shows only after you fix the first, so check again after each change. Without the API server, use `sudo crictl ps -a` and `sudo crictl logs`, or read the files in `/var/log/pods`. `crictl logs` prints this log to stderr, so add `2>&1` when you save it. Fix both flags with `sudo vim /etc/kubernetes/manifests/kube-apiserver.yaml`; the kubelet replaces the Pod after you save. See [Debugging Kubernetes nodes with crictl](https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/).
   zh: |
-    静态 Pod 的清单有两处错误：参数 `--__flag.right__` 拼错了，`--etcd-servers` 的端口写成了 __port__ 而不是 2379。改正第一处之后才能看到第二处，所以每次修改后都要再检查。API 服务器不可用时，用 `sudo crictl ps -a` 和 `sudo crictl logs`，或者直接读 `/var/log/pods` 下的文件。`crictl logs` 会把这份日志输出到标准错误，所以保存时要加上 `2>&1`。参见[使用 crictl 对 Kubernetes 节点进行调试](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/crictl/)。
+    静态 Pod 的清单有两处错误：参数 `--__flag.right__` 拼错了，`--etcd-servers` 的端口写成了 __port__ 而不是 2379。改正第一处之后才能看到第二处，所以每次修改后都要再检查。API 服务器不可用时，用 `sudo crictl ps -a` 和 `sudo crictl logs`，或者直接读 `/var/log/pods` 下的文件。`crictl logs` 会把这份日志输出到标准错误，所以保存时要加上 `2>&1`。用 `sudo vim /etc/kubernetes/manifests/kube-apiserver.yaml` 改正这两个参数，保存后 kubelet 会重建 Pod。参见[使用 crictl 对 Kubernetes 节点进行调试](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-cluster/crictl/)。
 solutions:
   edit:
     - sudo crictl ps -a --name kube-apiserver

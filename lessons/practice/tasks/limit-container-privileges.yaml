@@ -77,9 +77,9 @@ goals:
     zh: 根文件系统只读，副本已更新并就绪
 explanation:
   en: |
-    A container's `securityContext` overrides the Pod's, so the existing `runAsUser: 0` must be changed or removed. Capabilities, `allowPrivilegeEscalation` and `readOnlyRootFilesystem` exist only on the container. This program writes to `/tmp`, and crashes on a read-only root file system until an `emptyDir` volume is mounted there. Always look at the new Pod after such a change. See [Configure a Security Context](https://kubernetes.io/docs/tasks/configure-pod-container/security-context/).
+    A container's `securityContext` overrides the Pod's, so the existing `runAsUser: 0` must be changed or removed. Capabilities, `allowPrivilegeEscalation` and `readOnlyRootFilesystem` exist only on the container. This program writes to `/tmp`, and crashes on a read-only root file system until an `emptyDir` volume is mounted there. Always look at the new Pod after such a change. One `kubectl edit` of the Deployment is enough: change the container's `securityContext`, and add `volumeMounts` and `volumes`. See [Configure a Security Context](https://kubernetes.io/docs/tasks/configure-pod-container/security-context/).
   zh: |
-    容器的 `securityContext` 会覆盖 Pod 的设置，所以必须修改或删除原有的 `runAsUser: 0`。权能、`allowPrivilegeEscalation` 和 `readOnlyRootFilesystem` 只能在容器上设置。这个程序要写入 `/tmp`，根文件系统只读时它会崩溃，需要在该路径挂载 `emptyDir` 卷。做完这类修改后，一定要检查新的 Pod。参见[配置安全上下文](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/security-context/)。
+    容器的 `securityContext` 会覆盖 Pod 的设置，所以必须修改或删除原有的 `runAsUser: 0`。权能、`allowPrivilegeEscalation` 和 `readOnlyRootFilesystem` 只能在容器上设置。这个程序要写入 `/tmp`，根文件系统只读时它会崩溃，需要在该路径挂载 `emptyDir` 卷。做完这类修改后，一定要检查新的 Pod。对 Deployment 执行一次 `kubectl edit` 即可：修改容器的 `securityContext`，并添加 `volumeMounts` 和 `volumes`。参见[配置安全上下文](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/security-context/)。
 solutions:
   patch:
     - k -n __ns__ get deployment __app__ -o yaml

@@ -82,9 +82,9 @@ goals:
     zh: Init 容器 `migrate` 从同一个键读取 `PGPASSWORD`，`PGUSER` 不变，且没有明文密码
 explanation:
   en: |
-    The password is in two places: the container and the init container. It contains `$`, so the shell changes it unless you use single quotes. `kubectl create secret generic` does the base64 encoding; by hand, use `echo -n`, or a newline becomes part of the password. A variable cannot have both `value` and `valueFrom`, so remove `value`. See [Distribute Credentials Securely Using Secrets](https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/).
+    The password is in two places: the container and the init container. It contains `$`, so the shell changes it unless you use single quotes. `kubectl create secret generic` does the base64 encoding; by hand, use `echo -n`, or a newline becomes part of the password. A variable cannot have both `value` and `valueFrom`, so remove `value`. Open the Deployment with `kubectl edit`; in vim, `/PASSWORD` and `n` find both variables. See [Distribute Credentials Securely Using Secrets](https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/).
   zh: |
-    密码出现在两个地方：应用容器和 Init 容器。密码中含有 `$`，不加单引号就会被 Shell 改写。`kubectl create secret generic` 会自动做 base64 编码；手动编码时要用 `echo -n`，否则换行符会成为密码的一部分。一个变量不能同时有 `value` 和 `valueFrom`，所以要删除 `value`。参见[使用 Secret 安全地分发凭据](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/distribute-credentials-secure/)。
+    密码出现在两个地方：应用容器和 Init 容器。密码中含有 `$`，不加单引号就会被 Shell 改写。`kubectl create secret generic` 会自动做 base64 编码；手动编码时要用 `echo -n`，否则换行符会成为密码的一部分。一个变量不能同时有 `value` 和 `valueFrom`，所以要删除 `value`。用 `kubectl edit` 打开 Deployment；在 vim 中输入 `/PASSWORD`，再按 `n`，就能找到这两个变量。参见[使用 Secret 安全地分发凭据](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/distribute-credentials-secure/)。
 solutions:
   patch:
     - k -n __ns__ describe deployment __app__

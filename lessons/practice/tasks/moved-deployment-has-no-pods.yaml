@@ -91,9 +91,9 @@ goals:
     zh: 两个容器都以用户 ID `__uid__` 运行
 explanation:
   en: |
-    The namespace enforces the `restricted` Pod Security Standard. Admission accepts the Deployment but rejects its Pods, so the reason is in the events of the ReplicaSet, and it lists every field to fix. `runAsNonRoot`, `runAsUser` and `seccompProfile` can be set once for the Pod; `allowPrivilegeEscalation` and `capabilities` must be set in each container, including the init container. A `hostPath` volume is not allowed, but an `emptyDir` is. See [Pod Security Standards](https://kubernetes.io/docs/concepts/security/pod-security-standards/).
+    The namespace enforces the `restricted` Pod Security Standard. Admission accepts the Deployment but rejects its Pods, so the reason is in the events of the ReplicaSet, and it lists every field to fix. `runAsNonRoot`, `runAsUser` and `seccompProfile` can be set once for the Pod; `allowPrivilegeEscalation` and `capabilities` must be set in each container, including the init container. A `hostPath` volume is not allowed, but an `emptyDir` is. Make these changes with `kubectl edit`, under the Deployment's `spec.template.spec`. See [Pod Security Standards](https://kubernetes.io/docs/concepts/security/pod-security-standards/).
   zh: |
-    该命名空间强制执行 `restricted` 级别的 Pod 安全性标准。准入控制接受了 Deployment，却拒绝它的 Pod，所以原因在 ReplicaSet 的事件里，其中列出了所有要修改的字段。`runAsNonRoot`、`runAsUser` 和 `seccompProfile` 可以在 Pod 级别统一设置；`allowPrivilegeEscalation` 和 `capabilities` 必须在每个容器中设置，包括 Init 容器。`hostPath` 卷不被允许，`emptyDir` 则可以。参阅 [Pod 安全性标准](https://kubernetes.io/zh-cn/docs/concepts/security/pod-security-standards/)。
+    该命名空间强制执行 `restricted` 级别的 Pod 安全性标准。准入控制接受了 Deployment，却拒绝它的 Pod，所以原因在 ReplicaSet 的事件里，其中列出了所有要修改的字段。`runAsNonRoot`、`runAsUser` 和 `seccompProfile` 可以在 Pod 级别统一设置；`allowPrivilegeEscalation` 和 `capabilities` 必须在每个容器中设置，包括 Init 容器。`hostPath` 卷不被允许，`emptyDir` 则可以。用 `kubectl edit` 在 Deployment 的 `spec.template.spec` 下完成这些修改。参阅 [Pod 安全性标准](https://kubernetes.io/zh-cn/docs/concepts/security/pod-security-standards/)。
 solutions:
   patch:
     - k -n __ns__ get events | grep FailedCreate | tail -1 | tee /opt/answers/reason.txt

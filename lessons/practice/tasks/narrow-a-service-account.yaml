@@ -82,9 +82,10 @@ explanation:
     `kubectl get clusterrolebindings -o wide` shows the subjects; remove only this one, because `platform` uses the same binding.
     `kubectl create role` gives all its verbs to all its resources, so different verbs or `resourceNames` need two rules.
     Check the result with `kubectl auth can-i --list --as`.
+    To remove the subject, open the binding with `kubectl edit`, and delete its three lines under `subjects` (`3dd` in vim).
     See [Using RBAC Authorization](https://kubernetes.io/docs/reference/access-authn-authz/rbac/).
   zh: |
-    RBAC 的权限只会叠加，只要 ClusterRoleBinding `automation` 仍在授予 `edit`，再建一个小的 Role 也无济于事。`kubectl get clusterrolebindings -o wide` 会显示各绑定的主体；`platform` 也在使用这个绑定，所以只能移除目标主体。`kubectl create role` 会把所有动词授予所有资源，动词或 `resourceNames` 不同时需要写两条规则。最后用 `kubectl auth can-i --list --as` 检查结果。参见[使用 RBAC 鉴权](https://kubernetes.io/zh-cn/docs/reference/access-authn-authz/rbac/)。
+    RBAC 的权限只会叠加，只要 ClusterRoleBinding `automation` 仍在授予 `edit`，再建一个小的 Role 也无济于事。`kubectl get clusterrolebindings -o wide` 会显示各绑定的主体；`platform` 也在使用这个绑定，所以只能移除目标主体。`kubectl create role` 会把所有动词授予所有资源，动词或 `resourceNames` 不同时需要写两条规则。最后用 `kubectl auth can-i --list --as` 检查结果。要移除主体，用 `kubectl edit` 打开该绑定，删除 `subjects` 下对应的三行（vim 中按 `3dd`）。参见[使用 RBAC 鉴权](https://kubernetes.io/zh-cn/docs/reference/access-authn-authz/rbac/)。
 solutions:
   manifest:
     - k get rolebindings,clusterrolebindings -A -o wide | grep __ns__/__sa__

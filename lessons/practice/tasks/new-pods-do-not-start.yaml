@@ -58,9 +58,10 @@ explanation:
     The scheduler's manifest had two errors: the unknown flag `--leader-election`, and a `--kubeconfig` path that is not mounted in the container.
     Its log shows only the first error that stops it, so read the log again after each fix.
     Edit the file in `/etc/kubernetes/manifests`, because changing or deleting the mirror Pod has no effect, and keep backup copies outside that directory.
+    The file belongs to root, so open it with `sudo vim`.
     See [Create static Pods](https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/).
   zh: |
-    Pod 处于 `Pending`，既没有节点也没有事件，说明没有调度器处理过它。调度器的清单中有两处错误：未知的参数 `--leader-election`，以及 `--kubeconfig` 指向了容器中没有挂载的路径。日志只显示导致退出的第一个错误，所以每修复一处都要再看一次日志。修改或删除镜像 Pod 不起作用，必须编辑 `/etc/kubernetes/manifests` 中的文件，备份文件则要放在该目录之外。参见[创建静态 Pod](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/static-pod/)。
+    Pod 处于 `Pending`，既没有节点也没有事件，说明没有调度器处理过它。调度器的清单中有两处错误：未知的参数 `--leader-election`，以及 `--kubeconfig` 指向了容器中没有挂载的路径。日志只显示导致退出的第一个错误，所以每修复一处都要再看一次日志。修改或删除镜像 Pod 不起作用，必须编辑 `/etc/kubernetes/manifests` 中的文件，备份文件则要放在该目录之外。该文件属于 root，所以要用 `sudo vim` 打开。参见[创建静态 Pod](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/static-pod/)。
 solutions:
   edit-the-manifest:
     - k -n kube-system get pods

@@ -81,9 +81,9 @@ goals:
     zh: Secret 和运行中的容器里，令牌的值都恰好是 `__token__`
 explanation:
   en: |
-    A volume that is mounted on a directory hides the files that the image has there. With `subPath`, only one key is mounted, as one file; such a file is not updated when the ConfigMap changes. `secretKeyRef` gives a Secret's key any variable name. Create the Secret with `--from-literal`, because `echo` piped into `base64` adds a newline to the value. See [Configure a Pod to Use a ConfigMap](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/).
+    A volume that is mounted on a directory hides the files that the image has there. With `subPath`, only one key is mounted, as one file; such a file is not updated when the ConfigMap changes. `secretKeyRef` gives a Secret's key any variable name. Create the Secret with `--from-literal`, because `echo` piped into `base64` adds a newline to the value. With `kubectl edit`, add `env` and `volumeMounts` to the Deployment's container, and `volumes` beside `containers`. See [Configure a Pod to Use a ConfigMap](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/).
   zh: |
-    把卷挂载到目录上，会遮住镜像在该目录中的文件。使用 `subPath` 则只把一个键挂载为一个文件，不过这样的文件不会随 ConfigMap 更新。`secretKeyRef` 可以为 Secret 的键指定任意变量名。创建 Secret 时请用 `--from-literal`，因为把 `echo` 的输出交给 `base64` 会在值的末尾多出一个换行符。参见[配置 Pod 使用 ConfigMap](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-pod-configmap/)。
+    把卷挂载到目录上，会遮住镜像在该目录中的文件。使用 `subPath` 则只把一个键挂载为一个文件，不过这样的文件不会随 ConfigMap 更新。`secretKeyRef` 可以为 Secret 的键指定任意变量名。创建 Secret 时请用 `--from-literal`，因为把 `echo` 的输出交给 `base64` 会在值的末尾多出一个换行符。用 `kubectl edit` 打开 Deployment，在容器中添加 `env` 和 `volumeMounts`，再添加与 `containers` 同级的 `volumes`。参见[配置 Pod 使用 ConfigMap](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-pod-configmap/)。
 wait: 20s
 solutions:
   patch:

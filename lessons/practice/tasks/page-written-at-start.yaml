@@ -79,9 +79,9 @@ goals:
     zh: 在每个 Pod 中，Init 容器都已把 `__words__` 加上该 Pod 的名称写入 `index.html`
 explanation:
   en: |
-    An init container runs to completion before the other containers start, and an `emptyDir` volume passes its files to them. The new mount must replace the ConfigMap's, because two volumes cannot have the same mount path. A Pod's hostname is its name; the downward API (`metadata.name`) gives it too. Redirection needs `sh -c`, and the manifest must reach the API server with `$(hostname)` unexpanded, so quote the delimiter of a heredoc. See [Configure Pod Initialization](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-initialization/).
+    An init container runs to completion before the other containers start, and an `emptyDir` volume passes its files to them. The new mount must replace the ConfigMap's, because two volumes cannot have the same mount path. A Pod's hostname is its name; the downward API (`metadata.name`) gives it too. Redirection needs `sh -c`, and the manifest must reach the API server with `$(hostname)` unexpanded, so quote the delimiter of a heredoc. With `kubectl edit`, no shell reads the text: add `initContainers` beside the Deployment's `containers`, and change the volume and its mount. See [Configure Pod Initialization](https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-initialization/).
   zh: |
-    Init 容器运行结束后，其他容器才会启动，`emptyDir` 卷可以把它生成的文件交给这些容器。两个卷不能使用相同的挂载路径，所以新的挂载必须取代 ConfigMap 的挂载。Pod 的主机名就是它的名称，也可以通过 Downward API（`metadata.name`）获得。重定向需要 `sh -c`；清单中的 `$(hostname)` 不能被本机的 Shell 提前展开，所以 heredoc 的定界符要加引号。参阅[配置 Pod 初始化](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-pod-initialization/)。
+    Init 容器运行结束后，其他容器才会启动，`emptyDir` 卷可以把它生成的文件交给这些容器。两个卷不能使用相同的挂载路径，所以新的挂载必须取代 ConfigMap 的挂载。Pod 的主机名就是它的名称，也可以通过 Downward API（`metadata.name`）获得。重定向需要 `sh -c`；清单中的 `$(hostname)` 不能被本机的 Shell 提前展开，所以 heredoc 的定界符要加引号。用 `kubectl edit` 则不经过 Shell：在 Deployment 中添加与 `containers` 同级的 `initContainers`，再修改卷及其挂载。参阅[配置 Pod 初始化](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-pod-initialization/)。
 solutions:
   hostname:
     - k -n __ns__ describe deployment __app__

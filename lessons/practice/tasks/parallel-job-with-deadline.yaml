@@ -70,9 +70,9 @@ goals:
     zh: Job 的 Pod 模板带有标签 `run=full`
 explanation:
   en: |
-    A Job's `completions` and Pod template cannot be changed here, so delete the Job and create it again. An exported Job contains a generated selector and labels that the API server rejects in a new one; it is quicker to start from `kubectl create job --dry-run=client -o yaml`. `activeDeadlineSeconds` exists in both the Job's spec and the Pod's, and only the first limits the whole Job. Labels for the Pods belong in the template. See [Jobs](https://kubernetes.io/docs/concepts/workloads/controllers/job/).
+    A Job's `completions` and Pod template cannot be changed here, so delete the Job and create it again. An exported Job contains a generated selector and labels that the API server rejects in a new one; it is quicker to start from `kubectl create job --dry-run=client -o yaml`. `activeDeadlineSeconds` exists in both the Job's spec and the Pod's, and only the first limits the whole Job. Labels for the Pods belong in the template. Save the generated manifest to a file, and add these fields in vim. See [Jobs](https://kubernetes.io/docs/concepts/workloads/controllers/job/).
   zh: |
-    这个 Job 的 `completions` 和 Pod 模板都不能修改，所以要删除后重新创建。导出的 Job 含有自动生成的选择算符和标签，用它新建会被 API 服务器拒绝；从 `kubectl create job --dry-run=client -o yaml` 开始会更快。Job 和 Pod 的规约中都有 `activeDeadlineSeconds`，只有前者限制整个 Job。Pod 的标签要写在模板里。参阅 [Job](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/job/)。
+    这个 Job 的 `completions` 和 Pod 模板都不能修改，所以要删除后重新创建。导出的 Job 含有自动生成的选择算符和标签，用它新建会被 API 服务器拒绝；从 `kubectl create job --dry-run=client -o yaml` 开始会更快。Job 和 Pod 的规约中都有 `activeDeadlineSeconds`，只有前者限制整个 Job。Pod 的标签要写在模板里。把生成的清单存入文件，再用 vim 补上这些字段。参阅 [Job](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/job/)。
 solutions:
   manifest:
     - k -n __ns__ describe job __job__

@@ -77,9 +77,9 @@ goals:
     zh: 全部 __fit.replicas__ 个副本都已在工作节点上更新并就绪，且各 DaemonSet 没有改动
 explanation:
   en: |
-    The scheduler compares requests with what is left of a node's allocatable CPU. Each worker has 2000m, of which flannel requests 100m and `node-agent` __fit.agent__. That leaves __fit.free__ for half of the replicas, or 100m less where a CoreDNS Pod runs, so each can request __fit.cpu__. A rolling update then gets stuck: the old Pods hold the CPU that the new ones need, and too few are available to remove one. Scale to zero and back, or use the strategy `Recreate`. See [Pod Priority and Preemption](https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#non-preempting-priority-class).
+    The scheduler compares requests with what is left of a node's allocatable CPU. Each worker has 2000m, of which flannel requests 100m and `node-agent` __fit.agent__. That leaves __fit.free__ for half of the replicas, or 100m less where a CoreDNS Pod runs, so each can request __fit.cpu__. A rolling update then gets stuck: the old Pods hold the CPU that the new ones need, and too few are available to remove one. Scale to zero and back, or use the strategy `Recreate`. No `kubectl set` command sets `priorityClassName`: add it with `kubectl edit`, under `spec.template.spec`. See [Pod Priority and Preemption](https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#non-preempting-priority-class).
   zh: |
-    调度器把请求与节点剩余的可分配 CPU 相比较。每个工作节点有 2000m，其中 flannel 请求了 100m，`node-agent` 请求了 __fit.agent__。剩下的 __fit.free__（运行着 CoreDNS Pod 的节点还要再少 100m）要容纳一半的副本，所以每个副本可以请求 __fit.cpu__。这时滚动更新会卡住：旧 Pod 占着新 Pod 需要的 CPU，而可用副本又太少，不能删除旧 Pod。可以先缩容到零再扩回来，或者改用 `Recreate` 策略。参见 [Pod 优先级和抢占](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/pod-priority-preemption/#non-preempting-priority-class)。
+    调度器把请求与节点剩余的可分配 CPU 相比较。每个工作节点有 2000m，其中 flannel 请求了 100m，`node-agent` 请求了 __fit.agent__。剩下的 __fit.free__（运行着 CoreDNS Pod 的节点还要再少 100m）要容纳一半的副本，所以每个副本可以请求 __fit.cpu__。这时滚动更新会卡住：旧 Pod 占着新 Pod 需要的 CPU，而可用副本又太少，不能删除旧 Pod。可以先缩容到零再扩回来，或者改用 `Recreate` 策略。`kubectl set` 无法设置 `priorityClassName`，要用 `kubectl edit` 把它加在 `spec.template.spec` 下。参见 [Pod 优先级和抢占](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/pod-priority-preemption/#non-preempting-priority-class)。
 wait: 30s
 solutions:
   scale-down-first:

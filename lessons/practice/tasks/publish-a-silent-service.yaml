@@ -84,9 +84,9 @@ goals:
     zh: Service 的类型是 `NodePort`，每个节点都转发 `__nodePort__` 端口
 explanation:
   en: |
-    The Service had two faults. Its selector asked for a label `tier` that no Pod has, and its `targetPort` named a port `http`, while the container calls it `web`. Removing `tier` is not enough, because the Pod of `console` has the same `app` label. Compare `kubectl describe service` with `kubectl get pods --show-labels`, and set `nodePort` yourself, or a random one is chosen. See [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/).
+    The Service had two faults. Its selector asked for a label `tier` that no Pod has, and its `targetPort` named a port `http`, while the container calls it `web`. Removing `tier` is not enough, because the Pod of `console` has the same `app` label. Compare `kubectl describe service` with `kubectl get pods --show-labels`, and set `nodePort` yourself, or a random one is chosen. One `kubectl edit` of the Service can change `selector`, `targetPort`, `type` and `nodePort`. See [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/).
   zh: |
-    这个 Service 有两处错误：选择算符要求的标签 `tier` 没有任何 Pod 具备；`targetPort` 写的端口名是 `http`，而容器的端口名是 `web`。只去掉 `tier` 还不够，因为 `console` 的 Pod 也有相同的 `app` 标签。请对照 `kubectl describe service` 和 `kubectl get pods --show-labels` 的输出；`nodePort` 要自己指定，否则会随机分配。参阅[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)。
+    这个 Service 有两处错误：选择算符要求的标签 `tier` 没有任何 Pod 具备；`targetPort` 写的端口名是 `http`，而容器的端口名是 `web`。只去掉 `tier` 还不够，因为 `console` 的 Pod 也有相同的 `app` 标签。请对照 `kubectl describe service` 和 `kubectl get pods --show-labels` 的输出；`nodePort` 要自己指定，否则会随机分配。对 Service 执行一次 `kubectl edit`，就能改好 `selector`、`targetPort`、`type` 和 `nodePort`。参阅[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)。
 solutions:
   patch:
     - k -n __ns__ describe service __app__

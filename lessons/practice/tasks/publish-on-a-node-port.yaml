@@ -83,9 +83,10 @@ explanation:
     A `targetPort` may be a name, which Kubernetes looks up in the container ports of each Pod; a Pod without that name receives no traffic.
     `kubectl expose` copies the Deployment's selector, but cannot set the node port, so edit the Service afterwards.
     `kubectl create service nodeport` can set it, but selects `app=__app__-external`, which no Pod has.
+    To declare the port, open the Deployment with `kubectl edit`, and add `ports` to the container `server`.
     See [Service](https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport).
   zh: |
-    `targetPort` 可以是名称，Kubernetes 会在每个 Pod 的容器端口中查找它；没有这个名称的 Pod 收不到流量。`kubectl expose` 会复制 Deployment 的选择算符，但不能指定节点端口，需要之后再编辑 Service。`kubectl create service nodeport` 可以指定节点端口，但它的选择算符是 `app=__app__-external`，没有 Pod 带这个标签。参见[服务](https://kubernetes.io/zh-cn/docs/concepts/services-networking/service/#type-nodeport)。
+    `targetPort` 可以是名称，Kubernetes 会在每个 Pod 的容器端口中查找它；没有这个名称的 Pod 收不到流量。`kubectl expose` 会复制 Deployment 的选择算符，但不能指定节点端口，需要之后再编辑 Service。`kubectl create service nodeport` 可以指定节点端口，但它的选择算符是 `app=__app__-external`，没有 Pod 带这个标签。要声明端口，用 `kubectl edit` 打开 Deployment，为容器 `server` 添加 `ports`。参见[服务](https://kubernetes.io/zh-cn/docs/concepts/services-networking/service/#type-nodeport)。
 solutions:
   expose:
     - k -n __ns__ get deployment __app__ -o wide

@@ -83,9 +83,10 @@ explanation:
     The selector asked for `release=stable`, but the Pods have `track=stable`; `app=__app__` alone also selects the Pod of `sandbox`.
     The `targetPort` was `8080`, but the server's arguments and log show that it listens on `__port__`.
     A `containerPort` is only a declaration, and does not make a program listen there.
+    Open the Service with `kubectl edit`, and fix `selector` and `targetPort`.
     See [Debug Services](https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/).
   zh: |
-    排查 Service 分两步：它有没有端点，端点的端口上有没有程序在监听。选择算符要求 `release=stable`，而 Pod 的标签是 `track=stable`；只用 `app=__app__` 又会选中 `sandbox` 的 Pod。`targetPort` 是 `8080`，但服务器的参数和日志表明它监听的是 `__port__`。`containerPort` 只是声明，不会让程序监听该端口。参见[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)。
+    排查 Service 分两步：它有没有端点，端点的端口上有没有程序在监听。选择算符要求 `release=stable`，而 Pod 的标签是 `track=stable`；只用 `app=__app__` 又会选中 `sandbox` 的 Pod。`targetPort` 是 `8080`，但服务器的参数和日志表明它监听的是 `__port__`。`containerPort` 只是声明，不会让程序监听该端口。用 `kubectl edit` 打开 Service，改正 `selector` 和 `targetPort`。参见[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)。
 solutions:
   patch:
     - k -n __ns__ describe service __app__

@@ -67,9 +67,10 @@ explanation:
     Two revisions used this image and differ in an environment variable, so `kubectl set image` does not restore the right one.
     A rollback gives the restored revision a new number, so note the old one first.
     The strategy is not part of the Pod template, and a rollback does not change it.
+    Set it with `kubectl edit`, under `spec.strategy.rollingUpdate`.
     See [Rolling Back a Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment).
   zh: |
-    `kubectl rollout history` 会列出各修订版本，加上 `--revision` 则显示某个版本的 Pod 模板。有两个修订版本使用了这个镜像，但环境变量不同，所以 `kubectl set image` 无法恢复出正确的版本。回滚后，被恢复的修订版本会得到新的编号，因此要先记下旧编号。更新策略不属于 Pod 模板，回滚不会改变它。参见[回滚 Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment)。
+    `kubectl rollout history` 会列出各修订版本，加上 `--revision` 则显示某个版本的 Pod 模板。有两个修订版本使用了这个镜像，但环境变量不同，所以 `kubectl set image` 无法恢复出正确的版本。回滚后，被恢复的修订版本会得到新的编号，因此要先记下旧编号。更新策略不属于 Pod 模板，回滚不会改变它。用 `kubectl edit` 在 `spec.strategy.rollingUpdate` 下设置策略。参见[回滚 Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment)。
 solutions:
   undo-to-revision:
     - k -n __ns__ rollout history deployment __app__

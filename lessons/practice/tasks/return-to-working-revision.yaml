@@ -80,9 +80,9 @@ goals:
     zh: '`maxSurge` 为 __surge__，`maxUnavailable` 为 0'
 explanation:
   en: |
-    Revisions __revision.bad__ and __revision.last__ both name images that do not exist, so a plain `kubectl rollout undo` only goes to another broken revision. The ReplicaSet that still has ready Pods is the one that worked, and an annotation gives its revision. Setting the old image by hand is not enough, because revision __revision.bad__ also changed a variable. The strategy is not part of the Pod template, so a rollback does not change it. See [Rolling Back a Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment).
+    Revisions __revision.bad__ and __revision.last__ both name images that do not exist, so a plain `kubectl rollout undo` only goes to another broken revision. The ReplicaSet that still has ready Pods is the one that worked, and an annotation gives its revision. Setting the old image by hand is not enough, because revision __revision.bad__ also changed a variable. The strategy is not part of the Pod template, so a rollback does not change it. Set it with `kubectl edit`, under `spec.strategy.rollingUpdate`. See [Rolling Back a Deployment](https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment).
   zh: |
-    修订版本 __revision.bad__ 和 __revision.last__ 使用的镜像都不存在，所以直接执行 `kubectl rollout undo` 只会回到另一个有问题的版本。仍有就绪 Pod 的 ReplicaSet 就是能正常工作的那个，它的注解中记录了修订版本号。只把镜像改回去是不够的，因为修订版本 __revision.bad__ 还改了一个环境变量。更新策略不属于 Pod 模板，回滚不会改变它。参见[回滚 Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment)。
+    修订版本 __revision.bad__ 和 __revision.last__ 使用的镜像都不存在，所以直接执行 `kubectl rollout undo` 只会回到另一个有问题的版本。仍有就绪 Pod 的 ReplicaSet 就是能正常工作的那个，它的注解中记录了修订版本号。只把镜像改回去是不够的，因为修订版本 __revision.bad__ 还改了一个环境变量。更新策略不属于 Pod 模板，回滚不会改变它。用 `kubectl edit` 在 `spec.strategy.rollingUpdate` 下设置策略。参见[回滚 Deployment](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/deployment/#rolling-back-a-deployment)。
 solutions:
   roll-back:
     - k -n __ns__ describe replicasets | grep -E '^Name:|revision:|Image:|Pods Status:'

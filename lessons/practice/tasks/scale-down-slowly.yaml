@@ -80,11 +80,11 @@ goals:
 explanation:
   en: |
     Utilization is a percentage of the CPU request, so without a request the autoscaler shows `<unknown>`.
-    `kubectl autoscale` sets the range of replicas and the target; add `behavior` afterwards.
+    `kubectl autoscale` sets the range of replicas and the target; add `spec.behavior` afterwards with `kubectl edit hpa`.
     If you edit the object, remove the default `Percent` policy, because by default the policy that allows the largest change applies.
     See [Configurable scaling behavior](https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#configurable-scaling-behavior).
   zh: |
-    利用率是相对于 CPU 请求的百分比，没有设置请求时，自动扩缩器会显示 `<unknown>`。`kubectl autoscale` 可以设置副本数范围和目标值，`behavior` 需要之后再添加。编辑对象时要删掉默认的 `Percent` 策略，因为默认会采用允许变化最大的那条策略。参见[可配置的扩缩行为](https://kubernetes.io/zh-cn/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#configurable-scaling-behavior)。
+    利用率是相对于 CPU 请求的百分比，没有设置请求时，自动扩缩器会显示 `<unknown>`。`kubectl autoscale` 可以设置副本数范围和目标值，`spec.behavior` 需要之后再用 `kubectl edit hpa` 添加。编辑对象时要删掉默认的 `Percent` 策略，因为默认会采用允许变化最大的那条策略。参见[可配置的扩缩行为](https://kubernetes.io/zh-cn/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#configurable-scaling-behavior)。
 solutions:
   autoscale:
     - k -n __ns__ describe deployment __app__

@@ -90,9 +90,9 @@ goals:
     zh: '`__dir__/token` 的权限模式是 `0__mode__`'
 explanation:
   en: |
-    The Deployment's `secretKeyRef` says which of the three Secrets is in use. Its values are base64-encoded, and a dot in a key must be escaped in JSONPath. A Secret volume with `items` contains only the listed keys, each under its `path`. Write the mode with a leading zero: without it, `__mode__` is a decimal number and gives other permissions. See [Distribute Credentials Securely Using Secrets](https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/).
+    The Deployment's `secretKeyRef` says which of the three Secrets is in use. Its values are base64-encoded, and a dot in a key must be escaped in JSONPath. A Secret volume with `items` contains only the listed keys, each under its `path`. Write the mode with a leading zero: without it, `__mode__` is a decimal number and gives other permissions. With `kubectl edit`, add `volumeMounts` to the Deployment's container, and `volumes` beside `containers`. See [Distribute Credentials Securely Using Secrets](https://kubernetes.io/docs/tasks/inject-data-application/distribute-credentials-secure/).
   zh: |
-    从 Deployment 的 `secretKeyRef` 可以看出三个 Secret 中用的是哪一个。Secret 的值经过 base64 编码；在 JSONPath 中，键名里的点号需要转义。带有 `items` 的 Secret 卷只包含列出的键，文件名由 `path` 决定。权限模式要以 0 开头，否则 `__mode__` 会被当作十进制数，得到的是另一种权限。参阅[使用 Secret 安全地分发凭据](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/distribute-credentials-secure/)。
+    从 Deployment 的 `secretKeyRef` 可以看出三个 Secret 中用的是哪一个。Secret 的值经过 base64 编码；在 JSONPath 中，键名里的点号需要转义。带有 `items` 的 Secret 卷只包含列出的键，文件名由 `path` 决定。权限模式要以 0 开头，否则 `__mode__` 会被当作十进制数，得到的是另一种权限。用 `kubectl edit` 打开 Deployment，在容器中添加 `volumeMounts`，再添加与 `containers` 同级的 `volumes`。参阅[使用 Secret 安全地分发凭据](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/distribute-credentials-secure/)。
 solutions:
   items:
     - k -n __ns__ describe deployment gateway | grep DB_PASSWORD

@@ -80,9 +80,9 @@ goals:
     zh: 该文件新增的每一行都在 `log-stream` 的日志中出现一次
 explanation:
   en: |
-    A sidecar container is an init container with `restartPolicy: Always`. It starts before the other containers, keeps running, and stops after them; a second entry under `containers` has no such order. Containers do not share files, so both must mount the same `emptyDir` volume. The file does not exist yet when the sidecar starts, so use `tail -F`, which waits for it. See [Sidecar Containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/).
+    A sidecar container is an init container with `restartPolicy: Always`. It starts before the other containers, keeps running, and stops after them; a second entry under `containers` has no such order. Containers do not share files, so both must mount the same `emptyDir` volume. The file does not exist yet when the sidecar starts, so use `tail -F`, which waits for it. With `kubectl edit`, add `initContainers` and `volumes` beside the Deployment's `containers`, and `volumeMounts` to both containers. See [Sidecar Containers](https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/).
   zh: |
-    边车容器是设置了 `restartPolicy: Always` 的 Init 容器。它先于其他容器启动，持续运行，并在它们之后停止；直接写在 `containers` 下的第二个容器没有这种顺序保证。容器之间不共享文件，所以两者必须挂载同一个 `emptyDir` 卷。边车容器启动时日志文件还不存在，因此要用会等待文件出现的 `tail -F`。参见[边车容器](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/sidecar-containers/)。
+    边车容器是设置了 `restartPolicy: Always` 的 Init 容器。它先于其他容器启动，持续运行，并在它们之后停止；直接写在 `containers` 下的第二个容器没有这种顺序保证。容器之间不共享文件，所以两者必须挂载同一个 `emptyDir` 卷。边车容器启动时日志文件还不存在，因此要用会等待文件出现的 `tail -F`。用 `kubectl edit` 打开 Deployment，添加与 `containers` 同级的 `initContainers` 和 `volumes`，并为两个容器添加 `volumeMounts`。参见[边车容器](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/sidecar-containers/)。
 solutions:
   patch:
     - k -n __ns__ describe deployment __app__

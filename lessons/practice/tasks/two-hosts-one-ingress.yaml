@@ -103,9 +103,9 @@ goals:
     zh: 其他主机名得到 `404`
 explanation:
   en: |
-    The Ingress had three faults: a class that no controller serves, a backend with the Deployment's name instead of the Service's, and the path type `Exact`, which matches only `/`. A `404` from the controller means that no rule matched, and a `503` that the backend has no endpoints. A backend's port is the Service's port, which is 8081 for `manual-http`. A rule without a host would answer for every host. See [Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/).
+    The Ingress had three faults: a class that no controller serves, a backend with the Deployment's name instead of the Service's, and the path type `Exact`, which matches only `/`. A `404` from the controller means that no rule matched, and a `503` that the backend has no endpoints. A backend's port is the Service's port, which is 8081 for `manual-http`. A rule without a host would answer for every host. In `kubectl edit`, fix the first rule, and then copy it for the second host (`V`, `y` and `p` in vim). See [Ingress](https://kubernetes.io/docs/concepts/services-networking/ingress/).
   zh: |
-    这个 Ingress 有三处错误：它的类没有控制器处理；后端写的是 Deployment 的名称，而不是 Service 的名称；路径类型 `Exact` 只匹配 `/`。控制器返回 `404` 表示没有规则匹配，返回 `503` 表示后端没有端点。后端的端口是 Service 的端口，`manual-http` 的端口是 8081。不带主机名的规则会响应所有主机名。参阅 [Ingress](https://kubernetes.io/zh-cn/docs/concepts/services-networking/ingress/)。
+    这个 Ingress 有三处错误：它的类没有控制器处理；后端写的是 Deployment 的名称，而不是 Service 的名称；路径类型 `Exact` 只匹配 `/`。控制器返回 `404` 表示没有规则匹配，返回 `503` 表示后端没有端点。后端的端口是 Service 的端口，`manual-http` 的端口是 8081。不带主机名的规则会响应所有主机名。在 `kubectl edit` 中先改正第一条规则，再复制一份给第二个主机名（vim 中用 `V`、`y` 和 `p`）。参阅 [Ingress](https://kubernetes.io/zh-cn/docs/concepts/services-networking/ingress/)。
 solutions:
   manifest:
     - k -n __ns__ describe ingress public

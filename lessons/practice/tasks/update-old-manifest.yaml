@@ -128,9 +128,9 @@ goals:
     zh: 文件中没有已移除的版本，保留了 CPU 目标值，并且与集群中的三个对象一致
 explanation:
   en: |
-    `kubectl api-resources` shows the current version of each kind. The CronJob and the PodDisruptionBudget need only a new `apiVersion`. In `autoscaling/v2`, `targetAverageUtilization` has become `target`, with a `type` and an `averageUtilization`. The autoscaler's `scaleTargetRef` also names a removed version, which the API server accepts without a warning. See the [Deprecated API Migration Guide](https://kubernetes.io/docs/reference/using-api/deprecation-guide/).
+    `kubectl api-resources` shows the current version of each kind. The CronJob and the PodDisruptionBudget need only a new `apiVersion`. In `autoscaling/v2`, `targetAverageUtilization` has become `target`, with a `type` and an `averageUtilization`. The autoscaler's `scaleTargetRef` also names a removed version, which the API server accepts without a warning. Open the file in vim, where `/beta` and `n` find each old version. See the [Deprecated API Migration Guide](https://kubernetes.io/docs/reference/using-api/deprecation-guide/).
   zh: |
-    `kubectl api-resources` 会显示每种资源当前的版本。CronJob 和 PodDisruptionBudget 只需要换 `apiVersion`。在 `autoscaling/v2` 中，`targetAverageUtilization` 改成了 `target`，其下有 `type` 和 `averageUtilization`。自动扩缩器的 `scaleTargetRef` 也引用了已移除的版本，而 API 服务器会照常接受，不给出警告。参见[已弃用 API 的迁移指南](https://kubernetes.io/zh-cn/docs/reference/using-api/deprecation-guide/)。
+    `kubectl api-resources` 会显示每种资源当前的版本。CronJob 和 PodDisruptionBudget 只需要换 `apiVersion`。在 `autoscaling/v2` 中，`targetAverageUtilization` 改成了 `target`，其下有 `type` 和 `averageUtilization`。自动扩缩器的 `scaleTargetRef` 也引用了已移除的版本，而 API 服务器会照常接受，不给出警告。用 vim 打开文件，输入 `/beta`，再按 `n`，就能逐个找到旧版本。参见[已弃用 API 的迁移指南](https://kubernetes.io/zh-cn/docs/reference/using-api/deprecation-guide/)。
 solutions:
   edit:
     - cd /opt/manifests && grep -n apiVersion __app__.yaml
