@@ -10,10 +10,12 @@
  *     advance 30s                          lets time pass
  *     fault power-off worker-2             also: fault kill-container web-0 nginx, fault kill-pause web-0
  *     visit localhost:8080                 opens the address in the laptop's browser
+ *     ordinary-user worker-1 worker-2      from now on, ssh logs in there as under exam conditions
  *     write broken.yaml                    saves a file in the editor; its lines follow, each with `| `
  *
  * All other lines are output. One second passes before each command, as if it were typed.
  */
+import { ordinaryUserSetup } from '../../src/lesson/exam/ordinary-user.ts';
 import { durationMs, Player } from '../../src/session/player.ts';
 
 /** The start time of a transcript's cluster: a Monday morning in January 2026. */
@@ -26,7 +28,7 @@ export interface TranscriptStep {
 }
 
 const stepLine =
-  /^(< |([a-z0-9-]+\/\d+)?\$ |(advance|seed|visit|world) \S+$|fault [a-z-]+ |write \S+$)/;
+  /^(< |([a-z0-9-]+\/\d+)?\$ |(advance|seed|visit|world) \S+$|fault [a-z-]+ |ordinary-user |write \S+$)/;
 
 /** Returns a transcript's steps and comments, without the expected output. */
 export function stepsOf(text: string): TranscriptStep[] {
@@ -77,6 +79,8 @@ function outcome(player: Player, { line, file }: TranscriptStep): string {
   if (line.startsWith('< ')) return withNewline(player.answer('console', line.slice(2)));
   const [verb, ...words] = line.split(' ');
   if (verb === 'visit') return withNewline(player.visit(words[0] ?? ''));
+  if (verb === 'ordinary-user')
+    return withNewline(player.command('setup', ordinaryUserSetup(words).join('; ')));
   if (verb === 'advance') player.advance(durationMs(words[0] ?? ''));
   else if (verb === 'fault') player.fault(words.join(' '));
   else if (verb === 'write') {
