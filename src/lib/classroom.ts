@@ -61,6 +61,8 @@ export interface Answer {
 export interface RunningExam {
   readonly exam: string;
   readonly isPractice: boolean;
+  /** Whether the learner relaxed an exam condition. */
+  readonly isRelaxed?: true;
   /** The number of opened tasks or answered questions. */
   readonly started: number;
   readonly minutesLeft: number;
@@ -71,6 +73,8 @@ export interface RunningExam {
 export interface HandedInExam {
   readonly exam: string;
   readonly isPractice: boolean;
+  /** Whether the learner relaxed an exam condition. */
+  readonly isRelaxed?: true;
   /** When it was handed in, by the learner's clock. */
   readonly at: string;
   /** Absent until the learner's page has judged every task. */
@@ -209,13 +213,14 @@ function readPosition(value: unknown): Position | undefined {
 
 function readRunningExam(value: unknown): RunningExam | undefined {
   if (!isObject(value)) return undefined;
-  const { exam, started, minutesLeft, isPractice, isInTask } = value;
+  const { exam, started, minutesLeft, isPractice, isRelaxed, isInTask } = value;
   if (!isId(exam) || !isCount(started) || !isCount(minutesLeft)) return undefined;
   return {
     exam,
     started,
     minutesLeft,
     isPractice: isPractice === true,
+    ...(isRelaxed === true && { isRelaxed }),
     isInTask: isInTask === true,
   };
 }

@@ -28,6 +28,7 @@ export {
   type TaskName,
   taskStep,
 } from '../lesson/exam/exam.ts';
+export { allConditions, type Condition, relaxedConditions } from '../lesson/exam/conditions.ts';
 export type { ExamFile } from '../lesson/exam/exam-file.ts';
 export {
   type ExamMark,

@@ -3,6 +3,7 @@ exam: CKA
 title: { en: CKA mock exam 1, zh: CKA 模拟考试 1 }
 minutes: 120
 pass: 66
+conditions: true
 tasks:
   - publish-on-a-node-port
   - collect-crash-evidence

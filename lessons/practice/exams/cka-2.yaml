@@ -3,6 +3,7 @@ exam: CKA
 title: { en: CKA mock exam 2, zh: CKA 模拟考试 2 }
 minutes: 120
 pass: 66
+conditions: true
 tasks:
   - notice-page-and-token
   - two-deployments-without-pods

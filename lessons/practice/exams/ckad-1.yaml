@@ -3,6 +3,7 @@ exam: CKAD
 title: { en: CKAD mock exam 1, zh: CKAD 模拟考试 1 }
 minutes: 120
 pass: 66
+conditions: true
 tasks:
   - expose-and-save-response
   - move-password-into-secret

@@ -3,6 +3,7 @@ exam: CKAD
 title: { en: CKAD mock exam 2, zh: CKAD 模拟考试 2 }
 minutes: 120
 pass: 66
+conditions: true
 tasks:
   - secret-key-as-a-file
   - parallel-job-with-deadline

@@ -1,5 +1,7 @@
 /** Reads what an uploaded file says about its own result. Only a replay verifies that. */
 import { createHash } from 'node:crypto';
+import { relaxedConditions } from '../../lesson/exam/conditions.ts';
+import { isPaper } from '../../lesson/exam/paper.ts';
 import { resultOf } from '../../lesson/results/result.ts';
 import type { HandedInExam } from '../../lib/classroom.ts';
 import { isObject } from '../../lib/json.ts';
@@ -32,12 +34,14 @@ export function readExamClaim(content: Buffer): HandedInExam | undefined {
   try {
     const file: unknown = JSON.parse(String(content));
     if (!isObject(file) || file['format'] !== 'kubarium-exam') return undefined;
-    const { exam, at, isPractice, percent } = file;
+    const { exam, at, isPractice, percent, paper } = file;
     if (typeof exam !== 'string' || typeof at !== 'string') return undefined;
+    const isRelaxed = isPaper(paper) && relaxedConditions(paper.conditions).length > 0;
     return {
       exam: exam.slice(0, 80),
       at: new Date(at).toISOString(),
       isPractice: isPractice === true,
+      ...(isRelaxed && { isRelaxed }),
       percent: typeof percent === 'number' ? percent : undefined,
     };
   } catch {

@@ -6,7 +6,7 @@ import { Candidate } from '../../lesson/exam/check/candidate.ts';
 import { practiceKinds, taskNameOf } from '../../lesson/exam/check/check-practice.ts';
 import { describeScore } from '../../lesson/exam/check/check-task.ts';
 import { readExamEntry, valueOf } from '../../lesson/exam/read/read-exam.ts';
-import { readTask } from '../../lesson/exam/read/read-task.ts';
+import { readTask, readTaskToCheck } from '../../lesson/exam/read/read-task.ts';
 import { UsageError } from '../command.ts';
 import { readerOf } from './folder.ts';
 
@@ -25,7 +25,7 @@ export function tasksOf(folder: string, path: string): string[] {
   return entry?.taskIds.map((task) => `tasks/${task}`) ?? [];
 }
 
-/** Prints a solution, a wrong attempt, `undo`, `nothing`, `leftovers` or `slowly`, and its score. */
+/** Prints a solution, a wrong attempt, `undo`, `nothing`, `leftovers`, `slowly` or `relaxed`, and its score. */
 export function playTask(
   folder: string,
   id: string,
@@ -33,10 +33,12 @@ export function playTask(
   seed: number,
 ): number {
   if (id.startsWith('exams/')) throw new UsageError('an exam cannot be played: name a task', 1);
-  const source = valueOf(readTask(readerOf(folder), { ...taskNameOf(id), seed }));
+  const read = way === 'relaxed' ? readTask : readTaskToCheck;
+  const source = valueOf(read(readerOf(folder), { ...taskNameOf(id), seed }));
   const { task, solutions, wrong, undo } = source;
   const ways = new Map([...solutions, ...wrong].map(({ name, actions }) => [name, actions]));
   ways.set('undo', [...(solutions[0]?.actions ?? []), ...undo.actions]).set('nothing', []);
+  if (!ways.has('relaxed')) ways.set('relaxed', solutions[0]?.actions ?? []);
   const available = habits.filter((habit) => !ways.has(habit));
   for (const habit of available) ways.set(habit, solutions[0]?.actions ?? []);
   const actions = way === undefined ? solutions[0]?.actions : ways.get(way);

@@ -52,6 +52,12 @@ export function examMarkOf(file: ExamFile, exam: Exam, replays?: Scores): ExamMa
     differences,
     isHistorySame: histories.length === 0 ? undefined : !histories.includes(false),
     paperVerdict: exam.paperVerdict,
+    ...(exam.hasConditions && {
+      conditions: {
+        kept: exam.conditions,
+        contradictedBy: exam.tasks.flatMap(({ id }) => (scores[id]?.missingConditions ? id : [])),
+      },
+    }),
   };
   return { ...score, certification: exam.exam, isPractice, seed, seconds, comparison };
 }

@@ -3,6 +3,7 @@ import type { Bilingual, LessonModule, Solutions } from '../course.ts';
 import type { ExamName } from '../exams-data.ts';
 import type { Goal, RequestTest } from '../lesson.ts';
 import type { Span } from '../words.ts';
+import { type Condition, isConditionList } from './conditions.ts';
 
 /** The id of a task's only step. */
 export const taskStep = 'task';
@@ -21,6 +22,8 @@ export interface ExamEntry {
   readonly taskIds: readonly string[];
   /** How many questions are drawn from the bank; 0 if it has tasks. */
   readonly questionCount: number;
+  /** Whether a new attempt is under exam conditions. */
+  readonly hasConditions: boolean;
   /** Its rules in release 0.1.0, whose attempts and results do not store them. */
   readonly firstRules?: ExamRules;
 }
@@ -47,6 +50,8 @@ export interface Exam extends ExamEntry {
   readonly tasks: readonly Task[];
   readonly questions: readonly Question[];
   readonly paperVerdict: PaperVerdict;
+  /** The conditions of its tasks. Undefined in an edition without any. */
+  readonly conditions: readonly Condition[] | undefined;
 }
 
 /** A task with the names and numbers of one seed. */
@@ -58,6 +63,7 @@ export interface Task {
   readonly lessonId: string;
   /** The machine to work on, through ssh. Undefined for the laptop. */
   readonly host: string | undefined;
+  readonly conditions: readonly Condition[];
   readonly docs: readonly DocLink[];
   readonly points: number;
   readonly goals: readonly TaskGoal[];
@@ -126,20 +132,30 @@ export interface Question {
 
 export const rightOption = 0;
 
-/** Names a task with its seed. `set` is an exam's id, or `drillSet`. */
+/** Names a task with its seed and its conditions. `set` is an exam's id, or `drillSet`. */
 export interface TaskName {
   readonly set: string;
   readonly id: string;
   readonly seed: number;
+  readonly conditions?: readonly Condition[] | undefined;
 }
 
-/** Returns the id under which a task runs as a lesson: `cka-1.drain-a-node.4711`. */
-export const lessonIdOfTask = ({ set, id, seed }: TaskName): string => `${set}.${id}.${seed}`;
+/**
+ * Returns the id under which a task runs as a lesson: `cka-1.drain-a-node.4711`, or under conditions
+ * `cka-1.drain-a-node.vim-ssh-sudo.4711`. So a session names the conditions of its own setup.
+ */
+export const lessonIdOfTask = ({ set, id, seed, conditions = [] }: TaskName): string =>
+  [set, id, conditions.join('-'), seed].filter((part) => part !== '').join('.');
 
 /** Returns the task that a lesson id names; undefined for any other lesson. */
 export function parseTaskName(lessonId: string): TaskName | undefined {
-  const [, set, id = '', seed] = /^([a-z0-9-]+)\.([a-z0-9-]+)\.(\d{1,9})$/.exec(lessonId) ?? [];
-  return set === undefined ? undefined : { set, id, seed: Number(seed) };
+  const [, set, id = '', listed, seed] =
+    /^([a-z0-9-]+)\.([a-z0-9-]+)\.(?:([a-z-]+)\.)?(\d{1,9})$/.exec(lessonId) ?? [];
+  if (set === undefined) return undefined;
+  const name = { set, id, seed: Number(seed) };
+  if (listed === undefined) return name;
+  const conditions = listed.split('-');
+  return set !== drillSet && isConditionList(conditions) ? { ...name, conditions } : undefined;
 }
 
 /** Whether a console's text ends with a shell that waits for a command, or for the next line of one. */

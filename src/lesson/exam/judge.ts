@@ -7,6 +7,7 @@ import { ClusterState } from '../../trace/cluster-state.ts';
 import type { TimedInput, World } from '../../world/index.ts';
 import type { GoalView, Lesson, LessonView } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
+import { judgeScript } from './condition-setup.ts';
 import { type CommandTest, type Task, taskInEdition, taskStep } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 import { valuesOf } from '../goals/finding/finding-values.ts';
@@ -241,7 +242,8 @@ export class TaskJudge {
     const run = this.running.run + 1;
     const running = (this.running = { run, output: '', code: undefined as number | undefined });
     const end = world.now + commandLimitMs;
-    world.enter({ at: world.now + 1, input: { type: 'script', run, script: test.run } });
+    const script = judgeScript(test.run, this.task.conditions);
+    world.enter({ at: world.now + 1, input: { type: 'script', run, script } });
     while (running.code === undefined && world.now < end) world.runUntil(world.now + pollMs);
     const { code = timedOut } = running;
     const output = running.output.trim();

@@ -2,12 +2,15 @@
 import { isObject } from '../../lib/json.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { goalEditionsOf } from '../results/editions.ts';
+import { type Condition, isConditionList } from './conditions.ts';
 import { type Exam, type ExamEntry, type ExamRules, type Task, taskStep } from './exam.ts';
 
 export interface Paper extends Pick<ExamEntry, 'minutes' | 'pass'> {
   /** The ids of the drawn questions, in display order. */
   readonly questions: readonly string[];
   readonly tasks: readonly Pick<Task, 'id' | 'edition' | 'points'>[];
+  /** The conditions that were not relaxed. Absent in an edition without any. */
+  readonly conditions?: readonly Condition[];
 }
 
 /** An attempt or a result whose exam is to be opened again. */
@@ -23,7 +26,7 @@ export const maxItems = 500;
 
 /** Returns an exam's paper. A task that has a session keeps the edition with which it was begun. */
 export function paperOf(
-  { minutes, pass, questions, tasks }: Exam,
+  { minutes, pass, questions, tasks, conditions }: Exam,
   sessions: Readonly<Record<string, SessionFile>> = {},
 ): Paper {
   return {
@@ -35,6 +38,7 @@ export function paperOf(
       edition: begunEdition(sessions[id]) ?? edition,
       points,
     })),
+    ...(conditions && { conditions }),
   };
 }
 
@@ -50,8 +54,14 @@ export function rulesOf({ paper }: StoredPaper, entry: ExamEntry): ExamRules {
 
 export function isPaper(value: unknown): value is Paper {
   if (!isObject(value)) return false;
-  const { minutes, pass, questions, tasks } = value;
-  return isCount(minutes) && isCount(pass) && isListOf(questions, isId) && isListOf(tasks, isTask);
+  const { minutes, pass, questions, tasks, conditions = [] } = value;
+  return (
+    isCount(minutes) &&
+    isCount(pass) &&
+    isListOf(questions, isId) &&
+    isListOf(tasks, isTask) &&
+    isConditionList(conditions)
+  );
 }
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;

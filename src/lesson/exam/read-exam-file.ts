@@ -3,6 +3,7 @@ import { parseLenientJson } from '../../api/lenient-json.ts';
 import { isObject } from '../../lib/json.ts';
 import { isReleaseName } from '../../lib/release.ts';
 import { readSession, type SessionFile, type SessionProblem } from '../../session/session-file.ts';
+import { allConditions, isConditionList } from './conditions.ts';
 import type { ExamFile } from './exam-file.ts';
 import { isPaper, maxItems } from './paper.ts';
 import type { GoalScore, Points, TaskScore } from './score.ts';
@@ -36,6 +37,8 @@ function readExamFile(value: Record<string, unknown>): ExamFile | SessionProblem
   if (!isCount(seconds)) return damaged('"seconds" must be a number');
   if (release !== undefined && !isReleaseName(release))
     return damaged('"release" must be the name of a release');
+  if (isObject(paper) && !isConditionList(paper['conditions'] ?? []))
+    return damaged(`"conditions" may only list ${allConditions.join(', ')}, in this order`);
   if (paper !== undefined && !isPaper(paper))
     return damaged('"paper" must have the minutes, the pass mark, the questions and the tasks');
   if (total !== undefined && !isPoints(total))

@@ -1,6 +1,7 @@
 /** The score of a task, and of a whole exam. */
 import { type ExamDomain, type ExamName, exams } from '../exams-data.ts';
 import type { UnmetReason } from '../lesson.ts';
+import type { Condition } from './conditions.ts';
 import { type Exam, rightOption } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 
@@ -48,6 +49,8 @@ export interface TaskScore {
   readonly release?: string;
   /** Whether the replay reached the session's recorded hash. Absent if it has none. */
   readonly isHistorySame?: boolean;
+  /** The task's conditions that its replayed cluster did not have. */
+  readonly missingConditions?: readonly Condition[];
 }
 
 export const notStarted: TaskScore = { points: 0, goals: [] };

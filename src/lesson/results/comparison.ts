@@ -1,5 +1,6 @@
 /** The comparison of a stored mark with the one that this release gives, for lessons and exams. */
 import { currentRelease } from '../../lib/release.ts';
+import type { Condition } from '../exam/conditions.ts';
 import type { PaperVerdict } from '../exam/exam.ts';
 
 export interface MarkComparison extends EditionComparison {
@@ -15,6 +16,15 @@ export interface MarkComparison extends EditionComparison {
   readonly isHistorySame: boolean | undefined;
   /** Set for an exam. */
   readonly paperVerdict?: PaperVerdict;
+  /** Set for an exam that has conditions today. */
+  readonly conditions?: ConditionComparison;
+}
+
+export interface ConditionComparison {
+  /** Those that the file names. Undefined for an edition without any. */
+  readonly kept: readonly Condition[] | undefined;
+  /** The ids of the tasks whose replay lacks one of them. */
+  readonly contradictedBy: readonly string[];
 }
 
 /** A step or a task whose mark differs. A step has 1 point if it is solved. */
@@ -57,10 +67,11 @@ export const marksDiffer = ({ counted, stored = counted, differences }: MarkComp
 
 /** Whether a file has something that this release does not confirm, so that a teacher must decide. */
 export function needsAttention(comparison: MarkComparison): boolean {
-  const { release, differences, paperVerdict, conflictingGoals } = comparison;
+  const { release, differences, paperVerdict, conflictingGoals, conditions } = comparison;
   return (
     [comparison, ...differences].some(({ stored = 0, counted }) => stored > counted) ||
     conflictingGoals.length > 0 ||
+    (conditions?.contradictedBy.length ?? 0) > 0 ||
     paperVerdict === 'rejected' ||
     (paperVerdict === 'unconfirmed' && release === currentRelease)
   );

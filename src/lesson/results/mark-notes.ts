@@ -1,5 +1,6 @@
 /** The sentences that explain a mark, in the terminal, the CSV file and on the page. */
 import { currentRelease } from '../../lib/release.ts';
+import { relaxedConditions } from '../exam/conditions.ts';
 import { type MarkComparison, type MarkDifference, marksDiffer } from './comparison.ts';
 
 /** The English sentences, which the page and the command line share. */
@@ -32,6 +33,16 @@ export const englishMarkNotes = {
     'Marked with the questions or tasks that the file lists. This release cannot confirm that list.',
   rejected:
     'The questions, tasks or pass mark in the file do not match this exam and seed. Marked with those of this release.',
+  relaxed: (conditions: readonly string[]): string =>
+    `Relaxed exam conditions: ${conditions.join(', ')}.`,
+  relaxedNames: {
+    vim: 'ordinary editor allowed',
+    ssh: 'kubectl on the base host',
+    sudo: 'logged in as root',
+  },
+  noConditions: 'This attempt is of an earlier edition, without exam conditions.',
+  missingConditions: (tasks: string): string =>
+    `The replay of ${tasks} lacks exam conditions that the file names.`,
   copies: (files: string): string => `These files have the same history: ${files}.`,
 };
 
@@ -62,17 +73,26 @@ export function markNotes(
     ...(paperVerdict === 'confirmed' ? [] : [words[paperVerdict]]),
     ...about(comparison.unknownGoals, words.unknownGoals),
     ...about(comparison.conflictingGoals, words.conflictingGoals),
+    ...about(comparison.conditions?.contradictedBy ?? [], words.missingConditions),
   ];
   const details = [
     ...describeDifferences(comparison, words),
     ...(warnings.length > 0 ? describeCause(comparison, words) : []),
     ...about(comparison.earlierGoals, words.earlierGoals),
+    ...describeConditions(comparison, words),
   ];
   return [...warnings, ...details].map((text, i) => ({ text, isWarning: i < warnings.length }));
 }
 
 const about = (items: readonly string[], sentence: (list: string) => string): string[] =>
   items.length === 0 ? [] : [sentence(shortList(items))];
+
+function describeConditions({ conditions }: MarkComparison, words: MarkNoteWords): string[] {
+  if (conditions === undefined) return [];
+  if (conditions.kept === undefined) return [words.noConditions];
+  const names = relaxedConditions(conditions.kept).map((each) => words.relaxedNames[each]);
+  return names.length === 0 ? [] : [words.relaxed(names)];
+}
 
 const isGain = ({ stored, counted }: MarkDifference): boolean => counted > stored;
 

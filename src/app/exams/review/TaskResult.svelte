@@ -11,6 +11,7 @@
     taskStep,
   } from '../../../worker/for-lessons.ts';
   import { keyOfResult } from '../sitting/attempts.ts';
+  import DocLinks from '../sitting/DocLinks.svelte';
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -100,6 +101,7 @@
       <section>
         <h3>{words.task}</h3>
         <Blocks blocks={step?.task ?? []} onact={ignore} />
+        <DocLinks {task} />
         <h3>{words.explanation}</h3>
         <Blocks blocks={step?.done ?? []} onact={ignore} />
         <p><LessonLink id={task.lessonId} label={words.lesson} /></p>

@@ -27,6 +27,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import DocLinks from '../sitting/DocLinks.svelte';
   import { shownScores } from '../sitting/result-summary.ts';
   import GoalList from './GoalList.svelte';
   import LessonLink from './LessonLink.svelte';
@@ -156,6 +157,7 @@
         />
       {/if}
       <Blocks blocks={step?.task ?? []} {onact} />
+      <DocLinks {task} />
       <div role="status">
         {#if checked && 'failure' in checked}
           <p class="warning" {@attach reveal}>{words.failure(checked.failure)}</p>

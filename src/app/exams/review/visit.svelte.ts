@@ -24,7 +24,8 @@ class Visit {
 
   async open(file: ExamFile, task: string, purpose: Purpose): Promise<void> {
     if (this.opening !== undefined) return;
-    const id = lessonIdOfTask({ set: file.exam, id: task, seed: file.seed });
+    const { exam: set, seed, paper } = file;
+    const id = lessonIdOfTask({ set, id: task, seed, conditions: paper?.conditions });
     const goal = typeof purpose === 'object' ? purpose.goal : undefined;
     const handedIn = purpose === 'anew' ? undefined : file.sessions[task];
     const moment = shownScores(file)[task]?.goals.find((each) => each.id === goal)?.moment;

@@ -17,7 +17,8 @@
 
   let dialog: HTMLDialogElement;
 
-  function confirm(): void {
+  function confirm(event: SubmitEvent): void {
+    event.preventDefault();
     dialog.close();
     onconfirm();
   }
@@ -32,11 +33,15 @@
   {@attach (element) => element.showModal()}
 >
   <h2 id="confirm-title">{title}</h2>
-  {@render children()}
-  <div class="row">
-    <button class="button" onclick={() => dialog.close()}>{messages.current.cancel}</button>
-    <button class="button strong" onclick={confirm}>{action}</button>
-  </div>
+  <form onsubmit={confirm}>
+    {@render children()}
+    <div class="row">
+      <button type="button" class="button" onclick={() => dialog.close()}>
+        {messages.current.cancel}
+      </button>
+      <button class="button strong">{action}</button>
+    </div>
+  </form>
 </dialog>
 
 <style>

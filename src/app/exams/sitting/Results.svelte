@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The attempts of an exam that were handed in, each with a link to its review. */
-  import { type ExamEntry, rulesOf } from '../../../worker/for-lessons.ts';
+  import { type ExamEntry, relaxedConditions, rulesOf } from '../../../worker/for-lessons.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { addressOfResult, keyOfResult, listResults } from './attempts.ts';
@@ -34,7 +34,13 @@
                 {percent >= rulesOf(file, entry).pass ? words.passed : words.failed}{/if}
             </td>
             <td>{formatClock(file.seconds * 1000)}</td>
-            <td>{file.isPractice ? words.practiceMode : words.examMode}</td>
+            <td>
+              {file.isPractice ? words.practiceMode : words.examMode}{relaxedConditions(
+                file.paper?.conditions,
+              ).length > 0
+                ? words.withRelaxed
+                : ''}
+            </td>
             <td>{file.seed}</td>
           </tr>
         {/each}

@@ -9,6 +9,7 @@
   import LookButtons from '../../ui/LookButtons.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { warningMinutes } from './clock.ts';
+  import { handleExamKey, shortcutAttributes } from './exam-keys.ts';
   import HandIn from './HandIn.svelte';
   import { messages } from './messages.ts';
   import Questions from './Questions.svelte';
@@ -43,7 +44,11 @@
   });
 </script>
 
-<svelte:window onpagehide={() => sitting.setOpen(false)} onpageshow={() => sitting.setOpen(true)} />
+<svelte:window
+  onpagehide={() => sitting.setOpen(false)}
+  onpageshow={() => sitting.setOpen(true)}
+  onkeydowncapture={(event) => handleExamKey(event, { handIn: () => (isHandingIn = isWorking) })}
+/>
 
 <header>
   <a class="button" href="#exam={sitting.exam.id}" aria-label={words.leave} title={words.leave}>
@@ -66,7 +71,12 @@
   <span class="space"></span>
   <ClassSlot />
   {#if !isEmbedded()}<LookButtons />{/if}
-  <button class="button strong" disabled={!isWorking} onclick={() => (isHandingIn = true)}>
+  <button
+    class="button strong"
+    disabled={!isWorking}
+    onclick={() => (isHandingIn = true)}
+    {...shortcutAttributes('handIn')}
+  >
     {words.handIn}
   </button>
 </header>

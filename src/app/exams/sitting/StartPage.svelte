@@ -1,12 +1,21 @@
 <script lang="ts">
   /** An exam's start page: its rules, its mode, earlier attempts, and its tasks for practice. */
   import { onMount } from 'svelte';
-  import { type ExamEntry, kubernetesVersion, rulesOf } from '../../../worker/for-lessons.ts';
+  import {
+    allConditions,
+    type Condition,
+    type ExamEntry,
+    kubernetesVersion,
+    lessonIdOfTask,
+    rulesOf,
+  } from '../../../worker/for-lessons.ts';
   import { loadExam } from '../practice/library.ts';
+  import LessonLink from '../review/LessonLink.svelte';
   import { addressOfLesson } from '../../session/address.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { msLeft } from './clock.ts';
+  import Conditions from './Conditions.svelte';
   import Confirm from './Confirm.svelte';
   import Facts from './Facts.svelte';
   import { messages } from './messages.ts';
@@ -28,6 +37,9 @@
 
   let main: HTMLElement | null;
   let isPractice = $state(false);
+  /** The conditions of practice mode and of single tasks. */
+  let kept = $state.raw<readonly Condition[]>(allConditions);
+  const conditions = $derived(entry.hasConditions ? kept : undefined);
   let loading = $state<'idle' | 'busy' | 'failed'>('idle');
   let isDiscarding = $state(false);
   let hasTaskList = $state(false);
@@ -53,7 +65,7 @@
     try {
       const exam = await loadExam(entry.id, seed);
       if (!main?.isConnected) return;
-      startAttempt(exam, isPractice);
+      startAttempt(isPractice ? { ...exam, conditions } : exam, isPractice);
       location.hash = addressOfAttempt(entry.id);
     } catch {
       loading = 'failed';
@@ -92,7 +104,23 @@
         <li>{rule}</li>
       {/each}
       <li>{words.savedRule}</li>
+      <li>{entry.questionCount > 0 ? words.questionKeys : words.taskKeys}</li>
     </ul>
+    {#if entry.hasConditions}
+      <h2>{words.conditions}</h2>
+      <small>{words.conditionsAbout}</small>
+      <ul>
+        {#each allConditions as condition (condition)}
+          <li>
+            {words.conditionRules[condition]}
+            {#if condition === 'vim'}<LessonLink
+                id="edit-yaml-with-vim"
+                label={words.newToVim}
+              />{/if}
+          </li>
+        {/each}
+      </ul>
+    {/if}
 
     <div class="start">
       {#if attempt}
@@ -100,6 +128,9 @@
         <p class="number">
           <b>{left > 0 ? words.running(formatClock(left)) : words.timeIsUp}</b>
           <small>{attempt.isPractice ? words.practiceModeAbout : words.examModeAbout}</small>
+          {#if entry.hasConditions && !attempt.paper?.conditions}<small>
+              {words.earlierEdition}
+            </small>{/if}
           {#if askedSeed !== undefined && seed !== attempt.seed}<small>
               {words.otherSeed}
             </small>{/if}
@@ -115,6 +146,7 @@
           {@render mode(false, words.examMode, words.examModeAbout)}
           {@render mode(true, words.practiceMode, words.practiceModeAbout)}
         </div>
+        {#if isPractice && entry.hasConditions}<Conditions bind:kept />{/if}
         <div class="row">
           <button
             class="action primary"
@@ -139,12 +171,14 @@
         <summary>{words.practise}</summary>
         <small>{words.practiseAbout}</small>
         {#if hasTaskList}
+          {#if entry.hasConditions}<div class="relax"><Conditions bind:kept /></div>{/if}
           {#await loadExam(entry.id, practiceSeed)}<p role="status">{words.starting}</p>
           {:then { tasks }}
             <ol>
               {#each tasks as { id, module, points } (id)}
+                {@const name = { set: entry.id, id, seed: practiceSeed, conditions }}
                 <li>
-                  <a href={addressOfLesson(module.lesson.id)}>
+                  <a href={addressOfLesson(lessonIdOfTask(name))}>
                     {module.words[i18n.lessonLanguage].title}
                   </a>
                   · {words.points(points)}
@@ -240,6 +274,9 @@
     font-weight: 680;
     letter-spacing: -0.014em;
     cursor: pointer;
+  }
+  .relax {
+    margin: 12px 0 16px;
   }
   .unofficial {
     margin: 32px 0 48px;

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The buttons below a task or question: previous, flag and next. */
+  import { handleExamKey, shortcutAttributes } from './exam-keys.ts';
   import Flag from './Flag.svelte';
   import { messages } from './messages.ts';
   import type { Sitting } from './sitting.svelte.ts';
@@ -7,27 +8,36 @@
   let { sitting }: { sitting: Sitting } = $props();
 
   const id = $derived(sitting.ids[sitting.index] ?? '');
+
+  const previous = (): void => sitting.show(Math.max(sitting.index - 1, 0));
+  const next = (): void => sitting.show(Math.min(sitting.index + 1, sitting.ids.length - 1));
+  const flag = (): void => sitting.toggleFlag(id);
 </script>
+
+<svelte:window onkeydowncapture={(event) => handleExamKey(event, { previous, next, flag })} />
 
 <div class="steps">
   <button
     class="button"
     disabled={sitting.index === 0}
-    onclick={() => sitting.show(sitting.index - 1)}
+    onclick={previous}
+    {...shortcutAttributes('previous')}
   >
     {messages.current.previous}
   </button>
   <button
     class="button"
     aria-pressed={sitting.isFlagged(id)}
-    onclick={() => sitting.toggleFlag(id)}
+    onclick={flag}
+    {...shortcutAttributes('flag')}
   >
     <Flag isSet={sitting.isFlagged(id)} />{messages.current.flag}
   </button>
   <button
     class="button"
     disabled={sitting.index === sitting.ids.length - 1}
-    onclick={() => sitting.show(sitting.index + 1)}
+    onclick={next}
+    {...shortcutAttributes('next')}
   >
     {messages.current.next}
   </button>

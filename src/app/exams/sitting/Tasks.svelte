@@ -6,6 +6,8 @@
   import NotSimulated from '../../workspace/layout/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Confirm from './Confirm.svelte';
+  import DocLinks from './DocLinks.svelte';
+  import { handleExamKey } from './exam-keys.ts';
   import Flag from './Flag.svelte';
   import Grid from './Grid.svelte';
   import { messages } from './messages.ts';
@@ -18,6 +20,7 @@
   let { sitting }: { sitting: Sitting } = $props();
 
   const runner = new TaskRunner(untrack(() => sitting));
+  let text = $state<ReturnType<typeof ScrollingText>>();
   let isListed = $state(false);
   let isResetting = $state(false);
   let hasView = $state(false);
@@ -38,12 +41,17 @@
   }
 </script>
 
+<svelte:window
+  onkeydowncapture={(event) =>
+    handleExamKey(event, { down: () => text?.readOn(), up: () => text?.readBack() })}
+/>
+
 <main>
   <section class="column" data-pane="panel" aria-labelledby="task-title">
     <Grid {sitting} />
     {#key task}
       <div class="body">
-        <ScrollingText>
+        <ScrollingText bind:this={text}>
           <div>
             <div class="position number">
               <span aria-live="polite">
@@ -79,8 +87,10 @@
                 </li>
               {/each}
             </ol>
+            <p class="keys">{words.taskKeys}</p>
           {:else}
             <TaskText {task} />
+            <DocLinks {task} />
             <div class="tools">
               <a href={words.documentationAddress} target="_blank" rel="noopener">
                 {words.documentation}
@@ -149,6 +159,10 @@
   }
   .tools {
     margin-top: auto;
+  }
+  .keys {
+    color: var(--quiet);
+    font-size: var(--type);
   }
   ol {
     margin: -8px -8px 0;

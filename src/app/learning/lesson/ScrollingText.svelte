@@ -43,6 +43,10 @@
     scrollBy(rest <= visible ? rest : Math.max(visible - OVERLAP, OVERLAP));
   }
 
+  /** Scrolls up by as much as `readOn` scrolls down. */
+  export const readBack = (): void =>
+    scrollBy(-Math.max(box.clientHeight - BUTTON - OVERLAP, OVERLAP));
+
   const scrollBy = (top: number): void =>
     box.scrollBy({ top, behavior: settings.isMotionReduced ? 'instant' : 'smooth' });
 

@@ -86,10 +86,14 @@ export async function typeLines(
     await waitUntil(() => !isCurrent() || isLive());
     if (!isCurrent()) return;
     const before = world.transcript;
+    const due = world.now + betweenCommandsMs;
     // Only the laptop's own prompt takes a command as a click, which also shows the console.
     if (shell.isIdle) act({ id: 'lesson', text, command: text });
     else await world.act({ type: 'line', terminal: world.terminal, text });
-    const isDone = (): boolean => world.transcript !== before && endsInPrompt(world.transcript);
+    // An editor that is still open after a moment waits for its next ex command.
+    const isEditing = (): boolean => world.openFiles.length > 0 && world.now >= due;
+    const isDone = (): boolean =>
+      world.transcript !== before && (endsInPrompt(world.transcript) || isEditing());
     await waitUntil(() => !isCurrent() || (isLive() && isDone()));
   }
   const end = world.now + betweenCommandsMs;

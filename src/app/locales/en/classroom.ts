@@ -113,6 +113,7 @@ export const messages = {
   opened: (count: number, all: number) => `${count} of ${all} tasks opened`,
   answered: (count: number, all: number) => `${count} of ${all} answered`,
   timeLeft: (minutes: number): string => (minutes > 0 ? `${minutes} min left` : 'time is up'),
+  relaxed: ' (practice mode, relaxed conditions)',
   practice: ' (practice mode)',
   handedIn: (exam: string, scores: readonly string[]) => `Handed in ${exam}: ${scores.join(', ')}`,
   notScored: 'not scored yet',

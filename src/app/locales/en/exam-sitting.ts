@@ -25,7 +25,7 @@ export const messages = {
   taskRules: [
     'Solve the tasks in any order. Flag a task to come back to it.',
     'Each task has its own cluster and console. A cluster runs only while its task is open.',
-    'Run the task’s ssh command first. Every host has yq, vim and nano. kubectl and its alias k work on the laptop and on control plane nodes, but not on workers.',
+    'Run the task’s ssh command first. The nodes have yq, vim and nano. kubectl and its alias k work on control plane nodes, but not on workers.',
     'Only the state that you hand in counts. A partial solution can earn some of the points.',
     'There are no hints and no undo. You may read the Kubernetes documentation.',
   ],
@@ -36,6 +36,27 @@ export const messages = {
   ],
   savedRule:
     'Your work is saved in this browser. When the time is up, the exam is handed in for you.',
+  taskKeys:
+    'Keys: hold Alt+Shift and press N for the next task, P for the previous one, F to flag, J and K to scroll the text, or H to hand in.',
+  questionKeys:
+    'Keys: hold Alt+Shift and press N for the next question, P for the previous one, F to flag, or H to hand in.',
+  conditions: 'Exam conditions',
+  conditionsAbout: 'They follow the real exam. In practice mode, you can relax each of them.',
+  conditionRules: {
+    vim: 'You edit files in vim or nano. Nothing completes or checks your YAML.',
+    ssh: 'You start on the laptop, which is the base host. It has no kubectl, helm, yq or kubeconfig.',
+    sudo: 'ssh logs you in as the ordinary user candidate. Use sudo, or sudo -i, for what needs root.',
+  },
+  newToVim: 'Learn it first:',
+  relax: 'Relax the exam conditions:',
+  relaxed: {
+    vim: 'Allow the ordinary editor',
+    ssh: 'Keep kubectl on the laptop',
+    sudo: 'Log in as root',
+  },
+  withRelaxed: ', relaxed conditions',
+  earlierEdition:
+    'This attempt is of an earlier edition, and continues without the exam conditions.',
   mode: 'Mode',
   examMode: 'Exam mode',
   examModeAbout: 'The clock cannot be paused. It keeps running if you close the tab.',
@@ -93,6 +114,7 @@ export const messages = {
   copy: 'Copy',
   copied: 'Copied.',
   notCopied: 'The browser did not allow copying. Select the text and copy it yourself.',
+  docs: 'Documentation:',
   documentation: 'Kubernetes documentation',
   documentationAddress: 'https://kubernetes.io/docs/home/',
   reset: 'Reset this task',

@@ -109,6 +109,7 @@ export const messages: typeof english = {
   opened: (count, all) => `已打开 ${count} / ${all} 题`,
   answered: (count, all) => `已回答 ${count} / ${all} 题`,
   timeLeft: (minutes) => (minutes > 0 ? `还剩 ${minutes} 分钟` : '时间已到'),
+  relaxed: '（练习模式，已放宽限制）',
   practice: '（练习模式）',
   handedIn: (exam, scores) => `${exam} 已交卷：${scores.join('、')}`,
   notScored: '尚未评分',

@@ -19,5 +19,13 @@ export const messages: typeof english = {
   earlierGoals: (items) => `按旧版目标评分：${items}。`,
   unconfirmed: '已按文件列出的题目评分，但当前版本无法核实这份题目列表。',
   rejected: '文件中的题目或及格线与这套考试及其种子不符，已改按当前版本的题目和及格线评分。',
+  relaxed: (conditions) => `已放宽考场限制：${conditions.join('、')}。`,
+  relaxedNames: {
+    vim: '允许使用普通编辑器',
+    ssh: '基础主机上有 kubectl',
+    sudo: '以 root 身份登录',
+  },
+  noConditions: '这次作答用的是旧版试卷，没有考场限制。',
+  missingConditions: (tasks) => `重放 ${tasks} 时，文件所列的考场限制并未全部生效。`,
   copies: (files) => `这些文件的操作记录相同：${files}。`,
 };

@@ -41,8 +41,12 @@
     return position.goal === undefined ? words.noOpenGoal : words.working(waited);
   });
 
-  const scoreOf = ({ percent, isPractice }: HandedInExam): string =>
-    (percent === undefined ? words.notScored : `${percent}%`) + (isPractice ? words.practice : '');
+  function modeOf(attempt: Pick<HandedInExam, 'isPractice' | 'isRelaxed'>): string {
+    if (attempt.isRelaxed) return words.relaxed;
+    return attempt.isPractice ? words.practice : '';
+  }
+  const scoreOf = ({ percent, ...attempt }: HandedInExam): string =>
+    (percent === undefined ? words.notScored : `${percent}%`) + modeOf(attempt);
 </script>
 
 <li class:stuck={isStuck} class:offline={isOffline} class:finished={isFinished}>
@@ -57,7 +61,7 @@
       {:else if !exam}{words.noLesson}{/if}
       {#if exam}
         <span class="exam number">
-          <b>{examTitleOf(exam.exam)}</b>{exam.isPractice ? words.practice : ''} ·
+          <b>{examTitleOf(exam.exam)}</b>{modeOf(exam)} ·
           {examProgressOf(exam.exam, exam.started)} · {words.timeLeft(
             exam.minutesLeft - unseenMinutes,
           )}

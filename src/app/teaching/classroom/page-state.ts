@@ -1,6 +1,6 @@
 /** Reads from the page what a learner is doing. */
 import { type Report, type RunningExam, sandboxKey, taskKey } from '../../../lib/classroom.ts';
-import { parseTaskName } from '../../../worker/for-lessons.ts';
+import { parseTaskName, relaxedConditions } from '../../../worker/for-lessons.ts';
 import { examEntries } from '../../exams/practice/library.ts';
 import { msLeft } from '../../exams/sitting/clock.ts';
 import { addressOfAttempt, currentClock, readAttempt } from '../../exams/sitting/running.ts';
@@ -56,9 +56,11 @@ function runningExam(): RunningExam | undefined {
   const running = examEntries.flatMap(({ id, minutes }) => {
     const attempt = readAttempt(id);
     if (attempt === undefined) return [];
+    const isRelaxed = relaxedConditions(attempt.paper?.conditions).length > 0;
     return {
       exam: id,
       isPractice: attempt.isPractice,
+      ...(isRelaxed && { isRelaxed }),
       started: attempt.opened.length + Object.keys(attempt.answers).length,
       minutesLeft: Math.ceil(msLeft(currentClock(attempt), minutes) / 60_000),
       isInTask: isShown(id) && attempt.opened.length > 0,

@@ -1,5 +1,10 @@
 /** How the editor differs under exam conditions. */
-export const examEditor = $state({
+import { parseTaskName } from '../../../worker/for-lessons.ts';
+import { world } from '../../state/world.svelte.ts';
+
+export const examEditor = {
   /** Makes vim the default editor, and turns off all help with YAML and the ordinary editor. */
-  isOn: false,
-});
+  get isOn(): boolean {
+    return parseTaskName(world.lessonId ?? '')?.conditions?.includes('vim') === true;
+  },
+};

@@ -26,6 +26,7 @@ export class Candidate {
   private readonly task: Task;
   private readonly judge: TaskJudge;
   private hasSetupFailed = false;
+  private isEditing = false;
   private begunAt: Ms = 0;
 
   constructor(task: Task) {
@@ -81,7 +82,7 @@ export class Candidate {
     return undefined;
   }
 
-  /** Types a command line by line. Returns whether the shell is at its prompt again. */
+  /** Types a command line by line. Returns whether the shell or an editor waits for the next. */
   type(command: string, limitMs = commandLimitMs): boolean {
     const { player } = this;
     player.advance(typingMs);
@@ -89,7 +90,7 @@ export class Candidate {
       const from = this.transcript.length;
       const input = { type: 'line', terminal: mainTerminal, text } as const;
       player.plan({ at: player.world.now + 1, input });
-      return this.until(() => endsInPrompt(this.transcript.slice(from)), limitMs);
+      return this.until(() => this.isEditing || endsInPrompt(this.transcript.slice(from)), limitMs);
     });
   }
 
@@ -128,6 +129,7 @@ export class Candidate {
     if (record.type === 'terminal' || (record.type === 'output' && isShown))
       this.transcript += String(record['text']);
     if (record.type === 'ran' && isSetup) this.hasSetupFailed = record['code'] !== 0;
+    if (record.type === 'editing') this.isEditing = record['isOpen'] === true;
     this.judge.handleEntry(entry);
   }
 }

@@ -8,8 +8,9 @@ import type { ReadFile } from '../../read/index.ts';
 import type { Exam } from '../exam.ts';
 import { questionsFile, readQuestions } from '../read/questions.ts';
 import { examFile, readExam, readExamSource, valueOf } from '../read/read-exam.ts';
-import { readTask } from '../read/read-task.ts';
+import { readTask, taskFile } from '../read/read-task.ts';
 import { domainOf, scoreExam } from '../score.ts';
+import { forbiddenLinks } from './doc-links.ts';
 
 export function checkExam(read: ReadFile, id: string): Verdict {
   const { value: exam, problems } = readExam(read, id, 1);
@@ -17,6 +18,7 @@ export function checkExam(read: ReadFile, id: string): Verdict {
   const findings = new Findings();
   if (exam.questionCount > 0) checkBank(read, exam, findings);
   else checkWeights(exam, findings);
+  if (exam.hasConditions) checkDocs(exam, findings);
   checkReleased(read, id, findings);
   return { problems: findings.all, solutions: 0, rejects: 0 };
 }
@@ -33,6 +35,14 @@ function checkWeights(exam: Exam, findings: Findings): void {
   }
   const minutes = exam.tasks.reduce((sum, { module }) => sum + module.lesson.minutes, 0);
   if (minutes > exam.minutes) findings.add(place, `its tasks need ${minutes} minutes`);
+}
+
+function checkDocs(exam: Exam, findings: Findings): void {
+  for (const task of exam.tasks) {
+    const place = { file: taskFile({ set: exam.id, id: task.id }), line: 1 };
+    if (task.docs.length === 0) findings.add(place, 'a task under exam conditions needs "docs"');
+    for (const cause of forbiddenLinks(task, exam.exam)) findings.add(place, cause);
+  }
 }
 
 function checkBank(read: ReadFile, exam: Exam, findings: Findings): void {

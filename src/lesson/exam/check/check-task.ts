@@ -5,7 +5,8 @@ import { Findings, type Gate } from '../../check/findings.ts';
 import { checkHabits, type Habit, type MissedGoal } from '../../check/gates/habits.ts';
 import type { ReadFile, SourceLocation } from '../../read/index.ts';
 import { drillSet, type TaskName, taskStep } from '../exam.ts';
-import { readTask, type TaskAttempt, type TaskSource } from '../read/read-task.ts';
+import { valueOf } from '../read/read-exam.ts';
+import { readTask, readTaskToCheck, type TaskAttempt, type TaskSource } from '../read/read-task.ts';
 import type { GoalScore, TaskScore } from '../score.ts';
 import { Candidate } from './candidate.ts';
 import { checkTaskTexts } from './task-texts.ts';
@@ -27,7 +28,7 @@ export function checkTask(
 ): Verdict {
   const sources: TaskSource[] = [];
   for (let seed = 1; seed <= Math.max(isBrief ? 1 : readSeeds, seeds + 2); seed++) {
-    const { value, problems } = readTask(read, { ...name, seed });
+    const { value, problems } = readTaskToCheck(read, { ...name, seed });
     if (value === undefined) return { problems, solutions: 0, rejects: 0 };
     sources.push(value);
   }
@@ -43,6 +44,8 @@ export function checkTask(
     prover.playOthers(sources[round + 1] as TaskSource, round + 2);
   }
   if (!isBrief && findings.found.length === 0) {
+    if (first.task.conditions.length > 0)
+      new TaskProver(findings).playRelaxed(valueOf(readTask(read, { ...name, seed: 1 })), 1);
     checkHabits((habits) => missedWithHabits(first, habits), findings);
     findings.checkWaivers();
   }
@@ -94,6 +97,13 @@ class TaskProver {
     if (!this.play('G2', candidate, idle, seed)) return;
     if (this.play('G3', candidate, source.solutions[0] as TaskAttempt, seed))
       this.play('G4', candidate, source.undo, seed);
+  }
+
+  /** The review also plays solutions for an attempt without exam conditions. */
+  playRelaxed(source: TaskSource, seed: number): void {
+    const candidate = this.start(source, seed);
+    const attempt = { ...(source.solutions[0] as TaskAttempt), name: 'relaxed' };
+    if (candidate !== undefined) this.play('G3', candidate, attempt, seed);
   }
 
   playOthers(source: TaskSource, seed: number): void {

@@ -8,6 +8,7 @@ import type { Span } from '../../words.ts';
 import { type Task, taskStep } from '../exam.ts';
 import { judgedLesson } from '../judge.ts';
 import type { TaskSource } from '../read/read-task.ts';
+import { forbiddenLinks } from './doc-links.ts';
 
 export function checkTaskTexts(read: ReadFile, source: TaskSource, findings: Findings): void {
   const { task, places } = source;
@@ -17,6 +18,7 @@ export function checkTaskTexts(read: ReadFile, source: TaskSource, findings: Fin
     if (read(`${id}/lesson.yaml`) === undefined)
       findings.add(at('lesson'), `"${id}" is not the id of a lesson`);
   }
+  for (const cause of forbiddenLinks(task)) findings.add(at('docs'), cause);
   const [en, zh] = [task.module.words.en, task.module.words.zh].map(({ steps }) =>
     sentencesIn(steps[taskStep]?.task ?? []).flat(),
   ) as [Span[], Span[]];

@@ -14,6 +14,7 @@ import {
   questionCountOf,
   verifyPaper,
 } from '../blueprint.ts';
+import { allConditions } from '../conditions.ts';
 import type { Exam, ExamEntry, PaperVerdict, Task } from '../exam.ts';
 import type { StoredPaper } from '../paper.ts';
 import { readQuestions, withShuffledOptions } from './questions.ts';
@@ -28,10 +29,15 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
   const text = openText(read, examFile(id), problems);
   if (text === undefined) return { problems: problems.found };
   const whole = parseYamlFile(examFile(id), text, problems);
-  const fields = whole.fields(['kind', 'exam', 'title', 'minutes', 'pass'], ['tasks', 'questions']);
+  const fields = whole.fields(
+    ['kind', 'exam', 'title', 'minutes', 'pass'],
+    ['tasks', 'questions', 'conditions'],
+  );
   fields.kind.oneOf(['exam']);
   if ((fields.tasks === undefined) === (fields.questions === undefined))
     whole.report('an exam needs one of tasks, questions');
+  if (fields.conditions?.data() !== true || fields.tasks === undefined)
+    fields.conditions?.report('conditions can only be true, in an exam with tasks');
   const { en, zh } = fields.title.fields(['en', 'zh']);
   const first = readReleased(read, id, problems).find(({ release }) => release === firstRelease);
   const value: ExamEntry = {
@@ -42,6 +48,7 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
     pass: fields.pass.count(),
     taskIds: fields.tasks?.items().map((each) => each.id()) ?? [],
     questionCount: fields.questions?.count() ?? 0,
+    hasConditions: fields.conditions !== undefined,
     ...(first && {
       firstRules: {
         minutes: first.minutes,
@@ -54,19 +61,26 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
 }
 
 /** An exam's blueprints, and today's tasks with the names and numbers of a seed. */
-interface ExamSource extends ExamHistory {
+interface ExamSource extends ExamHistory, Pick<Exam, 'conditions'> {
   readonly seed: number;
   readonly tasks: readonly Task[];
 }
 
-export function readExamSource(read: ReadFile, id: string, seed: number): ParseResult<ExamSource> {
+export function readExamSource(
+  read: ReadFile,
+  id: string,
+  seed: number,
+  stored?: StoredPaper,
+): ParseResult<ExamSource> {
   const { value: entry, problems: own } = readExamEntry(read, id);
   if (entry === undefined) return { problems: own };
   const problems = new Problems();
   const { exam, taskIds, questionCount, minutes, pass } = entry;
   const released = readReleased(read, id, problems);
   const bank = questionCount > 0 ? readQuestions(read, exam, problems) : [];
-  const results = taskIds.map((task) => readTask(read, { set: id, id: task, seed }));
+  const newest = entry.hasConditions ? allConditions : undefined;
+  const conditions = stored === undefined ? newest : stored.paper?.conditions;
+  const results = taskIds.map((task) => readTask(read, { set: id, id: task, seed, conditions }));
   const all = [...problems.found, ...results.flatMap((result) => result.problems)];
   if (all.length > 0) return { problems: all };
   const tasks = results.flatMap(({ value }) => value?.task ?? []);
@@ -75,7 +89,7 @@ export function readExamSource(read: ReadFile, id: string, seed: number): ParseR
     bank.filter(({ isRetired }) => !isRetired),
   );
   const current = { minutes, pass, tasks, pools };
-  return { value: { entry, seed, tasks, bank, current, released }, problems: [] };
+  return { value: { entry, seed, conditions, tasks, bank, current, released }, problems: [] };
 }
 
 /** Reads the exam of a new attempt, or with `stored` the exam as an earlier attempt had it. */
@@ -85,7 +99,7 @@ export function readExam(
   seed: number,
   stored?: StoredPaper,
 ): ParseResult<Exam> {
-  const { value: source, problems } = readExamSource(read, id, seed);
+  const { value: source, problems } = readExamSource(read, id, seed, stored);
   if (source === undefined) return { problems };
   const draw = (blueprint: Blueprint, verdict: PaperVerdict): ParseResult<Exam> =>
     assemble(
@@ -114,7 +128,7 @@ export function readExam(
 /** Looks up the tasks and questions of a paper. Each must still exist, with the same points. */
 function assemble(
   read: ReadFile,
-  { entry, seed, bank, tasks: current }: ExamSource,
+  { entry, seed, conditions, bank, tasks: current }: ExamSource,
   paper: Omit<Blueprint, 'pools'> & { readonly questions: readonly string[] },
   paperVerdict: PaperVerdict,
 ): ParseResult<Exam> {
@@ -126,7 +140,7 @@ function assemble(
   const tasks = paper.tasks.flatMap(({ id, points }) => {
     const task =
       current.find((each) => each.id === id) ??
-      readTask(read, { set: entry.id, id, seed }).value?.task;
+      readTask(read, { set: entry.id, id, seed, conditions }).value?.task;
     return task?.points === points ? [task] : missing(`the task "${id}" with ${points} points`);
   });
   const questions = paper.questions.flatMap((id) => {
@@ -135,7 +149,10 @@ function assemble(
   });
   if (problems.found.length > 0) return { problems: problems.found };
   const { minutes, pass } = paper;
-  return { value: { ...entry, minutes, pass, seed, tasks, questions, paperVerdict }, problems: [] };
+  return {
+    value: { ...entry, minutes, pass, seed, conditions, tasks, questions, paperVerdict },
+    problems: [],
+  };
 }
 
 /** The texts of the files that an exam is read from, by path. The page reads it from these. */

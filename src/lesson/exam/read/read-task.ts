@@ -9,6 +9,8 @@ import { readSyllabus } from '../../read/syllabus.ts';
 import { openText, type ReadFile } from '../../read/text.ts';
 import { parseYamlFile, type YamlPart } from '../../read/yaml-part.ts';
 import type { Block, LessonWords } from '../../words.ts';
+import { conditionSetup } from '../condition-setup.ts';
+import { allConditions } from '../conditions.ts';
 import { drillSet, lessonIdOfTask, type Task, type TaskName, taskStep } from '../exam.ts';
 import { readTaskDocs } from './task-docs.ts';
 import { type ParsedGoal, readTaskGoals } from './task-goal.ts';
@@ -53,6 +55,13 @@ export function readTask(read: ReadFile, name: TaskName): ParseResult<TaskSource
   return problems.found.length > 0 ? { problems: problems.found } : { value, problems: [] };
 }
 
+/** Reads a task as the checker plays it. One with `docs` is written for exam conditions. */
+export function readTaskToCheck(read: ReadFile, name: TaskName): ParseResult<TaskSource> {
+  const relaxed = readTask(read, name);
+  const hasDocs = (relaxed.value?.task.docs.length ?? 0) > 0;
+  return hasDocs ? readTask(read, { ...name, conditions: allConditions }) : relaxed;
+}
+
 function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSource {
   const fields = whole.fields(
     [
@@ -64,6 +73,7 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
   const places = new Map<string, SourceLocation>([['world', whole.place]]);
   for (const [key, part] of whole.entries()) places.set(key, part.place);
   for (const key of ['setup', 'until']) places.set(key, places.get(key) ?? whole.place);
+  if (name.set === drillSet) fields.docs?.report('a drill shows no docs');
   const lessonId = fields.lesson.id();
   const host = fields.host?.text() ?? (name.set === drillSet ? undefined : 'control-plane');
   const goalParts = fields.goals.items();
@@ -81,12 +91,14 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     }
     return goals;
   });
+  const { conditions = [] } = name;
+  const world = fields.world?.text() ?? 'three-nodes';
   const lesson: Lesson = {
     id: lessonIdOfTask(name),
     kind: 'task',
     minutes: fields.minutes.count(),
-    world: { name: fields.world?.text() ?? 'three-nodes', seed: 1 },
-    setup: readTaskSetup(fields, host),
+    world: { name: world, seed: 1 },
+    setup: readTaskSetup(fields, host, conditionSetup(conditions, world, host)),
     names: {},
     // The empty editions make a session record the task's edition when it begins.
     steps: [{ id: taskStep, goals: [], earlierGoals: earlier.map(() => []), hints: [] }],
@@ -117,7 +129,7 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
   });
   checkAttemptNames([...solutions, ...wrong], problems);
   const task: Task = {
-    ...{ id: name.id, lessonId, host, points },
+    ...{ id: name.id, lessonId, host, conditions, points },
     docs: readTaskDocs(fields.docs),
     ...editionWith(parsed),
     edition: earlier.length + 1,

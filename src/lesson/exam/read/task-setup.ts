@@ -9,9 +9,11 @@ const readyPath = '/tmp/task-ready';
 
 export const setupKeys = ['files', 'apply', 'run', 'until'] as const;
 
+/** @param lastCommands run after the task's own. */
 export function readTaskSetup(
   { files, apply, run, until }: Partial<Record<(typeof setupKeys)[number], YamlPart>>,
   host: string | undefined,
+  lastCommands: readonly string[],
 ): Setup {
   const manifests = (apply?.items() ?? []).map(readManifest);
   const commands = [
@@ -19,6 +21,7 @@ export function readTaskSetup(
     ...(host === undefined ? [] : [`ssh ${host} mkdir -p /opt/answers`]),
     ...(apply ? [`kubectl apply -f ${manifestPath}`, `rm ${manifestPath}`] : []),
     ...(run?.items() ?? []).map((each) => each.text()),
+    ...lastCommands,
     `touch ${readyPath}`,
   ];
   return {
