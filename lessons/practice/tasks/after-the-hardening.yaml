@@ -77,9 +77,15 @@ solutions:
   edit:
     - k -n __ns__ get replicasets; k -n kube-system get pods
     - sudo grep -e --controllers /etc/kubernetes/manifests/kube-controller-manager.yaml
-    - sudo sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml
+    - |
+      sudo vim /etc/kubernetes/manifests/kube-controller-manager.yaml
+      :%s/,-replicaset-controller//
+      :wq
     - k -n kube-system logs daemonset/kube-proxy
-    - k -n kube-system get configmap kube-proxy -o yaml | sed 's,kube-proxy/kubeconfig$,&.conf,' | k replace -f -
+    - |
+      k -n kube-system edit configmap kube-proxy
+      :%s#kube-proxy/kubeconfig$#kube-proxy/kubeconfig.conf#
+      :wq
     - k -n kube-system rollout restart daemonset kube-proxy
   kubeadm:
     - sudo kubeadm init phase control-plane controller-manager --pod-network-cidr=10.244.0.0/16

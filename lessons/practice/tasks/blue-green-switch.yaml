@@ -119,6 +119,20 @@ solutions:
     - &ready k -n __ns__ rollout status deployment __app__-green
     - k -n __ns__ set selector service __app__ app=__app__,slot=green
     - &down k -n __ns__ scale deployment __app__-blue --replicas=0
+  in-the-editor:
+    - k -n __ns__ get deployment __app__-blue -o yaml > green.yaml
+    - |
+      vim green.yaml
+      :%s/blue/green/g
+      :%s/nginx:1.27/nginx:1.28/
+      :wq
+    - k create -f green.yaml
+    - *ready
+    - |
+      k -n __ns__ edit service __app__
+      :%s/slot: blue/slot: green/
+      :wq
+    - *down
   own-labels:
     - >-
       echo '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"__app__-green"},"spec":{"replicas":__replicas__,"selector":{"matchLabels":{"app":"next"}},

@@ -83,7 +83,10 @@ solutions:
     - systemctl status kubelet --no-pager
     - sudo journalctl -u kubelet -n 5 --no-pager
     - ls /etc/kubernetes/pki
-    - "sudo sed -i 's,clientCAFile: .*,clientCAFile: /etc/kubernetes/pki/ca.crt,' /var/lib/kubelet/config.yaml"
+    - |
+      sudo vim /var/lib/kubelet/config.yaml
+      :%s#clientCAFile: .*#clientCAFile: /etc/kubernetes/pki/ca.crt#
+      :wq
     - sudo systemctl enable kubelet
     - sudo systemctl restart kubelet
     - exit

@@ -114,7 +114,10 @@ solutions:
           requests:
             storage: 2Gi
       EOF
-    - "k -n __ns__ get deployment __app__ -o yaml | sed 's/claimName: data/claimName: __app__-recovered/' | k replace -f -"
+    - |
+      k -n __ns__ edit deployment __app__
+      :%s/claimName: data/claimName: __app__-recovered/
+      :wq
   reserve-the-volume:
     - k patch pv __pv.right__ -p '{"spec":{"claimRef":{"name":"__app__-recovered","uid":null,"resourceVersion":null}}}'
     - >-

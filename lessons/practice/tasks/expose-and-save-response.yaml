@@ -98,7 +98,10 @@ solutions:
   expose:
     - k -n __ns__ get deployment __app__ -o jsonpath='{..ports}{"\n"}'
     - k -n __ns__ expose deployment __app__ --name=__app__-public --type=NodePort --port=__port__ --target-port=web
-    - k -n __ns__ patch service __app__-public -p '{"spec":{"ports":[{"port":__port__,"nodePort":__nodePort__}]}}'
+    - |
+      k -n __ns__ edit service __app__-public
+      :%s/nodePort: .*/nodePort: __nodePort__/
+      :wq
     - { wait: 3s }
     - curl -s worker-1:__nodePort__ | tee /opt/answers/response.txt
   from-a-pod:

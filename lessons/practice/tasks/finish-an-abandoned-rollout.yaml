@@ -89,6 +89,15 @@ solutions:
     - &image k -n __ns__ set image deployment __app__ server=nginx:1.28
     - &resume k -n __ns__ rollout resume deployment __app__
     - &cause k -n __ns__ annotate deployment __app__ kubernetes.io/change-cause='ticket __ticket__' --overwrite
+  in-the-editor:
+    - |
+      k -n __ns__ edit deployment __app__
+      :%s/nginx:1.82/nginx:1.28/
+      :%s/monthly update/ticket __ticket__/
+      :%s/maxSurge: .*/maxSurge: __surge__/
+      :%s/maxUnavailable: .*/maxUnavailable: 0/
+      :%s/paused: true/paused: false/
+      :wq
   one-edit:
     - >-
       k -n __ns__ get deployment __app__ -o yaml | sed '/paused: true/d; s/nginx:1.82/nginx:1.28/; s/monthly update/ticket __ticket__/;

@@ -64,11 +64,17 @@ solutions:
     - sudo crictl ps -a --name kube-apiserver
     - sudo crictl logs $(sudo crictl ps -a -q --name kube-apiserver | head -1) 2>&1 | tee /opt/answers/__log__.log
     - cd /etc/kubernetes/manifests
-    - sudo sed -i s/--__flag.typo__=/--__flag.right__=/ kube-apiserver.yaml
+    - |
+      sudo vim kube-apiserver.yaml
+      :%s/__flag.typo__/__flag.right__/
+      :wq
     - { wait: 15s }
     - sudo crictl logs --tail=3 $(sudo crictl ps -a -q --name kube-apiserver | head -1)
     - sudo grep -e --etcd-servers -e --listen-client-urls *.yaml
-    - sudo sed -i s/127.0.0.1:__port__/127.0.0.1:2379/ kube-apiserver.yaml
+    - |
+      sudo vim kube-apiserver.yaml
+      :%s/:__port__/:2379/
+      :wq
   kubeadm:
     - sudo -i
     - cat /var/log/pods/kube-system_kube-apiserver*/kube-apiserver/*.log > /opt/answers/__log__.log

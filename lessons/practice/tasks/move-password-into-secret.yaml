@@ -86,6 +86,14 @@ explanation:
   zh: |
     密码出现在两个地方：应用容器和 Init 容器。密码中含有 `$`，不加单引号就会被 Shell 改写。`kubectl create secret generic` 会自动做 base64 编码；手动编码时要用 `echo -n`，否则换行符会成为密码的一部分。一个变量不能同时有 `value` 和 `valueFrom`，所以要删除 `value`。用 `kubectl edit` 打开 Deployment；在 vim 中输入 `/PASSWORD`，再按 `n`，就能找到这两个变量。参见[使用 Secret 安全地分发凭据](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/distribute-credentials-secure/)。
 solutions:
+  edit:
+    - k -n __ns__ describe deployment __app__
+    - k -n __ns__ create secret generic __app__-db --from-literal='password=__password__'
+    - |
+      k -n __ns__ edit deployment __app__
+      :%s/value: __password__/valueFrom: {secretKeyRef: {name: __app__-db, key: password}}/
+      :wq
+    - k -n __ns__ rollout status deployment __app__
   patch:
     - k -n __ns__ describe deployment __app__
     - k -n __ns__ create secret generic __app__-db --from-literal='password=__password__'

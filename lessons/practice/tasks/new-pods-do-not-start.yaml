@@ -66,10 +66,16 @@ solutions:
   edit-the-manifest:
     - k -n kube-system get pods
     - k -n kube-system logs kube-scheduler-control-plane --tail=5
-    - sudo sed -i s/--leader-election=/--leader-elect=/ /etc/kubernetes/manifests/kube-scheduler.yaml
+    - |
+      sudo vim /etc/kubernetes/manifests/kube-scheduler.yaml
+      :%s/--leader-election=/--leader-elect=/
+      :wq
     - { wait: 25s }
     - k -n kube-system logs kube-scheduler-control-plane --tail=5
-    - sudo sed -i 's,--kubeconfig=.*,--kubeconfig=/etc/kubernetes/scheduler.conf,' /etc/kubernetes/manifests/kube-scheduler.yaml
+    - |
+      sudo vim /etc/kubernetes/manifests/kube-scheduler.yaml
+      :%s#--kubeconfig=.*#--kubeconfig=/etc/kubernetes/scheduler.conf#
+      :wq
   regenerate:
     - sudo kubeadm init phase control-plane scheduler
 wrong:

@@ -101,7 +101,10 @@ solutions:
               - name: __name__
                 containerPort: 8080'
     - k -n __ns__ expose deployment __app__ --name=__app__-external --type=NodePort --port=80 --target-port=__name__
-    - k -n __ns__ patch service __app__-external -p '{"spec":{"ports":[{"port":80,"nodePort":__port__}]}}'
+    - |
+      k -n __ns__ edit service __app__-external
+      :%s/nodePort: .*/nodePort: __port__/
+      :wq
   manifest:
     - k -n __ns__ patch deployment __app__ --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/1/ports","value":[{"name":"__name__","containerPort":8080}]}]'
     - >-

@@ -88,6 +88,15 @@ explanation:
   zh: |
     排查 Service 分两步：它有没有端点，端点的端口上有没有程序在监听。选择算符要求 `release=stable`，而 Pod 的标签是 `track=stable`；只用 `app=__app__` 又会选中 `sandbox` 的 Pod。`targetPort` 是 `8080`，但服务器的参数和日志表明它监听的是 `__port__`。`containerPort` 只是声明，不会让程序监听该端口。用 `kubectl edit` 打开 Service，改正 `selector` 和 `targetPort`。参见[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)。
 solutions:
+  edit:
+    - k -n __ns__ describe service __app__
+    - k -n __ns__ get pods --show-labels
+    - k -n __ns__ logs deployment/__app__
+    - |
+      k -n __ns__ edit service __app__
+      :%s/release: stable/track: stable/
+      :%s/targetPort: 8080/targetPort: __port__/
+      :wq
   patch:
     - k -n __ns__ describe service __app__
     - k -n __ns__ get pods --show-labels

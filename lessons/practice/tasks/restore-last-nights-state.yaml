@@ -77,7 +77,11 @@ solutions:
     - etcdutl snapshot restore /backup/nightly.db --data-dir=/var/lib/__dir__ --bump-revision=1000000000 --mark-compacted
     - cd /etc/kubernetes/manifests
     - mv kube-apiserver.yaml ~; sleep 5
-    - "sed -i 's,path: /var/lib/etcd$,path: /var/lib/__dir__,' etcd.yaml; sleep 5"
+    - |
+      vim etcd.yaml
+      :%s#path: /var/lib/etcd$#path: /var/lib/__dir__#
+      :wq
+    - sleep 5
     - mv ~/kube-apiserver.yaml .
   every-path:
     - cd /etc/kubernetes/pki

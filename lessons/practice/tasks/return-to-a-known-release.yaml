@@ -77,7 +77,11 @@ solutions:
     - for n in 1 2 3 4 5 6; do k -n __ns__ rollout history deployment __app__ --revision=$n | grep -E 'revision|Image'; done
     - echo __good.revision__ > /opt/answers/revision.txt
     - k -n __ns__ rollout undo deployment __app__ --to-revision=__good.revision__
-    - k -n __ns__ patch deployment __app__ -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":__surge__,"maxUnavailable":0}}}}'
+    - |
+      k -n __ns__ edit deployment __app__
+      :%s/maxSurge: .*/maxSurge: __surge__/
+      :%s/maxUnavailable: .*/maxUnavailable: 0/
+      :wq
   restore-by-hand:
     - printf __good.revision__ > /opt/answers/revision.txt
     - >-

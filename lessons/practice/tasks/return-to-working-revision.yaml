@@ -88,7 +88,11 @@ solutions:
     - k -n __ns__ describe replicasets | grep -E '^Name:|revision:|Image:|Pods Status:'
     - echo __revision.good__ > /opt/answers/revision.txt
     - k -n __ns__ rollout undo deployment __app__ --to-revision=__revision.good__
-    - k -n __ns__ patch deployment __app__ -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":__surge__,"maxUnavailable":0}}}}'
+    - |
+      k -n __ns__ edit deployment __app__
+      :%s/maxSurge: .*/maxSurge: __surge__/
+      :%s/maxUnavailable: .*/maxUnavailable: 0/
+      :wq
     - k -n __ns__ rollout status deployment __app__
   replace:
     - printf __revision.good__ > /opt/answers/revision.txt

@@ -136,8 +136,12 @@ solutions:
     - cd /opt/manifests && grep -n apiVersion __app__.yaml
     - k api-resources | grep -E 'CronJob|PodDisruptionBudget|HorizontalPodAutoscaler|Deployment'
     - k explain hpa.spec.metrics.resource --recursive
-    - sed -i 's|extensions/v1beta1|apps/v1|; s|beta1||' __app__.yaml
-    - "sed -i 's|targetAverageUtilization: .*|target: {type: Utilization, averageUtilization: __cpu__}|' __app__.yaml"
+    - |
+      vim __app__.yaml
+      :%s#extensions/v1beta1#apps/v1#
+      :%s/beta1//
+      :%s/targetAverageUtilization: .*/target: {type: Utilization, averageUtilization: __cpu__}/
+      :wq
     - k apply -f __app__.yaml
   generate:
     - cd /opt/manifests && head -28 __app__.yaml | sed s/beta1// > new.yaml
