@@ -69,15 +69,20 @@ goals:
     zh: Service `kube-dns` 把 TCP 和 UDP 的 53 端口转发到同一个端口
 explanation:
   en: |
-    There were two faults. CoreDNS was not ready, and its log said that it may not list Services: the ClusterRole `system:coredns` had lost that resource. The Service `kube-dns` also forwarded to port __port__, while CoreDNS listens on 53. Check in this order: the Pods, their log, then the Service and its EndpointSlices. With `kubectl edit`, add `services` to the ClusterRole's first rule, and fix the Service's `targetPort` for both UDP and TCP. See [Debugging DNS Resolution](https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/).
+    There were two faults. CoreDNS was not ready, and its log said that it may not list Services: the ClusterRole `system:coredns` had lost that resource. The Service `kube-dns` also forwarded to port __port__, while CoreDNS listens on 53. Check in this order: the Pods, their log, then the Service and its EndpointSlices. With `kubectl edit`, add `services` to the ClusterRole's first rule. For the Service, save its YAML to a file, fix both `targetPort` fields in vim, and run `kubectl replace -f`. `kubectl edit` would change only the UDP entry: its patch identifies a port by its number, and the TCP entry has the same one. See [Debugging DNS Resolution](https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/).
   zh: |
-    这里有两个故障。CoreDNS 没有就绪，日志显示它无权列举 Service：ClusterRole `system:coredns` 中少了这种资源。此外，Service `kube-dns` 把请求转发到 __port__ 端口，而 CoreDNS 监听的是 53。排查顺序是：先看 Pod，再看日志，最后看 Service 及其 EndpointSlice。用 `kubectl edit` 把 `services` 加回 ClusterRole 的第一条规则，并改正 Service 中 UDP 和 TCP 两处的 `targetPort`。参见[调试 DNS 问题](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/dns-debugging-resolution/)。
+    这里有两个故障。CoreDNS 没有就绪，日志显示它无权列举 Service：ClusterRole `system:coredns` 中少了这种资源。此外，Service `kube-dns` 把请求转发到 __port__ 端口，而 CoreDNS 监听的是 53。排查顺序是：先看 Pod，再看日志，最后看 Service 及其 EndpointSlice。用 `kubectl edit` 把 `services` 加回 ClusterRole 的第一条规则。Service 则要先导出为 YAML 文件，用 vim 改正两处 `targetPort`，再执行 `kubectl replace -f`。`kubectl edit` 生成的补丁只按端口号识别端口，而 UDP 和 TCP 两项的端口号相同，所以它只会改到 UDP 那一项。参见[调试 DNS 问题](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/dns-debugging-resolution/)。
 solutions:
   edit:
     - k -n kube-system logs -l k8s-app=kube-dns
     - k -n kube-system describe service kube-dns
     - k get clusterrole system:coredns -o yaml | sed 's/- pods$/&\n  - services/' | k replace -f -
-    - "k -n kube-system get service kube-dns -o yaml | sed 's/targetPort: __port__/targetPort: 53/' | k replace -f -"
+    - k -n kube-system get service kube-dns -o yaml > dns.yaml
+    - |
+      vim dns.yaml
+      :%s/targetPort: __port__/targetPort: 53/
+      :wq
+    - k replace -f dns.yaml
     - k -n kube-system rollout restart deployment coredns
   another-role:
     - k create clusterrole list-services --verb=list,watch --resource=services
