@@ -3,6 +3,8 @@ import type { Process, OutputSink } from './process.ts';
 
 /** The state of a terminal, as the attached processes see it. */
 export interface Tty {
+  /** The name that inputs have for it. A terminal of `ssh` or `kubectl exec` has none. */
+  name?: string;
   columns: number;
   /** The number of rows. The default is 24. */
   rows?: number;
@@ -49,6 +51,7 @@ export function processGroupOf(processes: readonly Process[]): readonly Process[
  * is passed to `show`. Lines arrive whole, because the page does the line editing.
  */
 export class Terminal implements Tty, OutputSink {
+  name = '';
   columns: number;
   foreground: readonly Process[] = [];
   status = 0;

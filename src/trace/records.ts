@@ -52,6 +52,8 @@ export interface CableRecord {
 export interface InputRecord {
   readonly type: 'input';
   readonly what: string;
+  /** Nested, so that it is not hashed. */
+  readonly on: { readonly terminal: string };
 }
 
 /** A terminal's shell shows its prompt, or has received a command. */
@@ -59,6 +61,8 @@ export interface PromptRecord {
   readonly type: 'prompt';
   readonly terminal: string;
   readonly isAtPrompt: boolean;
+  /** Set in a terminal's last record, which ends its command as a prompt does. */
+  readonly isClosed?: true;
   readonly last: {
     /** The exit status of the previous command. */
     readonly status: number;

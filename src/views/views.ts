@@ -241,6 +241,10 @@ export interface TerminalText {
   readonly isAtPrompt: boolean;
   /** How many prompts the shell has shown: it grows by one when a command line has finished. */
   readonly prompts?: number;
+  /** The last line that was entered at the prompt. */
+  readonly command?: string;
+  /** Set when the terminal has closed. Its text is gone with it. */
+  readonly isClosed?: true;
 }
 
 /**

@@ -12,7 +12,7 @@ const TICKS_MAX = 400;
 export function viewSnapshotOf(
   model: SceneModel,
   playback: Playback,
-  terminal: TerminalText,
+  terminals: readonly TerminalText[],
   lesson: LessonView | undefined,
 ): UpdateMessage {
   const { now, machines, pods, owners, services, ticks, story } = model;
@@ -30,7 +30,7 @@ export function viewSnapshotOf(
       flights: [],
       ticks: ticks.slice(-TICKS_MAX),
       story,
-      terminals: [{ ...terminal, text: terminal.text.slice(-TEXT_MAX) }],
+      terminals: terminals.map((each) => ({ ...each, text: each.text.slice(-TEXT_MAX) })),
       ...(lesson === undefined ? {} : { lesson }),
     },
     playback: { ...playback, isPlaying: false, factor: 0, isSeeking: true },

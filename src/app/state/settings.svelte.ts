@@ -16,6 +16,8 @@ interface Settings {
   hasSingleKeys: boolean;
   isMotionReduced: boolean;
   isPlainConsole: boolean;
+  /** Whether two terminals are side by side where there is room. */
+  isConsoleSplit: boolean;
   paneShares: Shares;
   maximisedPane?: string | undefined;
   /** The main pane's views that the user chose: for the sandbox, and for one step of a lesson. */
@@ -47,6 +49,7 @@ function initial(): Settings {
     hasSingleKeys: true,
     isMotionReduced: matchMedia('(prefers-reduced-motion: reduce)').matches,
     isPlainConsole: matchMedia(NARROW).matches,
+    isConsoleSplit: true,
     paneShares: {},
     isReaderFolded: false,
     hasLookedAround: false,

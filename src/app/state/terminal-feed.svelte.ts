@@ -1,26 +1,46 @@
-/** Keeps the terminal's text, and passes what is printed to its listeners. */
+/** Keeps one terminal's text, and passes what is printed to its listeners. */
+import { terminalName } from '../../lib/terminal-name.ts';
 import type { TerminalText } from '../../worker/protocol.ts';
 
 export type TerminalListener = (text: TerminalText, isWhole: boolean) => void;
 
 export class TerminalFeed {
-  terminal = $state('console');
+  readonly number: number;
+  readonly terminal: string;
+  /** Whether the terminal exists at the time that is shown. The first one always does. */
+  isOpen = $state(false);
+  /** The last line that was entered at the prompt. */
+  command = $state('');
   isAtPrompt = $state(false);
   /** The whole text of the terminal, for listeners that subscribe later. */
   transcript = '';
   readonly #listeners = new Set<TerminalListener>();
   readonly #onCommandEnd: () => void;
 
-  constructor(onCommandEnd: () => void) {
+  constructor(number: number, onCommandEnd: () => void) {
+    this.number = number;
+    this.terminal = terminalName(number);
+    this.isOpen = number === 1;
     this.#onCommandEnd = onCommandEnd;
   }
 
   get whole(): TerminalText {
-    return { terminal: this.terminal, text: this.transcript, isAtPrompt: this.isAtPrompt };
+    const { terminal, transcript, isAtPrompt, command } = this;
+    return { terminal, text: transcript, isAtPrompt, command };
   }
 
-  take(text: TerminalText, isWhole: boolean): void {
-    this.terminal = text.terminal;
+  /** Takes this terminal's part of an update. After a reset without one, it is closed. */
+  update(texts: readonly TerminalText[], isReset: boolean): void {
+    const { terminal } = this;
+    const own = texts.filter((text) => text.terminal === terminal);
+    if (isReset && own.length === 0 && this.number > 1)
+      own.push({ terminal, text: '', isAtPrompt: false, isClosed: true });
+    for (const text of own) this.#take(text, isReset || text.isClosed === true);
+  }
+
+  #take(text: TerminalText, isWhole: boolean): void {
+    this.isOpen = text.isClosed !== true;
+    this.command = text.command ?? '';
     if (text.isAtPrompt && !this.isAtPrompt && !isWhole) this.#onCommandEnd();
     this.isAtPrompt = text.isAtPrompt;
     this.transcript = isWhole ? text.text : this.transcript + text.text;

@@ -17,9 +17,11 @@ import type {
   RestoreRequest,
   UpdateMessage,
   SessionFile,
+  TerminalText,
   ViewUpdate,
 } from '../../worker/protocol.ts';
 import { errorDetails } from '../../lib/error-details.ts';
+import { maxTerminals } from '../../lib/terminal-name.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { connect } from './director.ts';
 import { download } from '../ui/download.ts';
@@ -88,7 +90,13 @@ class World {
     onWorkSaved: () => this.#markWorked(),
   });
   readonly stall = new StallRecovery(this, this.sessions.keeper, () => this.sessions.saveSoon());
-  readonly #feed = new TerminalFeed(() => this.sessions.saveSoon());
+  /** One feed for each terminal that can be opened. */
+  readonly feeds: readonly TerminalFeed[] = Array.from(
+    { length: maxTerminals },
+    (_, index) => new TerminalFeed(index + 1, () => this.sessions.saveSoon()),
+  );
+  /** Terminal 1, which `terminal`, `isAtPrompt`, `transcript` and `onTerminal` refer to. */
+  readonly #feed = this.feeds[0] as TerminalFeed;
   /** Whether playback was paused because the user was away. */
   #isAutoPaused = false;
   /** Whether the page is in presentation mode. */
@@ -229,7 +237,7 @@ class World {
     // A replay repeats old errors, which only a developer wants to see again.
     if (update.panic !== undefined && (!update.reset || import.meta.env.DEV))
       offerBugReport(this, update.panic);
-    for (const text of update.terminals) this.#feed.take(text, update.reset);
+    for (const feed of this.feeds) feed.update(update.terminals, update.reset);
   }
 
   /** Drops the ticks after the fork, which belong to the branch that was left. */
@@ -241,6 +249,16 @@ class World {
 
   onTerminal(listener: TerminalListener): () => void {
     return this.#feed.subscribe(listener);
+  }
+
+  /** Subscribes to all terminals. */
+  onAnyTerminal(listener: TerminalListener): () => void {
+    const stops = this.feeds.map((feed) => feed.subscribe(listener));
+    return () => stops.forEach((stop) => stop());
+  }
+
+  get terminalTexts(): TerminalText[] {
+    return this.feeds.filter(({ isOpen }) => isOpen).map(({ whole }) => whole);
   }
 
   /** Sends an input to the world. The session is saved within a second. */
@@ -273,7 +291,7 @@ class World {
     if (!this.isOpen || this.isOpening || isGuest()) return;
     if (isLeaving) this.sessions.flush();
     const picture = isLeaving
-      ? viewSnapshotOf(this.model, this.playback, this.#feed.whole, this.lesson)
+      ? viewSnapshotOf(this.model, this.playback, this.terminalTexts, this.lesson)
       : undefined;
     this.sessions.keeper.savePosition(positionOf(this, this.#isAutoPaused), picture);
   }

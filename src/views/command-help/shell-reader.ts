@@ -23,6 +23,8 @@ export type ShellQuery =
 
 export interface WaitingShell extends LastPrompt {
   readonly address: ShellAddress;
+  /** Undefined behind `ssh` or `kubectl exec`. */
+  readonly terminal: string | undefined;
   /** The exit status of the last command. */
   readonly status: number;
 }
@@ -87,7 +89,7 @@ const waitingShells = (machine: Machine): WaitingShell[] =>
     const last = lastPrompts.get(process);
     if (last === undefined || process.tty?.isAtPrompt !== true) return [];
     const address = { machine: machine.name, pid: process.pid };
-    return [{ ...last.prompt, status: last.state.status, address }];
+    return [{ ...last.prompt, status: last.state.status, address, terminal: process.tty.name }];
   });
 
 function surroundingsOf(

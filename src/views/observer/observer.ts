@@ -182,7 +182,9 @@ export class Observer {
       case 'terminal':
         return this.terminals.print(fields);
       case 'prompt':
-        return this.terminals.prompt(fields);
+        return this.terminals.prompt(record);
+      case 'input':
+        return this.terminals.enter(record);
       case 'editing':
         return this.openFiles.take(fields);
       case 'not-simulated':

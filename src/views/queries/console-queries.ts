@@ -15,10 +15,14 @@ export async function completeAt(
   cursor: number,
 ): Promise<Completion> {
   if (world === undefined) return { from: cursor, candidates: [] };
-  const machine = machineOfTerminal(world.definition.machines, terminal);
+  const { text = '', isAtPrompt = false } = world.observer.terminals.find(terminal) ?? {};
+  const prompt = text.slice(text.lastIndexOf('\n') + 1).slice(-1000);
+  // Over ssh, the prompt names the machine whose files and commands are meant.
+  const host = isAtPrompt ? undefined : /@([\w-]+)/.exec(prompt)?.[1];
+  const machine = machineOfTerminal(world.definition.machines, host ?? terminal);
   const context = /\s--context[= ](\S+)/.exec(line)?.[1];
   const objects = namesObjects(line) ? [...observerOfContext(world, context).objects.values()] : [];
-  const request = { type: 'complete', line, cursor, objects } as const;
+  const request = { type: 'complete', line, cursor, objects, place: { terminal, prompt } } as const;
   const details = await world.queryMachine(machine, request);
   return details?.completion ?? { from: cursor, candidates: [] };
 }

@@ -2,18 +2,13 @@
  * Applies the learner's inputs to one machine. Inputs arrive as external events, so they are part
  * of history.
  */
-import {
-  type Machine,
-  type Process,
-  Terminal,
-  openFiles,
-  loginEnvironment,
-} from '../../host/index.ts';
+import { type Machine, openFiles } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
 import type { ApiPort } from './api-port.ts';
-import { EndedPrograms } from '../../trace/ended-programs.ts';
+import { terminalName } from '../../lib/terminal-name.ts';
+import { LoginTerminals } from './login-terminals.ts';
 import { browserOf } from '../../programs/browser/browser.ts';
 import { homeOf } from '../../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
@@ -37,7 +32,7 @@ export interface Cable {
 }
 
 /** The terminal that the page opens with, on the workstation. */
-export const mainTerminal = 'console';
+export const mainTerminal = terminalName(1);
 
 export class InputHandler {
   private readonly machine: Machine;
@@ -45,9 +40,7 @@ export class InputHandler {
   private readonly cable: Cable;
   private readonly api: ApiPort | undefined;
   private readonly scripts: ScriptRuns;
-  private readonly terminals = new Map<string, { terminal: Terminal; shell: Process }>();
-  private readonly endedPrograms = new EndedPrograms();
-  private readonly onReaped = (process: Process): void => this.endedPrograms.add(process);
+  private readonly terminals: LoginTerminals;
 
   constructor(machine: Machine, cable: Cable, api: ApiPort | undefined) {
     this.machine = machine;
@@ -55,12 +48,13 @@ export class InputHandler {
     this.cable = cable;
     this.api = api;
     this.scripts = new ScriptRuns(machine);
+    this.terminals = new LoginTerminals(machine);
     const address = this.site.register(this);
     assert(address === inputAddress, 'the input handler must be the second receiver of its site');
     machine.onBoot(() => {
-      if (machine.description.role === 'workstation') this.open(mainTerminal);
+      if (machine.description.role === 'workstation') this.terminals.open(mainTerminal);
     });
-    machine.onHalt(() => this.terminals.clear());
+    machine.onHalt(() => this.terminals.closeAll());
   }
 
   receive(event: ExternalEvent): void {
@@ -72,7 +66,7 @@ export class InputHandler {
       case 'interrupt':
       case 'end-of-file':
       case 'resize':
-        return this.type(input);
+        return this.terminals.receive(input);
       case 'file':
         return this.save(input);
       case 'files':
@@ -93,62 +87,6 @@ export class InputHandler {
       case 'api':
         this.api?.receive(input.client, input.message);
     }
-  }
-
-  private type(input: Input & { terminal: string }): void {
-    if (!this.machine.isOn) return; // A terminal is opened on its first input.
-    const { terminal } = this.terminals.get(input.terminal) ?? this.open(input.terminal);
-    if (input.type === 'line') {
-      if (terminal.isAtPrompt && input.text.trim() !== '') {
-        this.site.trace({ type: 'input', what: input.text.trim().slice(0, 200) });
-      }
-      terminal.line(input.text);
-    } else if (input.type === 'interrupt') terminal.interrupt();
-    else if (input.type === 'end-of-file') terminal.endOfFile();
-    else if (input.type === 'resize') terminal.columns = input.columns;
-  }
-
-  /** Opens a terminal with a login shell, which is restarted when it exits. */
-  private open(name: string): { terminal: Terminal; shell: Process } {
-    const { machine } = this;
-    const { role } = machine.description;
-    const home = homeOf(role);
-    const user = role === 'workstation' ? 'learner' : 'root';
-    const terminal = new Terminal(
-      120,
-      (text) => this.site.trace({ type: 'terminal', terminal: name, text }),
-      (isAtPrompt) => this.tracePrompt(name, isAtPrompt, terminal.status, shell),
-    );
-    const program = machine.programs.get('bash');
-    assert(program, 'a machine must have a shell');
-    const shell = machine.spawn({
-      program,
-      args: ['-bash'],
-      cwd: home,
-      user,
-      env: loginEnvironment(user, home),
-      stdin: terminal.input,
-      stdout: terminal,
-      tty: terminal,
-    });
-    machine.reapListeners.add(this.onReaped);
-    const opened = { terminal, shell };
-    this.terminals.set(name, opened);
-    shell.onExit(() => {
-      if (!machine.isOn) return;
-      terminal.write('\n');
-      this.open(name);
-    });
-    return opened;
-  }
-
-  /**
-   * Traces a prompt with the last exit status and the programs that have ended since. Those are in
-   * a nested object, which is not hashed.
-   */
-  private tracePrompt(terminal: string, isAtPrompt: boolean, status: number, shell: Process): void {
-    const last = { status, programs: isAtPrompt ? this.endedPrograms.drain(shell) : [] };
-    this.site.trace({ type: 'prompt', terminal, isAtPrompt, last });
   }
 
   private save({ path, text, keepsBackup }: Input & { type: 'file' }): void {

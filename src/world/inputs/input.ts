@@ -6,11 +6,18 @@ import { type GoalRequestInput, isGoalRequest } from '../../trace/goal-request.t
 /** An external input to the world. A world, a seed and its inputs determine a history. */
 export type Input =
   /** A line typed on a terminal: a command, or input for a running program. */
-  | { readonly type: 'line'; readonly terminal: string; readonly text: string }
-  /** Ctrl-C. */
-  | { readonly type: 'interrupt'; readonly terminal: string }
+  | {
+      readonly type: 'line';
+      readonly terminal: string;
+      readonly text: string;
+      /** The terminal's width until the next line, if it is shown beside another. */
+      readonly columns?: number;
+    }
+  /** Ctrl-C. With `hangsUp`, the terminal is closed instead. */
+  | { readonly type: 'interrupt'; readonly terminal: string; readonly hangsUp?: true }
   /** Ctrl-D. */
   | { readonly type: 'end-of-file'; readonly terminal: string }
+  /** Sets a terminal's width. The page opens a terminal with it. */
   | { readonly type: 'resize'; readonly terminal: string; readonly columns: number }
   /** A file saved by the editor or by a lesson's setup. */
   | {
@@ -112,10 +119,14 @@ function hasShape(input: Record<string, unknown>): boolean {
   if (fields === undefined) return false;
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
   if (input['type'] === 'visit' && typeof (input['body'] ?? '') !== 'string') return false;
+  if (input['type'] === 'line' && !isWidth(input['columns'] ?? 1)) return false;
   if (input['type'] === 'files')
     return Array.isArray(input['files']) && input['files'].every(isFile);
   return fields.every((field) => typeof input[field] === 'string');
 }
+
+const isWidth = (columns: unknown): boolean =>
+  Number.isInteger(columns) && Number(columns) > 0 && Number(columns) <= 10_000;
 
 const isFile = (file: unknown): boolean =>
   isObject(file) && typeof file['path'] === 'string' && typeof file['text'] === 'string';

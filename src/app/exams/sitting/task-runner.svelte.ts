@@ -65,14 +65,14 @@ export class TaskRunner {
       if (isOpen) {
         this.#open = task;
         this.#outerHistory = shell.editor.history;
-        shell.editor.history = typedLines(inputs);
+        for (const { editor } of shell.all) editor.history = typedLines(inputs);
         world.onExamInput = () => void this.#save(true);
         await this.#save();
       }
       if (request !== this.#requests) return;
       this.hasFailed = !isOpen;
       if (!isOpen) return;
-      shell.editor.set('');
+      for (const { editor } of shell.all) editor.set('');
       world.play();
       this.ready = task;
     });
@@ -82,7 +82,7 @@ export class TaskRunner {
     await this.#save();
     this.#open = undefined;
     world.onExamInput = undefined;
-    if (this.#outerHistory) shell.editor.history = this.#outerHistory;
+    if (this.#outerHistory) for (const { editor } of shell.all) editor.history = this.#outerHistory;
     this.#outerHistory = undefined;
   }
 

@@ -181,6 +181,13 @@ export const messages = {
   dividerHint: 'Drag to resize. Double-click to reset.',
   maximisePane: (pane: string) => `Maximise the ${pane}`,
   restorePanes: 'Show all panes',
+  terminal: (number: number) => `Terminal ${number}`,
+  newTerminal: 'New terminal',
+  terminalLimit: (count: number) => `You can have ${count} terminals. Close one to open another.`,
+  firstTerminalStays: 'Terminal 1 stays open. Ctrl+C stops its command.',
+  noRoomToSplit: 'The console is too narrow for two terminals side by side.',
+  noSuspend:
+    'Ctrl+Z (suspend) is not simulated. Use another terminal, or stop the command with Ctrl+C.',
   plainText: 'Plain text',
   plainTextHint: 'The console as ordinary text, for screen readers',
   terminalView: 'Terminal',

@@ -8,6 +8,7 @@
   import type { Action } from '../../state/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import TerminalConsole from '../../workspace/console/TerminalConsole.svelte';
+  import TerminalGrid from '../../workspace/console/TerminalGrid.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../../state/settings.svelte.ts';
   import { shownFailure } from '../../workspace/browser/shown-failure.svelte.ts';
@@ -41,7 +42,12 @@
   onMount(() => void world.start(followPresenter()));
 
   let rows = $state(consoleRowsFor(''));
-  onMount(() => world.onTerminal(() => (rows = consoleRowsFor(world.transcript))));
+  function fitRows(): void {
+    const forTabs = shell.terminals.length > 1 ? 1 : 0;
+    rows = forTabs + Math.max(...shell.shown.map(({ feed }) => consoleRowsFor(feed.transcript)));
+  }
+  $effect(fitRows);
+  onMount(() => world.onAnyTerminal(fitRows));
 
   const id = $derived(world.lesson?.id);
   $effect(() => {
@@ -53,6 +59,9 @@
     settings.language = presenter.language;
     settings.theme = presenter.theme;
     world.hovered = presenter.hovered;
+    shell.order = presenter.terminalOrder;
+    shell.hasRoom = true;
+    settings.isConsoleSplit = presenter.isConsoleSplit;
   });
   $effect(() => {
     // Loading a lesson resets `isAtEnd`, so set it again afterwards.
@@ -100,7 +109,11 @@
     isReadOnly
   />
   <div class="typed" id="pane-console">
-    <TerminalConsole onleave={() => undefined} onopen={() => undefined} />
+    <TerminalGrid>
+      {#snippet children(terminal)}
+        <TerminalConsole {terminal} onleave={() => undefined} onopen={() => undefined} />
+      {/snippet}
+    </TerminalGrid>
   </div>
 </div>
 {#if !world.isOpen}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
@@ -119,7 +132,7 @@
     height: 100dvh;
     font-size: var(--letter);
   }
-  .class :global(:is(.stage, .screen)) {
+  .class :global(.stage) {
     font-size: var(--letter);
   }
   .class :global(.stage),

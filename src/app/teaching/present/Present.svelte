@@ -33,7 +33,7 @@
     z-index: 9;
   }
   :global(.page.presenting .stage),
-  :global(.page.presenting .screen),
+  :global(.page.presenting .terminals),
   :global(.page.presenting .plain) {
     font-size: var(--letter);
   }

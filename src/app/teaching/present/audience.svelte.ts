@@ -91,6 +91,8 @@ class Audience {
         hovered,
         causes: help.causes,
         line: this.#line,
+        terminalOrder: shell.order,
+        isConsoleSplit: settings.isConsoleSplit,
         view: shownDiagram.enlarged ? 'diagram' : view,
         diagram: shownDiagram.enlarged ?? shownDiagram.current,
         failure: shownFailure.current,
@@ -120,9 +122,8 @@ class Audience {
 
 /** Returns the whole state as one update, for a window that has just connected. */
 function fullUpdate(): UpdateMessage {
-  const { model, playback, terminal, transcript, isAtPrompt, browser } = world;
-  const text = { terminal, text: transcript, isAtPrompt };
-  const { update } = viewSnapshotOf(model, playback, text, world.lesson);
+  const { model, playback, terminalTexts, browser } = world;
+  const { update } = viewSnapshotOf(model, playback, terminalTexts, world.lesson);
   return {
     update: { ...update, flights: model.flights, ...(browser && { browser }) },
     playback,

@@ -17,6 +17,9 @@ import type { Language } from '../../../lib/languages.ts';
 
 /** The state of the presenter's page that is not part of the session. */
 export interface PresenterState {
+  /** The terminals' numbers, starting with the active one. */
+  readonly terminalOrder: readonly number[];
+  readonly isConsoleSplit: boolean;
   readonly language: Language;
   readonly theme: Theme;
   readonly isBlack: boolean;

@@ -12,7 +12,9 @@
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { explainYamlCause } from '../editor/problem-text.ts';
-  import { shell } from './console.svelte.ts';
+  import type { ConsoleTerminal } from './terminal.svelte.ts';
+
+  let { terminal }: { terminal: ConsoleTerminal } = $props();
 
   /** How often a note is checked against the cluster's present state. */
   const RECHECK_MS = 700;
@@ -43,12 +45,13 @@
 
   async function explain(): Promise<void> {
     // The prompts of `ssh` and `kubectl exec -it` show only in the text.
-    const isWaiting = world.isAtPrompt || /[$#>] $/.test(world.transcript.slice(-2));
+    const isWaiting =
+      terminal.feed.isAtPrompt || /[$#>] $/.test(terminal.feed.transcript.slice(-2));
     if (!isWaiting || help.level === 'none' || isAudience()) return close();
     const asked = (round += 1);
     const start = performance.now();
     const answer = await world.director
-      ?.explainCommand(world.terminal, help.showsCauses)
+      ?.explainCommand(terminal.feed.terminal, help.showsCauses)
       .catch(() => undefined);
     if (asked !== round) return;
     if (JSON.stringify(answer) !== JSON.stringify(note)) note = answer;
@@ -59,7 +62,7 @@
 
   $effect(() =>
     untrack(() => {
-      const unsubscribe = world.onTerminal((_, isWhole) => {
+      const unsubscribe = terminal.feed.subscribe((_, isWhole) => {
         close();
         if (!isWhole) void explain();
       });
@@ -73,14 +76,14 @@
   );
 
   function offer(line: string): void {
-    if (note?.isUnfinished) void world.act({ type: 'interrupt', terminal: world.terminal });
-    shell.offer(line);
+    if (note?.isUnfinished) void world.act({ type: 'interrupt', terminal: terminal.feed.terminal });
+    terminal.offer(line);
   }
 
   function dismiss({ detail }: MouseEvent): void {
     close();
     // After a tap, focusing would open the on-screen keyboard.
-    if (detail === 0) shell.view?.focus();
+    if (detail === 0) terminal.view?.focus();
   }
 </script>
 

@@ -2,12 +2,11 @@
   /**
    * The console as plain text with an ordinary input field, for screen readers and touch screens.
    */
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { splitAtAddresses, TOKEN } from './addresses.ts';
-  import { PASTE_MAX, shell } from './console.svelte.ts';
+  import { type ConsoleTerminal, PASTE_MAX } from './terminal.svelte.ts';
   import { pointInText } from '../pointing/point-in-text.ts';
   import { messages } from './messages.ts';
   import {
@@ -19,17 +18,18 @@
   } from './output.ts';
   import ScrollCue from './ScrollCue.svelte';
 
-  let { onopen }: { onopen: (address: string) => void } = $props();
+  let { terminal, onopen }: { terminal: ConsoleTerminal; onopen: (address: string) => void } =
+    $props();
 
   let log: HTMLElement;
   let field: HTMLInputElement;
-  let value = $state(shell.editor.line.text);
+  let value = $state(untrack(() => terminal.editor.line.text));
   let lines = $state.raw<readonly { id: number; text: string }[]>([]);
   let position = $state.raw<ScrollPosition>({ above: 0, isAtEnd: true });
   const isTableRow = $derived(markTableRows(lines.map(({ text }) => text)));
   /** The index of the first line of the last command's output. */
   const start = $derived(
-    outputStart((index) => lines[index]?.text ?? '', lines.length - 1, shell.prompt),
+    outputStart((index) => lines[index]?.text ?? '', lines.length - 1, terminal.prompt),
   );
 
   /** The number of lines kept, and the limit for a last output that is longer. */
@@ -47,8 +47,8 @@
 
   function read(transcript: string): void {
     // Lines that were sent are shown before the shell echoes them.
-    const all = (transcript + shell.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
-    const command = outputStart((index) => all[index] ?? '', all.length - 1, shell.prompt) - 1;
+    const all = (transcript + terminal.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
+    const command = outputStart((index) => all[index] ?? '', all.length - 1, terminal.prompt) - 1;
     const first = Math.max(0, all.length - LINES_MAX, Math.min(command, all.length - LINES_KEPT));
     lines = all.slice(first).map((text, index) => ({ id: first + index, text }));
     void tick().then(follow);
@@ -88,12 +88,12 @@
   }
 
   onMount(() => {
-    shell.view = {
+    terminal.view = {
       redraw: () => {
-        value = shell.editor.line.text;
-        if (shell.sent.length === 0) return;
+        value = terminal.editor.line.text;
+        if (terminal.sent.length === 0) return;
         jump('prompt');
-        read(world.transcript);
+        read(terminal.feed.transcript);
       },
       clear: () => {
         lines = lines.slice(-1);
@@ -111,12 +111,12 @@
       },
     };
     let later: ReturnType<typeof setTimeout> | undefined;
-    const unsubscribe = world.onTerminal((_, isWhole) => {
+    const unsubscribe = terminal.feed.subscribe((_, isWhole) => {
       if (isWhole) position = { above: 0, isAtEnd: true };
-      else shell.sent = [];
+      else terminal.sent = [];
       later ??= setTimeout(() => {
         later = undefined;
-        read(world.transcript);
+        read(terminal.feed.transcript);
       }, 60);
     });
     const observer = new ResizeObserver(follow);
@@ -125,6 +125,7 @@
       observer.disconnect();
       unsubscribe();
       clearTimeout(later);
+      terminal.view = undefined;
     };
   });
 
@@ -132,11 +133,10 @@
     if (isInputMethodKey(event)) return;
     const keys: Record<string, string> = { Enter: '\r', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
     const isTab = event.key === 'Tab' && !event.shiftKey && value.trim() !== '' && event.ctrlKey;
-    const data = isTab
-      ? '\t'
-      : event.ctrlKey && event.key === 'c' && !hasSelection()
-        ? '\x03'
-        : keys[event.key];
+    if (event.ctrlKey && !hasSelection()) keys['c'] = '\x03';
+    if (event.ctrlKey && value === '') keys['d'] = '\x04';
+    if (event.ctrlKey && value === '' && !terminal.feed.isAtPrompt) keys['z'] = '\x1a';
+    const data = isTab ? '\t' : keys[event.key];
     if (data === undefined) return;
     event.preventDefault();
     sendKey(data);
@@ -144,9 +144,9 @@
 
   function sendKey(data: string): void {
     jump('prompt');
-    shell.editor.set(value, field.selectionStart ?? value.length);
-    shell.handleInput(data);
-    value = shell.editor.line.text;
+    terminal.editor.set(value, field.selectionStart ?? value.length);
+    terminal.handleInput(data);
+    value = terminal.editor.line.text;
   }
 
   const hasSelection = (): boolean => field.selectionStart !== field.selectionEnd;
@@ -155,10 +155,10 @@
     const text = event.clipboardData?.getData('text') ?? '';
     if (text.length <= PASTE_MAX && !text.includes('\n')) return;
     event.preventDefault();
-    shell.editor.set(value);
-    if (text.length > PASTE_MAX) shell.refusePaste(text);
-    else shell.handleInput(text);
-    value = shell.editor.line.text;
+    terminal.editor.set(value);
+    if (text.length > PASTE_MAX) terminal.refusePaste(text);
+    else terminal.handleInput(text);
+    value = terminal.editor.line.text;
   }
 </script>
 
@@ -188,8 +188,8 @@
   <form
     onsubmit={(event) => {
       event.preventDefault();
-      shell.editor.set(value);
-      shell.handleInput('\r');
+      terminal.editor.set(value);
+      terminal.handleInput('\r');
     }}
   >
     <span class="sign" aria-hidden="true">$</span>
@@ -202,7 +202,7 @@
       autocorrect="off"
       spellcheck="false"
       enterkeyhint="send"
-      oninput={() => shell.editor.set(value, field.selectionStart ?? value.length)}
+      oninput={() => terminal.editor.set(value, field.selectionStart ?? value.length)}
       onkeydown={press}
       onpaste={paste}
     />

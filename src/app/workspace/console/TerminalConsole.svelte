@@ -5,11 +5,17 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
+  import type { ConsoleTerminal } from './terminal.svelte.ts';
   import { tintLabels } from './tint.ts';
   import type { Screen } from './screen.ts';
   import type { TerminalPosition } from './scrollback.ts';
 
-  let { onleave, onopen }: { onleave: () => void; onopen: (address: string) => void } = $props();
+  let {
+    terminal,
+    onleave,
+    onopen,
+  }: { terminal: ConsoleTerminal; onleave: () => void; onopen: (address: string) => void } =
+    $props();
 
   let host: HTMLElement;
   let screen: Screen | undefined;
@@ -30,25 +36,28 @@
 
   function open(createScreen: typeof import('./screen.ts').createScreen): () => void {
     const made = createScreen(host, {
+      // Keys that follow a switch at once arrive here before the focus has moved.
       data: (data) => shell.handleInput(data),
-      isPageKey: (event) => shell.isPageKey(event),
+      isPageKey: (event) => terminal.isPageKey(event),
       leave: onleave,
       open: onopen,
-      currentPrompt: () => shell.prompt,
+      currentPrompt: () => terminal.prompt,
       scrolled: (now) => (position = now),
     });
     screen = made;
     made.fit();
-    shell.view = {
+    terminal.view = {
       redraw: () => {
-        const { editor, sent } = shell;
+        const { editor, sent } = terminal;
         const before = sent.map((line) => `${line}\n`).join('');
         made.showLine(editor.line, before + (editor.searchPrompt ?? ''));
       },
       clear: () => made.clear(),
       note: (text) => {
-        const { line } = shell.editor;
-        const prompt = world.transcript.slice(world.transcript.lastIndexOf('\n') + 1);
+        const { line } = terminal.editor;
+        const prompt = terminal.feed.transcript.slice(
+          terminal.feed.transcript.lastIndexOf('\n') + 1,
+        );
         made.showLine({ text: '', cursor: 0 }, '');
         made.write(`${line.text}\n${text}\n${prompt}`, false);
       },
@@ -57,21 +66,22 @@
         return made.columns;
       },
     };
-    const unsubscribe = world.onTerminal(({ text }, isWhole) => {
-      if (!isWhole) shell.sent = [];
+    const unsubscribe = terminal.feed.subscribe(({ text }, isWhole) => {
+      if (!isWhole) terminal.sent = [];
       made.write(tintLabels(text, world.model.pods.values()), isWhole);
-      shell.view?.redraw();
+      terminal.view?.redraw();
     });
     const observer = new ResizeObserver(() => made.fit());
     observer.observe(host);
     isReady = true;
     // When embedded, focusing would scroll the surrounding page.
-    if (document.activeElement === document.body && !isEmbedded()) made.focus();
+    if (document.activeElement === document.body && terminal === shell.active && !isEmbedded())
+      made.focus();
     return () => {
       unsubscribe();
       observer.disconnect();
       made.dispose();
-      shell.view = undefined;
+      terminal.view = undefined;
     };
   }
 

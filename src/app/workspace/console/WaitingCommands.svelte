@@ -6,12 +6,16 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
+  import { messages as consoleMessages } from './messages.ts';
+  import type { ConsoleTerminal } from './terminal.svelte.ts';
   import { clearPromptBlocker, promptBlocker } from './prompt-blocker.ts';
 
-  let outputCount = $state(0);
-  $effect(() => world.onTerminal(() => queueMicrotask(() => (outputCount += 1))));
+  let { terminal }: { terminal: ConsoleTerminal } = $props();
 
-  const why = $derived((void outputCount, promptBlocker()));
+  let outputCount = $state(0);
+  $effect(() => world.onAnyTerminal(() => queueMicrotask(() => (outputCount += 1))));
+
+  const why = $derived((void outputCount, promptBlocker(terminal.feed)));
   const [reason, remedy] = $derived(
     {
       editor: [messages.current.waitsForEditor],
@@ -21,25 +25,43 @@
       running: [messages.current.waitsForCommand, 'Ctrl+C'],
     }[why],
   );
+  /** An idle terminal, or else one that can be opened. */
+  const other = $derived(
+    (void outputCount,
+    shell.terminals.find(({ isIdle }) => isIdle) ?? shell.all.find(({ isOpen }) => !isOpen)),
+  );
+
+  function runIn(target: ConsoleTerminal): void {
+    shell.select(target);
+    terminal.moveWaitingTo(target);
+  }
 </script>
 
 <div class="queue" role="status">
   <div>
-    <p><b>{messages.current.waitingCommands(shell.waiting.length)}</b> {reason}</p>
+    <p><b>{messages.current.waitingCommands(terminal.waiting.length)}</b> {reason}</p>
     <ol>
-      {#each shell.waiting.slice(0, 3) as job (job)}<li><code>{job.command}</code></li>{/each}
+      {#each terminal.waiting.slice(0, 3) as job (job)}<li><code>{job.command}</code></li>{/each}
     </ol>
   </div>
-  {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker()}>
+  {#if other && why !== 'paused'}
+    <button class="button way" onclick={() => runIn(other)}>
+      {other.isOpen
+        ? consoleMessages.current.runIn(other.number)
+        : consoleMessages.current.runInNew}
+    </button>
+  {/if}
+  {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker(terminal.feed)}>
       {remedy}
     </button>{/if}
-  <button class="button" onclick={() => shell.cancelWaiting()}>{i18n.current.cancel}</button>
+  <button class="button" onclick={() => terminal.cancelWaiting()}>{i18n.current.cancel}</button>
 </div>
 
 <style>
   .queue {
     display: flex;
     flex: none;
+    flex-wrap: wrap;
     align-items: start;
     gap: 4px;
     padding: 6px 8px 6px 11px;
@@ -47,7 +69,7 @@
     background: color-mix(in srgb, var(--warning) 10%, var(--paper));
   }
   .queue > div {
-    flex: 1;
+    flex: 1 1 20em;
     min-width: 0;
   }
   p,

@@ -6,19 +6,23 @@ export type PromptBlocker = 'editor' | 'paused' | 'shell' | 'unfinished' | 'runn
 // oxlint-disable-next-line no-control-regex
 const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]/g;
 
-export function promptBlocker(): PromptBlocker {
-  if (world.openFiles.length > 0) return 'editor';
-  const last = world.transcript.slice(world.transcript.lastIndexOf('\n') + 1);
-  if (world.isAtPrompt) return last === '> ' ? 'unfinished' : 'running';
+/** The state of a terminal. `world` has that of terminal 1. */
+type Feed = Pick<typeof world, 'terminal' | 'transcript' | 'isAtPrompt'>;
+
+export function promptBlocker(feed: Feed = world): PromptBlocker {
+  if (world.openFiles.length > 0 && !feed.isAtPrompt) return 'editor';
+  const last = feed.transcript.slice(feed.transcript.lastIndexOf('\n') + 1);
+  if (feed.isAtPrompt) return last === '> ' ? 'unfinished' : 'running';
   // The prompt of `ssh` or of `kubectl exec -it`.
   if (/[$#] $/.test(last.replaceAll(ESCAPES, ''))) return 'shell';
   return world.playback.isPlaying ? 'running' : 'paused';
 }
 
 /** Takes the action that brings the prompt back. An open editor is closed without saving. */
-export async function clearPromptBlocker(): Promise<void> {
-  const { terminal, openFiles } = world;
-  const found = promptBlocker();
+export async function clearPromptBlocker(feed: Feed = world): Promise<void> {
+  const { terminal } = feed;
+  const found = promptBlocker(feed);
+  const openFiles = found === 'editor' ? world.openFiles : [];
   if (found === 'paused') world.play();
   else if (found === 'shell') await world.act({ type: 'line', terminal, text: 'exit' });
   else if (found !== 'editor') await world.act({ type: 'interrupt', terminal });

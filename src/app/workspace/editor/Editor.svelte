@@ -159,7 +159,7 @@
   });
 
   $effect(() => {
-    void [key, world.isAtPrompt, world.resets, world.lesson?.step];
+    void [key, world.feeds.map((feed) => feed.isAtPrompt), world.resets, world.lesson?.step];
     if (!isReady) return undefined;
     const refresh = (): void => void files.refresh();
     untrack(refresh);

@@ -26,9 +26,9 @@ export function isUntriedStarter(path: string, text: string): boolean {
   if (open === undefined || help.showsCauses) return false;
   const starters = [open, ...open.steps].flatMap(({ setup }) => setup?.files ?? []);
   if (!starters.some((file) => file.text === text)) return false;
-  // The transcript is read again after each command.
-  void world.isAtPrompt;
-  return !world.transcript.split('\n').some((line) => /error/i.test(line) && line.includes(path));
+  // The texts are read again after each command.
+  const lines = world.terminalTexts.flatMap((terminal) => terminal.text.split('\n'));
+  return !lines.some((line) => /error/i.test(line) && line.includes(path));
 }
 
 export class EditorProblems {

@@ -1,12 +1,13 @@
 <script lang="ts">
   /** The console, as a terminal or as plain text. Its buttons are beside it, so they cost no row. */
-  import type { Snippet } from 'svelte';
+  import { type Snippet, tick } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { shell } from '../console/console.svelte.ts';
   import TerminalConsole from '../console/TerminalConsole.svelte';
+  import TerminalGrid from '../console/TerminalGrid.svelte';
+  import { isNarrow } from './breakpoints.ts';
   import { takesText } from './shortcuts.ts';
 
   let {
@@ -21,18 +22,35 @@
     children?: Snippet;
   } = $props();
 
+  /** The width in pixels from which two terminals fit side by side. */
+  const SPLIT_WIDTH = 800;
+
   let plainButton: HTMLElement;
-  let hasOutput = $state(false);
-  $effect(() => world.onTerminal(({ text }, isWhole) => !isWhole && text && (hasOutput = true)));
+  let width = $state(0);
+  $effect(() => {
+    if (width > 0) shell.hasRoom = width >= SPLIT_WIDTH && !isNarrow();
+  });
+  // The focus of a terminal that closes or is hidden goes to the active one.
+  $effect.pre(() => {
+    void [shell.active, shell.terminals];
+    const here = document.activeElement;
+    if (!here?.closest('#pane-console') || (isNarrow() && !takesText(here))) return;
+    void tick().then(() => here.closest('#pane-console .active') ?? shell.active.focus());
+  });
 </script>
 
-<section class="console-pane" aria-label={i18n.current.console}>
-  {#if shell.waiting.length > 0}
-    {#await import('../console/WaitingCommands.svelte') then { default: WaitingCommands }}<WaitingCommands
-      />{/await}
-  {/if}
+<section class="console-pane" aria-label={i18n.current.console} bind:clientWidth={width}>
   <div class="tools">
     {@render children?.()}
+    <button
+      class="button"
+      aria-label={i18n.current.newTerminal}
+      aria-keyshortcuts="Alt+Shift+Enter"
+      title="{i18n.current.newTerminal} (Alt+Shift+Enter)"
+      onclick={() => shell.openNew()}
+    >
+      <Icon name="plus" />
+    </button>
     <button
       class="button"
       bind:this={plainButton}
@@ -45,33 +63,46 @@
     </button>
   </div>
   <div id="pane-console" onfocusin={({ target }) => takesText(target as Element) && ontype?.()}>
-    {#if settings.isPlainConsole}
-      {#await import('../console/PlainConsole.svelte') then { default: PlainConsole }}<PlainConsole
-          {onopen}
-        />{/await}
-    {:else}
-      <p class="unseen" id="console-keys">{i18n.current.consoleKeys}</p>
-      <TerminalConsole {onopen} onleave={() => plainButton.focus()} />
-    {/if}
-  </div>
-  <div class="note" aria-live="polite">
-    {#if hasOutput}
-      {#await import('../console/CommandNote.svelte') then { default: CommandNote }}<CommandNote
-        />{/await}
-    {/if}
+    {#if !settings.isPlainConsole}<p class="unseen" id="console-keys">
+        {i18n.current.consoleKeys}
+      </p>{/if}
+    <TerminalGrid>
+      {#snippet children(terminal)}
+        {#if terminal.waiting.length > 0 && terminal.feed.isOpen}
+          {#await import('../console/WaitingCommands.svelte') then { default: WaitingCommands }}
+            <WaitingCommands {terminal} />
+          {/await}
+        {/if}
+        <div class="text">
+          {#if settings.isPlainConsole}
+            {#await import('../console/PlainConsole.svelte') then { default: PlainConsole }}
+              <PlainConsole {terminal} {onopen} />
+            {/await}
+          {:else}
+            <TerminalConsole {terminal} {onopen} onleave={() => plainButton.focus()} />
+          {/if}
+        </div>
+        <div class="note" aria-live="polite">
+          {#if terminal.hasOutput}
+            {#await import('../console/CommandNote.svelte') then { default: CommandNote }}
+              <CommandNote {terminal} />
+            {/await}
+          {/if}
+        </div>
+      {/snippet}
+    </TerminalGrid>
   </div>
 </section>
 
 <style>
   .console-pane {
     display: grid;
-    grid-template:
-      '. tools' auto 'text tools' minmax(0, 1fr) 'note note' fit-content(45%) / minmax(0, 1fr)
-      34px;
+    grid-template: 'text tools' minmax(0, 1fr) / minmax(0, 1fr) 34px;
     height: 100%;
     background: var(--screen);
   }
-  #pane-console {
+  #pane-console,
+  .text {
     grid-area: text;
     position: relative;
   }

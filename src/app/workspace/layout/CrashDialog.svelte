@@ -20,7 +20,7 @@
 
   function recover(option: RecoveryOption): void {
     // The line that caused the crash will never be echoed.
-    shell.sent = [];
+    shell.dropSent();
     void world.recover(option);
   }
 </script>

@@ -28,6 +28,14 @@
     ontype: () => void;
   } = $props();
 
+  /** With Alt+Shift. */
+  const TERMINAL_KEYS: Readonly<Record<string, () => void>> = {
+    Enter: () => shell.openNew(),
+    O: () => shell.focusNext(),
+    V: () => shell.toggleSplit(),
+    Q: () => shell.close(shell.active),
+  };
+
   /** Whether the focus was set by a mouse. After a touch, focusing would open the keyboard. */
   let isByMouse = false;
   let clickedPane: Pane | undefined;
@@ -77,8 +85,12 @@
   function capture(event: KeyboardEvent): void {
     if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;
     const direction = actions && stepDirectionOf(event);
+    const terminalAction = TERMINAL_KEYS[keys.altShiftKey(event)];
     if (direction !== undefined) world.step(direction);
-    else if (onmaximise && keys.isMaximiseKey(event)) {
+    else if (terminalAction && document.querySelector('dialog[open]') === null) {
+      ontype();
+      if (!event.repeat) terminalAction();
+    } else if (onmaximise && keys.isMaximiseKey(event)) {
       const focused = shell.hasBorrowedFocus ? undefined : paneOf(event.target as Element);
       if (!event.repeat) onmaximise(focused ?? clickedPane ?? 'main');
     } else return;
@@ -104,7 +116,7 @@
       const here = document.activeElement ?? document.body;
       const isKept =
         keys.takesText(here) || here.closest('[popover], [data-popover], [role=menu]') !== null;
-      if (isFree() && !isSelecting && !isKept) shell.borrowFocus();
+      if (isFree() && !isSelecting && !isKept) shell.active.borrowFocus();
     });
   }
 </script>

@@ -15,7 +15,7 @@
   );
 
   onMount(() =>
-    world.onTerminal(({ text }, isWhole) => {
+    world.onAnyTerminal(({ text }, isWhole) => {
       if (!isWhole && text !== '' && world.isOpen) hasNews.console = true;
     }),
   );

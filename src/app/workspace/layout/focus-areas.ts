@@ -13,7 +13,7 @@ const AREAS = [
     (each) => `[data-pane=panel] ${each}`,
   ),
   ['.editor select', '.editor .strong'],
-  ['.screen textarea', '.plain input'],
+  ['.active .screen textarea', '.active .plain input'],
 ] as const;
 
 export const paneOf = (element: Element | null): Pane | undefined =>

@@ -50,6 +50,19 @@ export const isUndo = (event: KeyboardEvent): boolean =>
 export const isMaximiseKey = ({ altKey, ctrlKey, metaKey, key }: KeyboardEvent): boolean =>
   altKey && !ctrlKey && !metaKey && ['m', 'M', 'µ'].includes(key);
 
+/** Returns the key that is pressed with Alt+Shift, or ''. A Mac reports a letter only by its position. */
+export function altShiftKey({
+  altKey,
+  shiftKey,
+  ctrlKey,
+  metaKey,
+  key,
+  code,
+}: KeyboardEvent): string {
+  if (!altKey || !shiftKey || ctrlKey || metaKey) return '';
+  return /^[a-z]$/i.test(key) ? key.toUpperCase() : code.replace(/^(Key|Numpad)/, '');
+}
+
 /** Whether an element consumes typed text: a field, an editor or a dialog. */
 export const takesText = (element: Element): boolean =>
   element.closest(
@@ -60,5 +73,5 @@ export const takesText = (element: Element): boolean =>
 export const keepsFocus = (element: Element): boolean =>
   takesText(element) ||
   element.closest(
-    'select, label, [role=tab], #pane-console, aside [role=tabpanel], [data-view=events], [data-view=browser], [role=slider], [role=separator]',
+    'select, label, [role=tab], #pane-console .text, .terminal-tabs, aside [role=tabpanel], [data-view=events], [data-view=browser], [role=slider], [role=separator]',
   ) !== null;

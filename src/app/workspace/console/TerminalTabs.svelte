@@ -1,0 +1,136 @@
+<script lang="ts">
+  /** The tabs of two or more terminals, and the button that puts two side by side. */
+  import { onMount } from 'svelte';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { isAudience } from '../../state/page-mode.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { isNarrow } from '../layout/breakpoints.ts';
+  import { shell } from './console.svelte.ts';
+  import { messages } from './messages.ts';
+  import { terminalTitle } from './terminal-title.ts';
+
+  const words = $derived(messages.current);
+  const titles = $state<Record<string, string>>({});
+
+  onMount(() =>
+    world.onAnyTerminal(({ terminal }) => {
+      const feed = world.feeds.find((each) => each.terminal === terminal);
+      if (feed) titles[terminal] = terminalTitle(feed.whole);
+    }),
+  );
+  $effect(() => {
+    for (const terminal of shell.shown) terminal.hasNews = false;
+  });
+</script>
+
+<div class="terminal-tabs" role="group" aria-label={words.terminals}>
+  {#each shell.terminals as terminal (terminal)}
+    {@const { number, feed, hasNews } = terminal}
+    {@const title = titles[feed.terminal] ?? ''}
+    <div class="tab" class:shown={shell.shown.includes(terminal)}>
+      <!-- On a phone the focus would bring up the keyboard. -->
+      <button
+        class="name"
+        aria-current={terminal === shell.active}
+        aria-label="{i18n.current.terminal(number)} {title}{hasNews ? words.hasNews : ''}"
+        title={`${title}\n${words.nextTerminal} (Alt+Shift+O)`}
+        onclick={() => (isNarrow() ? shell.select(terminal) : shell.focus(terminal))}
+      >
+        <b>{number}</b><span>{title}</span>{#if hasNews}<i></i>{/if}
+      </button>
+      {#if number > 1 && !isAudience()}
+        <button
+          class="button"
+          aria-label={words.closeTerminal(number)}
+          title="{words.closeTerminal(number)} (Alt+Shift+Q)"
+          onclick={() => shell.close(terminal)}
+        >
+          <Icon name="close" />
+        </button>
+      {/if}
+    </div>
+  {/each}
+  {#if shell.hasRoom && !isAudience()}
+    <button
+      class="button split"
+      aria-pressed={shell.isSplit}
+      title="{words.sideBySide} (Alt+Shift+V)"
+      onmousedown={(event) => event.preventDefault()}
+      onclick={() => shell.toggleSplit()}
+    >
+      <Icon name="column" />{words.sideBySide}
+    </button>
+  {/if}
+</div>
+
+<style>
+  .terminal-tabs {
+    display: flex;
+    flex: none;
+    height: max(24px, 1.5em);
+    background: var(--paper);
+    box-shadow: inset 0 -1px var(--hairline);
+    font-size: max(12px, 0.8em);
+  }
+  .tab {
+    display: flex;
+    flex: 0 1 17em;
+    min-width: 0;
+    border-right: 1px solid var(--hairline);
+    color: var(--quiet);
+  }
+  .shown {
+    background: var(--screen);
+    color: var(--ink);
+  }
+  .name {
+    display: flex;
+    flex: 1;
+    align-items: center;
+    gap: 0.5em;
+    min-width: 0;
+    padding: 0 0.4em 0 0.8em;
+  }
+  button {
+    outline-offset: -2px;
+  }
+  b {
+    padding: 0 0.4em;
+    border-radius: 0.3em;
+    line-height: 1.35;
+  }
+  [aria-current='true'] b {
+    outline: 1px solid transparent;
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  span {
+    overflow: hidden;
+    font-family: var(--mono);
+    font-variant-ligatures: none;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  i {
+    border: 0.3em solid var(--accent);
+    border-radius: 50%;
+  }
+  .button {
+    flex: none;
+    min-width: 24px;
+    height: 100%;
+    min-height: 0;
+    padding: 0;
+    font-size: inherit;
+  }
+  .split {
+    margin-left: auto;
+    padding: 0 8px;
+  }
+  @media (pointer: coarse) {
+    .terminal-tabs {
+      height: 32px;
+    }
+  }
+</style>

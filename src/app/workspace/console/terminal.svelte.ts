@@ -1,0 +1,358 @@
+/** One terminal's state: the line, history, completion and pasting. Both console views share it. */
+import { appendToHistory, storedHistory } from './stored-history.ts';
+import { defaultColumns } from '../../../lib/terminal-name.ts';
+import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
+import type { EditorAction } from './line-editor.ts';
+import { LineEditor } from './line-editor.ts';
+
+/** A larger paste is offered to the editor instead. */
+export const PASTE_MAX = 64 * 1024;
+const TYPING_MS = 420;
+
+const noop = (): void => undefined;
+
+export interface ConsoleView {
+  redraw(): void;
+  clear(): void;
+  /** Prints text that is not part of the session, such as completion choices. */
+  note(text: string): void;
+  focus(): void;
+  readonly columns: number;
+}
+
+export interface RunOptions {
+  /** Whether the command is only typed, for the learner to finish. */
+  readonly isDraft?: boolean | undefined;
+  readonly takesFocus?: boolean;
+}
+
+/** A command that was clicked. */
+interface ClickedCommand extends RunOptions {
+  readonly command: string;
+  readonly resolve: (output: string | undefined) => void;
+}
+
+/** The state that all terminals have in common. */
+export interface SharedState {
+  /** A paste too large for a line: offered to the editor instead. */
+  refusedPaste: string | undefined;
+  /**
+   * Whether the console has the focus only because nothing else needed it. Until something is
+   * typed, keys other than characters still go to the page and the browser.
+   */
+  hasBorrowedFocus: boolean;
+  /** The clicked commands that have been typed. */
+  typed: ReadonlySet<string>;
+  /** Runs before a line goes to the shell. */
+  readonly beforeLine: (() => Promise<void>) | undefined;
+  /** The terminals that are visible, from left to right. */
+  readonly shown: readonly ConsoleTerminal[];
+  openNew(): void;
+}
+
+export class ConsoleTerminal {
+  readonly number: number;
+  readonly feed: TerminalFeed;
+  readonly editor = new LineEditor(storedHistory.read());
+  readonly #shared: SharedState;
+  #view: ConsoleView | undefined;
+  #wantsFocus = false;
+  /** True until the world has opened the terminal. It already takes keys. */
+  #isOpening = $state(false);
+  /** Whether it has printed anything since the page loaded. */
+  hasOutput = $state(false);
+  /** Whether it has printed since it was last visible. */
+  hasNews = $state(false);
+  /** Lines that were sent but not echoed yet. They stay visible until they are. */
+  sent: readonly string[] = [];
+  /** Finishes the typing animation at once, so that the user's next key need not wait for it. */
+  #finishTyping = noop;
+  /** Clicked commands that wait for the prompt, in order. */
+  waiting = $state.raw<readonly ClickedCommand[]>([]);
+  /** Resolves when `beforeLine` has run for every line so far. Later input waits, to keep its order. */
+  #prepared = Promise.resolve();
+  #typing: ClickedCommand | undefined;
+  /** The line that was entered at the prompt, until the next prompt. */
+  #running: { readonly job: ClickedCommand | undefined; output: string } | undefined;
+  #prompts: number | undefined;
+  /** The text that an offered line has replaced at the prompt. */
+  #setAside = '';
+
+  constructor(feed: TerminalFeed, shared: SharedState) {
+    this.number = feed.number;
+    this.feed = feed;
+    this.#shared = shared;
+    // The commands of other tabs go first, so that Up still recalls this tab's last one.
+    storedHistory.watch(() => {
+      const { history, line } = this.editor;
+      const others = storedHistory.read().filter((each) => !history.includes(each));
+      if (others.length > 0 && line.text === '' && !world.onExamInput)
+        this.editor.history = [...others, ...history];
+    });
+    feed.subscribe(({ text, prompts, isClosed }, isWhole) => {
+      this.#isOpening = false;
+      this.hasOutput ||= !isWhole && text !== '';
+      this.hasNews = !isWhole && !shared.shown.includes(this);
+      if (isClosed) {
+        this.#prompts = undefined;
+        this.sent = [];
+      }
+      const hasPrompted = prompts !== this.#prompts && this.feed.isAtPrompt;
+      if (this.feed.isAtPrompt) this.#prompts = prompts;
+      // After a seek or a new session, the waiting commands no longer apply.
+      if (isWhole && world.isOpen) this.cancelWaiting();
+      if (this.#running?.job) this.#running.output += text;
+      if (isWhole || hasPrompted) this.#finish(isWhole ? undefined : this.#running?.output);
+    });
+  }
+
+  get isOpen(): boolean {
+    return this.feed.isOpen || this.#isOpening;
+  }
+
+  get view(): ConsoleView | undefined {
+    return this.#view;
+  }
+
+  set view(view: ConsoleView | undefined) {
+    this.#view = view;
+    if (this.#wantsFocus) this.focus();
+  }
+
+  /** Takes the focus, now or as soon as there is a view. */
+  focus(): void {
+    this.#wantsFocus = this.#view === undefined;
+    this.#view?.focus();
+  }
+
+  /** Opens the terminal in the world, with an empty line and these commands for the up arrow. */
+  open(history: readonly string[]): void {
+    if (this.isOpen) return;
+    this.#isOpening = true;
+    this.editor.set('');
+    this.editor.history = history;
+    void world.act({ type: 'resize', terminal: this.feed.terminal, columns: defaultColumns });
+  }
+
+  /** Closes the terminal in the world, after the lines that were entered. */
+  async hangUp(): Promise<void> {
+    this.#finishTyping();
+    this.#isOpening = false;
+    await this.#prepared;
+    await world.act({ type: 'interrupt', terminal: this.feed.terminal, hangsUp: true });
+  }
+
+  /** Forgets the lines that a stopped worker never received. */
+  dropSent(): void {
+    this.sent = [];
+    this.#prepared = Promise.resolve();
+  }
+
+  /** Whether the shell is at its own prompt, and not at the `> ` of an unfinished command. */
+  get #isFree(): boolean {
+    return (
+      !this.#typing && !this.#running && this.feed.isAtPrompt && !/\n> $/.test(this.feed.transcript)
+    );
+  }
+
+  /** The prompt at which the shell waits, or '' while a command runs. */
+  get prompt(): string {
+    const { transcript, isAtPrompt } = this.feed;
+    return isAtPrompt ? transcript.slice(transcript.lastIndexOf('\n') + 1) : '';
+  }
+
+  get isIdle(): boolean {
+    return this.#isFree && this.waiting.length === 0;
+  }
+
+  /** Handles input in the form that a terminal sends. */
+  handleInput(data: string): void {
+    this.#finishTyping();
+    this.#shared.hasBorrowedFocus = false;
+    if (data.length > PASTE_MAX) return this.refusePaste(data);
+    if (data === '\x1a' && !this.feed.isAtPrompt) return this.#refuseSuspend();
+    const isPaste = data.startsWith('\x1b[200~');
+    this.#apply(this.editor.key(isPaste ? data.slice(6).replace('\x1b[201~', '') : data));
+  }
+
+  #refuseSuspend(): void {
+    const action = { text: i18n.current.newTerminal, run: () => this.#shared.openNew() };
+    world.notice = { text: i18n.current.noSuspend, kind: 'bad', action, closesOnInput: true };
+  }
+
+  borrowFocus(): void {
+    this.view?.focus();
+    this.#shared.hasBorrowedFocus = this.editor.line.text === '';
+  }
+
+  /** Whether a key should go to the page instead of the terminal. */
+  isPageKey(event: KeyboardEvent): boolean {
+    const { key, ctrlKey, metaKey, altKey } = event;
+    if (/^F\d/.test(key)) return true;
+    if (key === 'Escape') return this.editor.searchPrompt === undefined;
+    if (!this.#shared.hasBorrowedFocus || event.getModifierState('AltGraph')) return false;
+    // Ctrl+C always interrupts the running command.
+    if (ctrlKey && key === 'c') return false;
+    return key === 'Tab' || ctrlKey || metaKey || (altKey && key.length > 1);
+  }
+
+  refusePaste(text: string): void {
+    this.#shared.refusedPaste = text;
+    world.notify(
+      i18n.current.pasteTooLarge(`${Math.ceil(text.length / 1024).toLocaleString('en')} kB`),
+      'bad',
+    );
+  }
+
+  /** Puts a line at the prompt. What was typed there comes back after Enter or Ctrl+C. */
+  offer(line: string): void {
+    this.#finishTyping();
+    const { text } = this.editor.line;
+    if (!line.startsWith(text) && !this.editor.history.includes(text)) this.#setAside ||= text;
+    this.editor.set(line);
+    this.#shared.hasBorrowedFocus = false;
+    this.view?.redraw();
+    this.view?.focus();
+  }
+
+  #apply(action: EditorAction): void {
+    if ((action.do === 'send' || action.do === 'interrupt') && this.editor.line.text === '') {
+      this.editor.set(this.#setAside);
+      this.#setAside = '';
+    }
+    if (action.do === 'send') return this.#send(action.lines);
+    if (action.do === 'redraw') this.view?.redraw();
+    if (action.do === 'clear') this.view?.clear();
+    if (action.do === 'complete') void this.complete();
+    const { terminal } = this.feed;
+    if (action.do === 'interrupt' || action.do === 'end-of-file') {
+      this.view?.redraw();
+      const type = action.do;
+      const send = async (): Promise<void> => {
+        await this.#prepared;
+        await world.act({ type, terminal });
+        // Until the worker answers, the line that it is busy with stays visible.
+        this.sent = [];
+        this.view?.redraw();
+      };
+      void (action.do === 'interrupt' ? world.stall.interrupt(send) : send());
+    }
+  }
+
+  #send(lines: readonly string[], job?: ClickedCommand): void {
+    if (this.feed.isAtPrompt) this.#running ??= { job, output: '' };
+    // A shell at its prompt echoes pasted lines one by one, as it reaches them.
+    this.sent = [...this.sent, ...(this.feed.isAtPrompt ? lines.slice(0, 1) : lines)];
+    this.view?.redraw();
+    // An exam's task has a history of its own, which is part of its session.
+    if (!world.onExamInput) lines.forEach(appendToHistory);
+    void this.#enter(lines.join('\n'));
+  }
+
+  /** Sends a line, unless the lesson forbids it. A forbidden line still enters the history. */
+  async #enter(text: string): Promise<void> {
+    const refused = world.lesson?.isRestricted && (await world.director?.refusedIn(text));
+    if (refused === undefined) {
+      this.#prepared = this.#prepared.then(this.#shared.beforeLine).catch(console.warn);
+      await this.#prepared;
+      const columns = this.#shared.shown.length > 1 ? (this.view?.columns ?? 0) : 0;
+      return world.act({
+        type: 'line',
+        terminal: this.feed.terminal,
+        text,
+        ...(columns > 0 && { columns }),
+      });
+    }
+    if (this.feed.isAtPrompt) this.#finish(undefined);
+    this.sent = [];
+    this.view?.redraw();
+    world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true };
+  }
+
+  async complete(): Promise<void> {
+    const { line } = this.editor;
+    const [found, { applyCompletion, formatColumns }] = await Promise.all([
+      world.director?.complete(this.feed.terminal, line.text, line.cursor),
+      import('../../../lib/tab-completion.ts'),
+    ]);
+    if (found === undefined || this.editor.line.text !== line.text) return;
+    const { line: next, choices } = applyCompletion(line, found);
+    this.editor.set(next.text, next.cursor);
+    if (choices.length > 0) this.view?.note(formatColumns(choices, this.view.columns));
+    this.view?.redraw();
+  }
+
+  /**
+   * Types a command and runs it, as soon as the shell is at its prompt. Resolves with what the console
+   * printed up to the next prompt, or with undefined if the command did not run to its end.
+   */
+  run(command: string, options: RunOptions = {}): Promise<string | undefined> {
+    return new Promise((resolve) => {
+      this.waiting = [...this.waiting, { ...options, command, resolve }];
+      this.#next();
+    });
+  }
+
+  /** Hands the waiting commands to another terminal. */
+  moveWaitingTo(other: ConsoleTerminal): void {
+    other.waiting = [...other.waiting, ...this.waiting];
+    this.waiting = [];
+    other.#next();
+  }
+
+  cancelWaiting(): void {
+    const { waiting } = this;
+    this.waiting = [];
+    for (const job of waiting) job.resolve(undefined);
+  }
+
+  #finish(output: string | undefined): void {
+    this.#running?.job?.resolve(output);
+    this.#running = undefined;
+    // After the screen has shown the prompt.
+    queueMicrotask(() => this.#next());
+  }
+
+  #next(): void {
+    const [job, ...others] = this.waiting;
+    if (job === undefined || !this.#isFree) return;
+    this.waiting = others;
+    this.#type(job);
+  }
+
+  /** Types a command slowly enough to be read. What the learner had typed comes back after it. */
+  #type(job: ClickedCommand): void {
+    const { command, isDraft = false, takesFocus = true } = job;
+    const before = this.editor.line;
+    this.#typing = job;
+    this.#shared.typed = new Set(this.#shared.typed).add(command);
+    if (takesFocus) this.view?.focus();
+    this.#shared.hasBorrowedFocus = !isDraft && before.text === '';
+    const start = performance.now();
+    const step = (time: number): void => {
+      const share = Math.min(1, Math.max(0, (time - start) / TYPING_MS));
+      if (share === 1) return this.#finishTyping();
+      this.editor.set(command.slice(0, Math.ceil(share * command.length)));
+      this.view?.redraw();
+      frame = requestAnimationFrame(step);
+    };
+    let frame = requestAnimationFrame(step);
+    this.#finishTyping = () => {
+      cancelAnimationFrame(frame);
+      this.#finishTyping = noop;
+      this.editor.set(command);
+      this.#typing = undefined;
+      if (isDraft) {
+        job.resolve(undefined);
+        this.#finish(undefined);
+      } else {
+        this.editor.submit();
+        this.editor.set(before.text, before.cursor);
+        this.#send([command], job);
+      }
+      this.view?.redraw();
+    };
+  }
+}
