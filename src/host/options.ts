@@ -127,14 +127,19 @@ function muslMessage({ problem, written }: OptionProblem): string {
   return `${texts[problem] ?? 'unrecognized option'}: ${written.replace(/^--?/, '')}`;
 }
 
-function helpText(name: string, options: OptionSpec): string {
+/** Returns a line for each simulated option, such as `-n, --lines VALUE`. */
+export function optionLines(options: OptionSpec): string[] {
   const simulated = declaredOptions(options).filter(({ isNoted }) => !isNoted);
-  const lines = simulated.map(({ names, takes, values }) => {
+  return simulated.map(({ names, takes, values }) => {
     const value = values?.filter(Boolean).join('|') ?? 'VALUE';
     const suffix = { nothing: '', value: ` ${value}`, 'optional value': `[=${value}]` }[takes];
     const sorted = names.toSorted((a, b) => Number(a.length > 1) - Number(b.length > 1));
-    return `  ${sorted.map(withDashes).join(', ')}${suffix}\n`;
+    return sorted.map(withDashes).join(', ') + suffix;
   });
+}
+
+function helpText(name: string, options: OptionSpec): string {
+  const lines = optionLines(options).map((line) => `  ${line}\n`);
   const list = lines.length === 0 ? '' : `Kubarium simulates these options:\n${lines.join('')}`;
   return `Usage: ${name} [OPTION]... [ARGUMENT]...\n${list}`;
 }

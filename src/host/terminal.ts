@@ -14,11 +14,17 @@ export interface Tty {
   isAtPrompt: boolean;
   /** The exit code of the last command (`$?`). The shell sets it before each prompt. */
   status?: number;
+  /** The name of the user's terminal that shows its output, also through `ssh` or `kubectl exec`. */
+  screen?: string | undefined;
 }
 
 /** Whether a process's standard output is its terminal, like `isatty(1)`. */
 export const isStdoutTerminal = ({ tty, stdout }: Process): boolean =>
   tty !== undefined && !stdout.isPipe && stdout.file === undefined;
+
+/** Returns the name of the user's terminal that shows a process's standard output, if one does. */
+export const screenOf = (process: Process): string | undefined =>
+  isStdoutTerminal(process) ? process.tty?.screen : undefined;
 
 /** Whether a process reads from its terminal, and not from a pipe or a file. */
 export function isStdinTerminal(process: Process): boolean {
@@ -56,7 +62,7 @@ export class Terminal implements Tty, OutputSink {
   foreground: readonly Process[] = [];
   status = 0;
   readonly input = new Inbox<string>();
-  private readonly show: (text: string) => void;
+  private readonly show: (text: string, isEcho?: boolean) => void;
   private readonly prompted: (isAtPrompt: boolean) => void;
   private isPrompting = false;
   private hasPrompted = false;
@@ -64,12 +70,16 @@ export class Terminal implements Tty, OutputSink {
   /** @param prompted called when a shell starts or stops waiting for a command. */
   constructor(
     columns: number,
-    show: (text: string) => void,
+    show: (text: string, isEcho?: boolean) => void,
     prompted: (isAtPrompt: boolean) => void = () => undefined,
   ) {
     this.columns = columns;
     this.show = show;
     this.prompted = prompted;
+  }
+
+  get screen(): string {
+    return this.name;
   }
 
   get isAtPrompt(): boolean {
@@ -83,7 +93,7 @@ export class Terminal implements Tty, OutputSink {
     this.prompted(isAtPrompt);
     // Type-ahead was already echoed when it was typed. The prompt shows it again.
     const ahead = isAtPrompt ? this.input.next : undefined;
-    if (ahead !== undefined) this.show(ahead);
+    if (ahead !== undefined) this.show(ahead, true);
   }
 
   write(text: string): boolean {
@@ -101,7 +111,7 @@ export class Terminal implements Tty, OutputSink {
    */
   line(text: string): void {
     const lines = text.split('\n');
-    if (this.hasPrompted) this.show(`${this.isAtPrompt ? lines[0] : text}\n`);
+    if (this.hasPrompted) this.show(`${this.isAtPrompt ? lines[0] : text}\n`, true);
     this.isAtPrompt = false;
     for (const line of lines) this.input.push(`${line}\n`);
   }

@@ -17,7 +17,7 @@ export function helpText(topic: string | undefined, builtins: readonly string[])
   if (topic === undefined) return SUMMARY;
   if (topic !== 'builtins') {
     return builtins.includes(topic)
-      ? `${topic} is a shell builtin. Its help page is not included in this simulation.\n`
+      ? `${topic} is a shell builtin. For its help, run: man ${topic}\n`
       : `There is no help topic "${topic}". If it is a command, try: ${topic} --help\n`;
   }
   const names = builtins.toSorted().map((name) => name.padEnd(COLUMN_WIDTH));

@@ -13,7 +13,8 @@ export const optionsByLetter: Readonly<Record<string, string>> = {
 };
 
 /**
- * All options that bash knows. Except for `pipefail`, those without a letter have no effect here.
+ * All options that bash knows. Except for `pipefail` and `histexpand`, those without a letter have
+ * no effect here.
  */
 export const optionNames = (): readonly string[] =>
   [

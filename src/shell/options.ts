@@ -16,7 +16,8 @@ interface Shell {
 /**
  * Removes the leading options from `words`, up to `--`, and applies them. Returns their letters.
  */
-export function takeOptions(words: string[], { options }: ShellState): string {
+export function takeOptions(words: string[], state: ShellState): string {
+  const { options } = state;
   let letters = '';
   while (/^[-+]/.test(words[0] ?? '') && words[0] !== '--') {
     const word = words.shift() ?? '';
@@ -24,6 +25,7 @@ export function takeOptions(words: string[], { options }: ShellState): string {
     for (const letter of word.slice(1)) {
       letters += letter;
       const name = letter === 'o' ? words.shift() : optionsByLetter[letter];
+      if (letter === 'H' || name === 'histexpand') state.expandsHistory = word.startsWith('-');
       if (name === undefined) continue;
       if (word.startsWith('-')) options.add(name);
       else options.delete(name);

@@ -174,13 +174,13 @@ describe('scripts', () => {
     [
       'help | wc -l; help | tail -n 2; help builtins | grep -cw -e cd -e wait; help cd; help ls',
       "6\n  help builtins       list the shell's own commands\nTab completes a command. Ctrl+C stops it.\n2\n" +
-        'cd is a shell builtin. Its help page is not included in this simulation.\n' +
+        'cd is a shell builtin. For its help, run: man cd\n' +
         'There is no help topic "ls". If it is a command, try: ls --help\n',
     ],
     [
-      'less a.txt nosuch; seq 2 | more; man cat; echo $?',
-      'one\ntwo\nthree\nnosuch: No such file or directory\n1\n2\nNo manual entry for cat\n' +
-        '(Kubarium has no manual pages. Try "cat --help".)\n16\n',
+      'less a.txt nosuch; seq 2 | more; man tac | head -2; man nosuch; echo $?',
+      'one\ntwo\nthree\nnosuch: No such file or directory\n1\n2\nNAME\n    tac - print lines in reverse order\n' +
+        'No manual entry for nosuch\n16\n',
     ],
     [
       "expr 1 + 2 '*' 3; expr abc : 'a.*'; expr a = b; expr 3 '>' 2; expr 1 +; echo $?",

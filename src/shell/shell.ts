@@ -8,7 +8,8 @@
  * Simplified (Shell): A brace expansion produces at most 200,000 words, and a machine runs at most
  * 2,048 processes.
  */
-import { type Process, type Program, normalizePath } from '../host/index.ts';
+import { type Process, type Program, normalizePath, Terminal } from '../host/index.ts';
+import { reportToScreen } from '../host/screen-report.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { directExecArgs } from './exec-optimization.ts';
 import { inheritFunctions } from './children.ts';
@@ -96,6 +97,7 @@ function* eachCommand(shell: Interpreter): Coroutine<number> {
 function* interact(process: Process, state: ShellState): Coroutine<number> {
   const shell = new Interpreter(process, state, process, true);
   const { tty } = process;
+  const isRemote = !(tty instanceof Terminal);
   process.hasJobControl = true;
   state.isInteractive = true;
   // On Ubuntu, bash-completion turns this on.
@@ -121,6 +123,7 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
     const text = isUnfinished ? '> ' : prompt(process, state);
     const at = process.site.clock;
     lastPrompts.set(process, { prompt: { text, at, typed, typedAt, isUnfinished }, state });
+    if (isRemote) reportToScreen(process, { is: 'remote-prompt', text });
     process.print(text);
     if (tty !== undefined) {
       tty.status = state.status;
@@ -130,14 +133,11 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
     if (tty !== undefined) tty.isAtPrompt = false;
     typed = isUnfinished ? `${typed}\n${line ?? ''}` : (line ?? '');
     if (!isUnfinished) typedAt = text;
-    const event = line === undefined ? undefined : expandHistory(line, state.history);
-    if (shell.isBash && event !== undefined) {
-      if ('missing' in event) {
-        shell.printError(`${event.missing}: event not found`);
-        continue;
-      }
-      line = event.text;
-      process.print(`${line}\n`);
+    if (isRemote && line !== undefined && !wasInterrupted)
+      reportToScreen(process, { is: 'remote-line', text: `${line}\n` });
+    if (line !== undefined) {
+      line = expandLine(shell, line, pending);
+      if (line === undefined) continue;
     }
     if (wasInterrupted) {
       wasInterrupted = false;
@@ -168,6 +168,22 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
     }
     wasInterrupted = false;
   }
+}
+
+/** Applies history expansion, and prints the result. Returns undefined if the line must not run. */
+function expandLine(shell: Interpreter, line: string, pending: string): string | undefined {
+  const { history, expandsHistory } = shell.state;
+  const expansion = shell.isBash && expandsHistory && expandHistory(line, history, pending);
+  if (!expansion) return line;
+  if ('error' in expansion) {
+    shell.printError(expansion.error);
+    return undefined;
+  }
+  shell.process.print(`${expansion.text}\n`);
+  reportToScreen(shell.process, { is: 'expansion', typed: line, expanded: expansion.text });
+  if (!expansion.isOnlyPrinted) return expansion.text;
+  history.push(expansion.text);
+  return undefined;
 }
 
 /** Sources ~/.bashrc in bash, after ~/.profile in a login shell. */

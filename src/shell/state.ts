@@ -23,6 +23,8 @@ export class ShellState {
   isBash = false;
   /** Whether this shell, or the shell it is a subshell of, is interactive. */
   isInteractive = false;
+  /** False after `set +H`. */
+  expandsHistory = true;
   /** The line number of the running command. */
   line = 1;
   /** The number of enclosing loops. */

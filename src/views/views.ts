@@ -1,4 +1,5 @@
 /** The views that the page draws, as plain data. Times are simulated ms since the world's epoch. */
+import type { ExpansionEvent, PagerEvent, PagerOptions } from '../host/screen-report.ts';
 import type { LessonView } from '../lesson/lesson.ts';
 import type { Activity } from './activity.ts';
 import type { BindingTarget, InCluster, MemberState } from './cluster-views.ts';
@@ -234,6 +235,14 @@ export interface OpenFile {
   readonly text: string;
 }
 
+export type { PagerOptions };
+
+/** Output, or an event. `pager-output` is output that a pager has already got as text. */
+export type TerminalPart =
+  | ExpansionEvent
+  | PagerEvent
+  | { readonly is: 'output' | 'pager-output'; readonly text: string };
+
 export interface TerminalText {
   readonly terminal: string;
   readonly text: string;
@@ -245,6 +254,8 @@ export interface TerminalText {
   readonly command?: string;
   /** Set when the terminal has closed. Its text is gone with it. */
   readonly isClosed?: true;
+  /** The new text again, in order with the events. Absent if there were none. */
+  readonly parts?: readonly TerminalPart[];
 }
 
 /**

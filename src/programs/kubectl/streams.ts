@@ -1,4 +1,5 @@
 /** Bidirectional streams to containers, for exec and attach. */
+import { screenOf } from '../../host/terminal.ts';
 import type { Status } from '../../api/status.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Inbox, select } from '../../host/index.ts';
@@ -88,7 +89,8 @@ function* streamRemote(
   }
   const { columns, rows = 24 } = context.process.tty ?? {};
   if (isTty && columns !== undefined) {
-    open.stream.send(channels.resize, `{"Width":${columns},"Height":${rows}}\n`);
+    const size = { Width: columns, Height: rows, Screen: screenOf(context.process) };
+    open.stream.send(channels.resize, `${JSON.stringify(size)}\n`);
   }
   const { process } = context;
   if (isTty && process.tty !== undefined) {

@@ -13,7 +13,9 @@ import { editors } from './editor.ts';
 import { fileCommands } from './files.ts';
 import { gzipCommands } from './gzip.ts';
 import { jq } from './jq/index.ts';
-import { viewerCommands } from './viewers.ts';
+import { du } from './du.ts';
+import { man } from './man/index.ts';
+import { pagers } from './pager.ts';
 import { openssl } from './openssl/index.ts';
 import { aptPrograms } from './packages/apt.ts';
 import { processCommands } from './processes.ts';
@@ -47,7 +49,9 @@ export const commands: readonly Program[] = [
   ...digestCommands,
   ...dumpCommands,
   ...sizeCommands,
-  ...viewerCommands,
+  ...pagers,
+  man,
+  du,
   ...smallUtilities,
   ...mountCommands,
   ...namespaceCommands,

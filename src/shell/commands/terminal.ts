@@ -1,10 +1,9 @@
 /** `test` as an executable for use without a shell, and `cmp`, `stty` and `tty`. */
-import type { Program } from '../../host/index.ts';
+import type { Process, Program } from '../../host/index.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { command, failWith, readOperand, notSimulatedError } from '../command.ts';
 import { evaluateTest } from '../test-expression.ts';
 import { gnuOrBusybox } from './gnu.ts';
-import { isStdinTerminal } from './viewers.ts';
 
 const test: Program = {
   name: 'test',
@@ -37,6 +36,10 @@ const cmp = command(
     return 1;
   },
 );
+
+/** Whether a command's input is the terminal itself, not a pipe. */
+const isStdinTerminal = ({ tty, stdin }: Process): boolean =>
+  tty !== undefined && 'input' in tty && tty.input === stdin;
 
 const tty = command('tty', { simulated: 's,quiet,silent' }, function* (process, { has }) {
   if (!has('s')) process.print(isStdinTerminal(process) ? '/dev/pts/0\n' : 'not a tty\n');

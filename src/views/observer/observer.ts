@@ -2,6 +2,7 @@
  * Reads the trace and keeps the state that the page shows. It has no other input, so it cannot
  * affect the simulation, and everything it shows really happened.
  */
+import type { ScreenRecord } from '../../host/screen-report.ts';
 import type { ListeningReport } from '../../host/net/namespace.ts';
 import { panicDetails } from '../../host/panic-record.ts';
 import { type ApiObject, keyOf } from '../../api/object.ts';
@@ -51,6 +52,7 @@ type ObservedRecord =
       readonly node?: string;
       readonly table: DecisionTable;
     }
+  | ScreenRecord
   | { readonly type: 'terminal' | 'editing' | 'panic' | 'flight' | 'visit' | 'hop' };
 
 export class Observer {
@@ -181,6 +183,8 @@ export class Observer {
         return this.machineObserver.cable(record);
       case 'terminal':
         return this.terminals.print(fields);
+      case 'screen':
+        return this.terminals.take(record);
       case 'prompt':
         return this.terminals.prompt(record);
       case 'input':

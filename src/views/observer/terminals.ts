@@ -1,6 +1,9 @@
 /** Tracks the text of each terminal, and the part that is new since the last update. */
 import type { InputRecord, PromptRecord } from '../../trace/records.ts';
+import type { ScreenRecord } from '../../host/screen-report.ts';
 import type { TerminalText } from '../views.ts';
+import { PagedOutput } from './paged-output.ts';
+import { RemoteEcho } from './remote-echo.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -15,14 +18,52 @@ const blank = (terminal: string): TerminalText => ({
   prompts: 0,
 });
 
+interface Screen {
+  readonly echo: RemoteEcho;
+  readonly paged: PagedOutput;
+}
+
 export class Terminals {
   private readonly texts = new Map<string, TerminalText>();
   private readonly printed = new Map<string, string>();
   private readonly closed = new Set<string>();
+  private readonly screens = new Map<string, Screen>();
 
   print(fields: Fields): void {
     const terminal = String(fields['terminal'] ?? '');
-    const more = String(fields['text'] ?? '');
+    const text = String(fields['text'] ?? '');
+    const { isEcho = false } = (fields['source'] ?? {}) as { isEcho?: boolean };
+    const { echo } = this.screenOf(terminal);
+    this.append(terminal, isEcho ? echo.echo(text) : echo.print(text));
+  }
+
+  take({ terminal, event }: ScreenRecord): void {
+    if (!this.texts.has(terminal)) return;
+    const { echo, paged } = this.screenOf(terminal);
+    switch (event.is) {
+      case 'remote-prompt':
+        return echo.expectPrompt(event.text);
+      case 'remote-line':
+        return this.append(terminal, echo.read(event.text));
+      case 'pager-output':
+        return paged.expect(event.text);
+      default:
+        paged.add(event, this.printed.get(terminal));
+        this.append(terminal, '');
+    }
+  }
+
+  private screenOf(terminal: string): Screen {
+    const screen = this.screens.get(terminal) ?? {
+      echo: new RemoteEcho(),
+      paged: new PagedOutput(),
+    };
+    this.screens.set(terminal, screen);
+    return screen;
+  }
+
+  private append(terminal: string, more: string): void {
+    this.screenOf(terminal).paged.print(more, this.printed.get(terminal));
     const all = (this.find(terminal)?.text ?? '') + more;
     this.change(terminal, { text: all.length > maxLength ? all.slice(-keptLength) : all }, more);
   }
@@ -33,9 +74,11 @@ export class Terminals {
 
   prompt({ terminal, isAtPrompt, isClosed }: PromptRecord): void {
     const prompts = (this.find(terminal)?.prompts ?? 0) + Number(isAtPrompt);
+    if (isAtPrompt) this.screens.get(terminal)?.echo.dropComing();
     if (!isClosed) return this.change(terminal, { isAtPrompt, prompts });
     this.texts.delete(terminal);
     this.printed.delete(terminal);
+    this.screens.delete(terminal);
     this.closed.add(terminal);
   }
 
@@ -47,7 +90,10 @@ export class Terminals {
   update(reset: boolean): readonly TerminalText[] {
     const changes = [
       ...[...this.closed].map((name): TerminalText => ({ ...blank(name), isClosed: true })),
-      ...[...this.printed].map(([name, text]) => ({ ...(this.find(name) ?? blank(name)), text })),
+      ...[...this.printed].map(([name, text]) => {
+        const parts = this.screens.get(name)?.paged.drain();
+        return { ...(this.find(name) ?? blank(name)), text, ...(parts && { parts }) };
+      }),
     ];
     this.closed.clear();
     this.printed.clear();

@@ -56,7 +56,10 @@ export class LoginTerminals {
     const isShown = (): boolean => !isExtra(name) || this.logins.get(name) === login;
     const terminal: Terminal = new Terminal(
       defaultColumns,
-      (text) => isShown() && machine.site.trace({ type: 'terminal', terminal: name, text }),
+      // The nested object is not hashed.
+      (text, isEcho) =>
+        isShown() &&
+        machine.site.trace({ type: 'terminal', terminal: name, text, source: { isEcho } }),
       (isAtPrompt) => isShown() && this.tracePrompt(name, login, isAtPrompt),
     );
     terminal.name = name;

@@ -163,4 +163,6 @@ function resize(tty: Tty | undefined, text: string): void {
   const height = /"Height":(\d+)/.exec(text)?.[1];
   if (width !== undefined) tty.columns = Number(width);
   if (height !== undefined) tty.rows = Number(height);
+  // Only the simulated kubectl sends this field.
+  tty.screen = /"Screen":"([^"]+)"/.exec(text)?.[1];
 }

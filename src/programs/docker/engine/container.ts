@@ -19,6 +19,10 @@ export class ContainerTty implements Tty {
   private attached: Tty | undefined;
   private isPrompting = false;
 
+  get screen(): string | undefined {
+    return this.attached?.screen;
+  }
+
   get isAtPrompt(): boolean {
     return this.isPrompting;
   }

@@ -13,6 +13,7 @@ import {
   normalizePath,
 } from '../../../host/index.ts';
 import { resolve } from '../../../host/net/resolver.ts';
+import { screenOf } from '../../../host/terminal.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command, notSimulatedError, type ParsedArgs } from '../../command.ts';
 import { type SshMessage, sshPort } from './sshd.ts';
@@ -86,7 +87,7 @@ export const ssh = command('ssh', options, function* (process, { operands, noted
       user,
       key: keyOf(process, words.value('i') ?? settings.get('identityfile')),
       ...(line === '' ? {} : { command: line }),
-      ...(hasTty ? { columns: process.tty?.columns ?? 80 } : {}),
+      ...(hasTty ? { columns: process.tty?.columns ?? 80, screen: screenOf(process) } : {}),
     },
   );
 });

@@ -26,6 +26,7 @@ export type SshMessage =
       readonly command?: string;
       /** The width of the client's terminal. Absent if it has none. */
       readonly columns?: number;
+      readonly screen?: string | undefined;
     }
   | { readonly type: 'denied' }
   | { readonly type: 'input'; readonly text: string }
@@ -80,7 +81,7 @@ class Session {
     this.shell?.kill('SIGHUP');
   }
 
-  private open({ user, key, command, columns }: SshMessage & { type: 'open' }): void {
+  private open({ user, key, command, columns, screen }: SshMessage & { type: 'open' }): void {
     const { server } = this;
     const account = lookupAccount(server.files, user);
     const keys = account && server.files.read(`${account.home}/.ssh/authorized_keys`);
@@ -91,7 +92,7 @@ class Session {
     const { home, identity } = account;
     const { ip, port } = this.connection.remote;
     server.print(`Accepted publickey for ${user} from ${ip} port ${port} ssh2\n`);
-    if (columns !== undefined) this.tty = { columns, foreground: [], isAtPrompt: false };
+    if (columns !== undefined) this.tty = { columns, screen, foreground: [], isAtPrompt: false };
     this.shell = server.machine.spawn({
       program,
       args: command === undefined ? ['-bash'] : ['bash', '-c', command],

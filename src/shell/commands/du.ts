@@ -1,73 +1,13 @@
-/**
- * less, more, man and du (coreutils 9.1). The pagers print everything, because the terminal
- * scrolls. There are no manual pages.
- */
-import { type Files, type Process, type Program, normalizePath } from '../../host/index.ts';
+/** `du` (coreutils 9.1). */
+import { type Files, normalizePath } from '../../host/index.ts';
 import { fileSize } from '../../host/large-files.ts';
-import { command, failWith, readInput } from '../command.ts';
+import { command, failWith } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { baseName } from './file-helpers.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
 import { pathInProc } from '../../host/machine-files.ts';
-
-const pager = (name: 'less' | 'more'): Program =>
-  command(
-    name,
-    { simulated: '', noEffect: 'e,E F i,I r,R S X', noted: 'N,LINE-NUMBERS' },
-    function* (process, words) {
-      const { operands } = words;
-      if (operands.length === 0) {
-        if (process.stdin.isClosed || !isStdinTerminal(process)) {
-          process.print(yield* readInput(process));
-          return 0;
-        }
-        const hint =
-          name === 'less' ? 'Missing filename ("less --help" for help)\n' : 'more: bad usage\n';
-        process.printError(hint);
-        return 1;
-      }
-      let status = 0;
-      for (const path of operands) {
-        const entry = process.files.stat(normalizePath(path, process.cwd));
-        if (entry?.type === 'file') {
-          if (name === 'more' && operands.length > 1) {
-            process.print(`::::::::::::::\n${path}\n::::::::::::::\n`);
-          }
-          process.print(entry.text);
-          continue;
-        }
-        status = 1;
-        if (entry?.type === 'directory') {
-          process.printError(
-            name === 'less' ? `${path} is a directory\n` : `\n*** ${path}: directory ***\n\n`,
-          );
-        } else if (name === 'less') process.printError(`${path}: ${errnoMessage('ENOENT')}\n`);
-        else failWith(process, `cannot open ${path}: ${errnoMessage('ENOENT')}`);
-      }
-      return status;
-    },
-  );
-
-/** Whether a command's input is the terminal itself, not a pipe. */
-export const isStdinTerminal = ({ tty, stdin }: Process): boolean =>
-  tty !== undefined && 'input' in tty && tty.input === stdin;
-
-/** Debian's minimal images have no manual pages, and neither has kubectl. */
-const man = command('man', { simulated: '' }, function* (process, { operands }) {
-  const words = operands.filter((word) => !/^\d$/.test(word));
-  if (words.length === 0) {
-    process.print("What manual page do you want?\nFor example, try 'man man'.\n");
-    return 1;
-  }
-  for (const word of words) {
-    process.printError(`No manual entry for ${word}\n`);
-    if (process.files.stat(`/usr/bin/${word}`) === undefined) continue;
-    process.printError(`(Kubarium has no manual pages. Try "${word} --help".)\n`);
-  }
-  return 16;
-});
 
 /** Returns the disk usage of a path in KiB, counting each file and directory in 4 KiB blocks. */
 function diskUsageKiB(files: Files, path: string): number {
@@ -80,7 +20,7 @@ function diskUsageKiB(files: Files, path: string): number {
   return sum;
 }
 
-const du = command(
+export const du = command(
   'du',
   {
     simulated: `a,all apparent-size b,bytes c,total d,max-depth= exclude= h,human-readable m s,summarize
@@ -126,5 +66,3 @@ const du = command(
     return status;
   },
 );
-
-export const viewerCommands: readonly Program[] = [pager('less'), pager('more'), man, du];

@@ -1,0 +1,158 @@
+/** The manual pages for processes, machines, networks and clusters. `entries.ts` reads them. */
+
+export const systemPages = `
+aa-status,apparmor_status :: list the loaded AppArmor profiles
+add-apt-repository SOURCE :: add a package repository
+apk add|del|update [PACKAGE]... :: manage Alpine's packages
+apparmor_parser [-r | -R] FILE :: load, replace (-r) or remove (-R) an AppArmor profile
+apt,apt-get [-y] COMMAND [PACKAGE]... :: manage Debian's and Ubuntu's packages
+  update                   download the lists of packages
+  install NAME[=VERSION]   install or upgrade a package
+  remove NAME              remove a package
+apt-cache madison|policy PACKAGE :: list the available versions of a package
+apt-key add FILE :: trust a package repository's key
+apt-mark hold|unhold|showhold [PACKAGE]... :: prevent or allow upgrades of packages
+arch :: print the processor's architecture
+arp [-n] :: list the MAC addresses of known neighbours
+borgmaster,borglet,call-meter :: a service of the model of a Borg cell; see man cell
+bridge link|fdb :: show the ports and the forwarding table of network bridges
+cell COMMAND :: control the model of a Borg cell
+chroot DIRECTORY [COMMAND] :: run a command with another root directory
+conntrack -L|-D|-F|-C [OPTION]... :: list or delete tracked connections
+containerd [config default] :: the container runtime; it reads /etc/containerd/config.toml
+containerd-shim-runc-v2 :: the process that containerd starts to supervise a Pod's containers
+cri-dockerd :: the service that lets the kubelet use Docker Engine
+crictl COMMAND :: inspect a node's Pods, containers and images
+ctr [-n NAMESPACE] COMMAND :: control containerd directly
+curl [OPTION]... URL :: send an HTTP request
+  -s, -v               hide the progress, show the whole exchange
+  -i, -I               include the response's headers, request only them
+  -H 'NAME: VALUE'     add a header
+  -X METHOD, -d DATA   set the method, send a body
+  -k                   do not verify the server's certificate
+  -L                   follow redirects
+  -m SECONDS           give up after this time
+  -o FILE              save the response
+df [-h] [PATH]... :: show free disk space
+dig [@SERVER] NAME [TYPE] [+short] :: query DNS
+dnf,yum [-y] install|remove|list [PACKAGE]... :: manage Rocky Linux's packages
+docker,podman COMMAND :: build images and run containers
+dockerd :: the service of Docker Engine; it reads /etc/docker/daemon.json
+dpkg -l [PACKAGE]... :: list installed packages
+etcdctl [OPTION]... COMMAND :: read, change and back up etcd
+etcdutl snapshot restore|status FILE :: restore or inspect a snapshot of etcd
+firewall-cmd [--permanent] --add-port=PORT/tcp | --list-all | --reload :: configure firewalld
+firewalld :: the firewall service; see man firewall-cmd
+free [-h] :: show used and free memory and swap
+getenforce,sestatus :: show SELinux's mode
+getent hosts|passwd|group [KEY] :: look up a host, a user or a group
+git COMMAND :: track versions of files
+gpg --dearmor [-o FILE] :: convert a repository's key to the binary form
+groupadd GROUP :: create a group
+groupdel GROUP :: delete a group
+groups [USER] :: list a user's groups
+grubby --update-kernel=ALL --args=ARGUMENTS :: change the kernel's boot arguments
+halt,poweroff :: turn the machine off
+haproxy [-c] -f FILE :: a load balancer; -c checks its configuration
+helm COMMAND :: install and manage charts
+host,nslookup NAME [SERVER] :: look up a name in DNS
+hostname [-i] :: print the machine's name or address
+hostnamectl [set-hostname NAME] :: show or change the machine's name
+htpasswd -b [-c] FILE USER PASSWORD :: write a password file for HTTP basic authentication
+httpd [OPTION]... :: a web server
+id [USER] :: print user and group ids
+ifconfig [INTERFACE] :: show network interfaces
+ip addr|link|route|neigh [COMMAND] :: show or change interfaces, addresses and routes
+ipmitool -H HOST power on|off|status :: control another machine's power
+iptables [-t TABLE] COMMAND :: list or change the rules for packet filtering and NAT
+iptables-restore [FILE] :: load iptables rules
+iptables-save [-t TABLE] :: print all iptables rules
+journalctl [OPTION]... :: read the logs of services
+  -u UNIT               only one service, such as kubelet
+  -n LINES              only the last lines
+  -f                    wait for new lines
+  --since '5 min ago'   only recent lines
+karmada-controller-manager,karmada-scheduler :: a service of Karmada; see man karmadactl
+karmadactl COMMAND :: manage a federation of clusters
+killall [-SIGNAL] NAME... :: send a signal to the processes with a name
+kubeadm COMMAND :: create, join and upgrade a cluster
+kubectl COMMAND [TYPE] [NAME] [OPTION]... :: control a Kubernetes cluster
+kubelet [OPTION]... :: the service that runs a node's Pods
+  systemctl status kubelet       see whether it runs
+  journalctl -u kubelet          read its log
+  /var/lib/kubelet/config.yaml   its configuration
+  /etc/kubernetes/manifests      its static Pods
+losetup [OPTION]... :: manage loop devices
+lsb_release -a :: print the distribution's name and version
+lsmod :: list the loaded kernel modules
+lsns [-t TYPE] :: list Linux namespaces
+minikube COMMAND :: run a local cluster
+mkswap FILE :: prepare a file for use as swap
+modprobe [-r] MODULE :: load or remove a kernel module
+mount :: list the mounted file systems
+nc [-zv] [-w SECONDS] HOST PORT :: open a connection; -z only tests the port, -l listens
+netstat,ss [-tulnp] :: list sockets; -tlnp shows the listening TCP ports with their processes
+nice [-n LEVEL] COMMAND :: run a command with another priority
+nohup COMMAND :: run a command that continues after you log out
+nproc :: print the number of processors
+nsenter -t PID [-n] [-m] COMMAND :: run a command in the namespaces of another process
+openssl COMMAND [OPTION]... :: create and inspect keys and certificates
+  genrsa -out KEY 2048                        create a private key
+  req -new -key KEY -subj /CN=NAME -out CSR   create a certificate signing request
+  x509 -in CERTIFICATE -noout -text           show a certificate
+pgrep [-af] PATTERN :: find processes by a pattern
+pidof NAME :: print the process ids of a program
+ping [-c COUNT] HOST :: test whether a host answers
+pkill [-SIGNAL] [-f] PATTERN :: send a signal to the processes that match a pattern
+ps [aux | -ef] :: list processes
+reboot :: restart the machine
+redis-cli [-h HOST] [COMMAND] :: send commands to Redis
+rmmod MODULE :: remove a kernel module
+route [-n] :: show the routing table
+rpm -q PACKAGE | -qa :: list installed packages
+runc --version :: the program with which containerd starts containers
+scp [-r] [HOST:]SOURCE [HOST:]TARGET :: copy files between machines
+service NAME start|stop|restart|status :: control a service
+setenforce 0|1 :: make SELinux permissive (0) or enforcing (1) until the next boot
+shutdown [-r] now :: turn the machine off, or restart it
+ssh [-t] [USER@]HOST [COMMAND] :: log in to another machine, or run a command there; exit returns
+sshd :: the service that accepts ssh connections
+standin COMMAND :: run a stand-in for an image that is not simulated
+stdbuf -oL COMMAND :: run a command with other buffering
+su [-] [USER] :: start a shell as another user
+sudo [-u USER] COMMAND | -i :: run a command as root
+  sudo -i                     start a shell as root; exit returns
+  sudo !!                     repeat the last command as root
+  echo TEXT | sudo tee FILE   write a file as root, which > does not
+swapoff -a | FILE :: turn swap off until the next boot
+swapon -a | --show | FILE :: turn swap on, or list it
+sysctl NAME[=VALUE] | --system :: read or set kernel parameters; --system loads /etc/sysctl.d
+systemctl [OPTION]... COMMAND [UNIT]... :: control services
+  status UNIT                 show a service's state and its last log lines
+  start, stop, restart UNIT   change its state now
+  enable, disable UNIT        set whether it starts at boot; --now also starts or stops it
+  cat UNIT                    print its unit file and drop-ins
+  daemon-reload               read changed unit files
+  list-units                  list the services
+systemd-modules-load :: load the kernel modules in /etc/modules-load.d at boot
+systemd-sysctl :: set the kernel parameters in /etc/sysctl.d at boot
+tc qdisc add|del|show dev INTERFACE [netem delay TIME] :: delay or drop network traffic
+tcpdump [-n] [-i INTERFACE] [-c COUNT] [FILTER] :: show packets, with a filter such as port 53
+telnet HOST PORT :: open a TCP connection
+timedatectl :: show the clock's settings
+timeout SECONDS COMMAND :: run a command with a time limit
+top [-b] [-n COUNT] :: show the processor and memory use of processes
+traceroute HOST :: list the routers on the way to a host
+ufw status|enable|disable|allow PORT :: configure Ubuntu's firewall
+ufw-init start|stop :: load the firewall's rules at boot
+uname [-a] :: print the kernel's name and version
+update-grub :: apply /etc/default/grub to the next boot
+uptime :: show how long the machine has been running
+useradd [-m] USER :: create a user; -m creates the home directory
+userdel [-r] USER :: delete a user
+usermod -aG GROUP USER :: change a user, for example by adding a group
+watch [-n SECONDS] COMMAND :: repeat a command until Ctrl+C
+wget [-q] [-O FILE] [-T SECONDS] URL :: download a file; -O- prints it
+whoami :: print your user name
+yum-config-manager --add-repo URL :: add a package repository
+`;
