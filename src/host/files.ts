@@ -175,7 +175,7 @@ export class Files {
 
   /** Returns a file's contents, following links. */
   read(path: string): string | undefined {
-    const entry = this.stat(path);
+    const entry = this.open(path);
     return entry?.type === 'file' ? entry.text : undefined;
   }
 
@@ -183,6 +183,16 @@ export class Files {
   isUnreadable(path: string): boolean {
     const entry = this.user && this.stat(path);
     return this.user !== undefined && entry !== undefined && !isAllowed(entry, this.user, readBit);
+  }
+
+  /** Whether strict permissions deny a permission bit, by default reading (see checked-files.ts). */
+  isRefused(_path: string, _bit?: number): boolean {
+    return false;
+  }
+
+  /** Like `stat`, for a caller that goes on to read the entry. Strict permissions apply as to `read`. */
+  open(path: string): FileEntry | undefined {
+    return this.stat(path);
   }
 
   /** Returns the entry at a path, following links. */

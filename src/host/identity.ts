@@ -8,6 +8,11 @@ export interface Identity {
   readonly groups: readonly number[];
   /** Root's capabilities in an unprivileged container. Undefined means all capabilities. */
   readonly capabilities?: readonly string[];
+  /**
+   * `strict` is an ordinary user on a machine with strict permissions. `audited` is a root login
+   * whose use of root is reported. `sudo` and `su` replace the identity, and so end both.
+   */
+  readonly checks?: 'strict' | 'audited';
 }
 
 /** Whether the process has a capability such as `CHOWN`. Only root has any. */

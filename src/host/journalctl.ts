@@ -16,6 +16,7 @@ import { select } from './program.ts';
 import type { JournalLine } from './service.ts';
 import { type Systemd, systemdOf } from './systemd-manager.ts';
 import { statusTime, versionText } from './systemd-text.ts';
+import { claimRootIfStrict, isJournalReader } from './privileges.ts';
 
 const options: OptionSpec = {
   simulated: `b,boot=? disk-usage e,pager-end f,follow g,grep= k,dmesg list-boots n,lines=? no-hostname no-tail
@@ -107,12 +108,20 @@ function limit(
     : entries.slice(Math.max(0, entries.length - count));
 }
 
+const permissionHint = `Hint: You are currently not seeing messages from other users and the system.
+      Users in groups 'adm', 'systemd-journal' can see all messages.
+      Pass -q to turn off this notice.
+`;
+
 function* show(process: Process, systemd: Systemd, words: ParsedArgs): Coroutine<number> {
   const { machine } = process;
   const { has, value } = words;
   const format = value('o') ?? 'short';
   const hasNotices = !has('q') && format.startsWith('short');
-  const isWanted = journalFilter(machine, systemd.bootTimes, words);
+  const filter = journalFilter(machine, systemd.bootTimes, words);
+  const mayRead = isJournalReader(process) || claimRootIfStrict(process);
+  if (!mayRead && !has('q')) process.printError(permissionHint);
+  const isWanted = mayRead ? filter : () => false;
   const seen = new WeakSet<JournalLine>();
   let lastBoot: number | undefined;
   const print = (entries: readonly JournalEntry[]) => {

@@ -1,5 +1,6 @@
 /** A machine's file system, in which /proc has a directory for each process. */
 import { type FileEntry, type FileError, Files, normalizePath } from './files.ts';
+import { hasStrictPermissions, privateDirectories } from './strict-permissions.ts';
 
 /** Matches the start of a path in a process's directory. */
 const processPath = /^\/proc(?=\/(\d+|self)(\/|$))/;
@@ -37,7 +38,11 @@ export class MachineFiles extends Files {
   }
 
   override makeDirectory(path: string): FileError | undefined {
-    return pathInProc(path) === undefined ? super.makeDirectory(path) : 'EROFS';
+    if (pathInProc(path) !== undefined) return 'EROFS';
+    const mode = privateDirectories.get(path);
+    if (mode === undefined || this.entry(path) !== undefined || !hasStrictPermissions(this))
+      return super.makeDirectory(path);
+    return super.makeDirectory(path) ?? this.setAttributes(path, { mode });
   }
 
   override remove(path: string): FileError | undefined {

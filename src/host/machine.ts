@@ -88,6 +88,9 @@ export class Machine {
   /** Callbacks for each process that exits. */
   readonly reapListeners = new Set<(process: Process) => void>();
 
+  /** If set, root's logins are audited: it is called for what an ordinary user would need sudo for. */
+  rootUseListener: ((process: Process, path?: string) => void) | undefined;
+
   get name(): string {
     return this.description.name;
   }

@@ -23,6 +23,8 @@ import {
 } from './program.ts';
 import type { NetNamespace } from './socket.ts';
 import type { Tty } from './terminal.ts';
+import { auditedFiles, isAuditedView, strictFiles } from './checked-files.ts';
+import { ReadRefusedError } from './read-refusals.ts';
 
 /** A destination for a process's output: a pipe, a terminal or a log. */
 export interface OutputSink {
@@ -138,7 +140,7 @@ export class Process {
     this.identity = spawn.identity ?? inherited ?? identityOf(this.user);
     const files = spawn.files ?? spawn.parent?.files ?? machine.files;
     const isUnchecked = spawn.identity === undefined || isCapable(this.identity, 'DAC_OVERRIDE');
-    this.files = isUnchecked ? files : files.as(this.identity);
+    this.files = this.checkedFiles(files) ?? (isUnchecked ? files : files.as(this.identity));
     this.net = spawn.net ?? spawn.parent?.net ?? machine.net;
     this.stdin = spawn.stdin ?? closedInbox();
     this.stdout = spawn.stdout ?? nullSink;
@@ -150,6 +152,22 @@ export class Process {
     this.tty = spawn.tty ?? (spawn.stdout === undefined ? spawn.parent?.tty : undefined);
     this.startedAt = this.site.now;
     this.address = this.site.register(this);
+  }
+
+  /** Returns its own view of the machine's files, if its identity has `checks`. */
+  private checkedFiles(given: Files): Files | undefined {
+    const { checks } = this.identity;
+    const { files } = this.machine;
+    if (checks === undefined) return undefined;
+    if (checks === 'strict') return strictFiles(files, this);
+    // After chroot or nsenter, it has other files.
+    if (given !== files && !isAuditedView(given)) return undefined;
+    return auditedFiles(files, this, (path) => this.machine.rootUseListener?.(this, path));
+  }
+
+  /** Whether its `main` is on the stack. */
+  get isExecuting(): boolean {
+    return this.runner?.isRunning === true;
   }
 
   /** Its PID inside its own namespace. */
@@ -364,7 +382,7 @@ function closedInbox(): Inbox<string> {
   return inbox;
 }
 
-/** Ends only this process if its program panics or exceeds a limit. */
+/** Ends only this process if its program panics, exceeds a limit or may not read a file. */
 function* catchPanic<Result>(
   process: Process,
   main: Coroutine<Result>,
@@ -372,6 +390,10 @@ function* catchPanic<Result>(
   try {
     return yield* main;
   } catch (problem) {
+    if (problem instanceof ReadRefusedError) {
+      process.printError(`${problem.message}\n`);
+      return problem.code;
+    }
     if (!isPanic(problem)) throw problem;
     printPanic(process, problem);
     return problem instanceof LimitError ? 137 : 134;

@@ -6,6 +6,8 @@ import { type ShutdownMode, systemdOf } from './systemd-manager.ts';
 import { statusTime } from './systemd-text.ts';
 import { programWithOptions } from './options.ts';
 import { forceShutdown } from './sysrq.ts';
+import { claimRootIfStrict } from './privileges.ts';
+import { refuseUnauthorized } from './polkit.ts';
 
 function shutDown(process: Process, mode: ShutdownMode): number {
   const systemd = systemdOf(process.machine);
@@ -13,6 +15,8 @@ function shutDown(process: Process, mode: ShutdownMode): number {
     process.printError(notBooted);
     return 1;
   }
+  if (!claimRootIfStrict(process))
+    return refuseUnauthorized(process, mode === 'off' ? 'poweroff' : 'reboot');
   systemd.shutDown(mode);
   return 0;
 }
@@ -34,6 +38,8 @@ const shutdown = programWithOptions(
   'shutdown',
   { simulated: 'c r,reboot', noEffect: 'h H,halt no-wall P,poweroff' },
   function* (process, { operands, has }) {
+    if ((has('c') || operands[0] !== 'now') && !claimRootIfStrict(process))
+      return refuseUnauthorized(process, `${has('c') ? 'cancel' : 'schedule'} shutdown`);
     if (has('c')) {
       for (const other of process.machine.processes.values()) {
         if (other.program.name === logindName) other.kill('SIGKILL');

@@ -4,9 +4,13 @@
  * Simplified (Linux): Only under exam conditions does an ordinary user need `sudo` to enter root's
  * private directories, read the journal, signal root's processes or reboot.
  */
+import type { Files } from './files.ts';
 
 /** A machine with this file has strict permissions. Stored sessions rely on the lenient ones. */
 export const strictMarker = '/etc/security/strict-permissions';
+
+export const hasStrictPermissions = (files: Files): boolean =>
+  files.entry(strictMarker) !== undefined;
 
 /** The directories of a kubeadm node that only root may list, with their modes. */
 export const privateDirectories: ReadonlyMap<string, number> = new Map([

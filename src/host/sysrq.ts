@@ -5,6 +5,7 @@
  */
 import type { Machine } from './machine.ts';
 import type { Process } from './process.ts';
+import { claimRoot } from './privileges.ts';
 
 const trigger = '/proc/sysrq-trigger';
 const panicMs = 10_000;
@@ -30,7 +31,7 @@ export function installSysrq(machine: Machine): void {
 
 /** Powers off or reboots without stopping any service, as `reboot -f` does. Returns the exit code. */
 export function forceShutdown(process: Process, mode: 'off' | 'reboot'): number {
-  if (process.identity.uid !== 0) {
+  if (!claimRoot(process)) {
     process.printError('Must be root.\n');
     return 1;
   }

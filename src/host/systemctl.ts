@@ -11,6 +11,8 @@ import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
 import { listUnitFiles, listUnits, showProperties } from './unit-lists.ts';
 import { matchesUnit, versionText } from './systemd-text.ts';
 import { isUnsimulatedService, unsimulatedMessage } from './unsimulated.ts';
+import { claimRoot, isJournalReader, isRestricted } from './privileges.ts';
+import { refuseUnauthorized } from './polkit.ts';
 
 /** The verbs that shut the machine down. */
 const shutdownVerbs: Readonly<Record<string, ShutdownMode>> = {
@@ -63,12 +65,12 @@ export const systemctl = programWithOptions('systemctl', options, function* (pro
   if (verb === 'list-unit-files') return listUnitFiles(process, systemd, words);
   if (otherVerbs.includes(verb)) return refuseNotSimulated(process, verb);
   if (
-    process.identity.uid !== 0 &&
-    /(start|^stop|^kill|able|mask|reload|reexec|^reset-failed|^reboot|^poweroff|^halt)$/.test(verb)
+    /(start|^stop|^kill|able|mask|reload|reexec|^reset-failed|^reboot|^poweroff|^halt)$/.test(
+      verb,
+    ) &&
+    !claimRoot(process)
   ) {
-    const what = patterns.map((name) => ` ${name.replace(/(\.service)?$/, '.service')}`).join('');
-    process.printError(`Failed to ${verb}${what}: Interactive authentication required.\n`);
-    return 1;
+    return refuseUnauthorized(process, verb, patterns);
   }
   if (verb === 'daemon-reload' || verb === 'daemon-reexec') {
     yield* sleep(reloadMs);
@@ -227,7 +229,14 @@ function* runVerb(
       report(enabledState(service));
       return service.isEnabled ? 0 : 1;
     case 'status':
-      process.print(statusText(systemd, service, Number(words.value('n') ?? 10)));
+      const isJournalHidden = isRestricted(process) && !isJournalReader(process);
+      process.print(
+        statusText(systemd, service, isJournalHidden ? 0 : Number(words.value('n') ?? 10)),
+      );
+      if (isJournalHidden)
+        process.print(
+          '\nWarning: some journal files were not opened due to insufficient permissions.\n',
+        );
       return service.state === 'active' ? 0 : 3;
     default:
       return 0;

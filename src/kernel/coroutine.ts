@@ -27,7 +27,8 @@ export class CoroutineRunner {
   private readonly coroutine: Coroutine<unknown>;
   private readonly handleRequest: CoroutineRequestHandler;
   private readonly onDone: (result: unknown) => void;
-  private isRunning = false;
+  /** Whether the coroutine's own code is on the stack. */
+  isRunning = false;
 
   constructor(
     coroutine: Coroutine<unknown>,

@@ -22,6 +22,9 @@ import { trap } from './trap.ts';
 import { variableBuiltins } from './variables.ts';
 import { isUnsimulatedSignal } from '../host/program.ts';
 import { noteUnsimulatedFile } from '../host/unsimulated-files.ts';
+import { maySignal } from '../host/privileges.ts';
+import { executeBit } from '../host/identity.ts';
+import { errnoMessage } from '../host/errno.ts';
 
 export type Builtin = (args: readonly string[], shell: Interpreter) => Coroutine<number>;
 
@@ -36,8 +39,9 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
   const wanted = args[1] === '-' ? (state.variables.get('OLDPWD') ?? home) : (args[1] ?? home);
   const at = normalizePath(wanted, process.cwd);
   const entry = process.files.stat(at);
-  if (entry?.type !== 'directory') {
-    const problem = entry === undefined ? 'No such file or directory' : 'Not a directory';
+  const isRefused = process.files.isRefused(at, executeBit);
+  if (isRefused || entry?.type !== 'directory') {
+    const problem = errnoMessage(isRefused ? 'EACCES' : entry === undefined ? 'ENOENT' : 'ENOTDIR');
     shell.printError(
       shell.isBash ? `cd: ${wanted}: ${problem}` : `cd: can't cd to ${wanted}: ${problem}`,
     );
@@ -121,7 +125,8 @@ function* source(args: readonly string[], shell: Interpreter): Coroutine<number>
   const text = shell.process.files.read(normalizePath(path, shell.process.cwd));
   // `source <(kubectl completion bash)` changes nothing: the console has its own completion.
   if (text === undefined) {
-    shell.printError(`${path}: No such file or directory`);
+    const isRefused = shell.process.files.isRefused(normalizePath(path, shell.process.cwd));
+    shell.printError(`${path}: ${errnoMessage(isRefused ? 'EACCES' : 'ENOENT')}`);
     return 1;
   }
   const { state } = shell;
@@ -249,6 +254,7 @@ function sendSignal(
   if (!/^-?\d+$/.test(word)) return `${word}: arguments must be process or job IDs`;
   const target = process.machine.processByPid(Number(word), process);
   if (target === undefined) return `(${word}) - No such process`;
+  if (!maySignal(process, target)) return `(${word}) - Operation not permitted`;
   if (signal !== undefined) target.kill(signal, process);
   return undefined;
 }

@@ -169,8 +169,12 @@ export function* readOperand(process: Process, path: string): Coroutine<string |
   if (endlessDevice(process, path) !== undefined) yield* sleep(maxWaitMs);
   const at = normalizePath(path, process.cwd);
   const entry = process.files.stat(at);
-  if (entry !== undefined && !mayRead(process, entry)) {
-    failWith(process, `${path}: ${errnoMessage('EACCES')}`);
+  const isRefused = process.files.isRefused(at);
+  if (isRefused || (entry !== undefined && !mayRead(process, entry))) {
+    failWith(
+      process,
+      `${isRefused ? openErrorPrefix(process, path) : path}: ${errnoMessage('EACCES')}`,
+    );
     return undefined;
   }
   if (entry?.type === 'file') return entry.text;

@@ -51,7 +51,9 @@ function* run(process: Process): Coroutine<number> {
   }
   const file = letters.includes('s') ? undefined : rest[0];
   if (file !== undefined) {
-    const text = process.files.read(normalizePath(file, process.cwd));
+    const at = normalizePath(file, process.cwd);
+    if (process.files.isRefused(at)) return failWith(process, `${file}: Permission denied`, 126);
+    const text = process.files.read(at);
     const shell = new Interpreter(process, state);
     if (text === undefined) {
       process.printError(`${shell.name}: ${file}: No such file or directory\n`);

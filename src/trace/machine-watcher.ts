@@ -49,6 +49,7 @@ export class MachineWatcher {
     this.watch = watch;
     this.sink = sink;
     if (watch.hasSsh) machine.reapListeners.add(this.onReaped);
+    if (watch.hasRootUse) machine.rootUseListener = this.onRootUse;
     if (watch.hasHttp) {
       stackOf({ machine }).path.socketTap = this.onPacket;
       stackOf({ machine }).closeTap = this.onClose;
@@ -57,6 +58,7 @@ export class MachineWatcher {
   }
 
   stop(): void {
+    this.machine.rootUseListener = undefined;
     this.machine.reapListeners.delete(this.onReaped);
     stackOf({ machine: this.machine }).path.socketTap = undefined;
     stackOf({ machine: this.machine }).closeTap = undefined;
@@ -129,6 +131,11 @@ export class MachineWatcher {
     while (ancestor !== undefined && ancestor.program.name !== 'sshd') ancestor = ancestor.parent;
     if (ancestor === undefined) return;
     this.report({ type: 'watched-ssh', args: process.args, code: process.exitCode ?? 0 });
+  };
+
+  private readonly onRootUse = ({ args }: Process, path?: string): void => {
+    const machine = this.machine.name;
+    this.report({ type: 'watched-root-use', machine, args, ...(path !== undefined && { path }) });
   };
 
   private readonly onPacket = (packet: Packet, direction: 'sent' | 'received'): void => {

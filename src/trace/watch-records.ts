@@ -7,6 +7,8 @@ export interface Watch {
   readonly hasContainers: boolean;
   readonly hasHttp: boolean;
   readonly hasSsh: boolean;
+  /** Whether root's ssh logins from now on report what an ordinary user would need sudo for. */
+  readonly hasRootUse?: boolean;
 }
 
 /** Returns false for files that the kernel generates: they change without being written. */
@@ -58,6 +60,13 @@ export type WatchRecord =
   | ({ readonly type: 'watched-machine' } & WatchedMachine)
   /** A program that was started through ssh has ended. */
   | { readonly type: 'watched-ssh'; readonly args: readonly string[]; readonly code: number }
+  /** A root login has used root's rights without sudo. For a redirection, `args` are the shell's. */
+  | {
+      readonly type: 'watched-root-use';
+      readonly machine: string;
+      readonly args: readonly string[];
+      readonly path?: string;
+    }
   /** Follows the hop with which this packet leaves its socket. */
   | { readonly type: 'watched-request'; readonly packet: number; readonly request: WatchedRequest }
   /** Replaces that record if a proxy forwards the request of a `request` goal. */

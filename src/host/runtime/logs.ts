@@ -114,7 +114,7 @@ export class LogFiles extends Files {
       return { type: 'file', text, mode: 0o640 };
     }
     for (const other of this.logs.keys()) {
-      if (other.startsWith(path === '/' ? '/' : `${path}/`)) {
+      if (other.startsWith(`${path}/`)) {
         return { type: 'directory', mode: 0o755 };
       }
     }

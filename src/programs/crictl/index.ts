@@ -22,6 +22,7 @@ import {
 } from './lifecycle.ts';
 import { showContainers, showImages, showPods } from './lists.ts';
 import { exec, showLogs } from './logs-exec.ts';
+import { claimRoot } from '../../host/privileges.ts';
 
 interface CrictlCommand extends UrfaveSpec {
   readonly run: (
@@ -164,7 +165,7 @@ function connect(process: Process, global: UrfaveArgs, verb: string): ContainerR
   const runtime = /^(\/var)?\/run\/containerd\/containerd\.sock$/.test(socket)
     ? runtimeOf(process.machine)
     : undefined;
-  const isRoot = process.identity.uid === 0;
+  const isRoot = claimRoot(process);
   if (runtime?.isUp === true && runtime.hasCri && isRoot) return runtime;
   const absent = runtime?.hasSocket === true ? 'connection refused' : 'no such file or directory';
   const why =

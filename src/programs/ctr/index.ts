@@ -13,6 +13,7 @@ import { exportImages, importImages } from './archive.ts';
 import { type CtrCommand, CtrError } from './call.ts';
 import { checkImages, listImages, pullImage, removeImages, tagImage } from './images.ts';
 import { listContainers, listNamespaces, listPlugins, listTasks, showVersion } from './lists.ts';
+import { claimRoot } from '../../host/privileges.ts';
 
 const platforms = 'platform= all-platforms local';
 
@@ -146,7 +147,7 @@ function connect(process: Process, global: UrfaveArgs): ContainerRuntime {
   const runtime = isSocket ? runtimeOf(process.machine) : undefined;
   if (runtime?.hasSocket !== true)
     throw new CtrError(`cannot access socket ${socket}: stat ${socket}: no such file or directory`);
-  if (runtime.isUp && process.identity.uid === 0) return runtime;
+  if (runtime.isUp && claimRoot(process)) return runtime;
   throw new CtrError(
     'connection error: desc = "transport: Error while dialing: ' +
       `dial unix ${socket}: connect: ${runtime.isUp ? 'permission denied' : 'connection refused'}"`,

@@ -73,14 +73,14 @@ export function loadConfig(
 ): Kubeconfig {
   let config = emptyConfig;
   for (const path of configPaths(process, flag)) {
+    if (process.files.isUnreadable(path)) {
+      throw cmdError(`error loading config file "${path}": open ${path}: permission denied`);
+    }
     const text = process.files.read(path);
     if (text === undefined) {
       if (flag !== '' && flag !== '/dev/null' && !isLenient)
         throw cmdError(`stat ${flag}: no such file or directory`);
       continue;
-    }
-    if (process.files.isUnreadable(path)) {
-      throw cmdError(`error loading config file "${path}": open ${path}: permission denied`);
     }
     config = merge(config, readConfig(text, path, shownPath(process, flag, path), decode));
   }

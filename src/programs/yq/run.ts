@@ -49,7 +49,7 @@ export function* runYq(process: Process): Coroutine<number> {
 
 function readFile({ files, cwd, identity, machine }: Process, path: string): string {
   if (path === '/dev/null') return '';
-  const entry = files.stat(normalizePath(path, cwd));
+  const entry = files.open(normalizePath(path, cwd));
   if (entry === undefined) throw new YqError(`open ${path}: no such file or directory`);
   if (entry.type !== 'file') throw new YqError(`read ${path}: is a directory`);
   // The laptop records no owner for its user's files.

@@ -2,6 +2,7 @@
 import { homeOf } from '../../host/home.ts';
 import { type Identity, identityOf } from '../../host/identity.ts';
 import type { FileEntry, Files, Process } from '../../host/index.ts';
+import { hasStrictPermissions } from '../../host/strict-permissions.ts';
 
 /** @param file /etc/passwd or /etc/group. */
 export function accountName(files: Files, file: string, id: number): string | undefined {
@@ -61,7 +62,9 @@ export function lookupAccount(files: Files, user: string): Account | undefined {
     members?.split(',').includes(user),
   );
   const groups = [gid, ...others.map(([, , number]) => number)].map(Number);
-  return { identity: { uid: Number(uid), gid: Number(gid), groups }, home };
+  const identity = { uid: Number(uid), gid: Number(gid), groups };
+  const isStrict = identity.uid !== 0 && hasStrictPermissions(files);
+  return { identity: isStrict ? { ...identity, checks: 'strict' } : identity, home };
 }
 
 /**

@@ -72,6 +72,7 @@ function copyTree(
   const entry = options.keepsLinks ? files.entry(from) : files.stat(from);
   if (entry === undefined || files.stat(parentOf(to)) === undefined) return 'ENOENT';
   if (entry.type === 'link') return files.link(to, entry.target);
+  if (process.program.name !== 'mv' && files.open(from) === undefined) return 'EACCES';
   const { mode, owner = 0, group = 0 } = entry;
   const isNew = files.stat(to) === undefined;
   let error: string | undefined =

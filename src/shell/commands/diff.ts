@@ -130,7 +130,7 @@ function* textOf(
   mayBeMissing: boolean,
 ): Coroutine<string | undefined> {
   if (path === '-') return yield* readInput(process);
-  const entry = process.files.stat(normalizePath(path, process.cwd));
+  const entry = process.files.open(normalizePath(path, process.cwd));
   if (entry?.type === 'file') return entry.text;
   if (mayBeMissing) return '';
   failWith(process, `${path}: ${errnoMessage('ENOENT')}`);

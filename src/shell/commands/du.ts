@@ -3,7 +3,7 @@ import { type Files, normalizePath } from '../../host/index.ts';
 import { fileSize } from '../../host/large-files.ts';
 import { command, failWith } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
-import { baseName } from './file-helpers.ts';
+import { baseName, isWalkRefused } from './file-helpers.ts';
 import { errnoMessage } from '../streams.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu, humanSizeBusybox } from './human-size.ts';
@@ -42,6 +42,7 @@ export const du = command(
       has('b') || has('apparent-size')
         ? fileSize(files.read(at) ?? '') / 1024
         : diskUsageKiB(files, at);
+    let status = 0;
     const visit = (path: string, depth: number): number => {
       const at = normalizePath(path, process.cwd);
       if (depth > 0 && (pathInProc(at) !== undefined || (has('x') && files.isMountPoint(at))))
@@ -49,6 +50,8 @@ export const du = command(
       if (excluded.some((one) => one.test(path) || one.test(baseName(path)))) return 0;
       const isFolder = files.entry(at)?.type === 'directory';
       let sum = isFolder ? 4 : sizeOf(at);
+      if (isFolder && isWalkRefused(process, at, depth))
+        status = failWith(process, `cannot read directory '${path}': ${errnoMessage('EACCES')}`);
       const names = isFolder ? (files.list(at) ?? []) : [];
       for (const name of names)
         sum += visit(path === '/' ? `/${name}` : `${path}/${name}`, depth + 1);
@@ -56,7 +59,6 @@ export const du = command(
         process.print(`${shown(sum)}\t${path}\n`);
       return sum;
     };
-    let status = 0;
     let total = 0;
     for (const path of operands.length === 0 ? ['.'] : operands) {
       if (files.stat(normalizePath(path, process.cwd)) !== undefined) total += visit(path, 0);

@@ -3,6 +3,7 @@ import type { Process } from '../../host/index.ts';
 import { failWith, usageError } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { gnuOrBusybox } from './gnu.ts';
+import { isRestricted } from '../../host/privileges.ts';
 
 /** Calls `visit` for each path, prints the error messages that it returns, and continues. */
 export function forEachPath(
@@ -22,6 +23,13 @@ export function forEachPath(
 /** Formats an error such as `cannot remove 'x': Is a directory`. */
 export const cannotMessage = (process: Process, what: string, error: string): string =>
   `${gnuOrBusybox(process, 'cannot', "can't")} ${what}: ${errnoMessage(error)}`;
+
+/**
+ * Whether a walk through a tree may not list a directory. An audit counts only the starting point,
+ * because `find /` is useful without sudo too.
+ */
+export const isWalkRefused = (process: Process, at: string, depth: number): boolean =>
+  (depth === 0 || isRestricted(process)) && process.files.isRefused(at);
 
 /** Returns the last component of a path. */
 export const baseName = (path: string): string =>

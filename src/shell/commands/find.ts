@@ -16,7 +16,7 @@ import { applyMode } from './permissions.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountId, accountName, ownershipOf } from './accounts.ts';
-import { baseName, cannotMessage, joinPath } from './file-helpers.ts';
+import { baseName, cannotMessage, joinPath, isWalkRefused } from './file-helpers.ts';
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
 import { runCommand } from './wrappers.ts';
 import { expandEscapes } from '../printf.ts';
@@ -91,6 +91,11 @@ class Search {
     const isDeepEnough = depth >= depths['-mindepth'];
     if (isDeepEnough && !this.isDepthFirst) yield* this.evaluate(expression, visit);
     if (entry.type === 'directory' && visit.isPruned !== true && depth < depths['-maxdepth']) {
+      if (isWalkRefused(process, at, depth))
+        this.status = failWith(
+          process,
+          `${quoteForError(process, path)}: ${errnoMessage('EACCES')}`,
+        );
       for (const name of process.files.list(at) ?? [])
         yield* this.walk(joinPath(path, name), depth + 1);
     }

@@ -43,8 +43,10 @@ function listRecursively(files: Files, path: string, words: ParsedArgs): readonl
   return (files.list(path) ?? []).toSorted().flatMap((name) => {
     const inner = `${path.replace(/\/$/, '')}/${name}`;
     const entry = files.entry(inner);
-    if (entry?.type === 'directory')
-      return matchesOption(words, 'exclude-dir', name) ? [] : listRecursively(files, inner, words);
+    if (entry?.type === 'directory') {
+      if (matchesOption(words, 'exclude-dir', name)) return [];
+      return files.isRefused(inner) ? [inner] : listRecursively(files, inner, words);
+    }
     const isFile = (words.has('R') ? files.stat(inner) : entry)?.type === 'file';
     return isFile && isIncluded(words, name) ? [inner] : [];
   });
@@ -60,7 +62,7 @@ function pathsOf(
   if (operands.length === 0 && !isRecursive) return ['-'];
   return (operands.length === 0 ? ['.'] : operands).flatMap((path) => {
     const at = path.startsWith('/') ? path : `${cwd}/${path}`;
-    if (!isRecursive || files.stat(at)?.type !== 'directory')
+    if (!isRecursive || files.stat(at)?.type !== 'directory' || files.isRefused(at))
       return path === '-' || isIncluded(words, baseName(path)) ? [path] : [];
     const root = at.replace(/\/$/, '');
     return listRecursively(files, root, words).map((inner) => {

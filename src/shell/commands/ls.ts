@@ -1,5 +1,11 @@
 /** `ls`, with GNU's or BusyBox's output. */
-import { type FileEntry, type Files, normalizePath, type Process } from '../../host/index.ts';
+import {
+  type FileEntry,
+  type Files,
+  normalizePath,
+  parentOf,
+  type Process,
+} from '../../host/index.ts';
 import { fileSize } from '../../host/large-files.ts';
 import { isStdoutTerminal } from '../../host/terminal.ts';
 import { largest } from '../../kernel/lists.ts';
@@ -11,6 +17,7 @@ import { formatDate } from './date-format.ts';
 import { isGnu } from './gnu.ts';
 import { humanSizeGnu } from './human-size.ts';
 import { noteUnsimulatedFile } from '../../host/unsimulated-files.ts';
+import { executeBit } from '../../host/identity.ts';
 
 /** Formats a mode like `drwxr-xr-x`. */
 export const formatMode = (entry: FileEntry): string => {
@@ -173,8 +180,13 @@ export const ls = command(
       else process.print(short.map((name) => `${name}\n`).join(''));
       return rows;
     };
+    let status = 0;
     const showDirectory = (path: string, title: string | undefined) => {
       const at = normalizePath(path, cwd);
+      if (files.isRefused(at)) {
+        status = failWith(process, `cannot open directory '${path}': ${errnoMessage('EACCES')}`, 2);
+        return;
+      }
       const names = (files.list(at) ?? []).filter(
         (name) =>
           (has('a') || has('A') || !name.startsWith('.')) && !ignored.some((one) => one.test(name)),
@@ -194,15 +206,15 @@ export const ls = command(
           showDirectory(below, `\n${below}:\n`);
       }
     };
-    let status = 0;
     const single: string[] = [];
     const directories: string[] = [];
     for (const path of operands.length === 0 ? ['.'] : operands) {
       const at = normalizePath(path, cwd);
       const isFollowed = !isLong || has('L') || /[./]$/.test(path);
       const entry = (isFollowed ? files.stat(at) : undefined) ?? files.entry(at);
-      if (entry === undefined) {
-        const problem = errnoMessage('ENOENT');
+      const isRefused = files.isRefused(parentOf(at), executeBit);
+      if (entry === undefined || isRefused) {
+        const problem = errnoMessage(isRefused ? 'EACCES' : 'ENOENT');
         failWith(
           process,
           isGnu(process) ? `cannot access '${path}': ${problem}` : `${path}: ${problem}`,

@@ -13,6 +13,7 @@ import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { sharedSink } from '../streams.ts';
 import { isGnu } from './gnu.ts';
+import { claimRoot } from '../../host/privileges.ts';
 
 /** Lists the mounts. It cannot mount anything. */
 const mount = command(
@@ -22,7 +23,7 @@ const mount = command(
     noEffect: 'B,bind l,show-labels make-rshared make-shared o,options= r,read-only v,verbose w,rw',
   },
   function* (process, { operands, has, value }) {
-    if (operands.length > 0 && !isCapable(process.identity, 'SYS_ADMIN')) {
+    if (operands.length > 0 && !claimRoot(process, 'SYS_ADMIN')) {
       if (!isGnu(process)) return failWith(process, 'permission denied (are you root?)');
       const why =
         process.identity.uid === 0 ? 'permission denied' : 'must be superuser to use mount';

@@ -18,6 +18,7 @@ import { argvFor, findProgram } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { sharedSink } from '../streams.ts';
 import { commandLine, visibleProcesses } from './ps.ts';
+import { claimRoot } from '../../host/privileges.ts';
 
 const lsns = command(
   'lsns',
@@ -90,7 +91,7 @@ const nsenter = command(
     if (!has('t'))
       return failWith(process, `neither filename nor target pid supplied for ns/${first}`);
     const target = machine.processByPid(Number(value('t')), process);
-    if (target === undefined || identity.uid !== 0) {
+    if (target === undefined || !claimRoot(process)) {
       const why = target === undefined ? 'No such file or directory' : 'Permission denied';
       return failWith(process, `cannot open /proc/${value('t')}/ns/${first}: ${why}`);
     }

@@ -5,6 +5,7 @@ import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, notSimulatedError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { commandLine, isOwnedBy, parentPidOf, ps, shortName, visibleProcesses } from './ps.ts';
+import { maySignal } from '../../host/privileges.ts';
 
 /** The options by which pgrep and pkill select processes. */
 const criteria = 'c,count f,full i,ignore-case n,newest o,oldest P,parent= u,U,euid,uid= x,exact';
@@ -90,13 +91,19 @@ const pkill = command(
   function* (process, words) {
     const signal = signalOf(words);
     const found = matching(process, words);
+    let status = 1;
     for (const other of found) {
+      if (!maySignal(process, other)) {
+        failWith(process, `killing pid ${other.pid} failed: Operation not permitted`);
+        continue;
+      }
+      status = 0;
       if (words.has('e'))
         process.print(`${shortName(other)} killed (pid ${other.pidFor(process)})\n`);
       if (signal !== undefined) other.kill(signal, process);
     }
     if (words.has('c')) process.print(`${found.length}\n`);
-    return found.length > 0 ? 0 : 1;
+    return status;
   },
 );
 
@@ -111,7 +118,12 @@ const killall = command(
       const found = visibleProcesses(process).filter(isNamed(name));
       if (found.length === 0)
         status = words.has('q') ? 1 : failWith(process, `${name}: no process found`);
-      if (signal !== undefined) for (const other of found) other.kill(signal, process);
+      for (const other of found) {
+        if (!maySignal(process, other)) {
+          process.printError(`${name}(${other.pid}): Operation not permitted\n`);
+          status = 1;
+        } else if (signal !== undefined) other.kill(signal, process);
+      }
     }
     return status;
   },
@@ -125,6 +137,8 @@ const kill = command('kill', { simulated: 'signal,s=', normalize }, function* (p
   for (const word of words.operands) {
     const target = process.machine.processByPid(Number(word), process);
     if (target === undefined) status = failWith(process, `(${word}): No such process`);
+    else if (!maySignal(process, target))
+      status = failWith(process, `(${word}): Operation not permitted`);
     else if (signal !== undefined) target.kill(signal, process);
   }
   return status;

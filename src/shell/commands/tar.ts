@@ -179,7 +179,7 @@ function collectEntries(process: Process, walk: Walk, name: string, entries: Tar
   const real = process.files.follow(path);
   const isFollowed = walk.followsLinks && !walk.parents.includes(real);
   const entry = isFollowed ? process.files.stat(path) : process.files.entry(path);
-  if (entry === undefined) return;
+  if (entry === undefined || (entry.type !== 'link' && !process.files.open(path))) return;
   const time = Math.floor(process.files.writtenAt(path) / 1000);
   if (entry.type === 'file') {
     entries.push({ name, type: 'file', mode: entry.mode, text: entry.text, time });

@@ -9,7 +9,7 @@ import {
   sleep as pass,
   take,
 } from '../../host/index.ts';
-import { loginEnvironment } from '../../host/login.ts';
+import { defaultPath, loginEnvironment } from '../../host/login.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import {
   command,
@@ -28,6 +28,9 @@ import { lookupAccount, maySudo } from './accounts.ts';
 import { quoteForError } from './gnu.ts';
 import { isUnsimulatedSignal } from '../../host/program.ts';
 import { refuseNotSimulated } from '../../host/options.ts';
+import { claimRoot, isRestricted } from '../../host/privileges.ts';
+import { isAuditedView } from '../../host/checked-files.ts';
+import { hasStrictPermissions } from '../../host/strict-permissions.ts';
 
 function printEnvironment(process: Process): number {
   for (const [name, value] of Object.entries(process.env)) process.print(`${name}=${value}\n`);
@@ -77,6 +80,8 @@ export function* runCommand(
     /** Whether a signal also ends the caller. By default, the caller waits for the command to exit. */
     endsOnSignal?: boolean;
     user?: string;
+    /** Whether the command is a shell that starts as a login shell. */
+    isLogin?: boolean;
     env?: Readonly<Record<string, string>>;
   } = {},
 ): Coroutine<number | 'timeout'> {
@@ -93,7 +98,7 @@ export function* runCommand(
   const stdout = options.collector ?? sharedSink(process.stdout);
   const child = process.machine.spawn({
     program: found.program,
-    args: argvFor(found, args),
+    args: options.isLogin ? [`-${name}`, ...args.slice(1)] : argvFor(found, args),
     parent: process,
     ...(options.user === undefined ? {} : asUser(process, options.user, options.env)),
     stdin: options.stdin ?? process.stdin,
@@ -284,6 +289,22 @@ const sudoUsage = [
   .map((line) => `${line}\n`)
   .join('');
 
+const sudoCdHint = `sudo: "cd" is a shell built-in command, it cannot be run directly.
+sudo: the -s option may be used to run a privileged shell.
+sudo: the -D option may be used to run a command in a specific directory.
+`;
+
+/** Returns the variables that sudo sets even with -E. */
+const sudoVariables = ({ user, identity }: Process): Process['env'] => ({
+  PATH: defaultPath,
+  SUDO_USER: user,
+  SUDO_UID: String(identity.uid),
+  SUDO_GID: String(identity.gid),
+});
+
+/** Escapes a word for the shell of -i and -s, which expands only variables. */
+const escapeForShell = (word: string): string => word.replaceAll(/[^\w$-]/gu, '\\$&');
+
 /** Runs a command or a shell (-i, -s) as root. It never asks for a password. */
 const sudo = command(
   'sudo',
@@ -297,6 +318,11 @@ const sudo = command(
     const isShell = has('i') || has('s');
     const user = value('u') ?? 'root';
     const env: Record<string, string> = has('E') ? { ...process.env } : {};
+    const isStrict = hasStrictPermissions(process.files);
+    if (isStrict) Object.assign(env, sudoVariables(process));
+    // sudo is setuid: it looks for the command as root.
+    if (isRestricted(process) || isAuditedView(process.files))
+      process.files = process.machine.files;
     while (/^[A-Za-z_]\w*=/.test(args[0] ?? '')) {
       const [name = '', text = ''] = args.shift()?.split(/=(.*)/s) ?? [];
       env[name] = text;
@@ -314,8 +340,10 @@ const sudo = command(
     // On the laptop, root shares the learner's home.
     if (has('i') && process.machine.description.role !== 'workstation')
       process.cwd = lookupAccount(process.files, user)?.home ?? process.cwd;
-    const words = isShell ? ['bash', ...(args.length === 0 ? [] : ['-c', args.join(' ')])] : args;
-    const code = yield* runCommand(process, words, { user, env });
+    const line = (isStrict ? args.map(escapeForShell) : args).join(' ');
+    const words = isShell ? ['bash', ...(args.length === 0 ? [] : ['-c', line])] : args;
+    const code = yield* runCommand(process, words, { user, env, isLogin: isStrict && has('i') });
+    if (isStrict && words[0] === 'cd') process.printError(sudoCdHint);
     return code === 'timeout' ? 1 : code;
   },
 );
@@ -335,15 +363,19 @@ const su = command(
         `user ${user} does not exist or the user entry does not contain all the required fields`,
       );
     }
-    if (process.identity.uid !== 0) return failWith(process, 'Authentication failure');
-    if (has('l') || operands.includes('-')) {
+    if (!claimRoot(process)) return failWith(process, 'Authentication failure');
+    const isLogin = has('l') || operands.includes('-');
+    if (isLogin) {
       const { home = '/root' } = lookupAccount(process.files, user) ?? {};
       if (user === 'root' || process.files.stat(home)) process.cwd = home;
       else
         failWith(process, `warning: cannot change directory to ${home}: No such file or directory`);
     }
     return Number(
-      yield* runCommand(process, has('c') ? ['bash', '-c', value('c') ?? ''] : ['bash'], { user }),
+      yield* runCommand(process, has('c') ? ['bash', '-c', value('c') ?? ''] : ['bash'], {
+        user,
+        isLogin: isLogin && hasStrictPermissions(process.files),
+      }),
     );
   },
 );

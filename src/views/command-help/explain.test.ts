@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { observedPlayer } from '../diagnosis/testing.ts';
 import { explainLastCommand } from './explain.ts';
 import { lastCommandOf } from './last-command.ts';
+import { ordinaryUserSetup } from '../../lesson/exam/ordinary-user.ts';
 
 function consoleIn(name: string) {
   const { player, world } = observedPlayer(name);
@@ -405,6 +406,25 @@ it('adds sudo on a server', async () => {
   const { note } = await servers.run('systemctl restart containerd');
   expect(note?.corrected).toBe('sudo systemctl restart containerd');
   expect((await servers.run(note?.corrected ?? '')).hasSucceeded).toBe(true);
+}, 60_000);
+
+it('explains what an ordinary user may not do under strict permissions', async () => {
+  const node = consoleIn('three-nodes');
+  await node.run(ordinaryUserSetup(['control-plane']).join('; '));
+  await node.run('ssh control-plane');
+  for (const line of [
+    'ls /var/lib/etcd',
+    'yq . /etc/kubernetes/admin.conf',
+    'etcdutl snapshot status /var/lib/etcd/member/snap/db',
+    'ip link set eth0 down',
+    'journalctl -u kubelet',
+    'reboot',
+  ])
+    expect((await node.run(line)).note?.corrected).toBe(`sudo ${line}`);
+  expect((await node.run('cd /root')).problems).toBe('rootDirectory');
+  expect((await node.run('sudo cd /root')).note).toBeUndefined();
+  await node.run('cd /etc');
+  expect((await node.run('sudo echo x >> hosts')).problems).toBe('rootRedirect');
 }, 60_000);
 
 it("explains a background job's error, and the command after it", async () => {

@@ -70,6 +70,7 @@ export interface CommandProblems {
   noQuorum: Lists<'machines'>;
   plainHttpPort: object;
   needsRoot: object;
+  rootDirectory: object;
   localRedirect: Texts<'path'> & { readonly machine: string | undefined };
   rootRedirect: Texts<'path'>;
   kubeadmHasRun: Texts<'machine'>;

@@ -139,7 +139,13 @@ function shellOf(machine: Machine): Process | undefined {
   const shells = [...machine.processes.values()].filter(
     ({ args, tty }) => args[0] === '-bash' && tty !== undefined,
   );
-  return shells.find(({ tty }) => tty?.isAtPrompt === true) ?? shells[0];
+  const login = shells.find(({ tty }) => tty?.isAtPrompt === true) ?? shells[0];
+  // After `sudo -i` or `su`, an inner shell reads the line.
+  const inner = [...machine.processes.values()].findLast(
+    ({ hasJobControl, tty, container }) =>
+      hasJobControl && tty === login?.tty && container === undefined,
+  );
+  return inner ?? login;
 }
 
 function commandNames(shell: Process): string[] {

@@ -104,6 +104,8 @@ const problems: {
     "The address starts with `https://`, but this port answered in plain HTTP. Use the server's HTTPS port, or `http://` if it has none.",
   needsRoot: () =>
     'Your user is not allowed to do this. Put `sudo` before the command to run it as root.',
+  rootDirectory: () =>
+    'Your user may not enter this directory, and `sudo` cannot run `cd`. Use `sudo ls`, or become root with `sudo -i`.',
   localRedirect: ({ path, machine }) =>
     `Your own shell handles \`>\`, so it means \`${path}\` here, not ${machine ? `on \`${machine}\`` : 'in the container'}. Put the command and its \`>\` in quotes${machine ? '' : ', after `sh -c`'}.`,
   rootRedirect: ({ path }) =>

@@ -96,6 +96,8 @@ const problems: typeof english.problems = {
   plainHttpPort: () =>
     '地址以 `https://` 开头，但这个端口提供的是明文 HTTP。请改用服务器的 HTTPS 端口；如果没有，就用 `http://`。',
   needsRoot: () => '当前用户没有权限。在命令前加上 `sudo`，以 root 身份执行。',
+  rootDirectory: () =>
+    '当前用户无权进入这个目录，而 `sudo` 不能执行 `cd`。可以用 `sudo ls` 查看，或先用 `sudo -i` 切换为 root。',
   localRedirect: ({ path, machine }) =>
     `重定向 \`>\` 由当前的 shell 处理，所以 \`${path}\` 指的是本机的文件，而不是${machine ? ` \`${machine}\` 上` : '容器里'}的。请把命令连同 \`>\` 一起放进引号${machine ? '' : '，交给 `sh -c` 执行'}。`,
   rootRedirect: ({ path }) =>

@@ -6,6 +6,7 @@ import { etcdVersion } from '../server.ts';
 import { Store } from '../store.ts';
 import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { sizeText } from './tables.ts';
+import { isRestricted } from '../../../host/privileges.ts';
 
 export const save: EtcdctlCommand = function* (call) {
   const { process, endpoints } = call;
@@ -69,7 +70,7 @@ export const restore: EtcdctlCommand = function* (call, disk) {
   const at = normalizePath(directory, cwd);
   const text = files.read(normalizePath(path, cwd));
   if (text === undefined) throw new EtcdctlError(`open ${path}: no such file or directory`);
-  if ((files.list(at) ?? []).some((name) => name !== '.keep')) {
+  if (files.isRefused(at) || (files.list(at) ?? []).some((name) => name !== '.keep')) {
     throw new EtcdctlError(`data-dir "${directory}" not empty or could not be read`);
   }
   const places = {
@@ -86,6 +87,10 @@ export const restore: EtcdctlCommand = function* (call, disk) {
   const data = initialMemberData(initial.own.id, initial.members, image);
   const { store, clusterId } = data.database;
   if (bump > 0) store.compact((store.revision += bump));
+  if (isRestricted(call.process) && files.makeDirectory(`${at}/member`) !== undefined)
+    throw new EtcdctlError(
+      `mkdir ${directory}${files.stat(at) ? '/member' : ''}: permission denied`,
+    );
   disk.create(call.process, at, { ...data, isRestored: true });
   call.log('membership/store.go:141', 'Trimming membership information from the backend...');
   for (const { id, peerUrls } of initial.members) {

@@ -11,6 +11,7 @@ import { startSwarm } from '../../swarm/node-runner.ts';
 import { type Engine, engineOf, findEngine, swarmStatePath } from './engine.ts';
 import type { Flavor } from './errors.ts';
 import { daemonConfigPath, daemonSettings } from './settings.ts';
+import { claimRoot, isInGroup } from '../../../host/privileges.ts';
 
 const socketPath = '/run/docker.sock';
 const socketUrl = 'unix:///var/run/docker.sock';
@@ -94,11 +95,10 @@ function activate(machine: Machine): void {
 }
 
 /** Whether a process is root or in the group docker. The laptop's user always is. */
-function mayUseSocket({ identity, machine }: Process): boolean {
-  if (identity.uid === 0 || machine.description.role === 'workstation') return true;
-  const gid = /^docker:[^:]*:(\d+):/m.exec(machine.files.read('/etc/group') ?? '')?.[1];
-  return gid !== undefined && [identity.gid, ...identity.groups].includes(Number(gid));
-}
+const mayUseSocket = (process: Process): boolean =>
+  process.machine.description.role === 'workstation' ||
+  isInGroup(process, 'docker') ||
+  claimRoot(process);
 
 /** Returns the engine that a client's process talks to. Throws the client's error if it cannot. */
 export function* connectToEngine(process: Process, flavor: Flavor): Coroutine<Engine> {

@@ -27,6 +27,7 @@ import { criSocketOf } from './cri-socket.ts';
 import { nodeNameOf } from './node-name.ts';
 import { verifySystem } from './system-verification.ts';
 import { minorOf } from './version.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 /** An error or a warning from a check. */
 export interface PreflightFinding {
@@ -49,7 +50,7 @@ const minMemoryMb = 1700;
 const minCpus = 2;
 
 const isRoot: PreflightCheck = ({ process }) =>
-  process.identity.uid === 0 ? passed : found('IsPrivilegedUser', 'user is not running as root');
+  claimRoot(process) ? passed : found('IsPrivilegedUser', 'user is not running as root');
 
 const cpus: PreflightCheck = ({ process: { machine } }) => {
   const { cpus: count } = machine.description;

@@ -92,7 +92,13 @@ function gather(process: Process, path: string, name: string, entries: TarEntry[
   if (entry.type === 'link') {
     entries.push({ name, type: 'link', mode: 0o777, text: entry.target, time });
   } else if (entry.type === 'file') {
-    entries.push({ name, type: 'file', mode: entry.mode, text: entry.text, time });
+    entries.push({
+      name,
+      type: 'file',
+      mode: entry.mode,
+      text: process.files.read(path) ?? '',
+      time,
+    });
   } else {
     const names = process.files.list(path) ?? [];
     if (names.length === 0) {

@@ -113,7 +113,7 @@ function addFiles(
   if (second === '') throw cmdError(`file path for key name ${first} missing`);
   const path = second ?? first;
   const place = normalizePath(path, process.cwd);
-  const entry = process.files.stat(place);
+  const entry = process.files.open(place);
   if (entry === undefined) throw cmdError(`error reading ${path}: no such file or directory`);
   if (entry.type === 'file') {
     add(second === undefined ? path.slice(path.lastIndexOf('/') + 1) : first, entry.text);

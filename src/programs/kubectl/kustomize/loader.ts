@@ -70,7 +70,7 @@ export class Loader {
       return text;
     }
     const at = normalizePath(path, this.root);
-    const entry = this.files.stat(at);
+    const entry = this.files.open(at);
     if (entry === undefined) throw cmdError(missing(this.files, at, at));
     if (entry.type !== 'file') throw cmdError(`'${at}' must resolve to a file`);
     const folder = at.slice(0, at.lastIndexOf('/')) || '/';

@@ -93,7 +93,7 @@ function filesOf(
     throw urlError(process, name);
   }
   const path = normalizePath(name, process.cwd);
-  const entry = process.files.stat(path);
+  const entry = process.files.open(path);
   if (entry?.type === 'file') return [{ text: decodeText(entry.text), source: name }];
   if (entry?.type === 'directory') {
     const found = inDirectory(process, name, isRecursive);
@@ -146,7 +146,7 @@ function inDirectory(
     const entry = process.files.stat(`${path}/${child}`);
     if (entry?.type === 'directory') return isRecursive ? inDirectory(process, source, true) : [];
     if (entry?.type !== 'file' || !extensions.some((end) => child.endsWith(end))) return [];
-    return [{ text: decodeText(entry.text), source }];
+    return [{ text: decodeText(process.files.read(`${path}/${child}`) ?? ''), source }];
   });
 }
 

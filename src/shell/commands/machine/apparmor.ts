@@ -7,6 +7,7 @@ import {
   setProfile,
 } from '../../../host/kernel-facts/apparmor.ts';
 import { command, failWith, readOperand } from '../../command.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 const options = {
   simulated: 'r,replace R,remove',
@@ -15,7 +16,7 @@ const options = {
 
 const parser = command('apparmor_parser', options, function* (process, { operands, has }) {
   const { files } = process;
-  if (process.user !== 'root')
+  if (!claimRoot(process))
     return failWith(process, 'Sorry. You need root privileges to run this program.');
   for (const path of operands.length === 0 ? ['-'] : operands) {
     const file = yield* readOperand(process, path);

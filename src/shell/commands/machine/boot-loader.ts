@@ -3,6 +3,7 @@ import type { Process } from '../../../host/index.ts';
 import { bootEntryOf, bootFiles } from '../../../host/kernel-facts/index.ts';
 import { readEnvironmentFile } from '../../../host/unit-file.ts';
 import { command, failWith } from '../../command.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 function writeEntry({ files }: Process, words: readonly (string | undefined)[]): void {
   const table = bootFiles(bootEntryOf(files).release, words.filter(Boolean).join(' '));
@@ -11,7 +12,7 @@ function writeEntry({ files }: Process, words: readonly (string | undefined)[]):
 }
 
 export const updateGrub = command('update-grub', { simulated: '' }, function* (process) {
-  if (process.identity.uid !== 0) {
+  if (!claimRoot(process)) {
     process.printError('grub-mkconfig: You must run this as root\n');
     return 1;
   }
@@ -33,8 +34,7 @@ export const grubby = command(
   { simulated: 'args= info= remove-args= update-kernel=' },
   function* (process, { has, value }) {
     const { release, args: words } = bootEntryOf(process.files);
-    if (process.identity.uid !== 0)
-      return failWith(process, '/boot/loader/entries: Permission denied');
+    if (!claimRoot(process)) return failWith(process, '/boot/loader/entries: Permission denied');
     if (has('info')) {
       process.print(
         `index=0\nkernel="/boot/vmlinuz-${release}"\nargs="${words.slice(1).join(' ')}"\n`,

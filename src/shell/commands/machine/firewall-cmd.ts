@@ -14,6 +14,7 @@ import {
   zonesFolder,
   zoneText,
 } from './firewalld.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 /** The output text and the exit code. */
 type Result = readonly [text: string, code: number];
@@ -156,7 +157,7 @@ function run(process: Process): Result {
   const runtime = runningZones(process.machine);
   if (runtime === undefined)
     return [given('state') ? 'not running' : 'FirewallD is not running', 252];
-  if (process.identity.uid !== 0) {
+  if (!claimRoot(process)) {
     const advice = 'Make sure polkit agent is running or run the application as superuser.';
     return [`Authorization failed.\n    ${advice}`, 253];
   }

@@ -4,6 +4,7 @@ import type { Process } from '../../../host/index.ts';
 import { kernelRelease } from '../../../host/kernel-facts/index.ts';
 import { command, failWith, notSimulatedError } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 const valueIn = ({ files }: Process, path: string, name: string): string | undefined =>
   new RegExp(`^${name}="?([^"\\n]*)`, 'm').exec(files.read(path) ?? '')?.[1];
@@ -15,7 +16,7 @@ const hostnamectl = command(
   'hostnamectl',
   { simulated: 'pretty static transient', noEffect: 'no-ask-password no-pager' },
   function* (process, { operands: words, has }) {
-    const { files, identity } = process;
+    const { files } = process;
 
     const [verb = 'status', name] = words;
     const current = files.read('/etc/hostname')?.trim() ?? process.machine.name;
@@ -47,7 +48,7 @@ const hostnamectl = command(
       else process.printError('Too few arguments.\n');
       return verb === 'hostname' ? 0 : 1;
     }
-    if (identity.uid !== 0) {
+    if (!claimRoot(process)) {
       process.printError('Could not set static hostname: Interactive authentication required.\n');
       return 1;
     }

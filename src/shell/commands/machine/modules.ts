@@ -7,6 +7,7 @@ import {
   unloadModule,
 } from '../../../host/kernel-facts/index.ts';
 import { command, failWith } from '../../command.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 const folderOf = (name: string): string =>
   ({
@@ -20,12 +21,12 @@ const modprobe = command(
   'modprobe',
   { simulated: 'a,all first-time q,quiet r,remove v,verbose' },
   function* (process, { operands, has }) {
-    const { machine, identity } = process;
+    const { machine } = process;
     const [first] = operands;
     if (first === undefined) return failWith(process, 'ERROR: missing parameters. See -h.');
     for (const name of has('a') || has('r') ? operands : [first]) {
       if (has('r')) {
-        if (identity.uid !== 0)
+        if (!claimRoot(process))
           return failWith(process, `ERROR: could not remove '${name}': Operation not permitted`);
         const problem = unloadModule(machine.files, name);
         if (problem === undefined && has('v')) process.print(`rmmod ${name}\n`);
@@ -33,7 +34,7 @@ const modprobe = command(
         process.printError(`${problem}\n`);
         return 1;
       }
-      if (identity.uid !== 0 && !loadedModules(machine.files).includes(name)) {
+      if (!loadedModules(machine.files).includes(name) && !claimRoot(process)) {
         return failWith(process, `ERROR: could not insert '${name}': Operation not permitted`);
       }
       const isNew = !loadedModules(machine.files).includes(name);
@@ -61,7 +62,7 @@ const rmmod = command('rmmod', { simulated: '' }, function* (process, { operands
     if (!loadedModules(process.machine.files).includes(name)) {
       return failWith(process, `ERROR: Module ${name} is not currently loaded`);
     }
-    if (process.identity.uid !== 0)
+    if (!claimRoot(process))
       return failWith(process, `ERROR: could not remove module ${name}: Operation not permitted`);
     const problem = unloadModule(process.machine.files, name);
     if (problem !== undefined) {

@@ -7,6 +7,7 @@
 import type { Files, Program } from '../../../host/index.ts';
 import { configuredSelinux, enforcePath } from '../../../host/kernel-facts/index.ts';
 import { command, failWith } from '../../command.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 function modeOf(files: Files): string {
   const text = files.read(enforcePath)?.trim();
@@ -27,7 +28,7 @@ const setenforce = command(
       process.printError('usage:  setenforce [ Enforcing | Permissive | 1 | 0 ]\n');
       return 1;
     }
-    if (process.identity.uid !== 0) {
+    if (!claimRoot(process)) {
       return failWith(process, ' security_setenforce() failed:  Permission denied', 2);
     }
     process.files.write(enforcePath, /^[1e]/i.test(mode) ? '1' : '0');

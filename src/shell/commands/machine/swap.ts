@@ -12,6 +12,7 @@ import { hexIdFrom, uuidFrom } from '../../../host/machine-id.ts';
 import { memoryOf } from '../../../host/runtime/index.ts';
 import { command, failWith } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 const notRoot = 'Not superuser.';
 
@@ -19,9 +20,9 @@ const swapoff = command(
   'swapoff',
   { simulated: 'a,all v,verbose' },
   function* (process, { operands, has }) {
-    const { machine, identity } = process;
+    const { machine } = process;
     if (!has('a') && operands.length === 0) return failWith(process, 'bad usage', 1);
-    if (identity.uid !== 0) return failWith(process, notRoot, 1);
+    if (!claimRoot(process)) return failWith(process, notRoot, 1);
     const swaps = swapsOf(machine.files);
     const unknown = operands.filter((path) => !swaps.some((swap) => swap.path === path));
     for (const path of unknown) {
@@ -49,7 +50,7 @@ const swapon = command(
     }
     if (has('show') || (!has('a') && operands.length === 0))
       return show(process, !has('noheadings'));
-    if (process.identity.uid !== 0) return failWith(process, notRoot, 1);
+    if (!claimRoot(process)) return failWith(process, notRoot, 1);
     const known = swapsInFstab(files);
     for (const path of has('a') ? known : operands) {
       if (files.stat(path) === undefined) {

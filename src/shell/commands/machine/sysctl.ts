@@ -10,6 +10,7 @@ import { readParameter, writeParameter } from '../../../host/net/parameters.ts';
 import { gnuOrBusybox } from '../gnu.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { command, type ParsedArgs } from '../../command.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 /** Prints a parameter (`name`) or sets it (`name=value`). */
 function apply(process: Process, word: string, words: ParsedArgs): number {
@@ -33,7 +34,7 @@ function apply(process: Process, word: string, words: ParsedArgs): number {
       process.printError(`sysctl: ${words}: Read-only file system\n`);
       return 1;
     }
-    if (process.identity.uid !== 0) {
+    if (!claimRoot(process)) {
       process.printError(`sysctl: permission denied on key "${name}"\n`);
       return 1;
     }

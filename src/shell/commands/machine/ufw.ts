@@ -9,6 +9,7 @@ import type { Files, Machine, Program } from '../../../host/index.ts';
 import { type Firewall, isInCidr, stackOf } from '../../../host/net/index.ts';
 import { coversPort, firewalldServices } from './firewalld.ts';
 import { command } from '../../command.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 const settingsPath = '/etc/ufw/ufw.conf';
 const rulesPath = '/etc/ufw/user.rules';
@@ -136,7 +137,7 @@ export const ufw: Program = {
       .slice(1)
       .filter((word) => word !== '--force')
       .join(' ');
-    if (process.identity.uid !== 0) {
+    if (!claimRoot(process)) {
       process.printError('ERROR: You need to be root to run this script\n');
       return 1;
     }

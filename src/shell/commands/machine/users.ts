@@ -7,6 +7,7 @@
 import type { Files, Process, Program } from '../../../host/index.ts';
 import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { lookupAccount, accountName, readAccountRows } from '../accounts.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 type Row = string[];
 
@@ -167,7 +168,7 @@ function apply(process: Process, tool: string, edit: Edit, words: ParsedArgs): n
     process.printError(`Usage: ${tool} [options] ${isOfUser ? 'LOGIN' : 'GROUP'}\n`);
     return 2;
   }
-  if (process.identity.uid !== 0) {
+  if (!claimRoot(process)) {
     failWith(process, 'Permission denied.');
     return failWith(
       process,

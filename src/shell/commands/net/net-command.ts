@@ -3,6 +3,7 @@ import { isCapable, type Process, type Program } from '../../../host/index.ts';
 import { Namespace } from '../../../host/net/namespace.ts';
 import { stackOf } from '../../../host/net/stack.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { claimRoot } from '../../../host/privileges.ts';
 
 /** An error whose message is printed without the command's name. */
 export class NetCommandError extends Error {
@@ -20,7 +21,7 @@ export function netNamespaceOf(process: Process): Namespace {
 }
 
 /** Whether a process may change its network namespace. */
-export const isNetAdmin = ({ identity }: Process): boolean => isCapable(identity, 'NET_ADMIN');
+export const isNetAdmin = (process: Process): boolean => claimRoot(process, 'NET_ADMIN');
 
 /** Returns the pid of a socket's owner, if the viewer may look into that process. */
 export function visiblePidOf(owner: Process, viewer: Process): number | undefined {

@@ -90,6 +90,7 @@ class Session {
     if (!isKnown || account === undefined || program === undefined)
       return this.send({ type: 'denied' });
     const { home, identity } = account;
+    const isAudited = identity.uid === 0 && server.machine.rootUseListener !== undefined;
     const { ip, port } = this.connection.remote;
     server.print(`Accepted publickey for ${user} from ${ip} port ${port} ssh2\n`);
     if (columns !== undefined) this.tty = { columns, screen, foreground: [], isAtPrompt: false };
@@ -99,7 +100,7 @@ class Session {
       setUpMs: loginMs,
       cwd: home,
       user,
-      identity,
+      identity: isAudited ? { ...identity, checks: 'audited' } : identity,
       parent: server,
       env: loginEnvironment(user, home),
       stdin: this.stdin,

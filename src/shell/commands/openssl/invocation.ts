@@ -82,7 +82,10 @@ export class Invocation {
     const at = normalizePath(path, cwd);
     const text = files.read(at);
     if (text !== undefined && !files.isUnreadable(at)) return text;
-    const why = text === undefined ? 'No such file or directory' : 'Permission denied';
+    const why =
+      text === undefined && !files.isRefused(at)
+        ? 'No such file or directory'
+        : 'Permission denied';
     throw new OpensslError(`Could not open file or uri for loading ${what} from ${path}: ${why}`);
   }
 

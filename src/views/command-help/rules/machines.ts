@@ -121,23 +121,29 @@ export function checkRedirect(invocation: Invocation): CommandFinding | undefine
 }
 
 const needsRoot =
-  /are you root|13: Permission denied|authentication required|not running as root|must be (run as )?(root|superuser)|superuser|\.sock: connect: permission denied/i;
+  /are you root|authentication required|not running as root|must be (run as )?(root|superuser)|superuser|: permission denied|: Operation not permitted|insufficient privileges/i;
 
 export function checkRoot(invocation: Invocation): CommandFinding | undefined {
   const { shell, prefixes, program, programWord, line } = invocation;
-  if (shell.isRoot || shell.isContainer || /^(kubectl|helm|ssh|scp|cd|minikube)$/.test(program))
+  if (shell.isRoot || shell.isContainer || /^(kubectl|helm|ssh|scp|minikube)$/.test(program))
     return undefined;
-  const [path] = errorOf(invocation, /^-?bash: (?:line \d+: )?(\/\S+): Permission denied/m) ?? [];
+  if (program === 'cd')
+    return errorOf(invocation, /cd: .*: Permission denied/) && { problem: { is: 'rootDirectory' } };
+  const [path] = errorOf(invocation, /^-?bash: (?:line \d+: )?(\S+): Permission denied/m) ?? [];
   if (path !== undefined && line.replaceAll(' ', '').includes(`>${path}`))
     return { problem: { is: 'rootRedirect', path } };
   if (prefixes.some(({ text }) => text === 'sudo')) return undefined;
   const [speaker] =
     errorOf(invocation, /^([\w-]+): .*(?:permission denied|Operation not permitted)/im) ?? [];
   const isAdministration =
-    /^(apt(-\w+)?|dpkg|dnf|yum|systemctl|kubeadm|crictl|ctr|docker|swapo\w+|iptables.*|u?mount|hostnamectl)$/.test(
+    /^(apt(-\w+)?|dpkg|dnf|yum|systemctl|kubeadm|crictl|ctr|docker|swapo\w+|iptables.*|u?mount|hostnamectl|etcd[cu]tl|yq|ip|kill(all)?|reboot|poweroff|halt|shutdown)$/.test(
       program,
     );
-  if (isAdministration ? !errorOf(invocation, needsRoot) : speaker !== program) return undefined;
+  const isRefused = isAdministration ? errorOf(invocation, needsRoot) : speaker === program;
+  // journalctl succeeds, and shows nothing.
+  const isJournalHidden =
+    program === 'journalctl' && invocation.last.output.includes('not seeing messages');
+  if (!isRefused && !isJournalHidden) return undefined;
   return { problem: { is: 'needsRoot' }, corrected: insertBefore(line, programWord, 'sudo ') };
 }
 

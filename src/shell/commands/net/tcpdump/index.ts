@@ -5,7 +5,7 @@
  * sequence numbers, windows or ARP. It leaves out SSH and the cluster's own traffic (API, probes,
  * etcd), and cannot write capture files.
  */
-import { Inbox, isCapable, type Process, take } from '../../../../host/index.ts';
+import { Inbox, type Process, take } from '../../../../host/index.ts';
 import type { Namespace } from '../../../../host/net/namespace.ts';
 import { vxlanPort } from '../../../../host/net/path.ts';
 import { resolve } from '../../../../host/net/resolver.ts';
@@ -17,6 +17,7 @@ import type { Coroutine } from '../../../../kernel/index.ts';
 import { command, failWith, type ParsedArgs } from '../../../command.ts';
 import { type Filter, compileFilter, type Header, hostNamesIn, tokenizeFilter } from './filter.ts';
 import { formatHeader, formatPacket, packetText } from './line.ts';
+import { claimRoot } from '../../../../host/privileges.ts';
 
 const options = {
   simulated: 'A c= D,list-interfaces i,interface= s,snapshot-length= t T=vxlan',
@@ -36,7 +37,7 @@ export const tcpdump = command('tcpdump', options, function* (process, words) {
   if (words.values('t').length === 3 || words.values('t').length > 4)
     noteOption(process, `-${'t'.repeat(words.values('t').length)}`);
   const device = words.value('i') ?? 'eth0';
-  if (!isCapable(process.identity, 'NET_RAW')) {
+  if (!claimRoot(process, 'NET_RAW')) {
     const refusal = "You don't have permission to perform this capture on that device";
     return failWith(process, `${device}: ${refusal}\n(socket: Operation not permitted)`);
   }

@@ -17,6 +17,7 @@ import {
 } from './resolver.ts';
 import { readCatalogue, aptUpdate } from './update.ts';
 import { refuseUnsimulated } from '../apt-options.ts';
+import { claimRoot } from '../../../../host/privileges.ts';
 
 /** Whether a tool is preinstalled on the system. */
 const isPreinstalled = (process: Process, offer: PackageOffer): boolean =>
@@ -118,7 +119,7 @@ export function* aptOnMachine(process: Process, words: ParsedArgs): Coroutine<nu
     return fail(`E: Invalid operation ${verb}\n`);
   }
   if (verb === 'update') return yield* aptUpdate(process, name === 'apt');
-  if (query === undefined && process.identity.uid !== 0) {
+  if (query === undefined && !claimRoot(process)) {
     return fail(
       `E: Could not open lock file ${lock} - open (13: Permission denied)\n` +
         `E: Unable to acquire the dpkg frontend lock (${lock}), are you root?\n`,

@@ -20,6 +20,7 @@ import {
   availableUpgrades,
 } from './resolver.ts';
 import { rpm } from './rpm.ts';
+import { claimRoot } from '../../../../host/privileges.ts';
 
 /**
  * Returns the packages that match a spec (`kubelet`, `kube*`, `kubelet-1.33.1-*`), oldest first.
@@ -138,11 +139,12 @@ function addRepo(process: Process, url: string | undefined): void {
  * Returns the canonical verb. Throws a DnfError if it is unknown, or needs root and the user is
  * not.
  */
-function verbOf({ identity, program }: Process, word: string): string {
+function verbOf(process: Process, word: string): string {
+  const { program } = process;
   const verb = word.replace(/^update$/, 'upgrade').replace(/^(erase|autoremove)$/, 'remove');
   if (/^(list|repolist|makecache|clean)$/.test(verb)) return verb;
   if (/^((re)?install|(up|down)grade|remove|config-manager)$/.test(verb)) {
-    if (identity.uid === 0) return verb;
+    if (claimRoot(process)) return verb;
     throw new DnfError(
       'Error: This command has to be run with superuser privileges (under the root user on most systems).',
     );

@@ -7,6 +7,7 @@ import { type InstalledPackage, installedPackages, statusText } from './database
 import { archiveOf, readOffer } from './lists.ts';
 import { planInstall } from './resolver.ts';
 import { command } from '../../../command.ts';
+import { claimRoot } from '../../../../host/privileges.ts';
 
 function table(rows: readonly InstalledPackage[]): string {
   const wide = Math.max(14, ...rows.map(({ name }) => name.length));
@@ -24,8 +25,7 @@ function table(rows: readonly InstalledPackage[]): string {
 
 /** Installs a .deb file without fetching dependencies. Returns an error message on failure. */
 function* install(process: Process, path: string): Coroutine<string | undefined> {
-  if (process.identity.uid !== 0)
-    return 'dpkg: error: requested operation requires superuser privilege';
+  if (!claimRoot(process)) return 'dpkg: error: requested operation requires superuser privilege';
   const text = process.files.read(normalizePath(path, process.cwd));
   if (text === undefined)
     return `dpkg: error: cannot access archive '${path}': No such file or directory`;

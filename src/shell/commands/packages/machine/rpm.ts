@@ -10,6 +10,7 @@ import { installedPackages } from './database.ts';
 import { plainName } from './dnf-text.ts';
 import { keyLine, parseSigningKeys, type SigningKey } from './keys.ts';
 import { archiveOf, type PackageOffer } from './lists.ts';
+import { claimRoot } from '../../../../host/privileges.ts';
 
 const keyring = '/var/lib/rpm/pubkeys';
 
@@ -28,7 +29,7 @@ export const keyAt = ({ machine, files, cwd }: Process, url: string): SigningKey
 function importAll(process: Process, urls: readonly string[]): number {
   for (const url of urls) {
     const key = keyAt(process, url);
-    if (key === undefined || process.identity.uid !== 0) {
+    if (key === undefined || !claimRoot(process)) {
       process.printError(
         `error: ${url}: ${key ? 'key 1 import failed' : 'import read failed(2)'}.\n`,
       );

@@ -10,6 +10,7 @@ import { formatFingerprint, isArmoured, parseSigningKeys, withoutArmour } from '
 import { legacyKeys } from './sources.ts';
 import { aptUpdate } from './update.ts';
 import { aptOptions, unknownAptOption } from '../apt-options.ts';
+import { claimRoot } from '../../../../host/privileges.ts';
 
 const aptMark = command(
   'apt-mark',
@@ -33,7 +34,7 @@ const aptMark = command(
       process.printError(`E: Unable to locate package ${unknown}\nE: No packages found\n`);
       return 100;
     }
-    if (process.identity.uid !== 0) {
+    if (!claimRoot(process)) {
       process.printError(
         'E: Could not create temporary file for /var/lib/apt/extended_states - mkstemp (13: Permission denied)\n',
       );
@@ -65,7 +66,7 @@ const aptKey = command('apt-key', { simulated: '' }, function* (process, { opera
     'Warning: apt-key is deprecated. Manage keyring files in trusted.gpg.d instead (see apt-key(8)).\n',
   );
   if (verb === 'add') {
-    if (process.identity.uid !== 0) {
+    if (!claimRoot(process)) {
       process.printError('E: This command can only be used by root.\n');
       return 1;
     }
@@ -98,7 +99,7 @@ const addAptRepository = command(
   { simulated: 'n,no-update y,yes', noEffect: 'u,update' },
   function* (process, { operands, has }) {
     const line = operands.join(' ').trim();
-    if (process.identity.uid !== 0) {
+    if (!claimRoot(process)) {
       process.printError('Error: must run as root\n');
       return 1;
     }

@@ -7,6 +7,7 @@ import { isArmoured } from './keys.ts';
 import { readPackageList, toolOffers } from './lists.ts';
 import { type PackageCatalogue, availableUpgrades } from './resolver.ts';
 import { keyringOf, legacyKeys, type AptSource, readAptSources } from './sources.ts';
+import { claimRoot } from '../../../../host/privileges.ts';
 
 const lists = '/var/lib/apt/lists';
 
@@ -120,7 +121,7 @@ function checkSource(
 /** Fetches all lists. Returns 100 if a source cannot be used at all. */
 export function* aptUpdate(process: Process, isApt: boolean): Coroutine<number> {
   const { machine, files } = process;
-  if (process.identity.uid !== 0) {
+  if (!claimRoot(process)) {
     process.print('Reading package lists... Done\n');
     process.printError(
       `E: Could not open lock file ${lists}/lock - open (13: Permission denied)\n` +
