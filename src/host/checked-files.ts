@@ -7,7 +7,7 @@
  */
 import { type FileError, type Files, normalizePath, parentOf } from './files.ts';
 import { executeBit, type Identity, isAllowed, readBit } from './identity.ts';
-import { refuseRead } from './read-refusals.ts';
+import { refuseFile } from './file-refusals.ts';
 import { privateDirectories } from './strict-permissions.ts';
 
 /** The parts of a process that its view uses. */
@@ -70,18 +70,26 @@ export function strictFiles(all: Files, viewer: Viewer): Files {
       [path, parent].every((at) => ownerAt(all, at) !== user.uid);
     return pathError(path) ?? files.removalError(path) ?? (isProtected ? 'EPERM' : undefined);
   };
+  const refuse = (access: 'read' | 'write', path: string): void => {
+    const typed = viewer.args.find((word) => normalizePath(word, viewer.cwd) === path);
+    if (viewer.isExecuting) refuseFile(viewer.program.name, access, typed ?? path);
+  };
   return override(files, {
     isRefused,
     isUnreadable: (path) => isRefused(path),
     open(path) {
       if (!isRefused(path)) return files.stat(path);
-      const typed = viewer.args.find((word) => normalizePath(word, viewer.cwd) === path);
-      if (viewer.isExecuting) refuseRead(viewer.program.name, typed ?? path);
+      refuse('read', path);
       return undefined;
     },
     list: (path) => (isRefused(path) ? files.list(path) && [] : files.list(path)),
     mayWrite: (path) => pathError(path) === undefined && files.mayWrite(path),
-    write: (path, text, mode) => pathError(path) ?? files.write(path, text, mode),
+    write(path, text, mode) {
+      const error = pathError(path) ?? files.write(path, text, mode);
+      // Devices such as /dev/stdout are no files here.
+      if (error === 'EACCES' && !path.startsWith('/dev/')) refuse('write', path);
+      return error;
+    },
     append: (path, text) => pathError(path) ?? files.append(path, text),
     makeDirectory: (path) => pathError(path) ?? files.makeDirectory(path),
     removalError,

@@ -24,7 +24,7 @@ import {
 import type { NetNamespace } from './socket.ts';
 import type { Tty } from './terminal.ts';
 import { auditedFiles, isAuditedView, strictFiles } from './checked-files.ts';
-import { ReadRefusedError } from './read-refusals.ts';
+import { FileRefusedError } from './file-refusals.ts';
 
 /** A destination for a process's output: a pipe, a terminal or a log. */
 export interface OutputSink {
@@ -382,7 +382,7 @@ function closedInbox(): Inbox<string> {
   return inbox;
 }
 
-/** Ends only this process if its program panics, exceeds a limit or may not read a file. */
+/** Ends only this process if its program panics, exceeds a limit or is refused a file. */
 function* catchPanic<Result>(
   process: Process,
   main: Coroutine<Result>,
@@ -390,7 +390,7 @@ function* catchPanic<Result>(
   try {
     return yield* main;
   } catch (problem) {
-    if (problem instanceof ReadRefusedError) {
+    if (problem instanceof FileRefusedError) {
       process.printError(`${problem.message}\n`);
       return problem.code;
     }

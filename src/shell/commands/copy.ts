@@ -8,7 +8,14 @@ import { type Process, type Program, normalizePath, parentOf } from '../../host/
 import { command, usageError, type ParsedArgs } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
-import { baseName, cannotMessage, forEachPath, joinPath, noteUnasked } from './file-helpers.ts';
+import {
+  baseName,
+  cannotMessage,
+  clearForRename,
+  forEachPath,
+  joinPath,
+  noteUnasked,
+} from './file-helpers.ts';
 import { gnuOrBusybox } from './gnu.ts';
 
 /**
@@ -153,6 +160,7 @@ function rename(process: Process, { source, target }: CopyPaths): string | undef
   const error = files.removalError(source);
   if (error !== undefined) return error;
   if (files.entry(target)?.type === 'link') files.remove(target);
+  clearForRename(process, target);
   return (
     copyTree(process, source, target, { keepsLinks: true, preserves: true }) ?? files.remove(source)
   );

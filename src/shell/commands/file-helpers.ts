@@ -31,6 +31,13 @@ export const cannotMessage = (process: Process, what: string, error: string): st
 export const isWalkRefused = (process: Process, at: string, depth: number): boolean =>
   (depth === 0 || isRestricted(process)) && process.files.isRefused(at);
 
+/** Removes another user's file before a rename replaces it. That needs only the directory's permission. */
+export function clearForRename(process: Process, at: string): void {
+  const { files } = process;
+  if (isRestricted(process) && files.entry(at)?.type === 'file' && !files.mayWrite(at))
+    files.remove(at);
+}
+
 /** Returns the last component of a path. */
 export const baseName = (path: string): string =>
   path.split('/').findLast((name) => name !== '') ?? path.slice(0, 1);

@@ -12,7 +12,7 @@ import { hexIdFrom, uuidFrom } from '../../../host/machine-id.ts';
 import { memoryOf } from '../../../host/runtime/index.ts';
 import { command, failWith } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
-import { claimRoot } from '../../../host/privileges.ts';
+import { claimRoot, isRestricted } from '../../../host/privileges.ts';
 
 const notRoot = 'Not superuser.';
 
@@ -22,7 +22,7 @@ const swapoff = command(
   function* (process, { operands, has }) {
     const { machine } = process;
     if (!has('a') && operands.length === 0) return failWith(process, 'bad usage', 1);
-    if (!claimRoot(process)) return failWith(process, notRoot, 1);
+    if (!claimRoot(process)) return failWith(process, notRoot, isRestricted(process) ? 16 : 1);
     const swaps = swapsOf(machine.files);
     const unknown = operands.filter((path) => !swaps.some((swap) => swap.path === path));
     for (const path of unknown) {

@@ -11,6 +11,7 @@ import { isGnu, gnuOrBusybox } from '../gnu.ts';
 import { SedInterpreter } from './interpreter.ts';
 import { LineReader } from './lines.ts';
 import { type Command, SedScriptError, parseScript } from './script.ts';
+import { clearForRename } from '../file-helpers.ts';
 
 const usage =
   'Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n\n' +
@@ -105,6 +106,7 @@ function replaceInPlace(process: Process, path: string, text: string, suffix: st
       refusal,
     );
   if (suffix !== '') files.write(`${at}${suffix}`, files.read(at) ?? '');
+  clearForRename(process, at);
   const error = files.isMountPoint(at) ? 'EBUSY' : files.write(at, text);
   return error === undefined
     ? 0

@@ -121,7 +121,7 @@ export function checkRedirect(invocation: Invocation): CommandFinding | undefine
 }
 
 const needsRoot =
-  /are you root|authentication required|not running as root|must be (run as )?(root|superuser)|superuser|: permission denied|: Operation not permitted|insufficient privileges/i;
+  /are you root|authentication required|not running as root|must be (run as )?(root|superuser)|superuser|: permission denied|: Operation not permitted|Failure writing output/i;
 
 export function checkRoot(invocation: Invocation): CommandFinding | undefined {
   const { shell, prefixes, program, programWord, line } = invocation;
@@ -136,7 +136,7 @@ export function checkRoot(invocation: Invocation): CommandFinding | undefined {
   const [speaker] =
     errorOf(invocation, /^([\w-]+): .*(?:permission denied|Operation not permitted)/im) ?? [];
   const isAdministration =
-    /^(apt(-\w+)?|dpkg|dnf|yum|systemctl|kubeadm|crictl|ctr|docker|swapo\w+|iptables.*|u?mount|hostnamectl|etcd[cu]tl|yq|ip|kill(all)?|reboot|poweroff|halt|shutdown)$/.test(
+    /^(apt(-\w+)?|dpkg|dnf|yum|systemctl|kubeadm|crictl|ctr|docker|swapo\w+|iptables.*|u?mount|hostnamectl|etcd[cu]tl|curl|yq|ip|kill(all)?|reboot|poweroff|halt|shutdown)$/.test(
       program,
     );
   const isRefused = isAdministration ? errorOf(invocation, needsRoot) : speaker === program;

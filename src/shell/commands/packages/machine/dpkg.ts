@@ -7,7 +7,7 @@ import { type InstalledPackage, installedPackages, statusText } from './database
 import { archiveOf, readOffer } from './lists.ts';
 import { planInstall } from './resolver.ts';
 import { command } from '../../../command.ts';
-import { claimRoot } from '../../../../host/privileges.ts';
+import { claimRoot, isRestricted } from '../../../../host/privileges.ts';
 
 function table(rows: readonly InstalledPackage[]): string {
   const wide = Math.max(14, ...rows.map(({ name }) => name.length));
@@ -70,7 +70,7 @@ export const dpkg = command(
     if (has('i')) {
       for (const path of names) {
         const problem = yield* install(process, path);
-        if (problem !== undefined) return fail(problem);
+        if (problem !== undefined) return fail(problem, isRestricted(process) ? 2 : 1);
       }
       return 0;
     }
