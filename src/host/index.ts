@@ -10,7 +10,7 @@ export {
   normalizePath,
   parentOf,
 } from './files.ts';
-export { type EditResult, openFiles } from './editing.ts';
+export { editorOf, openEditors } from './editing.ts';
 export { executable, programIn, programKey } from './executable.ts';
 export { Inbox, type Source } from './inbox.ts';
 export { defaultPath, loginEnvironment } from './login.ts';

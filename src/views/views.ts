@@ -1,5 +1,6 @@
 /** The views that the page draws, as plain data. Times are simulated ms since the world's epoch. */
 import type { ExpansionEvent, PagerEvent, PagerOptions } from '../host/screen-report.ts';
+import type { EditorState } from '../host/editing.ts';
 import type { LessonView } from '../lesson/lesson.ts';
 import type { Activity } from './activity.ts';
 import type { BindingTarget, InCluster, MemberState } from './cluster-views.ts';
@@ -229,10 +230,11 @@ export interface NotSimulatedView {
 }
 
 /** A file that a program has opened in the editor and is waiting for. */
-export interface OpenFile {
+export interface OpenFile extends EditorState {
   readonly machine: string;
   readonly path: string;
-  readonly text: string;
+  /** The terminal that the editor runs in. Absent until its output has arrived there. */
+  readonly terminal?: string;
 }
 
 export type { PagerOptions };

@@ -1,6 +1,6 @@
 /** `kubectl edit` with scripted editors. The messages come from a real kubectl. */
 import { describe, expect, it } from 'vitest';
-import { Inbox, type Program, executable, openFiles } from '../../src/host/index.ts';
+import { Inbox, type Program, editorOf, executable, openEditors } from '../../src/host/index.ts';
 import { editors } from '../../src/shell/commands/editor.ts';
 import { KubectlRig } from './rig.ts';
 
@@ -252,10 +252,10 @@ describe('vi in the terminal', () => {
   it("waits for the page's editor to return the text, and saves it", () => {
     const { rig, machine, process } = opened();
     expect(process.isRunning).toBe(true);
-    openFiles(machine).get('/tmp/x')?.push({ text: 'a: 2\n' });
+    editorOf(machine, '/tmp/x')?.requests.push({ text: 'a: 2\n' });
     rig.run(10);
     expect([process.exitCode, machine.files.read('/tmp/x')]).toEqual([0, 'a: 2\n']);
-    expect(openFiles(machine).size).toBe(0);
+    expect(openEditors(machine).size).toBe(0);
   });
 
   it('supports basic ex commands', () => {

@@ -1,8 +1,33 @@
 /** The editor's unsaved texts in the database, by the key that the editor gives each file. */
 import { fnv1a } from '../../kernel/fnv.ts';
+import { storageKey } from '../state/page-mode.ts';
+import { parseStrings, StoredValue } from '../storage/stored-value.ts';
 import { database } from './store.ts';
 
-export const loadDrafts = (): Promise<Map<string, string>> => database.read('drafts');
+/** Pairs of key and text. A closing page may not finish a transaction, but local storage is written at once. */
+const rescued = new StoredValue<readonly (readonly string[])[]>({
+  key: () => storageKey('kubarium.rescued-drafts'),
+  empty: [],
+  parse: (json) => (Array.isArray(json) ? json.map((pair) => parseStrings(pair) ?? []) : undefined),
+});
+
+/** Stores a draft while the page closes. It moves to the database when the drafts are next used. */
+export function rescueDraft(key: string, text: string): void {
+  rescued.update((all) => [...all.filter(([other]) => other !== key), [key, text]]);
+}
+
+async function moveRescued(): Promise<void> {
+  for (const [key, text] of rescued.read()) {
+    if (key !== undefined && text !== undefined)
+      await database.change('drafts', async (store) => void (await store.put(text, key)));
+    rescued.update((all) => all.filter(([other]) => other !== key));
+  }
+}
+
+export async function loadDrafts(): Promise<Map<string, string>> {
+  await moveRescued().catch(console.warn);
+  return database.read('drafts');
+}
 
 export const watchDrafts = (listener: () => void): (() => void) =>
   database.watch('drafts', listener);
@@ -41,8 +66,10 @@ export const addDrafts = (drafts: ReadonlyMap<string, string>): Promise<void> =>
     }
   });
 
-export const removeDrafts = (isRemoved: (key: string) => boolean): Promise<void> =>
-  database.change('drafts', async (store) => {
+export async function removeDrafts(isRemoved: (key: string) => boolean): Promise<void> {
+  await moveRescued();
+  await database.change('drafts', async (store) => {
     const keys = (await store.getAllKeys()) as string[];
     await Promise.all(keys.filter(isRemoved).map((key) => store.delete(key)));
   });
+}

@@ -100,10 +100,12 @@ class ActionRecorder {
         if (running !== undefined) running.isInterrupted = true;
         return;
       }
-      case 'edited':
-        if (input.text !== undefined)
-          [...this.running.values()].at(-1)?.edits.push({ ...input, text: input.text });
+      case 'edited': {
+        const { machine, text = input.stdin, target: path = input.path } = input;
+        if (text !== undefined)
+          [...this.running.values()].at(-1)?.edits.push({ machine, path, text });
         return;
+      }
       case 'file':
         return add('file', input.path, [savedFile(input)]);
       case 'files':
@@ -212,6 +214,8 @@ function repeatCommand(running: Running, key: string | number): Draft['repeat'] 
   if (edits.length > 0) {
     if (/^kubectl\b.*\bedit\b/.test(first))
       return hasWritten ? patches.map((patch) => withPodsFound(patch, running)) : 'failed';
+    // Where `:w NAME` and `:w !COMMAND` have written is not known.
+    if (edits.some(({ path }) => !path.startsWith('/'))) return 'unsupported';
     return /^(ssh (-t )?\S+ )?(sudo )?(vim?|nano|edit|code)\b/.test(first)
       ? edits.map(savedFile)
       : 'unsupported';

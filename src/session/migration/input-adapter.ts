@@ -3,7 +3,7 @@
  * Server-generated values are replaced by the current ones; the user's changes stay.
  */
 import type { ApiObject } from '../../api/object.ts';
-import { openFiles } from '../../host/index.ts';
+import { editorOf, openEditors } from '../../host/index.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import { PastedValues } from './pasted-values.ts';
@@ -55,8 +55,7 @@ export class InputAdapter {
   private edited(input: Input & { readonly type: 'edited' }): Input {
     const machine = this.engine.machines.get(input.machine);
     if (machine === undefined) return input;
-    const open = openFiles(machine);
-    const path = open.has(input.path) ? input.path : [...open.keys()][0];
+    const path = (editorOf(machine, input.path) ?? [...openEditors(machine)][0])?.path;
     const uid = /^ {2}uid: (\S+)$/m.exec(input.text ?? '')?.[1];
     // The object's resourceVersion may differ: one more write during boot shifts all of them.
     const version = /^ {2}resourceVersion: "\d+"$/m.exec(input.text ?? '')?.[0] ?? '';

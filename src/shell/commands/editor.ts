@@ -1,63 +1,94 @@
 /**
- * `vi`, `vim`, `nano` and `editor`. The page shows the file: the trace entry `editing` requests
- * that, and the input `edited` returns the result. In the terminal, a few ex commands work: `:wq`,
- * `:q!`, and `sed` commands such as `:%s/a/b/`.
+ * `vi`, `vim`, `view`, `nano` and `editor`. The page shows the file and handles the keys: the trace
+ * entry `editing` describes the file, and the input `edited` brings the page's requests. As lines on
+ * standard input, a few ex commands work: `:wq`, `:q!`, and `sed` commands such as `:%s/a/b/`.
  */
-import {
-  type EditResult,
-  Inbox,
-  type Process,
-  type Program,
-  normalizePath,
-  openFiles,
-  select,
-} from '../../host/index.ts';
-import type { Coroutine } from '../../kernel/index.ts';
+import { type EditorState, type EditRequest, openEditors } from '../../host/editing.ts';
+import { type Process, type Program, select } from '../../host/index.ts';
+import type { Coroutine, TraceRecord } from '../../kernel/index.ts';
+import { nanoOptions } from '../../lib/nano-options.ts';
+import { command, type CommandOptions, failWith, type ParsedArgs } from '../command.ts';
+import { EditorFile, readFile } from './editor-file.ts';
 import { applySedScript } from './sed/index.ts';
-import { command, type ParsedArgs } from '../command.ts';
 
-function* edit(process: Process, { operands }: ParsedArgs): Coroutine<number> {
-  const name = operands.find((word) => !word.startsWith('+'));
+type Invocation = Pick<EditorState, 'program' | 'args' | 'rc' | 'names' | 'isViewOnly'>;
+
+function invocationOf(process: Process, { operands, has, value }: ParsedArgs): Invocation {
+  const { env, parent } = process;
+  const { name } = process.program;
+  const isFallback = parent?.program.name === 'kubectl' && !env['KUBE_EDITOR'] && !env['EDITOR'];
+  const keys = name === 'nano' ? name : 'vim';
+  const hasRc = !has('I') && !has('clean');
+  return {
+    program: name === 'editor' || isFallback ? 'default' : keys,
+    args: process.args.slice(1),
+    rc: hasRc ? readFile(process, value('u') ?? `~/.${keys}rc`).text : undefined,
+    names: [...new Set(operands)].filter((word) => !word.startsWith('+')),
+    isViewOnly: name === 'view' || has('R') || has('v'),
+  };
+}
+
+/** Shows the file in the page until the process exits. Returns a function that reports changes. */
+function show(
+  process: Process,
+  file: EditorFile,
+  invocation: Invocation,
+): (change: Partial<EditorState>) => void {
+  const { machine, site } = process;
+  const banner = `"${file.name ?? ''}" ${file.text.split('\n').length - 1}L, ${file.text.length}B`;
+  const record = (isOpen: boolean, change?: Partial<EditorState>): TraceRecord => {
+    const state = { ...invocation, ...file.state, banner, ...change };
+    return { type: 'editing', machine: machine.name, path: file.path, isOpen, file: state };
+  };
+  openEditors(machine).add(file);
+  site.trace(record(true));
+  process.onExit(() => {
+    openEditors(machine).delete(file);
+    site.trace(record(false));
+  });
+  process.print(`${banner}\n`);
+  return (change) => site.report(record(true, change));
+}
+
+function* edit(process: Process, words: ParsedArgs): Coroutine<number> {
   if (process.tty === undefined) {
     process.printError('Vim: Error reading input, exiting...\n');
     return 1;
   }
-  const path = normalizePath(name ?? 'noname', process.cwd);
-  let text = process.files.read(path) ?? '';
-  const done = new Inbox<EditResult>();
-  const opened = openFiles(process.machine);
-  opened.set(path, done);
-  const traceEditing = (isOpen: boolean) => {
-    const { name: machine } = process.machine;
-    process.site.trace({ type: 'editing', machine, path, isOpen, file: { text } });
+  if (!/^[1-9]\d?$/.test(words.value('T') ?? '8'))
+    return failWith(process, `Requested tab size "${words.value('T')}" is invalid`);
+  const invocation = invocationOf(process, words);
+  const file = new EditorFile(process, invocation.names[0]);
+  const report = show(process, file, invocation);
+  const save = (whole: string): void => {
+    if (process.files.write(file.path, whole) !== undefined)
+      process.printError(`"${file.name}" E212: Can't open file for writing\n`);
   };
-  const save = (whole: string) => {
-    const error = process.files.write(path, whole);
-    if (error !== undefined) process.printError(`"${name}" E212: Can't open file for writing\n`);
-  };
-  traceEditing(true);
-  process.onExit(() => {
-    opened.delete(path);
-    traceEditing(false);
-  });
-  process.print(`"${name ?? ''}" ${text.split('\n').length - 1}L, ${text.length}B\n`);
+  process.print(':');
   for (;;) {
-    process.print(':');
-    const found = yield* select([done, process.stdin]);
+    const found = yield* select([file.requests, process.stdin]);
     if (found?.index === 0) {
-      const { text: edited } = found.value as EditResult;
-      process.print('\n');
-      if (edited !== undefined) save(edited);
-      return 0;
+      const request = found.value as EditRequest;
+      if (request.action === undefined || request.action === 'quit') {
+        // `quit` erases the unused prompt.
+        process.print(request.action === undefined ? '\n' : '\r \n');
+        if (request.text !== undefined) save(request.text);
+        return (request.status ?? 0) & 255;
+      }
+      report({ reply: { ...(yield* file.handle(request)), id: request.id } });
+      continue;
     }
-    const line = (found?.value as string | undefined)?.trim().replace(/^:/, '');
-    if (line === undefined || /^q!?$/.test(line)) return 0;
-    if (/^(wq?|x)!?$/.test(line)) {
-      save(text);
-      if (line.startsWith('w') && !line.includes('q')) continue;
-      return 0;
+    const line = (found?.value as string | undefined)?.trim().replace(/^:/, '') ?? 'q';
+    if (/^c?q!?$/.test(line)) return Number(line.startsWith('c'));
+    if (!/^(wq?|x)!?$/.test(line)) file.replaceText(yield* runExCommand(process, line, file.text));
+    else if (invocation.isViewOnly && !line.endsWith('!'))
+      process.print("E45: 'readonly' option is set (add ! to override)\n");
+    else {
+      save(file.text);
+      if (!/^w!?$/.test(line)) return 0;
     }
-    text = yield* runExCommand(process, line, text);
+    report({});
+    process.print(':');
   }
 }
 
@@ -73,6 +104,14 @@ function* runExCommand(process: Process, line: string, text: string): Coroutine<
   return edited ?? text;
 }
 
-const editor = (name: string): Program => command(name, { simulated: '' }, edit);
+const vimOptions: CommandOptions = {
+  simulated: 'R c= u= clean',
+  noEffect: 'N n X',
+  unknown: (written) => `vim: ${written} is not simulated in Kubarium`,
+};
 
-export const editors: readonly Program[] = ['vi', 'vim', 'nano', 'editor'].map(editor);
+export const editors: readonly Program[] = [
+  ...['vi', 'vim', 'view'].map((name) => command(name, vimOptions, edit)),
+  command('nano', nanoOptions, edit),
+  command('editor', { simulated: '' }, edit),
+];

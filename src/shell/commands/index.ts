@@ -23,6 +23,7 @@ import { wrapperCommands } from './wrappers.ts';
 import { mountCommands } from './mounts.ts';
 import { sizeCommands } from './sizes.ts';
 import { smallUtilities } from './small-utilities.ts';
+import { sudoedit } from './sudoedit.ts';
 import { systemCommands } from './system.ts';
 import { tar } from './tar.ts';
 import { terminalCommands } from './terminal.ts';
@@ -37,6 +38,7 @@ export const commands: readonly Program[] = [
   ...systemCommands,
   ...wrapperCommands,
   ...editors,
+  sudoedit,
   ...gzipCommands,
   tar,
   top,

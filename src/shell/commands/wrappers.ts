@@ -309,7 +309,7 @@ const escapeForShell = (word: string): string => word.replaceAll(/[^\w$-]/gu, '\
 const sudo = command(
   'sudo',
   {
-    simulated: 'E,preserve-env i,login s,shell u,user= v,validate',
+    simulated: 'E,preserve-env e,edit i,login s,shell u,user= v,validate',
     noEffect: 'H,set-home k,reset-timestamp n,non-interactive p,prompt= S,stdin',
     stopsAtOperand: true,
   },
@@ -317,6 +317,8 @@ const sudo = command(
     const args = [...operands];
     const isShell = has('i') || has('s');
     const user = value('u') ?? 'root';
+    if (has('e') && user !== 'root') throw notSimulatedError('-e with -u');
+    if (has('e')) return Number(yield* runCommand(process, ['sudoedit', '--', ...args]));
     const env: Record<string, string> = has('E') ? { ...process.env } : {};
     const isStrict = hasStrictPermissions(process.files);
     if (isStrict) Object.assign(env, sudoVariables(process));

@@ -182,10 +182,12 @@ export class Observer {
       case 'cable':
         return this.machineObserver.cable(record);
       case 'terminal':
+        this.openFiles.print(fields);
         return this.terminals.print(fields);
       case 'screen':
         return this.terminals.take(record);
       case 'prompt':
+        this.openFiles.prompt(fields);
         return this.terminals.prompt(record);
       case 'input':
         return this.terminals.enter(record);

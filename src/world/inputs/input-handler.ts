@@ -2,7 +2,7 @@
  * Applies the learner's inputs to one machine. Inputs arrive as external events, so they are part
  * of history.
  */
-import { type Machine, openFiles } from '../../host/index.ts';
+import { type Machine, editorOf } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
@@ -72,7 +72,8 @@ export class InputHandler {
       case 'files':
         return this.copy(input);
       case 'edited':
-        if (input.machine === this.machine.name) this.edited(input.path, input.text);
+        if (input.machine === this.machine.name)
+          editorOf(this.machine, input.path, input.pid)?.requests.push(input);
         return;
       case 'fault':
         return this.fault(input.fault);
@@ -104,11 +105,6 @@ export class InputHandler {
     writeHomeFiles(this.machine.files, home, files);
     for (const { path, text } of files)
       this.site.trace({ type: 'saved', path: `${home}/${path}`, bytes: text.length });
-  }
-
-  /** Passes the saved text to the waiting editor, if its program is still running. */
-  private edited(path: string, text: string | undefined): void {
-    openFiles(this.machine).get(path)?.push({ text });
   }
 
   private fault(fault: Fault): void {

@@ -1,4 +1,5 @@
 /** The inputs of a world: everything that can be done to it from outside. */
+import type { EditRequest } from '../../host/editing.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import { isObject } from '../../lib/json.ts';
 import { type GoalRequestInput, isGoalRequest } from '../../trace/goal-request.ts';
@@ -31,13 +32,16 @@ export type Input =
     }
   /** The user's own files, copied to the home folder on the console's machine. */
   | { readonly type: 'files'; readonly files: readonly HomeFile[] }
-  /** The editor that a program waits for (`kubectl edit`) was closed; with `text`, it was saved. */
-  | {
+  /** A request to the editor that has this file open, such as to write it or to exit. */
+  | (EditRequest & {
       readonly type: 'edited';
       readonly machine: string;
       readonly path: string;
-      readonly text?: string;
-    }
+      /** Chooses among several editors of the same file. */
+      readonly pid?: number;
+      /** The keys that the user has edited with. */
+      readonly keys?: 'ordinary' | 'vim' | 'nano';
+    })
   | { readonly type: 'fault'; readonly fault: Fault }
   /**
    * A URL opened in the browser on the console's machine. `way` is set for back and forward;
@@ -120,6 +124,9 @@ function hasShape(input: Record<string, unknown>): boolean {
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
   if (input['type'] === 'visit' && typeof (input['body'] ?? '') !== 'string') return false;
   if (input['type'] === 'line' && !isWidth(input['columns'] ?? 1)) return false;
+  const isText = (field: string): boolean =>
+    input[field] === undefined || typeof input[field] === 'string';
+  if (input['type'] === 'edited' && !['text', 'target', 'stdin'].every(isText)) return false;
   if (input['type'] === 'files')
     return Array.isArray(input['files']) && input['files'].every(isFile);
   return fields.every((field) => typeof input[field] === 'string');

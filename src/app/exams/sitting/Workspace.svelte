@@ -66,14 +66,19 @@
   {/if}
   {#if hasEditor}
     <div class="pane" data-pane="editor" hidden={!isEditing}>
-      {#await import('../../workspace/editor/Editor.svelte') then { default: Editor }}
-        <Editor request={undefined} hasSchema={false} isVisible={isEditing}>
+      {#await import('../../workspace/editor/AwaitedFiles.svelte') then { default: AwaitedFiles }}
+        <AwaitedFiles hasSchema={false}>
           <MaximiseButton pane="editor" {layout} />
-        </Editor>
+        </AwaitedFiles>
       {/await}
     </div>
   {/if}
-  <div class="pane" data-pane="console" class:editing={isEditing} hidden={isMaximised}>
+  <div
+    class="pane"
+    data-pane="console"
+    class:editing={shell.active.file !== undefined}
+    hidden={isMaximised}
+  >
     <ConsolePane onopen={() => undefined} />
   </div>
 </div>
@@ -104,6 +109,9 @@
   }
   [data-pane='console'] {
     flex: 3.1;
+  }
+  .editing {
+    flex: 0 0 100px;
   }
   @media (max-width: 640px), (max-height: 500px) {
     .editing {

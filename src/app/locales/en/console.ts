@@ -11,6 +11,9 @@ export const messages = {
   runIn: (number: number) => `Run in terminal ${number}`,
   runInNew: 'Run in a new terminal',
   leaves: 'leaves the console',
+  ctrlW:
+    'In a browser, Ctrl+W closes the tab. Use Ctrl+Alt+W instead, or Ctrl+F to search in nano.',
+  editorHasTerminal: 'This terminal is running an editor. Close the file to get the prompt back.',
   complete: 'Tab: complete the word',
   older: 'Older line in the history',
   newer: 'Newer line in the history',

@@ -12,6 +12,8 @@ export const messages: typeof english = {
   runIn: (number) => `在终端 ${number} 中运行`,
   runInNew: '在新终端中运行',
   leaves: '离开控制台',
+  ctrlW: '在浏览器里，Ctrl+W 会关闭标签页。请改用 Ctrl+Alt+W；在 nano 里搜索可以用 Ctrl+F。',
+  editorHasTerminal: '这个终端正在运行编辑器。关闭文件后会回到提示符。',
   complete: 'Tab：补全',
   older: '上一条历史记录',
   newer: '下一条历史记录',

@@ -5,6 +5,8 @@
   import { onMount, tick, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
+  import '../editor/type-ahead.ts';
+  import './close-guard.ts';
   import { splitAtAddresses, TOKEN } from './addresses.ts';
   import { type ConsoleTerminal, PASTE_MAX } from './terminal.svelte.ts';
   import { pointInText } from '../pointing/point-in-text.ts';

@@ -9,8 +9,11 @@ const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]/g;
 /** The state of a terminal. `world` has that of terminal 1. */
 type Feed = Pick<typeof world, 'terminal' | 'transcript' | 'isAtPrompt'>;
 
+const filesOf = (feed: Feed): typeof world.openFiles =>
+  world.openFiles.filter(({ terminal = feed.terminal }) => terminal === feed.terminal);
+
 export function promptBlocker(feed: Feed = world): PromptBlocker {
-  if (world.openFiles.length > 0 && !feed.isAtPrompt) return 'editor';
+  if (filesOf(feed).length > 0) return 'editor';
   const last = feed.transcript.slice(feed.transcript.lastIndexOf('\n') + 1);
   if (feed.isAtPrompt) return last === '> ' ? 'unfinished' : 'running';
   // The prompt of `ssh` or of `kubectl exec -it`.
@@ -22,9 +25,10 @@ export function promptBlocker(feed: Feed = world): PromptBlocker {
 export async function clearPromptBlocker(feed: Feed = world): Promise<void> {
   const { terminal } = feed;
   const found = promptBlocker(feed);
-  const openFiles = found === 'editor' ? world.openFiles : [];
+  const openFiles = filesOf(feed);
   if (found === 'paused') world.play();
   else if (found === 'shell') await world.act({ type: 'line', terminal, text: 'exit' });
   else if (found !== 'editor') await world.act({ type: 'interrupt', terminal });
-  for (const { machine, path } of openFiles) await world.act({ type: 'edited', machine, path });
+  for (const { machine, path, pid } of openFiles)
+    await world.act({ type: 'edited', machine, path, pid });
 }

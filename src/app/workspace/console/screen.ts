@@ -1,4 +1,6 @@
 /** The xterm terminal. It shows the session's output, followed by the line being typed. */
+import '../editor/type-ahead.ts';
+import './close-guard.ts';
 import { FitAddon } from '@xterm/addon-fit';
 import { type ITheme, Terminal } from '@xterm/xterm';
 import '@xterm/xterm/css/xterm.css';

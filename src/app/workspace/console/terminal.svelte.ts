@@ -1,6 +1,7 @@
 /** One terminal's state: the line, history, completion and pasting. Both console views share it. */
 import { appendToHistory, storedHistory } from './stored-history.ts';
 import { defaultColumns } from '../../../lib/terminal-name.ts';
+import type { OpenFile } from '../../../worker/protocol.ts';
 import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
@@ -26,6 +27,16 @@ export interface RunOptions {
   /** Whether the command is only typed, for the learner to finish. */
   readonly isDraft?: boolean | undefined;
   readonly takesFocus?: boolean;
+}
+
+/** Takes a terminal's input while an editor has the terminal, or is about to. */
+export interface EditorInput {
+  readonly isTaken: boolean;
+  add(data: string): void;
+  /** Called with the text that goes to the shell. */
+  onLine(text: string): void;
+  /** Gives the input back to the shell. */
+  release(): void;
 }
 
 /** A command that was clicked. */
@@ -56,6 +67,8 @@ export class ConsoleTerminal {
   readonly number: number;
   readonly feed: TerminalFeed;
   readonly editor = new LineEditor(storedHistory.read());
+  /** Set by editor/type-ahead.ts, which loads with the console's view. */
+  editorInput: EditorInput | undefined;
   readonly #shared: SharedState;
   #view: ConsoleView | undefined;
   #wantsFocus = false;
@@ -110,6 +123,11 @@ export class ConsoleTerminal {
 
   get isOpen(): boolean {
     return this.feed.isOpen || this.#isOpening;
+  }
+
+  /** The file that a program in this terminal has opened in the editor. */
+  get file(): OpenFile | undefined {
+    return world.openFiles.findLast(({ terminal }) => terminal === this.feed.terminal);
   }
 
   get view(): ConsoleView | undefined {
@@ -172,6 +190,7 @@ export class ConsoleTerminal {
     this.#finishTyping();
     this.#shared.hasBorrowedFocus = false;
     if (data.length > PASTE_MAX) return this.refusePaste(data);
+    if (this.editorInput?.isTaken) return this.editorInput.add(data);
     if (data === '\x1a' && !this.feed.isAtPrompt) return this.#refuseSuspend();
     const isPaste = data.startsWith('\x1b[200~');
     this.#apply(this.editor.key(isPaste ? data.slice(6).replace('\x1b[201~', '') : data));
@@ -248,6 +267,7 @@ export class ConsoleTerminal {
     this.view?.redraw();
     // An exam's task has a history of its own, which is part of its session.
     if (!world.onExamInput) lines.forEach(appendToHistory);
+    this.editorInput?.onLine(lines.join('\n'));
     void this.#enter(lines.join('\n'));
   }
 
@@ -268,6 +288,7 @@ export class ConsoleTerminal {
     if (this.feed.isAtPrompt) this.#finish(undefined);
     this.sent = [];
     this.view?.redraw();
+    this.editorInput?.release();
     world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true };
   }
 

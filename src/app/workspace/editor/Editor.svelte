@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The editor: writes files on the laptop and applies them, and serves `kubectl edit`. */
+  /** The editor: writes files on the laptop and applies them. */
   import { onMount, type Snippet, tick, untrack } from 'svelte';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -10,25 +10,25 @@
   import { watchDrafts } from '../../session/drafts.ts';
   import { world } from '../../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand } from './apply.ts';
+  import { examEditor } from './exam-editor.svelte.ts';
   import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
   import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
+  import { loadMonaco } from './load-monaco.ts';
   import type { ManifestEditor, Diagnostic } from './monaco.ts';
   import { EditorProblems, isUntriedStarter } from './problems.svelte.ts';
   import type { EditorRequest } from './request.ts';
+  import './sheet.css';
   import Status from './Status.svelte';
 
   let {
     request = $bindable(),
-    hasSchema = true,
     isVisible,
     onapplied,
     onclose,
     children,
   }: {
     request: EditorRequest | undefined;
-    /** Whether manifests are completed, and their errors explained. */
-    hasSchema?: boolean;
     isVisible: boolean;
     /** Called unless kubectl reports an error, which is shown in the editor. */
     onapplied?: () => void;
@@ -70,18 +70,14 @@
   const isReady = $derived(isLoaded && (editor !== undefined || hasFailed));
   const key = $derived(files.key);
   const text = $derived(files.text);
-  const isEditing = $derived(files.edited !== undefined);
-  const isHelping = $derived(hasSchema && help.level !== 'none');
+  const isHelping = $derived(!examEditor.isOn && help.level !== 'none');
   const format = $derived.by((): Format => {
-    const { edited, path } = files;
-    // `vi` also opens files such as /etc/fstab.
-    const isYaml = edited === undefined ? !isOtherText : /\.(ya?ml|json)$/i.test(edited.path);
-    const found = isYaml ? yamlFormatOf(edited?.path ?? path, text ?? '') : 'plaintext';
+    const found = isOtherText ? 'plaintext' : yamlFormatOf(files.path, text ?? '');
     return found === 'manifest' && !isHelping ? 'yaml' : found;
   });
   const problems = new EditorProblems(() => {
     if (!isHelping || !isReady || format === 'plaintext' || text === undefined) return undefined;
-    const path = files.edited?.path.replace(/^\/home\/[^/]+\//, '') ?? files.path;
+    const { path } = files;
     if (answer?.isError !== true && isUntriedStarter(path, text)) return undefined;
     return { key, text, mayBePatch: mayBePatch(path, files.names) };
   });
@@ -95,23 +91,13 @@
     });
 
     async function start(): Promise<void> {
-      // Monaco's menus use the language pack that is loaded before it.
-      const packs = import.meta.glob('../../locales/*/monaco.ts');
-      await packs[`../../locales/${settings.language}/monaco.ts`]?.();
-      const [{ configure, createManifestEditor }, schema] = await Promise.all([
-        import('./monaco.ts'),
-        world.director?.schema(),
-        world.opened,
-      ]);
+      const { createManifestEditor } = await loadMonaco();
       if (isGone) return;
-      configure(schema);
-      editor = createManifestEditor(
-        host,
-        compareHost,
-        typed,
-        (first) => (diagnostic = first),
-        () => void fix(),
-      );
+      editor = createManifestEditor(host, {
+        onChange: typed,
+        onDiagnostic: (first) => (diagnostic = first),
+        onFix: () => void fix(),
+      });
     }
     shell.beforeLine = saveBeforeCommand;
     return () => {
@@ -178,18 +164,13 @@
     if (isReady && text !== undefined) editor?.open(key, text, files.isReadOnly, format);
   });
 
-  $effect(() => editor?.mark(isHelping ? problems.diagnostics : undefined));
+  $effect(() => editor?.mark(isHelping || examEditor.isOn ? problems.diagnostics : undefined));
 
   $effect(() => {
-    if (!isVisible || isEditing || text === undefined || subject?.path !== files.path) return;
+    if (!isVisible || text === undefined || subject?.path !== files.path) return;
     const { terms = [] } = subject;
     subject = undefined;
     void tick().then(() => editor?.scrollToTerms(terms));
-  });
-
-  // After `kubectl edit`, typing goes into the file, as in a terminal's editor.
-  $effect(() => {
-    if (isReady && isEditing) focus();
   });
 
   // Monaco can be focused only when it has a model.
@@ -221,7 +202,7 @@
   function press(event: KeyboardEvent): void {
     if (event.key !== 's' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
-    void (isEditing ? files.closeEdited(true) : save());
+    void save();
   }
 
   async function save(): Promise<void> {
@@ -278,7 +259,7 @@
   function showComparison(index: number): void {
     compared = index;
     const object = comparison?.[index];
-    if (object !== undefined) editor?.compare(object.before, object.after);
+    if (object !== undefined) editor?.compare(compareHost, object.before, object.after);
   }
 
   function leaveComparison(): void {
@@ -300,85 +281,72 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <section class="editor" aria-label={i18n.current.editor} onkeydown={press}>
-  {#if files.edited}
-    <div class="row">
-      <code class="path">{files.edited.path}</code>
-      <button class="button" onclick={() => void files.closeEdited(false)}>
-        {messages.current.closeUnsaved}
+  <div class="row">
+    {#if isNaming}
+      <FileNameField onname={nameFile} oncancel={() => (isNaming = false)} />
+    {:else}
+      <select
+        aria-label={i18n.current.file}
+        title={files.path}
+        value={files.path}
+        onchange={(event) => open(event.currentTarget.value)}
+        onfocus={() => void files.list()}
+      >
+        {#each new Set([...files.names, files.path]) as name (name)}<option value={name}>
+            {name}{files.hasDraft(name) ? ' •' : ''}
+          </option>{/each}
+      </select>
+      <button
+        class="button"
+        aria-label={messages.current.newFile}
+        title={messages.current.newFile}
+        disabled={files.isReadOnly}
+        onclick={() => (isNaming = true)}
+      >
+        <Icon name="plus" />
       </button>
-      <button class="button strong" onclick={() => void files.closeEdited(true)}>
-        {messages.current.saveAndClose}
-      </button>
-      {@render children?.()}
-    </div>
-  {:else}
-    <div class="row">
-      {#if isNaming}
-        <FileNameField onname={nameFile} oncancel={() => (isNaming = false)} />
-      {:else}
+    {/if}
+    <span class="space"></span>
+    {#if comparison}
+      {#if comparison.length > 1}
         <select
-          aria-label={i18n.current.file}
-          title={files.path}
-          value={files.path}
-          onchange={(event) => open(event.currentTarget.value)}
-          onfocus={() => void files.list()}
+          aria-label={messages.current.diff}
+          value={String(compared)}
+          onchange={(event) => showComparison(Number(event.currentTarget.value))}
         >
-          {#each new Set([...files.names, files.path]) as name (name)}<option value={name}>
-              {name}{files.hasDraft(name) ? ' •' : ''}
+          {#each comparison as object, index (object.name)}<option value={String(index)}>
+              {object.name}
             </option>{/each}
         </select>
-        <button
-          class="button"
-          aria-label={messages.current.newFile}
-          title={messages.current.newFile}
-          disabled={files.isReadOnly}
-          onclick={() => (isNaming = true)}
-        >
-          <Icon name="plus" />
-        </button>
       {/if}
-      <span class="space"></span>
-      {#if comparison}
-        {#if comparison.length > 1}
-          <select
-            aria-label={messages.current.diff}
-            value={String(compared)}
-            onchange={(event) => showComparison(Number(event.currentTarget.value))}
-          >
-            {#each comparison as object, index (object.name)}<option value={String(index)}>
-                {object.name}
-              </option>{/each}
-          </select>
-        {/if}
-        <button class="button" onclick={leaveComparison}>{messages.current.backToEditing}</button>
-      {:else}
-        <button class="button" title={messages.current.diffHint} onclick={() => void compare()}>
-          {messages.current.diff}
-        </button>
-        <button class="button" disabled={files.isReadOnly} onclick={() => void save()}>
-          {messages.current.save}
-        </button>
-      {/if}
-      {#if !isOtherText}<button
-          class="button strong apply"
-          title={messages.current.applyHint}
-          disabled={files.isReadOnly || text === undefined}
-          aria-busy={isApplying}
-          onclick={() => void apply()}
-        >
-          <Icon name="play" />{i18n.current.apply}
-        </button>{/if}
-      {@render children?.()}
-      <button
-        class="button close"
-        aria-label={messages.current.closeEditor}
-        title={messages.current.closeEditor}
-        onclick={onclose}
-      >
-        <Icon name="close" />
+      <button class="button" onclick={leaveComparison}>{messages.current.backToEditing}</button>
+    {:else}
+      <button class="button" title={messages.current.diffHint} onclick={() => void compare()}>
+        {messages.current.diff}
       </button>
-    </div>
-  {/if}
+      <button class="button" disabled={files.isReadOnly} onclick={() => void save()}>
+        {messages.current.save}
+      </button>
+    {/if}
+    {#if !isOtherText}<button
+        class="button strong apply"
+        title={messages.current.applyHint}
+        disabled={files.isReadOnly || text === undefined}
+        aria-busy={isApplying}
+        onclick={() => void apply()}
+      >
+        <Icon name="play" />{i18n.current.apply}
+      </button>{/if}
+    {@render children?.()}
+    <button
+      class="button close"
+      aria-label={messages.current.closeEditor}
+      title={messages.current.closeEditor}
+      onclick={onclose}
+    >
+      <Icon name="close" />
+    </button>
+  </div>
   <div class="sheets">
     {#if hasFailed}
       <textarea
@@ -476,63 +444,6 @@
     .apply :global(svg) {
       display: none;
     }
-  }
-  .path {
-    flex: 1;
-    min-width: 0;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    padding: 0 6px;
-    font: 12px/28px var(--mono);
-    color: var(--ink);
-  }
-  .sheets {
-    position: relative;
-    flex: 1;
-    min-height: 0;
-  }
-  .sheet {
-    position: absolute;
-    inset: 0;
-    /* Monaco's context menu is outside the editor element, where its theme does not apply. */
-    --vscode-menu-background: var(--raised);
-    --vscode-menu-foreground: var(--ink);
-    --vscode-menu-border: var(--hairline);
-    --vscode-menu-separatorBackground: var(--hairline);
-    --vscode-list-hoverBackground: var(--selection);
-    --vscode-list-hoverForeground: var(--ink);
-    --vscode-disabledForeground: var(--quiet);
-    --vscode-strokeThickness: 1px;
-    --vscode-cornerRadius-large: 11px;
-    --vscode-cornerRadius-medium: 7px;
-    --vscode-shadow-lg: 0 12px 36px var(--shade);
-  }
-  /* This row of a hover says that there is no fix, even while the Fix button offers one. */
-  .sheet :global(.monaco-hover .hover-row.status-bar) {
-    display: none;
-  }
-  .sheet[hidden] {
-    display: none;
-  }
-  .opening {
-    position: absolute;
-    inset: 0;
-    margin: 0;
-    display: grid;
-    place-items: center;
-    color: var(--quiet);
-  }
-  textarea {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    border: 0;
-    padding: 8px 14px;
-    background: var(--screen);
-    font: 13px/1.5 var(--mono);
-    resize: none;
-    z-index: 1;
   }
   .strong {
     margin-inline: 4px;

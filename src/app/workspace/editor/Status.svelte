@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Below the editor: kubectl's answer, the first error with its fix, and whether the file is saved. */
-  import CodeText from '../../learning/diagnosis/CodeText.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
   import type { ApplyAnswer } from './apply.ts';
   import type { EditorFiles } from './files.svelte.ts';
   import type { Diagnostic } from './monaco.ts';
+  import Problem from './Problem.svelte';
 
   let {
     files,
@@ -24,7 +24,6 @@
   } = $props();
 
   const state = $derived.by(() => {
-    if (files.edited !== undefined) return messages.current.editWaits;
     if (files.isReadOnly) return messages.current.shownFile;
     if (files.isOutdated) return messages.current.fileChanged;
     // kubectl's answer implies that the file was saved.
@@ -40,23 +39,7 @@
     {/if}
   </div>
   {#if slip && files.text?.trim()}
-    {@const found = slip}
-    <div class="problem">
-      <button class="slip" onclick={() => ongo(found)}>
-        <b>{messages.current.line(found.line)}</b>
-        <CodeText text={found.message} />
-      </button>
-      {#if onfix}
-        <button
-          class="button strong"
-          title="Alt+Enter"
-          aria-keyshortcuts="Alt+Enter"
-          onclick={onfix}
-        >
-          {messages.current.fix}
-        </button>
-      {/if}
-    </div>
+    <Problem {slip} {ongo} {onfix} />
   {/if}
   <div class="state" class:outdated={files.isOutdated}>
     <span role="status">{state}</span>
@@ -90,25 +73,6 @@
   .error {
     border-color: var(--failed);
     background: color-mix(in srgb, var(--failed) 10%, transparent);
-  }
-  .problem {
-    display: flex;
-    align-items: start;
-    gap: 8px;
-    max-height: min(98px, 20vh);
-    padding: 3px 6px 3px 14px;
-    overflow: auto;
-  }
-  .slip {
-    flex: 1;
-    min-width: 0;
-    padding: 3px 0;
-    color: var(--failed);
-    text-align: left;
-    line-height: 18px;
-  }
-  .slip:hover {
-    text-decoration: underline;
   }
   .state {
     display: flex;

@@ -3,8 +3,6 @@
  * stored in this browser at once, separately for each lesson, and saved before each command.
  */
 import { SvelteMap } from 'svelte/reactivity';
-import { parseTaskName } from '../../../worker/for-lessons.ts';
-import type { OpenFile } from '../../../worker/protocol.ts';
 import { loadDrafts, saveDraft } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';
 
@@ -37,8 +35,6 @@ const simulatedTime = async (): Promise<number> => (await world.director?.stats(
 export class EditorFiles {
   names = $state.raw<readonly string[]>([]);
   path = $state(FIRST);
-  /** A file that a program waits for. It is shown instead of the one at `path`. */
-  edited = $derived<OpenFile | undefined>(world.openFiles[0]);
   #drafts = $state.raw<ReadonlyMap<string, string>>(new Map());
   /** The file as it was last read from the laptop. */
   #read = $state.raw<{ readonly key: string; readonly text: string | undefined }>();
@@ -67,15 +63,11 @@ export class EditorFiles {
 
   /** "Show me" plays on its own branch, and leaves the user's drafts alone. */
   get isReadOnly(): boolean {
-    return world.lesson?.isShown === true && this.edited === undefined;
+    return world.lesson?.isShown === true;
   }
 
   /** Identifies the text that is shown. */
   get key(): string {
-    const { edited } = this;
-    // The tasks of an exam often open new files with the same name.
-    const task = parseTaskName(world.lessonId ?? '') ? this.#prefix : '';
-    if (edited !== undefined) return `edit:${task}${edited.path}\n${edited.text}`;
     return (this.isReadOnly ? 'shown:' : '') + this.#prefix + this.path;
   }
 
@@ -85,12 +77,12 @@ export class EditorFiles {
 
   /** Undefined until the file has been read. */
   get text(): string | undefined {
-    const text = this.#drafts.get(this.key) ?? this.edited?.text;
+    const text = this.#drafts.get(this.key);
     return text ?? (this.#read?.key === this.key ? (this.#read.text ?? '') : undefined);
   }
 
   get isUnsaved(): boolean {
-    return this.edited === undefined && this.#drafts.has(this.key);
+    return this.#drafts.has(this.key);
   }
 
   /** Whether something else has written or deleted the file since the draft was started. */
@@ -138,8 +130,8 @@ export class EditorFiles {
 
   /** Reads the file again: commands, step setups and the timeline can all change it. */
   async refresh(): Promise<void> {
-    const { key, path, edited } = this;
-    if (edited !== undefined || world.isOpening || world.playback.isSeeking) return;
+    const { key, path } = this;
+    if (world.isOpening || world.playback.isSeeking) return;
     await this.#confirmWrites();
     const { resets, now } = world;
     const text = await world.director?.readFile(path);
@@ -246,15 +238,6 @@ export class EditorFiles {
     await world.act({ type: 'file', path, text });
     this.#inherited.delete(key);
     this.#pending.set(key, { path, text, at: await simulatedTime(), resets: world.resets });
-  }
-
-  /** Ends `kubectl edit`, with the text or without it. */
-  async closeEdited(isSaved: boolean): Promise<void> {
-    const { edited, key, text = '' } = this;
-    if (edited === undefined) return;
-    const { machine, path } = edited;
-    await world.act({ type: 'edited', machine, path, ...(isSaved ? { text } : {}) });
-    this.discard(key);
   }
 
   #storeSoon(key: string): void {

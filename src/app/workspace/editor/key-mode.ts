@@ -35,7 +35,7 @@ export interface KeyModeFile {
  */
 export interface KeyModeHost {
   /**
-   * An editor for this file alone, without suggestions, automatic brackets or indentation. As in vim,
+   * An editor for this file alone, without suggestions, automatic brackets or indentation. For vim,
    * its text lacks the file's last line break, which `write` adds.
    */
   readonly editor: monaco.editor.IStandaloneCodeEditor;
@@ -49,13 +49,20 @@ export interface KeyModeHost {
   isModified(): boolean;
   /**
    * Writes the editor's text, or `text`, to the file, or to `path`. A file without a name takes the
-   * first `path`. Returns the error, such as `Permission denied`.
+   * first `path`, and so does any file with `renames`. Returns the error, such as `Permission denied`.
    */
-  write(options?: { readonly path?: string; readonly text?: string }): Promise<string | undefined>;
+  write(options?: {
+    readonly path?: string;
+    readonly text?: string;
+    readonly renames?: boolean;
+  }): Promise<string | undefined>;
   /** Reads a file. A relative path starts at the program's working directory. */
   read(path: string): Promise<{ readonly text?: string; readonly error?: string }>;
   /** Runs a shell command without a terminal, as for `:w !sudo tee FILE`, `:r !ls` and `:%!sort`. */
-  run(command: string, input?: string): Promise<{ readonly output: string; readonly status: number }>;
+  run(
+    command: string,
+    input?: string,
+  ): Promise<{ readonly output: string; readonly status: number }>;
   /** Discards unsaved text and opens a file, as for `:e!` and `:n`. The key mode is attached anew. */
   open(path: string): void;
   /** Discards unsaved text and ends the program. */

@@ -72,10 +72,11 @@ export interface Diagnostic {
 }
 
 export interface ManifestEditor {
+  readonly code: monaco.editor.IStandaloneCodeEditor;
   /** Shows a text. Each key has its own undo history. */
   open(key: string, text: string, isReadOnly: boolean, format: Format): void;
   readonly text: string;
-  compare(before: string, after: string): void;
+  compare(host: HTMLElement, before: string, after: string): void;
   leaveComparison(): void;
   restyle(): void;
   focus(): void;
@@ -120,24 +121,55 @@ const EDITOR_OPTIONS = {
   suggest: { selectionMode: 'never' },
 } as const;
 
+/** For vim and nano, which bring their own keys and type nothing by themselves. */
+const PLAIN_OPTIONS = {
+  quickSuggestions: false,
+  suggestOnTriggerCharacters: false,
+  autoClosingBrackets: 'never',
+  autoClosingQuotes: 'never',
+  autoSurround: 'never',
+  autoIndent: 'none',
+  useTabStops: false,
+  folding: false,
+  guides: { indentation: false },
+  occurrencesHighlight: 'off',
+  selectionHighlight: false,
+} as const;
+
+interface EditorSetup {
+  readonly isPlain?: boolean;
+  readonly onChange: (key: string, text: string) => void;
+  readonly onDiagnostic: (first: Diagnostic | undefined) => void;
+  readonly onFix: () => void;
+}
+
+/** Counts the models of all editors, since each needs its own URI. */
+let modelCount = 0;
+
+function createModel(text: string, format: Format): monaco.editor.ITextModel {
+  const uri = monaco.Uri.from({ scheme: 'inmemory', path: `/${modelCount++}.${format}.yaml` });
+  const model = monaco.editor.createModel(text, format === 'plaintext' ? format : 'yaml', uri);
+  // On Windows, a text without line breaks would get CRLF.
+  if (!text.includes('\r')) model.setEOL(monaco.editor.EndOfLineSequence.LF);
+  return model;
+}
+
 export function createManifestEditor(
   host: HTMLElement,
-  compareHost: HTMLElement,
-  changed: (path: string, text: string) => void,
-  onDiagnostic: (first: Diagnostic | undefined) => void,
-  onFix: () => void,
+  { isPlain = false, onChange, onDiagnostic, onFix }: EditorSetup,
 ): ManifestEditor {
   restyle(host);
-  const editor = monaco.editor.create(host, { ...EDITOR_OPTIONS, ariaLabel: 'YAML', model: null });
+  const options = { ...EDITOR_OPTIONS, ...(isPlain && PLAIN_OPTIONS) };
+  const editor = monaco.editor.create(host, { ...options, ariaLabel: 'YAML', model: null });
   let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
   let path = '';
   let isLoading = false;
-  const keys = bindKeys(editor, onFix);
+  const keys = isPlain ? [] : bindKeys(editor, onFix);
   const models = new Map<string, monaco.editor.ITextModel>();
   const flags = editor.createDecorationsCollection();
   const colour = (): void => void flags.set(labelDecorations(editor.getValue()));
   editor.onDidChangeModelContent(() => {
-    if (!isLoading) changed(path, editor.getValue());
+    if (!isLoading) onChange(path, editor.getValue());
     colour();
   });
   const reportDiagnostic = (): void => onDiagnostic(firstDiagnostic(editor.getModel()?.uri));
@@ -156,10 +188,9 @@ export function createManifestEditor(
   }
 
   return {
+    code: editor,
     open(next, text, isReadOnly, format) {
-      const uri = monaco.Uri.from({ scheme: 'inmemory', path: `/${models.size}.${format}.yaml` });
-      const language = format === 'plaintext' ? format : 'yaml';
-      const model = models.get(next) ?? monaco.editor.createModel(text, language, uri);
+      const model = models.get(next) ?? createModel(text, format);
       models.set(next, model);
       path = next;
       const before = model.getValue();
@@ -182,7 +213,7 @@ export function createManifestEditor(
     get text() {
       return editor.getValue();
     },
-    compare(before, after) {
+    compare(compareHost, before, after) {
       leaveComparison();
       diffEditor = monaco.editor.createDiffEditor(compareHost, {
         ...EDITOR_OPTIONS,

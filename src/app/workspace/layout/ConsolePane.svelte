@@ -81,6 +81,11 @@
           {:else}
             <TerminalConsole {terminal} {onopen} onleave={() => plainButton.focus()} />
           {/if}
+          {#if terminal.file}
+            {#await import('../console/EditorCover.svelte') then { default: EditorCover }}
+              <EditorCover {terminal} />
+            {/await}
+          {/if}
         </div>
         <div class="note" aria-live="polite">
           {#if terminal.hasOutput}

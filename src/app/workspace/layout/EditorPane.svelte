@@ -5,15 +5,15 @@
   import MaximiseButton from './MaximiseButton.svelte';
   import { panes } from './panes.svelte.ts';
 
-  let wasOpened = $state(false);
-  $effect(() => {
-    if (panes.isEditorOpen) wasOpened = true;
-  });
-
-  // `kubectl edit` opens its file here, and returns to the console afterwards.
+  // `vim` and `kubectl edit` open their files here, and return to the console afterwards.
   const isAwaited = $derived(world.openFiles.length > 0);
   let before: { readonly isOpen: boolean } | undefined;
   $effect(() => untrack(isAwaited ? startEditing : finishEditing));
+
+  let wasOpened = $state(false);
+  $effect(() => {
+    if (panes.isEditorOpen && !isAwaited) wasOpened = true;
+  });
 
   function startEditing(): void {
     before = { isOpen: panes.isEditorOpen };
@@ -33,15 +33,22 @@
   }
 </script>
 
+{#if isAwaited}
+  {#await import('../editor/AwaitedFiles.svelte') then { default: AwaitedFiles }}
+    <AwaitedFiles><MaximiseButton pane="editor" /></AwaitedFiles>
+  {/await}
+{/if}
 {#if wasOpened}
   {#await import('../editor/Editor.svelte') then { default: Editor }}
-    <Editor
-      bind:request={panes.editorRequest}
-      isVisible={panes.isShown('editor')}
-      onapplied={() => panes.showEffect()}
-      onclose={close}
-    >
-      <MaximiseButton pane="editor" />
-    </Editor>
+    <div hidden={isAwaited}>
+      <Editor
+        bind:request={panes.editorRequest}
+        isVisible={panes.isShown('editor') && !isAwaited}
+        onapplied={() => panes.showEffect()}
+        onclose={close}
+      >
+        <MaximiseButton pane="editor" />
+      </Editor>
+    </div>
   {/await}
 {/if}

@@ -40,9 +40,8 @@
   let isByMouse = false;
   let clickedPane: Pane | undefined;
 
-  /** Whether nothing else is waiting for input: no dialog, and no file opened by a program. */
-  const isFree = (): boolean =>
-    document.querySelector('dialog[open]') === null && world.openFiles.length === 0;
+  /** Whether no dialog is waiting for input. */
+  const isFree = (): boolean => document.querySelector('dialog[open]') === null;
 
   /**
    * Whether typing should go to the console. A select reached by keyboard uses it for type-ahead.

@@ -12,8 +12,8 @@ const AREAS = [
   ['.option:enabled', '.command:enabled', '.big', '.button'].map(
     (each) => `[data-pane=panel] ${each}`,
   ),
-  ['.editor select', '.editor .strong'],
-  ['.active .screen textarea', '.active .plain input'],
+  ['.awaited :is(.native-edit-context, .inputarea)', '.editor select', '.editor .strong'],
+  ['.active .editor-cover', '.active .screen textarea', '.active .plain input'],
 ] as const;
 
 export const paneOf = (element: Element | null): Pane | undefined =>

@@ -12,6 +12,7 @@ export interface Wishes {
   readonly hasEditor: boolean;
   readonly hasInspector: boolean;
   readonly isInLesson: boolean;
+  readonly isTerminalEditing?: boolean;
   readonly maximised?: Pane | undefined;
   readonly shares?: Shares;
   /** Set on a phone. With `isOutputAbove`, the console replaces the main pane above the lesson. */
@@ -39,6 +40,7 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     hasPanel: areas.panel !== undefined,
     hasEditor: areas.editor !== undefined,
     hasInspector: areas.inspector !== undefined,
+    isTerminalEditing: wishes.isTerminalEditing,
     shares,
   });
   return { areas, sizes };

@@ -22,6 +22,8 @@ export interface Arrangement {
   readonly hasPanel: boolean;
   readonly hasEditor: boolean;
   readonly hasInspector?: boolean;
+  /** Whether the active terminal runs the editor, which then gets most of the console's room. */
+  readonly isTerminalEditing?: boolean | undefined;
   readonly shares?: Shares;
 }
 
@@ -51,6 +53,7 @@ const SMALLEST = {
   barWidth: 380,
   consoleRows: 3,
 };
+const ROWS_BELOW_EDITOR = 5;
 const CLOSED: Extent = { size: 0, min: 0, max: 0 };
 
 const clamp = (value: number, min: number, max: number): number =>
@@ -63,7 +66,7 @@ const consoleRows = (height: number): number => 12 + Math.floor((height - 640) /
 
 export function paneSizes(
   { width, height }: Size,
-  { hasPanel, hasEditor, hasInspector = false, shares = {} }: Arrangement,
+  { hasPanel, hasEditor, hasInspector = false, isTerminalEditing, shares = {} }: Arrangement,
 ): PaneSizes {
   function extent(pane: SizedPane, usual: number, min: number, max: number): Extent {
     const chosen = (shares[pane] ?? NaN) * (pane === 'console' ? height : width);
@@ -81,12 +84,17 @@ export function paneSizes(
     : CLOSED;
   const rest = width - panel.size - inspector.size;
   const editor = hasEditor
-    ? extent('editor', clamp(0.4075 * rest, 320, 680), forEditor, rest - SMALLEST.mainWidth)
+    ? extent(
+        'editor',
+        isTerminalEditing ? clamp(0.66 * rest, 320, 860) : clamp(0.4075 * rest, 320, 680),
+        forEditor,
+        rest - SMALLEST.mainWidth,
+      )
     : CLOSED;
   const belowBars = height - TOP_BAR_HEIGHT - PLAYBACK_BAR_HEIGHT;
   const console = extent(
     'console',
-    consoleHeight(consoleRows(height)),
+    consoleHeight(isTerminalEditing ? ROWS_BELOW_EDITOR : consoleRows(height)),
     consoleHeight(SMALLEST.consoleRows),
     belowBars - SMALLEST.mainHeight,
   );

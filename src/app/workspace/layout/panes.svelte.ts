@@ -55,6 +55,7 @@ class Panes {
     hasPanel: this.hasPanel,
     hasEditor: this.isEditorOpen,
     hasInspector: world.selected !== undefined,
+    isTerminalEditing: shell.active.file !== undefined,
     isInLesson: world.lessonId !== undefined,
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
     shares: settings.paneShares,

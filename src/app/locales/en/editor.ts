@@ -1,0 +1,47 @@
+/** The texts around a file that a program has opened. */
+export const messages = {
+  saveAndClose: 'Save and close',
+  closeUnsaved: 'Close without saving',
+  useOrdinary: 'Use the ordinary editor',
+  noName: 'No name',
+  unsaved: 'Not saved',
+  hints: {
+    ordinary: 'A command in the console is waiting for this file. Save and close it to continue.',
+    vim: 'vim: `i` to type · `Esc` to stop · `:wq` Enter to save and quit · `:q!` Enter to discard',
+    inserting:
+      'vim: press `Esc` first, then `:wq` Enter to save and quit, or `:q!` Enter to discard',
+    nano: 'nano: `^` is Ctrl, `M-` is Alt or Option. To save and quit: `Ctrl+X`, `Y`, Enter',
+  },
+  leave: 'F6 moves out of the editor.',
+  problems: {
+    directory: 'This is a directory. Browsing it is not simulated: quit, and use `ls`.',
+    'no-directory': 'The directory of this file does not exist, so it cannot be saved there.',
+    unreadable: 'You may not read this file. Quit, and open it with `sudo`.',
+    unwritable: 'You may not write this file. On a node, open it with `sudo`.',
+  },
+  notWritten: (error: string) => `Not saved: ${error}. Your text is still here.`,
+  saveAs: 'Save under another name',
+  openTwice: 'This file is also open in another terminal. The last save wins.',
+  restored: 'Your unsaved text was restored.',
+  discardRestored: 'Discard it',
+  nanoKeys: {
+    '^S ^O': 'Save; save under a name',
+    '^X': 'Quit',
+    '^R': 'Insert another file',
+    '^K M-6': 'Cut; copy (line or marked text)',
+    '^U': 'Paste that text',
+    '^Shift+V': 'Paste the clipboard (Mac: ⌘V)',
+    'M-A ^6': 'Start or stop marking',
+    'M-} M-{': 'Indent; unindent',
+    'M-3': 'Comment or uncomment',
+    'M-U M-E': 'Undo; redo',
+    '^F M-W': 'Search; next match',
+    '^\\': 'Replace',
+    '^/ ^C': 'Go to a line; show the position',
+    '^A ^E': 'Start; end of the line',
+    '^Y ^V': 'Page up; page down',
+    'M-N': 'Line numbers on or off',
+  },
+  noSuspend:
+    'Suspending with Ctrl+Z is not simulated. To run a command, open a second terminal: Alt+Shift+Enter.',
+};

@@ -1,0 +1,58 @@
+<script lang="ts">
+  /** The first error in the editor's text, with its fix. */
+  import CodeText from '../../learning/diagnosis/CodeText.svelte';
+  import { messages } from '../../learning/lesson/messages.ts';
+  import type { Diagnostic } from './monaco.ts';
+
+  let {
+    slip,
+    ongo,
+    onfix,
+  }: {
+    slip: Diagnostic;
+    ongo: (slip: Diagnostic) => void;
+    /** Undefined if the error has no certain fix. */
+    onfix: (() => void) | undefined;
+  } = $props();
+</script>
+
+<div class="problem">
+  <button class="slip" onclick={() => ongo(slip)}>
+    <b>{messages.current.line(slip.line)}</b>
+    <CodeText text={slip.message} />
+  </button>
+  {#if onfix}
+    <button class="button strong" title="Alt+Enter" aria-keyshortcuts="Alt+Enter" onclick={onfix}>
+      {messages.current.fix}
+    </button>
+  {/if}
+</div>
+
+<style>
+  .problem {
+    display: flex;
+    flex: none;
+    font-size: var(--type-small);
+    align-items: start;
+    gap: 8px;
+    max-height: min(98px, 20vh);
+    padding: 3px 6px 3px 14px;
+    overflow: auto;
+  }
+  .slip {
+    flex: 1;
+    min-width: 0;
+    padding: 3px 0;
+    color: var(--failed);
+    text-align: left;
+    line-height: 18px;
+  }
+  .slip:hover {
+    text-decoration: underline;
+  }
+  .button {
+    flex: none;
+    height: 24px;
+    font-size: inherit;
+  }
+</style>

@@ -1,0 +1,19 @@
+import { settings } from '../../state/settings.svelte.ts';
+import { world } from '../../state/world.svelte.ts';
+
+let loaded: typeof import('./monaco.ts') | undefined;
+
+/** Loads Monaco with the page's language and Kubernetes' schema. */
+export async function loadMonaco(): Promise<typeof import('./monaco.ts')> {
+  if (loaded !== undefined) return loaded;
+  // Monaco's menus use the language pack that is loaded before it.
+  const packs = import.meta.glob('../../locales/*/monaco.ts');
+  await packs[`../../locales/${settings.language}/monaco.ts`]?.();
+  const [module, schema] = await Promise.all([
+    import('./monaco.ts'),
+    world.director?.schema(),
+    world.opened,
+  ]);
+  module.configure(schema);
+  return (loaded = module);
+}
