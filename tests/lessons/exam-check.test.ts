@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { checkExam } from '../../src/lesson/exam/check/check-exam.ts';
 import { checkTask } from '../../src/lesson/exam/check/check-task.ts';
-import { readExam, valueOf } from '../../src/lesson/exam/read/read-exam.ts';
+import { readExam, readExamEntry, valueOf } from '../../src/lesson/exam/read/read-exam.ts';
 import { readTask } from '../../src/lesson/exam/read/read-task.ts';
 import { scoreExam } from '../../src/lesson/exam/score.ts';
 
@@ -75,6 +75,24 @@ it('lesson check reports an exam whose points differ from the weights', () => {
   expect(checkExam(withFile(file, text), 'cka-1').problems.map(({ cause }) => cause)).toEqual([
     'services-and-networking has 14 points, not 20',
   ]);
+});
+
+it.each([
+  ['ckad-2', 'services-and-networking'],
+  ['cka-3', 'troubleshooting'],
+])('in %s, a task of two certifications counts for %s', (id, domain) => {
+  const scores = { 'publish-a-silent-service': { points: 6, goals: [] } };
+  const { domains } = scoreExam(valueOf(readExam(lessons, id, 1)), scores, {});
+  expect(domains.filter(({ points }) => points > 0)).toMatchObject([{ id: domain, points: 6 }]);
+  expect(checkExam(lessons, id).problems).toEqual([]);
+});
+
+it('the note of cka-3 counts the tasks that it shares', () => {
+  const entryOf = (id) => valueOf(readExamEntry(lessons, id));
+  const others = ['cka-1', 'cka-2', 'ckad-1', 'ckad-2'].flatMap((id) => entryOf(id).taskIds);
+  const { taskIds, note } = entryOf('cka-3');
+  const shared = taskIds.filter((id) => others.includes(id));
+  expect(note.en).toContain(`${shared.length} of its ${taskIds.length} tasks`);
 });
 
 describe('the KCNA exam', () => {

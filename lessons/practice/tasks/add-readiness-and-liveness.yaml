@@ -1,6 +1,6 @@
 minutes: 5
 lesson: probes
-bullets: [D3.2]
+bullets: [D3.2, A3.4]
 vary:
   ns: [games, arcade, league]
   app: [lobby, scores, matches]

@@ -1,6 +1,6 @@
 minutes: 7
 lesson: configmaps
-bullets: [D4.5]
+bullets: [D4.5, A3.2]
 vary:
   ns: [retail, outlet, market]
   app: [storefront, showroom, gallery]

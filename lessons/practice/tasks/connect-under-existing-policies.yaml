@@ -1,6 +1,6 @@
 minutes: 7
 lesson: network-policies
-bullets: [D5.1]
+bullets: [D5.1, A5.2]
 vary:
   ns: [clinic, pharmacy, imaging]
   app: [scheduler, intake, referrals]

@@ -1,6 +1,6 @@
 minutes: 6
 lesson: nodeport-and-loadbalancer
-bullets: [D5.2]
+bullets: [D5.2, A2.5]
 vary:
   ns: [weather, traffic, tides]
   app: [radar, sensors, maps]

@@ -1,6 +1,6 @@
 minutes: 7
 lesson: requests-and-limits
-bullets: [D4.3, D4.4]
+bullets: [D4.3, D4.4, A3.5]
 vary:
   ns: [studio, render, media]
   app: [thumbnails, encoder, resizer]

@@ -1,6 +1,6 @@
 minutes: 5
 lesson: autoscaling
-bullets: [D3.3]
+bullets: [D3.3, A2.3]
 vary:
   ns: [compute, modelling, rendering]
   team: [{ ours: amber, other: violet }, { ours: violet, other: amber }]

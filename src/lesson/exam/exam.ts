@@ -15,6 +15,8 @@ export interface ExamEntry {
   /** The certification that it imitates. */
   readonly exam: ExamName;
   readonly title: Bilingual;
+  /** A remark for its start page. */
+  readonly note?: Bilingual;
   readonly minutes: number;
   /** The lowest percentage that passes. */
   readonly pass: number;
@@ -57,7 +59,7 @@ export interface Exam extends ExamEntry {
 /** A task with the names and numbers of one seed. */
 export interface Task {
   readonly id: string;
-  /** The exam bullets that it tests. The first decides its domain. */
+  /** The exam bullets that it tests. The first of a certification decides its domain there. */
   readonly bullets: readonly string[];
   /** The id of the lesson that teaches it. */
   readonly lessonId: string;

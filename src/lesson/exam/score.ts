@@ -67,9 +67,9 @@ export interface ExamScore extends Points {
   readonly domains: readonly (Points & { readonly id: string })[];
 }
 
-/** Returns the domain of an exam that has a bullet. */
-export const domainOf = (exam: ExamName, bullet: string | undefined): ExamDomain | undefined =>
-  exams[exam].find(({ bullets }) => Object.hasOwn(bullets, bullet ?? ''));
+/** Returns the domain of the first of these bullets that the exam has. */
+export const domainOf = (exam: ExamName, ...ids: readonly string[]): ExamDomain | undefined =>
+  ids.flatMap((id) => exams[exam].filter(({ bullets }) => Object.hasOwn(bullets, id)))[0];
 
 /**
  * Adds up an exam. A question is worth one point.
@@ -82,11 +82,11 @@ export function scoreExam(
 ): ExamScore {
   const items = [
     ...exam.tasks.map(({ id, bullets, points }) => ({
-      ...{ bullet: bullets[0], maxPoints: points },
+      ...{ bullets, maxPoints: points },
       points: tasks[id]?.points ?? 0,
     })),
     ...exam.questions.map(({ id, bullet }) => ({
-      ...{ bullet, maxPoints: 1 },
+      ...{ bullets: [bullet], maxPoints: 1 },
       points: answers[id] === rightOption ? 1 : 0,
     })),
   ];
@@ -94,7 +94,7 @@ export function scoreExam(
   const percent = Math.floor((100 * total.points) / total.maxPoints);
   const domains = exams[exam.exam].map((domain) => ({
     id: domain.id,
-    ...sum(items.filter(({ bullet }) => domainOf(exam.exam, bullet) === domain)),
+    ...sum(items.filter(({ bullets }) => domainOf(exam.exam, ...bullets) === domain)),
   }));
   return { ...total, percent, isPassed: percent >= exam.pass, domains };
 }

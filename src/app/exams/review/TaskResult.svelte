@@ -77,7 +77,7 @@
     <span class="quiet number">{number}</span>
     <span class="title">
       {texts.title}
-      <small>{domainOf(exam.exam, task.bullets[0])?.title[i18n.lessonLanguage]}</small>
+      <small>{domainOf(exam.exam, ...task.bullets)?.title[i18n.lessonLanguage]}</small>
     </span>
     {#if score}
       <b class="number" class:full={score.points === task.points} class:none={score.points === 0}>

@@ -95,6 +95,7 @@
     <div class="columns">
       <h1>{entry.title[i18n.lessonLanguage]}</h1>
       <p><Facts {entry} /></p>
+      {#if entry.note}<p>{entry.note[i18n.lessonLanguage]}</p>{/if}
     </div>
   </div>
   <div class="columns">

@@ -26,8 +26,8 @@ export function checkExam(read: ReadFile, id: string): Verdict {
 function checkWeights(exam: Exam, findings: Findings): void {
   const place = { file: examFile(exam.id), line: 1 };
   for (const { id, bullets } of exam.tasks) {
-    if (domainOf(exam.exam, bullets[0]) === undefined)
-      findings.add(place, `the first bullet of "${id}" is not one of ${exam.exam}`);
+    if (domainOf(exam.exam, ...bullets) === undefined)
+      findings.add(place, `"${id}" has no bullet of ${exam.exam}`);
   }
   for (const [i, { id, maxPoints }] of scoreExam(exam, {}, {}).domains.entries()) {
     const weight = exams[exam.exam][i]?.weight;

@@ -31,7 +31,7 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
   const whole = parseYamlFile(examFile(id), text, problems);
   const fields = whole.fields(
     ['kind', 'exam', 'title', 'minutes', 'pass'],
-    ['tasks', 'questions', 'conditions'],
+    ['tasks', 'questions', 'conditions', 'note'],
   );
   fields.kind.oneOf(['exam']);
   if ((fields.tasks === undefined) === (fields.questions === undefined))
@@ -39,11 +39,13 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
   if (fields.conditions?.data() !== true || fields.tasks === undefined)
     fields.conditions?.report('conditions can only be true, in an exam with tasks');
   const { en, zh } = fields.title.fields(['en', 'zh']);
+  const note = fields.note?.fields(['en', 'zh']);
   const first = readReleased(read, id, problems).find(({ release }) => release === firstRelease);
   const value: ExamEntry = {
     id,
     exam: fields.exam.oneOf(Object.keys(exams) as ExamName[]),
     title: { en: en.text(), zh: zh.text() },
+    ...(note && { note: { en: note.en.text(), zh: note.zh.text() } }),
     minutes: fields.minutes.count(),
     pass: fields.pass.count(),
     taskIds: fields.tasks?.items().map((each) => each.id()) ?? [],
