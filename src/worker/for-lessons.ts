@@ -19,6 +19,7 @@ export {
   type Exam,
   type ExamEntry,
   lessonIdOfTask,
+  lineToType,
   parseTaskName,
   type Question,
   rightOption,
@@ -40,6 +41,7 @@ export {
 export type * from '../lesson/goals/finding/finding.ts';
 export { granteeOf } from '../lesson/goals/finding/grantee.ts';
 export { valuesOf } from '../lesson/goals/finding/finding-values.ts';
+export { habitKinds } from '../lesson/exam/habits/habit.ts';
 export { isPaper, type Paper, paperOf, rulesOf, type StoredPaper } from '../lesson/exam/paper.ts';
 export type { SourceFiles } from '../lesson/exam/read/read-exam.ts';
 export {

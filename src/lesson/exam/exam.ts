@@ -160,6 +160,10 @@ export function parseTaskName(lessonId: string): TaskName | undefined {
   return set !== drillSet && isConditionList(conditions) ? { ...name, conditions } : undefined;
 }
 
+/** Returns a solution's line as it is typed. An editor's prompt already has the colon of an ex command. */
+export const lineToType = (line: string, isEditing: boolean): string =>
+  isEditing ? line.replace(/^:/, '') : line;
+
 /** Whether a console's text ends with a shell that waits for a command, or for the next line of one. */
 export const endsInPrompt = (text: string): boolean =>
   /(\w+@[\w.-]+:[^\n]*[$#]|\n>) $/.test(text.slice(-200));

@@ -4,6 +4,7 @@ import type { UnmetReason } from '../lesson.ts';
 import type { Condition } from './conditions.ts';
 import { type Exam, rightOption } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
+import type { ExamHabit } from './habits/habit.ts';
 
 export interface GoalScore {
   readonly id: string;
@@ -51,6 +52,8 @@ export interface TaskScore {
   readonly isHistorySame?: boolean;
   /** The task's conditions that its replayed cluster did not have. */
   readonly missingConditions?: readonly Condition[];
+  /** They do not count for the points. */
+  readonly habits?: readonly ExamHabit[];
 }
 
 export const notStarted: TaskScore = { points: 0, goals: [] };

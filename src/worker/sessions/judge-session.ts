@@ -1,6 +1,9 @@
 /** Scores the session of an exam task or a drill, by replaying it. */
 import type { Descriptions } from '../../api/open-api.ts';
-import type { Task } from '../../lesson/exam/exam.ts';
+import { missingConditions } from '../../lesson/exam/condition-setup.ts';
+import type { Condition } from '../../lesson/exam/conditions.ts';
+import { type Task, taskInEdition } from '../../lesson/exam/exam.ts';
+import { HabitTracker } from '../../lesson/exam/habits/habit-tracker.ts';
 import { TaskJudge } from '../../lesson/exam/judge.ts';
 import { lastChange } from '../../lesson/exam/last-change.ts';
 import { type GoalScore, notStarted, type TaskScore } from '../../lesson/exam/score.ts';
@@ -28,25 +31,36 @@ export function judgeSession(
     isHistorySame,
   } = migrateSession(session, (history) => {
     const judge = new TaskJudge(task, edition);
+    const tracker = new HabitTracker(taskInEdition(task, edition));
+    const missing: Condition[] = [];
     let hasBegun = false;
-    const opened = new HeadlessEngine({
+    const opened: HeadlessEngine = new HeadlessEngine({
       ...{ ...history, descriptions },
       sink: (entry) => {
-        if (!hasBegun && entry.at > begunAt) judge.begin(begunAt);
-        hasBegun ||= entry.at > begunAt;
+        if (!hasBegun && entry.at > begunAt) {
+          hasBegun = true;
+          judge.begin(begunAt);
+          missing.push(...missingConditions(task.conditions, opened.world));
+        }
         judge.handleEntry(entry);
+        tracker.handleEntry(entry);
       },
     });
-    opened.world.watch(judge.progress.watch);
-    return Object.assign(opened, { judge });
+    const { watch } = judge.progress;
+    opened.world.watch(watch && { ...watch, hasRootUse: true });
+    return Object.assign(opened, { judge, tracker, missing });
   });
   engine.advance(Math.max(session.until, begunAt, played.inputs.at(-1)?.at ?? 0, engine.now));
+  engine.tracker.handIn();
   const { points, goals } = engine.judge.judge(engine.world, played.inputs);
+  const habits = engine.tracker.habits({ points, goals }, engine.world, played.inputs);
   return {
     points,
     goals: goals.map((goal) => withLine(goal, played)),
     ...(edition && { edition }),
     ...(isHistorySame !== undefined && { isHistorySame }),
+    ...(engine.missing.length > 0 && { missingConditions: engine.missing }),
+    ...(habits.length > 0 && { habits }),
   };
 }
 

@@ -5,6 +5,7 @@
   import { type ExamFile, minutesUsed, rulesOf, sanitize } from '../../../worker/for-lessons.ts';
   import { examEntries } from '../practice/library.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import HabitSummary from './HabitSummary.svelte';
   import { reviewMessages } from './messages.ts';
   import Questions from './Questions.svelte';
   import { startReview } from './review.svelte.ts';
@@ -47,6 +48,7 @@
       {#key review}
         <Score {review} {exam} />
         {#if exam.tasks.length > 0}
+          <HabitSummary {exam} scores={review.scores} />
           <h2>{words.tasks}</h2>
           <ol>
             {#each exam.tasks as task, index (task.id)}

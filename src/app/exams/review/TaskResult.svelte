@@ -22,6 +22,7 @@
   import { reviewMessages } from './messages.ts';
   import MomentText from './MomentText.svelte';
   import type { Review } from './review.svelte.ts';
+  import TaskHabits from './TaskHabits.svelte';
   import { type Purpose, visit } from './visit.svelte.ts';
 
   let { review, exam, task, number }: { review: Review; exam: Exam; task: Task; number: number } =
@@ -111,6 +112,7 @@
         {#if score}
           {#if score.goals.length === 0}<p class="quiet">{words.notStarted}</p>{/if}
           <GoalList {task} {score} {afterMiss} />
+          <TaskHabits {score} />
         {:else if failure !== undefined}
           <p class="warning">{words.failure(failure)}</p>
           <p><button class="action" onclick={() => void review.start()}>{words.retry}</button></p>

@@ -34,6 +34,7 @@
   import { reviewMessages } from './messages.ts';
   import MomentCard from './MomentCard.svelte';
   import SolutionSteps from './SolutionSteps.svelte';
+  import TaskHabits from './TaskHabits.svelte';
   import { visit } from './visit.svelte.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
@@ -169,6 +170,7 @@
       </div>
       {#if checked && 'score' in checked}
         <GoalList {task} score={checked.score} />
+        <TaskHabits score={checked.score} />
         <details>
           <summary>{words.explanation}</summary>
           <div>{@render explanation()}</div>

@@ -40,8 +40,13 @@ const isMapOf = (json: unknown, isValid: (value: unknown) => boolean): boolean =
 const areSessions = (json: unknown): json is RunningExam['sessions'] =>
   isMapOf(json, (session) => !isRefusal(checkSession(session)));
 
+const areObjects = (json: unknown): boolean => Array.isArray(json) && json.every(isObject);
+
 const isScore = (json: unknown): boolean =>
-  isObject(json) && Number.isFinite(json['points']) && Array.isArray(json['goals']);
+  isObject(json) &&
+  Number.isFinite(json['points']) &&
+  Array.isArray(json['goals']) &&
+  areObjects(json['habits'] ?? []);
 
 function isResult(json: unknown): json is ExamFile {
   if (!isObject(json) || json['format'] !== 'kubarium-exam' || json['version'] !== 1) return false;

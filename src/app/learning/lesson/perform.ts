@@ -2,6 +2,7 @@
 import {
   betweenCommandsMs,
   endsInPrompt,
+  lineToType,
   parseFault,
   parseInterruption,
   actionText,
@@ -82,9 +83,10 @@ export async function typeLines(
   isCurrent: () => boolean,
 ): Promise<void> {
   const isLive = (): boolean => world.playback.isPlaying && !lesson.isInPast;
-  for (const text of command.split('\n')) {
+  for (const line of command.split('\n')) {
     await waitUntil(() => !isCurrent() || isLive());
     if (!isCurrent()) return;
+    const text = lineToType(line, world.openFiles.length > 0);
     const before = world.transcript;
     const due = world.now + betweenCommandsMs;
     // Only the laptop's own prompt takes a command as a click, which also shows the console.

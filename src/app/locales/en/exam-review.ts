@@ -2,6 +2,10 @@
 
 const tasks = (count: number): string => (count === 1 ? 'One task' : `${count} tasks`);
 
+const pointCount = (n: number): string => `${n} point${n === 1 ? '' : 's'}`;
+const costsTime = (): string => 'This costs time, not points.';
+const mayHaveCost = (n: number): string => `This may have cost you up to ${pointCount(n)}.`;
+
 export const messages = {
   heading: (exam: string) => `Review: ${exam}`,
   practiceMode: 'Practice mode',
@@ -80,4 +84,50 @@ export const messages = {
     `This page has no exam “${id}”. The file may be from a newer release.`,
   notInFrame:
     'An exam’s file cannot be opened inside another page. Open Kubarium in its own window.',
+
+  habitsTitle: 'Habits to change before the real exam',
+  habitsAbout: 'Nothing extra is deducted for them. Open a task below to see your command.',
+  inTasks: (numbers: readonly number[]) =>
+    `Task${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')}`,
+  habits: {
+    wrongHost: {
+      title: 'Writing an answer on the wrong host',
+      advice:
+        'Only a file on the task’s host counts. Run the task’s ssh command first, and check the host in the prompt.',
+      cost: (n: number) => `The missing answer was worth ${pointCount(n)}.`,
+    },
+    unsaved: {
+      title: 'Leaving a file open in the editor',
+      advice:
+        'This editor was still open, so no change in it had taken effect. Save and quit before you move on: in vim, with :wq.',
+      cost: mayHaveCost,
+    },
+    refused: {
+      title: 'Not repeating a refused command with sudo',
+      advice:
+        'This change needed root, and was refused. Repeat it with sudo. If the command has a >, run sudo -i first.',
+      cost: mayHaveCost,
+    },
+    root: {
+      title: 'Working as root without sudo',
+      advice:
+        'In the real exam you log in as an ordinary user, and this command is refused. Use sudo, or run sudo -i first.',
+      cost: (n: number) =>
+        n === 0
+          ? costsTime()
+          : `This costs time, and up to ${pointCount(n)} if you miss the error.`,
+    },
+    baseHost: {
+      title: 'Changing the cluster from the base host',
+      advice:
+        'The real exam’s base host has no kubectl or helm, so this command fails there. Log in with ssh first.',
+      cost: costsTime,
+    },
+    ordinaryEditor: {
+      title: 'Relying on the ordinary editor',
+      advice:
+        'In the real exam’s terminal, you edit with vim or nano. Practise their keys until you need not think about them.',
+      cost: costsTime,
+    },
+  },
 };

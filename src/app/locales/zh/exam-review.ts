@@ -1,5 +1,8 @@
 import type { messages as english } from '../en/exam-review.ts';
 
+const costsTime = (): string => '这会耽误时间，但不会丢分。';
+const mayHaveCost = (n: number): string => `可能因此丢分，最多 ${n} 分。`;
+
 export const messages: typeof english = {
   heading: (exam) => `考试回顾：${exam}`,
   practiceMode: '练习模式',
@@ -70,4 +73,41 @@ export const messages: typeof english = {
   damaged: (detail) => `考试文件已损坏（${detail}）。`,
   unknownExam: (id) => `本页面没有考试“${id}”。文件可能来自更新的版本。`,
   notInFrame: '嵌入的页面不能打开考试文件。请在单独的窗口中打开 Kubarium。',
+
+  habitsTitle: '正式考试前要改掉的习惯',
+  habitsAbout: '这些习惯不会另外扣分。展开下面的题目，可以看到你当时的命令。',
+  inTasks: (numbers) => `第 ${numbers.join('、')} 题`,
+  habits: {
+    wrongHost: {
+      title: '把答案写到了别的主机上',
+      advice: '只有题目指定主机上的文件才算数。先运行题目给出的 ssh 命令，并留意提示符中的主机名。',
+      cost: (n) => `缺少的答案值 ${n} 分。`,
+    },
+    unsaved: {
+      title: '文件还开在编辑器里',
+      advice: '这个编辑器还没有退出，其中的修改都未生效。换题前先保存并退出，在 vim 中用 :wq。',
+      cost: mayHaveCost,
+    },
+    refused: {
+      title: '命令被拒绝后没有用 sudo 重试',
+      advice:
+        '这项修改需要 root 权限，因此被拒绝了。请加上 sudo 重试；如果命令里有 >，先运行 sudo -i。',
+      cost: mayHaveCost,
+    },
+    root: {
+      title: '不用 sudo，直接以 root 操作',
+      advice: '真实考试中登录后是普通用户，这条命令会被拒绝。请加上 sudo，或先运行 sudo -i。',
+      cost: (n) => (n === 0 ? costsTime() : `这会耽误时间；如果没注意到报错，最多会丢 ${n} 分。`),
+    },
+    baseHost: {
+      title: '在基础主机上修改集群',
+      advice: '真实考试的基础主机上没有 kubectl 和 helm，这条命令无法运行。请先用 ssh 登录。',
+      cost: costsTime,
+    },
+    ordinaryEditor: {
+      title: '依赖普通编辑器',
+      advice: '在真实考试的终端里要用 vim 或 nano 编辑文件，请提前练熟它们的按键。',
+      cost: costsTime,
+    },
+  },
 };

@@ -9,7 +9,7 @@ import { type Habit, pauseBefore } from '../../check/gates/habits.ts';
 import { leftoverRun, Leftovers, leftoverStartMs } from '../../check/leftovers.ts';
 import { setupRun } from '../../progress/progress.ts';
 import { setupInputs } from '../../setup-inputs.ts';
-import { endsInPrompt, type Task, taskStep } from '../exam.ts';
+import { endsInPrompt, lineToType, type Task, taskStep } from '../exam.ts';
 import { TaskJudge } from '../judge.ts';
 import type { TaskAction } from '../read/read-task.ts';
 import type { TaskScore } from '../score.ts';
@@ -86,7 +86,8 @@ export class Candidate {
   type(command: string, limitMs = commandLimitMs): boolean {
     const { player } = this;
     player.advance(typingMs);
-    return command.split('\n').every((text) => {
+    return command.split('\n').every((line) => {
+      const text = lineToType(line, this.isEditing);
       const from = this.transcript.length;
       const input = { type: 'line', terminal: mainTerminal, text } as const;
       player.plan({ at: player.world.now + 1, input });

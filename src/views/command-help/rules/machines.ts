@@ -49,7 +49,10 @@ export function runOnLaptop({
 /** Names a node only as an example, because the learner must choose the right one. */
 export function runOnNode({ world, program, verb }: Invocation): CommandFinding | undefined {
   const nodes = world.definition.machines.filter(isNode);
-  const role = /^(kubeadm|etcdctl)$/.test(program) && verb !== 'join' ? 'control-plane' : 'worker';
+  const role =
+    /^(kubeadm|etcdctl|k|kubectl|helm|yq)$/.test(program) && verb !== 'join'
+      ? 'control-plane'
+      : 'worker';
   const node = nodes.find((each) => each.role === role) ?? nodes[0];
   if (node === undefined) return undefined;
   return {

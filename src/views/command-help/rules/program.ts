@@ -65,6 +65,9 @@ async function explainMissing(invocation: Invocation): Promise<CommandFinding | 
   const laptop = await laptopFacts(invocation, text);
   if (isOnLaptop(invocation)) {
     if (/^(kubeadm|kubelet|ctr|etcdctl|journalctl)$/.test(text)) return runOnNode(invocation);
+    // Under exam conditions, only the nodes have these.
+    if (/^(k|kubectl|helm|yq)$/.test(text) && !shell.programs.includes('kubectl'))
+      return runOnNode(invocation);
   } else if (
     shell.isContainer
       ? /^(k|kubectl|helm|docker|minikube)$/.test(text)
