@@ -1,7 +1,15 @@
 /** Taking a mock exam, from its start page to its score. */
+import { readFileSync } from 'node:fs';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { collectErrors, consoleText, run, startCommand, waitUntilStored } from './page.ts';
+import {
+  collectErrors,
+  consoleField,
+  consoleText,
+  run,
+  startCommand,
+  waitUntilStored,
+} from './page.ts';
 
 test('an exam keeps its clock and each task’s work over a reload, and is scored', async ({
   page,
@@ -19,7 +27,7 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await expect(page.locator('.timeline, .stage')).toHaveCount(0);
   await button('ssh control-plane').click();
   await startCommand(page, await page.evaluate(() => navigator.clipboard.readText()));
-  await expectConsole('root@control-plane');
+  await expectConsole('candidate@control-plane');
   const app = await page.locator('.body p:not(.host) code').first().innerText();
   await page.keyboard.insertText('vim /opt/ans');
   await page.keyboard.press('Tab');
@@ -28,14 +36,16 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await expect(page.locator('.monaco-editor.focused')).toBeVisible();
   await page.keyboard.press('Alt+m');
   await expect(page.locator('.console-pane')).toBeHidden();
+  await page.keyboard.press('i');
   await page.keyboard.insertText(`${app} is served by ${app}-5d8f7c9b6-x2k4q`);
   await waitUntilStored(page, `served by ${app}-5d8f7c9b6-x2k4q`);
-  await button('Flag').click();
+  await page.keyboard.press('Alt+Shift+F');
 
   // The second task has a console of its own. A step back and undo do nothing.
   await button('Next').click();
   await expect(page.getByRole('heading', { name: 'Protect a database password' })).toBeVisible();
   await expectConsole('$');
+  await expect(consoleField(page)).toBeFocused();
   await run(page, 'echo second task');
   await run(page, 'Kubectl get pods');
   await expectConsole('\nsecond task');
@@ -59,7 +69,7 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   await expectConsole('\nsecond task');
   await button(/^Task 1 .* opened · flagged$/).click();
   await expect(page.locator('.monaco-editor.focused')).toContainText('is served by');
-  await button('Save and close').click();
+  await page.keyboard.type(':wq\n');
   await expect(page.locator('.monaco-editor').first()).toBeHidden();
 
   await button('Hand in').click();
@@ -85,6 +95,71 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
     'Best score: 2%',
   );
   expect(errors).toEqual([]);
+});
+
+test('practice mode relaxes a condition, needs no mouse, and its review names the habit', async ({
+  page,
+}) => {
+  const { keyboard } = page;
+  await page.setViewportSize({ width: 1024, height: 420 });
+  await page.goto('./?lang=en#exam=ckad-1&seed=7');
+  await page.getByRole('radio', { name: 'Exam mode' }).press('ArrowDown');
+  for (const key of ['Tab', 'Tab', 'Space', 'Tab', 'Tab', 'Enter']) await keyboard.press(key);
+  await expect(consoleField(page)).toBeFocused();
+  await keyboard.type('k create ns mine\n');
+  await expect.poll(() => consoleText(page)).toContain('namespace/mine created');
+
+  const scrolled = () => page.locator('.body .scroller').evaluate((text) => text.scrollTop);
+  await keyboard.press('Alt+Shift+J');
+  await expect.poll(scrolled).toBeGreaterThan(0);
+  await keyboard.press('Alt+Shift+K');
+  await expect.poll(scrolled).toBe(0);
+  await keyboard.press('Alt+Shift+N');
+  await expect(page.locator('.position')).toContainText('Task 2 of');
+  await keyboard.press('Alt+Shift+P');
+  await expect(page.locator('.position')).toContainText('Task 1 of');
+  await keyboard.press('Alt+Shift+H');
+  await keyboard.type('Ada\n');
+
+  const review = page.locator('.exam-review');
+  await expect(review).toContainText('Relaxed exam conditions: kubectl on the base host.');
+  await expect(review).toContainText('Changing the cluster from the base host · Task 1');
+  await review.locator('summary').first().press('Enter');
+  await expect(review.locator('.habit')).toContainText('learner@laptop$ k create ns mine');
+});
+
+test('an attempt from before the exam conditions continues without them', async ({ page }) => {
+  const { exam, seed, paper, sessions } = JSON.parse(
+    readFileSync('tests/fixtures/exam-without-conditions.json', 'utf8'),
+  );
+  const attempt = {
+    ...{ version: 1, exam, seed, paper, isPractice: true, startedAt: 1, current: 1 },
+    clock: { usedMs: 0, seenAt: 1, isPaused: false },
+    ...{ flagged: [], opened: Object.keys(sessions), answers: {}, owner: '', isOpen: false },
+  };
+  const progress = {
+    format: 'kubarium-progress',
+    version: 1,
+    lessons: {},
+    runningExams: [{ attempt, sessions }],
+  };
+  await page.goto('./?lang=en#lessons');
+  await page
+    .getByLabel('Import progress')
+    .setInputFiles({
+      name: 'a.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify(progress)),
+    });
+  await expect(page.locator('.notice')).toContainText('was added to yours.');
+  await page.goto('./?lang=en#attempt=cka-1');
+  await expect.poll(() => consoleText(page)).toContain('root@control-plane');
+
+  await page.getByRole('button', { name: 'Reset this task' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Reset this task' }).click();
+  await expect.poll(() => consoleText(page)).toMatch(/^\s*learner@laptop:~\$\s*$/);
+  await startCommand(page, 'k get nodes && ssh worker-1');
+  await expect.poll(() => consoleText(page)).toContain('root@worker-1');
 });
 
 test('without the Clipboard API, a click copies a name, and dragging selects it', async ({

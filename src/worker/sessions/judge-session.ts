@@ -31,7 +31,7 @@ export function judgeSession(
     isHistorySame,
   } = migrateSession(session, (history) => {
     const judge = new TaskJudge(task, edition);
-    const tracker = new HabitTracker(taskInEdition(task, edition));
+    const tracker = new HabitTracker(taskInEdition(task, edition), session.inputs);
     const missing: Condition[] = [];
     let hasBegun = false;
     const opened: HeadlessEngine = new HeadlessEngine({
@@ -53,7 +53,7 @@ export function judgeSession(
   engine.advance(Math.max(session.until, begunAt, played.inputs.at(-1)?.at ?? 0, engine.now));
   engine.tracker.handIn();
   const { points, goals } = engine.judge.judge(engine.world, played.inputs);
-  const habits = engine.tracker.habits({ points, goals }, engine.world, played.inputs);
+  const habits = engine.tracker.habits({ points, goals }, engine.world);
   return {
     points,
     goals: goals.map((goal) => withLine(goal, played)),

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A task's console, the editor while a program waits for a file, and in practice mode the cluster view. */
-  import { flushSync, tick } from 'svelte';
+  import { flushSync, onMount, tick } from 'svelte';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import KeyHandler from '../../workspace/layout/KeyHandler.svelte';
   import ConsolePane from '../../workspace/layout/ConsolePane.svelte';
@@ -18,6 +18,10 @@
   let hasEditor = $state(false);
   const isEditing = $derived(world.openFiles.length > 0);
 
+  onMount(() => {
+    // On a touch screen, the keyboard would cover the task.
+    if (!isEditing && !matchMedia('(pointer: coarse)').matches) shell.active.focus();
+  });
   $effect(() => {
     if (isEditing) hasEditor = true;
     else if (hasEditor) void tick().then(() => shell.view?.focus());

@@ -1,5 +1,6 @@
 /** Reads from the terminals' output which commands the learner ran, on which machine and as whom. */
 import type { Ms } from '../../../kernel/index.ts';
+import type { TimedInput } from '../../../world/index.ts';
 
 export interface LoggedCommand {
   readonly at: Ms;
@@ -26,6 +27,20 @@ export class CommandLog {
   private readonly lastLines = new Map<string, string>();
   /** The command after which no prompt has come yet, by terminal. */
   private readonly running = new Map<string, LoggedCommand>();
+  private readonly typedLines: ReadonlySet<string>;
+
+  constructor(inputs: readonly TimedInput[]) {
+    const lines = inputs.flatMap(({ input }) =>
+      input.type === 'line' ? input.text.split('\n') : [],
+    );
+    this.typedLines = new Set(lines.map((line) => line.trim()));
+  }
+
+  /** The typed lines that no prompt showed. Some may be commands that were typed ahead. */
+  get otherLines(): string[] {
+    const logged = new Set(this.commands.map(({ text }) => text));
+    return [...this.typedLines].filter((line) => !logged.has(line));
+  }
 
   handleOutput(at: Ms, terminal: string, output: string): void {
     const lines = ((this.lastLines.get(terminal) ?? '') + output).split('\n');
@@ -43,7 +58,7 @@ export class CommandLog {
   private addLine(at: Ms, terminal: string, line: string): void {
     const [, user, host = '', text = ''] = prompt.exec(line) ?? [];
     const current = this.running.get(terminal);
-    if (user !== undefined) {
+    if (user !== undefined && this.typedLines.has(text.trim())) {
       const command = { at, terminal, user, host, text: text.trim(), output: '' };
       this.commands.push(command);
       this.running.set(terminal, command);

@@ -29,7 +29,8 @@ function habitOf(is: HabitKind, evidence: LoggedCommand | undefined, points = 0)
 
 export class HabitTracker {
   private readonly task: Task;
-  private readonly log = new CommandLog();
+  private readonly log: CommandLog;
+  private readonly inputs: readonly TimedInput[];
   private readonly editors = new EditorLog();
   /** When a person, and not a component, last changed an object. */
   private changedAt: Ms = -1;
@@ -37,7 +38,9 @@ export class HabitTracker {
   private asRoot: LoggedCommand | undefined;
   private isHandedIn = false;
 
-  constructor(task: Task) {
+  constructor(task: Task, inputs: readonly TimedInput[]) {
+    this.inputs = inputs;
+    this.log = new CommandLog(inputs);
     this.task = task;
   }
 
@@ -61,20 +64,20 @@ export class HabitTracker {
   }
 
   /** Returns each habit at most once, with its first command. A task without a host has none. */
-  habits(score: TaskScore, world: World, inputs: readonly TimedInput[]): ExamHabit[] {
+  habits(score: TaskScore, world: World): ExamHabit[] {
     const { task, log, editors } = this;
     if (task.host === undefined) return [];
     const lost = task.points - score.points;
     const losses = [
       ...this.misplacedAnswers(score, world, task.host),
       ...habitOf('unsaved', editors.unsaved, lost),
-      ...habitOf('refused', unrepeatedRefusal(log.commands, editors.refused), lost),
+      ...habitOf('refused', unrepeatedRefusal(log, editors.refused), lost),
     ];
     return [
       ...losses.filter(({ points }) => points > 0),
       ...habitOf('root', this.asRoot, score.points),
       ...habitOf('baseHost', this.onBaseHost),
-      ...habitOf('ordinaryEditor', editors.savedWithOrdinaryKeys(inputs)),
+      ...habitOf('ordinaryEditor', editors.savedWithOrdinaryKeys(this.inputs)),
     ];
   }
 

@@ -1,6 +1,6 @@
 /** Finds a change that was refused for lack of `sudo`, and never repeated with it. */
 import { ordinaryUser } from '../ordinary-user.ts';
-import { type LoggedCommand, targetOf } from './command-log.ts';
+import { type CommandLog, type LoggedCommand, targetOf } from './command-log.ts';
 
 const needsRoot =
   /permission denied(?! \(publickey)|operation not permitted|are you root|authentication required|not running as root|must be (run as )?root|superuser/i;
@@ -19,25 +19,24 @@ function isRefused(command: LoggedCommand): boolean {
 }
 
 /** Returns a command's words without options, and of a path only its last part. */
-const wordsOf = ({ text }: LoggedCommand): string[] =>
+const wordsOf = (text: string): string[] =>
   (text.match(/[\w./-]+/g) ?? [])
     .map((word) => word.slice(word.lastIndexOf('/') + 1))
     .filter((word) => !/^(-.*|sudo|.?)$/.test(word));
 
-/** In doubt, a command counts as a repetition: one word in common is enough, and so is `sudo !!`. */
-function repeats(later: LoggedCommand, refused: LoggedCommand): boolean {
-  if (!isAsRoot(later) || isRefused(later)) return false;
-  const words = wordsOf(refused);
-  return /[!$*]/.test(later.text) || wordsOf(later).some((word) => words.includes(word));
-}
+/** In doubt, a line counts as a repetition: one word in common is enough, and so is `sudo !!`. */
+const repeats = (line: string, refused: LoggedCommand): boolean =>
+  /[!$*]/.test(line) || wordsOf(line).some((word) => wordsOf(refused.text).includes(word));
 
 /** @param refusedEditors the commands whose editor was not allowed to save. */
 export const unrepeatedRefusal = (
-  commands: readonly LoggedCommand[],
+  { commands, otherLines }: CommandLog,
   refusedEditors: readonly LoggedCommand[],
 ): LoggedCommand | undefined =>
-  commands.find(
-    (command, i) =>
-      (refusedEditors.includes(command) || isRefused(command)) &&
-      !commands.slice(i + 1).some((later) => repeats(later, command)),
-  );
+  commands.find((command, i) => {
+    if (!refusedEditors.includes(command) && !isRefused(command)) return false;
+    const asRoot = commands.slice(i + 1).filter((later) => isAsRoot(later) && !isRefused(later));
+    return ![...asRoot.map(({ text }) => text), ...otherLines].some((line) =>
+      repeats(line, command),
+    );
+  });
