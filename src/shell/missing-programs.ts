@@ -15,6 +15,12 @@ const ubuntu =
 const passwords = 'Passwords are not simulated. Log in with a key, or run su as root.';
 const editor = 'Use vi or nano.';
 
+/** Returns the advice for a terminal multiplexer, or undefined for any other program or package. */
+export const multiplexerAdvice = (name: string): string | undefined =>
+  /^(tmux|screen|byobu|zellij)$/.test(name)
+    ? `${name} is not simulated. For a second terminal, press Alt+Shift+Enter, or click "New terminal" at the console's right edge.`
+    : undefined;
+
 const alternatives: Readonly<Record<string, string>> = {
   docker: `${onLaptop} On Ubuntu, install it with: sudo apt-get install docker.io`,
   'docker-compose': 'Compose is not simulated. Start each container with docker run.',
@@ -84,5 +90,6 @@ export function adviceForMissing(
   if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulatedMessage(name);
   const isContainer = container !== undefined;
   if (!isContainer && Object.hasOwn(alternatives, name)) return alternatives[name];
+  if (!isContainer && multiplexerAdvice(name)) return multiplexerAdvice(name);
   return isUnsimulated(files, name, isContainer) ? unsimulatedMessage(name) : undefined;
 }

@@ -11,7 +11,7 @@ import { announceLongReplay, readSessionFile } from '../open-world.ts';
 import { worldByName } from '../../world/index.ts';
 import { HeadlessEngine, type HeadlessOptions } from '../../session/headless-engine.ts';
 import type { SessionFile } from '../../session/session-file.ts';
-import { mainTerminal } from '../../world/inputs/input-handler.ts';
+import { ConsoleLog } from '../console-log.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
 import { usages } from '../usages.ts';
 import { descriptions } from '../descriptions.ts';
@@ -61,19 +61,16 @@ interface ReplayResult {
 
 /** An engine that notes its result at one time, because a migration may play further. */
 class Replay extends HeadlessEngine {
-  private readonly printed: string[];
+  private readonly printed: ConsoleLog;
   private readonly notedAt: Ms;
   private noted: ReplayResult | undefined;
 
   constructor(history: HeadlessOptions, notedAt: Ms) {
-    const printed: string[] = [];
+    const printed = new ConsoleLog();
     super({
       ...history,
       descriptions,
-      sink: ({ record }) => {
-        if (record.type === 'terminal' && record['terminal'] === mainTerminal)
-          printed.push(record['text'] as string);
-      },
+      sink: (entry) => printed.take(entry),
     });
     this.printed = printed;
     this.notedAt = notedAt;
@@ -91,7 +88,7 @@ class Replay extends HeadlessEngine {
 
   private playTo(until: Ms): ReplayResult {
     super.advance(until);
-    return { hash: this.world.hash, text: this.printed.join('') };
+    return { hash: this.world.hash, text: this.printed.text };
   }
 }
 

@@ -135,7 +135,7 @@ class ActionRecorder {
     if (entry.record.type === 'terminal') this.asksForMore = entry.record['text'] === '> ';
     if (record?.type === 'prompt' && record.isAtPrompt) {
       const running = this.running.get(record.terminal);
-      if (running !== undefined && this.asksForMore) running.continued += 1;
+      if (running !== undefined && this.asksForMore && !record.isClosed) running.continued += 1;
       else this.end(at, record.terminal, record.last.status !== 0);
     }
     if (record?.type !== 'write' || isHeartbeat(record.object)) return;
@@ -144,7 +144,10 @@ class ActionRecorder {
     if (last?.type === 'form' && at < last.at + 1_000 && !componentUser.test(record.user))
       last.repeat = 'unsupported';
     if (!isByUser(record.user)) return;
-    for (const running of this.running.values()) {
+    // A watch in another terminal has not made the change.
+    const all = [...this.running.values()];
+    const writers = all.filter(({ action }) => !onlyReads(action.label.replace(/^k /, 'kubectl ')));
+    for (const running of writers.length > 0 ? writers : all) {
       running.hasWritten = true;
       if (previous !== undefined && running.edits.length > 0)
         running.patches.push(patchCommand(previous, record.object, record.clusterName));
@@ -207,6 +210,9 @@ class ActionRecorder {
 const interactive =
   /^((minikube )?ssh( -\w+)*( \S+)?|bash|sh|cat\s*>.*)$|\s(-it|-ti|-i|--stdin)\b.*\b(ba|a)?sh$|\bkubeadm (reset|upgrade)\b/;
 
+const onlyReads = (command: string): boolean =>
+  (isReadOnlyCommand(command) || otherReadOnly.test(command)) && !mayWrite.test(command);
+
 function repeatCommand(running: Running, key: string | number): Draft['repeat'] {
   const { action, lines, edits, patches, hasWritten, isInterrupted } = running;
   // A lesson's setup is a script, which has no aliases.
@@ -222,9 +228,7 @@ function repeatCommand(running: Running, key: string | number): Draft['repeat'] 
   }
   const isSimple = lines.length === 0 && !first.includes('\n');
   if (!hasWritten) {
-    const reads = isReadOnlyCommand(first) || otherReadOnly.test(first);
-    if (isSimple && ((reads && !mayWrite.test(first)) || /^(vim?|nano)\b/.test(first)))
-      return 'reads';
+    if (isSimple && (onlyReads(first) || /^(vim?|nano)\b/.test(first))) return 'reads';
     if ((action.hasFailed || isInterrupted) && lines.length === 0) return 'failed';
   }
   let command = withInput(first, lines);

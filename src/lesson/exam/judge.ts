@@ -48,7 +48,9 @@ export function judgedLesson({ module, goals }: Task): Lesson {
 
 /** Whether an input does more than open the console and log in. */
 const isWork = ({ input }: TimedInput): boolean =>
-  input.type === 'line' ? !/^(ssh [\w-]+|exit)?$/.test(input.text.trim()) : input.type !== 'resize';
+  input.type === 'line'
+    ? !/^(ssh [\w-]+|exit)?$/.test(input.text.trim())
+    : input.type !== 'resize' && !('hangsUp' in input);
 
 export class TaskJudge {
   readonly progress: Progress;

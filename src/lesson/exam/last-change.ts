@@ -16,8 +16,16 @@ export function lastChange(inputs: readonly TimedInput[], until: number): Comman
   return { at: found.at, text: first.slice(0, maxLength) + (isCut ? ' …' : '') };
 }
 
-/** Joins the lines of a here-document, or of a continued line, to the line that began them. */
+/** Returns the commands of all terminals, in the order in which they began. */
 function commandsIn(inputs: readonly TimedInput[]): Command[] {
+  const terminalOf = ({ input }: TimedInput): string => ('terminal' in input ? input.terminal : '');
+  return [...new Set(inputs.map(terminalOf))]
+    .flatMap((terminal) => joinLines(inputs.filter((each) => terminalOf(each) === terminal)))
+    .sort((a, b) => a.at - b.at);
+}
+
+/** Joins the lines of a here-document, or of a continued line, to the line that began them. */
+function joinLines(inputs: readonly TimedInput[]): Command[] {
   const commands: Command[] = [];
   let delimiter: string | undefined;
   let isContinued = false;

@@ -15,11 +15,11 @@ interface EndedCommand {
 export class UsedCommands {
   /** The finished commands, and whether each succeeded. */
   private readonly ended: EndedCommand[] = [];
-  /** The commands of the running line. Aliases and scripts are resolved only when it ends. */
-  private typed: readonly CommandMeaning[] = [];
+  /** The commands of each terminal's running line. Aliases and scripts are resolved only when it ends. */
+  private readonly typed = new Map<string, readonly CommandMeaning[]>();
 
-  type(line: string): void {
-    this.typed = commandsIn(line);
+  type(line: string, terminal = ''): void {
+    this.typed.set(terminal, commandsIn(line));
   }
 
   /** Records a finished program, on the laptop or over ssh. */
@@ -29,10 +29,12 @@ export class UsedCommands {
   }
 
   handleRecord(record: HistoryRecord): void {
-    if (record.type === 'input') this.type(record.what);
+    if (record.type === 'input') this.type(record.what, record.on.terminal);
     if (record.type !== 'prompt' || !record.isAtPrompt) return;
-    this.typed = [];
-    for (const program of record.last.programs) this.end(program);
+    this.typed.delete(record.terminal);
+    // Closing a terminal (SIGHUP, 129) ends a watch as Ctrl-C does.
+    for (const { args, code } of record.last.programs)
+      this.end({ args, code: record.isClosed && code === 129 ? 130 : code });
   }
 
   hasWorked(wanted: CommandMeaning): boolean {
@@ -67,7 +69,7 @@ export class UsedCommands {
   }
 
   private get tried(): readonly CommandMeaning[] {
-    return [...this.ended.map(({ meaning }) => meaning), ...this.typed];
+    return [...this.ended.map(({ meaning }) => meaning), ...[...this.typed.values()].flat()];
   }
 }
 

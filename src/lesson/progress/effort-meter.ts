@@ -6,7 +6,8 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { isLearnerUser } from '../../lib/learner-user.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import type { WriteRecord } from '../../trace/records.ts';
+import type { InputRecord, WriteRecord } from '../../trace/records.ts';
+import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import type { StepCost } from '../lesson.ts';
 
 /** Matches commands that act on another machine or inside a container. */
@@ -24,14 +25,22 @@ const remoteChangeTypes: ReadonlySet<string> = new Set([
   'inventory',
 ]);
 
+interface RunningCommand {
+  readonly at: Ms;
+  readonly terminal: string;
+  readonly isInside: boolean;
+  readonly onlyReads: boolean;
+  isCounted: boolean;
+}
+
 export class EffortMeter {
   /** The number of actions that changed something, including the running command. */
   actions = 0;
   private isEstimate = false;
   private readonly touched = new Set<string>();
   private firstAt: Ms | undefined;
-  /** The command that is running. */
-  private running: { readonly at: Ms; readonly isInside: boolean; isCounted: boolean } | undefined;
+  /** The running command of each terminal, oldest first. */
+  private commands: RunningCommand[] = [];
   private readonly unready = new Set<string>();
   private unreadySince: Ms;
   private unreadyMs = 0;
@@ -53,15 +62,23 @@ export class EffortMeter {
       this.touched.add(object.metadata.uid);
       this.count(at);
     } else if (type === 'input') {
-      const line = String(record['what']);
+      const { what: line, on } = record as unknown as InputRecord;
       this.isEstimate ||= inexactCommand.test(line);
-      this.running = { at, isInside: remoteCommand.test(line), isCounted: false };
+      const onlyReads = isReadOnlyCommand(line.replace(/^k /, 'kubectl '));
+      this.commands.push({
+        at,
+        ...on,
+        isInside: remoteCommand.test(line),
+        onlyReads,
+        isCounted: false,
+      });
     } else if (type === 'prompt') {
-      if (record['isAtPrompt'] === true) this.running = undefined;
+      if (record['isAtPrompt'] === true)
+        this.commands = this.commands.filter(({ terminal }) => terminal !== record['terminal']);
     } else if (type === 'fault') {
       this.actions += 1;
       this.firstAt ??= at;
-    } else if (this.running?.isInside === true && remoteChangeTypes.has(type)) this.count(at);
+    } else if (remoteChangeTypes.has(type) && this.running?.isInside === true) this.count(at);
   }
 
   /** Returns the cost up to `now`. */
@@ -74,6 +91,11 @@ export class EffortMeter {
       seconds: seconds(now - (this.firstAt ?? now)),
       unreadySeconds: seconds(unready),
     };
+  }
+
+  /** The command that a change is attributed to: the newest one that does more than watch. */
+  private get running(): RunningCommand | undefined {
+    return this.commands.findLast(({ onlyReads }) => !onlyReads) ?? this.commands.at(-1);
   }
 
   /** Counts an action. A command counts once, however much it changes. */

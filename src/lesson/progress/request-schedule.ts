@@ -23,8 +23,8 @@ export class RequestSchedule {
   private changedAt: Ms | undefined;
   private retries = 0;
   private roundsAfterChanges = 0;
-  /** The command that is running. */
-  private command: string | undefined;
+  /** The command that is running in each terminal. */
+  private readonly commands = new Map<string, string>();
 
   /** When the next round is due; Infinity if only a change can cause one. */
   get dueAt(): Ms {
@@ -57,10 +57,10 @@ export class RequestSchedule {
     const record = recordOf(entry);
     switch (record?.type) {
       case 'input':
-        this.command = record.what;
+        this.commands.set(record.on.terminal, record.what);
         return false;
       case 'prompt':
-        return record.isAtPrompt && this.endCommand(at);
+        return record.isAtPrompt && this.endCommand(at, record.terminal);
       case 'fault':
         this.restart(at);
         return true;
@@ -74,10 +74,10 @@ export class RequestSchedule {
   }
 
   /** Schedules a round after a command. Returns whether that may have changed something. */
-  private endCommand(at: Ms): boolean {
-    const { command } = this;
+  private endCommand(at: Ms, terminal: string): boolean {
+    const command = this.commands.get(terminal);
     if (command === undefined) return false;
-    this.command = undefined;
+    this.commands.delete(terminal);
     this.restart(at);
     return /[>|;&]/.test(command) || !isReadOnlyCommand(command.replace(/^k /, 'kubectl '));
   }

@@ -48,7 +48,9 @@ export function* buildWorkingCluster(
   const moves = [earned.carry(timeline.session(), view), beginMove(lesson, step.id)];
   if (isShown) moves.push({ do: 'show' });
   const own = isShown ? [] : homeFilesOf(engine);
-  const resize = inputsOf(timeline.current.inputs).findLast(({ input }) => input.type === 'resize');
+  const resize = inputsOf(timeline.current.inputs).findLast(
+    ({ input }) => input.type === 'resize' && input.terminal === mainTerminal,
+  );
   for (const [number, solution] of (solutions.length > 0 ? solutions : [{}]).entries()) {
     if (isShown && number !== shown) continue;
     // If the learner's files alone solve the step, the second round moves them all aside.

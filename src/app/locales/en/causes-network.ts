@@ -24,7 +24,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   listensOnLoopback: ({ port }, at) =>
     `The program in the Pod \`${at.name}\` listens only on \`127.0.0.1:${port}\`, so it refuses connections from outside the Pod. It must listen on \`0.0.0.0:${port}\`.`,
   noLoadBalancer: ({ isMinikube }, at) =>
-    `${the(at)} gets no external IP ${isMinikube ? 'unless `minikube tunnel` runs' : 'because this cluster has no load balancer, such as MetalLB'}. You can use its node port instead.`,
+    `${the(at)} gets no external IP ${isMinikube ? 'unless `minikube tunnel` runs in another terminal' : 'because this cluster has no load balancer, such as MetalLB'}. You can use its node port instead.`,
   noAddressPool: (_, at) =>
     `${the(at)} gets no external IP, because MetalLB has no addresses. Create an IPAddressPool in MetalLB’s namespace.`,
   addressNotAdvertised: ({ ip }, at) =>
@@ -90,7 +90,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   addressOnlyInCluster: ({ ip }, at) =>
     `\`${ip}\` is the ${at.kind === 'Pod' ? 'IP address' : 'ClusterIP'} of the ${at.kind} \`${at.name}\`. It works only inside the cluster, and this request comes from outside.`,
   localPortClosed: ({ port, forwarded }, at) =>
-    `This address means \`${at.name}\` itself, and no program there listens on port ${port}. \`kubectl port-forward\` ${forwarded ? `is listening on ${forwarded}` : 'can forward the port to a Pod, for as long as it runs'}.`,
+    `This address means \`${at.name}\` itself, and no program there listens on port ${port}. \`kubectl port-forward\` ${forwarded ? `is listening on ${forwarded}` : 'can forward the port to a Pod, for as long as it runs. Leave it running in a second terminal'}.`,
   forwardedPortClosed: ({ wanted, found }, at) =>
     `\`kubectl port-forward\` has exited, because the Pod \`${at.name}\` does not listen on port ${wanted}.${found && ` Start it again for a port that is open: ${found}.`}`,
   machinePortClosed: ({ port, nodePorts }, at) =>

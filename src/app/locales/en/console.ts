@@ -10,6 +10,7 @@ export const messages = {
   hasNews: ', new output',
   runIn: (number: number) => `Run in terminal ${number}`,
   runInNew: 'Run in a new terminal',
+  opensTerminal: 'opens a second terminal',
   leaves: 'leaves the console',
   ctrlW:
     'In a browser, Ctrl+W closes the tab. Use Ctrl+Alt+W instead, or Ctrl+F to search in nano.',

@@ -11,6 +11,7 @@ export const messages: typeof english = {
   hasNews: '，有新输出',
   runIn: (number) => `在终端 ${number} 中运行`,
   runInNew: '在新终端中运行',
+  opensTerminal: '再开一个终端',
   leaves: '离开控制台',
   ctrlW: '在浏览器里，Ctrl+W 会关闭标签页。请改用 Ctrl+Alt+W；在 nano 里搜索可以用 Ctrl+F。',
   editorHasTerminal: '这个终端正在运行编辑器。关闭文件后会回到提示符。',

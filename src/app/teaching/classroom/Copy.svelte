@@ -6,6 +6,7 @@
   import LoadingProgress from '../../workspace/cluster-view/LoadingProgress.svelte';
   import type { Action } from '../../state/actions.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Timeline from '../../workspace/timeline/Timeline.svelte';
   import Notice from '../../ui/Notice.svelte';
@@ -25,20 +26,28 @@
   let learner = $state.raw<LearnerDetails>();
   let problem = $state<'needsSecret' | 'failed' | 'noSession'>();
   let isLoading = $state(true);
-  let transcript = $state('');
+  let terminals = $state.raw<readonly { number: number; text: string }[]>([]);
 
   const words = $derived(messages.current);
-  const text = $derived(transcript.slice(-200_000).replaceAll(ESCAPES, ''));
 
   $effect.pre(() => applySettings());
   $effect(() => {
     document.title = `${learner?.name ?? ''} · ${words.readOnly}`;
   });
   $effect(() => {
-    void text;
-    output.scrollTop = output.scrollHeight;
+    void terminals;
+    for (const each of output.querySelectorAll('pre')) each.scrollTop = each.scrollHeight;
   });
-  onMount(() => world.onTerminal(() => (transcript = world.transcript)));
+  onMount(() =>
+    world.onAnyTerminal(() => {
+      terminals = world.feeds
+        .filter(({ isOpen }) => isOpen)
+        .map(({ number, transcript }) => ({
+          number,
+          text: transcript.slice(-200_000).replaceAll(ESCAPES, ''),
+        }));
+    }),
+  );
   onMount(() => void startReadOnly().then(load));
 
   async function load(): Promise<void> {
@@ -84,8 +93,15 @@
       {#if !problem}<LoadingProgress />{/if}
     </div>
     <Timeline />
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <pre id="pane-console" tabindex="0" bind:this={output}>{text}</pre>
+    <div id="pane-console" bind:this={output}>
+      {#each terminals as { number, text } (number)}
+        <section>
+          {#if terminals.length > 1}<h2>{i18n.current.terminal(number)}</h2>{/if}
+          <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+          <pre tabindex="0">{text}</pre>
+        </section>
+      {/each}
+    </div>
   </main>
   {#if world.selected !== undefined}
     <div class="side">
@@ -161,7 +177,26 @@
     display: grid;
     grid-template-rows: minmax(0, 1fr);
   }
+  #pane-console {
+    display: flex;
+    gap: 1px;
+    overflow-x: auto;
+    background: var(--hairline);
+  }
+  section {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-width: min(320px, 100%);
+  }
+  h2 {
+    margin: 0;
+    padding: 2px var(--s4);
+    background: var(--paper);
+    font-size: var(--type-small);
+  }
   pre {
+    flex: 1;
     margin: 0;
     padding: var(--s2) var(--s4);
     overflow: auto;

@@ -11,19 +11,28 @@
   const WATCHES = /\s-A?w\b|\bwatch\b|\blogs\b.* (-f|--follow)\b/;
 
   const hasTabs = $derived(shell.terminals.length > 1);
-  const watching = $derived(shell.shown.filter(({ feed }) => WATCHES.test(feed.command)));
+  /** The grid's columns. The only terminal that watches gets room for 80 characters. */
+  const columns = $derived.by(() => {
+    const watching = shell.shown.filter(({ feed }) => WATCHES.test(feed.command));
+    const wide = watching.length === 1 ? watching[0] : undefined;
+    return shell.shown
+      .map((each) => `minmax(${each === wide ? 'min(47em, 63%)' : 0}, 1fr)`)
+      .join(' ');
+  });
 </script>
 
-<div class="terminals" class:split={shell.shown.length > 1}>
+<div class="terminals" class:split={shell.shown.length > 1} style:--columns={columns}>
   {#if hasTabs}
-    {#await import('./TerminalTabs.svelte') then { default: TerminalTabs }}<TerminalTabs />{/await}
+    <div class="tabs">
+      {#await import('./TerminalTabs.svelte') then { default: TerminalTabs }}<TerminalTabs
+        />{/await}
+    </div>
   {/if}
   <div class="row">
     {#each shell.terminals as terminal (terminal)}
       <div
         class="slot"
         class:active={terminal === shell.active}
-        class:wide={watching.length === 1 && watching[0] === terminal}
         id="terminal-{terminal.number}"
         role={hasTabs ? 'group' : undefined}
         aria-label={hasTabs ? i18n.current.terminal(terminal.number) : undefined}
@@ -43,15 +52,23 @@
     display: flex;
     flex-direction: column;
   }
+  .tabs {
+    height: max(24px, 1.3em);
+  }
+  @media (pointer: coarse) {
+    .tabs {
+      height: 32px;
+    }
+  }
   .row {
-    display: flex;
+    display: grid;
+    grid-template: minmax(0, 1fr) / var(--columns);
     flex: 1;
     min-height: 0;
   }
   .slot:not([hidden]) {
     position: relative;
     display: grid;
-    flex: 1;
     grid-template: '.' auto 'text' minmax(0, 1fr) 'note' fit-content(45%) / minmax(0, 1fr);
     min-width: 0;
   }
@@ -62,9 +79,5 @@
   }
   .split .slot.active {
     border-top-color: var(--accent);
-  }
-  /* 80 columns. */
-  .split .slot.wide {
-    min-width: min(51em, 63%);
   }
 </style>

@@ -11,6 +11,12 @@
   import { terminalTitle } from './terminal-title.ts';
 
   const words = $derived(messages.current);
+  /** The tabs above each visible terminal. A hidden terminal's tab keeps its place in the order. */
+  const groups = $derived.by(() => {
+    const { terminals, shown } = shell;
+    const at = shown[1] ? terminals.indexOf(shown[1]) : 0;
+    return at > 0 ? [terminals.slice(0, at), terminals.slice(at)] : [terminals];
+  });
   const titles = $state<Record<string, string>>({});
 
   onMount(() =>
@@ -25,52 +31,59 @@
 </script>
 
 <div class="terminal-tabs" role="group" aria-label={words.terminals}>
-  {#each shell.terminals as terminal (terminal)}
-    {@const { number, feed, hasNews } = terminal}
-    {@const title = titles[feed.terminal] ?? ''}
-    <div class="tab" class:shown={shell.shown.includes(terminal)}>
-      <!-- On a phone the focus would bring up the keyboard. -->
-      <button
-        class="name"
-        aria-current={terminal === shell.active}
-        aria-label="{i18n.current.terminal(number)} {title}{hasNews ? words.hasNews : ''}"
-        title={`${title}\n${words.nextTerminal} (Alt+Shift+O)`}
-        onclick={() => (isNarrow() ? shell.select(terminal) : shell.focus(terminal))}
-      >
-        <b>{number}</b><span>{title}</span>{#if hasNews}<i></i>{/if}
-      </button>
-      {#if number > 1 && !isAudience()}
+  {#each groups as group, index (index)}
+    <div class="group">
+      {#each group as terminal (terminal)}
+        {@const { number, feed, hasNews } = terminal}
+        {@const title = titles[feed.terminal] ?? ''}
+        <div class="tab" class:shown={shell.shown.includes(terminal)}>
+          <!-- On a phone the focus would bring up the keyboard. -->
+          <button
+            class="name"
+            aria-current={terminal === shell.active}
+            aria-label="{i18n.current.terminal(number)} {title}{hasNews ? words.hasNews : ''}"
+            title={`${title}\n${words.nextTerminal} (Alt+Shift+O)`}
+            onclick={() => (isNarrow() ? shell.select(terminal) : shell.focus(terminal))}
+          >
+            <b>{number}</b><span>{title}</span>{#if hasNews}<i></i>{/if}
+          </button>
+          {#if number > 1 && !isAudience()}
+            <button
+              class="button"
+              aria-label={words.closeTerminal(number)}
+              title="{words.closeTerminal(number)} (Alt+Shift+Q)"
+              onclick={() => shell.close(terminal)}
+            >
+              <Icon name="close" />
+            </button>
+          {/if}
+        </div>
+      {/each}
+      {#if index === groups.length - 1 && shell.hasRoom && !isAudience()}
         <button
-          class="button"
-          aria-label={words.closeTerminal(number)}
-          title="{words.closeTerminal(number)} (Alt+Shift+Q)"
-          onclick={() => shell.close(terminal)}
+          class="button split"
+          aria-pressed={shell.isSplit}
+          title="{words.sideBySide} (Alt+Shift+V)"
+          onmousedown={(event) => event.preventDefault()}
+          onclick={() => shell.toggleSplit()}
         >
-          <Icon name="close" />
+          <Icon name="column" />{words.sideBySide}
         </button>
       {/if}
     </div>
   {/each}
-  {#if shell.hasRoom && !isAudience()}
-    <button
-      class="button split"
-      aria-pressed={shell.isSplit}
-      title="{words.sideBySide} (Alt+Shift+V)"
-      onmousedown={(event) => event.preventDefault()}
-      onclick={() => shell.toggleSplit()}
-    >
-      <Icon name="column" />{words.sideBySide}
-    </button>
-  {/if}
 </div>
 
 <style>
   .terminal-tabs {
-    display: flex;
-    flex: none;
-    height: max(24px, 1.5em);
+    display: grid;
+    grid-template: 100% / var(--columns);
+    height: 100%;
     background: var(--paper);
     box-shadow: inset 0 -1px var(--hairline);
+  }
+  .group {
+    display: flex;
     font-size: max(12px, 0.8em);
   }
   .tab {
@@ -127,10 +140,5 @@
   .split {
     margin-left: auto;
     padding: 0 8px;
-  }
-  @media (pointer: coarse) {
-    .terminal-tabs {
-      height: 32px;
-    }
   }
 </style>

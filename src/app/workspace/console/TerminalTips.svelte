@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The scroll cue and the keyboard's tip, in the empty end of the terminal's last row. */
+  /** The scroll cue and the tips, in the empty end of the terminal's last row. */
   import { shell } from './console.svelte.ts';
   import { messages } from './messages.ts';
   import type { ScrollTarget } from './output.ts';
@@ -19,6 +19,16 @@
   const hasText = $derived(width >= CUE_WIDTH * height);
   const hasKey = $derived(usesKeyboard && width >= TIPS_WIDTH * height);
 
+  /** Real ms after which a command that occupies the only terminal brings up the offer of another. */
+  const BUSY_MS = 2_500;
+  let isBusy = $state(false);
+  $effect(() => {
+    isBusy = false;
+    if (shell.terminals.length > 1 || shell.active.feed.isAtPrompt) return;
+    const timer = setTimeout(() => (isBusy = true), BUSY_MS);
+    return () => clearTimeout(timer);
+  });
+
   function noteKey({ key }: KeyboardEvent): void {
     if (key === 'F6' || (key === 'Tab' && shell.editor.line.text === '')) usesKeyboard = true;
   }
@@ -27,6 +37,12 @@
 <svelte:window onkeydowncapture={noteKey} onpointerupcapture={() => (usesKeyboard = false)} />
 
 <div class="tips" class:tight={!hasText} style:top="{top}px" style:height="{height}px">
+  {#if isBusy && width >= (TIPS_WIDTH + CUE_WIDTH) * height}
+    <button tabindex="-1" onclick={() => shell.openNew()}>
+      <kbd>Alt+Shift+Enter</kbd>
+      {messages.current.opensTerminal}
+    </button>
+  {/if}
   {#if hasKey}<p class="leave-tip" aria-hidden="true">
       <kbd>F6</kbd>
       {messages.current.leaves}
@@ -47,13 +63,21 @@
   .tight {
     right: 0;
   }
-  p {
+  p,
+  button {
     display: none;
     align-items: center;
     gap: 0.4em;
     margin: 0;
     color: var(--quiet);
     font-size: 0.93em;
+  }
+  button:hover {
+    color: var(--accent);
+  }
+  :global(.screen:not(.presenting *)) button {
+    display: flex;
+    pointer-events: auto;
   }
   :global(.screen:focus-within:not(.presenting *)) p {
     display: flex;

@@ -49,7 +49,7 @@
       title="{i18n.current.newTerminal} (Alt+Shift+Enter)"
       onclick={() => shell.openNew()}
     >
-      <Icon name="plus" />
+      <Icon name="terminal" />
     </button>
     <button
       class="button"

@@ -26,6 +26,12 @@
     ['Alt ↑  ↓', 'keyOutput'],
     ['Esc', 'keyEscape'],
   ];
+  const TERMINALS: Keys = [
+    ['Enter', 'newTerminal'],
+    ['O', 'keyNextTerminal'],
+    ['V', 'keySplit'],
+    ['Q', 'keyCloseTerminal'],
+  ];
   const IN_CLUSTER_VIEW: Keys = [
     ['Enter', 'keyInspect'],
     ['Shift F10', 'keyActions'],
@@ -141,6 +147,8 @@
       <p>{messages.keysType}</p>
       {@render table(EVERYWHERE)}
       <p class="small">{messages.consoleKeys}</p>
+      <h3>{messages.keysOfTerminals(isApple ? '⌥ ⇧' : 'Alt+Shift')}</h3>
+      {@render table(TERMINALS)}
       <h3>{messages.keysOnStage}</h3>
       {@render table(settings.hasSingleKeys ? IN_CLUSTER_VIEW : IN_CLUSTER_VIEW.slice(0, 3))}
       <h3>{messages.settings}</h3>

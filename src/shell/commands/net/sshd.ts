@@ -16,6 +16,7 @@ import {
 } from '../../../host/index.ts';
 import { lookupAccount } from '../accounts.ts';
 import { command } from '../../command.ts';
+import { hangUp } from '../../hang-up.ts';
 
 /** A message between client and server. `code` is an exit code. */
 export type SshMessage =
@@ -78,7 +79,8 @@ class Session {
   }
 
   disconnect(): void {
-    this.shell?.kill('SIGHUP');
+    if (this.shell?.isRunning && this.shell.hasJobControl) hangUp(this.shell);
+    else this.shell?.kill('SIGHUP');
   }
 
   private open({ user, key, command, columns, screen }: SshMessage & { type: 'open' }): void {

@@ -19,7 +19,11 @@ export function trackSetup(
   machines: MachineFactsByName,
 ): readonly MachineFacts[] {
   if (record.type === 'write') return followWrite(record, machines);
-  if (record.type === 'prompt') return record.isAtPrompt ? forgetDownloads(machines) : [];
+  if (record.type === 'prompt') {
+    // After a command that succeeded, a download that goes on belongs to another terminal.
+    const hasSucceeded = record.last.status === 0 && !record.isClosed;
+    return record.isAtPrompt ? forgetDownloads(machines, hasSucceeded ? at : Infinity) : [];
+  }
   const facts = 'machine' in record ? machines.get(record.machine) : undefined;
   if (facts === undefined) return [];
   const { system, kubeadm } = facts;
@@ -62,8 +66,11 @@ export function trackSetup(
 }
 
 /** Clears the downloads that an interrupted installation left behind. */
-function forgetDownloads(machines: MachineFactsByName): readonly MachineFacts[] {
-  const busy = [...machines.values()].filter(({ system }) => system.downloads.size > 0);
+function forgetDownloads(machines: MachineFactsByName, dueBy: number): readonly MachineFacts[] {
+  const busy = [...machines.values()].filter(
+    ({ system: { downloads } }) =>
+      downloads.size > 0 && [...downloads.values()].every(({ until }) => until <= dueBy),
+  );
   for (const { system } of busy) system.downloads.clear();
   return busy;
 }

@@ -2,6 +2,7 @@
 import { executable, type Process } from '../../../../host/index.ts';
 import { kubernetesVersion } from '../../../../k8s/client/index.ts';
 import { toolPackages, packages } from '../archive.ts';
+import { multiplexerAdvice } from '../../../missing-programs.ts';
 import { isKnownPackage } from '../known-packages.ts';
 
 export interface PackageOffer {
@@ -95,6 +96,8 @@ export const notSimulatedNotice = ({ name, version }: PackageOffer): string =>
  * install such tools in the same command as a node's packages, so they must not fail it.
  */
 export function skippedToolNotice(name: string): string | undefined {
+  const advice = multiplexerAdvice(name);
+  if (advice !== undefined) return `kubarium: ${advice}\n`;
   return isKnownPackage(name) ? `kubarium: ${name} is not simulated, and is left out\n` : undefined;
 }
 

@@ -1,0 +1,83 @@
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import {
+  advance,
+  advanceUntil,
+  collectErrors,
+  openHeld,
+  openLesson,
+  reloadHeld,
+  run,
+  startCommand,
+  waitUntilStored,
+} from './page.ts';
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+const terminal = (page: Page, number: number): Locator => page.locator(`#terminal-${number}`);
+const rows = (page: Page, number: number, hasText: string | RegExp): Locator =>
+  terminal(page, number).locator('.xterm-rows > div', { hasText });
+
+test('a watch shows a deletion in the other terminal, and both reload and rewind', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  await openHeld(page);
+  await run(page, 'kubectl create deployment nginx-deployment --image=nginx');
+  await startCommand(page, 'kubectl get pods -w');
+  await advanceUntil(page, rows(page, 1, 'Running'));
+  await page.keyboard.press('Alt+Shift+Enter');
+  await page.keyboard.type('kubectl delete pods --all\n');
+  await advanceUntil(page, rows(page, 2, 'deleted'));
+  const wholeRow = rows(page, 1, /^nginx-deployment.*(Terminating|Completed).*\ds/).last();
+  await expect(wholeRow).toBeVisible();
+
+  await waitUntilStored(page, 'delete pods');
+  await reloadHeld(page);
+  await advanceUntil(page, rows(page, 2, 'deleted'));
+  await expect(wholeRow).toBeVisible();
+
+  const timeline = page.getByRole('slider', { name: 'Position on the timeline' });
+  await timeline.press('Home');
+  await expect(terminal(page, 2)).toHaveCount(0);
+  await timeline.press('End');
+  await expect(rows(page, 2, 'deleted')).toBeVisible();
+  expect(errors).toEqual([]);
+});
+
+test('tabs keep their lines, mark new output, close, and have a limit', async ({ page }) => {
+  await openHeld(page);
+  await startCommand(page, 'sleep 1');
+  await page.keyboard.type('draft');
+  for (let count = 0; count < 4; count++) await page.keyboard.press('Alt+Shift+Enter');
+  await expect(page.getByText('You can have 4 terminals')).toBeVisible();
+  await page.keyboard.press('Alt+Shift+V');
+  await advance(page, 2000);
+  await expect(page.getByRole('button', { name: 'Terminal 1 laptop, new output' })).toBeVisible();
+  await page.keyboard.press('Control+d');
+  await advance(page, 100);
+  await expect(terminal(page, 4)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Close terminal 3' }).click();
+  await advance(page, 100);
+  await page.getByRole('button', { name: 'Terminal 2 laptop' }).click();
+  await page.keyboard.press('Alt+Shift+O');
+  await expect(terminal(page, 1).locator('textarea')).toBeFocused();
+  await expect(rows(page, 1, /\$\sdraft/)).toBeVisible();
+});
+
+test('a waiting command moves to a new terminal, which the audience sees', async ({ page }) => {
+  await openLesson(page, 'one-goes-one-comes');
+  await startCommand(page, 'sleep 900');
+  await advance(page, 100);
+  await page.locator('.foot .big').click();
+  await page.getByRole('button', { name: 'Run in a new terminal' }).click();
+  await advanceUntil(page, rows(page, 2, 'kubectl'));
+  const opened = page.waitForEvent('popup');
+  await page.getByRole('button', { name: 'Open a window for the class' }).click();
+  const projector = await opened;
+  await expect(rows(projector, 1, 'sleep 900')).toBeVisible();
+  await terminal(page, 2).locator('textarea').pressSequentially('# typed');
+  await expect(rows(projector, 2, '# typed')).toBeVisible();
+  await page.keyboard.press('Alt+Shift+Q');
+  await advance(page, 100);
+  await expect(terminal(projector, 2)).toHaveCount(0);
+});
