@@ -3,8 +3,6 @@ import type { Process, OutputSink } from './process.ts';
 
 /** The state of a terminal, as the attached processes see it. */
 export interface Tty {
-  /** The name that inputs have for it. A terminal of `ssh` or `kubectl exec` has none. */
-  name?: string;
   columns: number;
   /** The number of rows. The default is 24. */
   rows?: number;
@@ -57,7 +55,6 @@ export function processGroupOf(processes: readonly Process[]): readonly Process[
  * is passed to `show`. Lines arrive whole, because the page does the line editing.
  */
 export class Terminal implements Tty, OutputSink {
-  name = '';
   columns: number;
   foreground: readonly Process[] = [];
   status = 0;

@@ -40,10 +40,9 @@ export async function lastCommandOf(
   );
   const [shell] = details
     .flatMap((each) => each?.prompts ?? [])
-    .filter((each) => each.terminal === (isAtPrompt ? terminal : undefined))
+    .filter((each) => (each.terminal ?? terminal) === terminal)
     .filter((each) => each.status === 130 || outputStart(text, each) >= 0)
-    // Of several remote shells, this terminal's is the one whose command it echoed last.
-    .sort((a, b) => (isAtPrompt ? 0 : outputStart(text, b) - outputStart(text, a)) || b.at - a.at);
+    .sort((a, b) => b.at - a.at);
   // A background job prints its error after the next prompt.
   if (
     shell === undefined ||

@@ -23,7 +23,7 @@ export type ShellQuery =
 
 export interface WaitingShell extends LastPrompt {
   readonly address: ShellAddress;
-  /** Undefined behind `ssh` or `kubectl exec`. */
+  /** The user's terminal that shows the shell, if it is known. */
   readonly terminal: string | undefined;
   /** The exit status of the last command. */
   readonly status: number;
@@ -89,7 +89,7 @@ const waitingShells = (machine: Machine): WaitingShell[] =>
     const last = lastPrompts.get(process);
     if (last === undefined || process.tty?.isAtPrompt !== true) return [];
     const address = { machine: machine.name, pid: process.pid };
-    return [{ ...last.prompt, status: last.state.status, address, terminal: process.tty.name }];
+    return [{ ...last.prompt, status: last.state.status, address, terminal: process.tty.screen }];
   });
 
 function surroundingsOf(

@@ -5,7 +5,6 @@
 import { type Machine, type Process, defaultPath, normalizePath } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/runtime.ts';
 import { builtins } from '../../shell/builtins.ts';
-import { lastPrompts } from '../../shell/last-prompt.ts';
 import { completeDocker } from '../../programs/docker/complete.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { completeKubectl } from './complete-kubectl.ts';
@@ -14,21 +13,15 @@ import type { Completion } from '../../lib/tab-completion.ts';
 /** The maximum number of candidates returned. */
 const maxCandidates = 200;
 
-/** The terminal in which a line is typed, and the text before the line. */
-export interface TypingPlace {
-  readonly terminal: string;
-  readonly prompt: string;
-}
-
 /** Completes a line for a machine's shell. `objects` are the objects that a command may name. */
 export function completeOn(
   machine: Machine,
   objects: Iterable<ApiObject>,
   line: string,
   cursor: number,
-  place?: TypingPlace,
+  terminal = '',
 ): Completion {
-  return completeIn((place && shellAt(machine, place)) ?? shellOf(machine), objects, line, cursor);
+  return completeIn(shellIn(machine, terminal) ?? shellOf(machine), objects, line, cursor);
 }
 
 /** Completes a line for the newest shell that waits at its prompt in a Pod, given as `default/web`. */
@@ -124,14 +117,11 @@ export function simpleCommand(typed: string): readonly string[] {
 
 const isAssignment = (word: string | undefined): boolean => /^\w+=/.test(word ?? '');
 
-/** Returns a terminal's innermost shell. One behind `ssh` is known by its prompt, which has its folder. */
-function shellAt(machine: Machine, { terminal, prompt }: TypingPlace): Process | undefined {
-  return [...machine.processes.values()].findLast((process) => {
-    const text = lastPrompts.get(process)?.prompt.text;
-    const name = process.tty?.name;
-    return text !== undefined && (name ? name === terminal : prompt.endsWith(text));
-  });
-}
+/** Returns the innermost of a machine's shells that a terminal shows. */
+const shellIn = (machine: Machine, terminal: string): Process | undefined =>
+  [...machine.processes.values()].findLast(
+    ({ hasJobControl, tty }) => hasJobControl && tty?.screen === terminal,
+  );
 
 /** Returns a machine's interactive shell, preferably one at a prompt. */
 function shellOf(machine: Machine): Process | undefined {

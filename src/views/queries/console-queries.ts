@@ -22,7 +22,7 @@ export async function completeAt(
   const machine = machineOfTerminal(world.definition.machines, host ?? terminal);
   const context = /\s--context[= ](\S+)/.exec(line)?.[1];
   const objects = namesObjects(line) ? [...observerOfContext(world, context).objects.values()] : [];
-  const request = { type: 'complete', line, cursor, objects, place: { terminal, prompt } } as const;
+  const request = { type: 'complete', line, cursor, objects, terminal } as const;
   const details = await world.queryMachine(machine, request);
   return details?.completion ?? { from: cursor, candidates: [] };
 }

@@ -30,7 +30,7 @@ import {
   readImageAvailability,
 } from '../diagnosis/workloads/runtime-reader.ts';
 import type { ImageReference } from '../../host/runtime/index.ts';
-import { completeOn, type TypingPlace } from './complete.ts';
+import { completeOn } from './complete.ts';
 import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
 import { sampleUsage, type UsageSample } from '../diagrams/node-usage.ts';
@@ -63,7 +63,7 @@ export type MachineQuery =
       readonly type: 'complete';
       readonly line: string;
       readonly cursor: number;
-      readonly place: TypingPlace;
+      readonly terminal: string;
       readonly objects: readonly ApiObject[];
     };
 
@@ -126,8 +126,8 @@ export function runMachineQuery(machine: Machine, request: MachineQuery): Machin
     case 'path':
       return { ...noDetails, ...readShell(machine, request) };
     case 'complete': {
-      const { line, cursor, objects, place } = request;
-      return { ...noDetails, completion: completeOn(machine, objects, line, cursor, place) };
+      const { line, cursor, objects, terminal } = request;
+      return { ...noDetails, completion: completeOn(machine, objects, line, cursor, terminal) };
     }
   }
 }

@@ -4,6 +4,7 @@ import { beginMove } from '../../lesson/results/editions.ts';
 import { goalTimeoutMs } from '../../lesson/solution-limits.ts';
 import { inputsOf } from '../../session/timeline-entry.ts';
 import { homeFilesOf } from '../../views/queries/console-queries.ts';
+import { mainTerminal } from '../../world/index.ts';
 import type { Engine } from '../engine.ts';
 import type { Timeline } from '../playback/timeline.ts';
 import type { RestoreRequest } from '../protocol.ts';

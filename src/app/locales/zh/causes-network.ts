@@ -89,7 +89,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   addressOnlyInCluster: ({ ip }, at) =>
     `\`${ip}\` 是 ${the(at)} 的 ${at.kind === 'Pod' ? 'IP 地址' : 'ClusterIP'}，只能在集群内部使用，而这个请求来自集群外部。`,
   localPortClosed: ({ port, forwarded }, at) =>
-    `这个地址指的是 \`${at.name}\` 本机，它的 ${port} 端口上没有程序在监听。\`kubectl port-forward\` ${forwarded ? `正在监听的是 ${forwarded}` : '可以把这个端口转发到 Pod，但要保持运行，可以放在第二个终端里'}。`,
+    `这个地址指的是 \`${at.name}\` 本机，它的 ${port} 端口上没有程序在监听。\`kubectl port-forward\` ${forwarded ? `正在监听的是 ${forwarded}` : '可以把这个端口转发到 Pod，但要保持运行，建议为它另开一个终端'}。`,
   forwardedPortClosed: ({ wanted, found }, at) =>
     `${the(at)} 没有监听 ${wanted} 端口，所以 \`kubectl port-forward\` 退出了。${found && `请重新运行，转发到已打开的端口：${found}。`}`,
   machinePortClosed: ({ port, nodePorts }, at) =>

@@ -32,6 +32,13 @@
     background: var(--screen);
     z-index: 9;
   }
+  /* A watch needs more lines, and the tabs would cover the right terminal's command. */
+  :global(.page.presenting.several-terminals) {
+    --presented-console: calc(7 * 1.4 * var(--letter) + 50px);
+  }
+  :global(.page.presenting.several-terminals .terminals) {
+    bottom: 36px;
+  }
   :global(.page.presenting .stage),
   :global(.page.presenting .terminals),
   :global(.page.presenting .plain) {

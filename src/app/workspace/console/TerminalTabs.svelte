@@ -129,7 +129,9 @@
     border: 0.3em solid var(--accent);
     border-radius: 50%;
   }
+  /* Above the handle of the console's divider. */
   .button {
+    z-index: 8;
     flex: none;
     min-width: 24px;
     height: 100%;

@@ -2,6 +2,7 @@
   /** The page's grid. Panes only change their area, so they keep their state in every layout. */
   import type { Snippet } from 'svelte';
   import { world } from '../../state/world.svelte.ts';
+  import { shell } from '../console/console.svelte.ts';
   import { isNarrow } from './breakpoints.ts';
   import Divider from './Divider.svelte';
   import type { Pane } from './pane-areas.ts';
@@ -37,6 +38,7 @@
   class="page"
   onclickcapture={guard}
   class:presenting={panes.isPresenting}
+  class:several-terminals={shell.terminals.length > 1}
   class:lesson={panes.hasPanel && world.lessonId !== undefined}
   class:tall={!isNarrow()}
   class:maximised={panes.maximised}
