@@ -1,4 +1,4 @@
-/** What happens to an interactive shell and its jobs when its terminal goes away. */
+/** Ends an interactive shell and its jobs when its terminal goes away. */
 import type { Process } from '../host/index.ts';
 import { lastPrompts } from './last-prompt.ts';
 

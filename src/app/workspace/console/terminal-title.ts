@@ -1,4 +1,4 @@
-/** What a terminal's tab says about it. */
+/** The text on a terminal's tab. */
 import type { TerminalText } from '../../../worker/protocol.ts';
 
 /** A prompt that names a host, with the command after it. */
