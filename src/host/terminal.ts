@@ -55,6 +55,7 @@ export function processGroupOf(processes: readonly Process[]): readonly Process[
  * is passed to `show`. Lines arrive whole, because the page does the line editing.
  */
 export class Terminal implements Tty, OutputSink {
+  screen: string | undefined;
   columns: number;
   foreground: readonly Process[] = [];
   status = 0;
@@ -73,10 +74,6 @@ export class Terminal implements Tty, OutputSink {
     this.columns = columns;
     this.show = show;
     this.prompted = prompted;
-  }
-
-  get screen(): string {
-    return this.name;
   }
 
   get isAtPrompt(): boolean {

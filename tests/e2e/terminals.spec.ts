@@ -81,3 +81,24 @@ test('a waiting command moves to a new terminal, which the audience sees', async
   await advance(page, 100);
   await expect(terminal(projector, 2)).toHaveCount(0);
 });
+
+test('another terminal works while an editor waits, and closing a terminal ends its editor', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await page.getByRole('button', { name: 'New terminal' }).click();
+  await advanceUntil(page, rows(page, 2, 'laptop'));
+  await page.keyboard.type('nano notes.txt\n');
+  const editor = page.locator('[data-editor-of]');
+  await advanceUntil(page, editor.locator('.monaco-editor:focus-within'));
+  await page.keyboard.press('Alt+Shift+O');
+  await page.keyboard.type('echo $((6 * 7))\n');
+  await advanceUntil(page, rows(page, 1, /^42/));
+  await page.keyboard.press('Alt+Shift+O');
+  await page.keyboard.type('back');
+  await expect(editor).toContainText('back');
+  await page.keyboard.press('Alt+Shift+Q');
+  await advance(page, 100);
+  await expect(editor).toHaveCount(0);
+  await expect(terminal(page, 1).locator('textarea')).toBeFocused();
+});

@@ -62,6 +62,7 @@ export class LoginTerminals {
         machine.site.trace({ type: 'terminal', terminal: name, text, source: { isEcho } }),
       (isAtPrompt) => isShown() && this.tracePrompt(name, login, isAtPrompt),
     );
+    terminal.screen = name;
     const program = machine.programs.get('bash');
     assert(program, 'a machine must have a shell');
     const shell = machine.spawn({
