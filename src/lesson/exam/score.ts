@@ -52,7 +52,7 @@ export interface TaskScore {
   readonly isHistorySame?: boolean;
   /** The task's conditions that its replayed cluster did not have. */
   readonly missingConditions?: readonly Condition[];
-  /** They do not count for the points. */
+  /** The learner's habits. They do not change the points. */
   readonly habits?: readonly ExamHabit[];
 }
 

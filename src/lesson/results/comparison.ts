@@ -21,7 +21,7 @@ export interface MarkComparison extends EditionComparison {
 }
 
 export interface ConditionComparison {
-  /** Those that the file names. Undefined for an edition without any. */
+  /** The conditions that the file names. Undefined for an edition without any. */
   readonly kept: readonly Condition[] | undefined;
   /** The ids of the tasks whose replay lacks one of them. */
   readonly contradictedBy: readonly string[];

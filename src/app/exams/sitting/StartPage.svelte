@@ -99,14 +99,6 @@
     </div>
   </div>
   <div class="columns">
-    <h2>{words.rules}</h2>
-    <ul>
-      {#each entry.questionCount > 0 ? words.questionRules : words.taskRules as rule (rule)}
-        <li>{rule}</li>
-      {/each}
-      <li>{words.savedRule}</li>
-      <li>{entry.questionCount > 0 ? words.questionKeys : words.taskKeys}</li>
-    </ul>
     {#if entry.hasConditions}
       <h2>{words.conditions}</h2>
       <small>{words.conditionsAbout}</small>
@@ -164,6 +156,15 @@
         {#if loading === 'failed'}<p role="alert">{words.loadFailed}</p>{/if}
       {:else}<p role="alert">{words.badSeed}</p>{/if}
     </div>
+
+    <h2>{words.rules}</h2>
+    <ul>
+      {#each entry.questionCount > 0 ? words.questionRules : words.taskRules as rule (rule)}
+        <li>{rule}</li>
+      {/each}
+      <li>{words.savedRule}</li>
+      <li>{entry.questionCount > 0 ? words.questionKeys : words.taskKeys}</li>
+    </ul>
 
     <Results {entry} />
 

@@ -47,7 +47,7 @@ export const messages = {
     ssh: 'You start on the laptop, which is the base host. It has no kubectl, helm, yq or kubeconfig.',
     sudo: 'ssh logs you in as the ordinary user candidate. Use sudo, or sudo -i, for what needs root.',
   },
-  newToVim: 'Learn it first:',
+  newToVim: 'New to vim?',
   relax: 'Relax the exam conditions:',
   relaxed: {
     vim: 'Allow the ordinary editor',

@@ -1,6 +1,6 @@
 /** A habit that the review names because it costs time or points in the real exam. */
 
-/** Those that cost points come first. */
+/** The kinds of habit. Those that cost points come first. */
 export const habitKinds = [
   'wrongHost',
   'unsaved',
