@@ -83,22 +83,23 @@ async function type(keys: string): Promise<void> {
       }),
     );
     // The frame holds keys during a file operation.
-    if (name === 'CR' || name === 'Z') await new Promise((resolve) => setTimeout(resolve));
+    if (/CR|Z/.test(name) && /:[rwx]|:%!|ZZ/.test(keys)) await new Promise((resolve) => setTimeout(resolve));
   }
 }
 
 const firstLine = (): string | undefined => editor.getValue().split('\n')[0];
 
-describe('the text and the cursor are as in the real vim', () => {
-  for (const line of table.trim().split('\n')) {
-    const { file, rc, keys, result } = JSON.parse(line);
-    it(`${file}: ${keys}`, async () => {
-      open(file, { rc });
-      await type(`${keys}<Esc>i§<Esc>:wq<CR>`);
-      const difference = differences[keys];
-      expect(disk[file]).toEqual(difference ? expect.stringContaining(difference) : result);
-    });
-  }
+// One test for the whole table, so that the browser need not paint each case.
+it('leaves the text and the cursor as the real vim does', { timeout: 180_000 }, async () => {
+for (const line of table.trim().split('\n')) {
+const { file, rc, keys, result } = JSON.parse(line);
+open(file, { rc });
+await type(`${keys}<Esc>`);
+const [text, at] = [editor.getValue(), editor.getModel()?.getOffsetAt(editor.getPosition()!)];
+const difference = differences[keys];
+expect.soft(`${text.slice(0, at)}§${text.slice(at)}\n`, keys).toEqual(difference ? expect.stringContaining(difference) : result);
+mode.dispose();
+}
 });
 
 describe('files and messages', () => {

@@ -57,13 +57,21 @@ export class Adapter extends TextBuffer {
   readonly getInputField = ignore;
 
   readonly operation = <Result>(run: () => Result): Result => run();
-  readonly getTokenTypeAt = (): string => '';
+
   readonly toggleOverwrite = (isOn: boolean): void => void (this.state.overwrite = isOn);
   readonly replaceSelection = (text: string): void => this.hooks.repeatText(text);
   readonly openDialog = (_template: Node, close: (text: string) => void): void =>
     this.hooks.askPattern(() => close(''));
   readonly openNotification = (template: Node): void =>
     this.hooks.notify(template.firstChild?.textContent ?? '');
+
+  /** Returns `string` between two quotes, so that the engine can tell an opening from a closing one. */
+  getTokenTypeAt({ line, ch }: Pos): string {
+    const strings = [...this.getLine(line).matchAll(/"(\\.|[^"\\])*"|'[^']*'/g)];
+    return strings.some(({ index, 0: text }) => index < ch && ch < index + text.length)
+      ? 'string'
+      : '';
+  }
 
   getOption(name: string): number | boolean | undefined {
     const { tabstop, expandtab } = this.hooks.options;

@@ -64,8 +64,9 @@ export class TextBuffer {
     return this.lines.slice(0, line).reduce((sum, text) => sum + text.length + 1, ch);
   }
 
-  posFromIndex(index: number): Pos {
-    let [line, ch] = [0, index];
+  /** Returns the position that is `index` characters after `origin`. */
+  posFromIndex(index: number, origin: Pos = { line: 0, ch: 0 }): Pos {
+    let [line, ch] = [origin.line, origin.ch + index];
     while (line < this.lastLine() && ch > this.getLine(line).length)
       ch -= this.getLine(line++).length + 1;
     return this.clipPos({ line, ch });
@@ -96,21 +97,23 @@ export class TextBuffer {
         ch: at.line === to.line ? at.ch + end.ch - to.ch : at.ch,
       };
     };
-    this.#selections = this.#selections.map((each) => ({
-      anchor: move(each.anchor),
-      head: move(each.head),
-    }));
+    const reach = end.line === to.line ? to.line : Infinity;
+    for (const each of this.#selections) {
+      if (each.anchor.line >= from.line && each.anchor.line <= reach)
+        each.anchor = move(each.anchor);
+      if (each.head.line >= from.line && each.head.line <= reach) each.head = move(each.head);
+    }
     this.#lastEdit = end;
     // As in vim, a mark keeps its column, and stays on a line to which others are appended.
     if (end.line === to.line) return;
-    for (const [mark, at] of this.#marks) {
+    for (const at of this.#marks.values()) {
       if (at.line > from.line || (at.line === from.line && from.ch === 0 && tail !== ''))
-        this.#marks.set(mark, { line: move(at).line, ch: at.ch });
+        at.line = end.line + Math.max(0, at.line - to.line);
     }
   }
 
   deleteLines(first: number, last: number): void {
-    for (const [mark, { line }] of this.#marks) if (line >= first && line <= last) mark.clear();
+    this.#marks.forEach(({ line }, mark) => line >= first && line <= last && mark.clear());
     const from = last >= this.lastLine() ? this.lineEnd(first - 1) : { line: first, ch: 0 };
     this.replaceRange('', from, { line: last + 1, ch: 0 });
     this.setCursor(this.textStart(first));

@@ -68,15 +68,32 @@ export function resolveAddress({ engine, cm, buffer }: VimContext, address: stri
 
 const COMMAND = /^[\s:]*((?:[\d\s.$%*,;+-]|'.|\/(?:\\.|[^\\/])*\/?|\?[^?]*\??)*)([a-zA-Z]*)(.*)$/s;
 
+/** Replaces each pattern in a command's range with its line. The engine would read it as JavaScript's. */
+export function simplifyRange(
+  command: string,
+  findLine: (pattern: string, isForward: boolean, from?: number) => number,
+): string {
+  const range = COMMAND.exec(command)?.[1] ?? '';
+  const resolved = range.replace(
+    /(\d*)([/?])((?:\\.|(?!\2).)*)\2?/g,
+    (_, from: string, delimiter: string, pattern: string) =>
+      String(findLine(pattern, delimiter === '/', from ? Number(from) - 1 : undefined) + 1),
+  );
+  // The engine also needs both ends of a range, without spaces or a semicolon.
+  const plain = resolved
+    .replace(/\s/g, '')
+    .replace(/^(.*);(?=[+-])/, '$1,$1')
+    .replace(/^,/, '.,')
+    .replace(/,$/, ',.');
+  if (plain.includes(';')) throw new NotSimulatedError(`:${range}`);
+  return plain + command.slice(range.length);
+}
+
 /** Splits a line at each `|` that ends a command, and drops a comment line. */
 export function splitCommands(line: string): string[] {
   if (/^[\s:]*("|$)/.test(line)) return [];
-  const [, typedRange = '', name = '', text = ''] = COMMAND.exec(line) ?? [];
-  if (/^[^/?]*;/.test(typedRange)) throw new NotSimulatedError(`:${typedRange}`);
-  // The engine needs both ends of a range, without spaces, and would read `t5` as one name.
-  const range = /[/?]/.test(typedRange)
-    ? typedRange
-    : typedRange.replace(/\s/g, '').replace(/^,/, '.,').replace(/,$/, ',.');
+  const [, range = '', name = '', text = ''] = COMMAND.exec(line) ?? [];
+  // The engine would read `t5` as one name.
   const start = range + name + (/^[\d_]/.test(text) ? ' ' : '');
   if (/^((g|global|v|vglobal|norm(al?)?|au\w*|sil\w*)\b|(r|read|w |write )?\s*!)/.test(name + text))
     return [start + text];

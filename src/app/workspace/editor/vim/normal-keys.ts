@@ -1,5 +1,5 @@
 /** Keys of normal mode that the engine lacks, or in which it differs from vim. */
-import type { ActionFn, vimActions, vimMotions } from '@replit/codemirror-vim-core';
+import type { ActionFn, vimActions } from '@replit/codemirror-vim-core';
 import type { VimContext } from './context.ts';
 import { NotSimulatedError, VimError } from './errors.ts';
 import type { Typing } from './typing.ts';
@@ -21,67 +21,26 @@ const NOT_SIMULATED = [
   '<C-w>',
 ];
 
-export function correctMotions(vim: VimContext): void {
-  const { engine, buffer } = vim;
-
-  // A motion that cannot move must fail: it then cancels its operator, and ends a macro.
-  engine.defineMotion('moveByLines', function (this: vimMotions, _, head, args, state) {
-    const keepsColumn = ['moveByLines', 'moveToEol', 'moveToColumn'].some(
-      (name) => this[name] === state.lastMotion,
-    );
-    if (!keepsColumn) state.lastHPos = head.ch;
-    const distance = (args.repeat + (args.repeatOffset ?? 0)) * (args.forward ? 1 : -1);
-    const target = buffer.textStart(head.line + distance);
-    if (distance !== 0 && target.line === head.line) return vim.fail();
-    if (args.toFirstChar) state.lastHPos = target.ch;
-    args.linewise = true;
-    return { line: target.line, ch: state.lastHPos };
-  });
-  engine.mapCommand('<CR>', 'motion', 'moveByLines', { forward: true, toFirstChar: true }, {});
-
-  engine.defineMotion('findCharacter', function (this: vimMotions, cm, head, args) {
-    const target = this.moveToCharacter(cm, head, args);
-    return target === head ? vim.fail() : target;
-  });
-  engine.mapCommand(
-    'f<character>',
-    'motion',
-    'findCharacter',
-    { forward: true, inclusive: true },
-    {},
-  );
-
-  engine.defineMotion(
-    'moveToLineOrEdgeOfDocument',
-    (_, _head, { repeatIsExplicit, repeat, forward }) =>
-      buffer.textStart(repeatIsExplicit ? repeat - 1 : forward ? Infinity : 0),
-  );
-
-  engine.defineMotion('moveAcrossLines', (_, { line, ch }, { forward, repeat }) => {
-    if (!forward) return ch === 0 ? buffer.lineEnd(line - 1) : { line, ch: ch - repeat };
-    const wraps = ch + 1 >= buffer.getLine(line).length && line < buffer.lastLine();
-    return wraps ? { line: line + 1, ch: 0 } : { line, ch: ch + repeat };
-  });
-  engine.mapCommand(
-    '<Space>',
-    'motion',
-    'moveAcrossLines',
-    { forward: true },
-    { context: 'normal' },
-  );
-  engine.mapCommand('<BS>', 'motion', 'moveAcrossLines', {}, { context: 'normal' });
-}
-
 export function correctActions(vim: VimContext, typing: Typing): void {
   const { engine, buffer } = vim;
-  const bind = (keys: string, action: ActionFn): void => {
+  const bind = (keys: string, action: ActionFn, context?: 'normal'): void => {
     engine.defineAction(keys, action);
-    engine.mapCommand(keys, 'action', keys, {}, {});
+    engine.mapCommand(keys, 'action', keys, {}, { context });
   };
 
   for (const [keys, line] of Object.entries(EX_KEYS)) bind(keys, () => vim.runEx(line));
-  for (const keys of NOT_SIMULATED) bind(keys, () => vim.fail(new NotSimulatedError(keys)));
+  for (const keys of NOT_SIMULATED)
+    bind(keys, () => vim.fail(new NotSimulatedError(keys)), 'normal');
   engine.map('<Tab>', '<C-i>', 'normal');
+
+  bind(
+    'V',
+    function (this: vimActions, cm, { repeat }, state) {
+      this['toggleVisualMode']?.(cm, { linewise: true, repeat: 1 }, state);
+      if (repeat > 1) vim.feed(Array.from(`${repeat - 1}j`), false);
+    },
+    'normal',
+  );
 
   const askCommand = (text: string): void =>
     vim.ask({
@@ -124,6 +83,14 @@ export function correctActions(vim: VimContext, typing: Typing): void {
     if (visualMode && blockwise) return vim.fail(new NotSimulatedError('v_p'));
     const first = buffer.getCursor('start').line;
     this.continuePaste(cm, args, state, text, register);
+    if (linewise) {
+      const top = visualMode ? first : buffer.getCursor().line;
+      const bottom = top + (text.split('\n').length - 1) * args.repeat - 1;
+      Object.assign(state.marks, {
+        '[': buffer.setBookmark({ line: top, ch: 0 }),
+        ']': buffer.setBookmark(buffer.lineEnd(bottom)),
+      });
+    }
     const { line, ch } = buffer.getCursor();
     if (visualLine) {
       registers.unnamedRegister.setText(`${replaced}\n`, true);
@@ -140,6 +107,42 @@ export function correctActions(vim: VimContext, typing: Typing): void {
       if (name === '+' || name === '*') vim.fail(new VimError(vim.texts.clipboard));
       else inputState.registerName = name;
     },
+  );
+
+  engine.defineAction('joinLines', (cm, { repeat, keepSpaces }, { visualMode, sel }) => {
+    const line = visualMode ? Math.min(sel.anchor.line, sel.head.line) : buffer.getCursor().line;
+    const wanted = (visualMode ? Math.abs(sel.anchor.line - sel.head.line) : repeat - 1) || 1;
+    if (visualMode) engine.exitVisualMode(cm);
+    if (line === buffer.lastLine()) vim.fail();
+    for (let left = Math.min(wanted, buffer.lastLine() - line); left > 0; left--) {
+      const end = buffer.lineEnd(line);
+      const needsSpace =
+        !keepSpaces &&
+        /\S$/.test(buffer.getLine(line)) &&
+        /^\s*[^\s)]/.test(buffer.getLine(line + 1));
+      buffer.replaceRange(
+        needsSpace ? ' ' : '',
+        end,
+        keepSpaces ? { line: line + 1, ch: 0 } : buffer.textStart(line + 1),
+      );
+      buffer.setCursor(end);
+    }
+  });
+
+  engine.defineAction('replaceInLine', function (this: vimActions, cm, args, state) {
+    const { line, ch } = buffer.getCursor();
+    if (ch + args.repeat > buffer.getLine(line).length) return vim.fail();
+    if (args.selectedCharacter !== '\t') return this['replace']?.(cm, args, state);
+    buffer.replaceRange('', { line, ch }, { line, ch: ch + args.repeat });
+    for (let count = 0; count < args.repeat; count++) typing.edit('<Tab>');
+    return buffer.setCursor(line, buffer.getCursor().ch - 1);
+  });
+  engine.mapCommand(
+    'r<character>',
+    'action',
+    'replaceInLine',
+    {},
+    { context: 'normal', isEdit: true },
   );
 
   // The engine reads 08 as an octal number, and writes NaN.

@@ -1,6 +1,7 @@
 /** Corrects the engine's operators for whole lines: at the end of the file, and in their indentation. */
 import type {
   CM5RangeInterface as Selection,
+  MotionArgs,
   OperatorArgs,
   Pos,
   vimOperators,
@@ -15,6 +16,12 @@ import type { Typing } from './typing.ts';
 export interface LineRange {
   readonly first: number;
   readonly last: number;
+}
+
+/** Makes an operator's motion linewise if it leads from the start of one line to the start of a later one. */
+export function widenToLines({ buffer }: VimContext, from: Pos, to: Pos, args: MotionArgs): Pos {
+  args.linewise = to.ch === 0 && to.line > from.line && from.ch <= buffer.textStart(from.line).ch;
+  return args.linewise ? buffer.lineEnd(to.line - 1) : to;
 }
 
 /** Copies lines into a register. */
@@ -72,6 +79,14 @@ export function correctOperators(vim: VimContext, typing: Typing): void {
       buffer.setSelection(range.anchor, { line: line + 1, ch: 0 });
   };
 
+  /** Starts `D` and `C` at a block's left edge. The engine may start them at its right edge. */
+  const selectBlockRest = (args: OperatorArgs, ranges: Selection[]): void => {
+    if (!args.linewise || !isBlock()) return;
+    const { anchor, head } = buffer.state.vim.sel;
+    for (const range of ranges) range.anchor.ch = Math.min(anchor.ch, head.ch);
+    buffer.setSelections(ranges);
+  };
+
   engine.defineOperator('yank', (_, args, ranges, cursor) => {
     selectLineBreak(args, ranges);
     store('yank', args, ranges);
@@ -83,6 +98,7 @@ export function correctOperators(vim: VimContext, typing: Typing): void {
   engine.defineOperator('delete', (_, args, ranges) => {
     const { first, last } = linesOf(args, ranges);
     selectLineBreak(args, ranges);
+    selectBlockRest(args, ranges);
     store('delete', args, ranges);
     if (!isLinewise(args)) {
       buffer.replaceSelections([]);
@@ -102,6 +118,7 @@ export function correctOperators(vim: VimContext, typing: Typing): void {
   });
 
   engine.defineOperator('changeLines', function (this: vimOperators, _, args, ranges) {
+    selectBlockRest(args, ranges);
     if (!isLinewise(args)) return this.change(cm, args, ranges);
     const { first, last } = linesOf(args, ranges);
     const origin = buffer.getLine(first);

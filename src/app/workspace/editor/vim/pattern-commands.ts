@@ -6,8 +6,7 @@ import type { ExCall, ExCommands } from './ex.ts';
 import { expandReplacement, splitAt, splitPattern } from './pattern.ts';
 import type { Search } from './search.ts';
 
-interface Match {
-  readonly line: number;
+interface Match extends Pos {
   readonly groups: RegExpExecArray;
 }
 
@@ -19,17 +18,16 @@ function findMatches(
   last: number,
   wantsAll: boolean,
 ): Match[] {
-  const text = buffer.getValue();
+  const spansLines = query.source.includes('\\n');
+  const text = buffer.lines.slice(first, spansLines ? undefined : last + 1).join('\n');
   const matches: Match[] = [];
-  let [line, lineEnd, previousEnd] = [first, buffer.indexFromPos(buffer.lineEnd(first)), -1];
-  const fromFirst = Object.assign(new RegExp(query), {
-    lastIndex: lineEnd - buffer.getLine(first).length,
-  });
-  for (const groups of text.matchAll(fromFirst)) {
+  let [line, lineEnd, previousEnd] = [first, buffer.getLine(first).length, -1];
+  for (const groups of text.matchAll(query)) {
     while (groups.index > lineEnd) lineEnd += buffer.getLine(++line).length + 1;
     if (line > last) break;
     const isEmptyRest = groups[0] === '' && groups.index === previousEnd;
-    if (matches.at(-1)?.line !== line || (wantsAll && !isEmptyRest)) matches.push({ line, groups });
+    if (matches.at(-1)?.line !== line || (wantsAll && !isEmptyRest))
+      matches.push({ line, ch: groups.index - lineEnd + buffer.getLine(line).length, groups });
     previousEnd = groups.index + groups[0].length;
   }
   return matches;
@@ -48,18 +46,21 @@ function replaceMatches(
   confirms: boolean,
 ): void {
   const { buffer } = vim;
-  let growth = 0;
+  // The end of the last replacement: its position now, and its index in the searched text.
+  let origin: Pos | undefined = matches[0];
+  let originIndex = matches[0]?.groups.index ?? 0;
   const locate = ({ groups }: Match): [Pos, Pos] => [
-    buffer.posFromIndex(groups.index + growth),
-    buffer.posFromIndex(groups.index + growth + groups[0].length),
+    buffer.posFromIndex(groups.index - originIndex, origin),
+    buffer.posFromIndex(groups.index - originIndex + groups[0].length, origin),
   ];
   function replace(match: Match): void {
     const [from, to] = locate(match);
     const text = expandReplacement(replacement, match.groups);
     buffer.setCursor(from.line);
     buffer.replaceRange(text, from, to);
-    buffer.setCursor(buffer.textStart(from.line + text.split('\n').length - 1));
-    growth += text.length - match.groups[0].length;
+    origin = buffer.posFromIndex(text.length, from);
+    originIndex = match.groups.index + match.groups[0].length;
+    buffer.setCursor(buffer.textStart(origin.line));
   }
   function confirm(index: number): void {
     const match = matches[index];

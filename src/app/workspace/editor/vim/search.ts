@@ -1,6 +1,7 @@
 import type { Pos } from '@replit/codemirror-vim-core';
 import type { VimContext } from './context.ts';
 import { NotSimulatedError, VimError } from './errors.ts';
+import { widenToLines } from './operators.ts';
 import { compilePattern, splitPattern } from './pattern.ts';
 
 /** Gives the engine's searches vim's patterns and 'ignorecase'. */
@@ -15,9 +16,12 @@ export class Search {
     this.#vim = vim;
     const { engine } = vim;
     const shared = engine.getVimGlobalState_();
-    engine.defineMotion('findNext', (_, head, { forward, repeat }) =>
-      vim.guard(() => this.#find('', head, forward === !shared.isReversed, repeat)),
-    );
+    engine.defineMotion('findNext', (_, head, args, _state, { operator }) => {
+      const target = vim.guard(() =>
+        this.#find('', head, args.forward === !shared.isReversed, args.repeat),
+      );
+      return target && operator ? widenToLines(vim, head, target, args) : target;
+    });
     for (const keys of ['*', '#', 'g*', 'g#']) {
       engine.mapCommand(keys, 'motion', keys, { toJumplist: true }, {});
       engine.defineMotion(keys, (cm, { line, ch }, { repeat }) => {
@@ -54,6 +58,15 @@ export class Search {
     engine.getRegisterController().getRegister('/').setText(pattern);
     return query;
   }
+
+  /** Returns the next line after or before `from` that has a match. */
+  readonly findLine = (pattern: string, isForward: boolean, from?: number): number => {
+    const { buffer } = this.#vim;
+    const line = from ?? buffer.getCursor().line;
+    if (line < 0 && buffer.getLine(0).search(this.use(pattern)) >= 0) return 0;
+    return this.#find(pattern, isForward ? buffer.lineEnd(line) : { line, ch: 0 }, isForward, 1)
+      .line;
+  };
 
   notFound(): VimError {
     return new VimError(`E486: Pattern not found: ${this.pattern}`);

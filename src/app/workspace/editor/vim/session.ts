@@ -5,12 +5,13 @@ import { comparePositions } from './buffer.ts';
 import { Configuration } from './configuration.ts';
 import type { Features, Texts, VimContext } from './context.ts';
 import { NotSimulatedError, VimError } from './errors.ts';
-import { defineCommands, missingCommands, splitCommands } from './ex.ts';
+import { defineCommands, missingCommands, simplifyRange, splitCommands } from './ex.ts';
 import { fileCommands, formatSize } from './file-commands.ts';
 import { lineCommands } from './line-commands.ts';
 import { Macros } from './macros.ts';
 import { Mappings, startsWith } from './mappings.ts';
-import { correctActions, correctMotions } from './normal-keys.ts';
+import { correctMotions } from './motions.ts';
+import { correctActions } from './normal-keys.ts';
 import { correctOperators } from './operators.ts';
 import { Options } from './options.ts';
 import { patternCommands } from './pattern-commands.ts';
@@ -26,8 +27,8 @@ export interface Screen extends Viewport {
   draw(session: VimSession): void;
 }
 
-/** Further digits of a count are dropped, since nobody could interrupt the command. */
-const MAX_COUNT_DIGITS = 5;
+/** A count that only line motions may have, since no key could interrupt a long command. */
+const HUGE_COUNT = /\d{5}$/;
 
 /** One running vim. It passes each key through the mappings to the prompt, insert mode or the engine. */
 export class VimSession implements VimContext {
@@ -107,7 +108,7 @@ export class VimSession implements VimContext {
       insertMode ||
       this.prompt !== undefined ||
       expectLiteralNext === true ||
-      this.#command.endsWith('f')
+      /[fr]$/.test(this.#command)
     );
   }
 
@@ -212,7 +213,10 @@ export class VimSession implements VimContext {
   runEx(line: string): void {
     this.guard(() =>
       this.runSteps(
-        splitCommands(line).map((command) => () => this.engine.handleEx(this.cm, command)),
+        splitCommands(line).map(
+          (command) => () =>
+            this.engine.handleEx(this.cm, simplifyRange(command, this.search.findLine)),
+        ),
       ),
     );
   }
@@ -304,17 +308,32 @@ export class VimSession implements VimContext {
   #dispatch(key: string): void {
     const { buffer, prompt } = this;
     const state = buffer.state.vim;
-    const { lastEditInputState, lastEditActionCommand, insertMode, visualMode } = state;
+    const {
+      lastEditInputState,
+      lastEditActionCommand,
+      lastMotion = null,
+      inputState,
+      insertMode,
+      visualMode,
+    } = state;
     const inserted = this.engine.getVimGlobalState_().macroModeState.lastInsertModeChanges;
     const insertedBefore = { ...inserted };
     if (prompt || insertMode) this.#typeKey(key);
     else this.#commandKey(key);
-    // The engine would repeat a yank with `.`.
-    if (state.lastEditInputState && state.lastEditInputState.operator === 'yank') {
+    // The engine would repeat a yank, or an operator that failed, with `.`.
+    const operator = state.lastEditInputState ? state.lastEditInputState.operator : undefined;
+    if (
+      operator === 'yank' ||
+      (this.#runner.hasFailed && inputState === state.lastEditInputState)
+    ) {
       Object.assign(state, { lastEditInputState, lastEditActionCommand });
       Object.assign(inserted, insertedBefore);
     }
-    if (state.visualMode && !visualMode) this.say('');
+    if (state.visualMode && !visualMode) {
+      // After `$`, the selection reaches the end of each line.
+      state.lastMotion = lastMotion;
+      this.say('');
+    }
     if (state.insertMode && !insertMode)
       this.say(this.options.values.readonly ? 'W10: Warning: Changing a readonly file' : '');
     this.#clipCursor();
@@ -343,7 +362,10 @@ export class VimSession implements VimContext {
     const state = this.buffer.state.vim;
     if (command === '' && key === 'q' && this.macros.recording) return this.macros.stop();
     if (command === '' && key === '<C-c>' && !state.visualMode) return this.say(this.texts.wayOut);
-    if (/^\d$/.test(key) && command.replace(/\D/g, '').length >= MAX_COUNT_DIGITS) return;
+    if (HUGE_COUNT.test(command) && !/^([\dGgjkdy]|<Esc>)$/.test(key)) {
+      this.#commandKey('<Esc>');
+      throw new NotSimulatedError(command + key);
+    }
     if (/\P{ASCII}/u.test(key) && !this.expectsText) return this.say(this.texts.inputMethod);
     const name = key === '<Tab>' && this.expectsText ? '\t' : key.replace(/^ $/, '<Space>');
     this.#command = '';
@@ -370,7 +392,7 @@ export class VimSession implements VimContext {
   /** Ends the user's action, and draws its result. */
   #settle(): void {
     this.#clipCursor();
-    if (!this.buffer.state.vim.insertMode && !this.prompt) this.buffer.closeUndoStep();
+    if (!this.buffer.state.vim.insertMode) this.buffer.closeUndoStep();
     this.#screen.draw(this);
   }
 }

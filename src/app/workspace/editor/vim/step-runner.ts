@@ -19,6 +19,10 @@ export class StepRunner {
     this.#settle = settle;
   }
 
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
   /** Runs an action of the user. It calls `settle` at once, and again after a file operation. */
   start(action: () => void): void {
     this.recover();

@@ -145,10 +145,29 @@ export class Typing {
     const { engine, buffer, cm } = this.#vim;
     const { lastEditActionCommand, sel } = buffer.state.vim;
     const wasBlock = buffer.listSelections().length > 1;
+    if (wasBlock) this.#repeatInBlock();
     this.finish();
+    const { line, ch } = buffer.getCursor();
     engine.handleKey(cm, '<Esc>', 'user');
+    // The engine steps back by one code unit, which is half of an emoji.
+    if (ch > 1 && (buffer.getLine(line).codePointAt(ch - 2) ?? 0) > 0xffff)
+      buffer.setCursor(line, ch - 2);
     if (wasBlock && lastEditActionCommand)
       buffer.setCursor(buffer.getCursor().line, Math.min(sel.anchor.ch, sel.head.ch));
+  }
+
+  /** Applies the count of `4I`, which the engine reads as 2 in a block. */
+  #repeatInBlock(): void {
+    const state = this.#vim.buffer.state.vim;
+    const { changes } = this.#vim.engine.getVimGlobalState_().macroModeState.lastInsertModeChanges;
+    const typed = [...changes];
+    for (let count = state.insertModeRepeat ?? 1; count > 1; count--) {
+      for (const change of typed) {
+        if (typeof change === 'string') this.type(change);
+        else if ('keyName' in change) this.press(change.keyName);
+      }
+    }
+    state.insertModeRepeat = 1;
   }
 
   #record(change: InsertModeChanges['changes'][number]): void {
