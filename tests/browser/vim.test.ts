@@ -83,7 +83,8 @@ async function type(keys: string): Promise<void> {
       }),
     );
     // The frame holds keys during a file operation.
-    if (/CR|Z/.test(name) && /:[rwx]|:%!|ZZ/.test(keys)) await new Promise((resolve) => setTimeout(resolve));
+    if (/CR|Z/.test(name) && /:0?[rwx]|:%!|ZZ/.test(keys))
+      await new Promise((resolve) => setTimeout(resolve));
   }
 }
 
@@ -91,15 +92,17 @@ const firstLine = (): string | undefined => editor.getValue().split('\n')[0];
 
 // One test for the whole table, so that the browser need not paint each case.
 it('leaves the text and the cursor as the real vim does', { timeout: 180_000 }, async () => {
-for (const line of table.trim().split('\n')) {
-const { file, rc, keys, result } = JSON.parse(line);
-open(file, { rc });
-await type(`${keys}<Esc>`);
-const [text, at] = [editor.getValue(), editor.getModel()?.getOffsetAt(editor.getPosition()!)];
-const difference = differences[keys];
-expect.soft(`${text.slice(0, at)}§${text.slice(at)}\n`, keys).toEqual(difference ? expect.stringContaining(difference) : result);
-mode.dispose();
-}
+  for (const line of table.trim().split('\n')) {
+    const { file, rc, keys, result } = JSON.parse(line);
+    open(file, { rc });
+    await type(`${keys}<Esc>`);
+    const [text, at] = [editor.getValue(), editor.getModel()?.getOffsetAt(editor.getPosition()!)];
+    const difference = differences[keys];
+    expect
+      .soft(`${text.slice(0, at)}§${text.slice(at)}\n`, keys)
+      .toEqual(difference ? expect.stringContaining(difference) : result);
+    mode.dispose();
+  }
 });
 
 describe('files and messages', () => {
