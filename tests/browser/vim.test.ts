@@ -12,6 +12,7 @@ const status = document.body.appendChild(document.createElement('div'));
 sheet.style.cssText = 'width: 600px; height: 200px';
 const editor = monaco.editor.create(sheet, {
   minimap: { enabled: false },
+  stickyScroll: { enabled: false },
   links: false,
   colorDecorators: false,
   lineHeight: 20,

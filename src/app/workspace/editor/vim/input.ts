@@ -32,6 +32,7 @@ export function listenToInput(
   /** Whether Monaco is handling text that came without a key: from an input method or a phone. */
   let isTyping = false;
   let isComposing = false;
+  let [hasMoved, isDragging, isRightClick] = [false, false, false];
 
   function listen<Type extends keyof HTMLElementEventMap>(
     type: Type,
@@ -113,14 +114,17 @@ export function listenToInput(
     if (editor.getValue() !== buffer.getValue()) session.replaceText(editor.getValue());
     if (!hasMoved || isDragging) return;
     hasMoved = false;
-    session.select(toPos(selection.getSelectionStart()), toPos(selection.getPosition()));
+    // Monaco moves its cursor to a right click, but Copy and Paste must act at vim's.
+    if (isRightClick) screen.draw(session);
+    else session.select(toPos(selection.getSelectionStart()), toPos(selection.getPosition()));
   }
 
-  let [hasMoved, isDragging] = [false, false];
   const pointer = { capture: true, signal: listening.signal };
-  editor
-    .getContainerDomNode()
-    .addEventListener('pointerdown', ({ button }) => (isDragging = button === 0), pointer);
+  window.addEventListener(
+    'pointerdown',
+    ({ button }) => ([isDragging, isRightClick] = [button === 0, button === 2]),
+    pointer,
+  );
   for (const type of ['pointerup', 'pointercancel']) {
     window.addEventListener(
       type,
@@ -140,11 +144,6 @@ export function listenToInput(
       if (source !== 'mouse' && source !== 'api') return;
       hasMoved = true;
       queueMicrotask(follow);
-    }),
-    // Monaco moves its cursor to a right click, but Copy and Paste must act on vim's selection.
-    editor.onContextMenu(() => {
-      hasMoved = false;
-      screen.draw(session);
     }),
   ];
   return {
