@@ -5,7 +5,7 @@
 import type { Inbox } from './inbox.ts';
 import type { Machine } from './machine.ts';
 
-/** What the page asks of an editor's process. Without an action, it writes `text`, if any, and exits. */
+/** A request from the page to an editor's process. Without an action, it writes `text`, if any, and exits. */
 export interface EditRequest {
   /** `save-as` also renames the open file. `interrupt` ends the command that `run` has started. */
   readonly action?: 'write' | 'save-as' | 'read' | 'open' | 'run' | 'interrupt' | 'quit';
@@ -29,9 +29,11 @@ export interface EditReply {
   readonly status?: number;
 }
 
-/** What an editor's process reports to the page. */
+/** The state that an editor's process reports to the page. */
 export interface EditorState {
   readonly pid: number;
+  /** The user's terminal, also behind ssh and `kubectl exec`. Undefined for a real client. */
+  readonly terminal: string | undefined;
   /** `default` if the user has chosen no editor. */
   readonly program: 'vim' | 'nano' | 'default';
   readonly args: readonly string[];

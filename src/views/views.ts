@@ -233,8 +233,6 @@ export interface NotSimulatedView {
 export interface OpenFile extends EditorState {
   readonly machine: string;
   readonly path: string;
-  /** The terminal that the editor runs in. Absent until its output has arrived there. */
-  readonly terminal?: string;
 }
 
 export type { PagerOptions };

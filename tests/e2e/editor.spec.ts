@@ -115,7 +115,7 @@ test('kubectl edit opens the editor and continues when the file is saved', async
   await advanceUntil(page, inClusterView(page, /^Deployment web, 2 of 2 ready/));
 
   // A file that is not a manifest is plain text, and is not checked against the schema.
-  await startCommand(page, 'ssh -t worker-1 vi /etc/hosts');
+  await startCommand(page, 'ssh -t worker-1 editor /etc/hosts');
   await advanceUntil(page, waiting);
   await expect(lines).toContainText('localhost');
   await expect(page.locator('.sheets [data-mode-id="plaintext"]')).toBeAttached();
@@ -386,9 +386,13 @@ test("two tabs' drafts of one file are both kept", async ({ page, context }) => 
   await expect.poll(() => editorLines(other)).toContain('#first');
 });
 
-test("an exam's editor shows kubectl's syntax error, and offers no fix", async ({ page }) => {
+test("without vim as a condition, an exam's editor shows kubectl's syntax error, and offers no fix", async ({
+  page,
+}) => {
   await page.goto('./?lang=en#exam=ckad-1&seed=7');
-  await page.getByRole('button', { name: 'Start the exam' }).click();
+  await page.getByRole('radio', { name: 'Exam mode' }).press('ArrowDown');
+  await page.getByRole('checkbox').first().click();
+  await page.getByRole('button', { name: /^Start/ }).click();
   await expect.poll(() => consoleText(page)).toContain('$');
   await startCommand(page, String.raw`printf 'a:\n\tb: 1\n' > a.yaml; vi a.yaml`);
   await expect(page.locator('.monaco-editor.focused')).toBeVisible();

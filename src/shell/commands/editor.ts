@@ -35,9 +35,8 @@ function show(
   invocation: Invocation,
 ): (change: Partial<EditorState>) => void {
   const { machine, site } = process;
-  const banner = `"${file.name ?? ''}" ${file.text.split('\n').length - 1}L, ${file.text.length}B`;
   const record = (isOpen: boolean, change?: Partial<EditorState>): TraceRecord => {
-    const state = { ...invocation, ...file.state, banner, ...change };
+    const state = { ...invocation, ...file.state, terminal: process.tty?.screen, ...change };
     return { type: 'editing', machine: machine.name, path: file.path, isOpen, file: state };
   };
   openEditors(machine).add(file);
@@ -46,7 +45,6 @@ function show(
     openEditors(machine).delete(file);
     site.trace(record(false));
   });
-  process.print(`${banner}\n`);
   return (change) => site.report(record(true, change));
 }
 
@@ -64,6 +62,9 @@ function* edit(process: Process, words: ParsedArgs): Coroutine<number> {
     if (process.files.write(file.path, whole) !== undefined)
       process.printError(`"${file.name}" E212: Can't open file for writing\n`);
   };
+  process.print(
+    `"${file.name ?? ''}" ${file.text.split('\n').length - 1}L, ${file.text.length}B\n`,
+  );
   process.print(':');
   for (;;) {
     const found = yield* select([file.requests, process.stdin]);

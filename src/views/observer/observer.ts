@@ -182,7 +182,6 @@ export class Observer {
       case 'cable':
         return this.machineObserver.cable(record);
       case 'terminal':
-        this.openFiles.print(fields);
         return this.terminals.print(fields);
       case 'screen':
         return this.terminals.take(record);

@@ -135,6 +135,7 @@
     if (isInputMethodKey(event)) return;
     const keys: Record<string, string> = { Enter: '\r', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
     const isTab = event.key === 'Tab' && !event.shiftKey && value.trim() !== '' && event.ctrlKey;
+    if (event.ctrlKey && event.altKey) keys['w'] = '\x17';
     if (event.ctrlKey && !hasSelection()) keys['c'] = '\x03';
     if (event.ctrlKey && value === '') keys['d'] = '\x04';
     if (event.ctrlKey && value === '' && !terminal.feed.isAtPrompt) keys['z'] = '\x1a';

@@ -3,9 +3,9 @@
  * browser is told to ask first, while Ctrl is down in a terminal or its editor, or vim or nano has unsaved text.
  */
 import { world } from '../../state/world.svelte.ts';
-import { keyOf } from '../editor/terminal-keys.ts';
-import { shell } from './console.svelte.ts';
 import { messages } from './messages.ts';
+
+const TERMINALS = '.xterm, .plain input, [data-keys=vim], [data-keys=nano]';
 
 /** The editors that have unsaved text. */
 export const unsavedEditors = new Set<object>();
@@ -14,16 +14,7 @@ export const unsavedEditors = new Set<object>();
 let lastKey: KeyboardEvent | undefined;
 
 function onKeyDown(event: KeyboardEvent): void {
-  const target = event.target as Element;
-  const isInConsole = target.closest('.xterm, .plain input') !== null;
-  const isInEditor = target.closest('[data-keys=vim], [data-keys=nano]') !== null;
-  lastKey = event.ctrlKey && (isInConsole || isInEditor) ? event : undefined;
-  const key = keyOf(event);
-  if (!isInConsole || event.defaultPrevented || !event.altKey || !key?.ctrlKey || key.key !== 'w')
-    return;
-  event.preventDefault();
-  event.stopPropagation();
-  shell.handleInput('\x17');
+  lastKey = event.ctrlKey && (event.target as Element).closest(TERMINALS) ? event : undefined;
 }
 
 function onBeforeUnload(event: BeforeUnloadEvent): void {

@@ -33,7 +33,11 @@
     onsave: () => void;
   } = $props();
 
-  const KEY_MODES = import.meta.glob<{ attach: AttachKeyMode }>('./*/index.ts');
+  const KEY_MODES = {
+    vim: () => import('./vim/index.ts'),
+    nano: () => import('./nano/index.ts'),
+    ordinary: () => undefined,
+  };
 
   const keys = untrack(() => awaited.keys);
   let frame: HTMLElement;
@@ -67,7 +71,7 @@
   const slip = $derived(isHelping ? problems.diagnostics[0] : diagnostic);
 
   void world.director?.files().then((names) => (fileNames = names));
-  Promise.all([loadMonaco(), KEY_MODES[`./${keys}/index.ts`]?.()]).then(
+  Promise.all([loadMonaco(), KEY_MODES[keys]()]).then(
     (modules) => (loaded = modules),
     (problem: unknown) => {
       console.warn('the editor could not be loaded', problem);
@@ -165,7 +169,7 @@
   function capture(event: KeyboardEvent): void {
     const key = event.metaKey && event.key === 's' ? { key: 's', ctrlKey: true } : keyOf(event);
     if (!key?.ctrlKey) return;
-    const isSubstitute = mode !== undefined && (event.metaKey || (event.altKey && key.key === 'w'));
+    const isSubstitute = mode !== undefined && (event.metaKey || (event.altKey && !key.altKey));
     if (isSubstitute) mode?.press(key);
     if (isSubstitute || pressFrameKey(key)) {
       event.preventDefault();

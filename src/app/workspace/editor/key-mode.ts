@@ -30,7 +30,7 @@ export interface KeyModeFile {
 }
 
 /**
- * What a key mode gets from the frame. While one of its promises is pending, the frame holds the
+ * The frame, as a key mode sees it. While one of its promises is pending, the frame holds the
  * user's keys. It then passes them to `press`, or after `quit` to the terminal.
  */
 export interface KeyModeHost {

@@ -49,7 +49,8 @@ export function keyOf(event: KeyEvent, isMac = /Mac|iP/.test(navigator.platform)
       /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ??
       PUNCTUATION[code]?.[Number(shiftKey)] ??
       key;
-  if (ctrlKey && altKey && key === 'w') return { key, ctrlKey };
+  // Ctrl+Alt stands in for Ctrl where the browser keeps the shortcut.
+  if (ctrlKey && altKey && /^[ntw]$/.test(key)) return { key, ctrlKey };
   return key in NAMED || isText({ key }) ? { key, ctrlKey, altKey, shiftKey } : undefined;
 }
 

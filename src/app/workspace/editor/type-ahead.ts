@@ -31,7 +31,7 @@ const PROMPT = /[$#>] (?:\x1b\[[\d;?]*[A-Za-z])*$/;
 
 class TypeAhead implements EditorInput {
   editor: KeyTarget | undefined;
-  /** The keys since the last line or output, in case that line opens an editor through an alias. */
+  /** The keys since the last line or prompt, in case that line opens an editor through an alias. */
   #recent: Key[] = [];
   /** Keys, and pasted or composed texts. */
   #held: (Key | string)[] = [];
@@ -42,6 +42,9 @@ class TypeAhead implements EditorInput {
   constructor(terminal: ConsoleTerminal) {
     this.terminal = terminal;
     terminal.editorInput = this;
+    terminal.feed.subscribe((_text, isWhole) => {
+      if (isWhole || this.#hasPrompted) this.#recent = [];
+    });
   }
 
   get #hasFile(): boolean {
@@ -63,7 +66,7 @@ class TypeAhead implements EditorInput {
 
   /** Whether an editor has the terminal, or is expected to. */
   get isTaken(): boolean {
-    return this.#timer !== undefined || this.#hasFile;
+    return this.#hasFile || this.#timer !== undefined;
   }
 
   get isDone(): boolean {
@@ -77,8 +80,7 @@ class TypeAhead implements EditorInput {
   }
 
   onShellKey(key: Key): void {
-    if (this.#hasPrompted) this.#recent = [];
-    else this.#recent.push(key);
+    if (!this.#hasPrompted) this.#recent.push(key);
   }
 
   /** Holds the keys until an editor or a prompt appears. */
@@ -86,6 +88,7 @@ class TypeAhead implements EditorInput {
     clearInterval(this.#timer);
     let [waited, settled] = [0, 0];
     this.#timer = setInterval(() => {
+      if (world.isOpening) this.#held = [];
       if (this.#hasFile) return;
       waited += POLL_MS;
       settled = this.#hasPrompted ? settled + POLL_MS : 0;
@@ -104,7 +107,7 @@ class TypeAhead implements EditorInput {
     if (this.editor !== editor) return;
     this.editor = undefined;
     // Keys for an editor that was killed must not run as commands.
-    if (!this.isTaken) this.#held = [];
+    if (!this.isTaken || world.isOpening) this.#held = [];
   }
 
   add(input: Key | string): void {

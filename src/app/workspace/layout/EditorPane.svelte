@@ -2,13 +2,20 @@
   /** The editor's pane. The editor loads when it is first opened, and then keeps its state. */
   import { untrack } from 'svelte';
   import { world } from '../../state/world.svelte.ts';
+  import { shell } from '../console/console.svelte.ts';
   import MaximiseButton from './MaximiseButton.svelte';
   import { panes } from './panes.svelte.ts';
 
   // `vim` and `kubectl edit` open their files here, and return to the console afterwards.
   const isAwaited = $derived(world.openFiles.length > 0);
-  let before: { readonly isOpen: boolean } | undefined;
+  let before: { readonly isOpen: boolean; readonly isConsoleMaximised: boolean } | undefined;
   $effect(() => untrack(isAwaited ? startEditing : finishEditing));
+
+  // Going back to a terminal shows its file again.
+  const activePath = $derived(shell.active.file?.path);
+  $effect(() => {
+    if (activePath !== undefined) untrack(() => panes.reveal('editor'));
+  });
 
   let wasOpened = $state(false);
   $effect(() => {
@@ -16,13 +23,16 @@
   });
 
   function startEditing(): void {
-    before = { isOpen: panes.isEditorOpen };
+    before = { isOpen: panes.isEditorOpen, isConsoleMaximised: panes.maximised === 'console' };
     panes.openEditor({});
+    if (before.isConsoleMaximised) panes.maximised = 'editor';
   }
 
   function finishEditing(): void {
     if (before === undefined) return;
+    const isMaximised = panes.maximised === 'editor';
     if (!before.isOpen) panes.closeEditor();
+    if (before.isConsoleMaximised && isMaximised) panes.maximised = 'console';
     before = undefined;
     panes.focusConsole();
   }
