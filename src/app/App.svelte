@@ -55,7 +55,7 @@
     else if (CHANGES_CLUSTER.test(command) && shell.isIdle) panes.showEffect();
     else panes.showOutput();
     // A lesson's commands depend on each other's folder and variables.
-    const terminal = action.id === 'lesson' ? 1 : undefined;
+    const terminal = action.terminal ?? (action.id === 'lesson' ? 1 : undefined);
     // On a phone the focus would bring up the keyboard.
     void shell.run(command, { terminal, isDraft, takesFocus: isDraft || !isNarrow() });
   }

@@ -27,9 +27,16 @@ export interface CourseEntry {
   readonly about: Bilingual;
 }
 
+/** A command that opens vim, and the groups of keys that are pressed there, such as `:wq<Enter>`. */
+export interface VimEdit {
+  readonly command: string;
+  readonly keys: readonly string[];
+}
+
 /** An action of a learner. Object names appear in braces. */
 export type LearnerAction =
-  | { readonly command: string }
+  /** With `inVim`, "Show me" makes the command's change in vim instead. */
+  | { readonly command: string; readonly inVim?: VimEdit }
   /** A fault, in the syntax of `parseFault`. */
   | { readonly fault: string }
   | { readonly waitMs: number }

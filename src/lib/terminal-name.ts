@@ -14,3 +14,12 @@ export function terminalNumber(name: string): number | undefined {
   const found = /^console(?:-([2-9]))?$/.exec(name);
   return found === null ? undefined : Number(found[1] ?? 1);
 }
+
+/** Splits `minikube tunnel  # terminal 2`, as lessons write it, into command and terminal number. */
+export function parseTerminalComment(written: string): { text: string; terminal: number } {
+  const [, text = written, number = '1'] = /^(.*\S)\s+# terminal (\d)$/.exec(written) ?? [];
+  const terminal = Number(number);
+  return terminal >= 1 && terminal <= maxTerminals
+    ? { text, terminal }
+    : { text: written, terminal: 1 };
+}

@@ -20,6 +20,8 @@ export interface Action {
   readonly command?: string;
   /** Whether the command is only typed, for the learner to finish. */
   readonly isDraft?: boolean;
+  /** The number of the terminal that runs the command. */
+  readonly terminal?: number;
   readonly fault?: Fault;
   /** An address to open in the laptop's browser. */
   readonly visit?: string;

@@ -1,6 +1,7 @@
 /** A simulated learner, who takes a lesson on a cluster and records what happens. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import { parseTerminalComment, terminalName } from '../../lib/terminal-name.ts';
 import type { VisitRequest } from '../../programs/browser/browser.ts';
 import { actionText } from '../course.ts';
 import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
@@ -203,16 +204,24 @@ export class Learner {
   }
 
   do(action: PlacedAction): void {
-    const { player, terminal } = this;
+    const { player } = this;
     const { names } = this.view;
-    if ('command' in action)
-      this.printed = player.command(terminal, withNames(action.command, names));
+    if ('command' in action) this.type(action.command);
     else if ('fault' in action) player.fault(withNames(action.fault, names));
     else if ('write' in action) player.write(action.write, withNames(action.text, names));
     else if ('tell' in action || 'quiz' in action) this.move(answerMove(action, names));
     else if ('visit' in action) this.visit(action);
     else this.wait(action.waitMs);
     this.catchUp();
+  }
+
+  /** Types a command. One in another terminal is left running. */
+  private type(written: string, timeoutMs?: Ms): void {
+    const { text, terminal } = parseTerminalComment(withNames(written, this.view.names));
+    this.printed =
+      terminal === 1
+        ? this.player.command(this.terminal, text, timeoutMs)
+        : this.player.command(terminalName(terminal), `${text}  # stays`);
   }
 
   private visit(action: VisitAction): void {
@@ -232,10 +241,8 @@ export class Learner {
 
   /** Clicks a command button. A command that does not finish is interrupted after a while. */
   click(command: string): void {
-    const { player, terminal } = this;
-    const typed = withNames(command, this.view.names);
-    this.printed = player.command(terminal, typed, watchesMs);
-    if (this.printed.endsWith(stillRunning)) player.answer(terminal, '^C');
+    this.type(command, watchesMs);
+    if (this.printed.endsWith(stillRunning)) this.player.answer(this.terminal, '^C');
     this.catchUp();
   }
 
@@ -287,7 +294,7 @@ export class Learner {
   /** Opens a new login shell, without the directory, variables and aliases of the last one. */
   openNewTerminal(): void {
     this.terminals += 1;
-    this.terminal = `console-${this.terminals}`;
+    this.terminal = `attempt-${this.terminals}`;
     this.enter({ type: 'resize', terminal: this.terminal, columns: 120 }, 50);
   }
 

@@ -95,6 +95,11 @@ function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedA
     const { write, text } = part.fields(['write', 'text']);
     return { place, write: write.text(), text: text.rawText() };
   }
+  if (what === 'vim') {
+    const { vim, keys, same } = part.fields(['vim', 'keys', 'same']);
+    const inVim = { command: vim.text(), keys: keys.items().map((each) => each.text()) };
+    return { place, command: same.text(), inVim };
+  }
   if (what === 'visit') return { place, ...readVisit(part) };
   if (what === 'answer') return { place, ...readAnswer(part) };
   if (!fields.has('do')) {

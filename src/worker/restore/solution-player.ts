@@ -19,6 +19,7 @@ import {
   marginMs,
   pauseBefore,
 } from '../../lesson/solution-limits.ts';
+import { parseTerminalComment, terminalName } from '../../lib/terminal-name.ts';
 import { type PageResponse, visitOf } from '../../programs/browser/record.ts';
 import { parseInterruption, stayingCommand } from '../../session/interruption.ts';
 import { type Input, mainTerminal } from '../../world/index.ts';
@@ -137,7 +138,13 @@ export class SolutionPlayer {
     return true;
   }
 
-  private *type(command: string): Sliced<boolean> {
+  private *type(written: string): Sliced<boolean> {
+    const { text: command, terminal } = parseTerminalComment(written);
+    if (terminal > 1) {
+      yield* this.enter({ type: 'line', terminal: terminalName(terminal), text: command });
+      yield* this.wait(betweenCommandsMs);
+      return true;
+    }
     const staying = stayingCommand(command);
     const { text, afterMs } = parseInterruption(staying ?? command);
     const hasEnded = (): boolean => this.isAtPrompt;

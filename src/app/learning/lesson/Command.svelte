@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A button that types its command into the console. Typing it by hand also counts. */
+  import { parseTerminalComment } from '../../../lib/terminal-name.ts';
   import { isReadOnlyCommand } from '../../../worker/for-lessons.ts';
   import type { Action } from '../../state/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
@@ -15,7 +16,7 @@
     onact,
   }: { command: string; look: ButtonState; onact: (action: Action) => void } = $props();
 
-  const filled = $derived(lesson.fillNames(command));
+  const { text: filled, terminal } = $derived(parseTerminalComment(lesson.fillNames(command)));
   /** A read-only command can still be run after the step is solved. */
   const isOver = $derived(look === 'over' && !isReadOnlyCommand(command));
   const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
@@ -36,7 +37,7 @@
     // A double click runs it once.
     if (isWaiting || detail > 1) return;
     isClicked = true;
-    onact({ id: 'lesson', text: filled, command: filled });
+    onact({ id: 'lesson', text: filled, command: filled, terminal });
   }
 </script>
 

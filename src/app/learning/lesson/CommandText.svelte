@@ -1,11 +1,15 @@
 <script lang="ts">
   /** A command as text. Its labels have the same colours as in the cluster view. */
+  import { parseTerminalComment } from '../../../lib/terminal-name.ts';
   import { pointInText } from '../../workspace/pointing/point-in-text.ts';
   import { lesson } from './lesson.svelte.ts';
   import { type Piece, splitIntoWords } from './command-labels.ts';
+  import { messages } from './messages.ts';
   import WrappedCode from './WrappedCode.svelte';
 
   let { command }: { command: string } = $props();
+
+  const parsed = $derived(parseTerminalComment(lesson.fillNames(command)));
 
   /** Longer words do not fit on one line of the lesson panel, so they may break. */
   const WHOLE_MAX = 26;
@@ -17,7 +21,9 @@
 </script>
 
 <code {@attach pointInText('code')}>
-  {#each splitIntoWords(lesson.fillNames(command)) as word, number (number)}<span
+  {#if parsed.terminal > 1}<span class="where">
+      {messages.current.inTerminal(parsed.terminal)}
+    </span>{/if}{#each splitIntoWords(parsed.text) as word, number (number)}<span
       class:whole={isWhole(word)}
     >
       {#each word as { text, hue }, index (index)}{#if hue === undefined}{#if isWhole(word)}{text}{:else}<WrappedCode
@@ -39,6 +45,11 @@
   }
   :global(:disabled) > code {
     color: var(--quiet);
+  }
+  .where {
+    display: block;
+    color: var(--quiet);
+    user-select: none;
   }
   .whole {
     white-space: nowrap;

@@ -39,8 +39,13 @@
         {@attach reveal}
       >
         {#if 'command' in action}<div class="typed">
-            <CommandText command={action.command.trimEnd()} />
+            <CommandText command={(action.inVim ?? action).command.trimEnd()} />
           </div>
+          {#if action.inVim}
+            <p class="keys">
+              {#each action.inVim.keys as keys, number (number)}<kbd>{keys}</kbd>{/each}
+            </p>
+          {/if}
         {:else if 'fault' in action}<Fault fault={action.fault} look="over" {onact} />
         {:else if 'write' in action}
           <p class="what">{messages.current.showWrites}</p>
@@ -137,5 +142,15 @@
       opacity: 0;
       transform: translateY(6px);
     }
+  }
+  .keys {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    margin-top: 6px;
+  }
+  kbd {
+    font-size: 13px;
+    white-space: normal;
   }
 </style>

@@ -1,4 +1,5 @@
 /** Performs a solution's actions visibly: typing, clicking or waiting. */
+import { parseTerminalComment } from '../../../lib/terminal-name.ts';
 import {
   betweenCommandsMs,
   endsInPrompt,
@@ -18,6 +19,12 @@ const TYPED_MS = 900;
 const READ_FILE_MS = 2_500;
 const LOOK_MS = 1_800;
 const POLL_MS = 100;
+
+const SPECIAL_KEYS: Readonly<Record<string, string>> = {
+  '<Enter>': '\r',
+  '<Esc>': '\x1b',
+  '<BS>': '\x7f',
+};
 
 /**
  * Performs one action.
@@ -63,17 +70,36 @@ export async function performAction(
     const answer = typeof action.answer === 'string' ? text : { ...action.answer, name: text };
     await world.move({ do: 'tell', goal: action.tell, answer });
   } else if ('fault' in action) act({ id: 'lesson', text, fault: parseFault(text) });
-  else {
-    const { text: command, afterMs = Infinity } = parseInterruption(text);
-    act({ id: 'lesson', text, command });
-    await sleep(isWatched ? TYPED_MS : POLL_MS);
-    const end = world.now + afterMs;
-    await waitUntil(() => !isCurrent() || shell.isIdle || world.now >= end);
+  else if (action.inVim && isWatched) {
+    const command = lesson.fillNames(action.inVim.command);
+    act({ id: 'lesson', text: command, command });
+    await pressInVim(action.inVim.keys, isCurrent);
+  } else {
+    const { text: written, terminal } = parseTerminalComment(text);
+    const { text: command, afterMs = Infinity } = parseInterruption(written);
+    act({ id: 'lesson', text, command, terminal });
+    await sleep(isWatched || terminal > 1 ? TYPED_MS : POLL_MS);
+    const end = world.now + (terminal > 1 ? betweenCommandsMs : afterMs);
+    await waitUntil(() => !isCurrent() || (terminal === 1 && shell.isIdle) || world.now >= end);
     if (isCurrent() && !shell.isIdle)
       await world.act({ type: 'interrupt', terminal: world.terminal });
     await waitUntil(() => !isCurrent() || shell.isIdle);
   }
   if (isWatched) await sleep(LOOK_MS);
+}
+
+/** Presses groups of keys in the vim that a command is opening, and waits for that command's end. */
+async function pressInVim(groups: readonly string[], isCurrent: () => boolean): Promise<void> {
+  const { editorKeys } = await import('../../workspace/editor/type-ahead.ts');
+  const hasEnded = (): boolean => !isCurrent() || shell.isIdle;
+  await waitUntil(() => hasEnded() || world.openFiles.length > 0);
+  for (const group of groups) {
+    await sleep(TYPED_MS);
+    if (hasEnded()) return;
+    const keys = lesson.fillNames(group);
+    await editorKeys.type(keys.replaceAll(/<\w+>/g, (name) => SPECIAL_KEYS[name] ?? name));
+  }
+  await waitUntil(hasEnded);
 }
 
 /** Types a task's command line by line, into whichever shell is open. */

@@ -18,6 +18,7 @@ export const messages = {
   tryNewStep: 'Try the new step',
   // A step
   typeIt: 'Run',
+  inTerminal: (number: number) => `In terminal ${number}: `,
   typeAgain: 'Run again',
   waits: 'Waiting',
   guessFirst: 'Guess first',

@@ -17,6 +17,7 @@ export const messages: LessonMessages = {
   newSteps: (count) => `你已经学完这一课。现在它的末尾新增了 ${count} 步。`,
   tryNewStep: '试试新增的步骤',
   typeIt: '运行',
+  inTerminal: (number) => `在终端 ${number} 中：`,
   typeAgain: '再运行',
   waits: '等待中',
   guessFirst: '先猜',
