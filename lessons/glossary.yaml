@@ -748,6 +748,36 @@ event-object:
     name: Event 对象
     definition: Kubernetes 组件用来报告某个对象发生了什么的记录，默认保留一小时。
 
+# edit-yaml-with-vim
+vim:
+  en:
+    name: vim
+    definition: "A text editor that runs in a terminal. Press i to type, then Esc, :wq and Enter to save and quit."
+  zh:
+    name: vim
+    definition: 在终端里运行的文本编辑器。按 i 开始输入；按 Esc，输入 :wq 并按回车，即可保存并退出。
+normal-mode:
+  en:
+    name: Normal mode
+    definition: "The mode of vim in which each key is a command. Esc returns to it."
+  zh:
+    name: 普通模式
+    definition: vim 的一种模式，每个按键都是命令。按 Esc 可以回到这个模式。
+insert-mode:
+  en:
+    name: Insert mode
+    definition: "The mode of vim in which keys type text."
+  zh:
+    name: 插入模式
+    definition: vim 中用来输入文字的模式。
+visual-mode:
+  en:
+    name: Visual mode
+    definition: "The mode of vim in which you select text for the next command."
+  zh:
+    name: 可视模式
+    definition: vim 中用来选择文字的模式，下一个命令会作用于选中的部分。
+
 # exec-and-debug
 interactive-shell:
   en:

@@ -9,4 +9,5 @@ lessons:
   - namespaces
   - logs-and-events
   - exec-and-debug
+  - edit-yaml-with-vim
 builtIn: true

@@ -55,8 +55,8 @@ hints:
   - en: The entry under `images` has no effect. Compare its `name` with the container in the base.
     zh: '`images` 下的那一项没有起作用。请把它的 `name` 和基准里的容器对比一下。'
     look: cat production/kustomization.yaml base/deployment.yaml
-  - en: '`name` must be the name of the image, `nginx`, not that of the container. Change it with `nano production/kustomization.yaml`, and apply the directory.'
-    zh: '`name` 应当是镜像的名字 `nginx`，而不是容器的名字。请用 `nano production/kustomization.yaml` 修改，再应用这个目录。'
+  - en: '`name` must be the name of the image, `nginx`, not that of the container. Change it with `editor production/kustomization.yaml`, and apply the directory.'
+    zh: '`name` 应当是镜像的名字 `nginx`，而不是容器的名字。请用 `editor production/kustomization.yaml` 修改，再应用这个目录。'
 mended:
   en: >-
     The entry under `images` in the **Kustomize overlay** named the container instead of the **image**. It matched

@@ -83,7 +83,7 @@ solutions:
     run-three-replicas: ['kubectl create deployment web --image=nginx:1.27 --replicas=3']
     remove-the-taint: ['kubectl taint node control-plane node-role.kubernetes.io/control-plane:NoSchedule-']
     forward-a-port:
-      - 'kubectl port-forward deployment/web 8080:80 &'
+      - 'kubectl port-forward deployment/web 8080:80  # terminal 2'
       - {wait: 2s}
       - {visit: 'http://localhost:8080'}
       - {answer: page-heading, type: 'Welcome to nginx!'}
@@ -95,7 +95,7 @@ solutions:
     run-three-replicas: ['kubectl create deployment web --image=nginx:1.27 --replicas=3']
     remove-the-taint: ['kubectl taint nodes --all node-role.kubernetes.io/control-plane-']
     forward-a-port:
-      - 'kubectl port-forward deployment/web 8080:80 &'
+      - 'kubectl port-forward deployment/web 8080:80  # terminal 2'
       - {wait: 2s}
       - 'curl -s localhost:8080'
       - {answer: page-heading, type: 'welcome to nginx'}

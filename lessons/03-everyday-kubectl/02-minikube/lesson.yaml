@@ -106,7 +106,7 @@ solutions:
       - 'kubectl expose deployment web --port=80 --type=LoadBalancer'
     open-the-service: ['minikube service web']
     run-the-tunnel:
-      - 'minikube tunnel &'
+      - 'minikube tunnel  # terminal 2'
       - {wait: 2s}
       - "curl $(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}')"
     stop-and-start: ['minikube stop && minikube start']
@@ -123,7 +123,7 @@ solutions:
       - 'kubectl expose deployment web --port=80 --type=LoadBalancer'
     open-the-service: ['curl $(minikube service web --url)']
     run-the-tunnel:
-      - 'minikube tunnel &'
+      - 'minikube tunnel  # terminal 2'
       - {wait: 2s}
       - "curl $(kubectl get service web -o jsonpath='{.spec.clusterIP}')"
     stop-and-start: ['minikube stop && minikube start']
@@ -132,7 +132,7 @@ solutions:
       - 'kubectl create deployment demo --image=httpd:2.4'
       - 'kubectl expose deployment demo --port=80'
       - {wait: 10s}
-      - 'minikube service demo &'
+      - 'minikube service demo  # terminal 3'
 rejects:
   not-on-the-laptop:
     open-the-service: {run: ['curl localhost'], fails: [page-loaded], hint: not-on-the-laptop}

@@ -100,7 +100,7 @@ solutions:
     install-it:
       - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/dashboard/v2.7.0/aio/deploy/recommended.yaml'
       - 'kubectl -n kubernetes-dashboard rollout status deployment kubernetes-dashboard'
-      - 'kubectl -n kubernetes-dashboard port-forward service/kubernetes-dashboard 8443:443 > /dev/null &'
+      - 'kubectl -n kubernetes-dashboard port-forward service/kubernetes-dashboard 8443:443  # terminal 2'
       - {wait: 2s}
       - {visit: 'https://localhost:8443', trust: true}
     sign-in:
@@ -123,7 +123,8 @@ solutions:
       - {visit: 'https://localhost:8443/scale?kind=deployments&name=cart&namespace=shop', submit: Scale, fields: {replicas: 3}}
   kubectl-proxy:
     install-it:
-      - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/dashboard/v2.7.0/aio/deploy/recommended.yaml && kubectl -n kubernetes-dashboard rollout status deployment kubernetes-dashboard; kubectl proxy &'
+      - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/dashboard/v2.7.0/aio/deploy/recommended.yaml && kubectl -n kubernetes-dashboard rollout status deployment kubernetes-dashboard'
+      - 'kubectl proxy  # terminal 2'
       - {wait: 2s}
       - {visit: 'http://localhost:8001/api/v1/namespaces/kubernetes-dashboard/services/https:kubernetes-dashboard:/proxy/'}
     sign-in:
@@ -153,7 +154,7 @@ rejects:
     install-it:
       run:
         - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/dashboard/v2.7.0/aio/deploy/recommended.yaml && kubectl -n kubernetes-dashboard rollout status deployment kubernetes-dashboard'
-        - 'kubectl -n kubernetes-dashboard port-forward service/kubernetes-dashboard 8443:443 > /dev/null &'
+        - 'kubectl -n kubernetes-dashboard port-forward service/kubernetes-dashboard 8443:443  # terminal 2'
         - {wait: 2s}
         - {visit: 'localhost:8443'}
       fails: [login-page]

@@ -4,7 +4,7 @@ minutes: 15
 topic: cluster
 difficulty: intermediate
 bullets: [K1.4, A4.2, A4.7]
-requires: [pull-the-plug]
+requires: [pull-the-plug, edit-yaml-with-vim]
 teaches: [machine.swap, machine.forwarding, machine.identity, container-runtime]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
 world: {name: bare, seed: 1}
