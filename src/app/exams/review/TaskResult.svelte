@@ -108,11 +108,11 @@
         <p><LessonLink id={task.lessonId} label={words.lesson} /></p>
       </section>
       <section>
+        {#if score}<TaskHabits {score} />{/if}
         <h3>{words.goals}</h3>
         {#if score}
           {#if score.goals.length === 0}<p class="quiet">{words.notStarted}</p>{/if}
           <GoalList {task} {score} {afterMiss} />
-          <TaskHabits {score} />
         {:else if failure !== undefined}
           <p class="warning">{words.failure(failure)}</p>
           <p><button class="action" onclick={() => void review.start()}>{words.retry}</button></p>
