@@ -34,6 +34,8 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
   scene: ['kernel/fnv', 'lib', 'worker/protocol'],
   app: [
     'kernel/fnv',
+    'kernel/limits',
+    'kernel/regexp',
     'lib',
     'worker/protocol',
     'worker/director.worker',

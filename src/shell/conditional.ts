@@ -8,7 +8,7 @@ import { linearRegExp } from '../kernel/regexp/linear.ts';
 import { expandArithmetic, type Expansion, expandPattern, expandText } from './expand.ts';
 import { ExpansionError } from './expansion-error.ts';
 import { compilePattern } from './pattern.ts';
-import { posixToRegExpSource } from './posix-regexp.ts';
+import { posixToRegExpSource } from '../lib/posix-regexp.ts';
 import type { Word } from './syntax.ts';
 import { evaluateTest } from './test-expression.ts';
 

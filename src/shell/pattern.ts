@@ -1,6 +1,6 @@
 import { checkNesting } from '../kernel/limits.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
-import { posixToRegExpSource } from './posix-regexp.ts';
+import { posixToRegExpSource } from '../lib/posix-regexp.ts';
 import { ExpansionError } from './expansion-error.ts';
 
 interface PatternOptions {

@@ -20,7 +20,7 @@ import { baseName, cannotMessage, joinPath, isWalkRefused } from './file-helpers
 import { quoteForError, gnuOrBusybox } from './gnu.ts';
 import { runCommand } from './wrappers.ts';
 import { expandEscapes } from '../printf.ts';
-import { posixToRegExpSource } from '../posix-regexp.ts';
+import { posixToRegExpSource } from '../../lib/posix-regexp.ts';
 
 interface Visit {
   /** The path as it is printed. */

@@ -9,7 +9,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { command, failWith, forEachLine, readOperand, type ParsedArgs } from '../command.ts';
 import { patternToRegExp } from '../pattern.ts';
-import { posixToRegExpSource } from '../posix-regexp.ts';
+import { posixToRegExpSource } from '../../lib/posix-regexp.ts';
 import { baseName } from './file-helpers.ts';
 
 /** Compiles the pattern. Each of its lines is an alternative. Throws a SyntaxError. */

@@ -60,6 +60,7 @@
     settings.theme = presenter.theme;
     world.hovered = presenter.hovered;
     shell.order = presenter.terminalOrder;
+    for (const each of shell.all) each.pagerRows = presenter.pagers[each.number - 1];
     shell.hasRoom = true;
     settings.isConsoleSplit = presenter.isConsoleSplit;
   });

@@ -91,6 +91,7 @@ class Audience {
         hovered,
         causes: help.causes,
         line: this.#line,
+        pagers: shell.all.map(({ pagerRows }) => pagerRows),
         terminalOrder: shell.order,
         isConsoleSplit: settings.isConsoleSplit,
         view: shownDiagram.enlarged ? 'diagram' : view,

@@ -30,6 +30,8 @@ export interface PresenterState {
   readonly diagram: OpenDiagram | undefined;
   /** The causes that the application view marks. */
   readonly causes: readonly RootCause[];
+  /** The rows of each terminal's pager. */
+  readonly pagers: readonly (readonly string[] | undefined)[];
   /** The line being typed. */
   readonly line: { readonly text: string; readonly cursor: number };
   /** The browser's "Why?". */

@@ -47,9 +47,14 @@
   // oxlint-disable-next-line no-control-regex
   const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
 
+  /** The text of a pager that is still reading, as from `kubectl logs -f`. It prints only at the end. */
+  let streamed = '';
+
   function read(transcript: string): void {
     // Lines that were sent are shown before the shell echoes them.
-    const all = (transcript + terminal.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
+    const all = (transcript + streamed + terminal.sent.join('\n'))
+      .replaceAll(ESCAPES, '')
+      .split('\n');
     const command = outputStart((index) => all[index] ?? '', all.length - 1, terminal.prompt) - 1;
     const first = Math.max(0, all.length - LINES_MAX, Math.min(command, all.length - LINES_KEPT));
     lines = all.slice(first).map((text, index) => ({ id: first + index, text }));
@@ -113,7 +118,12 @@
       },
     };
     let later: ReturnType<typeof setTimeout> | undefined;
-    const unsubscribe = terminal.feed.subscribe((_, isWhole) => {
+    const unsubscribe = terminal.feed.subscribe(({ parts = [], isAtPrompt }, isWhole) => {
+      for (const part of parts) {
+        if (part.is === 'pager-text') streamed += part.text;
+        if (part.is === 'pager-end') streamed = '';
+      }
+      if (isWhole || isAtPrompt) streamed = '';
       if (isWhole) position = { above: 0, isAtEnd: true };
       else terminal.sent = [];
       later ??= setTimeout(() => {
@@ -139,6 +149,7 @@
     if (event.ctrlKey && !hasSelection()) keys['c'] = '\x03';
     if (event.ctrlKey && value === '') keys['d'] = '\x04';
     if (event.ctrlKey && value === '' && !terminal.feed.isAtPrompt) keys['z'] = '\x1a';
+    if (event.altKey && !event.ctrlKey) keys['.'] = keys['≥'] = '\x1b.';
     const data = isTab ? '\t' : keys[event.key];
     if (data === undefined) return;
     event.preventDefault();

@@ -3,10 +3,8 @@
   import { onMount } from 'svelte';
   import { isAudience, isEmbedded } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
-  import { tintLabels } from './tint.ts';
   import type { Screen } from './screen.ts';
   import type { TerminalPosition } from './scrollback.ts';
 
@@ -25,28 +23,36 @@
   onMount(() => {
     let stop = (): void => undefined;
     let isGone = false;
-    void import('./screen.ts').then(({ createScreen }) => {
-      if (!isGone) stop = open(createScreen);
-    });
+    void Promise.all([import('./screen.ts'), import('./pager/connect.ts')]).then(
+      ([{ createScreen }, { connectPaging }]) => {
+        if (!isGone) stop = open(createScreen, connectPaging);
+      },
+    );
     return () => {
       isGone = true;
       stop();
     };
   });
 
-  function open(createScreen: typeof import('./screen.ts').createScreen): () => void {
+  function open(
+    createScreen: typeof import('./screen.ts').createScreen,
+    connectPaging: typeof import('./pager/connect.ts').connectPaging,
+  ): () => void {
     const made = createScreen(host, {
       // Keys that follow a switch at once arrive here before the focus has moved.
       data: (data) => shell.handleInput(data),
       isPageKey: (event) => terminal.isPageKey(event),
       leave: onleave,
+      resized: () => terminal.view?.paging?.update(),
       open: onopen,
       currentPrompt: () => terminal.prompt,
       scrolled: (now) => (position = now),
     });
     screen = made;
     made.fit();
+    const paging = connectPaging(terminal, made);
     terminal.view = {
+      paging,
       redraw: () => {
         const { editor, sent } = terminal;
         const before = sent.map((line) => `${line}\n`).join('');
@@ -66,10 +72,9 @@
         return made.columns;
       },
     };
-    const unsubscribe = terminal.feed.subscribe(({ text }, isWhole) => {
+    const unsubscribe = terminal.feed.subscribe((text, isWhole) => {
       if (!isWhole) terminal.sent = [];
-      made.write(tintLabels(text, world.model.pods.values()), isWhole);
-      terminal.view?.redraw();
+      paging.takeOutput(text, isWhole);
     });
     const observer = new ResizeObserver(() => made.fit());
     observer.observe(host);
@@ -78,6 +83,7 @@
     if (document.activeElement === document.body && terminal === shell.active && !isEmbedded())
       made.focus();
     return () => {
+      paging.quit();
       unsubscribe();
       observer.disconnect();
       made.dispose();
@@ -89,11 +95,19 @@
     void settings.theme;
     screen?.restyle();
   });
+  // An audience window gets the rows from the presenter.
+  $effect(() => {
+    if (isReady && isAudience()) screen?.showPage(terminal.pagerRows);
+  });
 </script>
 
 <div class="screen" data-ready={isReady}>
   <div class="host" bind:this={host}></div>
-  {#if position && !isAudience()}
+  {#if position && terminal.pagerRows && !isAudience()}
+    {#await import('./pager/PagerKeys.svelte') then { default: PagerKeys }}
+      <PagerKeys {terminal} {position} />
+    {/await}
+  {:else if position && !isAudience()}
     {#await import('./TerminalTips.svelte') then { default: TerminalTips }}
       <TerminalTips {position} onjump={(target) => screen?.scrollTo(target)} />
     {/await}

@@ -31,6 +31,16 @@ describe('editing keys', () => {
     ['Backspace takes a whole emoji', ['hi 🐳👩‍💻', '\x7f'], 'hi 🐳|'],
     ['goes left and right over whole emoji', ['🐳👍🏽', LEFT, LEFT, '\x1b[C'], '🐳|👍🏽'],
     ['Delete takes a whole letter', ['🐳你好', '\x01', '\x1b[3~', '\x1b[3~'], '|好'],
+    ['Alt-Backspace stops at punctuation', ['cd /a/b', '\x1b\x7f'], 'cd /a/|'],
+    ['Alt-D erases the next word', ['get pods', '\x01', '\x1bd'], '| pods'],
+    ['Ctrl-Y brings back consecutive erasures', ['a b c', '\x17', '\x17', '\x19'], 'a b c|'],
+    ['Ctrl-T swaps the last two characters', ['gte', '\x14'], 'get|'],
+    ['Ctrl-T swaps around the cursor', ['egt', LEFT, LEFT, '\x14'], 'ge|t'],
+    ['Ctrl-_ undoes typing, then an erasure', ['a b', '\x17', 'x', 'y', '\x1f', '\x1f'], 'a b|'],
+    ['Alt-. inserts the last word', ['echo "a b"\r', 'x ', '\x1b.'], 'x "a b"|'],
+    ['Alt-. again takes an older command', ['ls a\rls>b\r', 'x ', '\x1b.', '\x1b_'], 'x a|'],
+    ['Alt-. starts again after typing', ['ls a\rls>b\r', '\x1b.', ' ', '\x1b.'], 'b b|'],
+    ['a pasted <<- loses its leading tabs', ['cat <<-E\r\n\ta\r\n\tE'], 'E|'],
     ['unknown sequences do nothing', ['a', '\x1b[25~'], 'a|'],
   ])('%s', (_, keys, expected) => {
     expect(play(keys)).toBe(expected);

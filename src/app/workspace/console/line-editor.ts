@@ -2,6 +2,7 @@
  * The line editor: text, cursor, history and search. It is independent of the terminal and the
  * page: it takes keys and returns actions.
  */
+import { historyWords } from '../../../lib/history-words.ts';
 import type { Line } from '../../../lib/tab-completion.ts';
 import { cleanPastedText } from '../../../worker/protocol.ts';
 
@@ -19,6 +20,10 @@ export class LineEditor {
   #at = 0;
   #draft = '';
   #cut = '';
+  #undoStack: Line[] = [];
+  #lastMethod: Method | 'type' | undefined;
+  /** The line before the first Alt+., and the position in the history that the last one reached. */
+  #yanked = { line: this.line, at: 0 };
   #search: { query: string; from: number } | undefined;
 
   constructor(history: readonly string[] = []) {
@@ -36,6 +41,12 @@ export class LineEditor {
   set history(lines: readonly string[]) {
     this.#history = [...lines];
     this.#at = lines.length;
+  }
+
+  /** Replaces a line such as `sudo !!` in the history with what the shell has made of it. */
+  replaceInHistory(typed: string, expanded: string): void {
+    const at = this.#history.lastIndexOf(typed);
+    if (at >= 0) this.#history[at] = expanded;
   }
 
   /** The prompt shown before the line during a history search. */
@@ -56,15 +67,24 @@ export class LineEditor {
   /** Handles one key or escape sequence as a terminal sends it, or a run of printable text. */
   key(data: string): EditorAction {
     if (this.#search !== undefined) return this.#searchKey(data);
-    const bound = KEYS[data];
-    if (bound !== undefined) return bound.call(this);
-    if (data.startsWith('\x1b') || (data.length === 1 && data < ' ')) return { do: 'nothing' };
-    return this.#type(data);
+    const method = methodOf(data);
+    if (!method && (data.startsWith('\x1b') || (data.length === 1 && data < ' ')))
+      return { do: 'nothing' };
+    const before = this.line;
+    const action = method ? this[method]() : this.#type(data);
+    const isTypingOn = !method && this.#lastMethod === 'type';
+    if (action.do === 'send' || /interrupt|older|newer/.test(method ?? '')) this.#undoStack = [];
+    else if (before.text !== this.#text && method !== 'undo' && !isTypingOn)
+      this.#undoStack.push(before);
+    this.#lastMethod = action.do === 'send' ? 'submit' : (method ?? 'type');
+    return action;
   }
 
   /** Inserts text. Complete lines are sent; the text after the last line break stays editable. */
   #type(data: string): EditorAction {
-    const pieces = data.replaceAll('\r\n', '\n').replaceAll('\r', '\n').split('\n');
+    // `<<-` drops leading tabs, but not the spaces that they would become.
+    const text = data.includes('<<-') ? data.replaceAll(/^\t+/gm, '') : data;
+    const pieces = text.replaceAll('\r\n', '\n').replaceAll('\r', '\n').split('\n');
     const rest = pieces.pop() ?? '';
     if (pieces.length === 0) {
       this.insert(printable(rest));
@@ -73,7 +93,7 @@ export class LineEditor {
     const { head, tail } = this.#parts();
     const lines = pieces.map((piece, index) => (index === 0 ? head : '') + printable(piece));
     for (const line of lines) this.#remember(line);
-    this.set(printable(rest) + tail, rest.length);
+    this.set(printable(rest) + tail, printable(rest).length);
     return { do: 'send', lines };
   }
 
@@ -108,7 +128,10 @@ export class LineEditor {
   wordRight = (): EditorAction => this.move(wordEnd(this.#text, this.#cursor));
 
   erase(from: number, to: number): EditorAction {
-    this.#cut = this.#text.slice(from, to) || this.#cut;
+    const cut = this.#text.slice(from, to);
+    // Ctrl+Y brings back consecutive erasures together.
+    const kept = cut === '' || this.#lastMethod?.startsWith('erase') ? this.#cut : '';
+    this.#cut = from < this.#cursor ? cut + kept : kept + cut;
     this.set(this.#text.slice(0, from) + this.#text.slice(to), from);
     return { do: 'redraw' };
   }
@@ -127,7 +150,9 @@ export class LineEditor {
     return { do: 'redraw' };
   }
 
-  eraseWord = (): EditorAction => this.erase(spaceStart(this.#text, this.#cursor), this.#cursor);
+  eraseWordLeft = (): EditorAction => this.erase(wordStart(this.#text, this.#cursor), this.#cursor);
+  eraseWordRight = (): EditorAction => this.erase(this.#cursor, wordEnd(this.#text, this.#cursor));
+  eraseToSpace = (): EditorAction => this.erase(spaceStart(this.#text, this.#cursor), this.#cursor);
   eraseToStart = (): EditorAction => this.erase(0, this.#cursor);
   eraseToEnd = (): EditorAction => this.erase(this.#cursor, this.#text.length);
 
@@ -135,6 +160,36 @@ export class LineEditor {
     this.insert(this.#cut);
     return { do: 'redraw' };
   }
+
+  /** Inserts the last word of the previous command. Each repetition takes an older command. */
+  yankLastWord(): EditorAction {
+    const { line, at } =
+      this.#lastMethod === 'yankLastWord' ? this.#yanked : { line: this.line, at: this.#at };
+    this.#yanked = { line, at: at - 1 };
+    this.set(line.text, line.cursor);
+    this.insert(historyWords(this.#history[at - 1] ?? '').at(-1) ?? '');
+    return { do: 'redraw' };
+  }
+
+  /** Swaps the characters around the cursor, or the last two at the end of the line. */
+  transpose(): EditorAction {
+    if (this.#cursor === 0) return { do: 'nothing' };
+    this.right();
+    const { head, tail } = this.#parts();
+    const second = lastGrapheme(head);
+    const first = lastGrapheme(head.slice(0, -second.length));
+    this.set(head.slice(0, -(first + second).length) + second + first + tail, head.length);
+    return { do: 'redraw' };
+  }
+
+  undo(): EditorAction {
+    const { text, cursor } = this.#undoStack.pop() ?? this.line;
+    this.set(text, cursor);
+    return { do: 'redraw' };
+  }
+
+  complete = (): EditorAction => ({ do: 'complete' });
+  clear = (): EditorAction => ({ do: 'clear' });
 
   interrupt(): EditorAction {
     this.set('');
@@ -231,84 +286,36 @@ function spaceStart(text: string, from: number): number {
   return at;
 }
 
-const KEYS: Readonly<Record<string, (this: LineEditor) => EditorAction>> = {
-  '\r': LineEditor.prototype.submit,
-  '\n': LineEditor.prototype.submit,
-  '\t': () => ({ do: 'complete' }),
-  '\x7f': LineEditor.prototype.backspace,
-  '\x08': LineEditor.prototype.backspace,
-  '\x1b[3~': LineEditor.prototype.delete,
-  '\x01': function home() {
-    return this.home();
-  },
-  '\x1b[H': function home() {
-    return this.home();
-  },
-  '\x1bOH': function home() {
-    return this.home();
-  },
-  '\x05': function end() {
-    return this.end();
-  },
-  '\x1b[F': function end() {
-    return this.end();
-  },
-  '\x1bOF': function end() {
-    return this.end();
-  },
-  '\x02': function left() {
-    return this.left();
-  },
-  '\x1b[D': function left() {
-    return this.left();
-  },
-  '\x1bOD': function left() {
-    return this.left();
-  },
-  '\x06': function right() {
-    return this.right();
-  },
-  '\x1b[C': function right() {
-    return this.right();
-  },
-  '\x1bOC': function right() {
-    return this.right();
-  },
-  '\x1bb': function wordLeft() {
-    return this.wordLeft();
-  },
-  '\x1b[1;5D': function wordLeft() {
-    return this.wordLeft();
-  },
-  '\x1bf': function wordRight() {
-    return this.wordRight();
-  },
-  '\x1b[1;5C': function wordRight() {
-    return this.wordRight();
-  },
-  '\x15': function eraseToStart() {
-    return this.eraseToStart();
-  },
-  '\x0b': function eraseToEnd() {
-    return this.eraseToEnd();
-  },
-  '\x17': function eraseWord() {
-    return this.eraseWord();
-  },
-  '\x1b\x7f': function eraseWord() {
-    return this.eraseWord();
-  },
-  '\x19': LineEditor.prototype.yank,
-  '\x0c': () => ({ do: 'clear' }),
-  '\x03': LineEditor.prototype.interrupt,
-  '\x04': function endOfFile() {
-    return this.endOfFile();
-  },
-  '\x10': LineEditor.prototype.older,
-  '\x1b[A': LineEditor.prototype.older,
-  '\x1bOA': LineEditor.prototype.older,
-  '\x0e': LineEditor.prototype.newer,
-  '\x1b[B': LineEditor.prototype.newer,
-  '\x1bOB': LineEditor.prototype.newer,
-  '\x12': LineEditor.prototype.search,
+/** The keys of each editing method, as a terminal sends them. */
+const KEYS = {
+  submit: '\r \n',
+  complete: '\t',
+  backspace: '\x7f \x08',
+  delete: '\x1b[3~',
+  home: '\x01 \x1b[H \x1bOH',
+  end: '\x05 \x1b[F \x1bOF',
+  left: '\x02 \x1b[D \x1bOD',
+  right: '\x06 \x1b[C \x1bOC',
+  wordLeft: '\x1bb \x1b[1;5D \x1b[1;3D',
+  wordRight: '\x1bf \x1b[1;5C \x1b[1;3C',
+  eraseToStart: '\x15',
+  eraseToEnd: '\x0b',
+  eraseToSpace: '\x17',
+  eraseWordLeft: '\x1b\x7f',
+  eraseWordRight: '\x1bd \x1b[3;5~',
+  yank: '\x19',
+  yankLastWord: '\x1b. \x1b_',
+  transpose: '\x14',
+  undo: '\x1f',
+  clear: '\x0c',
+  interrupt: '\x03',
+  endOfFile: '\x04',
+  older: '\x10 \x1b[A \x1bOA',
+  newer: '\x0e \x1b[B \x1bOB',
+  search: '\x12',
 };
+
+type Method = keyof typeof KEYS;
+
+const methodOf = (data: string): Method | undefined =>
+  (Object.keys(KEYS) as Method[]).find((name) => KEYS[name].split(' ').includes(data));

@@ -12,16 +12,21 @@ import { moveToRowEnd, resize, setFontSize } from './geometry.ts';
 import { linkAddresses } from './links.ts';
 import { linkMentions } from './mention-links.ts';
 import { type ScrollTarget, scrollTargetOf } from './output.ts';
+import { drawPage, ENTER_PAGE, LEAVE_PAGE } from './pager/alternate-screen.ts';
+import { createReadlineKeys } from './readline-keys.ts';
 import { type TerminalPosition, watchScrollback } from './scrollback.ts';
 
 export interface Screen {
   readonly columns: number;
+  readonly rows: number;
   /** Writes the session's output: all of it, or only the new part. */
   write(text: string, isWhole: boolean): void;
   /**
    * Shows the typed line after the output. `prefix` is the search prompt or lines not yet echoed.
    */
   showLine(line: Line, prefix: string): void;
+  /** Covers the output with a pager's rows, or uncovers it. */
+  showPage(rows: readonly string[] | undefined): void;
   scrollTo(target: ScrollTarget): void;
   clear(): void;
   focus(): void;
@@ -35,6 +40,7 @@ export interface ScreenHandlers {
   /** Whether a key should go to the page instead of the terminal. */
   isPageKey(event: KeyboardEvent): boolean;
   leave(): void;
+  resized(): void;
   currentPrompt(): string;
   /** Called after the visible rows have changed. */
   scrolled(position: TerminalPosition): void;
@@ -77,10 +83,24 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
   let held: string | undefined;
   /** The font and the pixel ratio for which the row height was set. */
   let fittedFont = '';
+  /** The pager's rows, while they cover the output. */
+  let page: readonly string[] | undefined;
 
+  const enterPage = (): string => (page ? ENTER_PAGE + drawPage(page, terminal.rows) : '');
+
+  /** Writes to the ordinary screen, also while a pager covers it. */
   function send(text: string): void {
     if (held !== undefined) held += text;
-    else if (text !== '') terminal.write(text);
+    else if (text !== '') terminal.write(page ? LEAVE_PAGE + text + enterPage() : text);
+  }
+
+  function showPage(rows: readonly string[] | undefined): void {
+    if (rows?.join() === page?.join()) return;
+    const start = page ? '' : ENTER_PAGE;
+    send(eraseLine());
+    page = rows;
+    if (held === undefined)
+      terminal.write(rows ? start + drawPage(rows, terminal.rows) : LEAVE_PAGE);
   }
 
   /** Fits the terminal to its container, at the container's font size. A hidden one keeps its size. */
@@ -88,12 +108,14 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     if (held !== undefined) return;
     // xterm rewraps the text, but moves neither the cursor nor the saved start of the typed line.
     held = tail === '' ? '' : drawing;
+    if (page) terminal.write(LEAVE_PAGE);
     terminal.write(tail === '' ? SAVE_CURSOR : ERASE_TYPED, () => {
       const columns = terminal.cols;
       if (host.clientWidth > 0 && host.clientHeight > 0) applySize();
       const text = (terminal.cols === columns ? '' : moveToRowEnd(terminal)) + held;
       held = undefined;
-      send(text);
+      terminal.write(text + enterPage());
+      handlers.resized();
     });
   }
 
@@ -142,11 +164,16 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     get columns() {
       return terminal.cols;
     },
+    get rows() {
+      return terminal.rows;
+    },
+    showPage,
     write(text, isWhole) {
       const erased = eraseLine();
       send((isWhole ? RESET : erased) + text);
     },
     showLine({ text, cursor }, prefix) {
+      if (page) return;
       const shown = prefix + text;
       // Typing scrolls to the bottom.
       if (shown !== '' && shown !== tail) terminal.scrollToBottom();
@@ -234,7 +261,14 @@ function keyGuard(
   scrollTo: (target: ScrollTarget) => void,
 ): (event: KeyboardEvent) => boolean {
   let isTabFree = false;
+  const readlineKeyOf = createReadlineKeys();
   return (event) => {
+    const data = event.type === 'keydown' && !event.isComposing && readlineKeyOf(event);
+    if (data) {
+      handlers.data(data);
+      event.preventDefault();
+      return false;
+    }
     const target = scrollTargetOf(event);
     if (target !== undefined) {
       if (event.type === 'keydown') scrollTo(target);

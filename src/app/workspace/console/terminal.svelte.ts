@@ -7,6 +7,7 @@ import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
+import type { Paging } from './pager/paging.ts';
 
 /** A larger paste is offered to the editor instead. */
 export const PASTE_MAX = 64 * 1024;
@@ -21,6 +22,8 @@ export interface ConsoleView {
   note(text: string): void;
   focus(): void;
   readonly columns: number;
+  /** Absent in the plain console, which shows a pager's text as ordinary output. */
+  readonly paging?: Paging;
 }
 
 export interface RunOptions {
@@ -78,6 +81,8 @@ export class ConsoleTerminal {
   hasOutput = $state(false);
   /** Whether it has printed since it was last visible. */
   hasNews = $state(false);
+  /** The rows of the pager that is open. */
+  pagerRows = $state.raw<readonly string[]>();
   /** Lines that were sent but not echoed yet. They stay visible until they are. */
   sent: readonly string[] = [];
   /** Finishes the typing animation at once, so that the user's next key need not wait for it. */
@@ -104,7 +109,9 @@ export class ConsoleTerminal {
       if (others.length > 0 && line.text === '' && !world.onExamInput)
         this.editor.history = [...others, ...history];
     });
-    feed.subscribe(({ text, prompts, isClosed }, isWhole) => {
+    feed.subscribe(({ text, prompts, isClosed, parts = [] }, isWhole) => {
+      for (const part of parts)
+        if (part.is === 'expansion') this.editor.replaceInHistory(part.typed, part.expanded);
       this.#isOpening = false;
       this.hasOutput ||= !isWhole && text !== '';
       this.hasNews = !isWhole && !shared.shown.includes(this);
@@ -191,6 +198,7 @@ export class ConsoleTerminal {
     this.#shared.hasBorrowedFocus = false;
     if (data.length > PASTE_MAX) return this.refusePaste(data);
     if (this.editorInput?.isTaken) return this.editorInput.add(data);
+    if (this.view?.paging?.takeInput(data)) return;
     if (data === '\x1a' && !this.feed.isAtPrompt) return this.#refuseSuspend();
     const isPaste = data.startsWith('\x1b[200~');
     this.#apply(this.editor.key(isPaste ? data.slice(6).replace('\x1b[201~', '') : data));
@@ -210,8 +218,9 @@ export class ConsoleTerminal {
   isPageKey(event: KeyboardEvent): boolean {
     const { key, ctrlKey, metaKey, altKey } = event;
     if (/^F\d/.test(key)) return true;
-    if (key === 'Escape') return this.editor.searchPrompt === undefined;
-    if (!this.#shared.hasBorrowedFocus || event.getModifierState('AltGraph')) return false;
+    if (key === 'Escape') return this.editor.searchPrompt === undefined && !this.pagerRows;
+    if (!this.#shared.hasBorrowedFocus || this.pagerRows || event.getModifierState('AltGraph'))
+      return false;
     // Ctrl+C always interrupts the running command.
     if (ctrlKey && key === 'c') return false;
     return key === 'Tab' || ctrlKey || metaKey || (altKey && key.length > 1);
@@ -227,6 +236,7 @@ export class ConsoleTerminal {
 
   /** Puts a line at the prompt. What was typed there comes back after Enter or Ctrl+C. */
   offer(line: string): void {
+    this.view?.paging?.quit();
     this.#finishTyping();
     const { text } = this.editor.line;
     if (!line.startsWith(text) && !this.editor.history.includes(text)) this.#setAside ||= text;
@@ -268,6 +278,7 @@ export class ConsoleTerminal {
     // An exam's task has a history of its own, which is part of its session.
     if (!world.onExamInput) lines.forEach(appendToHistory);
     this.editorInput?.onLine(lines.join('\n'));
+    this.view?.paging?.entered(lines.join('\n'));
     void this.#enter(lines.join('\n'));
   }
 
@@ -310,6 +321,7 @@ export class ConsoleTerminal {
    * printed up to the next prompt, or with undefined if the command did not run to its end.
    */
   run(command: string, options: RunOptions = {}): Promise<string | undefined> {
+    this.view?.paging?.quit();
     return new Promise((resolve) => {
       this.waiting = [...this.waiting, { ...options, command, resolve }];
       this.#next();
@@ -346,6 +358,7 @@ export class ConsoleTerminal {
   /** Types a command slowly enough to be read. What the learner had typed comes back after it. */
   #type(job: ClickedCommand): void {
     const { command, isDraft = false, takesFocus = true } = job;
+    this.view?.paging?.quit();
     const before = this.editor.line;
     this.#typing = job;
     this.#shared.typed = new Set(this.#shared.typed).add(command);

@@ -2,7 +2,7 @@
 import { checkListLength, checkTextLength, Nesting, StepBudget } from '../../../kernel/limits.ts';
 import type { Process } from '../../../host/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixToRegExpSource } from '../../posix-regexp.ts';
+import { posixToRegExpSource } from '../../../lib/posix-regexp.ts';
 import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
 import { AwkStreams, splitRecords } from './streams.ts';
 import {

@@ -1,7 +1,7 @@
 /** The awk parser. Follows the POSIX grammar. */
 import { Nesting } from '../../../kernel/limits.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixToRegExpSource } from '../../posix-regexp.ts';
+import { posixToRegExpSource } from '../../../lib/posix-regexp.ts';
 import type { AwkFunction, Expression, Rule, Script, Statement } from './ast.ts';
 import { AwkSyntaxError, type Token, tokenize, parseStringLiteral, keywords } from './tokens.ts';
 

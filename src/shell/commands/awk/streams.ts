@@ -2,7 +2,7 @@
 import { normalizePath, type Process, type OutputSink } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixToRegExpSource } from '../../posix-regexp.ts';
+import { posixToRegExpSource } from '../../../lib/posix-regexp.ts';
 import { fileSink, inboxOf } from '../../streams.ts';
 import { runCommand } from '../wrappers.ts';
 

@@ -1,6 +1,6 @@
 /** Parses sed scripts into commands and addresses. Follows GNU sed's manual. */
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
-import { posixToRegExpSource } from '../../posix-regexp.ts';
+import { posixToRegExpSource } from '../../../lib/posix-regexp.ts';
 import { expandCharacterEscapes, unescapeText } from './escapes.ts';
 
 /** Selects the lines that a command applies to. */
