@@ -71,7 +71,7 @@
     font: inherit;
     font-weight: 700;
   }
-  @container (max-width: 58em) {
+  @container (max-width: 46em) {
     .optional {
       display: none;
     }
