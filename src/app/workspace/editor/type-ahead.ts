@@ -66,7 +66,7 @@ class TypeAhead implements EditorInput {
 
   /** Whether an editor has the terminal, or is expected to. */
   get isTaken(): boolean {
-    return this.#hasFile || this.#timer !== undefined;
+    return this.#hasFile || (this.#timer !== undefined && !this.terminal.pagerRows);
   }
 
   get isDone(): boolean {
@@ -80,7 +80,7 @@ class TypeAhead implements EditorInput {
   }
 
   onShellKey(key: Key): void {
-    if (!this.#hasPrompted) this.#recent.push(key);
+    if (!this.#hasPrompted && !this.terminal.pagerRows) this.#recent.push(key);
   }
 
   /** Holds the keys until an editor or a prompt appears. */
