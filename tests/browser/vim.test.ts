@@ -195,7 +195,7 @@ describe('input', () => {
 
   it.each([
     ['Go<Esc>', '{Control>}{Shift>}V{/Shift}{/Control}'],
-    ['Go<Esc>', '{Shift>}{Insert}{/Shift}'],
+    ['Gox<Esc>V', '{Shift>}{Insert}{/Shift}'],
     [':set paste<CR>Go', '{Control>}v{/Control}'],
   ])('after %s, %s pastes with the indentation unchanged', async (keys, shortcut) => {
     open('p.yaml');

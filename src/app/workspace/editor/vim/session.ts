@@ -136,6 +136,7 @@ export class VimSession implements VimContext {
         visualMode ? ['c'] : ['<Esc>', this.buffer.getCursor().ch === 0 ? 'i' : 'a'],
         false,
       );
+      this.#typing.finish();
       this.#insert(text);
       return this.#dispatch('<Esc>');
     });
