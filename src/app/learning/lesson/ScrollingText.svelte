@@ -38,14 +38,17 @@
 
   /** Scrolls down as far as possible without skipping a line. */
   export function readOn(): void {
-    const visible = box.clientHeight - BUTTON;
-    const rest = box.scrollHeight - box.clientHeight - box.scrollTop;
-    scrollBy(rest <= visible ? rest : Math.max(visible - OVERLAP, OVERLAP));
+    scrollBy(pageOf(box.scrollHeight - box.clientHeight - box.scrollTop));
   }
 
-  /** Scrolls up by as much as `readOn` scrolls down. */
-  export const readBack = (): void =>
-    scrollBy(-Math.max(box.clientHeight - BUTTON - OVERLAP, OVERLAP));
+  /** Scrolls up in the same way. */
+  export const readBack = (): void => scrollBy(-pageOf(box.scrollTop));
+
+  /** Returns how many of the remaining pixels to scroll at once. */
+  function pageOf(rest: number): number {
+    const visible = box.clientHeight - BUTTON;
+    return rest <= visible ? rest : Math.max(visible - OVERLAP, OVERLAP);
+  }
 
   const scrollBy = (top: number): void =>
     box.scrollBy({ top, behavior: settings.isMotionReduced ? 'instant' : 'smooth' });
