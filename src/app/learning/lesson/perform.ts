@@ -102,6 +102,13 @@ async function pressInVim(groups: readonly string[], isCurrent: () => boolean): 
   await waitUntil(hasEnded);
 }
 
+/** Waits until the open file is shown, and for a moment to read it. */
+async function pauseInEditor(isCurrent: () => boolean): Promise<void> {
+  const { typeAheadOf } = await import('../../workspace/editor/type-ahead.ts');
+  await waitUntil(() => !isCurrent() || typeAheadOf(world.terminal).isDone);
+  await sleep(READ_FILE_MS);
+}
+
 /** Types a task's command line by line, into whichever shell is open. */
 export async function typeLines(
   command: string,
@@ -110,6 +117,7 @@ export async function typeLines(
 ): Promise<void> {
   const isLive = (): boolean => world.playback.isPlaying && !lesson.isInPast;
   for (const line of command.split('\n')) {
+    if (world.openFiles.length > 0) await pauseInEditor(isCurrent);
     await waitUntil(() => !isCurrent() || isLive());
     if (!isCurrent()) return;
     const text = lineToType(line, world.openFiles.length > 0);
