@@ -14,6 +14,8 @@ export interface Tty {
   status?: number;
   /** The name of the user's terminal that shows its output, also through `ssh` or `kubectl exec`. */
   screen?: string | undefined;
+  /** True once the user has closed it. */
+  isHungUp?: boolean;
 }
 
 /** Whether a process's standard output is its terminal, like `isatty(1)`. */

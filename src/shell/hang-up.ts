@@ -4,6 +4,7 @@ import { lastPrompts } from './last-prompt.ts';
 
 /** Sends SIGHUP to a process and its descendants, except disowned jobs and those under `nohup`. */
 export function hangUp(root: Process): void {
+  if (root.tty) root.tty.isHungUp = true;
   const foreground = new Set<Process>();
   for (const process of root.tty?.foreground ?? [])
     for (let one: Process | undefined = process; one; one = one.parent) foreground.add(one);

@@ -70,6 +70,13 @@ it('closing hangs up the command and the jobs, except after nohup and disown', (
   expect([...sleepsOn('laptop'), ...sleepsOn('worker-1')]).toEqual(['902', '903']);
 });
 
+it('a dropped ssh connection leaves the background jobs running, as stored sessions expect', () => {
+  type(2, 'ssh control-plane', 'sleep 907 &');
+  type(3, 'pkill -HUP -x ssh');
+  expect(shown(2)?.isAtPrompt).toBe(true);
+  expect(sleepsOn('control-plane')).toEqual(['907']);
+});
+
 it.each([
   'sudo sleep 906',
   'x=$(sleep 906)',

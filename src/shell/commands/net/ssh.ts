@@ -142,6 +142,8 @@ function* runSession(
   if (isShell) {
     process.trap = (signal) => {
       if (signal === 'SIGINT') send({ type: 'interrupt' });
+      if (signal === 'SIGHUP' && process.tty?.isHungUp && connection.isOpen)
+        send({ type: 'hang-up' });
       return signal === 'SIGINT';
     };
   }

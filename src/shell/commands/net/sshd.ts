@@ -33,6 +33,8 @@ export type SshMessage =
   | { readonly type: 'input'; readonly text: string }
   | { readonly type: 'end-of-input' }
   | { readonly type: 'interrupt' }
+  /** The client's terminal was closed. Unlike a lost connection, this also ends the shell's jobs. */
+  | { readonly type: 'hang-up' }
   | { readonly type: 'stdout' | 'stderr'; readonly text: string }
   | { readonly type: 'exit'; readonly code: number };
 
@@ -76,11 +78,11 @@ class Session {
     else if (message.type === 'input') this.stdin.push(message.text);
     else if (message.type === 'end-of-input') this.stdin.close();
     else if (message.type === 'interrupt' && this.tty !== undefined) interrupt(this.tty);
+    else if (message.type === 'hang-up' && this.shell?.isRunning) hangUp(this.shell);
   }
 
   disconnect(): void {
-    if (this.shell?.isRunning && this.shell.hasJobControl) hangUp(this.shell);
-    else this.shell?.kill('SIGHUP');
+    this.shell?.kill('SIGHUP');
   }
 
   private open({ user, key, command, columns, screen }: SshMessage & { type: 'open' }): void {
