@@ -2,6 +2,7 @@
  * Plays a lesson's first solution to get what the handout needs: the final cluster, the object
  * names in its text, and the outcome of each prediction.
  */
+import { terminalName } from '../../../lib/terminal-name.ts';
 import type { LearnerAction } from '../../../worker/protocol.ts';
 import type { Action } from '../../state/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
@@ -73,10 +74,10 @@ class HandoutPlayer {
 }
 
 /** Runs an action directly, since a handout has no console. */
-function act({ command, fault, visit }: Action): void {
+function act({ command, fault, visit, terminal = 1 }: Action): void {
   if (fault !== undefined) void world.act({ type: 'fault', fault });
   else if (visit !== undefined) void world.act({ type: 'visit', url: visit });
-  else void world.act({ type: 'line', terminal: world.terminal, text: command ?? '' });
+  else void world.act({ type: 'line', terminal: terminalName(terminal), text: command ?? '' });
 }
 
 export const handoutPlayer = new HandoutPlayer();
