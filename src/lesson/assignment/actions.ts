@@ -3,6 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import { createMergePatch } from '../../api/patch/index.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { JsonObject } from '../../lib/json.ts';
+import { terminalNumber } from '../../lib/terminal-name.ts';
 import { replay } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
@@ -14,7 +15,8 @@ import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import { quote, withInput, writeCommand } from './shell-text.ts';
 
 export type Repetition =
-  | { readonly command: string }
+  /** With `keepsRunning`, the next step does not wait for the command's end. */
+  | { readonly command: string; readonly keepsRunning?: boolean }
   | { readonly write: string; readonly text: string }
   | { readonly fault: Readonly<Record<string, string>> };
 
@@ -27,6 +29,8 @@ export interface RecordedAction {
   /** The command as it was typed, the file's path, or the fault. */
   readonly label: string;
   readonly hasFailed: boolean;
+  /** Set for a command that kept its terminal busy while the user went on elsewhere. */
+  readonly concurrent?: { readonly terminal: string; readonly endsByItself: boolean };
   /** The steps that repeat it, or the reason why it is left out. */
   readonly repeat: readonly Repetition[] | 'reads' | 'failed' | 'unsupported' | 'generated-name';
 }
@@ -47,6 +51,10 @@ interface Running {
   continued: number;
   hasWritten: boolean;
   isInterrupted: boolean;
+  /** Whether another action has started since. */
+  isOverlapped?: boolean;
+  /** Whether it still ran at the session's end. */
+  isUnfinished?: boolean;
 }
 
 /** How long a command that is still running at the end of the session may take. */
@@ -156,7 +164,7 @@ class ActionRecorder {
 
   finish(now: Ms): RecordedAction[] {
     for (const [key, running] of this.running) {
-      running.isInterrupted = true;
+      running.isInterrupted = running.isUnfinished = true;
       this.end(now, key, false);
     }
     return this.actions.filter(({ label }) => !/^(#.*)?$/.test(label));
@@ -165,6 +173,7 @@ class ActionRecorder {
   private add(at: Ms, type: Draft['type'], label: string, repeat: Draft['repeat']): Draft {
     const action = { at, endAt: at, settledAt: at, type, label, hasFailed: false, repeat };
     this.actions.push(action);
+    if (label !== '') for (const running of this.running.values()) running.isOverlapped = true;
     return action;
   }
 
@@ -187,6 +196,8 @@ class ActionRecorder {
     const ahead = readsLines ? [] : lines.splice(0);
     action.endAt = at;
     action.hasFailed = hasFailed;
+    if (typeof key === 'string' && isConcurrent(running, key))
+      action.concurrent = { terminal: key, endsByItself: !running.isInterrupted };
     action.repeat = repeatCommand(running, key);
     action.label = [action.label, ...lines].join('\n');
     if (ahead.length > 0) this.startLines(at, key, ahead);
@@ -213,6 +224,13 @@ const interactive =
 const onlyReads = (command: string): boolean =>
   (isReadOnlyCommand(command) || otherReadOnly.test(command)) && !mayWrite.test(command);
 
+function isConcurrent(running: Running, terminal: string): boolean {
+  const { edits, continued, isOverlapped = false, isUnfinished = false } = running;
+  const number = terminalNumber(terminal);
+  if (number === undefined || edits.length > 0 || continued > 0) return false;
+  return isOverlapped || (isUnfinished && number > 1);
+}
+
 function repeatCommand(running: Running, key: string | number): Draft['repeat'] {
   const { action, lines, edits, patches, hasWritten, isInterrupted } = running;
   // A lesson's setup is a script, which has no aliases.
@@ -227,24 +245,27 @@ function repeatCommand(running: Running, key: string | number): Draft['repeat'] 
       : 'unsupported';
   }
   const isSimple = lines.length === 0 && !first.includes('\n');
-  if (!hasWritten) {
-    if (isSimple && (onlyReads(first) || /^(vim?|nano)\b/.test(first))) return 'reads';
-    if ((action.hasFailed || isInterrupted) && lines.length === 0) return 'failed';
+  if (!hasWritten && isSimple && (onlyReads(first) || /^(vim?|nano)\b/.test(first))) return 'reads';
+  const seconds = Math.ceil((action.endAt - action.at) / 1_000);
+  if (isSimple && action.concurrent?.endsByItself === false && !interactive.test(first)) {
+    const { command } = withPodsFound(first, running);
+    const limited = `timeout ${seconds} bash -c ${quote(command)}`;
+    return [{ command: running.isUnfinished ? command : limited, keepsRunning: true }];
   }
+  if (!hasWritten && (action.hasFailed || isInterrupted) && lines.length === 0) return 'failed';
   let command = withInput(first, lines);
   if (typeof key === 'number') command = `(\n${command}\n)`;
   // A terminal such as `worker-1/1` is on that machine.
   else if (key.includes('/')) command = withInput(`ssh ${key.split('/')[0]}`, [command]);
   if (isInterrupted && isSimple) {
-    const seconds = Math.min(60, Math.ceil((action.endAt - action.at) / 1_000));
-    command = `timeout ${seconds} bash -c ${quote(command)}`;
+    command = `timeout ${Math.min(60, seconds)} bash -c ${quote(command)}`;
     action.hasFailed = true;
   }
   return [withPodsFound(command, running)];
 }
 
 /** Replaces generated Pod names, which differ in each cluster, by commands that look them up. */
-const withPodsFound = (command: string, { pods }: Running): Repetition => ({
+const withPodsFound = (command: string, { pods }: Running): { command: string } => ({
   command: command.replaceAll(/[a-z0-9][a-z0-9-]*/g, (word) => pods.get(word) ?? word),
 });
 

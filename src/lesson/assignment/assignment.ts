@@ -9,7 +9,14 @@ import { namesIn } from '../read/names.ts';
 import type { RecordedAction, Repetition } from './actions.ts';
 import { type ProposedGoal, settleMs } from './goals.ts';
 import { blocksOf, escapeText, oneLine, sentenceOf } from './markdown.ts';
-import { printCommand, quote, survivesReading, writeCommand } from './shell-text.ts';
+import {
+  inBackground,
+  inTerminal,
+  printCommand,
+  quote,
+  survivesReading,
+  writeCommand,
+} from './shell-text.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
 
 export interface Assignment {
@@ -87,16 +94,26 @@ export function packOf(assignment: Assignment): LessonPack {
 
 const wait = (ms: Ms): Item => ({ written: { wait: `${Math.ceil(ms / 1_000)}s` } });
 
+/** The time that a command such as `kubectl port-forward` gets to start. */
+const startMs = 2_000;
+
+const keepsRunning = (step: Repetition): boolean => 'command' in step && step.keepsRunning === true;
+
 /** Returns the actions that are repeated, each with the time that the cluster then needed. */
 function repeated(actions: readonly RecordedAction[]) {
   const kept: { action: RecordedAction; steps: readonly Repetition[]; pauseMs: Ms }[] = [];
   for (const action of actions) {
-    if (typeof action.repeat !== 'string') kept.push({ action, steps: action.repeat, pauseMs: 0 });
+    const { repeat: steps } = action;
+    if (typeof steps !== 'string')
+      kept.push({ action, steps, pauseMs: steps.some(keepsRunning) ? startMs : 0 });
     const last = kept.at(-1);
     if (last === undefined || action.settledAt <= action.at) continue;
     // Pods are evicted from a failed node after almost six minutes.
     const limit = last.action.type === 'fault' ? 400_000 : 60_000;
-    last.pauseMs = Math.min(limit, Math.max(0, action.settledAt - last.action.endAt) + 1_000);
+    const neededMs = last.steps.some(keepsRunning)
+      ? action.settledAt - last.action.at + startMs
+      : Math.max(0, action.settledAt - last.action.endAt) + 1_000;
+    last.pauseMs = Math.min(limit, neededMs);
   }
   return kept;
 }
@@ -112,10 +129,11 @@ export function setupOf(start: readonly RecordedAction[]): Item[] {
       if ('fault' in step) items.push(wait(commandsMs + 2_000), { written: step.fault });
       else {
         const command = 'write' in step ? writeCommand(step.write, step.text) : step.command;
-        items.push({ written: survivesReading(command) ? command : encoded(command), action });
+        const written = survivesReading(command) ? command : encoded(command);
+        items.push({ written: keepsRunning(step) ? inBackground(written) : written, action });
       }
     }
-    commandsMs += action.endAt - action.at;
+    if (!steps.some(keepsRunning)) commandsMs += action.endAt - action.at;
     if (pauseMs > 0) items.push(wait(pauseMs));
   }
   return items.length === 0 ? [] : [...items, wait(settleMs)];
@@ -130,12 +148,16 @@ export function solutionOf({ start, solution }: Pick<Assignment, 'start' | 'solu
   );
   // In a solution, `{word}` would be one of the lesson's names.
   const isPlain = (text: string): boolean => survivesReading(text) && namesIn(text).length === 0;
+  let lastTerminal = 1;
   const write = (step: Repetition): Item['written'] => {
     if ('fault' in step) return step.fault;
-    if ('command' in step)
-      return isPlain(step.command) && !step.command.includes('\n')
-        ? step.command
-        : asOneLine(step.command, isPlain);
+    if ('command' in step) {
+      const line =
+        isPlain(step.command) && !step.command.includes('\n')
+          ? step.command
+          : asOneLine(step.command, isPlain);
+      return step.keepsRunning ? inTerminal(line, ++lastTerminal) : line;
+    }
     return isPlain(step.text) ? step : asOneLine(writeCommand(step.write, step.text), () => false);
   };
   return repeated([...settings, ...solution]).flatMap(({ action, steps, pauseMs }, i, all) => [

@@ -1,4 +1,5 @@
 /** Builds shell commands that carry arbitrary text. */
+import { maxTerminals } from '../../lib/terminal-name.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 
@@ -27,3 +28,9 @@ export function writeCommand(path: string, text: string): string {
     ? withInput(`${prefix}cat > ${at(path)}`, [text.slice(0, -1)])
     : `${prefix}${printCommand(text)} > ${at(path)}`;
 }
+
+export const inBackground = (command: string): string => `eval ${quote(command)} >/dev/null 2>&1 &`;
+
+/** Returns a solution's command for an extra terminal, or a background job if there is no such terminal. */
+export const inTerminal = (command: string, number: number): string =>
+  number <= maxTerminals ? `${command}  # terminal ${number}` : inBackground(command);

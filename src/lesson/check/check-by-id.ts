@@ -5,6 +5,7 @@ import { builtInLessons } from './built-in.ts';
 import { checkLesson, type Verdict } from './check.ts';
 import { splitWarnings } from './gates/habits.ts';
 import type { CheckOptions } from './play.ts';
+import { checkTerminalComments } from './terminal-comments.ts';
 
 /** @param courses the ids of the folder's courses, which decide whether a lesson is built in. */
 export function checkById(
@@ -21,5 +22,9 @@ export function checkById(
   // Challenges and tasks are in no course. They are built in if their folder has a built-in one.
   const isLesson = !isPractice(id) && read(`${id}/lesson.yaml`) !== undefined;
   const isBuiltIn = isLesson ? builtIn.includes(id) : builtIn.length > 0;
-  return { ...verdict, ...splitWarnings(verdict.problems, isBuiltIn) };
+  const { problems, warnings = [] } = splitWarnings(verdict.problems, isBuiltIn);
+  const advice = [...warnings, ...checkTerminalComments(read, id)];
+  return isBuiltIn
+    ? { ...verdict, problems: [...problems, ...advice] }
+    : { ...verdict, problems, ...(advice.length > 0 && { warnings: advice }) };
 }

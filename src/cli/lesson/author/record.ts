@@ -3,7 +3,9 @@
  * actions become its solution, and the changes in the cluster become its goals.
  */
 import { stringify } from 'yaml';
+import { listActions, type RecordedAction } from '../../../lesson/assignment/actions.ts';
 import { proposeGoals } from '../../../lesson/assignment/goals.ts';
+import { inTerminal } from '../../../lesson/assignment/shell-text.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
 import type { Fault, Input } from '../../../world/index.ts';
 
@@ -12,7 +14,7 @@ export function draftStep(session: SessionFile): string {
   // In a lesson's session, skip the setup and the earlier steps.
   const stepStart = session.lesson?.moves.findLast(({ move }) => move.do === 'begin')?.at ?? 0;
   const inputs = session.inputs.filter(({ at }) => at >= stepStart);
-  const actions = inputs.flatMap(({ input }) => actionsOf(input));
+  const actions = solutionOf(inputs, listActions(session));
   const goals = proposeGoals(session, inputs[0]?.at ?? session.until)
     .filter(({ isOptional }) => !isOptional)
     .map(({ goal }) => goal);
@@ -21,10 +23,37 @@ export function draftStep(session: SessionFile): string {
   return stringify(draft, { lineWidth: 0, aliasDuplicateObjects: false });
 }
 
+/** Returns the inputs as actions. A command that ran beside later ones gets a terminal of its own. */
+function solutionOf(inputs: SessionFile['inputs'], recorded: readonly RecordedAction[]): unknown[] {
+  const actions: unknown[] = [];
+  /** The terminal of each such command. A solution cannot interrupt one. */
+  const busy = new Map<RecordedAction, number>();
+  for (const { at, input } of inputs) {
+    for (const command of busy.keys()) {
+      if (!command.concurrent?.endsByItself || command.endAt > at) continue;
+      busy.delete(command);
+      actions.push({ wait: `${Math.ceil((command.endAt - command.at) / 1_000)}s` });
+    }
+    if (input.type !== 'line') {
+      actions.push(...actionsOf(input));
+      continue;
+    }
+    const command = recorded.find(
+      (each) => each.concurrent?.terminal === input.terminal && each.at <= at && at < each.endAt,
+    );
+    if (command === undefined) actions.push(input.text);
+    else {
+      const number = busy.get(command) ?? Math.max(1, ...busy.values()) + 1;
+      busy.set(command, number);
+      const lines = input.text.split('\n').filter((line) => line.trim() !== '');
+      actions.push(...lines.map((line) => inTerminal(line, number)));
+    }
+  }
+  return actions;
+}
+
 function actionsOf(input: Input): unknown[] {
   switch (input.type) {
-    case 'line':
-      return [input.text];
     case 'script':
       return input.script.split('\n').filter((line) => line.trim() !== '');
     case 'file':
