@@ -152,6 +152,8 @@ describe('findYamlProblems', () => {
       );
     expect(wrong.toSorted()).toEqual([
       '01-basics/02-manifests/shop.yaml',
+      '03-everyday-kubectl/06-edit-yaml-with-vim/api.yaml',
+      '03-everyday-kubectl/06-edit-yaml-with-vim/shop.yaml',
       '07-security-and-extensions/05-api-versions/report.yaml',
       '07-security-and-extensions/05-api-versions/shop.yaml',
     ]);
