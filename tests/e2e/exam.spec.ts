@@ -144,13 +144,11 @@ test('an attempt from before the exam conditions continues without them', async 
     runningExams: [{ attempt, sessions }],
   };
   await page.goto('./?lang=en#lessons');
-  await page
-    .getByLabel('Import progress')
-    .setInputFiles({
-      name: 'a.json',
-      mimeType: 'application/json',
-      buffer: Buffer.from(JSON.stringify(progress)),
-    });
+  await page.getByLabel('Import progress').setInputFiles({
+    name: 'a.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify(progress)),
+  });
   await expect(page.locator('.notice')).toContainText('was added to yours.');
   await page.goto('./?lang=en#attempt=cka-1');
   await expect.poll(() => consoleText(page)).toContain('root@control-plane');

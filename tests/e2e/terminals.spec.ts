@@ -77,6 +77,12 @@ test('a waiting command moves to a new terminal, which the audience sees', async
   await expect(rows(projector, 1, 'sleep 900')).toBeVisible();
   await terminal(page, 2).locator('textarea').pressSequentially('# typed');
   await expect(rows(projector, 2, '# typed')).toBeVisible();
+  await page.keyboard.type('\n');
+  await advance(page, 1000);
+  await page.keyboard.type('vim a.txt\n');
+  await advanceUntil(page, page.locator('.monaco-editor:focus-within'));
+  await page.keyboard.type('iunsaved');
+  await expect(rows(projector, 2, 'unsaved')).toBeVisible();
   await page.keyboard.press('Alt+Shift+Q');
   await advance(page, 100);
   await expect(terminal(projector, 2)).toHaveCount(0);

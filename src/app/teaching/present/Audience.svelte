@@ -23,6 +23,9 @@
   import { remoteCommandOf } from './remote.ts';
   import { messages } from './messages.ts';
 
+  /** The most rows that a pager or an editor takes from the cluster view. */
+  const PAGE_ROWS_MAX = 12;
+
   let mainPane: MainPane;
   let isFull = $state(false);
   /** The state of the presenter's page. */
@@ -44,7 +47,13 @@
   let rows = $state(consoleRowsFor(''));
   function fitRows(): void {
     const forTabs = shell.terminals.length > 1 ? 1 : 0;
-    rows = forTabs + Math.max(...shell.shown.map(({ feed }) => consoleRowsFor(feed.transcript)));
+    rows =
+      forTabs +
+      Math.max(
+        ...shell.shown.map(({ feed, pagerRows }) =>
+          pagerRows ? Math.min(PAGE_ROWS_MAX, pagerRows.length) : consoleRowsFor(feed.transcript),
+        ),
+      );
   }
   $effect(fitRows);
   onMount(() => world.onAnyTerminal(fitRows));

@@ -11,6 +11,7 @@ import { settings } from '../../state/settings.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { demo } from './demo.svelte.ts';
+import { editorRows } from './editor-rows.ts';
 import {
   channelOf,
   newName,
@@ -35,6 +36,7 @@ class Audience {
   #channel: BroadcastChannel | undefined;
   #name = '';
   #line = $state.raw<PresenterState['line']>({ text: '', cursor: 0 });
+  #editors = $state.raw<PresenterState['pagers']>([]);
 
   /** The address of an audience window for this page. */
   get address(): string {
@@ -69,6 +71,8 @@ class Audience {
     setInterval(() => {
       const { text, cursor } = shell.editor.line;
       if (text !== this.#line.text || cursor !== this.#line.cursor) this.#line = { text, cursor };
+      const editors = shell.all.map(({ readEditor }) => readEditor && editorRows(readEditor()));
+      if (JSON.stringify(editors) !== JSON.stringify(this.#editors)) this.#editors = editors;
     }, POLL_MS);
     // A root effect, so that the audience is still updated when the presenter's panel is hidden.
     $effect.root(() => {
@@ -91,7 +95,7 @@ class Audience {
         hovered,
         causes: help.causes,
         line: this.#line,
-        pagers: shell.all.map(({ pagerRows }) => pagerRows),
+        pagers: shell.all.map(({ pagerRows }, index) => pagerRows ?? this.#editors[index]),
         terminalOrder: shell.order,
         isConsoleSplit: settings.isConsoleSplit,
         view: shownDiagram.enlarged ? 'diagram' : view,

@@ -30,7 +30,7 @@ export interface PresenterState {
   readonly diagram: OpenDiagram | undefined;
   /** The causes that the application view marks. */
   readonly causes: readonly RootCause[];
-  /** The rows of each terminal's pager. */
+  /** The rows of each terminal's pager or editor. */
   readonly pagers: readonly (readonly string[] | undefined)[];
   /** The line being typed. */
   readonly line: { readonly text: string; readonly cursor: number };
