@@ -106,12 +106,46 @@ it('leaves the text and the cursor as the real vim does', { timeout: 180_000 }, 
   }
 });
 
+it('survives random keys, and can always be left', { timeout: 180_000 }, async () => {
+  const printable = Array.from({ length: 95 }, (_, at) => String.fromCharCode(32 + at));
+  const controls = Array.from('abdefgnoprtuvwxy', (letter) => `<C-${letter}>`);
+  const pool = [
+    ...printable,
+    ...controls,
+    ...Array.from('dcy><vVg'),
+    '<Esc>',
+    '<Esc>',
+    '<CR>',
+    '<CR>',
+    '<BS>',
+  ];
+  let seed = 1;
+  const pick = (): string => pool[(seed = (seed * 48_271) % 2_147_483_647) % pool.length]!;
+  for (let round = 0; round < 200; round++) {
+    open('p.yaml');
+    let keys = '';
+    for (const key of Array.from({ length: 8 }, pick).concat('<CR>')) {
+      keys += key;
+      await type(key);
+      expect
+        .soft(status.textContent, keys)
+        .not.toMatch(/is not a function|Cannot (read|set)|not iterable/);
+    }
+    await new Promise((resolve) => setTimeout(resolve));
+    await type('<Esc><Esc>:cq<CR>');
+    expect.soft(requests, keys).toContain('quit 1');
+    mode.dispose();
+  }
+});
+
 describe('files and messages', () => {
   it.each([
     ['x:q<CR>', 'E37', []],
     ['xu:q<CR>', '', ['quit 0']],
     ['x:q!<CR>', '', ['quit 0']],
     ['x:qa!<CR>', '', ['quit 0']],
+    ['Vj>>:q!<CR>', '', ['quit 0']],
+    ['i<C-s>', 'To save, press Esc', []],
     ['xZQ', '', ['quit 0']],
     [':cq<CR>', '', ['quit 1']],
     ['x:e<CR>', 'E37', []],

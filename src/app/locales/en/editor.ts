@@ -43,5 +43,5 @@ export const messages = {
     'M-N': 'Line numbers on or off',
   },
   noSuspend:
-    'Suspending with Ctrl+Z is not simulated. To run a command, open a second terminal: Alt+Shift+Enter.',
+    'Suspending with Ctrl+Z is not simulated. To run a command, open a second terminal: Alt+Shift+Enter. To undo, press Esc and then u.',
 };

@@ -3,7 +3,7 @@ import type { messages as english } from '../en/editor.ts';
 export const messages: typeof english = {
   saveAndClose: '保存并关闭',
   closeUnsaved: '不保存并关闭',
-  useOrdinary: '改用普通编辑器',
+  useOrdinary: '改用常规编辑器',
   noName: '未命名',
   unsaved: '未保存',
   hints: {
@@ -42,5 +42,6 @@ export const messages: typeof english = {
     '^Y ^V': '上一页；下一页',
     'M-N': '显示或隐藏行号',
   },
-  noSuspend: '这里没有模拟 Ctrl+Z 挂起。要运行命令，请按 Alt+Shift+Enter 再打开一个终端。',
+  noSuspend:
+    '这里没有模拟 Ctrl+Z 挂起。要运行命令，请按 Alt+Shift+Enter 再打开一个终端。要撤销，请先按 Esc，再按 u。',
 };

@@ -319,7 +319,8 @@ export class VimSession implements VimContext {
     } = state;
     const inserted = this.engine.getVimGlobalState_().macroModeState.lastInsertModeChanges;
     const insertedBefore = { ...inserted };
-    if (prompt || insertMode) this.#typeKey(key);
+    if (key === '<C-s>') this.say(this.texts.howToSave);
+    else if (prompt || insertMode) this.#typeKey(key);
     else this.#commandKey(key);
     // The engine would repeat a yank, or an operator that failed, with `.`.
     const operator = state.lastEditInputState ? state.lastEditInputState.operator : undefined;
@@ -363,6 +364,8 @@ export class VimSession implements VimContext {
     const state = this.buffer.state.vim;
     if (command === '' && key === 'q' && this.macros.recording) return this.macros.stop();
     if (command === '' && key === '<C-c>' && !state.visualMode) return this.say(this.texts.wayOut);
+    // An ex command as an operator's motion is nearly always a slip, as in `Vj>>:wq`.
+    if (key === ':' && state.inputState.operator && !this.expectsText) this.#commandKey('<Esc>');
     if (HUGE_COUNT.test(command) && !/^([\dGgjkdy]|<Esc>)$/.test(key)) {
       this.#commandKey('<Esc>');
       throw new NotSimulatedError(command + key);
