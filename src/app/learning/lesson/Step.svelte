@@ -64,6 +64,10 @@
       : messages.current.finish;
   });
 
+  /** A file that was open before this step was shown. Typed commands would go into it. */
+  const earlierFile = untrack(() => world.openFiles[0]);
+  const leftOpen = $derived(world.openFiles.find(({ pid }) => pid === earlierFile?.pid));
+
   const helpLabel = $derived.by(() => {
     if (!lesson.hasMoreHints) return messages.current.showMe;
     return lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint;
@@ -118,6 +122,9 @@
 
 <ScrollingText bind:this={scroller}>
   {#if lesson.stepIndex === 0}<Prerequisite />{#if !isSolved}<NewSteps />{/if}{/if}
+  {#if leftOpen}<p role="status">
+      <strong>{messages.current.stillOpen(leftOpen.name ?? leftOpen.path)}</strong>
+    </p>{/if}
   <div class="blocks task" bind:this={task}>
     <Blocks blocks={step.task} {onact} {look} />
     {#if lesson.file !== undefined && (questions.length === 0 || isNarrow())}

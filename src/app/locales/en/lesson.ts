@@ -17,6 +17,8 @@ export const messages = {
     `You have already finished this lesson. It now has ${count === 1 ? 'a new step' : `${count} new steps`} at the end.`,
   tryNewStep: 'Try the new step',
   // A step
+  stillOpen: (name: string) =>
+    `${name} is still open in an editor. Close it to get the prompt back.`,
   typeIt: 'Run',
   inTerminal: (number: number) => `In terminal ${number}: `,
   typeAgain: 'Run again',
@@ -46,7 +48,7 @@ export const messages = {
   cost: (actions: number, least: number) =>
     `You made ${actions} changes. It can be done with ${least}: a whole command line counts as one.`,
   costLeast: (actions: number) =>
-    `You made ${actions === 1 ? 'one change' : `${actions} changes`}, the fewest possible.`,
+    `You made ${actions === 1 ? 'one change' : `${actions} changes`} to the cluster, the fewest possible.`,
   // Predictions and quizzes
   guess: 'First, make a guess',
   skip: 'Skip the question',

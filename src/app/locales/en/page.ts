@@ -185,6 +185,8 @@ export const messages = {
   newTerminal: 'New terminal',
   terminalLimit: (count: number) => `You can have ${count} terminals. Close one to open another.`,
   firstTerminalStays: 'Terminal 1 stays open. Ctrl+C stops its command.',
+  runsInTerminal: (number: number) =>
+    `This runs in terminal ${number}. To go on typing, choose the console’s tab 1.`,
   noRoomToSplit: 'The console is too narrow for two terminals side by side.',
   noSuspend:
     'Ctrl+Z (suspend) is not simulated. Use another terminal, or stop the command with Ctrl+C.',

@@ -105,7 +105,7 @@ export const messages: typeof english = {
       cost: costsTime,
     },
     ordinaryEditor: {
-      title: '依赖普通编辑器',
+      title: '依赖常规编辑器',
       advice: '在真实考试的终端里要用 vim 或 nano 编辑文件，请提前练熟它们的按键。',
       cost: costsTime,
     },

@@ -45,7 +45,7 @@ export const messages: typeof english = {
   newToVim: '可以先学：',
   relax: '放宽考场限制：',
   relaxed: {
-    vim: '允许使用普通编辑器',
+    vim: '允许使用常规编辑器',
     ssh: '保留笔记本电脑上的 kubectl',
     sudo: '以 root 身份登录',
   },

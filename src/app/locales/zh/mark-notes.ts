@@ -21,7 +21,7 @@ export const messages: typeof english = {
   rejected: '文件中的题目或及格线与这套考试及其种子不符，已改按当前版本的题目和及格线评分。',
   relaxed: (conditions) => `已放宽考场限制：${conditions.join('、')}。`,
   relaxedNames: {
-    vim: '允许使用普通编辑器',
+    vim: '允许使用常规编辑器',
     ssh: '基础主机上有 kubectl',
     sudo: '以 root 身份登录',
   },

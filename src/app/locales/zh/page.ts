@@ -202,6 +202,8 @@ export const messages: PageMessages = {
   newTerminal: '新建终端',
   terminalLimit: (count) => `最多同时打开 ${count} 个终端，请先关闭一个。`,
   firstTerminalStays: '终端 1 不能关闭。要停止其中的命令，请按 Ctrl+C。',
+  runsInTerminal: (number) =>
+    `这条命令在终端 ${number} 中运行。要继续输入，请选择控制台的选项卡 1。`,
   noRoomToSplit: '控制台太窄，无法并排显示两个终端。',
   noSuspend: '这里没有模拟 Ctrl+Z（挂起）。可以另开一个终端，或按 Ctrl+C 停止命令。',
   plainText: '纯文本',

@@ -133,7 +133,9 @@ class Console implements SharedState {
     const target = terminal
       ? this.terminal(terminal)
       : ([active, ...shown].find(({ isIdle }) => isIdle) ?? active);
-    const isBeside = (terminal ?? 1) > 1 && this.hasRoom && !options.isDraft;
+    const isExtra = (terminal ?? 1) > 1 && !options.isDraft;
+    const isBeside = isExtra && this.hasRoom;
+    if (isExtra && !isBeside) world.notify(i18n.current.runsInTerminal(target.number), 'good');
     this.select(target);
     if (isBeside) {
       settings.isConsoleSplit = true;
