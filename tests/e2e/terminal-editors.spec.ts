@@ -23,6 +23,9 @@ test('keys that are typed ahead reach vim, nano and the shell in order', async (
   await press(page, 'Control+x');
   await page.keyboard.type('y\ncat f\n');
   await expectConsole(page, '\n[a\nb\n');
+  await page.keyboard.type('cat /etc/hostn');
+  await press(page, 'Tab', 'Enter');
+  await expectConsole(page, '\nworker-1\n');
   expect(errors).toEqual([]);
 });
 

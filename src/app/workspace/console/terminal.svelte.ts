@@ -12,6 +12,8 @@ import type { Paging } from './pager/paging.ts';
 /** A larger paste is offered to the editor instead. */
 export const PASTE_MAX = 64 * 1024;
 const TYPING_MS = 420;
+/** A busy worker must not hold up typing for longer than this. */
+const COMPLETION_MAX_MS = 5000;
 
 const noop = (): void => undefined;
 
@@ -85,6 +87,8 @@ export class ConsoleTerminal {
   readonly #shared: SharedState;
   #view: ConsoleView | undefined;
   #wantsFocus = false;
+  /** The input that waits for a completion. Ctrl+C discards it. */
+  #afterTab: string[] | undefined;
   /** True until the world has opened the terminal. It already takes keys. */
   #isOpening = $state(false);
   /** Whether it has printed anything since the page loaded. */
@@ -207,6 +211,8 @@ export class ConsoleTerminal {
     this.#finishTyping();
     this.#shared.hasBorrowedFocus = false;
     if (data.length > PASTE_MAX) return this.refusePaste(data);
+    if (this.#afterTab && data !== '\x03') return void this.#afterTab.push(data);
+    this.#afterTab?.splice(0);
     if (this.editorInput?.isTaken) return this.editorInput.add(data);
     if (this.view?.paging?.takeInput(data)) return;
     if (data === '\x1a' && !this.feed.isAtPrompt) return this.#refuseSuspend();
@@ -264,7 +270,7 @@ export class ConsoleTerminal {
     if (action.do === 'send') return this.#send(action.lines);
     if (action.do === 'redraw') this.view?.redraw();
     if (action.do === 'clear') this.view?.clear();
-    if (action.do === 'complete') void this.complete();
+    if (action.do === 'complete') void this.#completeInOrder();
     const { terminal } = this.feed;
     if (action.do === 'interrupt' || action.do === 'end-of-file') {
       this.view?.redraw();
@@ -313,7 +319,16 @@ export class ConsoleTerminal {
     world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true };
   }
 
-  async complete(): Promise<void> {
+  /** Completes the line, and then handles the input that has arrived meanwhile, such as Enter. */
+  async #completeInOrder(): Promise<void> {
+    const held: string[] = (this.#afterTab = []);
+    const limit = new Promise((resolve) => setTimeout(resolve, COMPLETION_MAX_MS));
+    await Promise.race([this.#complete(), limit]).catch(console.warn);
+    this.#afterTab = undefined;
+    for (const data of held) this.handleInput(data);
+  }
+
+  async #complete(): Promise<void> {
     const { line } = this.editor;
     const [found, { applyCompletion, formatColumns }] = await Promise.all([
       world.director?.complete(this.feed.terminal, line.text, line.cursor),
