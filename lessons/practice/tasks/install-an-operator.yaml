@@ -20,7 +20,7 @@ text:
     - A GitRepository for the branch `main` of `https://git.example.com/team/shop.git`.
     - A Kustomization that applies that repository's directory `apps` to the namespace `__ns__`. It must delete an object when its manifest is removed.
 
-    Write the name of the ClusterRoleBinding that lets Flux create Deployments to `/opt/answers/binding.txt`.
+    Find the ClusterRoleBinding that lets Flux create Deployments. Write its name to `/opt/answers/binding.txt`.
   zh: |
     Flux 是一个 Operator，负责把 Git 仓库中的清单应用到集群。请用 `https://github.com/fluxcd/flux2/releases/latest/download/install.yaml` 安装它，它的控制器必须就绪。
 
