@@ -161,6 +161,12 @@ export function createManifestEditor(
   restyle(host);
   const options = { ...EDITOR_OPTIONS, ...(isPlain && PLAIN_OPTIONS) };
   const editor = monaco.editor.create(host, { ...options, ariaLabel: 'YAML', model: null });
+  // A message that appears below the text must not hide the line that is being typed.
+  editor.onDidLayoutChange(() => {
+    const cursor = editor.getPosition();
+    if (cursor && editor.hasTextFocus())
+      editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate);
+  });
   let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
   let path = '';
   let isLoading = false;
