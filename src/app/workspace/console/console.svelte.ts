@@ -32,7 +32,7 @@ class Console implements SharedState {
     this.order.map((number) => this.terminal(number)).filter(({ isOpen }) => isOpen),
   );
   /** The terminal that gets the keys. */
-  readonly active = $derived(this.#ranked[0] ?? this.terminal(1));
+  readonly active: ConsoleTerminal = $derived(this.#ranked[0] ?? this.terminal(1));
   readonly shown: readonly ConsoleTerminal[] = $derived(
     this.terminals.filter((each) => this.#ranked.indexOf(each) < (this.isSplit ? 2 : 1)),
   );

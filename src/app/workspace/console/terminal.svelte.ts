@@ -60,6 +60,7 @@ interface ClickedCommand extends RunOptions {
 
 /** The state that all terminals have in common. */
 export interface SharedState {
+  readonly active: ConsoleTerminal;
   /** A paste too large for a line: offered to the editor instead. */
   refusedPaste: string | undefined;
   /**
@@ -157,6 +158,8 @@ export class ConsoleTerminal {
 
   set view(view: ConsoleView | undefined) {
     this.#view = view;
+    // The user may have gone to another terminal while this view was loading.
+    this.#wantsFocus &&= this.#shared.active === this;
     if (this.#wantsFocus) this.focus();
   }
 
