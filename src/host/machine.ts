@@ -1,3 +1,4 @@
+import { baseRelease } from '../lib/kubernetes/releases.ts';
 import type { Site, TimerHandle } from '../kernel/index.ts';
 import type { FileTable } from './files.ts';
 import type { Fleet } from './fleet.ts';
@@ -48,6 +49,8 @@ export class Machine {
   readonly processes = new Map<number, Process>();
   /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();
+  /** The world's release of Kubernetes. A program has it, unless its package or image names another. */
+  kubernetesRelease = baseRelease;
   /** Returns the content at a URL on the simulated internet. */
   web: (url: string, choices?: Site['choices']) => string | undefined = () => undefined;
   /**

@@ -110,11 +110,9 @@ export const byNameOnNodes = new Map([
   ...named([...serverPrograms, kubeletProgram(), containerd, runc, sshd, ...unitPrograms]),
   ...named([...redHatCommands, ...rpmTools()]),
   ...named([containerd, ctr].map((program) => ({ ...program, release: earlierContainerd }))),
-  ...kubernetesReleases
-    .slice(0, -1)
-    .flatMap((release) =>
-      named([...versionedPrograms, kubeletProgram()].map((program) => ({ ...program, release }))),
-    ),
+  ...kubernetesReleases.flatMap((release) =>
+    named([...versionedPrograms, kubeletProgram()].map((program) => ({ ...program, release }))),
+  ),
 ]);
 
 const imagePrograms: ImagePrograms = {
@@ -201,6 +199,7 @@ function install(
   if (description.cluster) machine.site.choices = shard.choices.within(description.cluster);
   installUsageFiles(machine);
   machine.web = webPage;
+  machine.kubernetesRelease = definition.release;
   machine.fleet = definition.fleet;
   machine.reach = (host) => reachFrom(machine, host);
   machine.programs = description.role === 'workstation' ? byName : store.programs;

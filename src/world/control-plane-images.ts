@@ -20,12 +20,12 @@ function released(
   program: Program,
 ): Pick<Component, 'repository' | 'tags' | 'programs'> {
   const path = `/usr/local/bin/${name}`;
-  const earlierTags = kubernetesReleases
-    .slice(0, -1)
-    .map((release) => [release, { programs: { [path]: { ...program, release } } }] as const);
+  const tags = kubernetesReleases.map(
+    (release) => [release, { programs: { [path]: { ...program, release } } }] as const,
+  );
   return {
     repository: `registry.k8s.io/${name}`,
-    tags: { [versions.kubernetes]: {}, ...Object.fromEntries(earlierTags) },
+    tags: Object.fromEntries(tags),
     programs: { [path]: program },
   };
 }

@@ -1,6 +1,6 @@
 import { type Fleet, fleetPodSubnet, hollowHost } from '../host/fleet.ts';
 import type { MachineDescription } from '../host/index.ts';
-import { kubernetesReleases, kubernetesVersion } from '../k8s/client/index.ts';
+import { baseRelease, findRelease, minors } from '../lib/kubernetes/releases.ts';
 
 /** The definition of a world before it starts: its machines, and how far they are set up. */
 export interface WorldDefinition {
@@ -22,8 +22,8 @@ export interface WorldDefinition {
   readonly setup: 'kubeadm' | 'bare' | 'prepared' | 'minikube' | 'rig';
   /** The operating system of bare machines. Defaults to Ubuntu. */
   readonly system?: 'rocky';
-  /** The Kubernetes release that a finished cluster starts at, such as `v1.33.0`. Absent for the newest. */
-  readonly release?: string;
+  /** The Kubernetes release of the clusters, packages and kubectl that the world starts with. */
+  readonly release: string;
   /** The Pod network of a finished cluster, if it needs more than the usual 256 node ranges. */
   readonly podSubnet?: string;
   /** Whether the workers also run a model of a Borglet, and the control plane one of a Borgmaster. */
@@ -100,6 +100,7 @@ const cluster = (name: string, workers: number): WorldDefinition => ({
   latencyMs: 0.25,
   openAt: 120_000,
   setup: 'kubeadm',
+  release: baseRelease,
   // The usual /16 has 256 node ranges, one of them for the control plane.
   ...(workers > 255 && { podSubnet: '10.244.0.0/14' }),
 });
@@ -178,30 +179,29 @@ function federation(name: string): WorldDefinition {
 let last: WorldDefinition | undefined;
 
 /**
- * Returns a world by name. `nodes-N` has N workers, and `NAME@1.33.0` is a finished cluster at that
- * version. The last definition is cached, so that replays also reuse its disks (disks.ts).
+ * Returns a world by name. `nodes-N` has N workers, and `NAME@VERSION` selects a release. The
+ * definition's own name has the exact release, which is what a session stores. The last definition is cached, so that replays also reuse its disks (disks.ts).
  */
 export function worldByName(name: string): WorldDefinition | undefined {
-  if (last?.name !== name) last = name.includes('@') ? defineAtVersion(name) : define(name);
+  if (last?.name === name) return last;
+  const world = name.includes('@') ? defineAtVersion(name) : define(name);
+  if (last?.name !== world?.name) last = world;
   return last;
 }
 
-const hasVersions = (world: WorldDefinition | undefined): boolean =>
-  world?.setup === 'kubeadm' && world.fleet === undefined && world.clusters === undefined;
-
-/** For `NAME@ANYTHING`, returns NAME at each available version; empty unless NAME is a finished cluster. */
+/** For `NAME@ANYTHING`, returns NAME at each minor release; empty unless NAME is a world. */
 export function versionedWorldNames(name: string): readonly string[] {
   const [base = '', version] = name.split('@');
-  if (version === undefined || !hasVersions(define(base))) return [];
-  return kubernetesReleases.map((release) => `${base}@${release.slice(1)}`);
+  if (version === undefined || define(base) === undefined) return [];
+  return [...minors, 'latest'].map((each) => `${base}@${each}`);
 }
 
 function defineAtVersion(name: string): WorldDefinition | undefined {
-  const [base = '', version] = name.split('@');
-  const newest = define(base);
-  if (newest === undefined || !versionedWorldNames(name).includes(name)) return undefined;
-  const release = `v${version}`;
-  return { ...newest, name, ...(release !== kubernetesVersion && { release }) };
+  const at = name.indexOf('@');
+  const world = define(name.slice(0, at));
+  const release = findRelease(name.slice(at + 1));
+  if (world === undefined || release === undefined) return undefined;
+  return { ...world, name: `${world.name}@${release.slice(1)}`, release };
 }
 
 function define(name: string): WorldDefinition | undefined {

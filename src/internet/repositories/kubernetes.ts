@@ -9,7 +9,7 @@ import type { Package, Repository } from './package.ts';
 /** Returns the packages of one release, such as `1.33.1`. */
 function releasePackages(release: string, ending: string, isRpm: boolean): readonly Package[] {
   const version = release + ending;
-  const own = `v${release}` === kubernetesReleases.at(-1) ? undefined : `v${release}`;
+  const own = `v${release}`;
   const settings = isRpm ? '/etc/sysconfig/kubelet' : '/etc/default/kubelet';
   return [
     {

@@ -1,14 +1,16 @@
 /** The simulated patch releases of Kubernetes. They differ only in their version strings. */
 import type { Process } from '../../host/index.ts';
+import { baseRelease, releases } from '../../lib/kubernetes/releases.ts';
 
 /** The newest release, which programs report unless their package or image sets another. */
-export const kubernetesVersion = 'v1.33.1';
+export const kubernetesVersion = baseRelease;
 
 /** Oldest first. */
-export const kubernetesReleases: readonly string[] = ['v1.33.0', kubernetesVersion];
+export const kubernetesReleases: readonly string[] = releases;
 
 /** Returns the release of a running program. */
-export const releaseOf = ({ program }: Process): string => program.release ?? kubernetesVersion;
+export const releaseOf = ({ program, machine }: Process): string =>
+  program.release ?? machine.kubernetesRelease;
 
 /** Returns a program's build information, given that of the newest release. */
 export const buildInfoOf = <Build extends object>(process: Process, newest: Build): Build =>

@@ -25,6 +25,7 @@ import { minikubeDisk } from '../../programs/minikube/node.ts';
 import { rigFiles } from '../rig/files.ts';
 import { hollowHost } from '../../host/fleet.ts';
 import { hollowKubeconfig } from '../../programs/hollow-nodes/index.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 import { homeOf } from '../../host/home.ts';
 import { sampleManifests } from './sample-manifests.ts';
 
@@ -217,7 +218,7 @@ function node(world: WorldDefinition, { name, role, cluster }: DefinedMachine): 
   const finished = finishedClusterOf(world, cluster);
   const machine = {
     ...packageFiles,
-    ...(world.release !== undefined && olderPackages(world.release)),
+    ...(world.release !== baseRelease && olderPackages(world.release)),
     ...serverFiles(world),
   };
   if (startsWithoutCluster(world)) return machine;

@@ -26,7 +26,7 @@ export function finishedClusterOf(world: WorldDefinition, clusterName?: string):
   return {
     cluster: {
       ...finishedCluster,
-      ...(release !== undefined && { kubernetesVersion: release }),
+      kubernetesVersion: release,
       ...(podSubnet && { networking: { ...finishedCluster.networking, podSubnet } }),
       ...(own && {
         clusterName: own.name,
