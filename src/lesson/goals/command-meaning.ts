@@ -6,7 +6,7 @@ import { kinds } from '../../api/kinds/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { findCommand } from '../../programs/kubectl/find-command.ts';
 import { parseFlags } from '../../lib/flags.ts';
-import { globalFlags } from '../../programs/kubectl/help/flags.gen.ts';
+import { globalFlags } from '../../programs/kubectl/help/flags.ts';
 
 export interface CommandMeaning {
   /** The program, subcommand and arguments: `kubectl`, `scale`, `deployments`, `web`. */

@@ -9,7 +9,7 @@ import { goQuote } from '../../lib/go/text.ts';
 import { errnoMessage } from '../../shell/streams.ts';
 import type { GlobalFlags } from '../kubectl/command.ts';
 import { Context, type RequestOptions } from '../kubectl/context.ts';
-import { globalFlags as kubectlFlags } from '../kubectl/help/flags.gen.ts';
+import { globalFlags as kubectlFlags } from '../kubectl/help/flags.ts';
 import { homeOf } from '../kubectl/kubeconfig.ts';
 import { userAgent } from './build-info.ts';
 import { HelmError, messageOf } from './errors.ts';

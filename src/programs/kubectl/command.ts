@@ -5,7 +5,7 @@
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
 import type { FlagType, Flag, FlagValue, PositionalArgs } from '../../lib/flag-types.ts';
-import type { globalFlags } from './help/flags.gen.ts';
+import type { globalFlags } from './help/flags.ts';
 
 /** A command's texts and flags, as recorded from the real kubectl. */
 export interface Help {

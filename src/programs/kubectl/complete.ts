@@ -11,7 +11,7 @@ import { type NameSource, serverNames } from './completion-names.ts';
 import { Context } from './context.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { byLetter, parseFlags, takesValue, type FlagTable } from '../../lib/flags.ts';
-import { globalFlags } from './help/flags.gen.ts';
+import { globalFlags } from './help/flags.ts';
 import { loadConfig } from './kubeconfig.ts';
 import { findCommand } from './find-command.ts';
 

@@ -3,7 +3,7 @@ import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { type FlagTable, byLetter, parseFlags, takesValue } from '../../lib/flags.ts';
-import { globalFlags } from './help/flags.gen.ts';
+import { globalFlags } from './help/flags.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 
 interface FoundCommand {

@@ -13,7 +13,7 @@ import { Context } from './context.ts';
 import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
-import { globalFlags } from './help/flags.gen.ts';
+import { globalFlags } from './help/flags.ts';
 import { runPlugin } from './plugins.ts';
 import { changeCause, recordFlag, recordWarning } from './record.ts';
 import { refuseNotSimulated } from './settings.ts';

@@ -1,7 +1,7 @@
 /** `--help`: formats a command's help texts. Follows kubectl pkg/util/templates. */
 import type { Command, Help } from './command.ts';
-import { groups } from './help/groups.gen.ts';
-import { globalFlags } from './help/flags.gen.ts';
+import { groups } from './help/groups.ts';
+import { globalFlags } from './help/flags.ts';
 import type { Flag } from '../../lib/flag-types.ts';
 
 const footer =

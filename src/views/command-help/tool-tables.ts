@@ -16,7 +16,7 @@ import {
 import { flagsNamed, globalFlags as kubeadmFlags } from '../../programs/kubeadm/commands/flags.ts';
 import type { Command as KubectlCommand } from '../../programs/kubectl/command.ts';
 import { commands as kubectlCommands } from '../../programs/kubectl/commands/index.ts';
-import { globalFlags as kubectlFlags } from '../../programs/kubectl/help/flags.gen.ts';
+import { globalFlags as kubectlFlags } from '../../programs/kubectl/help/flags.ts';
 import {
   aliases,
   globalFlags as minikubeFlags,

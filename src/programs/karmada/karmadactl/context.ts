@@ -7,7 +7,7 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { GlobalFlags } from '../../kubectl/command.ts';
 import { Context, type RequestOptions } from '../../kubectl/context.ts';
 import { isNotFound, ServerError } from '../../kubectl/errors.ts';
-import { globalFlags } from '../../kubectl/help/flags.gen.ts';
+import { globalFlags } from '../../kubectl/help/flags.ts';
 import type { ClientSettings } from '../../kubectl/kubeconfig.ts';
 import { karmadaVersion } from '../api.ts';
 

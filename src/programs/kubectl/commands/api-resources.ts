@@ -4,8 +4,8 @@ import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, groupVersion, resourceName } from '../discovery.ts';
 import { cmdError } from '../errors.ts';
-import { apiResourcesHelp } from '../help/api-resources.gen.ts';
-import { apiVersionsHelp } from '../help/api-versions.gen.ts';
+import { apiResourcesHelp } from '../help/api-resources.ts';
+import { apiVersionsHelp } from '../help/api-versions.ts';
 import { usageError } from '../pairs.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 

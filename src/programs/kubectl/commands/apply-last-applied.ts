@@ -7,7 +7,7 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { type Command, command } from '../command.ts';
 import { resourcePath } from '../discovery.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
-import { applyHelp } from '../help/apply.gen.ts';
+import { applyHelp } from '../help/apply.ts';
 import { prettyJson } from '../printers/json.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';

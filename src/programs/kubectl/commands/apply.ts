@@ -17,7 +17,7 @@ import {
   throwIfErrors,
 } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { applyHelp } from '../help/apply.gen.ts';
+import { applyHelp } from '../help/apply.ts';
 import { type DryRun, ResultPrinter, dryRunStrategy, printerFor } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
 import {

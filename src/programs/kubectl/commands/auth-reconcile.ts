@@ -10,7 +10,7 @@ import type { Context } from '../context.ts';
 import { resourcePath } from '../discovery.ts';
 import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import type { CommandError } from '../../../lib/command-error.ts';
-import { authHelp } from '../help/auth.gen.ts';
+import { authHelp } from '../help/auth.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 

@@ -6,7 +6,7 @@ import { type PolicyRule, ruleRows } from '../describe/access.ts';
 import { findResource } from '../discovery.ts';
 import { cmdError, silentExit } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { authHelp } from '../help/auth.gen.ts';
+import { authHelp } from '../help/auth.ts';
 import { printerFor } from '../printers/output.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { reconcile } from './auth-reconcile.ts';

@@ -9,7 +9,7 @@ import {
   metadata,
   buildObject,
 } from '../generate.ts';
-import { autoscaleHelp } from '../help/autoscale.gen.ts';
+import { autoscaleHelp } from '../help/autoscale.ts';
 import { requireFlags } from '../pairs.ts';
 import { fetchAll } from '../targets.ts';
 

@@ -6,7 +6,7 @@ import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { resourcePath } from '../discovery.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
-import { certificateHelp } from '../help/certificate.gen.ts';
+import { certificateHelp } from '../help/certificate.ts';
 import { ResultPrinter } from '../printers/output.ts';
 import { type Info, fetchAll } from '../targets.ts';
 

@@ -7,7 +7,7 @@ import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { bareMessage } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { clusterInfoHelp } from '../help/cluster-info.gen.ts';
+import { clusterInfoHelp } from '../help/cluster-info.ts';
 import { printerFor } from '../printers/output.ts';
 import { itemsOf } from '../targets.ts';
 

@@ -1,7 +1,7 @@
 /** `kubectl completion`. Follows kubectl pkg/cmd/completion/completion.go, with scripts of our own. */
 import { command } from '../command.ts';
 import { completionScripts } from '../completion-scripts.ts';
-import { completionHelp } from '../help/completion.gen.ts';
+import { completionHelp } from '../help/completion.ts';
 import { usageError } from '../pairs.ts';
 
 // oxlint-disable-next-line require-yield -- a text only

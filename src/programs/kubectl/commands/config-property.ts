@@ -4,7 +4,7 @@ import type { Json } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
-import { configHelp } from '../help/config.gen.ts';
+import { configHelp } from '../help/config.ts';
 import type { Kubeconfig } from '../kubeconfig.ts';
 import { type ListName, entryFields, saveConfig } from '../kubeconfig-file.ts';
 import { helpError, loadLenient } from './config-shared.ts';

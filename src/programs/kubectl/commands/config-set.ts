@@ -5,7 +5,7 @@ import { normalizePath } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
-import { configHelp } from '../help/config.gen.ts';
+import { configHelp } from '../help/config.ts';
 import { type ListName, saveConfig } from '../kubeconfig-file.ts';
 import { helpError, loadLenient } from './config-shared.ts';
 

@@ -6,7 +6,7 @@ import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { configHelp } from '../help/config.gen.ts';
+import { configHelp } from '../help/config.ts';
 import { type Kubeconfig, type NamedEntry, loadConfig } from '../kubeconfig.ts';
 import {
   type ListName,

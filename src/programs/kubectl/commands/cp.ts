@@ -17,7 +17,7 @@ import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
-import { cpHelp } from '../help/cp.gen.ts';
+import { cpHelp } from '../help/cp.ts';
 import { type IoStreams, execInContainer } from '../streams.ts';
 
 interface FileSpec {

@@ -14,7 +14,7 @@ import {
   requestWithPrefix,
   readPairs,
 } from '../generate.ts';
-import { createHelp } from '../help/create.gen.ts';
+import { createHelp } from '../help/create.ts';
 import { nameFromArgs, requireFlags } from '../pairs.ts';
 import { printerFor } from '../printers/output.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';

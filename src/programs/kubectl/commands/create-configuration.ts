@@ -15,7 +15,7 @@ import {
   metadata,
   buildObject,
 } from '../generate.ts';
-import { createHelp } from '../help/create.gen.ts';
+import { createHelp } from '../help/create.ts';
 import { nameHash } from '../name-hash.ts';
 import { nameFromArgs } from '../pairs.ts';
 import { compactJson } from '../../../lib/go/json.ts';

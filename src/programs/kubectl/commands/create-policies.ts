@@ -12,7 +12,7 @@ import {
   buildObject,
   readResources,
 } from '../generate.ts';
-import { createHelp } from '../help/create.gen.ts';
+import { createHelp } from '../help/create.ts';
 import { nameFromArgs } from '../pairs.ts';
 
 const { children } = createHelp;

@@ -12,7 +12,7 @@ import {
   buildObject,
   services,
 } from '../generate.ts';
-import { createHelp } from '../help/create.gen.ts';
+import { createHelp } from '../help/create.ts';
 import { nameFromArgs, requireFlags } from '../pairs.ts';
 import { strconvError } from '../../../lib/go/strconv.ts';
 

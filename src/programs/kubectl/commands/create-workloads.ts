@@ -11,7 +11,7 @@ import {
   metadata,
   buildObject,
 } from '../generate.ts';
-import { createHelp } from '../help/create.gen.ts';
+import { createHelp } from '../help/create.ts';
 import { nameFromArgs, requireFlags } from '../pairs.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { fetchAll, metadataOf } from '../targets.ts';

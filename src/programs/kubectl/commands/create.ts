@@ -3,7 +3,7 @@ import { command } from '../command.ts';
 import { ServerError, cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { editObjects } from '../editor.ts';
-import { createHelp } from '../help/create.gen.ts';
+import { createHelp } from '../help/create.ts';
 import { usageError } from '../pairs.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { fetchAll } from '../targets.ts';

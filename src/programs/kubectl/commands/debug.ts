@@ -14,7 +14,7 @@ import { resourcePath } from '../discovery.ts';
 import { bareMessage, cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
-import { debugHelp } from '../help/debug.gen.ts';
+import { debugHelp } from '../help/debug.ts';
 import { isImageName } from '../image-name.ts';
 import { decodeYaml } from '../manifest/decode.ts';
 import { attachToContainer } from '../attach.ts';

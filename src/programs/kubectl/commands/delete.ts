@@ -9,7 +9,7 @@ import { checkCascade, deleteOptions } from '../delete-options.ts';
 import { kindName, resourcePath } from '../discovery.ts';
 import { ServerError, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { deleteHelp } from '../help/delete.gen.ts';
+import { deleteHelp } from '../help/delete.ts';
 import { type DryRun, dryRunStrategy } from '../printers/output.ts';
 import { type Info, type Source, findSources, fetchInfos } from '../targets.ts';
 import { watchUntil } from '../watch-until.ts';

@@ -6,7 +6,7 @@ import { describerFor } from '../describe/index.ts';
 import { DescribeWriter } from '../describe/writer.ts';
 import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { describeHelp } from '../help/describe.gen.ts';
+import { describeHelp } from '../help/describe.ts';
 import { type Info, fetchInfos, findSources } from '../targets.ts';
 
 export const describe = command(describeHelp, function* (context, { args }, flags) {

@@ -10,7 +10,7 @@ import type { Context } from '../context.ts';
 import { resourcePath } from '../discovery.ts';
 import { bareMessage, isNotFound, silentExit } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { diffHelp } from '../help/diff.gen.ts';
+import { diffHelp } from '../help/diff.ts';
 import { withoutManagedFields } from '../printers/output.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';

@@ -8,7 +8,7 @@ import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { ServerError, bareMessage, cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { drainHelp } from '../help/drain.gen.ts';
+import { drainHelp } from '../help/drain.ts';
 import { type DryRun, ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { itemsOf } from '../targets.ts';
 import { findNodes, setSchedulable } from './cordon.ts';

@@ -2,7 +2,7 @@
 import { command } from '../command.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
 import { editObjects } from '../editor.ts';
-import { editHelp } from '../help/edit.gen.ts';
+import { editHelp } from '../help/edit.ts';
 import { resourcePath } from '../discovery.ts';
 import { type Info, fetchAll } from '../targets.ts';
 import { fieldValidation } from '../validate-flag.ts';

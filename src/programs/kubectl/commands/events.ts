@@ -8,7 +8,7 @@ import { ageText, lastSeen } from '../describe/events.ts';
 import { findResource, groupVersion } from '../discovery.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { eventsHelp } from '../help/events.gen.ts';
+import { eventsHelp } from '../help/events.ts';
 import { goSort } from '../go-sort.ts';
 import { printerFor, noCompatiblePrinterError } from '../printers/output.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';

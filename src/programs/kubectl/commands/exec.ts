@@ -5,8 +5,8 @@ import { defaultContainer, findPod, podForObject, podRunningTimeoutMs } from '..
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { attachToContainer } from '../attach.ts';
-import { attachHelp } from '../help/attach.gen.ts';
-import { execHelp } from '../help/exec.gen.ts';
+import { attachHelp } from '../help/attach.ts';
+import { execHelp } from '../help/exec.ts';
 import { usageError } from '../pairs.ts';
 import { execInContainer } from '../streams.ts';
 import { fetchAll } from '../targets.ts';

@@ -9,7 +9,7 @@ import type { Context } from '../context.ts';
 import { type Resource, findResource } from '../discovery.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { explainHelp } from '../help/explain.gen.ts';
+import { explainHelp } from '../help/explain.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 
 /** The parts of an OpenAPI schema that `explain` reads. */

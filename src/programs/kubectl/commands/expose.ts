@@ -13,7 +13,7 @@ import {
   readPairs,
   services,
 } from '../generate.ts';
-import { exposeHelp } from '../help/expose.gen.ts';
+import { exposeHelp } from '../help/expose.ts';
 import { fieldAt, podSpecPath } from '../pod-spec.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
 import { readOverrides } from '../patch-text.ts';

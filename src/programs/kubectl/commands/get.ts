@@ -9,7 +9,7 @@ import type { Context } from '../context.ts';
 import { type Resource, kindName, resourcePath } from '../discovery.ts';
 import { ServerError, cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { getHelp } from '../help/get.gen.ts';
+import { getHelp } from '../help/get.ts';
 import { printerFor } from '../printers/output.ts';
 import { rawRequest } from './raw.ts';
 import { sortObjects } from '../printers/sort.ts';

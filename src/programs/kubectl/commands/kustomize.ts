@@ -4,7 +4,7 @@ import { normalizePath } from '../../../host/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
-import { kustomizeHelp } from '../help/kustomize.gen.ts';
+import { kustomizeHelp } from '../help/kustomize.ts';
 import { type BuildOptions, build } from '../kustomize/build.ts';
 import { Resource, effectiveNamespace } from '../kustomize/resource.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';

@@ -19,7 +19,7 @@ import { type Resource, kindName } from '../discovery.ts';
 import { bareMessage, cmdError, isNotFound } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
-import { logsHelp } from '../help/logs.gen.ts';
+import { logsHelp } from '../help/logs.ts';
 import { fetchAll } from '../targets.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';

@@ -1,6 +1,6 @@
 /** `kubectl options`. */
 import { command } from '../command.ts';
-import { optionsHelp } from '../help/options.gen.ts';
+import { optionsHelp } from '../help/options.ts';
 import { homeOf } from '../kubeconfig.ts';
 import { optionsText } from '../usage.ts';
 

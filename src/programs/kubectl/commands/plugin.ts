@@ -1,8 +1,8 @@
 /** `kubectl plugin list`. */
 import { type Command, command, commandGroup } from '../command.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { groups } from '../help/groups.gen.ts';
-import { pluginHelp } from '../help/plugin.gen.ts';
+import { groups } from '../help/groups.ts';
+import { pluginHelp } from '../help/plugin.ts';
 import { findPlugins } from '../plugins.ts';
 
 const builtinCommands: readonly string[] = groups.flatMap(({ commands }) => [...commands]);

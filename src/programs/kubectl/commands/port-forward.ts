@@ -26,7 +26,7 @@ import {
   parseForwardedPort,
 } from '../forwarded-ports.ts';
 import { pods } from '../generate.ts';
-import { portForwardHelp } from '../help/port-forward.gen.ts';
+import { portForwardHelp } from '../help/port-forward.ts';
 import { usageError } from '../pairs.ts';
 import { openUpgradedStream } from '../streams.ts';
 

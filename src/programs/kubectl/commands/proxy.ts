@@ -24,7 +24,7 @@ import { command } from '../command.ts';
 import type { Stream } from '../connection.ts';
 import type { Context } from '../context.ts';
 import { ConnectionError, cmdError } from '../errors.ts';
-import { proxyHelp } from '../help/proxy.gen.ts';
+import { proxyHelp } from '../help/proxy.ts';
 
 interface IncomingRequest {
   readonly request: HttpRequest;

@@ -11,7 +11,7 @@ import { selectorText } from '../describe/workloads.ts';
 import { DescribeWriter } from '../describe/writer.ts';
 import { kindName } from '../discovery.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
-import { rolloutHelp } from '../help/rollout.gen.ts';
+import { rolloutHelp } from '../help/rollout.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { printerFor } from '../printers/output.ts';
 import { TabWriter, describeTabs } from '../../../lib/go/tab-writer.ts';

@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../lib/json.ts';
 import type { DaemonSet, Deployment, StatefulSet } from '../../../api/types.gen.ts';
 import { command } from '../command.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
-import { rolloutHelp } from '../help/rollout.gen.ts';
+import { rolloutHelp } from '../help/rollout.ts';
 import { watchUntil } from '../watch-until.ts';
 import { fetchRolloutTargets } from './rollout-targets.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';

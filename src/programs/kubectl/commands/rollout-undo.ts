@@ -6,7 +6,7 @@ import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { resourcePath } from '../discovery.ts';
 import { ServerError, bareMessage, cmdError, throwIfErrors } from '../errors.ts';
-import { rolloutHelp } from '../help/rollout.gen.ts';
+import { rolloutHelp } from '../help/rollout.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { type DryRun, ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, metadataOf } from '../targets.ts';

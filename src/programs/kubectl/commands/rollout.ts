@@ -7,7 +7,7 @@ import type { Context } from '../context.ts';
 import { resourcePath, resourceName } from '../discovery.ts';
 import { ServerError, bareMessage, cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { rolloutHelp } from '../help/rollout.gen.ts';
+import { rolloutHelp } from '../help/rollout.ts';
 import { fieldAt, withField } from '../pod-spec.ts';
 import { ResultPrinter } from '../printers/output.ts';
 import type { Info } from '../targets.ts';

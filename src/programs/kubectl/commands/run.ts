@@ -10,7 +10,7 @@ import { resourcePath } from '../discovery.ts';
 import { bareMessage, cmdError, silentExit } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { readOverrides } from '../patch-text.ts';
-import { runHelp } from '../help/run.gen.ts';
+import { runHelp } from '../help/run.ts';
 import { isImageName } from '../image-name.ts';
 import {
   type Labels,

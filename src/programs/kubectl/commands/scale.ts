@@ -6,7 +6,7 @@ import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { resourcePath } from '../discovery.ts';
 import { bareMessage, cmdError, isConflict, throwIfErrors } from '../errors.ts';
-import { scaleHelp } from '../help/scale.gen.ts';
+import { scaleHelp } from '../help/scale.ts';
 import { requireFlags } from '../pairs.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';

@@ -7,7 +7,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
-import { setHelp } from '../help/set.gen.ts';
+import { setHelp } from '../help/set.ts';
 import { splitPairs } from '../pairs.ts';
 import { fieldAt, mapContainers, mapPodSpec, podSpecPath } from '../pod-spec.ts';
 import { type Info, fetchAll } from '../targets.ts';

@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { command } from '../command.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
-import { setHelp } from '../help/set.gen.ts';
+import { setHelp } from '../help/set.ts';
 import { fetchAll, missingResource } from '../targets.ts';
 import { runSet } from './set-shared.ts';
 

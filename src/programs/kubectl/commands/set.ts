@@ -4,7 +4,7 @@ import type { Container } from '../../../api/types.gen.ts';
 import { command, commandGroup } from '../command.ts';
 import { cmdError } from '../errors.ts';
 import { readResources } from '../generate.ts';
-import { setHelp } from '../help/set.gen.ts';
+import { setHelp } from '../help/set.ts';
 import { splitPairs } from '../pairs.ts';
 import { mapContainers, mapPodSpec, withField } from '../pod-spec.ts';
 import { missingResource } from '../targets.ts';

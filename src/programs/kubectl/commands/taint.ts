@@ -6,7 +6,7 @@ import { type FlagsOf, command } from '../command.ts';
 import { resourcePath } from '../discovery.ts';
 import { cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { taintHelp } from '../help/taint.gen.ts';
+import { taintHelp } from '../help/taint.ts';
 
 import { usageError } from '../pairs.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';

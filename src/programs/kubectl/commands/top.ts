@@ -12,7 +12,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
-import { topHelp } from '../help/top.gen.ts';
+import { topHelp } from '../help/top.ts';
 import { usageError } from '../pairs.ts';
 import { tableTabs, TabWriter } from '../../../lib/go/tab-writer.ts';
 

@@ -3,7 +3,7 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { clientVersionOf } from '../client-version.ts';
 import { command } from '../command.ts';
 import { cmdError } from '../errors.ts';
-import { versionHelp } from '../help/version.gen.ts';
+import { versionHelp } from '../help/version.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 
 const kustomize = 'v5.6.0';

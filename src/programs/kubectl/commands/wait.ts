@@ -7,7 +7,7 @@ import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { waitHelp } from '../help/wait.gen.ts';
+import { waitHelp } from '../help/wait.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { compileJsonPath, relaxedJsonPath } from '../printers/json-path.ts';
 import { JsonPathError } from '../printers/json-path-parse.ts';
