@@ -1,4 +1,6 @@
 minutes: 4
+version: 1.37
+earlierVersions: [1.33]
 topic: scheduling
 difficulty: beginner
 requires: [a-pod-drifts-away]

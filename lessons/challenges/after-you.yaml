@@ -1,4 +1,6 @@
 minutes: 8
+version: 1.37
+earlierVersions: [1.33]
 topic: storage
 difficulty: advanced
 requires: [your-first-pod]

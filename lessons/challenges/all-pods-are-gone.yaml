@@ -1,4 +1,6 @@
 minutes: 4
+version: 1.37
+earlierVersions: [1.33]
 topic: basics
 difficulty: beginner
 requires: [namespaces, one-node-cluster]

@@ -1,4 +1,6 @@
 minutes: 8
+version: 1.37
+earlierVersions: [1.33]
 topic: cluster
 difficulty: advanced
 requires: [etcd-backup]

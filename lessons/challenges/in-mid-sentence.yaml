@@ -1,4 +1,6 @@
 minutes: 5
+version: 1.37
+earlierVersions: [1.33]
 topic: workloads
 difficulty: intermediate
 requires: [one-too-many]

@@ -1,4 +1,6 @@
 minutes: 6
+version: 1.37
+earlierVersions: [1.33]
 topic: security
 difficulty: intermediate
 requires: [one-too-many]

@@ -1,4 +1,6 @@
 minutes: 8
+version: 1.37
+earlierVersions: [1.33]
 topic: security
 difficulty: advanced
 requires: [certificates-and-users, rbac]

@@ -1,4 +1,6 @@
 minutes: 10
+version: 1.37
+earlierVersions: [1.33]
 topic: workloads
 difficulty: advanced
 requires: [jobs-and-daemonsets]

@@ -1,4 +1,6 @@
 minutes: 7
+version: 1.37
+earlierVersions: [1.33]
 topic: networking
 difficulty: intermediate
 requires: [ingress]

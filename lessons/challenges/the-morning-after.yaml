@@ -1,4 +1,6 @@
 minutes: 3
+version: 1.37
+earlierVersions: [1.33]
 topic: scheduling
 difficulty: beginner
 requires: [cut-off]

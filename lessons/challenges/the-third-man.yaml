@@ -1,4 +1,6 @@
 minutes: 5
+version: 1.37
+earlierVersions: [1.33]
 topic: scheduling
 difficulty: intermediate
 requires: [a-new-coat-of-paint]

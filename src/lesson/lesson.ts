@@ -1,5 +1,6 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
 import type { RequestTarget } from '../trace/goal-request.ts';
+import type { LessonWorld } from './lesson-world.ts';
 
 export type { LessonMove } from '../session/session-file.ts';
 export type * from './progress/lesson-view.ts';
@@ -50,7 +51,7 @@ export interface Lesson extends Syllabus {
   /** Defaults to `lesson`. */
   readonly kind?: LessonKind;
   readonly minutes: number;
-  readonly world: { readonly name: string; readonly seed: number };
+  readonly world: LessonWorld;
   readonly setup: Setup;
   /** Names for objects, which commands in the prose (`{stray}`) and expressions use. */
   readonly names: Readonly<Record<string, Expression>>;

@@ -6,7 +6,7 @@ difficulty: beginner
 bullets: [K1.1, K1.4]
 teaches: [cluster, node, container, image, kubectl]
 curriculum: {KCNA: [kubernetes-fundamentals]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {}
 steps:
   - id: list-the-nodes

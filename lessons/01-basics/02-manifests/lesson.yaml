@@ -7,7 +7,7 @@ difficulty: beginner
 bullets: [K1.1, D1.2]
 teaches: [manifest, manifest.apply, deployment, service.node-port]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   files: [web.yaml]
 pane: application

@@ -7,7 +7,7 @@ difficulty: beginner
 bullets: [K1.1, K1.4, K3.2, D3.4]
 teaches: [pod, container.restart, pod.pause-container]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {}
 names:
   # The Pod that the learner started, whatever its name is.

@@ -7,7 +7,7 @@ bullets: [K1.1, D1.2, A3.4]
 requires: [a-pod-drifts-away]
 teaches: [replicaset, replicaset.template, replicaset.adoption]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {apply: [day.yaml], until: 'rs["day"].status.readyReplicas == 3'}
 names:
   one: 'pods'

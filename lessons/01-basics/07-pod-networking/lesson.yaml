@@ -7,7 +7,7 @@ bullets: [K2.1, K2.3, A2.5, A5.1]
 requires: [nobody-lives-here]
 teaches: [network.overlay, network.partition]
 curriculum: {KCNA: [container-orchestration], CKA: [services-and-networking, troubleshooting]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   apply: [web.yaml, toolbox.yaml]
   until: 'deploy["web"].status.readyReplicas == 4 && po["toolbox"].status.phase == "Running"'

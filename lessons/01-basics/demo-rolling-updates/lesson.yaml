@@ -4,7 +4,7 @@ kind: demo
 minutes: 7
 topic: workloads
 difficulty: beginner
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   wanted: 'deploy["web"].spec.template.spec.containers[0].image'

@@ -7,7 +7,7 @@ requires: [pull-the-plug, containers-and-vms]
 teaches: [cloud.iaas, cloud.paas, cloud.saas]
 curriculum: {KCNA: [cloud-native-architecture]}
 bullets: [K4.2]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run: ['ssh worker-1 sudo systemctl stop kubelet']
   until: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status != "True")'

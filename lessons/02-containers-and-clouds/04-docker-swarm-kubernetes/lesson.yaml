@@ -7,7 +7,7 @@ requires: [pull-the-plug, images-and-dockerfile]
 teaches: [orchestration.swarm, orchestration.desired-state]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.1]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   files: [start.sh]
   run:

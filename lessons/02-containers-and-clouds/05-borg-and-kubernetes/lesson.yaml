@@ -7,7 +7,7 @@ bullets: [K1.1]
 requires: [pull-the-plug, containers-and-vms]
 teaches: [borg, api.watch, node.communication]
 curriculum: {KCNA: [kubernetes-fundamentals]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.27 --replicas=4'

@@ -7,7 +7,7 @@ bullets: [K4.1, K4.2, K4.3]
 requires: [borg-and-kubernetes]
 teaches: [cncf, oci, observability, community]
 curriculum: {KCNA: [cloud-native-architecture]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {}
 names:
   served: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "shop").map(e, e.endpoints.filter(p, p.conditions.ready).size())'

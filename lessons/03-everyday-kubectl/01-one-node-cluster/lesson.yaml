@@ -7,7 +7,7 @@ requires: [pull-the-plug]
 teaches: [kubeconfig.context, taint.control-plane, kubectl.port-forward]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.2]
-world: {name: one-node, seed: 1}
+world: {name: one-node, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
     - 'mkdir team'

@@ -7,7 +7,7 @@ requires: [one-node-cluster]
 teaches: [minikube.start, minikube.service, minikube.tunnel, service.load-balancer]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.2]
-world: {name: minikube, seed: 1}
+world: {name: minikube, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {}
 steps:
   - id: start-the-cluster

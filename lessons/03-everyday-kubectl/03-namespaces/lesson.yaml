@@ -7,7 +7,7 @@ requires: [pull-the-plug]
 teaches: [namespace.scope, kubectl.field-selector, kubectl.jsonpath]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-observability-and-maintenance]}
 bullets: [K1.2, D3.3]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
     - 'kubectl create namespace shop'

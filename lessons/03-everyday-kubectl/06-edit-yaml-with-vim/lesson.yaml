@@ -5,7 +5,7 @@ topic: basics
 difficulty: beginner
 requires: [one-node-cluster]
 teaches: [vim.modes, vim.indent, vim.vimrc, kubectl.editor]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   apply: [web.yaml]
   until: 'isReady(deploy["web"], 1)'

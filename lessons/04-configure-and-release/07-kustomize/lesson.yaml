@@ -7,7 +7,7 @@ requires: [configmaps]
 teaches: [kustomize.base, kustomize.overlay, kustomize.generator, kustomize.patch]
 curriculum: {CKAD: [application-deployment], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [D2.4, A4.6]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   files: &base
     - {path: base/deployment.yaml, from: deployment.yaml}

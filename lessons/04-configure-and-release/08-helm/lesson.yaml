@@ -7,7 +7,7 @@ requires: [configmaps, a-new-coat-of-paint]
 teaches: [helm.install, helm.values, helm.upgrade, helm.rollback]
 curriculum: {CKAD: [application-deployment], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [D2.3, A4.6]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   files: [values.yaml]
 names:

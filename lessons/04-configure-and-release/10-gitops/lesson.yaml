@@ -7,7 +7,7 @@ requires: [a-new-coat-of-paint, kustomize]
 teaches: [git.commit, git.revert, gitops.sync, gitops.drift, gitops.prune]
 curriculum: {KCNA: [cloud-native-application-delivery, cloud-native-architecture]}
 bullets: [K3.1, K4.2]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   files: [sync.yaml]
   run:

@@ -7,7 +7,7 @@ requires: [logs-and-events]
 teaches: [resources.requests, resources.limits, resources.quota, resources.limit-range]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
 bullets: [K1.3, D4.3, D4.4, A3.5]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 2'}
 names:
   blog: 'allDeployments.filter(d, d.metadata.namespace == "team")'

@@ -7,7 +7,7 @@ requires: [requests-and-limits]
 teaches: [scheduling.node-selector, scheduling.node-affinity, scheduling.taints, scheduling.pod-anti-affinity, scheduling.priority]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
 bullets: [K1.3, A3.5]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {apply: [db.yaml], until: 'size(pods) == 1'}
 pane: nodes
 steps:

@@ -4,7 +4,7 @@ kind: demo
 minutes: 10
 topic: cluster
 difficulty: advanced
-world: {name: fleet-600, seed: 1}
+world: {name: fleet-600, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 600'}
 # While many Pods change, expressions read the Deployment's status: `pods` is built again after each write.
 names:

@@ -7,7 +7,7 @@ bullets: [D4.2, K2.2]
 requires: [one-node-cluster, secrets]
 teaches: [authentication, client-certificate, certificate-signing-request]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-environment-configuration-and-security]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   files: [csr.yaml]
   run:

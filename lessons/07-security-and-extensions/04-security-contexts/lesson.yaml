@@ -7,7 +7,7 @@ bullets: [D4.8, D4.2, A3.5]
 requires: [rbac, init-containers-and-sidecars]
 teaches: [security-context, linux-capability, admission, pod-security-standards]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run: ['kubectl create namespace shop']
   apply: [tools.yaml]

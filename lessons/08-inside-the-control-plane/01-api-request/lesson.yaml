@@ -7,7 +7,7 @@ requires: [security-contexts, requests-and-limits, affinity-and-taints]
 teaches: [api-server.request-stages, admission.mutating, admission.validating, dry-run]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-environment-configuration-and-security]}
 bullets: [D4.2]
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   apply: [shop.yaml]
   until: 'allLimitranges.exists(l, l.metadata.namespace == "shop") && allServiceaccounts.exists(a, a.metadata.namespace == "shop")'

@@ -7,7 +7,7 @@ bullets: [K1.4, A4.2, A4.7]
 requires: [pull-the-plug, edit-yaml-with-vim]
 teaches: [machine.swap, machine.forwarding, machine.identity, container-runtime]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: bare, seed: 1}
+world: {name: bare, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup: {}
 names:
   box: 'machines["control-plane"]'

@@ -7,7 +7,7 @@ bullets: [A4.7, A2.1]
 requires: [not-ready, it-will-not-start, storage-classes]
 teaches: [interface.cri, interface.cni, interface.csi]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.27 --replicas=2'

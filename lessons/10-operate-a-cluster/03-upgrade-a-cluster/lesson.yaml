@@ -7,7 +7,7 @@ bullets: [A4.4]
 requires: [the-second-machine, namespaces]
 teaches: [kubeadm.upgrade, version-skew, pod-disruption-budget]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.33.0}
+world: {name: three-nodes, seed: 1, version: 1.36, earlierVersions: [1.33.0]}
 setup:
   apply: [web.yaml]
   until: 'deploy["web"].status.readyReplicas == 4'

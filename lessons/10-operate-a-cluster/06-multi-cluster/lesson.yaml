@@ -7,7 +7,7 @@ requires: [certificates-and-users, nobody-lives-here, a-new-coat-of-paint]
 teaches: [cluster.contexts, federation.propagation, federation.override]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.2]
-world: {name: federation, seed: 1}
+world: {name: federation, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   files: [policy.yaml]
 names:

@@ -1,5 +1,7 @@
 minutes: 1
 lesson: rbac
+version: 1.37
+earlierVersions: [1.33]
 vary:
   user: [jane, omar, mei]
   ns: [billing, staging, sales, support]

@@ -1,5 +1,7 @@
 minutes: 1
 lesson: images-and-dockerfile
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   tag: [v2, v3, v4]

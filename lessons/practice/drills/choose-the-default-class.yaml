@@ -1,5 +1,7 @@
 minutes: 2
 lesson: storage-classes
+version: 1.37
+earlierVersions: [1.33]
 vary:
   old: [standard, slow]
   new: [fast, ssd, premium]

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: jobs-and-daemonsets
+version: 1.37
+earlierVersions: [1.33]
 vary:
   name: [report, backup, cleanup]
   hour: {from: 1, to: 5}

@@ -1,5 +1,7 @@
 minutes: 1
 lesson: the-second-machine
+version: 1.37
+earlierVersions: [1.33]
 vary:
   name: [join, add-node, new-worker]
 host: control-plane

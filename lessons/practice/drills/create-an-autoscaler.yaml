@@ -1,5 +1,7 @@
 minutes: 1
 lesson: autoscaling
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   max: {from: 4, to: 8}

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: ingress
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   port: [8000, 8080, 9000]

@@ -1,5 +1,7 @@
 minutes: 1
 lesson: what-is-kubernetes
+version: 1.37
+earlierVersions: [1.33]
 vary:
   old: [shop, blog, wiki, forum]
   kept: [mail, search, chat]

@@ -1,5 +1,7 @@
 minutes: 1
 lesson: a-pod-drifts-away
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   env: [test, staging, dev]

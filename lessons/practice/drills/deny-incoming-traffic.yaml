@@ -1,5 +1,7 @@
 minutes: 2
 lesson: network-policies
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [billing, staging, sales, support]
   name: [deny-all, default-deny, isolate]

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: pull-the-plug
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   seconds: [20, 30, 45, 60]

@@ -1,5 +1,7 @@
 minutes: 1
 lesson: nobody-lives-here
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   port: [8000, 8080, 9000]

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: one-too-many
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   n: {from: 2, to: 5}

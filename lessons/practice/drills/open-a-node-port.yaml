@@ -1,5 +1,7 @@
 minutes: 2
 lesson: nodeport-and-loadbalancer
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   port: {from: 30010, to: 30090}

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: it-will-not-start
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   node: [worker-1, worker-2]

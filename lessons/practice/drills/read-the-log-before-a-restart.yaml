@@ -1,5 +1,7 @@
 minutes: 1
 lesson: logs-and-events
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   code: {from: 410, to: 490}

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: init-containers-and-sidecars
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   init: [prepare, setup, check]

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: repair-the-control-plane
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   typo: [schedular, sheduler, scheduler-old]

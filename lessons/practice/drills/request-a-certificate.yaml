@@ -1,5 +1,7 @@
 minutes: 2
 lesson: certificates-and-users
+version: 1.37
+earlierVersions: [1.33]
 vary:
   user: [jane, omar, mei]
   group: [developers, testers, auditors]

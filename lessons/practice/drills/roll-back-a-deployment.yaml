@@ -1,5 +1,7 @@
 minutes: 1
 lesson: a-new-coat-of-paint
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   tag: ['1.26', '1.27', '1.28']

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: eleven-steps
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   image: [nginx:1.27, nginx:1.28, httpd:2.4]

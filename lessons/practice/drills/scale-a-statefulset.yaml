@@ -1,5 +1,7 @@
 minutes: 1
 lesson: statefulsets
+version: 1.37
+earlierVersions: [1.33]
 vary:
   name: [cache, queue, store]
   last: [{ordinal: 1, replicas: 2}, {ordinal: 2, replicas: 3}]

@@ -1,5 +1,7 @@
 minutes: 2
 lesson: how-the-scheduler-decides
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   label: [{key: disk, value: ssd}, {key: zone, value: east}, {key: tier, value: fast}]

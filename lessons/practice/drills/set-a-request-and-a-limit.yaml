@@ -1,5 +1,7 @@
 minutes: 1
 lesson: requests-and-limits
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   cpu: [50, 100, 150, 200]

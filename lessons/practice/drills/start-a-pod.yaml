@@ -1,5 +1,7 @@
 minutes: 1
 lesson: what-is-kubernetes
+version: 1.37
+earlierVersions: [1.33]
 vary:
   pod: [shop, blog, wiki, forum]
   image: [nginx, redis, httpd]

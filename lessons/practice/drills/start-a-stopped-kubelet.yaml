@@ -1,5 +1,7 @@
 minutes: 1
 lesson: repair-the-control-plane
+version: 1.37
+earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
 run:

@@ -1,5 +1,7 @@
 minutes: 1
 lesson: canary-and-blue-green
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   version: [{old: blue, new: green}, {old: green, new: blue}, {old: v1, new: v2}]

@@ -4,6 +4,7 @@ title: { en: CKA mock exam 1, zh: CKA 模拟考试 1 }
 minutes: 120
 pass: 66
 conditions: true
+version: 1.37
 tasks:
   - publish-on-a-node-port
   - collect-crash-evidence

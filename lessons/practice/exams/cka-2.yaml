@@ -4,6 +4,7 @@ title: { en: CKA mock exam 2, zh: CKA 模拟考试 2 }
 minutes: 120
 pass: 66
 conditions: true
+version: 1.37
 tasks:
   - notice-page-and-token
   - two-deployments-without-pods

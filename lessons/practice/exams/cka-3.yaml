@@ -7,6 +7,7 @@ note:
 minutes: 120
 pass: 66
 conditions: true
+version: 1.37
 tasks:
   - render-a-chart
   - collect-evidence-of-restarts

@@ -4,6 +4,7 @@ title: { en: CKAD mock exam 1, zh: CKAD 模拟考试 1 }
 minutes: 120
 pass: 66
 conditions: true
+version: 1.37
 tasks:
   - expose-and-save-response
   - move-password-into-secret

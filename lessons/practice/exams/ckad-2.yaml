@@ -4,6 +4,7 @@ title: { en: CKAD mock exam 2, zh: CKAD 模拟考试 2 }
 minutes: 120
 pass: 66
 conditions: true
+version: 1.37
 tasks:
   - secret-key-as-a-file
   - parallel-job-with-deadline

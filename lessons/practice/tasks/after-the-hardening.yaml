@@ -1,6 +1,8 @@
 minutes: 8
 lesson: repair-the-control-plane
 bullets: [A2.2, A2.5]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [tickets, booking, parcels]
   app: [search, tracker, pricing]

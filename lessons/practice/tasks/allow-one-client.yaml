@@ -1,6 +1,8 @@
 minutes: 8
 lesson: network-policies
 bullets: [A5.2, A5.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [billing, orders, payroll, catalog]
   app: [ledger, stock, quotes]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: rbac
 bullets: [D4.2, D4.7]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [dispatch, freight, customs]
   app: [syncer, watcher, notifier]

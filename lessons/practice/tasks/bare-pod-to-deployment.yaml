@@ -1,6 +1,8 @@
 minutes: 9
 lesson: storage-classes
 bullets: [D1.4, D1.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [handbook, support, training]
   app: [wiki, notes, journal]

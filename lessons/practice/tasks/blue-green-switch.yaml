@@ -1,6 +1,8 @@
 minutes: 7
 lesson: canary-and-blue-green
 bullets: [D2.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [tickets, travel, rentals]
   app: [checkout, basket, planner]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: images-and-dockerfile
 bullets: [D1.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [exporter, reporter, archiver]
   tag: ['2.1', '3.4', '1.8']

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: storage-classes
 bullets: [A1.1, A1.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [wiki, registry, tracking]
   class: [durable, local-keep, retained]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: rbac
 bullets: [D4.7, D4.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [platform, tooling, discovery]
   app: [indexer, surveyor, mapper]

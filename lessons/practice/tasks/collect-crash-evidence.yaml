@@ -1,6 +1,8 @@
 minutes: 4
 lesson: logs-and-events
 bullets: [A2.4]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [shipping, returns, booking]
   pod: [dispatch, tracker, planner]

@@ -1,6 +1,8 @@
 minutes: 5
 lesson: logs-and-events
 bullets: [D3.4, D3.5, D3.3, A2.4]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns:
     - { failing: north, second: south, third: west }

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: configmaps
 bullets: [D4.5, A3.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [retail, outlet, market]
   app: [storefront, showroom, gallery]

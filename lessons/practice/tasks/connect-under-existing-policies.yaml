@@ -1,6 +1,8 @@
 minutes: 7
 lesson: network-policies
 bullets: [D5.1, A5.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [clinic, pharmacy, imaging]
   app: [scheduler, intake, referrals]

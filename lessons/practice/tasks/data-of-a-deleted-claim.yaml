@@ -1,6 +1,8 @@
 minutes: 6
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [press, studio, gazette]
   app: [wiki, drafts, assets]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: affinity-and-taints
 bullets: [A3.5]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [forecast, genomics, training]
   app: [solver, cruncher, sampler]

@@ -1,6 +1,8 @@
 minutes: 5
 lesson: nodeport-and-loadbalancer
 bullets: [D5.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [weather, climate, marine]
   app: [forecast, tides, radar]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [D2.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [helpdesk, intranet, library]
   app: [frontdesk, directory, bulletin]

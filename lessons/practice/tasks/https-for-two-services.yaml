@@ -1,6 +1,8 @@
 minutes: 7
 lesson: ingress
 bullets: [A5.5]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [library, museum, cinema]
   site: [tickets, members, events]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: repair-the-control-plane
 bullets: [A2.2, A2.4]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   flag:
     - { right: authorization-mode, typo: authorisation-mode, value: 'Node,RBAC' }

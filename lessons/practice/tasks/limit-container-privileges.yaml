@@ -1,6 +1,8 @@
 minutes: 7
 lesson: security-contexts
 bullets: [D4.8, D1.4]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [telemetry, sensors, metering]
   app: [collector, sampler, recorder]

@@ -1,6 +1,8 @@
 minutes: 5
 lesson: jobs-and-daemonsets
 bullets: [A3.4, A3.5]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [logging, telemetry, inventory]
   name: [log-reader, collector, shipper]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: kustomize
 bullets: [A4.6, A2.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   env: [lab, staging, training]
   team: [platform, sre, infra]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [legal, finance, design]
   name: [scans, drafts, exports]

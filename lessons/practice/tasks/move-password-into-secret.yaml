@@ -1,6 +1,8 @@
 minutes: 6
 lesson: secrets
 bullets: [D4.6]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [accounts, lending, savings]
   app: [statements, invoices, transfers]

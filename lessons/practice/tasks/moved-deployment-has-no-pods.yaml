@@ -1,6 +1,8 @@
 minutes: 8
 lesson: security-contexts
 bullets: [D4.8, D4.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [payments, treasury, claims]
   app: [receipts, statements, invoices]

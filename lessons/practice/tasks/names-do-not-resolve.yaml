@@ -1,6 +1,8 @@
 minutes: 7
 lesson: coredns
 bullets: [A2.5, A5.6, A4.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [media, survey, travel]
   app: [gallery, forms, routes]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: requests-and-limits
 bullets: [D4.4, D4.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [analytics, research, forecast]
   cpu: [50m, 100m, 150m]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: rbac
 bullets: [A4.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [delivery, staging, release]
   sa: [deployer, promoter, rollout-bot]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: repair-the-control-plane
 bullets: [A2.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [reports, invoices, tickets]
   app: [exporter, indexer, renderer]

@@ -1,6 +1,8 @@
 minutes: 5
 lesson: configmaps
 bullets: [A3.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [campus, clinic, council]
   app: [intranet, helpdesk, bulletin]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: crds-and-operators
 bullets: [D4.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [storefront, booking, loyalty]
   cache: [carts, prices, tokens]

@@ -1,6 +1,8 @@
 minutes: 8
 lesson: kustomize
 bullets: [D2.4]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   env: [staging, preview, qa]
   replicas: { from: 2, to: 4 }

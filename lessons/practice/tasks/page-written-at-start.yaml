@@ -1,6 +1,8 @@
 minutes: 6
 lesson: init-containers-and-sidecars
 bullets: [D1.3, D1.4]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [campaigns, outreach, newsroom]
   app: [landing, teaser, signup]

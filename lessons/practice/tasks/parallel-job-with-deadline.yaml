@@ -1,6 +1,8 @@
 minutes: 6
 lesson: jobs-and-daemonsets
 bullets: [D1.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [media, archive, studio]
   job: [thumbnails, transcode, checksums]

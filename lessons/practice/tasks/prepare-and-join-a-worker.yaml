@@ -1,6 +1,8 @@
 minutes: 8
 lesson: the-second-machine
 bullets: [A4.2, A4.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
   pool: [batch, general, edge]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: how-the-scheduler-decides
 bullets: [A3.5, A3.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [render, forecast, genome]
   app: [solver, encoder, planner]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: nodeport-and-loadbalancer
 bullets: [D5.2, A2.5]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [weather, traffic, tides]
   app: [radar, sensors, maps]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: nodeport-and-loadbalancer
 bullets: [A5.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [support, partners, library]
   app: [helpdesk, directory, calendar]

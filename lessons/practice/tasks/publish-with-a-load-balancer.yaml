@@ -8,6 +8,8 @@ docs:
   - url: https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer
     en: Services of type LoadBalancer
     zh: LoadBalancer 类型的 Service
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [tickets, travel, library]
   app: [portal, kiosk, finder]

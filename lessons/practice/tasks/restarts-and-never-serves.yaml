@@ -1,6 +1,8 @@
 minutes: 5
 lesson: probes
 bullets: [D3.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [routing, pricing, scoring]
   app: [engine, solver, ranker]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: nobody-lives-here
 bullets: [A2.5, A5.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [travel, rentals, events]
   app: [pricing, ratings, offers]

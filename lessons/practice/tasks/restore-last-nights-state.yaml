@@ -1,6 +1,8 @@
 minutes: 8
 lesson: etcd-backup
 bullets: [A4.4, A4.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [finance, treasury, customs]
   map: [rates, tariffs, limits]

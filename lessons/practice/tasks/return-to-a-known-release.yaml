@@ -1,6 +1,8 @@
 minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [A3.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [newsroom, forum, gallery]
   app: [feed, editor, viewer]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: ingress
 bullets: [D5.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [library, museum, archive]
   app: [books, loans, members]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: autoscaling
 bullets: [A3.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [streaming, lookup, messaging]
   app: [resolver, gateway, broker]

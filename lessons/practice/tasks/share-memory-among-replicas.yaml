@@ -1,6 +1,8 @@
 minutes: 7
 lesson: requests-and-limits
 bullets: [D4.3, D4.4, A3.5]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [studio, render, media]
   app: [thumbnails, encoder, resizer]

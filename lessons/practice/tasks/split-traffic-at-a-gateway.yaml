@@ -1,6 +1,8 @@
 minutes: 8
 lesson: gateway-api
 bullets: [A5.4]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [retail, market, outlet]
   app: [cart, wishlist, basket]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: coredns
 bullets: [A5.6, A5.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [records, archive, registry]
   set: [store, journal, index]

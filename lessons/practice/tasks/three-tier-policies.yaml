@@ -1,6 +1,8 @@
 minutes: 9
 lesson: network-policies
 bullets: [D5.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [pharmacy, clinic, insurance]
   edge: [edge, entry, perimeter]

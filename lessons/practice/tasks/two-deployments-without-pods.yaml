@@ -1,6 +1,8 @@
 minutes: 6
 lesson: requests-and-limits
 bullets: [A2.1, A3.5]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [claims, lending, audit]
   api: [intake, scoring, review]

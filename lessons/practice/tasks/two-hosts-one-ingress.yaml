@@ -1,6 +1,8 @@
 minutes: 7
 lesson: ingress
 bullets: [D5.3]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [museum, gallery, theatre]
   site: [visit, events, members]

@@ -1,6 +1,8 @@
 minutes: 6
 lesson: api-versions
 bullets: [D3.1]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [newsroom, magazine, podcast]
   app: [articles, feeds, comments]

@@ -1,6 +1,8 @@
 minutes: 7
 lesson: jobs-and-daemonsets
 bullets: [D1.2]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   ns: [reports, finance, analytics]
   app: [summary, rollup, digest]

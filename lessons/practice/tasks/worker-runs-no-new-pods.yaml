@@ -1,6 +1,8 @@
 minutes: 6
 lesson: cri-cni-csi
 bullets: [A2.1, A4.7]
+version: 1.37
+earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
   ns: [plant, depot, harbor]

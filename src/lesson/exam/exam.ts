@@ -26,6 +26,8 @@ export interface ExamEntry {
   readonly questionCount: number;
   /** Whether a new attempt is under exam conditions. */
   readonly hasConditions: boolean;
+  /** The release of Kubernetes of its tasks. Undefined for the base release. */
+  readonly kubernetes?: string | undefined;
   /** Its rules in release 0.1.0, whose attempts and results do not store them. */
   readonly firstRules?: ExamRules;
 }

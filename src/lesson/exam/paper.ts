@@ -5,7 +5,7 @@ import { goalEditionsOf } from '../results/editions.ts';
 import { type Condition, isConditionList } from './conditions.ts';
 import { type Exam, type ExamEntry, type ExamRules, type Task, taskStep } from './exam.ts';
 
-export interface Paper extends Pick<ExamEntry, 'minutes' | 'pass'> {
+export interface Paper extends Pick<ExamEntry, 'minutes' | 'pass' | 'kubernetes'> {
   /** The ids of the drawn questions, in display order. */
   readonly questions: readonly string[];
   readonly tasks: readonly Pick<Task, 'id' | 'edition' | 'points'>[];
@@ -26,7 +26,7 @@ export const maxItems = 500;
 
 /** Returns an exam's paper. A task that has a session keeps the edition with which it was begun. */
 export function paperOf(
-  { minutes, pass, questions, tasks, conditions }: Exam,
+  { minutes, pass, questions, tasks, conditions, kubernetes }: Exam,
   sessions: Readonly<Record<string, SessionFile>> = {},
 ): Paper {
   return {
@@ -39,6 +39,7 @@ export function paperOf(
       points,
     })),
     ...(conditions && { conditions }),
+    ...(kubernetes && { kubernetes }),
   };
 }
 
@@ -54,17 +55,21 @@ export function rulesOf({ paper }: StoredPaper, entry: ExamEntry): ExamRules {
 
 export function isPaper(value: unknown): value is Paper {
   if (!isObject(value)) return false;
-  const { minutes, pass, questions, tasks, conditions = [] } = value;
+  const { minutes, pass, questions, tasks, conditions = [], kubernetes } = value;
   return (
     isCount(minutes) &&
     isCount(pass) &&
     isListOf(questions, isId) &&
     isListOf(tasks, isTask) &&
-    isConditionList(conditions)
+    isConditionList(conditions) &&
+    (kubernetes === undefined || isRelease(kubernetes))
   );
 }
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
+
+const isRelease = (value: unknown): boolean =>
+  typeof value === 'string' && /^v\d(\.\d{1,3}){2}$/.test(value);
 
 /** A task's id becomes part of a path. */
 const isId = (value: unknown): boolean => typeof value === 'string' && /^[\w-]{1,100}$/.test(value);

@@ -23,10 +23,10 @@ import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
+import { readWorld, versionKeys } from './world-part.ts';
 
 /** The id of the only step. */
 const step = 'mend';
-const world = { name: 'three-nodes', seed: 1 };
 /** The hints, from the vaguest to the most specific. */
 const hintIds = ['nudge', 'where-to-look', 'nearly-there'] as const;
 const defaultWaitMs = 60_000;
@@ -60,7 +60,7 @@ class ChallengeParser {
   read(id: string, whole: YamlPart): LessonSource {
     const fields = whole.fields(
       ['minutes', 'title', 'complaint', 'symptom', 'goals', 'hints', 'mended', 'repairs', 'wrong'],
-      [...syllabusKeys, 'apply', 'run', 'names', 'wait', 'waive', 'earlierGoals'],
+      [...syllabusKeys, ...versionKeys, 'apply', 'run', 'names', 'wait', 'waive', 'earlierGoals'],
     );
     const onlyLanguage = (this.onlyLanguage = onlyLanguageOf(fields.title));
     const at = (key: string, { place }: YamlPart): void => void this.places.set(key, place);
@@ -98,7 +98,7 @@ class ChallengeParser {
       kind: 'challenge',
       ...readSyllabus(fields, this.places),
       minutes: fields.minutes.count(),
-      world,
+      world: readWorld('three-nodes', 1, fields),
       setup: {
         apply: this.files(fields.apply?.items() ?? []),
         ...(fields.run === undefined ? {} : { run: readSetupRun(fields.run) }),

@@ -8,6 +8,7 @@ import { type SourceLocations, readStep } from './step-part.ts';
 import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import type { ReadBeside } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
+import { readWorld, versionKeys } from './world-part.ts';
 
 export interface LessonFile {
   readonly lesson: Lesson;
@@ -55,7 +56,7 @@ export function readLessonFile(
     ...(kind === undefined ? {} : { kind }),
     ...readSyllabus(fields, places),
     minutes: fields.minutes.count(),
-    world: readWorld(fields.world, places),
+    world: readLessonWorld(fields.world, places),
     setup: readSetup(fields.setup, places, readBeside),
     names: fields.names === undefined ? {} : readNames(fields.names, places),
     steps:
@@ -103,11 +104,10 @@ function readKind(part: YamlPart): LessonKind {
   return kind as LessonKind;
 }
 
-function readWorld(part: YamlPart, places: SourceLocations): Lesson['world'] {
-  const { name, seed, version } = part.fields(['name', 'seed'], ['version']);
+function readLessonWorld(part: YamlPart, places: SourceLocations): Lesson['world'] {
+  const { name, seed, ...versions } = part.fields(['name', 'seed'], versionKeys);
   places.set('world', name.place);
-  const suffix = version === undefined ? '' : `@${version.text()}`;
-  return { name: name.text() + suffix, seed: seed.count() };
+  return readWorld(name.text(), seed.count(), versions);
 }
 
 export function readNames(part: YamlPart, places: SourceLocations): Lesson['names'] {

@@ -24,7 +24,7 @@ export function requestedTimeline(request: OpenRequest): RequestedTimeline | Ses
   if (definition === undefined) return unknownWorld(name);
   const timeline = saved
     ? Timeline.fromSession(saved)
-    : Timeline.fresh(name, seed, definition.openAt);
+    : Timeline.fresh(definition.name, seed, definition.openAt);
   timeline.lesson = lesson;
   const isReplaced = saved !== undefined && (session as SessionFile).world !== name;
   return { timeline, definition, saved, worldDifferences: isReplaced ? hollowWorkersIn(name) : [] };

@@ -14,6 +14,7 @@ import type { TimelineEntry } from '../../session/timeline-entry.ts';
 import { Timeline } from '../playback/timeline.ts';
 import { inlineDriver } from '../sessions/inline-driver.ts';
 import type { PlayContext, Sliced } from './solution-player.ts';
+import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 
 /** The moves that a mark reads. */
 const markedMoves: ReadonlySet<LessonMove['do']> = new Set(['begin', 'answer', 'quiz']);
@@ -74,9 +75,7 @@ export function* replayAttempt(
   attempt: SessionFile,
   { lesson, descriptions, limits }: PlayContext,
 ): Sliced<readonly string[]> {
-  const { name, seed } = lesson.world;
-  if (attempt.lesson?.id !== lesson.id || attempt.world !== name || attempt.seed !== seed)
-    return [];
+  if (attempt.lesson?.id !== lesson.id || !isInLessonWorld(attempt, lesson.world)) return [];
   const timeline = Timeline.fromSession(shiftToCurrentOpening(attempt));
   timeline.lesson = lesson;
   const { inputs, record, book, until } = timeline.current;

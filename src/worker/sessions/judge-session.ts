@@ -10,6 +10,7 @@ import { type GoalScore, notStarted, type TaskScore } from '../../lesson/exam/sc
 import { HeadlessEngine } from '../../session/headless-engine.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { migrateSession } from './migrate-session.ts';
+import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 
 /** A session of another task earns nothing, and neither does one in which a solution was shown. */
 export function judgeSession(
@@ -20,8 +21,7 @@ export function judgeSession(
   const { id, world } = task.module.lesson;
   const moves = session.lesson?.moves ?? [];
   const [begin] = moves.flatMap(({ at, move }) => (move.do === 'begin' ? { ...move, at } : []));
-  const isOfTask =
-    session.lesson?.id === id && session.world === world.name && session.seed === world.seed;
+  const isOfTask = session.lesson?.id === id && isInLessonWorld(session, world);
   if (!isOfTask || begin === undefined || moves.some(({ move }) => move.do === 'show'))
     return notStarted;
   const { at: begunAt, edition } = begin;

@@ -10,6 +10,7 @@ import { worldByName } from '../../world/index.ts';
 import { InlineEngine, unlimited } from '../engine.ts';
 import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
+import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 
 /** Replays a session. It solves no step if it is from another world. */
 export function replayResult(
@@ -17,7 +18,7 @@ export function replayResult(
   lesson: Lesson,
   descriptions: () => Descriptions,
 ): LessonReplay {
-  const isOfLesson = session.world === lesson.world.name && session.seed === lesson.world.seed;
+  const isOfLesson = isInLessonWorld(session, lesson.world);
   const definition = worldByName(session.world);
   if (definition === undefined || !isOfLesson) return { solved: [] };
   const {

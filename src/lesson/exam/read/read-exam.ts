@@ -20,6 +20,8 @@ import type { StoredPaper } from '../paper.ts';
 import { readQuestions, withShuffledOptions } from './questions.ts';
 import { readTask } from './read-task.ts';
 import { readReleased, releasedFile } from './released.ts';
+import { findRelease } from '../../../lib/kubernetes/releases.ts';
+import { readVersion } from '../../read/world-part.ts';
 
 export const examFile = (id: string): string => `practice/exams/${id}.yaml`;
 
@@ -31,13 +33,14 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
   const whole = parseYamlFile(examFile(id), text, problems);
   const fields = whole.fields(
     ['kind', 'exam', 'title', 'minutes', 'pass'],
-    ['tasks', 'questions', 'conditions', 'note'],
+    ['tasks', 'questions', 'conditions', 'version', 'note'],
   );
   fields.kind.oneOf(['exam']);
   if ((fields.tasks === undefined) === (fields.questions === undefined))
     whole.report('an exam needs one of tasks, questions');
   if (fields.conditions?.data() !== true || fields.tasks === undefined)
     fields.conditions?.report('conditions can only be true, in an exam with tasks');
+  if (fields.tasks === undefined) fields.version?.report('only an exam with tasks has a version');
   const { en, zh } = fields.title.fields(['en', 'zh']);
   const note = fields.note?.fields(['en', 'zh']);
   const first = readReleased(read, id, problems).find(({ release }) => release === firstRelease);
@@ -51,6 +54,7 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
     taskIds: fields.tasks?.items().map((each) => each.id()) ?? [],
     questionCount: fields.questions?.count() ?? 0,
     hasConditions: fields.conditions !== undefined,
+    ...(fields.version && { kubernetes: findRelease(readVersion(fields.version)) }),
     ...(first && {
       firstRules: {
         minutes: first.minutes,
@@ -63,7 +67,7 @@ export function readExamEntry(read: ReadFile, id: string): ParseResult<ExamEntry
 }
 
 /** An exam's blueprints, and today's tasks with the names and numbers of a seed. */
-interface ExamSource extends ExamHistory, Pick<Exam, 'conditions'> {
+interface ExamSource extends ExamHistory, Pick<Exam, 'conditions' | 'kubernetes'> {
   readonly seed: number;
   readonly tasks: readonly Task[];
 }
@@ -82,6 +86,7 @@ export function readExamSource(
   const bank = questionCount > 0 ? readQuestions(read, exam, problems) : [];
   const newest = entry.hasConditions ? allConditions : undefined;
   const conditions = stored === undefined ? newest : stored.paper?.conditions;
+  const { kubernetes } = stored === undefined ? entry : (stored.paper ?? {});
   const results = taskIds.map((task) => readTask(read, { set: id, id: task, seed, conditions }));
   const all = [...problems.found, ...results.flatMap((result) => result.problems)];
   if (all.length > 0) return { problems: all };
@@ -91,7 +96,10 @@ export function readExamSource(
     bank.filter(({ isRetired }) => !isRetired),
   );
   const current = { minutes, pass, tasks, pools };
-  return { value: { entry, seed, conditions, tasks, bank, current, released }, problems: [] };
+  return {
+    value: { entry, seed, conditions, kubernetes, tasks, bank, current, released },
+    problems: [],
+  };
 }
 
 /** Reads the exam of a new attempt, or with `stored` the exam as an earlier attempt had it. */
@@ -130,7 +138,7 @@ export function readExam(
 /** Looks up the tasks and questions of a paper. Each must still exist, with the same points. */
 function assemble(
   read: ReadFile,
-  { entry, seed, conditions, bank, tasks: current }: ExamSource,
+  { entry, seed, conditions, kubernetes, bank, tasks: current }: ExamSource,
   paper: Omit<Blueprint, 'pools'> & { readonly questions: readonly string[] },
   paperVerdict: PaperVerdict,
 ): ParseResult<Exam> {
@@ -152,7 +160,17 @@ function assemble(
   if (problems.found.length > 0) return { problems: problems.found };
   const { minutes, pass } = paper;
   return {
-    value: { ...entry, minutes, pass, seed, conditions, tasks, questions, paperVerdict },
+    value: {
+      ...entry,
+      minutes,
+      pass,
+      seed,
+      conditions,
+      kubernetes,
+      tasks,
+      questions,
+      paperVerdict,
+    },
     problems: [],
   };
 }

@@ -17,6 +17,7 @@ import { type ParsedGoal, readTaskGoals } from './task-goal.ts';
 import { readTaskSetup, setupKeys } from './task-setup.ts';
 import { substituteVariables } from './variables.ts';
 import type { LessonLanguage } from '../../../lib/languages.ts';
+import { readWorld, versionKeys } from '../../read/world-part.ts';
 
 const defaultSettleMs = 60_000;
 
@@ -68,7 +69,17 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
       ...(['minutes', 'lesson', 'vary', 'title', 'text', 'goals', 'explanation'] as const),
       ...(['solutions', 'wrong', 'undo'] as const),
     ],
-    [...setupKeys, 'bullets', 'world', 'host', 'docs', 'wait', 'waive', 'earlierGoals'],
+    [
+      ...setupKeys,
+      ...versionKeys,
+      'bullets',
+      'world',
+      'host',
+      'docs',
+      'wait',
+      'waive',
+      'earlierGoals',
+    ],
   );
   const places = new Map<string, SourceLocation>([['world', whole.place]]);
   for (const [key, part] of whole.entries()) places.set(key, part.place);
@@ -92,13 +103,13 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     return goals;
   });
   const { conditions = [] } = name;
-  const world = fields.world?.text() ?? 'three-nodes';
+  const world = readWorld(fields.world?.text() ?? 'three-nodes', 1, fields);
   const lesson: Lesson = {
     id: lessonIdOfTask(name),
     kind: 'task',
     minutes: fields.minutes.count(),
-    world: { name: world, seed: 1 },
-    setup: readTaskSetup(fields, host, conditionSetup(conditions, world, host)),
+    world,
+    setup: readTaskSetup(fields, host, conditionSetup(conditions, world.name, host)),
     names: {},
     // The empty editions make a session record the task's edition when it begins.
     steps: [{ id: taskStep, goals: [], earlierGoals: earlier.map(() => []), hints: [] }],

@@ -1,0 +1,41 @@
+/** Parses the world of a lesson or a task, with its `version` and `earlierVersions`. */
+import { findRelease, minorOf, minors, releases } from '../../lib/kubernetes/releases.ts';
+import { releaseOfWorld, versionOfWorld, withoutVersion } from '../../lib/kubernetes/world-name.ts';
+import type { LessonWorld } from '../lesson-world.ts';
+import type { YamlPart } from './yaml-part.ts';
+
+export const versionKeys = ['version', 'earlierVersions'] as const;
+
+/** @param name the world's name, which may end in `@VERSION`. The checker reports an unknown one. */
+export function readWorld(
+  name: string,
+  seed: number,
+  fields: Partial<Record<(typeof versionKeys)[number], YamlPart>>,
+): LessonWorld {
+  const named = versionOfWorld(name);
+  if (named !== undefined) fields.version?.report(`the world "${name}" already names a version`);
+  const version = fields.version ? readVersion(fields.version) : named;
+  const release = version && findRelease(version);
+  const exact = release ? `${withoutVersion(name)}@${release.slice(1)}` : name;
+  const earlier = fields.earlierVersions?.items().map(readVersion) ?? [];
+  const accepted = [version ?? [], earlier].flat().flatMap(releasesOf);
+  const otherReleases = accepted.filter((each) => each !== releaseOfWorld(exact));
+  return { name: exact, seed, ...(otherReleases.length > 0 && { otherReleases }) };
+}
+
+/** Returns a version as it is written, and reports it if it is not simulated. */
+export function readVersion(part: YamlPart): string {
+  const version = part.text();
+  if (version !== '' && findRelease(version) === undefined)
+    part.report(`Kubernetes ${version} is not simulated; available: ${minors.join(', ')}, latest`);
+  return version;
+}
+
+/** Returns every release that a version may have selected, also before the table grew. */
+function releasesOf(version: string): readonly string[] {
+  const release = findRelease(version);
+  if (release === undefined) return [];
+  const [, minor, patch] = version.split('.');
+  if (patch !== undefined) return [release];
+  return releases.filter((each) => minor === undefined || minorOf(each) === minorOf(release));
+}
