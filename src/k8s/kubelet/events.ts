@@ -1,8 +1,9 @@
 /**
  * Every Event that the kubelet writes, by its reason. Upstream: pkg/kubelet/events/event.go and
- * the places named beside each; wording of 1.33.
+ * the places named beside each.
  */
 import type { Container, Pod } from '../../api/types.gen.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 
 /** `web-1_default(6f9c…)`: upstream's format.Pod. */
@@ -37,8 +38,12 @@ export const events = {
       `Successfully pulled image "${image}" in ${took} (${waited} including waiting). ` +
         `Image size: ${bytes} bytes.`,
     ),
-  alreadyPresent: (image: string) =>
-    normal('Pulled', `Container image "${image}" already present on machine`),
+  alreadyPresent: (image: string, release: string) =>
+    normal(
+      'Pulled',
+      `Container image "${image}" already present on machine` +
+        (releaseHas(release, 'imageAccessInEvent') ? ' and can be accessed by the pod' : ''),
+    ),
   /** Kubarium's own Event. */
   standIn: (image: string) =>
     normal('StandIn', `Image "${image}" is a stand-in: the real application does not run`),
@@ -55,8 +60,20 @@ export const events = {
       'InspectFailed',
       `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${error}`,
     ),
-  created: (name: string) => normal('Created', `Created container: ${name}`),
-  started: (name: string) => normal('Started', `Started container ${name}`),
+  created: (name: string, release: string) =>
+    normal(
+      'Created',
+      releaseHas(release, 'eventsOmitContainerName')
+        ? 'Container created'
+        : `Created container: ${name}`,
+    ),
+  started: (name: string, release: string) =>
+    normal(
+      'Started',
+      releaseHas(release, 'eventsOmitContainerName')
+        ? 'Container started'
+        : `Started container ${name}`,
+    ),
   startError: (message: string) => warning('Failed', `Error: ${message}`),
   backOffRestart: (name: string, pod: Pod) =>
     warning('BackOff', `Back-off restarting failed container ${name} in pod ${podText(pod)}`),

@@ -43,12 +43,14 @@ export function credentialsOf(
 export class ImageManager {
   readonly backOff = new BackOff();
   private readonly runtime: ContainerRuntime;
+  private readonly release: string;
   private readonly lastErrors = new Map<string, string>();
   private readonly queue: (ImagePull & { readonly done: Done })[] = [];
   /** How many more pulls may start now. */
   private freeSlots: number;
 
-  constructor(runtime: ContainerRuntime, maxParallelPulls: number) {
+  constructor(runtime: ContainerRuntime, maxParallelPulls: number, release: string) {
+    this.release = release;
     this.freeSlots = maxParallelPulls;
     this.runtime = runtime;
   }
@@ -72,7 +74,7 @@ export class ImageManager {
     const isPresent = this.runtime.findImage(image) !== undefined;
     if (isReplaced || imagePullPolicy === 'Never' || (imagePullPolicy !== 'Always' && isPresent)) {
       if (isPresent) {
-        recordEvent(events.alreadyPresent(image));
+        recordEvent(events.alreadyPresent(image, this.release));
         return undefined;
       }
       const draft = events.neverPull(image);

@@ -89,7 +89,7 @@ export class Kubelet {
     assert(runtime, `${process.machine.name} has a container runtime`);
     this.runtime = runtime;
     this.timers = new DaemonTimers(process);
-    this.images = new ImageManager(runtime, config.maxParallelImagePulls);
+    this.images = new ImageManager(runtime, config.maxParallelImagePulls, config.version);
     this.health = new RuntimeHealth(this);
     this.evictions = new EvictionManager(this);
     this.probes = new ProbeManager(this);

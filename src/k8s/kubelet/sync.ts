@@ -260,12 +260,12 @@ function* createAndStart(
   if (!created.ok) return failed('CreateContainerError', created.error.message);
   work.attempts.set(spec.name, configured.attempt + 1);
   const { id } = created.value;
-  record(events.created(spec.name));
+  record(events.created(spec.name, kubelet.config.version));
   const started = yield* waitFor<RuntimeResult<Container>>((done) =>
     kubelet.runtime.startContainer(id, done),
   );
   if (!started.ok) return failed('RunContainerError', started.error.message);
-  record(events.started(spec.name));
+  record(events.started(spec.name, kubelet.config.version));
   collectGarbage(kubelet.runtime, pod);
   return yield* postStart(kubelet, work, started.value, spec, record);
 }

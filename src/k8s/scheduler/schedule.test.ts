@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod } from '../../api/types.gen.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 import { FixedView } from '../client/index.ts';
 import { SchedulerCache } from './cache.ts';
 import { fitError } from './fit-error.ts';
@@ -66,7 +67,7 @@ function place(
     const victims = result.eviction.victims.map(({ pod: { metadata } }) => metadata.name);
     return `${result.eviction.node.name} without ${victims.join(', ')}`;
   }
-  return fitError(nodes.length, decision.rejected, result.message);
+  return fitError(nodes.length, decision.rejected, result.message, baseRelease);
 }
 
 const noHelp = (count: number, total = count) =>

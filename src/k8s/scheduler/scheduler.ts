@@ -19,6 +19,7 @@ import {
   objectPath,
   resources,
   type EventDraft,
+  releaseOf,
 } from '../client/index.ts';
 import { toWriteFailure } from '../client/controller.ts';
 import { SchedulerCache } from './cache.ts';
@@ -43,7 +44,7 @@ import {
 import { type QueuedPodInfo, SchedulingQueue } from './scheduling-queue.ts';
 import { VolumeBinder } from './volume-binder.ts';
 
-/** The scheduler's Events. Upstream: pkg/scheduler/schedule_one.go, preemption.go (1.33). */
+/** The scheduler's Events. Upstream: pkg/scheduler/schedule_one.go, preemption.go. */
 const schedulerEvents = {
   scheduled: ({ metadata: { namespace, name } }: Pod, node: string): EventDraft => ({
     type: 'Normal',
@@ -304,6 +305,7 @@ export class Scheduler {
       snapshot.nodes.length,
       rejected,
       result?.eviction === undefined ? result?.message : undefined,
+      releaseOf(this.process),
     );
     const { pod } = info;
     const nominated = nominationOf(pod, result);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod } from '../../api/types.gen.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 import { FixedView } from '../client/index.ts';
 import { SchedulerCache } from './cache.ts';
 import { fitError } from './fit-error.ts';
@@ -99,7 +100,9 @@ it.each<[string, object[], string]>([
   for (const each of nodes) cache.putNode(each);
   const view = new FixedView(objects as never);
   const decision = schedulePod(podInfo(pod), cache.snapshot, view, 0, () => 1);
-  expect(decision.node?.name ?? fitError(2, decision.rejected, undefined)).toBe(expected);
+  expect(decision.node?.name ?? fitError(2, decision.rejected, undefined, baseRelease)).toBe(
+    expected,
+  );
 });
 
 it('picks the volume that is usable on the chosen node', () => {

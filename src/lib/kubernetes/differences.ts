@@ -7,6 +7,16 @@ export const differences = {
   // The API server
 
   // The scheduler, the controllers, the kubelet and kube-proxy
+  /** FailedScheduling says `untolerated taint(s)`, without the key. */
+  schedulerHidesTaints: '1.34',
+  /** The DynamicResources plugin adds its result to FailedScheduling, before preemption. */
+  claimsPostFilter: '1.34',
+  /** That plugin no longer says `no new claims to deallocate`. */
+  quietClaimsPostFilter: '1.37',
+  /** The Created and Started Events name the container only in their field path. */
+  eventsOmitContainerName: '1.35',
+  /** The Pulled Event of a present image ends in `and can be accessed by the pod`. */
+  imageAccessInEvent: '1.35',
 
   // kubectl
   /** `delete` prints `deleted from default namespace`. */

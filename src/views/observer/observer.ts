@@ -101,6 +101,7 @@ export class Observer {
       this.cluster,
       this.machines,
       () => this.browser?.requestHops ?? [],
+      (pod) => this.decisionOf(pod)?.table,
     );
   }
 

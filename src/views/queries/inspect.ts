@@ -119,10 +119,16 @@ function eventsOf({ observer, clock }: InspectContext, { kind, metadata }: ApiOb
       reason: event.reason ?? '',
       age: since(timestampOf(event), clock),
       from: event.source?.component || (event.reportingComponent ?? ''),
-      message: (event.message ?? '').trim(),
+      message: messageOf(event),
       count: event.series?.count ?? event.count ?? 1,
     }));
 }
+
+/** Returns an Event's message. One that does not name its container gets the field path first. */
+const messageOf = ({ message = '', involvedObject: { fieldPath } }: Event): string =>
+  fieldPath && /^Container (created|started)$/.test(message)
+    ? `${fieldPath}: ${message}`
+    : message.trim();
 
 const timestampOf = ({ series, lastTimestamp, eventTime, metadata }: Event): string =>
   series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? '';

@@ -13,7 +13,7 @@ import { isReleaseSecret, releaseActivity } from './helm-releases.ts';
 import { karmadaActivity } from './karmada.ts';
 import { Heartbeats, nodeActivity } from './nodes.ts';
 import { objectActivity } from './objects.ts';
-import { podActivity } from './pods.ts';
+import { podActivity, type DecisionLookup } from './pods.ts';
 import { leaseActivity, raftActivity, leaderlessExitActivity } from './raft.ts';
 import { csrActivity, setupActivity } from './setup.ts';
 import { RuntimeActivities } from './runtimes.ts';
@@ -45,6 +45,7 @@ export class ActivityReader {
   private readonly machines: ReadonlyMap<string, MachineFacts>;
   /** Returns the machines and Pods that the browser's request has reached so far. */
   private readonly requestHops: () => readonly RequestHop[];
+  private readonly decisionOf: DecisionLookup;
   private readonly heartbeats = new Heartbeats();
   private readonly runtimes: RuntimeActivities;
   /**
@@ -56,7 +57,9 @@ export class ActivityReader {
     cluster: ClusterState,
     machines: ReadonlyMap<string, MachineFacts>,
     requestHops: () => readonly RequestHop[],
+    decisionOf: DecisionLookup,
   ) {
+    this.decisionOf = decisionOf;
     this.requestHops = requestHops;
     this.cluster = cluster;
     this.machines = machines;
@@ -137,7 +140,7 @@ export class ActivityReader {
       if (this.isSystemObject(metadata.namespace ?? '', metadata.uid)) return undefined;
     }
     const write = { ...record, at, previous, cluster: this.cluster };
-    if (kind === 'Pod') return podActivity(write);
+    if (kind === 'Pod') return podActivity(write, this.decisionOf);
     if (kind === 'Node') return nodeActivity(write);
     if (object.apiVersion.includes('.karmada.io/')) return karmadaActivity(write);
     // With kubectl, the learner treats a revision as an ordinary Secret.

@@ -2,6 +2,8 @@
 import { isPodActive, isPodReady, podCondition } from '../../../api/kinds/pod/queries.ts';
 import type { Pod, ReplicaSet } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { DecisionTable } from '../../../k8s/scheduler/decision-table.ts';
+import { formatNodeAvailability } from '../../../k8s/scheduler/fit-error.ts';
 import type { Activity } from '../../views.ts';
 import {
   type ActivityDraft,
@@ -15,7 +17,13 @@ import {
 
 const nodeController = /:node-controller$/;
 
-export function podActivity(write: ObservedWrite): ActivityDraft | undefined {
+/** Returns the scheduler's last decision about a Pod. */
+export type DecisionLookup = (pod: Pod) => DecisionTable | undefined;
+
+export function podActivity(
+  write: ObservedWrite,
+  decisionOf: DecisionLookup,
+): ActivityDraft | undefined {
   const { at, user, cluster } = write;
   const pod = write.object as Pod;
   const previous = write.previous as Pod | undefined;
@@ -41,10 +49,15 @@ export function podActivity(write: ObservedWrite): ActivityDraft | undefined {
   if (owner === undefined && controller !== undefined) {
     return draft(at, user, 'adopted', { ...options, facts: { owner: controller.name }, about });
   }
-  return stateActivity(write, pod, previous) ?? labelActivity(write, pod, previous);
+  return stateActivity(write, pod, previous, decisionOf) ?? labelActivity(write, pod, previous);
 }
 
-function stateActivity(write: ObservedWrite, pod: Pod, previous: Pod): ActivityDraft | undefined {
+function stateActivity(
+  write: ObservedWrite,
+  pod: Pod,
+  previous: Pod,
+  decisionOf: DecisionLookup,
+): ActivityDraft | undefined {
   const { at, user, because } = write;
   const options = { because, things: [narratedObjectOf(pod)] };
   if (pod.status?.reason === 'Evicted' && previous.status?.reason !== 'Evicted') {
@@ -67,9 +80,20 @@ function stateActivity(write: ObservedWrite, pod: Pod, previous: Pod): ActivityD
   const unplaced = podCondition(pod, 'PodScheduled');
   const isChanged = unplaced?.message !== podCondition(previous, 'PodScheduled')?.message;
   if (unplaced?.status !== 'False' || !isChanged) return undefined;
-  // Drops the part about preemption, which concerns other Pods.
-  const facts = { message: (unplaced.message ?? '').replace(/\.? preemption: .*|\.$/s, '') };
+  const facts = { message: filterResultOf(unplaced.message ?? '', decisionOf(pod)) };
   return draft(at, user, 'unplaced', { ...options, facts, about: facts.message });
+}
+
+/**
+ * Returns the scheduler's message without its end, which is about preemption. If the message hides
+ * the taints, they come from the decision.
+ */
+function filterResultOf(message: string, decision: DecisionTable | undefined): string {
+  const named =
+    message.includes('taint(s)') && decision?.feasible === 0
+      ? formatNodeAvailability(decision.ruledOut, decision.evaluated.reasons.flat())
+      : message;
+  return named.replace(/\.( (preemption: |no new claims|not found).*)?$/s, '');
 }
 
 function labelActivity(write: ObservedWrite, pod: Pod, previous: Pod): ActivityDraft | undefined {
