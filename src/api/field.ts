@@ -4,6 +4,7 @@
  */
 import { goQuote, showValue, type FieldErrorValue } from '../lib/go/text.ts';
 import type { Json } from '../lib/json.ts';
+import { type Difference, releaseHas } from '../lib/kubernetes/differences.ts';
 
 export type FieldErrorType =
   | 'FieldValueRequired'
@@ -23,7 +24,34 @@ export interface FieldError {
   readonly field: string;
   /** The message without the path, e.g. `Invalid value: "Bad_Name": a lowercase RFC 1123 …`. */
   readonly message: string;
+  /** Only releases with this difference report the error. */
+  readonly since?: Difference;
+  /** Only releases without this difference report the error. */
+  readonly until?: Difference;
+  /** What `until` allows, for the note that names its release. */
+  readonly feature?: string;
 }
+
+/** Limits an error to the releases that have a difference. */
+export const since = (difference: Difference, error: FieldError): FieldError => ({
+  ...error,
+  since: difference,
+});
+
+/** Limits an error to the releases before a difference. With `feature`, the user also gets a note. */
+export const until = (difference: Difference, error: FieldError, feature?: string): FieldError => ({
+  ...error,
+  until: difference,
+  ...(feature === undefined ? {} : { feature }),
+});
+
+/** Returns the errors that a release reports. */
+export const errorsIn = (release: string, errors: readonly FieldError[]): FieldError[] =>
+  errors.filter(
+    (error) =>
+      (error.since === undefined || releaseHas(release, error.since)) &&
+      (error.until === undefined || !releaseHas(release, error.until)),
+  );
 
 /** A validation function. `previous` is set only for updates. */
 export type Validate<T> = (next: T, previous: T | undefined) => readonly FieldError[];

@@ -82,6 +82,8 @@ export interface WriteContext {
   readonly nowMs: number;
   /** The subresource in the request path, such as `approval` or `status`. */
   readonly subresource: string;
+  /** The API server's release. */
+  readonly release: string;
 }
 
 export interface Kind<T extends ApiObject = ApiObject> {
@@ -106,7 +108,7 @@ export interface Kind<T extends ApiObject = ApiObject> {
    * Fills in defaults on create and on every update, in upstream's order
    * (pkg/apis/<group>/<version>/defaults.go). Takes and returns plain frozen data.
    */
-  readonly defaults?: (object: T) => T;
+  readonly defaults?: (object: T, release?: string) => T;
   /**
    * Runs the registry's strategy before a write: clears the status on create, bumps
    * `metadata.generation` when the spec changes, keeps the status on a spec update. `subresource`
@@ -118,7 +120,10 @@ export interface Kind<T extends ApiObject = ApiObject> {
     subresource: '' | 'status',
     context?: WriteContext,
   ) => T;
-  /** Returns all errors, with upstream's order and messages (pkg/apis/<group>/validation). */
+  /**
+   * Returns all errors, with upstream's order and messages (pkg/apis/<group>/validation). They
+   * include those that only some releases report: see `errorsIn`.
+   */
   readonly validate?: (
     next: T,
     previous: T | undefined,
@@ -128,7 +133,7 @@ export interface Kind<T extends ApiObject = ApiObject> {
   /** Set if the kind is deprecated: the `Warning` header of every response. */
   readonly deprecated?: string;
   /** Warnings for the `Warning` header (deprecated fields and the like). */
-  readonly warnings?: (next: T, previous?: T) => readonly string[];
+  readonly warnings?: (next: T, previous: T | undefined, release: string) => readonly string[];
   /** Field selectors other than metadata.name and metadata.namespace, as path → value. */
   readonly selectableFields?: (object: T) => Record<string, string>;
   /** For the scale subresource. */

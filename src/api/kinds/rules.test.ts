@@ -5,6 +5,7 @@ import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { kindByGvk, kindByResource, kindByName, kinds } from './index.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 
 /** Builds a frozen, defaulted object from a spec and optional other top-level fields. */
 function make(apiVersion: string, kind: string, spec: object, rest: object = {}): ApiObject {
@@ -427,7 +428,7 @@ describe('strategies', () => {
 
 describe('warnings', () => {
   const warnings = (object: ApiObject) =>
-    kindOf(object.apiVersion, object.kind).warnings?.(object) ?? [];
+    kindOf(object.apiVersion, object.kind).warnings?.(object, undefined, baseRelease) ?? [];
   const env = (...values: string[]) => values.map((value) => ({ name: 'A', value }));
   const port = (more: object) => ({ containerPort: 80, protocol: 'TCP', ...more });
 

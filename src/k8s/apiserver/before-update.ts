@@ -4,7 +4,7 @@
  */
 import type { WriteContext } from '../../api/kind.ts';
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
-import { type FieldError, invalid } from '../../api/field.ts';
+import { type FieldError, invalid, errorsIn } from '../../api/field.ts';
 import { StatusError, conflict, invalidObject } from '../../api/status.ts';
 import { withField } from '../../lib/copy.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -77,12 +77,15 @@ function* validateUpdate(
   const facts = writeContext(context);
   const prepared =
     kind.prepare === undefined ? allocated : kind.prepare(allocated, previous, subresource, facts);
-  const errors = kind.validate?.(prepared, previous, subresource, facts) ?? [];
+  const errors = errorsIn(
+    facts.release,
+    kind.validate?.(prepared, previous, subresource, facts) ?? [],
+  );
   if (errors.length > 0) {
     throw new StatusError(invalidObject(kind, prepared.metadata.name, errors));
   }
   if (kind.warnings !== undefined && subresource === '' && isSpecChanged(prepared, previous))
-    context.warnings.push(...kind.warnings(prepared, previous));
+    context.warnings.push(...kind.warnings(prepared, previous, facts.release));
   return prepared;
 }
 
@@ -93,6 +96,7 @@ export const writeContext = ({ user, route, server }: RequestContext): WriteCont
   user,
   nowMs: server.site.clock,
   subresource: route.subresource,
+  release: server.release,
 });
 
 /** Throws a Conflict if the client's resourceVersion is stale. An empty one matches any version. */

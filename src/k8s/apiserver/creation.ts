@@ -24,6 +24,7 @@ import { managedWrite, putEntry, readerOf } from './storage.ts';
 import { type StoredEntry, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 import { admitWrite } from './write-stages.ts';
+import { errorsIn } from '../../api/field.ts';
 
 /** How many generated names are tried before the client gets a conflict (upstream, since 1.32). */
 const nameTries = 8;
@@ -83,11 +84,12 @@ function* validateNew(
       : admitted;
   const facts = writeContext(context);
   const prepared = kind.prepare?.(allocated, undefined, '', facts) ?? allocated;
-  const errors = kind.validate?.(prepared, undefined, '', facts) ?? [];
+  const errors = errorsIn(facts.release, kind.validate?.(prepared, undefined, '', facts) ?? []);
   if (errors.length > 0) {
     throw new StatusError(invalidObject(kind, prepared.metadata.name, errors));
   }
-  if (kind.warnings !== undefined) context.warnings.push(...kind.warnings(prepared));
+  if (kind.warnings !== undefined)
+    context.warnings.push(...kind.warnings(prepared, undefined, facts.release));
   warnOfNoEffect(context, prepared);
   return prepared;
 }

@@ -167,10 +167,10 @@ export function decodeObject(
   const typed = object as unknown as ApiObject;
   const complete =
     typed.metadata === undefined ? { ...typed, metadata: {} as ApiObject['metadata'] } : typed;
-  const defaulted = kind.defaults === undefined ? complete : kind.defaults(complete);
+  const defaulted = kind.defaults?.(complete, context.server.release) ?? complete;
   if (kind.storedAs === undefined) return defaulted;
   const stored = kind.storedAs.toStored(defaulted);
-  return resource.store.kind.defaults?.(stored) ?? stored;
+  return resource.store.kind.defaults?.(stored, context.server.release) ?? stored;
 }
 
 /** Drops the top-level fields that are identical (by reference) to the previous object's. */

@@ -61,6 +61,7 @@ export interface ServiceAllocator {
 export interface Server {
   readonly site: Site;
   readonly process: Process;
+  readonly release: string;
   readonly options: ServerOptions;
   readonly registry: ResourceRegistry;
   readonly etcd: EtcdClient;

@@ -46,6 +46,7 @@ import { ServiceAddresses } from './service-addresses.ts';
 import { EntryReader } from './stored.ts';
 import { failedHandshake } from './tls.ts';
 import { rejectPlainHttp } from '../client/tls-port.ts';
+import { releaseOf } from '../client/release.ts';
 
 /**
  * Returns the `kube-apiserver` program for these kinds.
@@ -122,6 +123,7 @@ const sweepMs = 1_000;
 class ApiServer implements Daemon, Server {
   readonly site: Site;
   readonly process: Process;
+  readonly release: string;
   readonly options: ServerOptions;
   readonly audit: AuditLog | undefined;
   readonly registry: ResourceRegistry;
@@ -153,6 +155,7 @@ class ApiServer implements Daemon, Server {
     this.site = process.site;
     this.address = process.site.register(this);
     this.charts = requestCharts(process.site);
+    this.release = releaseOf(process);
     this.options = options;
     this.registry = new ResourceRegistry(options.kinds);
     this.addresses = new ServiceAddresses(options.serviceRange, options.nodePorts);
