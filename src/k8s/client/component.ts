@@ -3,6 +3,7 @@
  * port and optional leader election. Upstream: component-base, cmd/kube-*.
  */
 import type { Connection, Process } from '../../host/index.ts';
+import { userAgentOf } from '../../lib/kubernetes/builds.ts';
 import { ApiClient, type ClientOptions } from './api-client.ts';
 import { type ClientConfig, clientConfig, parseKubeconfig } from './kubeconfig.ts';
 import { inClusterConfig } from './in-cluster.ts';
@@ -55,7 +56,7 @@ export function clientFromFlags(
   const config = loadClientConfig(process, flags.get('kubeconfig') ?? '');
   if (typeof config === 'string') return { problem: config };
   const { server, credential, trust } = config;
-  const userAgent = `${process.program.name}/${releaseOf(process)} (linux/amd64) kubernetes/8adc0f0`;
+  const userAgent = userAgentOf(process.program.name, releaseOf(process));
   return new ApiClient(process, { ...options, server, credential, trust, userAgent });
 }
 

@@ -7,15 +7,54 @@ export interface MinorRelease {
   readonly etcd: string;
   readonly coredns: string;
   readonly pause: string;
+  /** The version of the package kubernetes-cni. cri-tools has the version of the first patch. */
+  readonly cniPlugins: string;
+  /** The minor release that `stable.txt` names in its worlds. Stored sessions depend on it. */
+  readonly stable: string;
 }
 
 /** Oldest first. `differences.ts` lists what each release changed. */
 export const minorReleases = {
-  '1.33': { newestPatch: 1, etcd: '3.5.21-0', coredns: 'v1.12.0', pause: '3.10' },
-  '1.34': { newestPatch: 3, etcd: '3.6.5-0', coredns: 'v1.12.1', pause: '3.10.1' },
-  '1.35': { newestPatch: 0, etcd: '3.6.6-0', coredns: 'v1.13.1', pause: '3.10.1' },
-  '1.36': { newestPatch: 0, etcd: '3.6.8-0', coredns: 'v1.14.2', pause: '3.10.2' },
-  '1.37': { newestPatch: 4, etcd: '3.7.0-0', coredns: 'v1.14.2', pause: '3.10.2' },
+  '1.33': {
+    newestPatch: 1,
+    etcd: '3.5.21-0',
+    coredns: 'v1.12.0',
+    pause: '3.10',
+    cniPlugins: '1.6.0',
+    stable: '1.33',
+  },
+  '1.34': {
+    newestPatch: 3,
+    etcd: '3.6.5-0',
+    coredns: 'v1.12.1',
+    pause: '3.10.1',
+    cniPlugins: '1.7.1',
+    stable: '1.37',
+  },
+  '1.35': {
+    newestPatch: 10,
+    etcd: '3.6.6-0',
+    coredns: 'v1.13.1',
+    pause: '3.10.1',
+    cniPlugins: '1.8.0',
+    stable: '1.37',
+  },
+  '1.36': {
+    newestPatch: 6,
+    etcd: '3.6.8-0',
+    coredns: 'v1.14.2',
+    pause: '3.10.2',
+    cniPlugins: '1.9.1',
+    stable: '1.37',
+  },
+  '1.37': {
+    newestPatch: 4,
+    etcd: '3.7.0-0',
+    coredns: 'v1.14.6',
+    pause: '3.10.2',
+    cniPlugins: '1.9.1',
+    stable: '1.37',
+  },
 } as const satisfies Record<string, MinorRelease>;
 
 export type Minor = keyof typeof minorReleases;
@@ -51,4 +90,23 @@ export function findRelease(version: string): string | undefined {
   const wanted = version.toLowerCase().replace(/^v?/, 'v');
   if (wanted === 'vlatest') return latestRelease;
   return releases.findLast((release) => release === wanted || `v${minorOf(release)}` === wanted);
+}
+
+/** Returns a version if it is simulated, or else the newest patch of the nearest minor release. */
+export const nearestRelease = (version: string): string =>
+  findRelease(version) ?? newestOf(minorOf(version));
+
+/** Returns the release that dl.k8s.io calls stable in a world at a release. */
+export const stableReleaseIn = (worldRelease: string): string =>
+  nearestRelease(componentsOf(worldRelease).stable);
+
+/** Returns Kubarium's note, as a line, for a version that is not simulated. Empty for the others. */
+export function missingReleaseNote(version: string): string {
+  if (findRelease(version) !== undefined) return '';
+  const minor = minorOf(version);
+  const range =
+    minorNumberOf(minor) === minorNumberOf(version)
+      ? `v${minor}.0 to ${newestOf(minor)}`
+      : `v${minorOf(baseRelease)} to v${minorOf(latestRelease)}`;
+  return `kubarium: Kubernetes ${version.replace(/^v?/, 'v')} is not simulated; choose from ${range}\n`;
 }
