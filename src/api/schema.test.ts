@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { schemaFromOpenApi } from './crd-schema.ts';
 import { decode } from './decode.ts';
@@ -14,6 +13,7 @@ import {
   schemaOf,
   shortName,
 } from './schema.ts';
+import { definitionNames } from './schema/history.ts';
 
 describe('schemas from the Kubernetes OpenAPI', () => {
   it.each<[string, readonly string[], object]>([
@@ -87,12 +87,7 @@ describe('schemas from the Kubernetes OpenAPI', () => {
         if (definition !== undefined) visit(definition.name);
       }
     };
-    for (const file of ['structure.json', 'structure-more.json']) {
-      const all = JSON.parse(
-        readFileSync(new URL(`schema/${file}`, import.meta.url), 'utf8'),
-      ) as object;
-      for (const name of Object.keys(all)) visit(name);
-    }
+    for (const name of definitionNames()) visit(name);
     expect(seen.size).toBeGreaterThan(400);
   });
   it.each([

@@ -1,16 +1,17 @@
 /**
  * Object schemas from the Kubernetes OpenAPI: types, required fields, list and map types, merge
- * keys. tools/generate-schema.mjs generates `schema/structure.json`, in which each field is
+ * keys. tools/schema/generate.mjs generates `schema/structure.json`, in which each field is
  * `TYPE;OPTION;…`, with `*` after its name if it is required.
  *
  * TYPE: s string, y bytes, i int32, l int64, d number, b boolean, t time, m micro-time, q quantity,
  * x int-or-string, o any object, a anything, `[…` list of, `{…` map of, `@name` a definition.
  *
  * OPTION: A atomic, S set, k=a,b list keyed by a and b, p=… patch strategies, m=… merge key, d=…
- * default; s z e: see Presence; g=… the Go type; n=a|b the values of an enumeration.
+ * default; s z e: see Presence; g=… the Go type; n=a|b the values of an enumeration; f=a,b
+ * the feature gates that the field needs.
  */
-import structure from './schema/structure.json' with { type: 'json' };
-import moreStructure from './schema/structure-more.json' with { type: 'json' };
+import { type Minor, minorOf } from '../lib/kubernetes/releases.ts';
+import { definitionAddedIn, definitionSource } from './schema/history.ts';
 import type { Json } from '../lib/json.ts';
 
 export type SchemaType =
@@ -60,6 +61,8 @@ export interface Schema {
   readonly preset?: Json;
   /** For enumerations: the known values. Each kind's validation enforces them, not the schema. */
   readonly values?: readonly string[];
+  /** The feature gates without which the API server drops the field. */
+  readonly gates?: readonly string[];
 }
 
 export interface Definition {
@@ -73,14 +76,9 @@ export interface Definition {
   readonly kind?: string;
 }
 
-type Structure = Readonly<Record<string, Readonly<Record<string, string | number>>>>;
-const sources: readonly Structure[] = [
-  structure as unknown as Structure,
-  moreStructure as unknown as Structure,
-];
-
-const definitions = new Map<string, Definition>();
-const schemas = new Map<string, Schema>();
+/** Object schemas by release and name. */
+const schemas = new Map<string | undefined, Map<string, ObjectSchema>>();
+type ObjectSchema = Schema & Required<Pick<Schema, 'definition'>>;
 
 const prefixes = [
   'io.k8s.api.',
@@ -102,12 +100,18 @@ export function longName(name: string): string {
   return name.startsWith('apiregistration.') ? `${prefixes[3]}${name}` : `${prefixes[0]}${name}`;
 }
 
-/** The schema of a definition, by its long or short name. Throws if there is none. */
-export function schemaOf(name: string): Schema {
-  const cached = schemas.get(name);
+/**
+ * Returns the schema of a definition, by its long or short name. Throws if there is none.
+ * @param release a component's release. Without it, the schema has the fields of all releases.
+ */
+export function schemaOf(name: string, release?: string): ObjectSchema {
+  const cached = schemas.get(release)?.get(name);
   if (cached !== undefined) return cached;
-  const schema = objectSchema(shortName(name));
-  schemas.set(name, schema);
+  const short = shortName(name);
+  const minor = release === undefined ? undefined : minorOf(release);
+  const schema =
+    short === name && minor === release ? objectSchema(short, minor) : schemaOf(short, minor);
+  schemas.set(release, (schemas.get(release) ?? new Map<string, ObjectSchema>()).set(name, schema));
   return schema;
 }
 
@@ -116,19 +120,11 @@ export const toSchema = (schema: Schema | string): Schema =>
   typeof schema === 'string' ? schemaOf(schema) : schema;
 
 export const hasDefinition = (name: string): boolean =>
-  sources.some((source) => Object.hasOwn(source, shortName(name)));
+  definitionAddedIn(shortName(name)) !== undefined;
 
 /** A definition by its name, long or short. Throws if there is none. */
-export function definitionOf(name: string): Definition {
-  const short = shortName(name);
-  const cached = definitions.get(short);
-  if (cached !== undefined) return cached;
-  const source = sources.find((one) => Object.hasOwn(one, short))?.[short];
-  if (source === undefined) throw new Error(`no definition ${name}`);
-  const definition = readDefinition(short, source);
-  definitions.set(short, definition);
-  return definition;
-}
+export const definitionOf = (name: string, release?: string): Definition =>
+  schemaOf(name, release).definition();
 
 const noFields: ReadonlyMap<string, Schema> = new Map();
 
@@ -153,29 +149,26 @@ export function schemaAt(schema: Schema, path: readonly string[]): Schema | unde
   return here;
 }
 
-function readDefinition(name: string, source: Structure[string]): Definition {
+function readDefinition(name: string, minor: Minor | undefined): Definition {
+  const source = definitionSource(name, minor);
   const fields = new Map<string, Schema>();
-  for (const key of Object.keys(source)) {
-    if (key === '=' || key === '~') continue;
-    const isRequired = key.endsWith('*');
-    fields.set(isRequired ? key.slice(0, -1) : key, readField(String(source[key]), isRequired));
-  }
-  const gvk = source['='] === undefined ? undefined : String(source['=']).split('/');
-  const [group, version, kind] = gvk ?? [];
+  for (const [key, { text, isRequired }] of source)
+    if (key !== '=' && key !== '~') fields.set(key, readField(text, isRequired, minor));
+  const [group, version, kind] = source.get('=')?.text.split('/') ?? [];
   return Object.freeze({
     name,
     fields,
-    atomic: source['~'] === 1,
+    atomic: source.has('~'),
     ...(group === undefined || version === undefined || kind === undefined
       ? {}
       : { group, version, kind }),
   });
 }
 
-function readField(text: string, required: boolean): Schema {
+function readField(text: string, required: boolean, minor: Minor | undefined): Schema {
   const [code = 'a', ...options] = text.split(';');
-  if (options.length === 0 && !required) return readType(code);
-  const field: { -readonly [K in keyof Schema]: Schema[K] } = { ...readType(code) };
+  if (options.length === 0 && !required) return readType(code, minor);
+  const field: { -readonly [K in keyof Schema]: Schema[K] } = { ...readType(code, minor) };
   if (required) field.required = true;
   for (const option of options) readOption(field, option);
   return Object.freeze(field);
@@ -194,6 +187,7 @@ function readOption(field: { -readonly [K in keyof Schema]: Schema[K] }, option:
     field.listKeys = value.split(',');
   } else if (option.startsWith('m=')) field.mergeKey = value;
   else if (option.startsWith('d=')) field.preset = value;
+  else if (option.startsWith('f=')) field.gates = value.split(',');
   else if (option.startsWith('g=')) field.goType = value;
   else if (option.startsWith('n=')) field.values = value.split('|');
   else if (option.startsWith('p=')) {
@@ -222,29 +216,30 @@ const scalars: Readonly<Record<string, Schema>> = {
   a: scalar('any'),
 };
 
-function readType(code: string): Schema {
+function readType(code: string, minor: Minor | undefined): Schema {
   const rest = code.slice(1);
-  if (code.startsWith('@')) return schemaOf(rest);
+  if (code.startsWith('@')) return schemaOf(rest, minor);
   if (code.startsWith('[')) {
     return Object.freeze({
       type: 'list',
-      item: readType(rest),
+      item: readType(rest, minor),
       listType: 'atomic',
       presence: 'optional',
     });
   }
   if (code.startsWith('{')) {
-    return Object.freeze({ type: 'map', item: readType(rest), presence: 'optional' });
+    return Object.freeze({ type: 'map', item: readType(rest, minor), presence: 'optional' });
   }
   return scalars[code] ?? scalar('any');
 }
 
-function objectSchema(name: string): Schema {
+function objectSchema(name: string, minor: Minor | undefined): ObjectSchema {
   if (!hasDefinition(name)) throw new Error(`no definition ${name}`);
-  const atomic = sources.some((source) => source[name]?.['~'] === 1);
+  const atomic = definitionSource(name, minor).has('~');
+  let definition: Definition | undefined;
   return Object.freeze({
     type: 'object',
-    definition: () => definitionOf(name),
+    definition: () => (definition ??= readDefinition(name, minor)),
     presence: 'optional',
     ...(atomic ? { atomic } : {}),
   });
