@@ -1,7 +1,8 @@
 import { bindHost, bindNslookup, dig } from './bind-tools.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { oldNslookup } from './old-nslookup.ts';
-import { releaseTags } from './releases.ts';
+import { currentDebian, releaseTags, tagged } from './releases.ts';
+import { alpineRelease } from './user-lands.ts';
 
 const MB = 1_000_000;
 
@@ -43,6 +44,7 @@ export const busybox = defineImage({
     stable: { sizeBytes: 2.16 * MB },
     latest: { sizeBytes: 2.16 * MB },
   },
+  laterTags: () => releaseTags({ '1.38': 0 }, release, ['', '-glibc', '-musl', '-uclibc']),
 });
 
 export const e2eBusybox = defineImage({
@@ -99,6 +101,7 @@ export const bash = defineImage({
     '5.2': { sizeBytes: 6.4 * MB },
     latest: { sizeBytes: 6.4 * MB },
   },
+  laterTags: () => tagged('5.3', { sizeBytes: 6.4 * MB }),
 });
 
 const ubuntuRelease = (version: string, name: string) => ({
@@ -128,6 +131,7 @@ export const ubuntu = defineImage({
   memoryBytes: 1 * MB,
   ...ubuntuRelease('24.04.2', 'Noble Numbat'),
   tags: ubuntuTags,
+  laterTags: () => tagged('26.04 resolute latest', ubuntuRelease('26.04', 'Resolute Raccoon')),
 });
 
 /** Many older tutorials use it for debugging. Its package repositories no longer exist. */
@@ -140,14 +144,9 @@ export const centos = defineImage({
   tags: { '7': {}, centos7: {}, '7.9.2009': {}, latest: {} },
 });
 
-const alpineRelease = (version: string): TagDefinition => ({
+const alpineTag = (version: string): TagDefinition => ({
   sizeBytes: (version.startsWith('3.2') ? 3.64 : 3.41) * MB,
-  files: {
-    '/etc/os-release':
-      `NAME="Alpine Linux"\nID=alpine\nVERSION_ID=${version}\n` +
-      `PRETTY_NAME="Alpine Linux v${version.split('.', 2).join('.')}"\n`,
-    '/etc/alpine-release': `${version}\n`,
-  },
+  files: alpineRelease(version),
 });
 
 export const alpine = defineImage({
@@ -172,10 +171,14 @@ export const alpine = defineImage({
         '3.21': 3,
         '3.22': 0,
       },
-      (version) => alpineRelease(version),
+      alpineTag,
     ),
     latest: { sizeBytes: 3.8 * MB },
   },
+  laterTags: () => ({
+    ...releaseTags({ '3.21': 7, '3.22': 5, '3.23': 5, '3.24': 1 }, alpineTag),
+    latest: alpineTag('3.24.1'),
+  }),
 });
 
 export const debian = defineImage({
@@ -197,6 +200,13 @@ export const debian = defineImage({
     'bookworm-slim': { sizeBytes: 28.2 * MB },
     latest: { sizeBytes: 48.5 * MB },
   },
+  laterTags: () => ({
+    ...tagged('13 trixie stable latest', { sizeBytes: 49.3 * MB, osRelease: currentDebian }),
+    ...tagged('13-slim trixie-slim stable-slim', {
+      sizeBytes: 29.8 * MB,
+      osRelease: currentDebian,
+    }),
+  }),
 });
 
 /** The image that the documentation uses to debug DNS. */

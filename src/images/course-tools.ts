@@ -9,7 +9,15 @@ import {
 import { type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
 import { withAccount } from './user-lands.ts';
-import { defineImage } from './define-image.ts';
+import {
+  baseRelease,
+  findRelease,
+  minorNumberOf,
+  minors,
+  releases,
+} from '../lib/kubernetes/releases.ts';
+import { defineImage, type TagDefinition } from './define-image.ts';
+import { aliasTags, tagged } from './releases.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { readGoFlags } from './options.ts';
 import { podinfoFlags } from './settings.ts';
@@ -23,7 +31,6 @@ const json = {
   'X-Content-Type-Options': 'nosniff',
 };
 const hostname = ({ env }: Process): string => env['HOSTNAME'] ?? '';
-const tagged = (names: string) => Object.fromEntries(names.split(' ').map((name) => [name, {}]));
 
 const podinfoVersion = '6.9.0';
 
@@ -226,6 +233,22 @@ const nodeVersions = {
   '24': '24.1.0',
 };
 
+const nodeVariants: Readonly<Record<string, TagDefinition>> = {
+  '': {},
+  '-slim': { sizeBytes: 77 * MB },
+  '-alpine': { userLand: 'alpine', sizeBytes: 52 * MB },
+};
+
+const nodeTags = (versions: Readonly<Record<string, string>>): Record<string, TagDefinition> =>
+  aliasTags(
+    versions,
+    (version, ending) => ({
+      ...nodeVariants[ending],
+      programs: { '/usr/local/bin/node': node(version) },
+    }),
+    Object.keys(nodeVariants),
+  );
+
 const nodeImage = defineImage({
   repository: 'node',
   command: ['node'],
@@ -235,22 +258,21 @@ const nodeImage = defineImage({
   layers: 8,
   userLand: 'debian',
   memoryBytes: 30 * MB,
-  tags: Object.fromEntries(
-    [
-      ...Object.entries(nodeVersions),
-      ['latest', '24.1.0'] as const,
-      ['lts', '22.16.0'] as const,
-    ].flatMap(([tag, version]) => {
-      const programs = { '/usr/local/bin/node': node(version) };
-      const small = tag === 'latest' ? 'alpine' : `${tag}-alpine`;
-      return [
-        [tag, { programs }],
-        [tag === 'latest' ? 'slim' : `${tag}-slim`, { programs, sizeBytes: 77 * MB }],
-        [small, { programs, userLand: 'alpine' as const, sizeBytes: 52 * MB }],
-      ];
-    }),
-  ),
+  tags: nodeTags({ ...nodeVersions, latest: '24.1.0', lts: '22.16.0' }),
+  laterTags: () =>
+    nodeTags({ 22: '22.23.2', 24: '24.19.0', 26: '26.7.0', lts: '24.19.0', latest: '26.7.0' }),
 });
+
+/** The tags of the five minor releases before the simulated ones run the oldest kubectl. */
+const olderKubectlTags = [5, 4, 3, 2, 1]
+  .map((age) => `1.${minorNumberOf(baseRelease) - age}`)
+  .flatMap((minor) => [minor, `v${minor}.0`]);
+
+const kubectlTags: Record<string, TagDefinition> = Object.fromEntries(
+  [...olderKubectlTags, ...minors, ...releases, ...releases.map((release) => release.slice(1))].map(
+    (tag) => [tag, { kubectlRelease: findRelease(tag) ?? baseRelease }],
+  ),
+);
 
 /** kubectl images, for Jobs and CronJobs that manage the cluster. */
 const kubectls = [
@@ -267,9 +289,7 @@ const kubectls = [
     user: repository === 'bitnami/kubectl' ? '1001' : '',
     userLand: 'kubectl',
     memoryBytes: 10 * MB,
-    tags: tagged(
-      'latest 1.28 1.29 1.30 1.31 1.32 1.33 1.33.1 v1.28.0 v1.29.0 v1.30.0 v1.31.0 v1.32.0 v1.33.0 v1.33.1',
-    ),
+    tags: { latest: {}, ...kubectlTags },
   }),
 );
 

@@ -18,6 +18,8 @@ export interface ImageDefinition extends TagDefinition {
   readonly repository: string;
   /** The tags, each with the fields that it overrides. */
   readonly tags: Readonly<Record<string, TagDefinition>>;
+  /** The tags that were published or moved after those of `tags`. See `workloadImages`. */
+  readonly laterTags?: () => Readonly<Record<string, TagDefinition>>;
 }
 
 /** Fields that may differ by tag. */
@@ -45,6 +47,10 @@ export interface TagDefinition {
   readonly programs?: Readonly<Record<string, Program>>;
   /** The base set of commands, besides `programs`. */
   readonly userLand?: UserLand;
+  /** The files that name the distribution's release, if it is not the userland's. */
+  readonly osRelease?: FileTable;
+  /** The release of the userland's kubectl. The default is the world's. */
+  readonly kubectlRelease?: string;
   readonly startMs?: number;
   readonly memoryBytes?: number;
   readonly cpuMillis?: number;
@@ -54,7 +60,7 @@ export const defineImage = (definition: ImageDefinition): ImageDefinition => def
 
 const MB = 1_000_000;
 
-/** All tags of a definition as a registry serves them. */
+/** Returns the images of a definition's `tags`. */
 export function imagesOf(definition: ImageDefinition, shared: ImagePrograms): Image[] {
   const parsed = parseReference(definition.repository);
   if (typeof parsed === 'string') return [];
@@ -117,7 +123,7 @@ class TaggedImage implements Image {
 
   get programs(): Readonly<Record<string, Program>> {
     return (this.cachedPrograms ??= {
-      ...programsOf(this.userLand.commands, this.shared),
+      ...programsOf(this.userLand.commands, this.shared, this.field('kubectlRelease')),
       ...this.field('programs'),
     });
   }
@@ -127,7 +133,7 @@ class TaggedImage implements Image {
     const bundled = repository.startsWith('docker.io/')
       ? bundledPrograms(repository, tag)
       : undefined;
-    return sharedFiles(userLand.files, bundled);
+    return sharedFiles(sharedFiles(userLand.files, this.field('osRelease')), bundled);
   }
 
   private get userLand() {
@@ -190,12 +196,14 @@ const sharedFiles = (land: FileTable, own: FileTable | undefined): FileTable =>
 function programsOf(
   paths: Readonly<Record<string, string>>,
   { sh, commands }: ImagePrograms,
+  release: string | undefined,
 ): Record<string, Program> {
   const programs: Record<string, Program> = {};
   for (const path in paths) {
     const name = paths[path] ?? '';
     const program = name === 'sh' ? sh : commands[name];
-    if (program !== undefined) programs[path] = program;
+    if (program === undefined) continue;
+    programs[path] = name === 'kubectl' && release ? { ...program, release } : program;
   }
   return programs;
 }

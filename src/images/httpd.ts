@@ -12,7 +12,7 @@ import { reportStartError, StartError } from './entry-point.ts';
 import type { HttpHandler } from './http-server.ts';
 import { commonLogTime, httpTime } from './log-times.ts';
 import { ownLetters, parseOptions, type ParsedOptions, refuseOption } from './options.ts';
-import { releaseTags } from './releases.ts';
+import { aliasTags, onCurrentSystem, releaseTags } from './releases.ts';
 import { withAccount } from './user-lands.ts';
 
 const MB = 1_000_000;
@@ -206,4 +206,8 @@ export const httpd = defineImage({
     alpine: release('2.4.63', '-alpine'),
     latest: tag('2.4.63', 58.9 * MB),
   },
+  laterTags: () => ({
+    ...releaseTags({ '2.4': 68 }, onCurrentSystem(release), ['', '-alpine']),
+    ...aliasTags({ latest: '2.4.68' }, onCurrentSystem(release), ['', '-alpine']),
+  }),
 });

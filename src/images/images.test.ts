@@ -3,9 +3,11 @@ import { type Image, ImageRegistry, parseReference } from '../host/runtime/index
 import { workloadImages } from './index.ts';
 
 const program = { name: 'sh' };
-const registry = new ImageRegistry(() => workloadImages({ sh: program, commands: {} }));
+const shared = { sh: program, commands: { kubectl: { name: 'kubectl' } } };
+const oldest = new ImageRegistry(() => workloadImages(shared));
+const newer = new ImageRegistry(() => workloadImages(shared, 'v1.34.0'));
 
-function find(name: string): Image | string {
+function find(name: string, registry = oldest): Image | string {
   const reference = parseReference(name);
   return typeof reference === 'string' ? reference : registry.find(reference.repository, reference);
 }
@@ -62,4 +64,22 @@ test('the welcome pages have the sizes that access logs show', () => {
   };
   expect(sizeOf('nginx:1.14.2')).toBe(612);
   expect(sizeOf('nginx:1.25')).toBe(615);
+});
+
+test.each([
+  ['nginx', 'NGINX_VERSION', '1.29.0', '1.31.4'],
+  ['nginx:1.28', 'NGINX_VERSION', '1.28.0', '1.28.3'],
+  ['nginx:1.30-alpine', 'NGINX_VERSION', '1.30.4', '1.30.4'],
+  ['redis:8', 'REDIS_VERSION', '8.0.2', '8.10.1'],
+  ['python:slim', 'PYTHON_VERSION', '3.13.3', '3.14.7'],
+  ['postgres', 'PGDATA', '/var/lib/postgresql/data', '/var/lib/postgresql/18/docker'],
+])('%s has %s=%s in the oldest release, and %s in newer ones', (name, variable, before, after) => {
+  expect(find(name)).toHaveProperty(['env', variable], before);
+  expect(find(name, newer)).toHaveProperty(['env', variable], after);
+});
+
+test('a kubectl image runs the release of its tag', () => {
+  const path = ['programs', '/usr/local/bin/kubectl', 'release'];
+  expect(find('registry.k8s.io/kubectl:v1.34.2')).toHaveProperty(path, 'v1.34.2');
+  expect(find('alpine/kubectl')).not.toHaveProperty(path);
 });

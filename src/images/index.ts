@@ -6,6 +6,8 @@
  * them. Pulling any other image fails.
  */
 import type { Image } from '../host/runtime/index.ts';
+import { releaseHas } from '../lib/kubernetes/differences.ts';
+import { baseRelease } from '../lib/kubernetes/releases.ts';
 import { agnhost, livenessImage, serveHostnameImage } from './agnhost/index.ts';
 import {
   alpine,
@@ -147,6 +149,28 @@ const underOldName: readonly ImageDefinition[] = imageDefinitions
     repository: definition.repository.replace('registry.k8s.io/', 'k8s.gcr.io/'),
   }));
 
-/** Returns every tag of every image, for a registry. */
-export const workloadImages = (shared: ImagePrograms): Image[] =>
-  [...imageDefinitions, ...underOldName].flatMap((definition) => imagesOf(definition, shared));
+/**
+ * Returns every tag of every image, for a registry. Of two images with one name, it serves the last.
+ *
+ * Simplified (Container images): Tags such as `latest` and `8` name the versions of August 2026. In a
+ * world of the oldest release of Kubernetes, they name those of mid-2025.
+ */
+export function workloadImages(shared: ImagePrograms, release = baseRelease): Image[] {
+  const { first, later } = cache.get(shared) ?? buildImages(shared);
+  return releaseHas(release, 'movedImageTags') ? [...first, ...later] : [...later, ...first];
+}
+
+/** Images are immutable, so all worlds share them. */
+const cache = new WeakMap<ImagePrograms, Record<'first' | 'later', Image[]>>();
+
+function buildImages(shared: ImagePrograms): Record<'first' | 'later', Image[]> {
+  const definitions = [...imageDefinitions, ...underOldName];
+  const images = {
+    first: definitions.flatMap((one) => imagesOf(one, shared)),
+    later: definitions.flatMap((one) =>
+      imagesOf({ ...one, tags: one.laterTags?.() ?? {} }, shared),
+    ),
+  };
+  cache.set(shared, images);
+  return images;
+}

@@ -41,6 +41,10 @@ export const curlImage = defineImage({
     '8.5.0': {},
     '8.9.1': {},
     '8.13.0': {},
+    '8.14.1': {},
+    '8.15.0': {},
+    '8.16.0': {},
+    '8.17.0': {},
     latest: {},
   },
 });
@@ -54,5 +58,5 @@ export const netshoot = defineImage({
   userLand: 'netshoot',
   memoryBytes: 1 * MB,
   programs: bind,
-  tags: { 'v0.13': {}, latest: {} },
+  tags: { 'v0.13': {}, 'v0.14': {}, latest: {} },
 });

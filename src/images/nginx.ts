@@ -2,7 +2,7 @@ import { defineImage, type TagDefinition } from './define-image.ts';
 import { mimeTypes } from './nginx/mime-types.ts';
 import { packagedSite, entrypointFiles } from './nginx/entry-point.ts';
 import { nginxEntrypoint, nginxProgram } from './nginx/program.ts';
-import { releaseTags } from './releases.ts';
+import { aliasTags, onCurrentSystem, releaseTags } from './releases.ts';
 import { withAccount } from './user-lands.ts';
 import { logLinks } from './nginx/log-files.ts';
 
@@ -201,6 +201,14 @@ function release(version: string, ending: string): TagDefinition {
   return isAlpine ? { ...made, userLand: 'alpine' } : made;
 }
 
+function laterTags(of: typeof release, suffixes: readonly string[]): Record<string, TagDefinition> {
+  const current = onCurrentSystem(of);
+  return {
+    ...releaseTags({ '1.28': 3, '1.29': 8, '1.30': 4, '1.31': 4 }, current, suffixes),
+    ...aliasTags({ stable: '1.30.4', mainline: '1.31.4', latest: '1.31.4' }, current, suffixes),
+  };
+}
+
 export const nginx = defineImage({
   repository: 'nginx',
   layers: 7,
@@ -228,6 +236,7 @@ export const nginx = defineImage({
     'stable-alpine': alpine('1.28.0', 21.0 * MB),
     'mainline-alpine': alpine('1.29.0', 22.5 * MB),
   },
+  laterTags: () => laterTags(release, ['', '-alpine', '-alpine-slim', '-perl', '-trixie']),
 });
 
 /** The first container of Docker's tutorial. The real one serves the tutorial's pages. */
@@ -275,6 +284,11 @@ export const unprivilegedNginx = defineImage({
       stable: modern('1.28.0', 72.2 * MB),
     }).map(([tag, definition]) => [tag, { ...definition, files: unprivilegedSite }]),
   ),
+  laterTags: () =>
+    laterTags(
+      (version, ending) => ({ ...release(version, ending), files: unprivilegedSite }),
+      ['', '-alpine'],
+    ),
 });
 
 /** The documentation's HTTPS example. Its entry point is a script that starts nginx. */

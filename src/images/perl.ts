@@ -96,5 +96,14 @@ export const perl = defineImage({
   memoryBytes: 12 * MB,
   cpuMillis: 900,
   programs: { '/usr/local/bin/perl': perlProgram, '/usr/bin/perl': perlProgram },
-  tags: { '5.34': {}, '5.34.0': {}, '5.34.1': {}, '5.36': {}, '5.40': {}, latest: {} },
+  tags: {
+    '5.34': {},
+    '5.34.0': {},
+    '5.34.1': {},
+    '5.36': {},
+    '5.40': {},
+    '5.42': {},
+    '5.44': {},
+    latest: {},
+  },
 });

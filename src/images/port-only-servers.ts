@@ -22,6 +22,7 @@ import {
 import { lockFile } from './file-locks.ts';
 import { serveHttp } from './http-server.ts';
 import { parseOptions } from './options.ts';
+import { tagged } from './releases.ts';
 import { memcachedFlags, mongodFlags, mongoVariables, rabbitmqVariables } from './settings.ts';
 import { withAccount } from './user-lands.ts';
 
@@ -56,9 +57,6 @@ function listen(process: Process, hosts: string, port: number): string | undefin
   }
   return undefined;
 }
-
-const tagged = (names: string): Record<string, TagDefinition> =>
-  Object.fromEntries(names.split(' ').map((name) => [name, {}]));
 
 function startMongod(process: Process, words: readonly string[]): void {
   const options = parseOptions(words, { flags: mongodFlags, letters: 'f=config' });
@@ -111,7 +109,7 @@ export const mongo = defineImage({
   owners: { '/data/db': 999, '/data/configdb': 999 },
   volumes: ['/data/db', '/data/configdb'],
   programs: programsOf('/usr/bin/mongod', startMongod),
-  tags: tagged('3.6 4 4.2 4.2.24 4.4 5 5.0 6 6.0 7 7.0 8 8.0 latest'),
+  tags: tagged('3.6 4 4.2 4.2.24 4.4 5 5.0 6 6.0 7 7.0 8 8.0 8.2 8.3 latest'),
 });
 
 function startMemcached(process: Process, words: readonly string[]): void {
@@ -138,7 +136,7 @@ export const memcached = defineImage({
   userLand: 'debian-slim',
   memoryBytes: 2 * MB,
   programs: programsOf('/usr/local/bin/memcached', startMemcached),
-  tags: tagged('1.4.36 1.5 1.6 1.6-alpine alpine latest'),
+  tags: tagged('1.4.36 1.5 1.6 1.6.45 1.6-alpine alpine latest'),
 });
 
 const rabbitmqHome = '/var/lib/rabbitmq';
@@ -187,7 +185,8 @@ export const rabbitmq = defineImage({
   programs: programsOf(rabbitmqPath, startRabbitmq),
   env: { PATH: `/opt/rabbitmq/sbin:${defaultPath}` },
   tags: {
-    ...tagged('3 3.13 4 latest'),
+    ...tagged('3 3.13 4 4.0 4.1 4.2 4.3 latest'),
+    ...tagged('4.0-management 4.1-management 4.2-management 4.3-management', management),
     '3-management': management,
     '4-management': management,
     management,

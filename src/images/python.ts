@@ -18,7 +18,7 @@ import { parseOptions, refuseOption } from './options.ts';
 import { pythonFlags, pythonServerFlags } from './settings.ts';
 import { BufferedOutput } from './python/output.ts';
 import { runPython } from './python/run.ts';
-import { releaseTags } from './releases.ts';
+import { aliasTags, onCurrentSystem, releaseTags } from './releases.ts';
 
 const MB = 1_000_000;
 
@@ -177,4 +177,12 @@ export const pythonImage = defineImage({
     slim: release('3.13.3', '-slim'),
     alpine: release('3.13.3', '-alpine'),
   },
+  laterTags: () => ({
+    ...releaseTags(
+      { '3.10': 21, '3.11': 16, '3.12': 14, '3.13': 15, '3.14': 7 },
+      onCurrentSystem(release),
+      ['', '-slim', '-alpine'],
+    ),
+    ...aliasTags({ latest: '3.14.7' }, onCurrentSystem(release), ['', '-slim', '-alpine']),
+  }),
 });

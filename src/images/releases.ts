@@ -1,5 +1,8 @@
 /** Generates an image's tags: every patch release, and the short aliases. */
 import type { TagDefinition } from './define-image.ts';
+import { alpineRelease, debianRelease } from './user-lands.ts';
+
+type TagBuilder = (version: string, ending: string) => TagDefinition;
 
 /**
  * Returns the tags for a range of releases.
@@ -10,7 +13,7 @@ import type { TagDefinition } from './define-image.ts';
  */
 export function releaseTags(
   counts: Readonly<Record<string, number>>,
-  of: (version: string, ending: string) => TagDefinition,
+  of: TagBuilder,
   suffixes: readonly string[] = [''],
 ): Record<string, TagDefinition> {
   const tags: Record<string, TagDefinition> = {};
@@ -28,3 +31,33 @@ export function releaseTags(
   }
   return tags;
 }
+
+/** Returns tags that share a definition. @param names separated by spaces. */
+export const tagged = (
+  names: string,
+  definition: TagDefinition = {},
+): Record<string, TagDefinition> =>
+  Object.fromEntries(names.split(' ').map((name) => [name, definition]));
+
+/** Returns the tags of names such as `stable`. With `-alpine`, the tag of `latest` is `alpine`. */
+export const aliasTags = (
+  versions: Readonly<Record<string, string>>,
+  of: TagBuilder,
+  suffixes: readonly string[] = [''],
+): Record<string, TagDefinition> =>
+  Object.fromEntries(
+    Object.entries(versions).flatMap(([name, version]) =>
+      suffixes.map((ending) => [(name + ending).replace('latest-', ''), of(version, ending)]),
+    ),
+  );
+
+export const currentDebian = debianRelease('Debian GNU/Linux 13 (trixie)', '13');
+const currentAlpine = alpineRelease('3.24.1');
+
+/** Puts the tags of a builder on the current release of Debian or Alpine. */
+export const onCurrentSystem =
+  (of: TagBuilder): TagBuilder =>
+  (version, ending) => ({
+    ...of(version, ending),
+    osRelease: ending.includes('alpine') ? currentAlpine : currentDebian,
+  });

@@ -77,13 +77,24 @@ const mergedLinks = {
 const empty = (names: string): FileTable =>
   Object.fromEntries(names.split(' ').map((name) => [`/${name}/`, '']));
 
+export const debianRelease = (pretty: string, id: string): FileTable => ({
+  '/etc/os-release': `PRETTY_NAME="${pretty}"\nNAME="Debian GNU/Linux"\nVERSION_ID="${id}"\nID=debian\n`,
+  '/etc/debian_version': `${id}\n`,
+});
+
+export const alpineRelease = (version: string): FileTable => ({
+  '/etc/os-release':
+    `NAME="Alpine Linux"\nID=alpine\nVERSION_ID=${version}\n` +
+    `PRETTY_NAME="Alpine Linux v${version.split('.', 2).join('.')}"\n`,
+  '/etc/alpine-release': `${version}\n`,
+});
+
 const debian = (pretty: string, id: string): FileTable => ({
   ...withAccount('www-data', 33),
   ...empty(
     'boot home media mnt opt run srv sys usr/lib usr/lib64 usr/local/bin usr/sbin var/cache var/lib var/log var/tmp',
   ),
-  '/etc/os-release': `PRETTY_NAME="${pretty}"\nNAME="Debian GNU/Linux"\nVERSION_ID="${id}"\nID=debian\n`,
-  '/etc/debian_version': `${id}\n`,
+  ...debianRelease(pretty, id),
 });
 
 const debianCommands = {
@@ -121,9 +132,7 @@ const alpine: UserLandContents = {
     ...empty(
       'home lib media mnt opt run sbin srv sys usr/lib usr/sbin var/cache var/lib var/log var/tmp',
     ),
-    '/etc/os-release':
-      'NAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.21.3\nPRETTY_NAME="Alpine Linux v3.21"\n',
-    '/etc/alpine-release': '3.21.3\n',
+    ...alpineRelease('3.21.3'),
   },
   links: runLinks,
 };

@@ -12,6 +12,7 @@ import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { changeOwner, isEntryPoint } from './entry-point.ts';
 import { reportNotSimulated } from '../host/not-simulated.ts';
 import { wordpressVariables } from './settings.ts';
+import { tagged } from './releases.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { pathOf, sendResponse } from './http-server.ts';
 import { commonLogTime } from './log-times.ts';
@@ -182,4 +183,9 @@ export const wordpress = defineImage({
     apache: tag('6.8.1'),
     latest: tag('6.8.1'),
   },
+  laterTags: () => ({
+    ...tagged('6 6.9', tag('6.9')),
+    ...tagged('7.0', tag('7.0')),
+    ...tagged('7 7.1 7-apache 7.1-apache apache latest', tag('7.1')),
+  }),
 });

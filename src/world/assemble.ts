@@ -121,12 +121,9 @@ const imagePrograms: ImagePrograms = {
 };
 
 /** Images are immutable, so all worlds share them. */
-const workloads = [
-  ...workloadImages(imagePrograms),
-  ...[...addons, ...programAddons].flatMap(({ images }) =>
-    images.flatMap((image) => imagesOf(image, imagePrograms)),
-  ),
-];
+const addonImages = [...addons, ...programAddons].flatMap(({ images }) =>
+  images.flatMap((image) => imagesOf(image, imagePrograms)),
+);
 
 /** A world's links to its host: where API responses go, and lazily loaded field descriptions. */
 export interface WorldHooks {
@@ -156,7 +153,7 @@ export function assemble(
   };
   const components = controlPlaneImages(servers, tools, imagePrograms);
   const registry = new ImageRegistry(
-    () => [...workloads, ...components],
+    () => [...workloadImages(imagePrograms, definition.release), ...addonImages, ...components],
     (reference) => standInImage(reference, imagePrograms),
   );
   const images = [...imagesOf(pause, imagePrograms), ...components];

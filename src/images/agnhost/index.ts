@@ -98,6 +98,8 @@ export const agnhost = defineImage({
     '2.47': { sizeBytes: 51.4 * MB },
     '2.52': { sizeBytes: 53.6 * MB },
     '2.53': { sizeBytes: 53.6 * MB },
+    '2.56': { sizeBytes: 53.6 * MB },
+    '2.59': { sizeBytes: 53.6 * MB },
   },
 });
 

@@ -59,7 +59,7 @@ export function incompatibility(
       `Invalid MySQL server downgrade: Cannot downgrade from ${from} to ${to}. Downgrade is only permitted between patch releases.`,
     ];
   }
-  const oldestSource = toSeries >= 900 ? 804 : toSeries > 800 ? 800 : 507;
+  const oldestSource = [907, 804, 800].find((lts) => lts < toSeries) ?? 507;
   if (fromSeries >= oldestSource) return undefined;
   return [
     'MY-014060',

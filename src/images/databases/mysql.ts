@@ -9,7 +9,7 @@ import { mariadbHealthCheck, mysqlAdmin, mysqlClient } from './mysql-client.ts';
 import { mysqlProgram } from './mysql-entry-point.ts';
 import type { MysqlFlavor } from './mysql-versions.ts';
 import { withAccount } from '../user-lands.ts';
-import { releaseTags } from '../releases.ts';
+import { aliasTags, releaseTags } from '../releases.ts';
 
 const MB = 1_000_000;
 
@@ -82,6 +82,13 @@ export const mysqlImage = defineImage({
     lts: mysqlRelease('8.4.5'),
     latest: mysqlRelease('9.3.0'),
   },
+  laterTags: () => ({
+    ...releaseTags(
+      { '8.0': 46, '8.4': 11, '9.4': 0, '9.5': 0, '9.6': 0, '9.7': 2, '26.7': 0 },
+      mysqlRelease,
+    ),
+    ...aliasTags({ lts: '9.7.2', latest: '26.7.0' }, mysqlRelease),
+  }),
 });
 
 export const mariadb = defineImage({
@@ -96,4 +103,8 @@ export const mariadb = defineImage({
     ...releaseTags({ '10.5': 28, '10.6': 21, '10.11': 11, '11.4': 5, '11.7': 2 }, mariadbRelease),
     latest: mariadbRelease('11.7.2'),
   },
+  laterTags: () => ({
+    ...releaseTags({ '10.6': 28, '10.11': 18, '11.4': 12, '11.8': 8, '12.3': 2 }, mariadbRelease),
+    ...aliasTags({ lts: '12.3.2', latest: '12.3.2' }, mariadbRelease),
+  }),
 });

@@ -23,6 +23,8 @@ import { majorVersion, PostgresServer } from './postgres-server.ts';
 import { postgresVariables } from './postgres-settings.ts';
 import { Databases } from './sql/tables.ts';
 
+export const postgresHome = '/var/lib/postgresql';
+
 const uninitialized = `Error: Database is uninitialized and superuser password is not specified.
        You must specify POSTGRES_PASSWORD to a non-empty value for the
        superuser. For example, "-e POSTGRES_PASSWORD=password" on "docker run".
@@ -76,6 +78,7 @@ function* prepare(process: Process, server: PostgresServer): Coroutine {
     );
     return yield* sleep(150);
   }
+  if (folder === `${postgresHome}/${majorVersion(server.build)}/docker`) refuseOldLayout(process);
   const method = process.env['POSTGRES_HOST_AUTH_METHOD'] || 'scram-sha-256';
   if (password === '' && method !== 'trust') throw new StartError(uninitialized);
   checkDataDirectory(process, folder);
@@ -97,6 +100,26 @@ function* prepare(process: Process, server: PostgresServer): Coroutine {
     log: (text) => process.print(`${text}\n`),
   });
   process.print('\nPostgreSQL init process complete; ready for start up.\n\n');
+}
+
+/** Fails if a volume has another version's data, or is mounted where versions before 18 need it. */
+function refuseOldLayout({ files }: Process): void {
+  const oldFolder = `${postgresHome}/data`;
+  const versioned = (files.list(postgresHome) ?? []).map(
+    (name) => `${postgresHome}/${name}/docker`,
+  );
+  const found = [postgresHome, oldFolder, ...versioned].filter((path) =>
+    files.read(`${path}/PG_VERSION`),
+  );
+  if (found.length === 0 && !files.isMountPoint(oldFolder)) return;
+  throw new StartError(`Error: in 18+, these Docker images are configured to store database data in a
+       format which is compatible with "pg_ctlcluster" (specifically, using
+       major-version-specific directory names).
+
+       Counter to that, there appears to be PostgreSQL data in:
+         ${found.join(' ') || `${oldFolder} (unused mount/volume)`}
+
+kubarium: mount the volume at ${postgresHome}. Data of an earlier major version needs that version's image.`);
 }
 
 /** The script ignores errors of chmod here, but prints them. */

@@ -6,7 +6,8 @@
  */
 import { defineImage, type TagDefinition } from '../define-image.ts';
 import { pgIsReady, psql } from './postgres-client.ts';
-import { postgresProgram } from './postgres-entry-point.ts';
+import { postgresHome, postgresProgram } from './postgres-entry-point.ts';
+import { aliasTags, onCurrentSystem, releaseTags } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
 
 const MB = 1_000_000;
@@ -23,22 +24,25 @@ const counts: Readonly<Record<string, number>> = {
   17: 5,
 };
 
-const dataFolder = '/var/lib/postgresql/data';
+const dataFolder = `${postgresHome}/data`;
 
-const layout = (uid: number): TagDefinition => ({
+const layout = (uid: number, folder = dataFolder): TagDefinition => ({
   files: {
     ...withAccount('postgres', uid),
     '/docker-entrypoint-initdb.d/': '',
-    '/var/lib/postgresql/data/': '',
+    [`${folder}/`]: '',
     '/run/postgresql/': '',
   },
-  owners: { '/var/lib/postgresql': uid, [dataFolder]: uid, '/run/postgresql': uid },
-  modes: { '/var/lib/postgresql': 0o1777, [dataFolder]: 0o1777, '/run/postgresql': 0o3777 },
+  owners: { [postgresHome]: uid, [folder]: uid, '/run/postgresql': uid },
+  modes: { [postgresHome]: 0o1777, [folder]: 0o1777, '/run/postgresql': 0o3777 },
 });
 const [debianLayout, alpineLayout] = [layout(999), layout(70)];
 
-function release(version: string, isAlpine: boolean): TagDefinition {
-  const server = postgresProgram(isAlpine ? version : `${version} (Debian ${version}-1.pgdg120+1)`);
+function release(version: string, ending: string, build = 'pgdg120'): TagDefinition {
+  const isAlpine = ending === '-alpine';
+  const server = postgresProgram(
+    isAlpine ? version : `${version} (Debian ${version}-1.${build}+1)`,
+  );
   return {
     ...(isAlpine ? alpineLayout : debianLayout),
     sizeBytes: (isAlpine ? 108 : 155) * MB,
@@ -53,22 +57,20 @@ function release(version: string, isAlpine: boolean): TagDefinition {
   };
 }
 
-function tags(): Record<string, TagDefinition> {
-  const all: Record<string, TagDefinition> = {
-    '9.6': release('9.6.24', false),
-    latest: release('17.5', false),
-    alpine: release('17.5', true),
+/** Since version 18, the data is in a folder for the major version, and the volume is above it. */
+function laterRelease(version: string, ending: string): TagDefinition {
+  const definition = release(version, ending, 'pgdg13');
+  const major = Number.parseInt(version, 10);
+  if (major < 18) return definition;
+  return {
+    ...definition,
+    ...layout(ending === '-alpine' ? 70 : 999, postgresHome),
+    env: { ...definition.env, PGDATA: `${postgresHome}/${major}/docker` },
+    volumes: [postgresHome],
   };
-  for (const [major, last] of Object.entries(counts)) {
-    for (const ending of ['', '-alpine']) {
-      const isAlpine = ending === '-alpine';
-      for (let minor = 0; minor <= last; minor++)
-        all[`${major}.${minor}${ending}`] = release(`${major}.${minor}`, isAlpine);
-      all[major + ending] = release(`${major}.${last}`, isAlpine);
-    }
-  }
-  return all;
 }
+
+const suffixes = ['', '-alpine'];
 
 export const postgres = defineImage({
   repository: 'postgres',
@@ -79,5 +81,17 @@ export const postgres = defineImage({
   ports: [5432],
   volumes: [dataFolder],
   memoryBytes: 28 * MB,
-  tags: tags(),
+  tags: {
+    '9.6': release('9.6.24', ''),
+    ...aliasTags({ latest: '17.5' }, release, suffixes),
+    ...releaseTags(counts, release, suffixes),
+  },
+  laterTags: () => ({
+    ...releaseTags(
+      { 14: 24, 15: 19, 16: 15, 17: 11, 18: 6 },
+      onCurrentSystem(laterRelease),
+      suffixes,
+    ),
+    ...aliasTags({ latest: '18.6' }, onCurrentSystem(laterRelease), suffixes),
+  }),
 });

@@ -13,7 +13,7 @@ import {
   requireOwner,
   switchUser,
 } from '../entry-point.ts';
-import { releaseTags } from '../releases.ts';
+import { aliasTags, onCurrentSystem, releaseTags } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
 import { redisCli } from './redis-cli.ts';
 import { RedisServer } from './redis-server.ts';
@@ -114,6 +114,17 @@ export const redis = defineImage({
     alpine: release('8.0.2', '-alpine'),
     latest: tag('8.0.2', 50.2 * MB),
   },
+  laterTags: () => ({
+    ...releaseTags({ '6.2': 24, '7.2': 16, '7.4': 11, '8.0': 6, '8.2': 9 }, release, [
+      '',
+      '-alpine',
+    ]),
+    ...releaseTags({ '8.4': 6, '8.6': 6, '8.8': 2, '8.10': 1 }, onCurrentSystem(release), [
+      '',
+      '-alpine',
+    ]),
+    ...aliasTags({ latest: '8.10.1' }, onCurrentSystem(release), ['', '-alpine']),
+  }),
 });
 
 /** The guestbook's followers: servers that copy from `redis-leader`. */

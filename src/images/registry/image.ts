@@ -58,4 +58,5 @@ export const registryImage = defineImage({
     ...tagged('2.8.3', '2 2.8'),
     ...tagged('3.0.0', '3 3.0 latest'),
   },
+  laterTags: () => tagged('3.1.1', '3 3.1 latest'),
 });

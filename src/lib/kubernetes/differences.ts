@@ -23,6 +23,10 @@ export const differences = {
   deleteNamesNamespace: '1.34',
 
   // kubeadm, etcd and the packages
+
+  // The simulated internet
+  /** Tags such as `nginx:latest` name current versions. Stored sessions need the earlier ones. */
+  movedImageTags: '1.34',
 } as const satisfies Record<string, Minor>;
 
 export type Difference = keyof typeof differences;

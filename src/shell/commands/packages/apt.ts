@@ -36,12 +36,12 @@ interface Source {
 }
 
 const debian = 'http://deb.debian.org/debian';
-const bookworm: readonly Source[] = [
-  { address: debian, suite: 'bookworm', kilobytes: 151, indexes: [['main', 8793]] },
-  { address: debian, suite: 'bookworm-updates', kilobytes: 55.4, indexes: [['main', 6.9]] },
+const debianSources = (suite: string): readonly Source[] => [
+  { address: debian, suite, kilobytes: 151, indexes: [['main', 8793]] },
+  { address: debian, suite: `${suite}-updates`, kilobytes: 55.4, indexes: [['main', 6.9]] },
   {
     address: `${debian}-security`,
-    suite: 'bookworm-security',
+    suite: `${suite}-security`,
     kilobytes: 48,
     indexes: [['main', 272]],
   },
@@ -79,11 +79,13 @@ function sourcesOf(process: Process): readonly Source[] | string {
   const version = /VERSION_ID="([\d.]+)"/.exec(release)?.[1] ?? '';
   if (/^ID=ubuntu/m.test(release)) {
     return ubuntuSources(
-      { '18.04': 'bionic', '20.04': 'focal', '22.04': 'jammy' }[version] ?? 'noble',
+      { '18.04': 'bionic', '20.04': 'focal', '22.04': 'jammy', '26.04': 'resolute' }[version] ??
+        'noble',
     );
   }
-  return version === '12'
-    ? bookworm
+  const suite = { '12': 'bookworm', '13': 'trixie' }[version];
+  return suite !== undefined
+    ? debianSources(suite)
     : ({ '8': 'jessie', '9': 'stretch', '10': 'buster' }[version] ?? 'bullseye');
 }
 
@@ -228,7 +230,8 @@ function* confirmInstall(
 
 function* unpack(process: Process, all: readonly string[]): Coroutine {
   const [source] = sourcesOf(process);
-  const { address, suite } = typeof source === 'object' ? source : (bookworm[0] as Source);
+  const { address, suite } =
+    typeof source === 'object' ? source : (debianSources('bookworm')[0] as Source);
   let sum = 0;
   for (const [i, name] of all.entries()) {
     const { version, kilobytes } = packages.get(name) as Package;
