@@ -91,6 +91,7 @@ export class ActiveRequest implements StreamPort {
       user: anonymous,
       progress: undefined,
       warnings: [],
+      notes: [],
       reverts: [],
     };
   }

@@ -4,7 +4,7 @@
  */
 import type { WriteContext } from '../../api/kind.ts';
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
-import { type FieldError, invalid, errorsIn } from '../../api/field.ts';
+import { type FieldError, invalid } from '../../api/field.ts';
 import { StatusError, conflict, invalidObject } from '../../api/status.ts';
 import { withField } from '../../lib/copy.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -14,6 +14,7 @@ import type { StoredEntry } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 import { admitWrite } from './write-stages.ts';
 import { type UpdateResult } from './updating.ts';
+import { rejectInvalid } from './validation.ts';
 
 /** Kinds whose updates need a resourceVersion (AllowUnconditionalUpdate is false upstream). */
 const conditional = new Set([
@@ -77,13 +78,9 @@ function* validateUpdate(
   const facts = writeContext(context);
   const prepared =
     kind.prepare === undefined ? allocated : kind.prepare(allocated, previous, subresource, facts);
-  const errors = errorsIn(
-    facts.release,
-    kind.validate?.(prepared, previous, subresource, facts) ?? [],
+  rejectInvalid(context, kind, [prepared, previous], (next, old) =>
+    kind.validate?.(next, old, subresource, facts),
   );
-  if (errors.length > 0) {
-    throw new StatusError(invalidObject(kind, prepared.metadata.name, errors));
-  }
   if (kind.warnings !== undefined && subresource === '' && isSpecChanged(prepared, previous))
     context.warnings.push(...kind.warnings(prepared, previous, facts.release));
   return prepared;

@@ -5,13 +5,7 @@
 import { freeze } from '../../api/freeze.ts';
 import { generateName } from '../../api/names.ts';
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
-import {
-  type Status,
-  StatusError,
-  alreadyExists,
-  generateNameConflict,
-  invalidObject,
-} from '../../api/status.ts';
+import { type Status, StatusError, alreadyExists, generateNameConflict } from '../../api/status.ts';
 import { hexIdFrom, uuidFrom } from '../../host/machine-id.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -24,7 +18,7 @@ import { managedWrite, putEntry, readerOf } from './storage.ts';
 import { type StoredEntry, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 import { admitWrite } from './write-stages.ts';
-import { errorsIn } from '../../api/field.ts';
+import { rejectInvalid } from './validation.ts';
 
 /** How many generated names are tried before the client gets a conflict (upstream, since 1.32). */
 const nameTries = 8;
@@ -84,10 +78,7 @@ function* validateNew(
       : admitted;
   const facts = writeContext(context);
   const prepared = kind.prepare?.(allocated, undefined, '', facts) ?? allocated;
-  const errors = errorsIn(facts.release, kind.validate?.(prepared, undefined, '', facts) ?? []);
-  if (errors.length > 0) {
-    throw new StatusError(invalidObject(kind, prepared.metadata.name, errors));
-  }
+  rejectInvalid(context, kind, [prepared], (next) => kind.validate?.(next, undefined, '', facts));
   if (kind.warnings !== undefined)
     context.warnings.push(...kind.warnings(prepared, undefined, facts.release));
   warnOfNoEffect(context, prepared);

@@ -113,6 +113,8 @@ export interface RequestContext {
   progress: RequestProgress | undefined;
   /** For the Warning header. */
   readonly warnings: string[];
+  /** For the response's `notes`. */
+  readonly notes: string[];
   /** The actions to undo if the request fails. */
   readonly reverts: (() => Coroutine | void)[];
 }
@@ -203,7 +205,8 @@ export function jsonResponse(
     context.warnings.length === 0
       ? jsonHeaders
       : { ...jsonHeaders, warning: context.warnings.map(warningText).join(', ') };
-  return { status, headers, body: body as Json };
+  const response = { status, headers, body: body as Json };
+  return context.notes.length === 0 ? response : { ...response, notes: context.notes };
 }
 
 /** Formats a warning as in RFC 7234, with the API server's code and agent. */

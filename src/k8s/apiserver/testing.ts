@@ -37,9 +37,11 @@ import type {
 import { EtcdDisk, etcdProgram } from '../etcd/index.ts';
 import { kubeApiserver } from './server.ts';
 import { type WriteNote, writeRecord } from './storage.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 
 export interface RigOptions {
   readonly seed?: number;
+  readonly release?: string;
   readonly kinds?: readonly Kind[];
   /** Additional kube-apiserver flags, such as `--authorization-mode=RBAC`. */
   readonly apiserverArgs?: readonly string[];
@@ -147,9 +149,9 @@ export class Rig {
     });
   }
 
-  startApiserver(): void {
+  startApiserver(release = this.options.release ?? baseRelease): void {
     this.apiserver = this.machine.spawn({
-      program: kubeApiserver(this.options.kinds ?? allKinds),
+      program: { ...kubeApiserver(this.options.kinds ?? allKinds), release },
       args: [
         'kube-apiserver',
         '--advertise-address=192.168.56.10',

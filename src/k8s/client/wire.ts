@@ -50,6 +50,8 @@ export interface ApiResponse {
   readonly headers?: Readonly<Record<string, string>>;
   /** An object (frozen, shared), or text for logs and health checks. */
   readonly body: Json;
+  /** Kubarium's own notes, which only the simulated kubectl receives. */
+  readonly notes?: readonly string[];
 }
 
 /** One event of a watch. BOOKMARK's object carries a resourceVersion only; ERROR's is a Status. */

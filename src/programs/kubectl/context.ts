@@ -27,6 +27,7 @@ import { logRequest, logResponse, logStart } from './verbose.ts';
 import { checkSameVersion } from './client-version.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
+import { holdServerNotes } from './server-notes.ts';
 
 /** Returns the simulated internet's manifest at a URL, if there is one. */
 export type FetchUrl = (url: string) => string | undefined;
@@ -160,6 +161,7 @@ export class Context {
     const response = yield* this.connection.call(request, timeoutOf(this.flags));
     logResponse(this, request, { response, ms: this.process.site.now - since });
     this.warn(response.headers?.['warning']);
+    holdServerNotes(this.process, response);
     if (response.status >= 400) {
       const asked = options.isRaw === true ? '' : describeRequest(request.method, request.path);
       throw responseError(response, asked);

@@ -20,6 +20,7 @@ import { refuseNotSimulated } from './settings.ts';
 import { helpText, rootHelp, rootUsage } from './usage.ts';
 import { findCommand } from './find-command.ts';
 import { ParseError } from '../../lib/parse-error.ts';
+import { printServerNotes } from './server-notes.ts';
 
 export const kubectl: Program = { name: 'kubectl', startMs: 60, main };
 
@@ -34,6 +35,8 @@ function* main(process: Process): Coroutine<number> {
     if (output !== '') process.print(output);
     if (message !== '') process.printError(message.endsWith('\n') ? message : `${message}\n`);
     return code;
+  } finally {
+    printServerNotes(process);
   }
 }
 

@@ -47,6 +47,7 @@ export function loopbackContext(
     stages: loopbackStages(),
     progress: undefined,
     warnings: [],
+    notes: [],
     reverts: [],
     request: {
       method: 'PUT',
