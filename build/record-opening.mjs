@@ -22,5 +22,5 @@ await director.subscribe(
   proxy((update, playback) => parentPort.postMessage({ update, playback })),
   proxy((crash) => parentPort.postMessage({ crash })),
 );
-await director.open({});
+await director.open({ world: 'three-nodes@latest' });
 playFrame();

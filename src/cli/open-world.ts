@@ -21,26 +21,31 @@ import {
 } from '../session/session-file.ts';
 import { readText, describeSystemError } from './files.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from './command.ts';
+import { withoutVersion } from '../lib/kubernetes/world-name.ts';
 
 /** Returns the world selected by `--world`, `--rig` and `--seed`. */
 export function worldOf(args: ParsedArguments): { definition: WorldDefinition; seed: number } {
   const isRig = args.flags['rig'] === true;
   const requested = textFlag(args, 'world');
-  if (isRig && requested !== undefined && requested !== 'rig') {
+  if (isRig && requested !== undefined && withoutVersion(requested) !== 'rig') {
     throw new UsageError(`--rig cannot be used with --world ${requested}`);
   }
-  const name = isRig ? 'rig' : (requested ?? defaultWorld);
+  const name = requested ?? (isRig ? 'rig' : defaultWorld);
   const definition = worldByName(name);
   if (definition === undefined) {
     const { error, detail } = unknownWorld(name);
     if (error === 'too-large') throw new UsageError(`the world "${name}" is too large: ${detail}`);
-    throw new UsageError(
-      `unknown world "${name}"; available: ${suggestWorldNames(name).join(', ')}`,
-    );
+    throw new UsageError(describeUnknownWorld(name));
   }
   const seed = numberFlag(args, 'seed', 1);
   if (!Number.isInteger(seed)) throw new UsageError(`--seed must be a whole number, not ${seed}`);
   return { definition, seed };
+}
+
+function describeUnknownWorld(name: string): string {
+  const { kubernetes, detail } = unknownWorld(name);
+  const advice = kubernetes ? `: ${detail}` : `; available: ${suggestWorldNames(name).join(', ')}`;
+  return `unknown world "${name}"${advice}`;
 }
 
 export interface OpenWorldOptions {
@@ -74,11 +79,7 @@ export function sessionInText(file: string, text: string): SessionFile {
   const session = parseSession(text);
   if (isSessionProblem(session)) throw new UsageError(describeSessionProblem(file, session), 1);
   if (worldByName(session.world) === undefined) {
-    const known = suggestWorldNames(session.world).join(', ');
-    throw new UsageError(
-      `${file} uses the unknown world "${session.world}"; available: ${known}`,
-      1,
-    );
+    throw new UsageError(`${file} uses the ${describeUnknownWorld(session.world)}`, 1);
   }
   return session;
 }

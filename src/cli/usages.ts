@@ -1,6 +1,9 @@
 /** The names, usage texts and flags of the commands. It does not import their code. */
 import type { Usage } from './command.ts';
 import { languageCodes } from '../lib/languages.ts';
+import { baseRelease, minorOf, minors } from '../lib/kubernetes/releases.ts';
+
+const versionHelp = `W@VERSION selects Kubernetes ${minors[0]} to ${minors.at(-1)}, as in three-nodes@latest; without one it is ${minorOf(baseRelease)}.`;
 
 const benchDetails = `Without --only, all benchmarks run, which takes an hour or more. These print the median of --runs (3):
   start-up *    run of one command
@@ -27,8 +30,7 @@ on one core, or in turn without taskset. The targets are ratios to cd656bc. To b
 export const usages = {
   run: {
     usage: 'run [FILE|-] [--files DIR] [--world W] [--seed N] [--save FILE]',
-    about:
-      'Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB). W is three-nodes (the default), one-node, ha, two-clusters, federation or another world of docs/worlds.md.',
+    about: `Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB). W is three-nodes (the default), one-node, ha, two-clusters, federation or another world of docs/worlds.md. ${versionHelp}`,
     flags: { files: 'a folder', world: 'a world name', seed: 'a whole number', save: 'a file' },
   },
   replay: {
@@ -42,8 +44,7 @@ export const usages = {
     usage:
       'serve [FILE] [--port P] [--api-port P] [--host ADDRESS] [--http] [--certs DIR] [--kubeconfig FILE] ' +
       '[--user NAME[:GROUP,...]]... [--world W | --rig] [--speed X] [--seed N] [--save FILE]',
-    about:
-      "Serve a simulated cluster's API on localhost for kubectl and other clients, along with the web app. With FILE, resume that session. In a world with several clusters (two-clusters, federation), each gets a context and a port, counting up from --api-port.",
+    about: `Serve a simulated cluster's API on localhost for kubectl and other clients, along with the web app. With FILE, resume that session. In a world with several clusters (two-clusters, federation), each gets a context and a port, counting up from --api-port. ${versionHelp}`,
     flags: {
       port: 'a port',
       'api-port': 'a port',

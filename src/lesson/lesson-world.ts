@@ -1,5 +1,10 @@
 /** A lesson's world, and the releases of Kubernetes on which its stored sessions count. */
-import { releaseOfWorld, withoutVersion, worldAt } from '../lib/kubernetes/world-name.ts';
+import {
+  minorOfWorld,
+  releaseOfWorld,
+  withoutVersion,
+  worldAt,
+} from '../lib/kubernetes/world-name.ts';
 
 export interface LessonWorld {
   /** The world of a new session, with its exact release. */
@@ -22,7 +27,9 @@ export const isInLessonWorld = (
   acceptsRelease(world, releaseOfWorld(session.world));
 
 /** Returns the name of a lesson's world at a release, or its own if it does not accept that release. */
-export const lessonWorldAt = (world: LessonWorld, release: string | undefined): string =>
-  release !== undefined && world.otherReleases?.includes(release)
-    ? worldAt(world.name, release)
-    : world.name;
+export const lessonWorldAt = (world: LessonWorld, release: string): string =>
+  world.otherReleases?.includes(release) ? worldAt(world.name, release) : world.name;
+
+/** Whether a session runs another minor release than the one that its lesson's texts describe. */
+export const isOutdated = (sessionWorld: string, { name }: LessonWorld): boolean =>
+  minorOfWorld(sessionWorld) !== minorOfWorld(name);

@@ -15,6 +15,7 @@ import {
   maxWorkers,
   worldOfStoredSession,
 } from '../world/definition.ts';
+import { missingReleaseText, versionOfWorld } from '../lib/kubernetes/world-name.ts';
 
 /** A learner's action in a lesson that does not affect the cluster. */
 export type LessonMove =
@@ -123,8 +124,10 @@ export interface SavedBranch {
 export interface SessionProblem {
   readonly error: 'damaged' | 'other-version' | 'unknown-world' | 'too-large' | 'cancelled';
   readonly detail: string;
-  /** For a world at an unknown version: its name at each version that exists. */
-  readonly available?: readonly string[];
+  /** The name of an unknown world. */
+  readonly world?: string;
+  /** Set if only that world's version of Kubernetes is unknown. */
+  readonly kubernetes?: string;
   /** The limit that a session or a world exceeds. */
   readonly limit?: SessionLimit;
   /** The position of a syntax error, counted from 1. */
@@ -258,13 +261,15 @@ function inputsProblem(inputs: unknown): string | undefined {
 }
 
 /** Returns the refusal for a name that `worldByName` does not know. */
-export const unknownWorld = (name: string): SessionProblem =>
-  isWorldTooLarge(name)
-    ? name.startsWith('fleet-')
+export function unknownWorld(world: string): SessionProblem {
+  if (isWorldTooLarge(world)) {
+    return world.startsWith('fleet-')
       ? exceededLimit(maxFleetWorkers, 'fleet')
-      : exceededLimit(maxWorkers, 'workers')
-    : {
-        error: 'unknown-world',
-        detail: `unknown world ${name}`,
-        available: versionedWorldNames(name),
-      };
+      : exceededLimit(maxWorkers, 'workers');
+  }
+  const error = 'unknown-world';
+  const kubernetes = versionOfWorld(world);
+  return kubernetes && versionedWorldNames(world).length > 0
+    ? { error, world, kubernetes, detail: missingReleaseText(kubernetes) }
+    : { error, world, detail: `unknown world ${world}` };
+}

@@ -80,7 +80,7 @@ describe('the director', () => {
     const { director } = new DirectorHarness();
     expect(await director.open({ world: 'none' })).toMatchObject({ error: 'unknown-world' });
     expect(await director.open({ world: 'ha@1.32.0' })).toMatchObject({
-      available: ['ha@1.33.0', 'ha@1.33.1'],
+      detail: expect.stringContaining('does not simulate Kubernetes'),
     });
     expect(await director.open({ session: {} as SessionFile })).toMatchObject({ error: 'damaged' });
   });

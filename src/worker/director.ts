@@ -227,15 +227,13 @@ export class SessionDirector implements Director {
       await this.host.advancing;
       if (!isWanted()) return;
       await updateRecord(engine, this.timeline.current, () => this.host.markOf(engine));
-      const built = await this.replayer.branchToWorkingCluster(engine, request, {
+      outcome = await this.replayer.branchToWorkingCluster(engine, request, {
         isWanted,
         onProgress: (progress) => this.seeking.reportProgress(progress),
       });
-      if (built !== undefined) {
-        outcome = { is: 'ready', branch: this.timeline.current.id, copies: built.copies };
-        await this.goTo(this.timeline.current.until);
-        this.play();
-      } else if (isWanted()) outcome = { is: 'failed' };
+      if (outcome.is !== 'ready') return;
+      await this.goTo(this.timeline.current.until);
+      this.play();
     });
     return outcome;
   }

@@ -2,7 +2,7 @@
  * The values that the page needs for lessons and the catalogue. They are not in protocol.ts, because
  * every value there is loaded before the page's first picture.
  */
-export { kubernetesVersion } from '../k8s/client/release.ts';
+export { isOutdated, lessonWorldAt } from '../lesson/lesson-world.ts';
 export type { RecordedAction } from '../lesson/assignment/actions.ts';
 export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';
 export type { ProposedGoal } from '../lesson/assignment/goals.ts';

@@ -89,6 +89,8 @@ export interface UndoneInput {
 
 /** Sent with each update. */
 export interface Playback {
+  /** The name of the session's world. Absent until one is open. */
+  readonly world?: string;
   readonly isPlaying: boolean;
   readonly pace: Pace;
   /** Simulated seconds per real second right now. */
@@ -175,6 +177,8 @@ export interface RestoreRequest {
 
 export type RestoreOutcome =
   | { readonly is: 'ready'; readonly branch: string; readonly copies: readonly FileCopy[] }
+  /** The lesson is on another release now, so its working cluster is a new session, still to be opened. */
+  | { readonly is: 'moved'; readonly session: SessionFile; readonly copies: readonly FileCopy[] }
   /** No solution reaches the step, or a seek came first. The session is unchanged. */
   | { readonly is: 'failed' | 'cancelled' };
 

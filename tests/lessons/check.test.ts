@@ -33,7 +33,7 @@ const invalidEdits: readonly (readonly [string, string, string, string])[] = [
     'lesson.yaml',
     'nodes-1',
     'nodes-1, version: 1.32.0',
-    'unknown world "nodes-1@1.32.0"; available: nodes-1@1.33.0, nodes-1@1.33.1',
+    'Kubarium does not simulate Kubernetes 1.32.0; available: 1.33, 1.34',
   ],
   [
     'lesson.yaml',

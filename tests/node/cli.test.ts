@@ -209,7 +209,7 @@ describe('errors have a readable message and no stack trace', { timeout: 180_000
     [
       ['run', '-', '--world', 'ha@1.32.0'],
       2,
-      'kubarium: unknown world "ha@1.32.0"; available: ha@1.33.0, ha@1.33.1',
+      'kubarium: unknown world "ha@1.32.0": Kubarium does not simulate Kubernetes 1.32.0',
     ],
     [['run', '-', '--seed', 'x'], 2, 'kubarium: --seed must be a number, not "x"'],
     [

@@ -18,6 +18,11 @@ import { DirectorHarness } from '../../src/worker/testing.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
 import { printedOutcomeOf } from './printed-outcome.ts';
 import { migrated } from './recorded.ts';
+import { readerOf } from '../../src/cli/lesson/folder.ts';
+import { isPaper, paperOf } from '../../src/lesson/exam/paper.ts';
+import { readExam, valueOf } from '../../src/lesson/exam/read/read-exam.ts';
+import { isInLessonWorld } from '../../src/lesson/lesson-world.ts';
+import { latestRelease } from '../../src/lib/kubernetes/releases.ts';
 
 const pathOf = (file: string): string => join(import.meta.dirname, file);
 const read = <T>(file: string): T => JSON.parse(readFileSync(pathOf(file), 'utf8')) as T;
@@ -29,7 +34,7 @@ describe('a lesson that was finished with cd656bc still has all its steps solved
   test.each(readdirSync(pathOf('cd656bc/finished')))('%s', (file) => {
     const session = read<ResultFile>(`cd656bc/finished/${file}`);
     const lesson = lessonOf(session);
-    expect(lesson.world).toMatchObject({ name: session.world, seed: session.seed });
+    expect(isInLessonWorld(session, lesson.world)).toBe(true);
     const reached = verifySolvedSteps(session, lesson, descriptions);
     expect(session.result.reached.filter((step) => !reached.includes(step))).toEqual([]);
   });
@@ -79,6 +84,13 @@ describe('an exam that was handed in with 63f09cf5', () => {
     const scores = judgeExam(file, handedIn, exam, false);
     const points = exam.tasks.map(({ id }, index) => [index + 1, scores[id]?.points]);
     expect(Object.fromEntries(points)).toEqual({ 1: 6, 7: 7, 9: 5 });
+  });
+
+  test('keeps its release of Kubernetes, and a new paper stores its own', () => {
+    expect(paperOf(openExam('ckad-1').exam).kubernetes).toBeUndefined();
+    const paper = paperOf(valueOf(readExam(readerOf('lessons'), 'ckad-1', 1)));
+    expect(paper.kubernetes).toBe(latestRelease);
+    expect(isPaper(paper)).toBe(true);
   });
 
   test('still has every question that was answered', () => {

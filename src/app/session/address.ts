@@ -37,6 +37,9 @@ export function lessonInAddress(): string | undefined {
   }
 }
 
+export const worldInAddress = (): string | undefined =>
+  new URLSearchParams(location.search).get('world') ?? undefined;
+
 /** Returns the fragment of a lesson, or the empty one of the learner's own cluster. */
 export const fragmentOf = (lesson: string | undefined): string =>
   lesson === undefined ? '' : LESSON_MARK + lesson;

@@ -2,6 +2,7 @@
 import type { SessionProblem } from '../../worker/protocol.ts';
 import type { PageMessages } from '../locales/en/page.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
+import { versionsNear } from '../../lib/kubernetes/world-name.ts';
 
 const LIMIT_MESSAGES = {
   years: 'tooManyYears',
@@ -12,15 +13,12 @@ const LIMIT_MESSAGES = {
   fleet: 'tooLargeFleet',
 } as const;
 
-export function refusalText(refusal: SessionProblem, from: 'link' | 'file', world = ''): string {
+export function refusalText(refusal: SessionProblem, from: 'link' | 'file'): string {
   const messages: PageMessages = i18n.current;
   if (refusal.error === 'unknown-world') {
-    const { available = [] } = refusal;
-    return (
-      messages.unknownWorld(world) +
-      (available.length > 0 ? messages.availableWorlds(available) : '') +
-      (/^fleet/i.test(world) ? messages.fleetNames : '')
-    );
+    const { world = '', kubernetes } = refusal;
+    if (kubernetes) return messages.missingRelease(kubernetes, versionsNear(kubernetes));
+    return messages.unknownWorld(world) + (/^fleet/i.test(world) ? messages.fleetNames : '');
   }
   const { limit } = refusal;
   if (limit !== undefined)

@@ -10,12 +10,16 @@ import { isForeignKey, isSandboxKey, lessonOfKey, newKeyLike } from './session-k
 import { newSlot, type SessionSlot, slotOf, slotOfLesson } from './session-slots.ts';
 import { loadSessions, saveSession, solvedCount } from './store.ts';
 import { hasWork, isSameWork, lastCommand } from './work.ts';
+import { isSameWorld } from '../../lib/kubernetes/world-name.ts';
+import { worldInAddress } from './address.ts';
 
 const TAB_KEY = 'kubarium.tab';
 const MOMENT_KEY = 'kubarium.moment';
 const PICTURE_KEY = 'kubarium.picture';
 /** The storage key for the last open session that is not a lesson. */
 const SANDBOX_KEY = 'kubarium.sandbox';
+/** The storage key for the world that this tab's address named when it was last loaded. */
+const ASKED_WORLD_KEY = 'kubarium.asked-world';
 /** The maximum length of a stored snapshot. A larger one takes too much of the storage quota. */
 const PICTURE_MAX = 600_000;
 /** How long to wait for the lock: a reloading page releases it shortly after the new one starts. */
@@ -66,10 +70,24 @@ export class SessionKeeper {
     return withSavedPosition(lesson === undefined ? { key, stored } : await slotOfLesson(lesson));
   }
 
-  /** Returns the session from before the first lesson, or else the newest that is no lesson. */
-  async findSandbox(): Promise<SessionSlot> {
+  /** Returns the world in the address, but only once, so that a reload keeps a session from the menu. */
+  newlyAskedWorld(): string | undefined {
+    const asked = worldInAddress();
+    if (asked === read('session', ASKED_WORLD_KEY)) return undefined;
+    write('session', ASKED_WORLD_KEY, asked ?? '');
+    return asked;
+  }
+
+  /**
+   * Returns the session from before the first lesson, or else the newest that is no lesson.
+   * @param world the only world to look for.
+   */
+  async findSandbox(world?: string): Promise<SessionSlot> {
     const left = read('session', SANDBOX_KEY) ?? read('local', SANDBOX_KEY);
-    const all = [...(await loadSessions())].filter(([key]) => isSandboxKey(key));
+    const all = [...(await loadSessions())].filter(
+      ([key, { session }]) =>
+        isSandboxKey(key) && (world === undefined || isSameWorld(String(session?.world), world)),
+    );
     const [key, stored] = all.find(([each]) => each === left) ?? all[0] ?? [];
     return key === undefined ? newSlot() : { key, stored };
   }

@@ -33,6 +33,7 @@ export function hasWork(session: SessionFile): boolean {
   return (
     listOf(session?.branches).length > 0 ||
     moves.at(-1) !== start ||
+    moves.some((each) => each?.move?.do === 'restore') ||
     inputsOf(session).some((each) => each?.at > (start?.at ?? -1))
   );
 }

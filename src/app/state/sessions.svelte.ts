@@ -7,7 +7,7 @@ import type {
   UpdateMessage,
 } from '../../worker/protocol.ts';
 import { fetchLesson, reportMissingLesson } from '../learning/lesson/fetch-lesson.ts';
-import { lessonInAddress, showInAddress } from '../session/address.ts';
+import { lessonInAddress, showInAddress, worldInAddress } from '../session/address.ts';
 import { AutoSaver } from '../session/auto-saver.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
 import {
@@ -32,8 +32,9 @@ import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
 import { opening } from './opening.ts';
 import { isClassroom, isEmbedded, isGuest, isReview } from './page-mode.ts';
+import { isSameWorld } from '../../lib/kubernetes/world-name.ts';
 
-const DEFAULT_WORLD = 'three-nodes';
+const DEFAULT_WORLD = 'three-nodes@latest';
 
 /** The page in which sessions are shown. */
 interface SessionHost {
@@ -101,11 +102,21 @@ export class Sessions {
   /** Opens the session from the address or the store, or else a new one. */
   async openFirst(): Promise<void> {
     const found = await this.keeper.find();
+    const asked = this.keeper.newlyAskedWorld();
     if (location.hash.startsWith('#s=') && (await this.#openLink())) return;
     const id = lessonInAddress();
     const isOpen = id === undefined || id === lessonOf(found?.session);
     if (!isOpen && (await this.#openLesson(id))) return;
+    if (id === undefined && asked !== undefined && (await this.#openWorld(asked, found))) return;
     if (found === undefined || !(await this.#resume(found))) await this.#openNew();
+  }
+
+  /** Opens the learner's cluster of a world, or a new one, if the last session is of another world. */
+  async #openWorld(name: string, last: ResumedSession | undefined): Promise<boolean> {
+    if (last === undefined) return false;
+    const slot = await this.keeper.findSandbox(name);
+    if (slot.key === last.slot.key) return false;
+    return (await this.#resume({ slot, session: slot.stored?.session })) || this.#openNamed(name);
   }
 
   /** Resumes a stored session. Returns false if there is none or it is damaged. */
@@ -144,15 +155,20 @@ export class Sessions {
   }
 
   async #openNew(): Promise<void> {
-    const name = new URLSearchParams(location.search).get('world') ?? DEFAULT_WORLD;
+    if (!(await this.#openNamed(worldInAddress() ?? DEFAULT_WORLD)))
+      await this.#open({ world: DEFAULT_WORLD });
+  }
+
+  /** Starts a world. Returns false, with a notice, if there is none of that name. */
+  async #openNamed(name: string): Promise<boolean> {
     // Show the recorded first update until the world itself has started.
-    if (name === DEFAULT_WORLD && opening !== undefined) {
+    if (isSameWorld(name, DEFAULT_WORLD) && opening !== undefined) {
       this.#host.showPicture(opening);
     }
     const refusal = await this.#open({ world: name });
-    if (refusal === undefined) return;
-    this.#host.showNotice({ text: refusalText(refusal, 'file', name), kind: 'bad' });
-    await this.#open({ world: DEFAULT_WORLD });
+    if (refusal !== undefined)
+      this.#host.showNotice({ text: refusalText(refusal, 'file'), kind: 'bad' });
+    return refusal === undefined;
   }
 
   /** Opens a lesson: from the start if `isAnew`, else from `saved` or its stored session. */
@@ -161,7 +177,18 @@ export class Sessions {
     await this.#openLesson(id, isAnew, saved);
   }
 
-  async #openLesson(id: string, isAnew = false, saved?: SessionFile): Promise<boolean> {
+  /** Starts a lesson in one of its other worlds, as an exam of an earlier release needs. */
+  async startLessonIn(id: string, world: string): Promise<void> {
+    await this.opened;
+    await this.#openLesson(id, true, undefined, world);
+  }
+
+  async #openLesson(
+    id: string,
+    isAnew = false,
+    saved?: SessionFile,
+    world?: string,
+  ): Promise<boolean> {
     const found = await fetchLesson(id);
     if (found === undefined) {
       await reportMissingLesson(id, this.#host.showNotice);
@@ -173,7 +200,7 @@ export class Sessions {
     const stored = slot.stored?.session;
     if (stored !== undefined && !this.#mayReplace(stored, isAnew, saved)) slot = newSlot(slot.key);
     const wanted = isAnew ? undefined : (saved ?? stored);
-    const fresh = { lesson, world: lesson.world.name, seed: lesson.world.seed };
+    const fresh = { lesson, world: world ?? lesson.world.name, seed: lesson.world.seed };
     if (wanted === undefined) await this.#open(fresh, slot);
     else {
       const session = checkSession(wanted);
@@ -258,6 +285,11 @@ export class Sessions {
     return this.#replace(() => this.#import(session));
   }
 
+  /** Opens another session of the open lesson. The previous one stays stored, and a foreign one stays foreign. */
+  openBeside(request: OpenRequest): Promise<boolean> {
+    return this.#replace(() => this.#open(request, newSlot(this.keeper.slot?.key)));
+  }
+
   /** Whether the learner may claim the open session. A class or a host page would record its mark at once. */
   get canAdopt(): boolean {
     return this.isForeign && !isClassroom() && !isEmbedded();
@@ -271,18 +303,15 @@ export class Sessions {
   }
 
   async openFresh(world: string): Promise<void> {
-    if (await this.#replace(() => this.#open({ world }), world))
+    if (await this.#replace(() => this.#open({ world })))
       this.#host.showNotice({ text: i18n.current.sessionBegun, kind: 'good' });
   }
 
-  async #replace(
-    open: () => Promise<SessionProblem | undefined>,
-    world?: string,
-  ): Promise<boolean> {
+  async #replace(open: () => Promise<SessionProblem | undefined>): Promise<boolean> {
     await this.#saver.saveNow();
     const refusal = await open();
     if (refusal === undefined) this.#host.onSwitched();
-    else this.#host.showNotice({ text: refusalText(refusal, 'file', world), kind: 'bad' });
+    else this.#host.showNotice({ text: refusalText(refusal, 'file'), kind: 'bad' });
     return refusal === undefined;
   }
 

@@ -20,6 +20,7 @@
   import { storageMessages } from './messages.ts';
   import ProgressButtons from './ProgressButtons.svelte';
   import StorageWarning from './StorageWarning.svelte';
+  import { minorOfWorld } from '../../lib/kubernetes/world-name.ts';
 
   let { onclose }: { onclose: () => void } = $props();
 
@@ -55,6 +56,7 @@
       isBestKey(key) && words.bestResult,
       isForeignKey(key) && words.fromLink,
       solvedCount(stored) > 0 && words.solved(solvedCount(stored)),
+      `Kubernetes ${minorOfWorld(String(stored.session?.world))}`,
       stored.workedAt > 0 && i18n.current.date(stored.workedAt),
     ];
     return facts.filter(Boolean).join(' · ');

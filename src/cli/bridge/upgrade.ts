@@ -1,6 +1,6 @@
 /**
- * Handles upgrade requests: exec, attach and port-forward in every protocol that kubectl 1.27 to
- * 1.33 and the client libraries use, and watches and logs over WebSocket. Other upgrades are
+ * Handles upgrade requests: exec, attach and port-forward in every protocol that kubectl (since
+ * 1.27) and the client libraries use, and watches and logs over WebSocket. Other upgrades are
  * ignored, and the request gets a normal response (RFC 9110, 7.8).
  */
 import type { Server } from 'node:http';

@@ -58,6 +58,7 @@ export class LivePlayback {
   get playback(): Playback {
     const { isPlaying, pace, world } = this;
     return {
+      world: world.engine.definition.name,
       isPlaying,
       pace,
       factor: isPlaying ? pace : 0,

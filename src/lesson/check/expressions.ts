@@ -23,6 +23,7 @@ import { argumentProblems } from './arguments.ts';
 import { FieldChecker } from './fields.ts';
 import { checkHollowFaults } from './hollow-faults.ts';
 import { partProblem } from './partial-objects.ts';
+import { releaseOfWorld, withoutVersion } from '../../lib/kubernetes/world-name.ts';
 
 /** Variables that are available only in some contexts, with the reason. */
 const start = ['start', 'no step has started yet'] as const;
@@ -108,9 +109,10 @@ export function checkExpressions(source: CheckedSource, problems: Problems): voi
 }
 
 function machinesOf({ lesson, places }: CheckedSource, problems: Problems): readonly string[] {
-  const { name } = lesson.world;
-  const world = worldByName(name);
+  const world = worldByName(lesson.world.name);
   if (world !== undefined) return world.machines.map((machine) => machine.name);
+  const isVersionKnown = releaseOfWorld(lesson.world.name) !== undefined;
+  const name = isVersionKnown ? withoutVersion(lesson.world.name) : lesson.world.name;
   const names = suggestWorldNames(name);
   const typo = name.includes('@') ? '' : suggestName(name, names);
   const known = typo || `; available: ${names.join(', ')}`;

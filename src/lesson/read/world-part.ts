@@ -1,6 +1,11 @@
 /** Parses the world of a lesson or a task, with its `version` and `earlierVersions`. */
-import { findRelease, minorOf, minors, releases } from '../../lib/kubernetes/releases.ts';
-import { releaseOfWorld, versionOfWorld, withoutVersion } from '../../lib/kubernetes/world-name.ts';
+import { findRelease, minorOf, releases } from '../../lib/kubernetes/releases.ts';
+import {
+  missingReleaseText,
+  releaseOfWorld,
+  versionOfWorld,
+  withoutVersion,
+} from '../../lib/kubernetes/world-name.ts';
 import type { LessonWorld } from '../lesson-world.ts';
 import type { YamlPart } from './yaml-part.ts';
 
@@ -27,7 +32,7 @@ export function readWorld(
 export function readVersion(part: YamlPart): string {
   const version = part.text();
   if (version !== '' && findRelease(version) === undefined)
-    part.report(`Kubernetes ${version} is not simulated; available: ${minors.join(', ')}, latest`);
+    part.report(missingReleaseText(version));
   return version;
 }
 

@@ -1,5 +1,5 @@
 /** The name of a world with its release of Kubernetes: `ha@1.34.3`, or `ha` for the base release. */
-import { baseRelease, findRelease } from './releases.ts';
+import { baseRelease, findRelease, type Minor, minorOf, minors, releases } from './releases.ts';
 
 /** Returns `ha` for `ha@1.34`. */
 export const withoutVersion = (world: string): string => world.split('@', 1)[0] ?? world;
@@ -14,3 +14,21 @@ export const releaseOfWorld = (world: string): string | undefined =>
 /** Returns the name of a world at a release. */
 export const worldAt = (world: string, release: string): string =>
   withoutVersion(world) + (release === baseRelease ? '' : `@${release.slice(1)}`);
+
+/** Whether two names select the same world at the same release. */
+export const isSameWorld = (a: string, b: string): boolean =>
+  withoutVersion(a) === withoutVersion(b) && releaseOfWorld(a) === releaseOfWorld(b);
+
+/** Returns the minor release that a world starts with, such as `1.34`. */
+export const minorOfWorld = (world: string): Minor => minorOf(releaseOfWorld(world) ?? baseRelease);
+
+/** Returns the versions to offer for one that is not simulated: its minor release's, or else all. */
+export function versionsNear(version: string): readonly string[] {
+  const newest = findRelease(version.split('.', 2).join('.'));
+  return newest === undefined
+    ? [...minors, 'latest']
+    : releases.filter((each) => minorOf(each) === minorOf(newest)).map((each) => each.slice(1));
+}
+
+export const missingReleaseText = (version: string): string =>
+  `Kubarium does not simulate Kubernetes ${version}; available: ${versionsNear(version).join(', ')}`;

@@ -8,6 +8,7 @@ import type {
   ClusterPreview,
   Lesson,
   ReplayProgress,
+  RestoreOutcome,
   RestoreRequest,
   SessionDifference,
 } from '../protocol.ts';
@@ -19,7 +20,7 @@ import { spareMs } from './time-budgets.ts';
 import { seekSlices, sliceLimits } from './time-slices.ts';
 import { Timeline } from './timeline.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
-import { buildWorkingCluster, type WorkingCluster } from '../restore/working-cluster.ts';
+import { buildWorkingCluster } from '../restore/working-cluster.ts';
 
 interface ReplayOptions {
   readonly isWanted: () => boolean;
@@ -106,15 +107,15 @@ export class Replayer {
     this.lastDuration = environment.now() - began;
   }
 
-  /** Builds a working cluster and makes it the current branch. Nothing changes if that fails or is cancelled. */
+  /** Builds a working cluster and makes it the current branch. Only the outcome `ready` changes the session. */
   async branchToWorkingCluster(
     engine: Engine,
     request: RestoreRequest,
     { isWanted, onProgress }: Pick<ReplayOptions, 'isWanted' | 'onProgress'>,
-  ): Promise<WorkingCluster | undefined> {
+  ): Promise<RestoreOutcome> {
     const { timeline, earned, environment } = this;
     const { lesson } = timeline;
-    if (lesson === undefined) return undefined;
+    if (lesson === undefined) return { is: 'failed' };
     const slices = seekSlices(environment, isWanted);
     const work = buildWorkingCluster({ timeline, engine, earned }, request, {
       lesson,
@@ -123,11 +124,15 @@ export class Replayer {
       onProgress: (steps) => onProgress({ now: 0, until: 0, steps }),
     });
     const built = await runInSlices(work, slices);
-    if (built === undefined || !isWanted()) return undefined;
-    const { inputs, until } = built.player.timeline.current;
+    if (!isWanted()) return { is: 'cancelled' };
+    if (built === undefined) return { is: 'failed' };
+    const { player, copies } = built;
+    if (!player.timeline.hasSameWorld(timeline))
+      return { is: 'moved', session: player.timeline.session(), copies };
+    const { inputs, until } = player.timeline.current;
     timeline.startBranch(inputs, until);
-    this.checkpoints.keep(built.player.engine);
-    return built;
+    this.checkpoints.keep(player.engine);
+    return { is: 'ready', branch: timeline.current.id, copies };
   }
 
   /** Returns an engine for an experiment. It is not used again afterwards. */

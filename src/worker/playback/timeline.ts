@@ -138,10 +138,19 @@ export class Timeline {
   }
 
   /** Returns the timeline's part of the playback state at `now`. */
-  playbackAt(now: number): Pick<Playback, 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo'> {
+  playbackAt(
+    now: number,
+  ): Pick<Playback, 'world' | 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo'> {
     const { until, id } = this.current;
     const openAt = Math.max(worldByName(this.world)?.openAt ?? 0, this.earliest);
-    return { openAt, until, branch: id, branches: this.views, canUndo: this.canUndo(now) };
+    return {
+      world: this.world,
+      openAt,
+      until,
+      branch: id,
+      branches: this.views,
+      canUndo: this.canUndo(now),
+    };
   }
 
   /** Returns how many entries of the current branch have happened by `now`. */

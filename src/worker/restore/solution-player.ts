@@ -53,7 +53,11 @@ export class SolutionPlayer {
   private page: PageResponse | undefined;
 
   /** @param number the solution's index. The checker gives each further one a longer pause. */
-  constructor({ world, seed, epoch }: Timeline, context: PlayContext, number: number) {
+  constructor(
+    { world, seed, epoch }: Pick<Timeline, 'world' | 'seed' | 'epoch'>,
+    context: PlayContext,
+    number: number,
+  ) {
     this.readingMs = readingMs * (number + 1);
     this.context = context;
     this.slice = context.limits();

@@ -148,3 +148,34 @@ describe('a working cluster', { timeout: 120_000 }, () => {
     expect((await director.export()).inputs).toEqual(restored.inputs);
   });
 });
+
+describe('a lesson that has moved to a later release', { timeout: 120_000 }, () => {
+  const world = { name: 'three-nodes@1.37.0', seed: 1 };
+  const moved = { ...lesson, world: { ...world, otherReleases: ['v1.33.1'] } };
+  const { director } = new DirectorHarness();
+  let stored: SessionFile;
+  beforeAll(async () => {
+    stored = await (await stuck()).director.export();
+    await director.open({ session: stored, lesson: moved });
+  }, 120_000);
+
+  it('continues there in a new session, with the files and the credit', async () => {
+    const outcome = await director.restoreStep(request);
+    if (outcome.is !== 'moved') throw new Error(`the outcome is ${outcome.is}`);
+    const { session } = outcome;
+    expect((await director.export()).inputs).toEqual(stored.inputs);
+    expect(session.world).toBe(world.name);
+    expect(JSON.stringify(session.inputs)).toContain('mine.txt');
+    expect(session.lesson?.moves.at(-1)?.move).toMatchObject({ do: 'begin', step: 'b' });
+    expect(replayResult(session, moved, () => ({})).solved).toEqual(['a']);
+    expect(replayResult(session, { ...lesson, world }, () => ({})).solved).toEqual([]);
+  });
+
+  it('shows a solution only if it works on the release of the session', async () => {
+    const b = [{ command: `kubectl version | grep v1.37 && ${create('b')}` }];
+    const solutions = [{ a: [{ command: create('a') }], b }];
+    expect((await director.restoreStep({ ...request, solutions, shown: 0 })).is).toBe('failed');
+    expect((await director.restoreStep({ ...request, shown: 0 })).is).toBe('ready');
+    expect((await director.export()).world).toBe('three-nodes');
+  });
+});

@@ -12,6 +12,7 @@ import type { EarnedSteps } from './earned-steps.ts';
 import { type FileCopy, keepFiles } from './kept-files.ts';
 import { type PlayContext, type Sliced, SolutionPlayer } from './solution-player.ts';
 import { fileUse } from './file-use.ts';
+import { isOutdated } from '../../lesson/lesson-world.ts';
 
 type Solution = Solutions[number];
 
@@ -34,7 +35,11 @@ export interface WorkingCluster {
   readonly copies: readonly FileCopy[];
 }
 
-/** Uses the first solution that reaches the current step. Returns undefined if none does. */
+/**
+ * Uses the first solution that reaches the current step. Returns undefined if none does. An outdated
+ * session gets a cluster of the lesson's release. Its demonstration is a branch and cannot, so that
+ * is only built if the solution also works on the session's release.
+ */
 export function* buildWorkingCluster(
   { timeline, engine, earned }: LeftBranch,
   { solutions, waits, shown }: RestoreRequest,
@@ -46,6 +51,9 @@ export function* buildWorkingCluster(
   const step = lesson.steps[index];
   if (view === undefined || step === undefined) return undefined;
   const isShown = shown !== undefined;
+  const isOld = isOutdated(timeline.world, lesson.world);
+  const { seed, epoch } = timeline;
+  const world = isOld && !isShown ? lesson.world.name : timeline.world;
   const moves = [earned.carry(timeline.session(), view), beginMove(lesson, step.id)];
   if (isShown) moves.push({ do: 'show' });
   const own = isShown ? [] : homeFilesOf(engine);
@@ -54,9 +62,15 @@ export function* buildWorkingCluster(
   );
   for (const [number, solution] of (solutions.length > 0 ? solutions : [{}]).entries()) {
     if (isShown && number !== shown) continue;
+    const newPlayer = (): SolutionPlayer =>
+      new SolutionPlayer({ world, seed, epoch }, context, number);
+    if (isShown && isOld) {
+      const trial = { ...context, onProgress: () => context.onProgress?.(0) };
+      if ((yield* playSteps(newPlayer(), index + 1, solution, waits, trial)) <= index) continue;
+    }
     // If the learner's files alone solve the step, the second round moves them all aside.
     for (const use of [fileUse(lesson, index, solution), undefined]) {
-      const player = new SolutionPlayer(timeline, context, number);
+      const player = newPlayer();
       const played = yield* playSteps(player, index, solution, waits, context);
       if (played < index || !(yield* player.prepare(step))) break;
       const { files, copies } = keepFiles(own, homeFilesOf(player.engine), use);

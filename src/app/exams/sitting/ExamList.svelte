@@ -1,12 +1,7 @@
 <script lang="ts">
   /** The page `#exams`: all mock exams, with the learner's best score. */
   import { onMount } from 'svelte';
-  import {
-    type ExamEntry,
-    type ExamFile,
-    kubernetesVersion,
-    rulesOf,
-  } from '../../../worker/for-lessons.ts';
+  import { type ExamEntry, type ExamFile, rulesOf } from '../../../worker/for-lessons.ts';
   import { messages as catalogueMessages } from '../../learning/catalogue/messages.ts';
   import { examEntries } from '../practice/library.ts';
   import { formatClock } from '../../ui/format-time.ts';
@@ -17,6 +12,7 @@
   import { messages } from './messages.ts';
   import { percentOf } from './result-summary.ts';
   import { currentClock, readAttempt } from './running.ts';
+  import { latestRelease, minorOf } from '../../../lib/kubernetes/releases.ts';
 
   /** From the easiest to the hardest. */
   const CERTIFICATIONS = ['KCNA', 'CKAD', 'CKA'] as const;
@@ -71,7 +67,7 @@
         </ul>
       {/if}
     {/each}
-    <p class="unofficial">{words.unofficial(kubernetesVersion)}</p>
+    <p class="unofficial">{words.unofficial(minorOf(latestRelease))}</p>
   </div>
 </main>
 

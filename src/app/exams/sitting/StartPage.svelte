@@ -5,7 +5,6 @@
     allConditions,
     type Condition,
     type ExamEntry,
-    kubernetesVersion,
     lessonIdOfTask,
     rulesOf,
   } from '../../../worker/for-lessons.ts';
@@ -27,6 +26,7 @@
     readAttempt,
     startAttempt,
   } from './running.ts';
+  import { baseRelease, latestRelease, minorOf } from '../../../lib/kubernetes/releases.ts';
 
   let { entry, askedSeed }: { entry: ExamEntry; askedSeed: string | undefined } = $props();
 
@@ -57,6 +57,13 @@
     const timer = setInterval(() => (readings += 1), 1_000);
     return () => clearInterval(timer);
   });
+
+  /** A running attempt keeps its release. An exam without clusters names that of the lessons. */
+  const release = $derived(
+    entry.questionCount > 0
+      ? latestRelease
+      : ((attempt ? attempt.paper : entry)?.kubernetes ?? baseRelease),
+  );
 
   /** The clock starts only once the exam has loaded. */
   async function start(): Promise<void> {
@@ -191,7 +198,7 @@
         {/if}
       </details>
     {/if}
-    <small class="unofficial">{words.unofficial(kubernetesVersion)}</small>
+    <small class="unofficial">{words.unofficial(minorOf(release))}</small>
   </div>
 </main>
 {#if isDiscarding}

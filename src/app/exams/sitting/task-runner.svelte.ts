@@ -2,7 +2,7 @@
  * Runs the cluster of the task that is shown. The attempt keeps its own copy of each session, because
  * a reset, a review or another tab may change the one in the store of lessons.
  */
-import type { Task } from '../../../worker/for-lessons.ts';
+import { lessonWorldAt, type Task } from '../../../worker/for-lessons.ts';
 import type { Breakpoint, Pace, SessionFile } from '../../../worker/protocol.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { inTurn } from '../../learning/lesson/route.svelte.ts';
@@ -11,6 +11,7 @@ import { world } from '../../state/world.svelte.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';
 import type { Sitting } from './sitting.svelte.ts';
 import { typedLines } from './task-history.ts';
+import { baseRelease } from '../../../lib/kubernetes/releases.ts';
 
 /** An input is stored at once. The simulated time and the session's record are stored this often. */
 const SAVE_EVERY_MS = 5_000;
@@ -88,7 +89,7 @@ export class TaskRunner {
 
   /** Returns the inputs of the work so far; undefined if the task or that work cannot be opened. */
   async #load(task: Task, isReset: boolean): Promise<SessionFile['inputs'] | undefined> {
-    const { id } = task.module.lesson;
+    const { id, world: own } = task.module.lesson;
     const { attempt } = this.#sitting;
     await world.opened;
     const { pace } = world.playback;
@@ -100,7 +101,8 @@ export class TaskRunner {
     if (saved === undefined) {
       if (!isReset && attempt.opened.includes(task.id)) return undefined;
       await deleteDrafts(id);
-      await world.openLesson(id, true);
+      const release = attempt.paper?.kubernetes ?? baseRelease;
+      await world.sessions.startLessonIn(id, lessonWorldAt(own, release));
     } else {
       if (world.lessonId === id && isSameWork(await exportSession(true), saved))
         return saved.inputs;

@@ -20,6 +20,7 @@
   import Section from './Section.svelte';
   import { learner, linkTarget, play } from './state.svelte.ts';
   import { messages } from './messages.ts';
+  import { latestRelease, minorOf } from '../../../lib/kubernetes/releases.ts';
 
   const { courses, path, challenges, demos, sandboxes } = contents;
   const today = challengeOfTheDay(challenges, new Date());
@@ -58,7 +59,11 @@
   </Section>
 {/each}
 
-<Section id="exams" title={messages.current.exams} about={messages.current.examsAbout}>
+<Section
+  id="exams"
+  title={messages.current.exams}
+  about={messages.current.examsAbout(minorOf(latestRelease))}
+>
   <Exams />
 </Section>
 

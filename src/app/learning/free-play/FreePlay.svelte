@@ -14,6 +14,7 @@
   import { suggestionFor } from './suggestions.ts';
   import Command from '../lesson/Command.svelte';
   import { messages } from '../lesson/messages.ts';
+  import { minorOf } from '../../../lib/kubernetes/releases.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -39,6 +40,15 @@
   });
   $effect(() => () => clearTimeout(timer));
 
+  /** The nodes' minor releases: none without a cluster, and two during an upgrade. */
+  const versions = $derived.by(() => {
+    void world.version;
+    const all = [...world.model.machines.values()].flatMap(
+      ({ kubeletVersion }) => kubeletVersion || [],
+    );
+    return [...new Set(all.map(minorOf))].toSorted().join(', ');
+  });
+
   const cause = $derived(help.causes.find(({ isNew }) => !isNew));
   /** A diagnosis replaces the suggestion, unless that may be its repair: a rollback, or work on machines. */
   const isReplaced = $derived(
@@ -52,6 +62,7 @@
 
 <header class="head">
   <h2>{messages.current.sandbox}</h2>
+  {#if versions}<small>Kubernetes {versions}</small>{/if}
 </header>
 <div class="body try" class:short={hasColumn()}>
   {#if shown}
@@ -82,6 +93,16 @@
 </div>
 
 <style>
+  header.head {
+    display: flex;
+    flex-direction: row;
+    align-items: baseline;
+    justify-content: space-between;
+  }
+  small {
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
   /* A minimum height, so that the content below does not move when a suggestion is longer. */
   .try.short {
     flex: none;

@@ -32,6 +32,7 @@
   import { restore } from '../restore/restore.svelte.ts';
   import RestoreButton from '../restore/RestoreButton.svelte';
   import RestoreNotes from '../restore/RestoreNotes.svelte';
+  import VersionNote from '../restore/VersionNote.svelte';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
@@ -121,6 +122,7 @@
 </script>
 
 <ScrollingText bind:this={scroller}>
+  <VersionNote />
   {#if lesson.stepIndex === 0}<Prerequisite />{#if !isSolved}<NewSteps />{/if}{/if}
   {#if leftOpen}<p role="status">
       <strong>{messages.current.stillOpen(leftOpen.name ?? leftOpen.path)}</strong>

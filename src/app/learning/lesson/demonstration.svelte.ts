@@ -7,11 +7,12 @@ import {
   commandTimeoutMs,
   distinctSolutions,
   goalTimeoutMs,
+  isOutdated,
   marginMs,
   parseTaskName,
   pauseBefore,
 } from '../../../worker/for-lessons.ts';
-import type { LearnerAction, Pace } from '../../../worker/protocol.ts';
+import type { LearnerAction, OpenRequest, Pace } from '../../../worker/protocol.ts';
 import type { Action } from '../../state/actions.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { clearPromptBlocker } from '../../workspace/console/prompt-blocker.ts';
@@ -32,6 +33,8 @@ interface ReturnPoint {
   readonly at: number | undefined;
   readonly isPlaying: boolean;
   readonly pace: Pace;
+  /** The learner's session, if the demonstration needed one of its own. */
+  readonly left: OpenRequest | undefined;
 }
 
 class Demonstration {
@@ -78,9 +81,16 @@ class Demonstration {
     const variants = distinctSolutions(solutions, step);
     const isTask = parseTaskName(lessonId) !== undefined;
     const login = isTask ? await loginOf(lessonId) : [];
+    const left = isTask && isShown !== true ? await leaveOutdatedTask(lessonId) : undefined;
     const { branch, isPlaying, pace } = world.playback;
     if (isShown !== true) {
-      this.#returnPoint = { branch, at: lesson.isInPast ? world.now : undefined, isPlaying, pace };
+      this.#returnPoint = {
+        branch,
+        at: lesson.isInPast ? world.now : undefined,
+        isPlaying,
+        pace,
+        left,
+      };
     }
     const shown = this.#shown[`${lessonId}/${step}`] ?? 0;
     const solution = variants[shown % variants.length] ?? {};
@@ -93,6 +103,11 @@ class Demonstration {
       ? undefined
       : await restore.build(solutions, solutions.indexOf(solution));
     if (outcome?.is === 'cancelled') return undefined;
+    if (outcome?.is === 'failed' && lesson.versionGap) {
+      await this.end();
+      await restore.ask(true);
+      return undefined;
+    }
     if (outcome?.is !== 'ready') await world.move({ do: 'show' });
     const hasBegun = (): boolean =>
       world.lesson?.isShown === true &&
@@ -154,13 +169,25 @@ class Demonstration {
     const isOrdered = world.lesson?.earned !== undefined;
     const latest = (isOrdered ? others : others.toSorted((a, b) => a.forkedAt - b.forkedAt)).at(-1);
     const home = others.find(({ id }) => id === this.#returnPoint?.branch) ?? latest;
-    const { at, isPlaying = true, pace = playback.pace } = this.#returnPoint ?? {};
+    const { at, left, isPlaying = true, pace = playback.pace } = this.#returnPoint ?? {};
     this.#returnPoint = undefined;
     if (home === undefined) return world.restartStep();
     await world.switchBranch(home.id, at);
     if (pace !== playback.pace) world.setPace(pace);
-    if (isPlaying) world.play();
+    if (left && left.lesson?.id === world.lessonId) await world.sessions.openBeside(left);
+    else if (isPlaying) world.play();
   }
+}
+
+/** Opens a task on the release that its solutions need. Returns the session that it had to leave. */
+async function leaveOutdatedTask(lessonId: string): Promise<OpenRequest | undefined> {
+  const { lesson: task } = await (await import('../../state/lessons.ts')).loadLesson(lessonId);
+  if (!isOutdated(world.playback.world ?? task.world.name, task.world)) return undefined;
+  const session = await world.director?.export();
+  if (session === undefined || !(await world.sessions.openBeside({ lesson: task })))
+    return undefined;
+  await waitUntil(() => !world.isOpening);
+  return { session, lesson: task };
 }
 
 /** Returns the `ssh` command that a task's solutions begin with, if it has a host. */

@@ -11,12 +11,13 @@ import type {
   StepCost,
   StepWords,
 } from '../../../worker/protocol.ts';
-import { plainText } from '../../../worker/for-lessons.ts';
+import { isOutdated, plainText } from '../../../worker/for-lessons.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from './route.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
+import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
 /**
  * A time this near the end counts as the present, in simulated ms. While playing, the page lags.
@@ -122,6 +123,15 @@ class OpenLesson {
   /** Whether it is a challenge. Challenges are in no course. */
   get isChallenge(): boolean {
     return this.module?.lesson.kind === 'challenge';
+  }
+
+  /** The two versions of Kubernetes, if the session runs another one than the texts describe. */
+  get versionGap(): { readonly session: string; readonly lesson: string } | undefined {
+    const own = this.module?.lesson;
+    const name = world.playback.world;
+    if (!own || !name || own.id !== world.lesson?.id || !isOutdated(name, own.world))
+      return undefined;
+    return { session: minorOfWorld(name), lesson: minorOfWorld(own.world.name) };
   }
 
   /** Whether it is a sandbox, with nothing to solve. */

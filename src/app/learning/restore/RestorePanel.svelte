@@ -30,6 +30,11 @@
       {#if earlier > 0}<p class="quiet">{words.played(restore.played, earlier)}</p>{/if}
     {:else if restore.phase === 'failed'}
       <p role="alert">{words.failed}</p>
+    {:else if lesson.versionGap}
+      <p><strong>{words.continueOn(lesson.versionGap.lesson)}</strong></p>
+      {#if restore.isForSolution}<p>{words.solutionFails(lesson.versionGap.session)}</p>{/if}
+      <p>{gives}</p>
+      <p>{words.keepsSession}</p>
     {:else}
       <p><strong>{words.title}</strong></p>
       <p>{gives}</p>

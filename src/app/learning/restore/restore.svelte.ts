@@ -1,4 +1,6 @@
 /** "Start this step from a working cluster": the question before it, its progress, and its outcome. */
+import { tick } from 'svelte';
+import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
 import type { FileCopy, RestoreOutcome, Solutions } from '../../../worker/protocol.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -6,7 +8,7 @@ import { shell } from '../../workspace/console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { messages as lessonMessages } from '../lesson/messages.ts';
 import { messages } from './messages.ts';
-import { untilOpen } from '../lesson/perform.ts';
+import { untilOpen, waitUntil } from '../lesson/perform.ts';
 
 /** Real ms between two questions for the progress. */
 const POLL_MS = 200;
@@ -28,6 +30,8 @@ class Restore {
   phase = $state<'asking' | 'building' | 'failed' | undefined>();
   /** The number of earlier steps that have been played. */
   played = $state(0);
+  /** Whether "Show me" led to the question, because the solution needs the lesson's version. */
+  isForSolution = $state(false);
   #last = $state.raw<{ readonly branch: string; readonly copies: readonly FileCopy[] }>();
 
   /** The files with two versions, in the step and on the branch that started from a working cluster. */
@@ -35,8 +39,9 @@ class Restore {
     return this.#last?.branch === world.playback.branch ? this.#last.copies : [];
   }
 
-  async ask(): Promise<void> {
+  async ask(isForSolution = false): Promise<void> {
     await untilOpen();
+    this.isForSolution = isForSolution;
     this.phase ??= 'asking';
   }
 
@@ -57,6 +62,7 @@ class Restore {
     if (solutions === undefined || this.phase !== 'asking') return;
     const outcome = await this.build(solutions);
     if (outcome.is === 'failed') this.phase = 'failed';
+    if (outcome.is === 'moved') await this.#openMoved(outcome);
     if (outcome.is !== 'ready') return;
     this.#last = outcome;
     const undo = async (): Promise<void> => {
@@ -67,6 +73,28 @@ class Restore {
       text: lesson.isChallenge ? messages.current.challengeReady : messages.current.ready,
       kind: 'good',
       action: { text: i18n.current.undo, run: () => void undo() },
+      closesOnInput: true,
+    };
+  }
+
+  /** Opens the session that continues the lesson on its own version of Kubernetes. */
+  async #openMoved({ session, copies }: Extract<RestoreOutcome, { is: 'moved' }>): Promise<void> {
+    const own = lesson.module?.lesson;
+    const left = await world.director?.export();
+    if (own === undefined || left?.lesson?.id !== own.id) return;
+    if (!(await world.sessions.openBeside({ session, lesson: own }))) return;
+    await world.sessions.saveNow();
+    // The first update of a session resets this state.
+    await waitUntil(() => !world.isOpening);
+    await tick();
+    this.#last = { branch: world.playback.branch, copies };
+    const undo = (): void => {
+      if (world.lessonId === own.id) void world.sessions.openBeside({ session: left, lesson: own });
+    };
+    world.notice = {
+      text: messages.current.moved(minorOfWorld(session.world)),
+      kind: 'good',
+      action: { text: i18n.current.undo, run: undo },
       closesOnInput: true,
     };
   }

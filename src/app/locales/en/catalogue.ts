@@ -71,8 +71,8 @@ export const messages = {
   startAgain: 'Start again',
   // Exams
   exams: 'Exam topics',
-  examsAbout:
-    'A topic counts as covered when you have finished all its lessons. This is an unofficial guide to the curricula (CKAD and CKA v1.35, KCNA of November 2025). The lessons run Kubernetes 1.33.',
+  examsAbout: (version: string) =>
+    `A topic counts as covered when you have finished all its lessons. This is an unofficial guide to the curricula (CKAD and CKA v1.35, KCNA of November 2025). The lessons run Kubernetes ${version}.`,
   examNames: {
     KCNA: 'Concepts, as multiple choice',
     CKAD: 'For application developers',

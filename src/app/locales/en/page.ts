@@ -45,6 +45,8 @@ export const messages = {
   worldFleet: '1,000 nodes',
   worldFleetFor: 'Three zones; all workers but two are hollow',
   newWorld: 'Start a new session with',
+  kubernetesVersion: 'Kubernetes version',
+  startedWith: (release: string) => `This session started with Kubernetes ${release}`,
   sessionBegun: 'New session started. The previous one is in the Session menu.',
   session: 'Session',
   share: 'Share',
@@ -283,7 +285,8 @@ export const messages = {
   restarted:
     'Stopped. The cluster is back to just before that action. Press ↑ in the console to see your last command.',
   unknownWorld: (name: string) => `There is no cluster setup called “${name}”.`,
-  availableWorlds: (names: readonly string[]) => ` Available versions: ${names.join(', ')}.`,
+  missingRelease: (version: string, others: readonly string[]) =>
+    `Kubarium does not simulate Kubernetes ${version}. Available versions: ${others.join(', ')}.`,
   sessionImported: 'Session opened. The previous one is in the Session menu.',
   dropHere: 'Drop a session, a manifest, a folder or a zip',
   download: 'Download',

@@ -19,6 +19,14 @@ export const messages = {
   challengeReady: 'The challenge starts again, with its original problem.',
   failed:
     'The lesson’s own solution does not reach this step, so no cluster could be built. Your work is unchanged. Use Undo to go back before the mistake, and tell the lesson’s author.',
+  versionGap: (session: string, lesson: string) =>
+    `You started on Kubernetes ${session}. The text now describes ${lesson}.`,
+  continueOn: (version: string) => `Continue on Kubernetes ${version}`,
+  solutionFails: (version: string) =>
+    `This step’s solution does not work on ${version}. You can see it with “Show me” on the new cluster.`,
+  keepsSession:
+    'You keep your solved steps, your answers and the files in your home folder. Your present session stays in your stored work.',
+  moved: (version: string) => `You continue at this step on Kubernetes ${version}.`,
   files: 'Your files',
   copyOf: {
     learner: (path: string, copy: string) =>

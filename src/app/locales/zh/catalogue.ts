@@ -59,8 +59,8 @@ export const messages: typeof english = {
   requires: '先修课程',
   startAgain: '重新开始',
   exams: '认证考试考点',
-  examsAbout:
-    '学完一个考点的全部课程，就算覆盖了这个考点。这里是对考试大纲（CKAD 与 CKA v1.35，KCNA 2025 年 11 月版）的非官方整理，课程中运行的是 Kubernetes 1.33。',
+  examsAbout: (version) =>
+    `学完一个考点的全部课程，就算覆盖了这个考点。这里是对考试大纲（CKAD 与 CKA v1.35，KCNA 2025 年 11 月版）的非官方整理，课程中运行的是 Kubernetes ${version}。`,
   examNames: { KCNA: '考查概念，选择题', CKAD: '面向应用开发者', CKA: '面向集群管理员' },
   topicsCovered: (number, all) => `已覆盖 ${number}/${all} 个考点`,
   topicsStarted: (number) => `${number} 个学习中`,

@@ -69,6 +69,8 @@ export const messages: PageMessages = {
   worldFleet: '1000 个节点',
   worldFleetFor: '三个可用区，除两个工作节点外都是空心节点',
   newWorld: '新建会话',
+  kubernetesVersion: 'Kubernetes 版本',
+  startedWith: (release) => `本会话的初始版本：Kubernetes ${release}`,
   sessionBegun: '新会话已开始。之前的会话可以从“会话”菜单打开。',
   session: '会话',
   share: '分享',
@@ -285,7 +287,8 @@ export const messages: PageMessages = {
   stopStalled: '停止',
   restarted: '已停止。集群回到了那次操作之前。在控制台按 ↑ 可以找回上一条命令。',
   unknownWorld: (name) => `没有名为“${name}”的集群环境。`,
-  availableWorlds: (names) => `可用的版本：${names.join('、')}。`,
+  missingRelease: (version, others) =>
+    `Kubarium 没有模拟 Kubernetes ${version}。可用的版本：${others.join('、')}。`,
   sessionImported: '会话已打开。之前的会话可以从“会话”菜单打开。',
   dropHere: '把会话文件、清单、文件夹或 zip 拖到这里',
   download: '下载',

@@ -17,6 +17,12 @@ export const messages: typeof english = {
   challengeReady: '挑战已重新开始，原来的故障仍然存在。',
   failed:
     '课程自带的解法走不到这一步，因此无法搭建集群。你的进度没有变化。请用“撤销”回到出错之前，并告知课程作者。',
+  versionGap: (session, lesson) =>
+    `你开始时用的是 Kubernetes ${session}，现在的讲解基于 ${lesson}。`,
+  continueOn: (version) => `改用 Kubernetes ${version} 继续`,
+  solutionFails: (version) => `这一步的解法不适用于 ${version}，换到新集群后即可观看演示。`,
+  keepsSession: '已完成的步骤、你的回答和主目录中的文件都会保留，当前会话也仍然保存在浏览器中。',
+  moved: (version) => `已改用 Kubernetes ${version}，从这一步继续。`,
   files: '你的文件',
   copyOf: {
     learner: (path, copy) => `你的 \`${path}\` 可能不适用于新集群，已移到 \`${copy}\`。`,

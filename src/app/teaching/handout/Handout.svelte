@@ -11,6 +11,7 @@
   import { handoutPlayer } from './handout-player.svelte.ts';
   import HandoutPage from './HandoutPage.svelte';
   import { messages } from './messages.ts';
+  import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
   const id = (lessonInAddress() || courses[0].lessons[0]?.id) ?? '';
   let hasSolution = $state(true);
@@ -80,6 +81,7 @@
       <HandoutPage
         lesson={lesson.words}
         lessonSteps={lesson.module.lesson.steps}
+        version={minorOfWorld(lesson.module.lesson.world.name)}
         played={handoutPlayer.steps}
         isDemo={lesson.module.lesson.kind === 'demo'}
         isSandbox={lesson.isSandbox}

@@ -18,6 +18,7 @@
   let {
     lesson,
     lessonSteps,
+    version,
     played,
     picture,
     isDemo,
@@ -26,6 +27,8 @@
   }: {
     lesson: LessonWords;
     lessonSteps: Lesson['steps'];
+    /** The version of Kubernetes that the lesson runs on. */
+    version: string;
     played: readonly PlayedStep[];
     /** The final cluster view as SVG. Empty while the lesson is being played. */
     picture: string;

@@ -9,6 +9,8 @@
   import type { PageMessages } from '../../locales/en/page.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { latestRelease, minorOf, minors } from '../../../lib/kubernetes/releases.ts';
+  import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
   let {
     onhelp,
@@ -34,6 +36,10 @@
   const MAX_EARLIER_SESSIONS = 6;
 
   let isStoredWorkOpen = $state(false);
+  /** The version of Kubernetes for a new session. */
+  let version = $state(minorOf(latestRelease));
+  const worldName = $derived(world.playback.world);
+  const release = $derived(worldName && releaseOfWorld(worldName));
 
   /** Lets the user choose files. The dialog must open during the click, before any code is loaded. */
   function choose(
@@ -90,6 +96,7 @@
       side="below"
       onopen={() => void world.sessions.listEarlier()}
     >
+      {#if release}<p class="release">{i18n.current.startedWith(release)}</p>{/if}
       {#if world.playback.isServed}
         <p class="served">{i18n.current.servedAbout}</p>
         <hr />
@@ -112,8 +119,14 @@
         </button>
         <hr />
         <h3>{i18n.current.newWorld}</h3>
+        <label class="version">
+          {i18n.current.kubernetesVersion}
+          <select bind:value={version}>
+            {#each minors.toReversed() as minor (minor)}<option>{minor}</option>{/each}
+          </select>
+        </label>
         {#each WORLDS as [name, word, purpose] (name)}
-          <button class="item" onclick={() => void world.sessions.openFresh(name)}>
+          <button class="item" onclick={() => void world.sessions.openFresh(`${name}@${version}`)}>
             <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
           </button>
         {/each}
@@ -251,6 +264,26 @@
     color: var(--quiet);
     font-size: var(--type-small);
     font-style: normal;
+  }
+  .release {
+    margin: 0;
+    padding: 4px 10px;
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
+  .version {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 4px 10px;
+  }
+  select {
+    padding: 3px 6px;
+    border: 1px solid var(--rim);
+    border-radius: 7px;
+    background: var(--raised);
+    color: inherit;
+    font: inherit;
   }
   .served {
     max-width: 260px;

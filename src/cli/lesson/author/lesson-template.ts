@@ -1,11 +1,12 @@
 /** The template from which `lesson new` creates a lesson. */
+import { latestRelease, minorOf } from '../../../lib/kubernetes/releases.ts';
 
 const lessonFile = `format: 1
 id: ID
 minutes: 3
 topic: workloads
 difficulty: beginner
-world: {name: three-nodes, seed: 1}
+world: {name: three-nodes, seed: 1, version: ${minorOf(latestRelease)}}
 # The objects to create before the first step, and the condition that says they are ready.
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 2'}
 # Placeholders for object names: {one} in a command is replaced by the name of a Pod.
