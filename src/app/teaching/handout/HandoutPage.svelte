@@ -89,7 +89,7 @@
       <h1>{lesson.title}</h1>
       <span class="name">{messages.current.name}</span>
     </header>
-    <p class="about">{lesson.about}</p>
+    <p class="about">{lesson.about} <small>Kubernetes&nbsp;{version}</small></p>
     <ol class="steps">
       {#each steps as { id, goals, said, done } (id)}
         <li>
