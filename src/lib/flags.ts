@@ -19,8 +19,7 @@ export interface Parsed extends PositionalArgs {
 export function parseFlags(words: readonly string[], table: FlagTable, path: string): Parsed {
   const usageError = (message: string) =>
     new CommandError(`error: ${message}\nSee '${path} --help' for usage.`);
-  const values: Record<string, unknown> = {};
-  for (const [name, flag] of Object.entries(table)) values[name] = flag.default;
+  const values = defaultsOf(table);
   const changed = new Set<string>();
   const args: string[] = [];
   let wantsHelp = false;
@@ -41,6 +40,9 @@ export function parseFlags(words: readonly string[], table: FlagTable, path: str
   }
   return { flags: { ...values, changed }, args, dash, wantsHelp };
 }
+
+export const defaultsOf = (table: FlagTable): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(table).map(([name, flag]) => [name, flag.default]));
 
 /** Returns the name of the flag with this one-letter form. */
 export const byLetter = (table: FlagTable, letter: string): string | undefined =>

@@ -18,6 +18,50 @@ export const differences = {
   /** The Pulled Event of a present image ends in `and can be accessed by the pod`. */
   imageAccessInEvent: '1.35',
 
+  // kubectl's commands and flags
+  /** `autoscale` has `--cpu` and `--memory`, and `--cpu-percent` is deprecated. */
+  autoscaleTargetFlags: '1.34',
+  /** `api-resources` prints JSON and YAML. */
+  apiResourcesPrintsObjects: '1.34',
+  /** `top` has `--show-swap`. */
+  topShowsSwap: '1.34',
+  /** kubectl reads preferences from a kuberc file, and has `--kuberc`. */
+  kubercFile: '1.34',
+  /** `explain` has `-o`. Upstream also added it to older patch releases that are not simulated. */
+  explainOutputShorthand: '1.34',
+  /** `KUBECTL_KYAML=true` turns on `-o kyaml`. */
+  kyamlSwitch: '1.34',
+  /** `-o kyaml` is on by default. */
+  kyamlOutput: '1.35',
+  /** `config set-context` has `-n`. */
+  setContextShorthand: '1.35',
+  /** Every command has `--as-user-extra`. */
+  impersonatesUserExtra: '1.35',
+  /** `alpha kuberc` shows and changes the kuberc file. */
+  alphaKubercCommand: '1.35',
+  /** `alpha kuberc` becomes `kuberc`, and sets the policy for credential plugins. */
+  kubercCommand: '1.36',
+  /** The default profile of `debug` is `general`. */
+  debugGeneralProfile: '1.36',
+  /** `explain` has `-R`. */
+  explainRecursiveShorthand: '1.36',
+  /** `wait` accepts `--for` several times. */
+  waitForSeveral: '1.36',
+  /** `attach` and `run` have `--detach-keys`. */
+  detachKeys: '1.36',
+  /** `diff` has `--show-secrets`. */
+  diffShowsSecrets: '1.36',
+  /** `describe` of several objects omits their Events by default. */
+  describeOmitsEvents: '1.36',
+  /** `explain` has `--max-depth`. */
+  explainMaxDepth: '1.37',
+  /** `run --filename` is deprecated. */
+  runFilenameDeprecated: '1.37',
+  /** `annotate --filename` reads subdirectories by default. */
+  annotateRecurses: '1.37',
+  /** `KUBECTL_KYAML=false` no longer turns off `-o kyaml`. */
+  kyamlSwitchRemoved: '1.37',
+
   // kubectl
   /** `delete` prints `deleted from default namespace`. */
   deleteNamesNamespace: '1.34',

@@ -4,20 +4,11 @@
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import type { FlagType, Flag, FlagValue, PositionalArgs } from '../../lib/flag-types.ts';
+import type { FlagType, FlagValue, PositionalArgs } from '../../lib/flag-types.ts';
 import type { globalFlags } from './help/flags.ts';
+import type { Help } from './help/types.ts';
 
-/** A command's texts and flags, as recorded from the real kubectl. */
-export interface Help {
-  readonly name: string;
-  readonly short: string;
-  readonly aliases?: readonly string[];
-  readonly long: string;
-  readonly examples: string;
-  readonly usage: string;
-  readonly flags: Readonly<Record<string, Flag>>;
-  readonly children?: Readonly<Record<string, Help>>;
-}
+export type { Help };
 
 /** The values of a command's own flags and of the global ones, typed from the literals. */
 export type FlagsOf<F> = {

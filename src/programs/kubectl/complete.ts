@@ -6,14 +6,20 @@
 import type { Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Command } from './command.ts';
-import { commands } from './commands/index.ts';
 import { type NameSource, serverNames } from './completion-names.ts';
 import { Context } from './context.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { byLetter, parseFlags, takesValue, type FlagTable } from '../../lib/flags.ts';
+import { byLetter, defaultsOf, parseFlags, takesValue, type FlagTable } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.ts';
 import { loadConfig } from './kubeconfig.ts';
-import { findCommand } from './find-command.ts';
+import { commandsOf, findCommand } from './find-command.ts';
+import {
+  acceptedFlags,
+  differencesOf,
+  formatsOf,
+  type HasDifference,
+  listedFlags,
+} from './release.ts';
 
 /** cobra's ShellCompDirective values. */
 const directive = { plain: 0, noSpace: 2, noFiles: 4, byEnding: 8 } as const;
@@ -54,18 +60,19 @@ export function* completionCandidates(
   process: Process,
   words: readonly string[],
   sourceOf: (context: Context) => NameSource = serverNames,
+  has = differencesOf(process),
 ): Coroutine<Candidates> {
   const begun = words.at(-1) ?? '';
   const before = words.slice(0, -1);
   let found: ReturnType<typeof findCommand>;
   try {
-    found = findCommand(before, { checksRootFlags: false });
+    found = findCommand(before, commandsOf(has));
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     return noCandidates;
   }
   const { command, path, rest } = found;
-  const table: FlagTable = { ...globalFlags, ...command?.help.flags };
+  const table = acceptedFlags({ ...globalFlags, ...command?.help.flags }, has);
   const open = openFlag(table, rest, begun);
   const typed = open === undefined ? rest : rest.slice(0, open.isOwnWord ? -1 : undefined);
   let parsed: ReturnType<typeof parseFlags>;
@@ -75,9 +82,10 @@ export function* completionCandidates(
     if (!(error instanceof CommandError)) throw error;
     return noCandidates;
   }
-  const context = new Context(process, parsed.flags as never);
+  const context = new Context(process, { ...defaultsOf(globalFlags), ...parsed.flags } as never);
   const request: CompletionRequest = {
     context,
+    has,
     source: sourceOf(context),
     command,
     path: path.replace(/^kubectl ?/, ''),
@@ -103,6 +111,7 @@ export const wantsFile = ({ words, directive: taken }: Candidates): boolean =>
 
 interface CompletionRequest {
   readonly context: Context;
+  readonly has: HasDifference;
   readonly source: NameSource;
   readonly command: Command | undefined;
   /** The command path without `kubectl`. */
@@ -131,11 +140,6 @@ function openFlag(table: FlagTable, rest: readonly string[], begun: string) {
 const withPrefix = (begun: string, words: readonly string[]): readonly string[] =>
   words.filter((word) => word.startsWith(begun));
 
-export const outputFormats: readonly string[] = (
-  'json yaml name go-template go-template-file template templatefile jsonpath ' +
-  'jsonpath-as-json jsonpath-file custom-columns custom-columns-file wide'
-).split(' ');
-
 /** Returns extra candidates that only some sources have, beyond those of the real kubectl. */
 function extraCandidates(
   { source, path, args, begun }: CompletionRequest,
@@ -146,7 +150,7 @@ function extraCandidates(
 }
 
 function* flagValues(request: CompletionRequest, name: string): Coroutine<Candidates> {
-  const { context, source, path, begun } = request;
+  const { context, has, source, command, path, begun } = request;
   const { contexts, clusters, users } = loadConfig(context.process, context.flags.kubeconfig);
   const known = (list: readonly { readonly name: string }[]) =>
     listed(withPrefix(begun, list.map((one) => one.name).sort()));
@@ -162,9 +166,10 @@ function* flagValues(request: CompletionRequest, name: string): Coroutine<Candid
     case 'filename':
       return { words: ['json', 'yaml', 'yml'], directive: directive.byEnding };
     case 'output':
-      return path === 'get'
-        ? listed(withPrefix(begun, outputFormats))
-        : extraCandidates(request, name);
+      // The real kubectl completes only the formats of `get`.
+      return command?.help.flags[name]?.formats && (path === 'get' || source.more)
+        ? listed(withPrefix(begun, formatsOf(command.help.flags[name], has)))
+        : noCandidates;
     default:
       return extraCandidates(request, name);
   }
@@ -182,7 +187,7 @@ const required: Readonly<Record<string, string>> = {
 const described = (name: string, usage: string): string => `${name}\t${usage.split('\n')[0] ?? ''}`;
 
 /** Completes flag names, global ones first. */
-function flagNames({ command, path, begun, changed }: CompletionRequest): Candidates {
+function flagNames({ command, has, path, begun, changed }: CompletionRequest): Candidates {
   const own: FlagTable = {
     ...command?.help.flags,
     help: {
@@ -193,25 +198,23 @@ function flagNames({ command, path, begun, changed }: CompletionRequest): Candid
     },
   };
   const words = [globalFlags as FlagTable, own].flatMap((table) =>
-    Object.keys(table)
-      .sort()
-      .flatMap((name) => {
-        const { short, type, usage = '' } = table[name] ?? {};
-        const isRepeatable = type === 'list' || type === 'array';
-        if (changed.has(name) && !isRepeatable) return [];
-        const long = described(`--${name}`, usage);
-        return short === undefined ? [long] : [long, described(`-${short}`, usage)];
-      }),
+    listedFlags(table, has).flatMap(([name, { short, type, usage }]) => {
+      const isRepeatable = type === 'list' || type === 'array';
+      if (changed.has(name) && !isRepeatable) return [];
+      const long = described(`--${name}`, usage);
+      return short === undefined ? [long] : [long, described(`-${short}`, usage)];
+    }),
   );
   return listed(withPrefix(begun, words).filter((word) => word.split('\t')[0]?.startsWith(begun)));
 }
 
 function* wordsFor(request: CompletionRequest): Coroutine<Candidates> {
   const { command, path, args, begun, changed } = request;
-  const children = command === undefined ? commands : (command.children ?? []);
+  const children = command === undefined ? commandsOf(request.has) : (command.children ?? []);
   if (children.length > 0 && args.length === 0) {
     const own = children.map(({ help: { name, short } }) => described(name, short));
-    const all = command === undefined ? [...own, described('help', 'Help about any command')] : own;
+    const all =
+      command === undefined ? [...own, described('help', 'Show the help of a command')] : own;
     const below = withPrefix(begun, all.toSorted());
     if (below.length > 0 || command?.run === undefined) return listed(below);
   }

@@ -2,8 +2,9 @@
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { type FlagTable, byLetter, parseFlags, takesValue } from '../../lib/flags.ts';
+import { type FlagTable, byLetter, takesValue } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.ts';
+import { type HasDifference, isAvailable } from './release.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 
 interface FoundCommand {
@@ -15,18 +16,19 @@ interface FoundCommand {
   readonly rest: readonly string[];
 }
 
+/** Returns the top-level commands of one release. */
+export const commandsOf = (has: HasDifference): readonly Command[] =>
+  commands.filter(({ help }) => isAvailable(help, has));
+
 /**
- * Finds the subcommand. Flags may come before and between its names. Completion turns off
- * `checksRootFlags`, because the last flag may still lack its value.
+ * Finds the subcommand. Flags may come before and between its names.
+ * @param known the top-level commands; by default those of all releases.
  */
-export function findCommand(
-  words: readonly string[],
-  { checksRootFlags = true } = {},
-): FoundCommand {
+export function findCommand(words: readonly string[], known = commands): FoundCommand {
   let command: Command | undefined;
   let path = 'kubectl';
   let rest = words;
-  let candidates = commands;
+  let candidates = known;
   for (;;) {
     const at = firstWord(rest, command);
     const word = at < 0 ? undefined : rest[at];
@@ -34,8 +36,7 @@ export function findCommand(
       ({ help }) => help.name === word || help.aliases?.includes(word ?? ''),
     );
     if (next === undefined) {
-      if (command === undefined && word !== undefined) throw unknownCommand(word);
-      if (command === undefined && checksRootFlags) parseFlags(rest, globalFlags, 'kubectl');
+      if (command === undefined && word !== undefined) throw unknownCommand(word, known);
       return { command, path, rest };
     }
     command = next;
@@ -61,10 +62,10 @@ function firstWord(words: readonly string[], command: Command | undefined): numb
   return -1;
 }
 
-function unknownCommand(word: string): CommandError {
+function unknownCommand(word: string, known: readonly Command[]): CommandError {
   const suggestions = suggestionsFor(
     word,
-    commands.map(({ help }) => help.name),
+    known.map(({ help }) => help.name),
   );
   return new CommandError(
     `error: unknown command ${JSON.stringify(word)} for "kubectl"${suggestions}`,

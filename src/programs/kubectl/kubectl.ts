@@ -1,5 +1,5 @@
 /**
- * kubectl, the Kubernetes client, with the exact output of kubectl v1.33.1. It talks only to the
+ * kubectl, the Kubernetes client, with the output of the real one. It talks only to the
  * API server and has no access to the simulation. Follows kubernetes/kubectl pkg/cmd/cmd.go and
  * spf13/cobra.
  */
@@ -7,18 +7,18 @@ import { PatchError } from '../../api/patch/patch-error.ts';
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Command, GlobalFlags } from './command.ts';
-import { commands } from './commands/index.ts';
 import { complete } from './complete.ts';
 import { Context } from './context.ts';
 import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { parseFlags } from '../../lib/flags.ts';
 import { globalFlags } from './help/flags.ts';
 import { runPlugin } from './plugins.ts';
-import { changeCause, recordFlag, recordWarning } from './record.ts';
+import { changeCause, recordWarning } from './record.ts';
 import { refuseNotSimulated } from './settings.ts';
 import { helpText, rootHelp, rootUsage } from './usage.ts';
-import { findCommand } from './find-command.ts';
+import { commandsOf } from './find-command.ts';
+import { parseCommandLine } from './parse-command-line.ts';
+import { differencesOf, tooOldNote } from './release.ts';
 import { ParseError } from '../../lib/parse-error.ts';
 import { printServerNotes } from './server-notes.ts';
 
@@ -46,8 +46,10 @@ function* dispatch(process: Process, words: readonly string[]): Coroutine<number
   if (first === '__complete' || first === '__completeNoDesc') {
     return yield* complete(process, words.slice(1), first === '__completeNoDesc');
   }
-  if (first === 'alpha') {
-    process.printError('No alpha commands are available in this version of kubectl\n');
+  const commands = commandsOf(differencesOf(process));
+  if (first === 'alpha' && !commands.some(({ help: { name } }) => name === first)) {
+    const note = words[1] === 'kuberc' ? alphaKubercNote(process) : '';
+    process.printError(`No alpha commands are available in this version of kubectl${note}\n`);
     return 0;
   }
   const isOwnWord = (word: string): boolean =>
@@ -57,19 +59,22 @@ function* dispatch(process: Process, words: readonly string[]): Coroutine<number
   return code ?? (yield* run(process, words));
 }
 
+const alphaKubercNote = (process: Process): string =>
+  differencesOf(process)('kubercCommand')
+    ? '\nkubarium: this command is now "kubectl kuberc"'
+    : tooOldNote(process, '"kubectl alpha kuberc"', 'alphaKubercCommand');
+
 function* run(process: Process, words: readonly string[]): Coroutine<number> {
   // `kubectl help scale` is `kubectl scale --help`.
   if (words[0] === 'help') return yield* help(process, words.slice(1));
-  const found = findCommand(words);
-  const { command, path, rest } = found;
+  const has = differencesOf(process);
+  const { command, path, parsed } = parseCommandLine(process, words);
   if (command === undefined) {
-    process.print(rootHelp(commands));
+    process.print(rootHelp(commandsOf(has)));
     return 0;
   }
-  const table = { ...globalFlags, ...command.help.flags, ...recordFlag(path) };
-  const parsed = parseFlags(rest, table, path);
   if (parsed.wantsHelp) {
-    process.print(helpText(command, path));
+    process.print(helpText(command, path, has));
     return 0;
   }
   if (command.run === undefined) {
@@ -97,6 +102,7 @@ function* run(process: Process, words: readonly string[]): Coroutine<number> {
 
 function* help(process: Process, words: readonly string[]): Coroutine<number> {
   const [topic = ''] = words.filter((word) => !word.startsWith('-'));
+  const commands = commandsOf(differencesOf(process));
   const isKnown = topic === '' || commands.some(({ help: { name } }) => name === topic);
   if (isKnown) return yield* run(process, [...words, '--help']);
   const shown = words.map((word) => `\`${word}\``).join(' ');
@@ -105,7 +111,7 @@ function* help(process: Process, words: readonly string[]): Coroutine<number> {
 }
 
 /** Command groups that print their help whatever arguments follow. */
-const ignoresArguments = new Set(['kubectl certificate']);
+const ignoresArguments = new Set(['kubectl certificate', 'kubectl alpha']);
 
 /** Command groups that print their help on standard error when they have no subcommand. */
 const helpOnStderr = new Set([
@@ -116,12 +122,14 @@ const helpOnStderr = new Set([
   'top',
   'config',
   'plugin',
+  'kuberc',
+  'alpha kuberc',
 ]);
 const exitsWithError = new Set([...helpOnStderr, 'rollout']);
 
 function groupHelp(process: Process, command: Command, path: string): number {
   const name = path.replace(/^kubectl /, '');
-  const text = helpText(command, path);
+  const text = helpText(command, path, differencesOf(process));
   if (helpOnStderr.has(name)) process.printError(text);
   else process.print(text);
   return exitsWithError.has(name) ? 1 : 0;

@@ -2,34 +2,38 @@
 import type { Command, Help } from './command.ts';
 import { groups } from './help/groups.ts';
 import { globalFlags } from './help/flags.ts';
+import type { DeclaredFlags, Example } from './help/types.ts';
+import { type HasDifference, inRelease, isAvailable, listedFlags } from './release.ts';
 import type { Flag } from '../../lib/flag-types.ts';
 
-const footer =
-  'Use "kubectl options" for a list of global command-line options ' + '(applies to all commands).';
+const footer = 'Use "kubectl options" to list the flags that every command accepts.';
+const subcommandHint = (path: string): string =>
+  `Use "${path} <command> --help" to read about one command.\n`;
+
+const exampleText = ([comment, command]: Example): string =>
+  `# ${comment}\n${command}`.replaceAll(/^/gm, '  ');
 
 /** Returns the output of `kubectl <path> --help`. */
-export function helpText({ help }: Command, path: string): string {
-  const parts = [help.long];
+export function helpText(command: Command, path: string, has: HasDifference): string {
+  const help = inRelease(command.help, has);
+  const parts = [`${help.short}.`, ...(help.details ?? []).map((paragraph) => ` ${paragraph}`)];
   if (help.aliases !== undefined)
     parts.push(`Aliases:\n${[help.name, ...help.aliases].join(', ')}`);
-  if (help.examples !== '') parts.push(`Examples:\n${help.examples}`);
+  const examples = (help.examples ?? []).filter(([, , when = {}]) => isAvailable(when, has));
+  if (examples.length > 0) parts.push(`Examples:\n${examples.map(exampleText).join('\n  \n')}`);
   const children = Object.values(help.children ?? {});
   if (children.length > 0) parts.push(`Available Commands:\n${formatCommandList(children)}`);
   const flags = Object.entries(help.flags);
-  if (flags.length > 0) parts.push(`Options:\n${flagsText(help.flags)}`);
+  if (flags.length > 0) parts.push(`Options:\n${flagsText(help.flags, has)}`);
   parts.push(`Usage:\n  ${help.usage}`);
-  const more =
-    children.length > 0
-      ? `Use "${path} <command> --help" for more information about a given command.\n`
-      : '';
-  parts.push(more + footer);
+  parts.push((children.length > 0 ? subcommandHint(path) : '') + footer);
   return `${parts.join('\n\n')}\n`;
 }
 
 /** Returns the output of `kubectl --help`. */
 export const rootHelp = (commands: readonly Command[]): string =>
-  'kubectl controls the Kubernetes cluster manager.\n\n' +
-  ` Find more information at: https://kubernetes.io/docs/reference/kubectl/\n\n${rootUsage(commands)}`;
+  'kubectl reads and changes the objects of a Kubernetes cluster through its API server.\n\n' +
+  ` The official reference: https://kubernetes.io/docs/reference/kubectl/\n\n${rootUsage(commands)}`;
 
 /** Lists the commands by group. */
 export function rootUsage(commands: readonly Command[]): string {
@@ -45,15 +49,15 @@ export function rootUsage(commands: readonly Command[]): string {
   });
   return (
     `${sections.join('\n\n')}\n\nUsage:\n  kubectl [flags] [options]\n\n` +
-    'Use "kubectl <command> --help" for more information about a given command.\n' +
+    subcommandHint('kubectl') +
     `${footer}\n`
   );
 }
 
 /** Returns the output of `kubectl options`. */
-export const optionsText = (home: string): string =>
-  'The following options can be passed to any command:\n\n' +
-  `${flagsText(globalFlags).replace('$HOME', home)}\n`;
+export const optionsText = (home: string, has: HasDifference): string =>
+  'Every command accepts these flags:\n\n' +
+  `${flagsText(globalFlags, has).replace('$HOME', home)}\n`;
 
 /** Formats one line per command. The column width also fits the siblings in other groups. */
 function formatCommandList(
@@ -64,8 +68,8 @@ function formatCommandList(
   return commands.map(({ name, short }) => `  ${name.padEnd(width)}   ${short}`).join('\n');
 }
 
-const flagsText = (flags: Readonly<Record<string, Flag>>): string =>
-  Object.entries(flags)
+const flagsText = (flags: DeclaredFlags, has: HasDifference): string =>
+  listedFlags(flags, has)
     .map(([name, flag]) => flagText(name, flag))
     .join('\n\n');
 

@@ -4,7 +4,7 @@ import { kinds } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Process } from '../../host/index.ts';
-import { completionCandidates, outputFormats, wantsFile } from '../../programs/kubectl/complete.ts';
+import { completionCandidates, wantsFile } from '../../programs/kubectl/complete.ts';
 import {
   type CompletionPosition,
   type NameSource,
@@ -72,7 +72,6 @@ function namesAmong(
 /** Values for flags that the real kubectl does not complete. */
 const flagValues: Readonly<Record<string, readonly string[]>> = {
   'dry-run': ['client', 'none', 'server'],
-  output: outputFormats,
 };
 
 function pairs(word: string, namesOf: (kind: Kind | undefined) => string[]): string[] {

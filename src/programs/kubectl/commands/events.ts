@@ -10,7 +10,7 @@ import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { eventsHelp } from '../help/events.ts';
 import { goSort } from '../go-sort.ts';
-import { printerFor, noCompatiblePrinterError } from '../printers/output.ts';
+import { checkFormat, printerFor } from '../printers/output.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { itemsOf } from '../targets.ts';
 
@@ -24,7 +24,7 @@ export const events = command(eventsHelp, function* (context, _words, flags) {
   const fieldSelector = yield* selectorFor(context, flags.for);
   const isWanted = (event: Event) =>
     wanted.length === 0 || wanted.includes((event.type ?? '').toLowerCase());
-  if (flags.output === 'wide') throw noCompatiblePrinterError(flags.output, eventsHelp);
+  if (flags.output === 'wide') checkFormat(context.process, eventsHelp, flags.output);
   const printer = printerFor(context, flags, eventsHelp);
   const writer = new TabWriter(tableTabs);
   let hasHeaders = flags['no-headers'];

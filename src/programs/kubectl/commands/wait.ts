@@ -21,7 +21,7 @@ type WaitFlags = FlagsOf<(typeof waitHelp)['flags']>;
 const week = 604_800_000;
 
 export const wait = command(waitHelp, function* (context, { args }, flags) {
-  const condition = flags.for;
+  const condition = [flags.for].flat().at(-1) ?? '';
   const isMet = conditionOf(condition);
   const asked = parseGoDuration(flags.timeout) ?? 30_000;
   const timeoutMs = asked < 0 ? week : asked;

@@ -1,35 +1,56 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const apiResourcesHelp = {
   name: 'api-resources',
-  short: 'Print the supported API resources on the server',
-  long: 'Print the supported API resources on the server.',
-  examples: `  # Print the supported API resources
-  kubectl api-resources
-  
-  # Print the supported API resources with more information
-  kubectl api-resources -o wide
-  
-  # Print the supported API resources sorted by a column
-  kubectl api-resources --sort-by=name
-  
-  # Print the supported namespaced resources
-  kubectl api-resources --namespaced=true
-  
-  # Print the supported non-namespaced resources
-  kubectl api-resources --namespaced=false
-  
-  # Print the supported API resources with a specific APIGroup
-  kubectl api-resources --api-group=rbac.authorization.k8s.io`,
+  short: 'List the resource types of the cluster',
+  details: [
+    "The table has each type's short names, and the apiVersion and kind to write in a manifest.",
+  ],
+  examples: [
+    ['List all types', 'kubectl api-resources'],
+    ['Also show the verbs, which RBAC rules use', 'kubectl api-resources -o wide'],
+    ['Order the types by kind', 'kubectl api-resources --sort-by=kind'],
+    ['Only types whose objects are in a namespace', 'kubectl api-resources --namespaced'],
+    ['Only cluster-scoped types, such as nodes', 'kubectl api-resources --namespaced=false'],
+    ['Only the API group of Deployments', 'kubectl api-resources --api-group=apps'],
+    [
+      "Print a group's types for a script",
+      'kubectl api-resources --api-group=batch -o json',
+      { since: 'apiResourcesPrintsObjects' },
+    ],
+  ],
   usage: 'kubectl api-resources [flags] [options]',
   flags: {
-    'api-group': { type: 'string', default: '', usage: 'Limit to resources in the specified API group.' },
-    'cached': { type: 'boolean', default: false, usage: 'Use the cached list of resources if available.' },
-    'categories': { type: 'list', default: [], usage: 'Limit to resources that belong to the specified categories.' },
-    'namespaced': { type: 'boolean', default: true, usage: 'If false, non-namespaced resources will be returned, otherwise returning namespaced resources by default.' },
+    'api-group': {
+      type: 'string',
+      default: '',
+      usage: "Show only this API group. '' is the core group.",
+    },
+    cached: {
+      type: 'boolean',
+      default: false,
+      usage: "Read kubectl's cache instead of asking the API server again.",
+    },
+    categories: {
+      type: 'list',
+      default: [],
+      usage: 'Show only types in these categories, such as all.',
+    },
+    namespaced: {
+      type: 'boolean',
+      default: true,
+      usage:
+        'true shows only namespaced types, and false only cluster-scoped ones. Without the flag, both are shown.',
+    },
     'no-headers': flag.noHeaders,
-    'output': { short: 'o', type: 'string', default: '', usage: 'Output format. One of: (wide, name).' },
-    'sort-by': { type: 'string', default: '', usage: 'If non-empty, sort list of resources using specified field. The field can be either \'name\' or \'kind\'.' },
-    'verbs': { type: 'list', default: [], usage: 'Limit to resources that support the specified verbs.' },
+    output: {
+      ...flag.output,
+      formats: ['json', 'yaml', 'kyaml', 'name', 'wide'],
+      before: { apiResourcesPrintsObjects: { formats: ['wide', 'name'] } },
+    },
+    'show-managed-fields': { ...flag.showManagedFields, since: 'apiResourcesPrintsObjects' },
+    'sort-by': { type: 'string', default: '', usage: 'The column to sort by: name or kind.' },
+    verbs: { type: 'list', default: [], usage: 'Show only types that have all these verbs.' },
   },
-} as const;
+} as const satisfies Help;

@@ -1,11 +1,9 @@
+import type { Help } from './types.ts';
 
 export const apiVersionsHelp = {
   name: 'api-versions',
-  short: 'Print the supported API versions on the server, in the form of "group/version"',
-  long: 'Print the supported API versions on the server, in the form of "group/version".',
-  examples: `  # Print the supported API versions
-  kubectl api-versions`,
+  short: 'List the values of apiVersion that the cluster accepts',
+  examples: [['Show each API group with its versions', 'kubectl api-versions']],
   usage: 'kubectl api-versions [options]',
-  flags: {
-  },
-} as const;
+  flags: {},
+} as const satisfies Help;

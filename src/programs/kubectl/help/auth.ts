@@ -1,104 +1,101 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const authHelp = {
   name: 'auth',
-  short: 'Inspect authorization',
-  long: 'Inspect authorization.',
-  examples: '',
+  short: 'Check who you are and what you may do',
   usage: 'kubectl auth [flags] [options]',
-  flags: {
-  },
+  flags: {},
   children: {
     'can-i': {
       name: 'can-i',
-      short: 'Check whether an action is allowed',
-      long: `Check whether an action is allowed.
-
- VERB is a logical Kubernetes API verb like 'get', 'list', 'watch', 'delete', etc. TYPE is a Kubernetes resource. Shortcuts and groups will be resolved. NONRESOURCEURL is a partial URL that starts with "/". NAME is the name of a particular Kubernetes resource. This command pairs nicely with impersonation. See --as global flag.`,
-      examples: `  # Check to see if I can create pods in any namespace
-  kubectl auth can-i create pods --all-namespaces
-  
-  # Check to see if I can list deployments in my current namespace
-  kubectl auth can-i list deployments.apps
-  
-  # Check to see if service account "foo" of namespace "dev" can list pods in the namespace "prod"
-  # You must be allowed to use impersonation for the global option "--as"
-  kubectl auth can-i list pods --as=system:serviceaccount:dev:foo -n prod
-  
-  # Check to see if I can do everything in my current namespace ("*" means all)
-  kubectl auth can-i '*' '*'
-  
-  # Check to see if I can get the job named "bar" in namespace "foo"
-  kubectl auth can-i list jobs.batch/bar -n foo
-  
-  # Check to see if I can read pod logs
-  kubectl auth can-i get pods --subresource=log
-  
-  # Check to see if I can access the URL /logs/
-  kubectl auth can-i get /logs/
-  
-  # Check to see if I can approve certificates.k8s.io
-  kubectl auth can-i approve certificates.k8s.io
-  
-  # List all allowed actions in namespace "foo"
-  kubectl auth can-i --list --namespace=foo`,
+      short: 'Ask whether a request would be allowed',
+      details: [
+        'Give a verb, such as get, list, create or delete, and then a resource type, TYPE/NAME, or a path that starts with /. The answer is yes (exit code 0) or no (exit code 1).',
+        'Add --as to ask for another user or a ServiceAccount.',
+      ],
+      examples: [
+        [
+          'May I create Deployments in this namespace?',
+          'kubectl auth can-i create deployments.apps',
+        ],
+        ['May I list Secrets in every namespace?', 'kubectl auth can-i list secrets -A'],
+        ['May the user ana delete Pods in dev?', 'kubectl auth can-i delete pods -n dev --as=ana'],
+        [
+          'May the ServiceAccount robot of dev read ConfigMaps there?',
+          'kubectl auth can-i get configmaps -n dev --as=system:serviceaccount:dev:robot',
+        ],
+        ['May I change this one object?', 'kubectl auth can-i patch deployments/web'],
+        [
+          'May I read logs, which are a subresource?',
+          'kubectl auth can-i get pods --subresource=log',
+        ],
+        ['May I request a path that is not a resource?', 'kubectl auth can-i get /healthz'],
+        [
+          'May I approve certificate requests?',
+          'kubectl auth can-i approve signers.certificates.k8s.io',
+        ],
+        ['May I do everything?', "kubectl auth can-i '*' '*'"],
+        ['Show all my permissions in dev', 'kubectl auth can-i --list -n dev'],
+      ],
       usage: 'kubectl auth can-i VERB [TYPE | TYPE/NAME | NONRESOURCEURL] [options]',
       flags: {
-        'all-namespaces': flag.allNamespaces2,
-        'list': { type: 'boolean', default: false, usage: 'If true, prints all allowed actions.' },
-        'no-headers': { type: 'boolean', default: false, usage: 'If true, prints allowed actions without headers' },
-        'quiet': { short: 'q', type: 'boolean', default: false, usage: 'If true, suppress output and just return the exit code.' },
-        'subresource': { type: 'string', default: '', usage: 'SubResource such as pod/log or deployment/scale' },
+        'all-namespaces': flag.allNamespaces,
+        list: {
+          type: 'boolean',
+          default: false,
+          usage: 'Print a table of everything that is allowed.',
+        },
+        'no-headers': flag.noHeaders,
+        quiet: {
+          short: 'q',
+          type: 'boolean',
+          default: false,
+          usage: 'Answer with the exit code only.',
+        },
+        subresource: {
+          type: 'string',
+          default: '',
+          usage: 'Ask about a subresource, such as log, exec or scale.',
+        },
       },
     },
-    'reconcile': {
+    reconcile: {
       name: 'reconcile',
-      short: 'Reconciles rules for RBAC role, role binding, cluster role, and cluster role binding objects',
-      long: `Reconciles rules for RBAC role, role binding, cluster role, and cluster role binding objects.
-
- Missing objects are created, and the containing namespace is created for namespaced objects, if required.
-
- Existing roles are updated to include the permissions in the input objects, and remove extra permissions if --remove-extra-permissions is specified.
-
- Existing bindings are updated to include the subjects in the input objects, and remove extra subjects if --remove-extra-subjects is specified.
-
- This is preferred to 'apply' for RBAC resources so that semantically-aware merging of rules and subjects is done.`,
-      examples: `  # Reconcile RBAC resources from a file
-  kubectl auth reconcile -f my-rbac-rules.yaml`,
+      short: 'Add the RBAC rules and subjects of a manifest to the cluster',
+      details: [
+        'Missing roles, bindings and their namespaces are created. Unlike apply, this keeps the other rules and subjects that they already have, unless you use the --remove-extra flags.',
+      ],
+      examples: [['Grant at least what a file describes', 'kubectl auth reconcile -f rbac.yaml']],
       usage: 'kubectl auth reconcile -f FILENAME [options]',
       flags: {
-        'allow-missing-template-keys': flag.allowMissingTemplateKeys,
+        ...flag.printFlags,
+        ...flag.fileFlags,
         'dry-run': flag.dryRun,
-        'filename': { short: 'f', type: 'list', default: [], usage: 'Filename, directory, or URL to files identifying the resource to reconcile.' },
-        'kustomize': flag.kustomize,
-        'output': flag.output,
-        'recursive': flag.recursive,
-        'remove-extra-permissions': { type: 'boolean', default: false, usage: 'If true, removes extra permissions added to roles' },
-        'remove-extra-subjects': { type: 'boolean', default: false, usage: 'If true, removes extra subjects added to rolebindings' },
-        'show-managed-fields': flag.showManagedFields,
-        'template': flag.template,
+        'remove-extra-permissions': {
+          type: 'boolean',
+          default: false,
+          usage: "Remove a role's rules that the manifest does not have.",
+        },
+        'remove-extra-subjects': {
+          type: 'boolean',
+          default: false,
+          usage: "Remove a binding's subjects that the manifest does not have.",
+        },
       },
     },
-    'whoami': {
+    whoami: {
       name: 'whoami',
-      short: 'Experimental: Check self subject attributes',
-      long: `Experimental: Check who you are and your attributes (groups, extra).
-
-        This command is helpful to get yourself aware of the current user attributes,
-        especially when dynamic authentication, e.g., token webhook, auth proxy, or OIDC provider,
-        is enabled in the Kubernetes cluster.`,
-      examples: `  # Get your subject attributes
-  kubectl auth whoami
-  
-  # Get your subject attributes in JSON format
-  kubectl auth whoami -o json`,
+      short: 'Show your user name and groups',
+      details: [
+        'The API server reads them from your credentials. RBAC bindings must use these names, which may differ from those in your kubeconfig.',
+      ],
+      examples: [
+        ['Find out who the cluster thinks you are', 'kubectl auth whoami'],
+        ['Print the whole answer', 'kubectl auth whoami -o yaml'],
+      ],
       usage: 'kubectl auth whoami [options]',
-      flags: {
-        'allow-missing-template-keys': flag.allowMissingTemplateKeys,
-        'output': flag.output,
-        'show-managed-fields': flag.showManagedFields,
-        'template': flag.template,
-      },
+      flags: { ...flag.printFlags },
     },
   },
-} as const;
+} as const satisfies Help;

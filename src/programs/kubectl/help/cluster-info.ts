@@ -1,43 +1,54 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const clusterInfoHelp = {
   name: 'cluster-info',
-  short: 'Display cluster information',
-  long: 'Display addresses of the control plane and services with label kubernetes.io/cluster-service=true. To further debug and diagnose cluster problems, use \'kubectl cluster-info dump\'.',
-  examples: `  # Print the address of the control plane and cluster services
-  kubectl cluster-info`,
+  short: 'Show the URLs of the API server and of cluster services',
+  details: [
+    'A cluster service, such as CoreDNS, is a Service that is labelled kubernetes.io/cluster-service=true.',
+  ],
+  examples: [['Check that kubectl reaches the cluster', 'kubectl cluster-info']],
   usage: 'kubectl cluster-info [flags] [options]',
-  flags: {
-  },
+  flags: {},
   children: {
-    'dump': {
+    dump: {
       name: 'dump',
-      short: 'Dump relevant information for debugging and diagnosis',
-      long: `Dump cluster information out suitable for debugging and diagnosing cluster problems.  By default, dumps everything to stdout. You can optionally specify a directory with --output-directory.  If you specify a directory, Kubernetes will build a set of files in that directory.  By default, only dumps things in the current namespace and 'kube-system' namespace, but you can switch to a different namespace with the --namespaces flag, or specify --all-namespaces to dump all namespaces.
-
- The command also dumps the logs of all of the pods in the cluster; these logs are dumped into different directories based on namespace and pod name.`,
-      examples: `  # Dump current cluster state to stdout
-  kubectl cluster-info dump
-  
-  # Dump current cluster state to /path/to/cluster-state
-  kubectl cluster-info dump --output-directory=/path/to/cluster-state
-  
-  # Dump all namespaces to stdout
-  kubectl cluster-info dump --all-namespaces
-  
-  # Dump a set of namespaces to /path/to/cluster-state
-  kubectl cluster-info dump --namespaces default,kube-system --output-directory=/path/to/cluster-state`,
+      short: 'Collect objects and logs for troubleshooting',
+      details: [
+        'The dump has the nodes, and the workloads, Services, Events and Pod logs of kube-system and your namespace. It is long, so consider writing it to a directory.',
+      ],
+      examples: [
+        ['Print the dump', 'kubectl cluster-info dump'],
+        ['Write it to files', 'kubectl cluster-info dump --output-directory=dump'],
+        ['Include every namespace', 'kubectl cluster-info dump -A'],
+        [
+          'Choose the namespaces',
+          'kubectl cluster-info dump --namespaces=dev,default --output-directory=dump',
+        ],
+      ],
       usage: 'kubectl cluster-info dump [flags] [options]',
       flags: {
-        'all-namespaces': { short: 'A', type: 'boolean', default: false, usage: 'If true, dump all namespaces.  If true, --namespaces is ignored.' },
-        'allow-missing-template-keys': flag.allowMissingTemplateKeys,
-        'namespaces': { type: 'list', default: [], usage: 'A comma separated list of namespaces to dump.' },
-        'output': { short: 'o', type: 'string', default: 'json', usage: 'Output format. One of: (json, yaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json, jsonpath-file).' },
-        'output-directory': { type: 'string', default: '', usage: 'Where to output the files.  If empty or \'-\' uses stdout, otherwise creates a directory hierarchy in that directory' },
-        'pod-running-timeout': flag.podRunningTimeout2,
-        'show-managed-fields': flag.showManagedFields,
-        'template': flag.template,
+        ...flag.printFlags,
+        'all-namespaces': {
+          short: 'A',
+          type: 'boolean',
+          default: false,
+          usage: 'Include every namespace. This overrides --namespaces.',
+        },
+        namespaces: {
+          type: 'list',
+          default: [],
+          usage: 'The namespaces to include, joined with commas.',
+        },
+        output: { ...flag.output, default: 'json' },
+        'output-directory': {
+          type: 'string',
+          default: '',
+          usage:
+            'Write files into this directory, with a subdirectory for each namespace and Pod. - means standard output.',
+        },
+        'pod-running-timeout': { ...flag.podRunningTimeout, default: '20s' },
       },
     },
   },
-} as const;
+} as const satisfies Help;

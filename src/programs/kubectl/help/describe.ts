@@ -1,43 +1,36 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const describeHelp = {
   name: 'describe',
-  short: 'Show details of a specific resource or group of resources',
-  long: `Show details of a specific resource or group of resources.
-
- Print a detailed description of the selected resources, including related resources such as events or controllers. You may select a single object by name, all objects of that type, provide a name prefix, or label selector. For example:
-
-        $ kubectl describe TYPE NAME_PREFIX
-        
- will first check for an exact match on TYPE and NAME_PREFIX. If no such resource exists, it will output details for every resource that has a name prefixed with NAME_PREFIX.
-
-Use "kubectl api-resources" for a complete list of supported resources.`,
-  examples: `  # Describe a node
-  kubectl describe nodes kubernetes-node-emt8.c.myproject.internal
-  
-  # Describe a pod
-  kubectl describe pods/nginx
-  
-  # Describe a pod identified by type and name in "pod.json"
-  kubectl describe -f pod.json
-  
-  # Describe all pods
-  kubectl describe pods
-  
-  # Describe pods by label name=myLabel
-  kubectl describe pods -l name=myLabel
-  
-  # Describe all pods managed by the 'frontend' replication controller
-  # (rc-created pods get the name of the rc as a prefix in the pod name)
-  kubectl describe pods frontend`,
+  short: "Show an object's settings, state and Events",
+  details: [
+    'Start here when something does not work: the Events at the end often name the cause.',
+    'If no object has the exact name, kubectl shows all whose names start with it. "kubectl api-resources" lists the types.',
+  ],
+  examples: [
+    ['Find out why a Pod is not running', 'kubectl describe pod app'],
+    ["See a node's taints, conditions and Pods", 'kubectl describe node/worker-1'],
+    ['Describe the objects of a manifest', 'kubectl describe -f web.yaml'],
+    ['Describe every Service', 'kubectl describe services'],
+    [
+      'Choose Pods by label, and include their Events',
+      'kubectl describe pods -l app=web --show-events',
+    ],
+    ['Choose the Pods whose names start with web', 'kubectl describe pods web'],
+  ],
   usage: 'kubectl describe (-f FILENAME | TYPE [NAME_PREFIX | -l label] | TYPE/NAME) [options]',
   flags: {
+    ...flag.fileFlags,
     'all-namespaces': flag.allNamespaces,
     'chunk-size': flag.chunkSize,
-    'filename': { short: 'f', type: 'list', default: [], usage: 'Filename, directory, or URL to files containing the resource to describe' },
-    'kustomize': flag.kustomize,
-    'recursive': flag.recursive,
-    'selector': flag.selector,
-    'show-events': { type: 'boolean', default: true, usage: 'If true, display events related to the described object.' },
+    selector: flag.selector,
+    'show-events': {
+      type: 'boolean',
+      default: true,
+      before: { describeOmitsEvents: { usage: 'Include the Events.' } },
+      usage:
+        'Include the Events. For several objects or the start of a name, they are shown only if you give this flag.',
+    },
   },
-} as const;
+} as const satisfies Help;

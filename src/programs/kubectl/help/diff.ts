@@ -1,36 +1,44 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const diffHelp = {
   name: 'diff',
-  short: 'Diff the live version against a would-be applied version',
-  long: `Diff configurations specified by file name or stdin between the current online configuration, and the configuration as it would be if applied.
-
- The output is always YAML.
-
- KUBECTL_EXTERNAL_DIFF environment variable can be used to select your own diff command. Users can use external commands with params too, example: KUBECTL_EXTERNAL_DIFF="colordiff -N -u"
-
- By default, the "diff" command available in your path will be run with the "-u" (unified diff) and "-N" (treat absent files as empty) options.
-
- Exit status: 0 No differences were found. 1 Differences were found. >1 Kubectl or diff failed with an error.
-
- Note: KUBECTL_EXTERNAL_DIFF, if used, is expected to follow that convention.`,
-  examples: `  # Diff resources included in pod.json
-  kubectl diff -f pod.json
-  
-  # Diff file read from stdin
-  cat service.yaml | kubectl diff -f -`,
+  short: 'Show what applying a manifest would change',
+  details: [
+    'Lines with - are in the cluster now, and lines with + would replace them. The exit code is 0 without differences, 1 with differences, and higher after an error.',
+    'kubectl compares YAML with "diff -u -N". To use another program, put its command line into KUBECTL_EXTERNAL_DIFF.',
+  ],
+  examples: [
+    ['Check a file before you apply it', 'kubectl diff -f web.yaml'],
+    [
+      'Check the output of another command',
+      "sed 's/replicas: 2/replicas: 5/' web.yaml | kubectl diff -f -",
+    ],
+  ],
   usage: 'kubectl diff -f FILENAME [options]',
   flags: {
-    'concurrency': { type: 'int', default: 1, usage: 'Number of objects to process in parallel when diffing against the live version. Larger number = faster, but more memory, I/O and CPU over that shorter period of time.' },
-    'field-manager': flag.fieldManager4,
-    'filename': { short: 'f', type: 'list', default: [], usage: 'Filename, directory, or URL to files contains the configuration to diff' },
+    ...flag.fileFlags,
+    concurrency: {
+      type: 'int',
+      default: 1,
+      usage: 'How many objects to compare at the same time.',
+    },
+    'field-manager': { ...flag.fieldManager, default: 'kubectl-client-side-apply' },
     'force-conflicts': flag.forceConflicts,
-    'kustomize': flag.kustomize,
-    'prune': { type: 'boolean', default: false, usage: 'Include resources that would be deleted by pruning. Can be used with -l and default shows all resources would be pruned' },
+    prune: {
+      type: 'boolean',
+      default: false,
+      usage: 'Also show what "apply --prune" would delete. -l narrows that down.',
+    },
     'prune-allowlist': flag.pruneAllowlist,
-    'recursive': flag.recursive,
-    'selector': flag.selector,
+    selector: flag.selector,
     'server-side': flag.serverSide,
-    'show-managed-fields': { type: 'boolean', default: false, usage: 'If true, include managed fields in the diff.' },
+    'show-managed-fields': flag.showManagedFields,
+    'show-secrets': {
+      type: 'boolean',
+      default: false,
+      since: 'diffShowsSecrets',
+      usage: 'Print the values of Secrets instead of ***.',
+    },
   },
-} as const;
+} as const satisfies Help;

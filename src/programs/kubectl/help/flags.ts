@@ -1,85 +1,487 @@
-export const allowMissingTemplateKeys = { type: 'boolean', default: true, usage: 'If true, ignore any errors in templates when a field or map key is missing in the template. Only applies to golang and jsonpath output formats.' } as const;
-export const dryRun = { type: 'string', default: 'none', bare: 'unchanged', usage: 'Must be "none", "server", or "client". If client strategy, only print the object that would be sent, without sending it. If server strategy, submit server-side request without persisting the resource.' } as const;
-export const fieldManager = { type: 'string', default: 'kubectl-create', usage: 'Name of the manager used to track field ownership.' } as const;
-export const kustomize = { short: 'k', type: 'string', default: '', usage: 'Process the kustomization directory. This flag can\'t be used together with -f or -R.' } as const;
-export const output = { short: 'o', type: 'string', default: '', usage: 'Output format. One of: (json, yaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json, jsonpath-file).' } as const;
-export const recursive = { short: 'R', type: 'boolean', default: false, usage: 'Process the directory used in -f, --filename recursively. Useful when you want to manage related manifests organized within the same directory.' } as const;
-export const saveConfig = { type: 'boolean', default: false, usage: 'If true, the configuration of current object will be saved in its annotation. Otherwise, the annotation will be unchanged. This flag is useful when you want to perform kubectl apply on this object in the future.' } as const;
-export const selector = { short: 'l', type: 'string', default: '', usage: 'Selector (label query) to filter on, supports \'=\', \'==\', \'!=\', \'in\', \'notin\'.(e.g. -l key1=value1,key2=value2,key3 in (value3)). Matching objects must satisfy all of the specified label constraints.' } as const;
-export const showManagedFields = { type: 'boolean', default: false, usage: 'If true, keep the managedFields when printing objects in JSON or YAML format.' } as const;
-export const template = { type: 'string', default: '', usage: 'Template string or path to template file to use when -o=go-template, -o=go-template-file. The template format is golang templates [http://golang.org/pkg/text/template/#pkg-overview].' } as const;
-export const validate = { type: 'string', default: 'strict', bare: 'strict', usage: 'Must be one of: strict (or true), warn, ignore (or false). "true" or "strict" will use a schema to validate the input and fail the request if invalid. It will perform server side validation if ServerSideFieldValidation is enabled on the api-server, but will fall back to less reliable client-side validation if not. "warn" will warn about unknown or duplicate fields without blocking the request if server-side field validation is enabled on the API server, and behave as "ignore" otherwise. "false" or "ignore" will not perform any schema validation, silently dropping any unknown or duplicate fields.' } as const;
-export const resource = { type: 'list', default: [], usage: 'Resource that the rule applies to' } as const;
-export const resourceName = { type: 'list', default: [], usage: 'Resource in the white list that the rule applies to, repeat this flag for multiple items' } as const;
-export const verb = { type: 'list', default: [], usage: 'Verb that applies to the resources contained in the rule' } as const;
-export const image = { type: 'string', default: '', usage: 'Image name to run.' } as const;
-export const appendHash = { type: 'boolean', default: false, usage: 'Append a hash of the secret to its name.' } as const;
-export const tcp = { type: 'list', default: [], usage: 'Port pairs can be specified as \'<port>:<targetPort>\'.' } as const;
-export const overrideType = { type: 'string', default: 'merge', usage: 'The method used to override the generated object: json, merge, or strategic.' } as const;
-export const overrides = { type: 'string', default: '', usage: 'An inline JSON override for the generated object. If this is non-empty, it is used to override the generated object. Requires that the object supply a valid apiVersion field.' } as const;
-export const cascade = { type: 'string', default: 'background', bare: 'background', usage: 'Must be "background", "orphan", or "foreground". Selects the deletion cascading strategy for the dependents (e.g. Pods created by a ReplicationController). Defaults to background.' } as const;
-export const env = { type: 'array', default: [], usage: 'Environment variables to set in the container.' } as const;
-export const force = { type: 'boolean', default: false, usage: 'If true, immediately remove resources from API and bypass graceful deletion. Note that immediate deletion of some resources may result in inconsistency or data loss and requires confirmation.' } as const;
-export const gracePeriod = { type: 'int', default: -1, usage: 'Period of time in seconds given to the resource to terminate gracefully. Ignored if negative. Set to 1 for immediate shutdown. Can only be set to 0 when --force is true (force deletion).' } as const;
-export const kustomize2 = { short: 'k', type: 'string', default: '', usage: 'Process a kustomization directory. This flag can\'t be used together with -f or -R.' } as const;
-export const podRunningTimeout = { type: 'duration', default: '1m0s', usage: 'The length of time (like 5s, 2m, or 3h, higher than zero) to wait until at least one pod is running' } as const;
-export const timeout = { type: 'duration', default: '0s', usage: 'The length of time to wait before giving up on a delete, zero means determine a timeout from the size of the object' } as const;
-export const wait = { type: 'boolean', default: false, usage: 'If true, wait for resources to be gone before returning. This waits for finalizers.' } as const;
-export const fieldManager2 = { type: 'string', default: 'kubectl-set', usage: 'Name of the manager used to track field ownership.' } as const;
-export const all = { type: 'boolean', default: false, usage: 'Select all resources, in the namespace of the specified resource types' } as const;
-export const filename = { short: 'f', type: 'list', default: [], usage: 'Filename, directory, or URL to files identifying the resource to get from a server.' } as const;
-export const all2 = { type: 'boolean', default: false, usage: 'Select all resources in the namespace of the specified resource types' } as const;
-export const filename2 = { short: 'f', type: 'list', default: [], usage: 'identifying the resource.' } as const;
-export const local = { type: 'boolean', default: false, usage: 'If true, annotation will NOT contact api-server but run locally.' } as const;
-export const recursive2 = { short: 'R', type: 'boolean', default: true, usage: 'Process the directory used in -f, --filename recursively. Useful when you want to manage related manifests organized within the same directory.' } as const;
-export const allNamespaces = { short: 'A', type: 'boolean', default: false, usage: 'If present, list the requested object(s) across all namespaces. Namespace in current context is ignored even if specified with --namespace.' } as const;
-export const chunkSize = { type: 'int', default: 500, usage: 'Return large lists in chunks rather than all at once. Pass 0 to disable. This flag is beta and may change in the future.' } as const;
-export const fieldSelector = { type: 'string', default: '', usage: 'Selector (field query) to filter on, supports \'=\', \'==\', and \'!=\'.(e.g. --field-selector key1=value1,key2=value2). The server only supports a limited number of field queries per type.' } as const;
-export const noHeaders = { type: 'boolean', default: false, usage: 'When using the default or custom-column output format, don\'t print headers (default print headers).' } as const;
-export const filename3 = { short: 'f', type: 'list', default: [], usage: 'Filename, directory, or URL to files to use to edit the resource' } as const;
-export const windowsLineEndings = { type: 'boolean', default: false, usage: 'Defaults to the line ending native to your platform.' } as const;
-export const fieldManager3 = { type: 'string', default: 'kubectl-rollout', usage: 'Name of the manager used to track field ownership.' } as const;
-export const filename4 = { short: 'f', type: 'list', default: [], usage: 'Filename, directory, or URL to files identifying the resource to update' } as const;
-export const podRunningTimeout2 = { type: 'duration', default: '20s', usage: 'The length of time (like 5s, 2m, or 3h, higher than zero) to wait until at least one pod is running' } as const;
-export const useProtocolBuffers = { type: 'boolean', default: true, usage: 'Enables using protocol-buffers to access Metrics API.' } as const;
-export const container = { short: 'c', type: 'string', default: '', usage: 'Container name. If omitted, use the kubectl.kubernetes.io/default-container annotation for selecting the container to be attached or the first container in the pod will be chosen' } as const;
-export const quiet = { short: 'q', type: 'boolean', default: false, usage: 'Only print output from the remote session' } as const;
-export const stdin = { short: 'i', type: 'boolean', default: false, usage: 'Pass stdin to the container' } as const;
-export const tty = { short: 't', type: 'boolean', default: false, usage: 'Stdin is a TTY' } as const;
-export const allNamespaces2 = { short: 'A', type: 'boolean', default: false, usage: 'If true, check the specified action in all namespaces.' } as const;
-export const fieldManager4 = { type: 'string', default: 'kubectl-client-side-apply', usage: 'Name of the manager used to track field ownership.' } as const;
-export const forceConflicts = { type: 'boolean', default: false, usage: 'If true, server-side apply will force the changes against conflicts.' } as const;
-export const pruneAllowlist = { type: 'array', default: [], usage: 'Overwrite the default allowlist with <group/version/kind> for --prune' } as const;
-export const serverSide = { type: 'boolean', default: false, usage: 'If true, apply runs in the server instead of the client.' } as const;
-export const filename5 = { short: 'f', type: 'list', default: [], usage: 'Filename, directory, or URL to files that contains the last-applied-configuration annotations' } as const;
+/** The flags that several commands share. */
+
+export const all = {
+  type: 'boolean',
+  default: false,
+  usage: 'Act on every object of the type in this namespace.',
+} as const;
+export const allNamespaces = {
+  short: 'A',
+  type: 'boolean',
+  default: false,
+  usage: 'Look in every namespace. This overrides -n.',
+} as const;
+export const allowMissingTemplateKeys = {
+  type: 'boolean',
+  default: true,
+  usage: 'With false, a JSONPath or Go template fails when it reads a field that the object lacks.',
+} as const;
+export const appendHash = {
+  type: 'boolean',
+  default: false,
+  usage: 'End the name with a hash of the data, so that new data gets a new name.',
+} as const;
+export const attach = {
+  type: 'boolean',
+  default: false,
+  usage: 'Connect to the container once it runs. -i turns this on.',
+} as const;
+export const cascade = {
+  type: 'string',
+  default: 'background',
+  bare: 'background',
+  usage:
+    'What happens to the objects that a deleted object owns, such as a ReplicaSet\'s Pods: "background" deletes them afterwards, "foreground" deletes them first, and "orphan" keeps them.',
+} as const;
+export const chunkSize = {
+  type: 'int',
+  default: 500,
+  usage: 'How many objects to fetch in one request. 0 fetches the whole list at once.',
+} as const;
+export const clusterrole = {
+  type: 'string',
+  default: '',
+  usage: 'The ClusterRole to grant.',
+} as const;
+export const container = {
+  short: 'c',
+  type: 'string',
+  default: '',
+  usage:
+    'Which container of the Pod to use. The default is the first, unless the annotation kubectl.kubernetes.io/default-container names another.',
+} as const;
+export const containers = {
+  short: 'c',
+  type: 'string',
+  default: '*',
+  usage: 'The containers to change, by name. * matches any text.',
+} as const;
+export const detachKeys = {
+  type: 'string',
+  default: 'ctrl-p,ctrl-q',
+  since: 'detachKeys',
+  usage: 'The keys that disconnect your terminal and leave the container running.',
+} as const;
+export const dryRun = {
+  type: 'string',
+  default: 'none',
+  bare: 'unchanged',
+  usage:
+    'Try the command without changing the cluster. With "client", kubectl only builds the object: add -o yaml to get a manifest. With "server", the API server also validates it, but stores nothing. "none" runs the command normally.',
+} as const;
+export const embedCerts = {
+  type: 'boolean',
+  default: false,
+  usage:
+    'Copy the contents of the certificate and key files into the kubeconfig, instead of their paths.',
+} as const;
+export const env = {
+  type: 'array',
+  default: [],
+  usage: 'An environment variable, as NAME=value. Repeat it for more variables.',
+} as const;
+export const fieldManager = {
+  type: 'string',
+  default: 'kubectl-create',
+  usage: 'The name under which metadata.managedFields records the fields that this command sets.',
+} as const;
+export const fieldSelector = {
+  type: 'string',
+  default: '',
+  usage:
+    'Choose objects by field, such as status.phase=Running or spec.nodeName!=worker-1. Join conditions with commas. Each type allows only a few fields.',
+} as const;
+export const filename = {
+  short: 'f',
+  type: 'list',
+  default: [],
+  usage:
+    'Take the objects from a manifest in YAML or JSON: a file, a directory, a URL, or - for standard input.',
+} as const;
+export const force = {
+  type: 'boolean',
+  default: false,
+  usage:
+    'Delete without waiting for the kubelet to confirm that the containers have stopped. They may keep running for a while.',
+} as const;
+export const forceConflicts = {
+  type: 'boolean',
+  default: false,
+  usage: 'With --server-side, take over fields that another field manager owns.',
+} as const;
+export const fromEnvFile = {
+  type: 'list',
+  default: [],
+  usage: 'A file of KEY=value lines. Each line becomes one key.',
+} as const;
+export const fromFile = {
+  type: 'list',
+  default: [],
+  usage:
+    'A file to store under its own name, or KEY=PATH to choose the key. A directory gives one key for each regular file in it.',
+} as const;
+export const fromLiteral = {
+  type: 'array',
+  default: [],
+  usage: 'One entry, as KEY=value. Repeat it for more entries.',
+} as const;
+export const gracePeriod = {
+  type: 'int',
+  default: -1,
+  usage:
+    "The seconds that a deleted Pod gets to stop before it is killed. -1 uses the Pod's own setting. 0 needs --force.",
+} as const;
+export const group = {
+  type: 'array',
+  default: [],
+  usage: 'A group that gets the role. Repeat it for more groups.',
+} as const;
+export const image = { type: 'string', default: '', usage: "The container's image." } as const;
+export const imagePullPolicy = {
+  type: 'string',
+  default: '',
+  usage:
+    "When the kubelet pulls the image: Always, IfNotPresent or Never. The default depends on the image's tag.",
+} as const;
+export const kustomize = {
+  short: 'k',
+  type: 'string',
+  default: '',
+  usage: 'Take the objects from a directory with a kustomization.yaml, instead of from -f and -R.',
+} as const;
+export const local = {
+  type: 'boolean',
+  default: false,
+  usage: 'Work on the manifest from -f only, and send nothing to the cluster.',
+} as const;
+export const noHeaders = {
+  type: 'boolean',
+  default: false,
+  usage: "Leave out the table's first line, which names the columns.",
+} as const;
+export const output = {
+  short: 'o',
+  type: 'string',
+  default: '',
+  formats: [
+    'json',
+    'yaml',
+    'kyaml',
+    'name',
+    'go-template',
+    'go-template-file',
+    'template',
+    'templatefile',
+    'jsonpath',
+    'jsonpath-as-json',
+    'jsonpath-file',
+  ],
+  usage: 'How to print the result.',
+} as const;
+export const overrideType = {
+  type: 'string',
+  default: 'merge',
+  usage: 'The patch type of --overrides: merge, strategic or json.',
+} as const;
+export const overrides = {
+  type: 'string',
+  default: '',
+  usage: 'A patch in JSON for the new object. Use it for fields that have no flag.',
+} as const;
+export const podRunningTimeout = {
+  type: 'duration',
+  default: '1m0s',
+  usage: 'How long to wait for a running Pod, such as 30s or 2m.',
+} as const;
+export const pruneAllowlist = {
+  type: 'array',
+  default: [],
+  usage:
+    'A type that --prune may delete, such as apps/v1/Deployment. Repeat it for more types. It replaces the built-in list.',
+} as const;
+export const quiet = {
+  short: 'q',
+  type: 'boolean',
+  default: false,
+  usage: "Hide kubectl's own messages, and show only the container's output.",
+} as const;
+export const recursive = {
+  short: 'R',
+  type: 'boolean',
+  default: false,
+  usage: 'Also read the subdirectories of a directory given with -f.',
+} as const;
+export const resource = {
+  type: 'list',
+  default: [],
+  usage: 'The resource types to allow, such as pods, pods/log or deployments.apps.',
+} as const;
+export const resourceName = {
+  type: 'list',
+  default: [],
+  usage: 'Allow only the object with this name. Repeat it for more objects.',
+} as const;
+export const resourceVersion = {
+  type: 'string',
+  default: '',
+  usage:
+    'Fail if the object no longer has this metadata.resourceVersion. Works for one object only.',
+} as const;
+export const saveConfig = {
+  type: 'boolean',
+  default: false,
+  usage:
+    'Store the manifest in the last-applied-configuration annotation, which a later "kubectl apply" needs to find removed fields.',
+} as const;
+export const selector = {
+  short: 'l',
+  type: 'string',
+  default: '',
+  usage:
+    "Choose objects by label: app=web, tier!=db, 'env in (dev,test)' or 'env notin (prod)'. Join conditions with commas; all must be true.",
+} as const;
+export const serverSide = {
+  type: 'boolean',
+  default: false,
+  usage: 'Let the API server merge the manifest and report conflicts (Server-Side Apply).',
+} as const;
+export const serviceaccount = {
+  type: 'list',
+  default: [],
+  usage: 'A ServiceAccount that gets the role, as NAMESPACE:NAME. Repeat it for more.',
+} as const;
+export const showManagedFields = {
+  type: 'boolean',
+  default: false,
+  usage: 'Include metadata.managedFields, which kubectl normally hides.',
+} as const;
+export const showSwap = {
+  type: 'boolean',
+  default: false,
+  since: 'topShowsSwap',
+  usage: 'Also show how much swap is used.',
+} as const;
+export const stdin = {
+  short: 'i',
+  type: 'boolean',
+  default: false,
+  usage: 'Send your input to the container.',
+} as const;
+export const subresource = {
+  type: 'string',
+  default: '',
+  usage: 'Act on a subresource, such as status, scale or resize.',
+} as const;
+export const tcp = {
+  type: 'list',
+  default: [],
+  usage: "The Service's port and the Pods' port, as PORT:TARGET_PORT. Repeat it for more ports.",
+} as const;
+export const template = {
+  type: 'string',
+  default: '',
+  usage: 'The Go template for -o go-template, or its file for -o go-template-file.',
+} as const;
+export const timeout = {
+  type: 'duration',
+  default: '0s',
+  usage: 'How long to wait for a deletion, such as 30s. With 0, kubectl chooses the limit.',
+} as const;
+export const tty = {
+  short: 't',
+  type: 'boolean',
+  default: false,
+  usage: 'Give the container a terminal. A shell needs both -i and -t.',
+} as const;
+export const useProtocolBuffers = {
+  type: 'boolean',
+  default: true,
+  usage: 'Fetch the metrics as Protobuf instead of JSON.',
+} as const;
+export const user = {
+  type: 'list',
+  default: [],
+  usage: 'A user who gets the role. Repeat it for more users.',
+} as const;
+export const validate = {
+  type: 'string',
+  default: 'strict',
+  bare: 'strict',
+  usage:
+    'What happens when a manifest has an unknown or repeated field: "strict" or "true" refuses the manifest, "warn" drops the field with a warning, and "ignore" or "false" drops it silently.',
+} as const;
+export const verb = {
+  type: 'list',
+  default: [],
+  usage: 'The actions to allow, such as get, list, watch, create, update, patch or delete.',
+} as const;
+export const wait = {
+  type: 'boolean',
+  default: false,
+  usage: 'After deleting, return only when the finalizers have finished and the objects are gone.',
+} as const;
+export const windowsLineEndings = {
+  type: 'boolean',
+  default: false,
+  usage: 'End the lines of the edited file with CRLF.',
+} as const;
+
+/** The flags of commands that print objects. */
+export const printFlags = {
+  'allow-missing-template-keys': allowMissingTemplateKeys,
+  output,
+  'show-managed-fields': showManagedFields,
+  template,
+} as const;
+
+/** The flags of commands that read manifests. */
+export const fileFlags = { filename, kustomize, recursive } as const;
+
+/** The flags of commands that create objects. */
+export const createFlags = {
+  'dry-run': dryRun,
+  'field-manager': fieldManager,
+  'save-config': saveConfig,
+  validate,
+} as const;
 
 /** Flags that every command takes. */
 export const globalFlags = {
-  'as': { type: 'string', default: '', usage: 'Username to impersonate for the operation. User could be a regular user or a service account in a namespace.' },
-  'as-group': { type: 'array', default: [], usage: 'Group to impersonate for the operation, this flag can be repeated to specify multiple groups.' },
-  'as-uid': { type: 'string', default: '', usage: 'UID to impersonate for the operation.' },
-  'cache-dir': { type: 'string', default: '$HOME/.kube/cache', usage: 'Default cache directory' },
-  'certificate-authority': { type: 'string', default: '', usage: 'Path to a cert file for the certificate authority' },
-  'client-certificate': { type: 'string', default: '', usage: 'Path to a client certificate file for TLS' },
-  'client-key': { type: 'string', default: '', usage: 'Path to a client key file for TLS' },
-  'cluster': { type: 'string', default: '', usage: 'The name of the kubeconfig cluster to use' },
-  'context': { type: 'string', default: '', usage: 'The name of the kubeconfig context to use' },
-  'disable-compression': { type: 'boolean', default: false, usage: 'If true, opt-out of response compression for all requests to the server' },
-  'insecure-skip-tls-verify': { type: 'boolean', default: false, usage: 'If true, the server\'s certificate will not be checked for validity. This will make your HTTPS connections insecure' },
-  'kubeconfig': { type: 'string', default: '', usage: 'Path to the kubeconfig file to use for CLI requests.' },
-  'log-flush-frequency': { type: 'duration', default: '5s', usage: 'Maximum number of seconds between log flushes' },
-  'match-server-version': { type: 'boolean', default: false, usage: 'Require server version to match client version' },
-  'namespace': { short: 'n', type: 'string', default: '', usage: 'If present, the namespace scope for this CLI request' },
-  'password': { type: 'string', default: '', usage: 'Password for basic authentication to the API server' },
-  'profile': { type: 'string', default: 'none', usage: 'Name of profile to capture. One of (none|cpu|heap|goroutine|threadcreate|block|mutex)' },
-  'profile-output': { type: 'string', default: 'profile.pprof', usage: 'Name of the file to write the profile to' },
-  'request-timeout': { type: 'string', default: '0', usage: 'The length of time to wait before giving up on a single server request. Non-zero values should contain a corresponding time unit (e.g. 1s, 2m, 3h). A value of zero means don\'t timeout requests.' },
-  'server': { short: 's', type: 'string', default: '', usage: 'The address and port of the Kubernetes API server' },
-  'tls-server-name': { type: 'string', default: '', usage: 'Server name to use for server certificate validation. If it is not provided, the hostname used to contact the server is used' },
-  'token': { type: 'string', default: '', usage: 'Bearer token for authentication to the API server' },
-  'user': { type: 'string', default: '', usage: 'The name of the kubeconfig user to use' },
-  'username': { type: 'string', default: '', usage: 'Username for basic authentication to the API server' },
-  'v': { short: 'v', type: 'int', default: 0, usage: 'number for the log level verbosity' },
-  'vmodule': { type: 'string', default: '', usage: 'comma-separated list of pattern=N settings for file-filtered logging (only works for the default text log format)' },
-  'warnings-as-errors': { type: 'boolean', default: false, usage: 'Treat warnings received from the server as errors and exit with a non-zero exit code' },
+  as: {
+    type: 'string',
+    default: '',
+    usage:
+      'Act as another user, for example to test RBAC rules. A ServiceAccount is system:serviceaccount:NAMESPACE:NAME.',
+  },
+  'as-group': {
+    type: 'array',
+    default: [],
+    usage: 'With --as, a group of that user. Repeat it for more groups.',
+  },
+  'as-uid': { type: 'string', default: '', usage: 'With --as, the UID of that user.' },
+  'as-user-extra': {
+    type: 'array',
+    default: [],
+    since: 'impersonatesUserExtra',
+    usage: 'With --as, an extra attribute of that user, as KEY=value. Repeat it for more values.',
+  },
+  'cache-dir': {
+    type: 'string',
+    default: '$HOME/.kube/cache',
+    usage: "Where kubectl caches the server's list of resource types.",
+  },
+  'certificate-authority': {
+    type: 'string',
+    default: '',
+    usage: 'The file of the CA certificate that verifies the API server.',
+  },
+  'client-certificate': {
+    type: 'string',
+    default: '',
+    usage: 'The file of the certificate that identifies you.',
+  },
+  'client-key': {
+    type: 'string',
+    default: '',
+    usage: "The file of the client certificate's private key.",
+  },
+  cluster: {
+    type: 'string',
+    default: '',
+    usage: "Use this cluster from the kubeconfig instead of the context's.",
+  },
+  context: { type: 'string', default: '', usage: 'Use this context instead of the current one.' },
+  'disable-compression': {
+    type: 'boolean',
+    default: false,
+    usage: 'Ask the API server for uncompressed responses.',
+  },
+  'insecure-skip-tls-verify': {
+    type: 'boolean',
+    default: false,
+    usage:
+      'Accept any server certificate. Another machine could then pretend to be the API server.',
+  },
+  kubeconfig: {
+    type: 'string',
+    default: '',
+    usage: 'Read this file instead of $KUBECONFIG or ~/.kube/config.',
+  },
+  kuberc: {
+    type: 'string',
+    default: '',
+    since: 'kubercFile',
+    usage:
+      'Read aliases and default flags from this file instead of ~/.kube/kuberc. KUBERC=off ignores the file.',
+  },
+  'log-flush-frequency': {
+    type: 'duration',
+    default: '5s',
+    usage: 'How often kubectl writes out its own buffered log.',
+  },
+  'match-server-version': {
+    type: 'boolean',
+    default: false,
+    usage: 'Fail unless kubectl and the API server have the same version.',
+  },
+  namespace: {
+    short: 'n',
+    type: 'string',
+    default: '',
+    usage: "Use this namespace instead of the context's.",
+  },
+  password: { type: 'string', default: '', usage: 'The password that goes with --username.' },
+  profile: {
+    type: 'string',
+    default: 'none',
+    usage: 'Measure kubectl itself with a Go profile, such as cpu, heap or goroutine.',
+  },
+  'profile-output': {
+    type: 'string',
+    default: 'profile.pprof',
+    usage: 'The file that --profile writes.',
+  },
+  'request-timeout': {
+    type: 'string',
+    default: '0',
+    usage: 'The time limit of each request, such as 5s. 0 means no limit.',
+  },
+  server: {
+    short: 's',
+    type: 'string',
+    default: '',
+    usage: "The API server's URL, such as https://10.0.0.10:6443.",
+  },
+  'tls-server-name': {
+    type: 'string',
+    default: '',
+    usage: "The name that the server's certificate must have, if it is not the host in the URL.",
+  },
+  token: {
+    type: 'string',
+    default: '',
+    usage: 'Identify yourself with this token, such as one from "kubectl create token".',
+  },
+  user: {
+    type: 'string',
+    default: '',
+    usage: "Use the credentials of this user from the kubeconfig instead of the context's.",
+  },
+  username: { type: 'string', default: '', usage: 'The name for HTTP basic authentication.' },
+  v: {
+    short: 'v',
+    type: 'int',
+    default: 0,
+    usage: 'How much kubectl logs. 6 shows each request, and 8 adds the bodies.',
+  },
+  vmodule: {
+    type: 'string',
+    default: '',
+    usage: 'Log levels for single source files of kubectl, as PATTERN=LEVEL.',
+  },
+  'warnings-as-errors': {
+    type: 'boolean',
+    default: false,
+    usage: 'Fail if the API server sends a warning.',
+  },
 } as const;

@@ -1,80 +1,98 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const getHelp = {
   name: 'get',
-  short: 'Display one or many resources',
-  long: `Display one or many resources.
-
- Prints a table of the most important information about the specified resources. You can filter the list using a label selector and the --selector flag. If the desired resource type is namespaced you will only see results in the current namespace if you don't specify any namespace.
-
- By specifying the output as 'template' and providing a Go template as the value of the --template flag, you can filter the attributes of the fetched resources.
-
-Use "kubectl api-resources" for a complete list of supported resources.`,
-  examples: `  # List all pods in ps output format
-  kubectl get pods
-  
-  # List all pods in ps output format with more information (such as node name)
-  kubectl get pods -o wide
-  
-  # List a single replication controller with specified NAME in ps output format
-  kubectl get replicationcontroller web
-  
-  # List deployments in JSON output format, in the "v1" version of the "apps" API group
-  kubectl get deployments.v1.apps -o json
-  
-  # List a single pod in JSON output format
-  kubectl get -o json pod web-pod-13je7
-  
-  # List a pod identified by type and name specified in "pod.yaml" in JSON output format
-  kubectl get -f pod.yaml -o json
-  
-  # List resources from a directory with kustomization.yaml - e.g. dir/kustomization.yaml
-  kubectl get -k dir/
-  
-  # Return only the phase value of the specified pod
-  kubectl get -o template pod/web-pod-13je7 --template={{.status.phase}}
-  
-  # List resource information in custom columns
-  kubectl get pod test-pod -o custom-columns=CONTAINER:.spec.containers[0].name,IMAGE:.spec.containers[0].image
-  
-  # List all replication controllers and services together in ps output format
-  kubectl get rc,services
-  
-  # List one or more resources by their type and names
-  kubectl get rc/web service/frontend pods/web-pod-13je7
-  
-  # List the 'status' subresource for a single pod
-  kubectl get pod web-pod-13je7 --subresource status
-  
-  # List all deployments in namespace 'backend'
-  kubectl get deployments.apps --namespace backend
-  
-  # List all pods existing in all namespaces
-  kubectl get pods --all-namespaces`,
-  usage: 'kubectl get [(-o|--output=)json|yaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
+  short: 'List objects, or print them in full',
+  details: [
+    'You see one namespace, unless you add -A. The table has only the main fields: -o yaml prints all, and -o jsonpath or -o custom-columns those that you choose.',
+    '"kubectl api-resources" lists the types and their short names.',
+  ],
+  examples: [
+    ['List the Pods', 'kubectl get pods'],
+    ['Add their addresses and nodes', 'kubectl get pods -o wide'],
+    ['Look in the namespace dev', 'kubectl get pods -n dev'],
+    ['Look in every namespace', 'kubectl get pods -A'],
+    ['Choose by label, and show all labels', 'kubectl get pods -l app=web --show-labels'],
+    ['Sort by a field', 'kubectl get pods --sort-by=.metadata.creationTimestamp'],
+    ['Show one object', 'kubectl get deployment web'],
+    ['List several types', 'kubectl get deployments,services'],
+    ['Show named objects of several types', 'kubectl get deployment/web pod/app'],
+    ['Print a whole object', 'kubectl get pod app -o yaml'],
+    [
+      'Print it as KYAML: YAML with braces and quoted strings',
+      'kubectl get pod app -o kyaml',
+      { since: 'kyamlOutput' },
+    ],
+    ['Print JSON, in a chosen API version and group', 'kubectl get cronjobs.v1.batch -o json'],
+    ['Print one field', "kubectl get pod app -o jsonpath='{.status.podIP}'"],
+    ['Do the same with a Go template', "kubectl get pod app -o go-template='{{.status.podIP}}'"],
+    [
+      'Make your own table',
+      "kubectl get pods -o custom-columns='POD:.metadata.name,IMAGES:.spec.containers[*].image'",
+    ],
+    ['Show the objects of a manifest', 'kubectl get -f web.yaml'],
+    ['Show those of a kustomization', 'kubectl get -k overlay/'],
+    ['Read a subresource', 'kubectl get deployment web --subresource=scale'],
+  ],
+  usage:
+    'kubectl get [(-o|--output=)json|yaml|name|go-template|go-template-file|template|templatefile|jsonpath|jsonpath-as-json|jsonpath-file|custom-columns|custom-columns-file|wide] (TYPE[.VERSION][.GROUP] [NAME | -l label] | TYPE[.VERSION][.GROUP]/NAME ...) [flags] [options]',
   flags: {
+    ...flag.printFlags,
+    ...flag.fileFlags,
     'all-namespaces': flag.allNamespaces,
-    'allow-missing-template-keys': flag.allowMissingTemplateKeys,
     'chunk-size': flag.chunkSize,
     'field-selector': flag.fieldSelector,
-    'filename': flag.filename,
-    'ignore-not-found': { type: 'boolean', default: false, usage: 'If the requested object does not exist the command will return exit code 0.' },
-    'kustomize': flag.kustomize,
-    'label-columns': { short: 'L', type: 'list', default: [], usage: 'Accepts a comma separated list of labels that are going to be presented as columns. Names are case-sensitive. You can also use multiple flag options like -L label1 -L label2...' },
+    'ignore-not-found': {
+      type: 'boolean',
+      default: false,
+      usage: 'Print nothing and succeed if a named object does not exist.',
+    },
+    'label-columns': {
+      short: 'L',
+      type: 'list',
+      default: [],
+      usage: 'Add a column for each of these label keys, such as -L app,tier.',
+    },
     'no-headers': flag.noHeaders,
-    'output': { short: 'o', type: 'string', default: '', usage: 'Output format. One of: (json, yaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json, jsonpath-file, custom-columns, custom-columns-file, wide). See custom columns [https://kubernetes.io/docs/reference/kubectl/#custom-columns], golang template [http://golang.org/pkg/text/template/#pkg-overview] and jsonpath template [https://kubernetes.io/docs/reference/kubectl/jsonpath/].' },
-    'output-watch-events': { type: 'boolean', default: false, usage: 'Output watch event objects when --watch or --watch-only is used. Existing objects are output as initial ADDED events.' },
-    'raw': { type: 'string', default: '', usage: 'Raw URI to request from the server.  Uses the transport specified by the kubeconfig file.' },
-    'recursive': flag.recursive,
-    'selector': flag.selector,
-    'server-print': { type: 'boolean', default: true, usage: 'If true, have the server return the appropriate table output. Supports extension APIs and CRDs.' },
-    'show-kind': { type: 'boolean', default: false, usage: 'If present, list the resource type for the requested object(s).' },
-    'show-labels': { type: 'boolean', default: false, usage: 'When printing, show all labels as the last column (default hide labels column)' },
-    'show-managed-fields': flag.showManagedFields,
-    'sort-by': { type: 'string', default: '', usage: 'If non-empty, sort list types using this field specification.  The field specification is expressed as a JSONPath expression (e.g. \'{.metadata.name}\'). The field in the API resource specified by this JSONPath expression must be an integer or a string.' },
-    'subresource': { type: 'string', default: '', usage: 'If specified, gets the subresource of the requested object.' },
-    'template': flag.template,
-    'watch': { short: 'w', type: 'boolean', default: false, usage: 'After listing/getting the requested object, watch for changes.' },
-    'watch-only': { type: 'boolean', default: false, usage: 'Watch for changes to the requested object(s), without listing/getting first.' },
+    output: {
+      ...flag.output,
+      formats: [...flag.output.formats, 'custom-columns', 'custom-columns-file', 'wide'],
+    },
+    'output-watch-events': {
+      type: 'boolean',
+      default: false,
+      usage: 'While watching, show whether each object was ADDED, MODIFIED or DELETED.',
+    },
+    raw: {
+      type: 'string',
+      default: '',
+      usage: 'GET this path from the API server, such as /readyz, and print the response.',
+    },
+    selector: flag.selector,
+    'server-print': {
+      type: 'boolean',
+      default: true,
+      usage: "Let the API server choose the table's columns.",
+    },
+    'show-kind': { type: 'boolean', default: false, usage: 'Print each name as TYPE/NAME.' },
+    'show-labels': { type: 'boolean', default: false, usage: 'Add a column with all labels.' },
+    'sort-by': {
+      type: 'string',
+      default: '',
+      usage: 'The field to sort by, as a JSONPath such as .metadata.name.',
+    },
+    subresource: flag.subresource,
+    watch: {
+      short: 'w',
+      type: 'boolean',
+      default: false,
+      usage: 'Keep running, and print each change. Ctrl+C stops it.',
+    },
+    'watch-only': {
+      type: 'boolean',
+      default: false,
+      usage: 'Like --watch, but without the first list.',
+    },
   },
-} as const;
+} as const satisfies Help;

@@ -1,79 +1,110 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const logsHelp = {
   name: 'logs',
-  short: 'Print the logs for a container in a pod',
-  long: 'Print the logs for a container in a pod or specified resource. If the pod has only one container, the container name is optional.',
-  examples: `  # Return snapshot logs from pod nginx with only one container
-  kubectl logs nginx
-  
-  # Return snapshot logs from pod nginx, prefixing each line with the source pod and container name
-  kubectl logs nginx --prefix
-  
-  # Return snapshot logs from pod nginx, limiting output to 500 bytes
-  kubectl logs nginx --limit-bytes=500
-  
-  # Return snapshot logs from pod nginx, waiting up to 20 seconds for it to start running.
-  kubectl logs nginx --pod-running-timeout=20s
-  
-  # Return snapshot logs from pod nginx with multi containers
-  kubectl logs nginx --all-containers=true
-  
-  # Return snapshot logs from all pods in the deployment nginx
-  kubectl logs deployment/nginx --all-pods=true
-  
-  # Return snapshot logs from all containers in pods defined by label app=nginx
-  kubectl logs -l app=nginx --all-containers=true
-  
-  # Return snapshot logs from all pods defined by label app=nginx, limiting concurrent log requests to 10 pods
-  kubectl logs -l app=nginx --max-log-requests=10
-  
-  # Return snapshot of previous terminated ruby container logs from pod web-1
-  kubectl logs -p -c ruby web-1
-  
-  # Begin streaming the logs from pod nginx, continuing even if errors occur
-  kubectl logs nginx -f --ignore-errors=true
-  
-  # Begin streaming the logs of the ruby container in pod web-1
-  kubectl logs -f -c ruby web-1
-  
-  # Begin streaming the logs from all containers in pods defined by label app=nginx
-  kubectl logs -f -l app=nginx --all-containers=true
-  
-  # Display only the most recent 20 lines of output in pod nginx
-  kubectl logs --tail=20 nginx
-  
-  # Show all logs from pod nginx written in the last hour
-  kubectl logs --since=1h nginx
-  
-  # Show all logs with timestamps from pod nginx starting from August 30, 2024, at 06:00:00 UTC
-  kubectl logs nginx --since-time=2024-08-30T06:00:00Z --timestamps=true
-  
-  # Show logs from a kubelet with an expired serving certificate
-  kubectl logs --insecure-skip-tls-verify-backend nginx
-  
-  # Return snapshot logs from first container of a job named hello
-  kubectl logs job/hello
-  
-  # Return snapshot logs from container nginx-1 of a deployment named nginx
-  kubectl logs deployment/nginx -c nginx-1`,
+  short: "Print a container's output",
+  details: [
+    'The log has what the container wrote to standard output and standard error. It starts again at each restart: after a crash, read the one before with --previous.',
+  ],
+  examples: [
+    ['Read the log of the Pod app', 'kubectl logs app'],
+    ['Find out why its container nginx last ended', 'kubectl logs app -c nginx --previous'],
+    ['Keep printing new lines', 'kubectl logs app -c nginx -f'],
+    [
+      "Read all its containers, and mark each line's source",
+      'kubectl logs app --all-containers --prefix',
+    ],
+    ['Read the last ten lines', 'kubectl logs app --tail=10'],
+    ['Read the last five minutes', 'kubectl logs app --since=5m'],
+    [
+      "Start at a given time, and show each line's time",
+      'kubectl logs app --timestamps --since-time=2025-01-15T09:30:00Z',
+    ],
+    ['Stop after 1000 bytes', 'kubectl logs app --limit-bytes=1000'],
+    ['Read one Pod of a Deployment', 'kubectl logs deployment/web -c nginx'],
+    ['Read all its Pods', 'kubectl logs deployment/web --all-pods'],
+    [
+      "Read a Job's Pod, and wait up to a minute for it",
+      'kubectl logs job/report --pod-running-timeout=1m',
+    ],
+    [
+      'Read the whole logs of Pods with a label',
+      'kubectl logs -l app=web --all-containers --tail=-1',
+    ],
+    [
+      'Follow up to 20 logs, even if some fail',
+      'kubectl logs -l app=web -f --max-log-requests=20 --ignore-errors',
+    ],
+    [
+      'Read from a kubelet whose certificate has expired',
+      'kubectl logs app --insecure-skip-tls-verify-backend',
+    ],
+  ],
   usage: 'kubectl logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER] [options]',
   flags: {
-    'all-containers': { type: 'boolean', default: false, usage: 'Get all containers\' logs in the pod(s).' },
-    'all-pods': { type: 'boolean', default: false, usage: 'Get logs from all pod(s). Sets prefix to true.' },
-    'container': { short: 'c', type: 'string', default: '', usage: 'Print the logs of this container' },
-    'follow': { short: 'f', type: 'boolean', default: false, usage: 'Specify if the logs should be streamed.' },
-    'ignore-errors': { type: 'boolean', default: false, usage: 'If watching / following pod logs, allow for any errors that occur to be non-fatal' },
-    'insecure-skip-tls-verify-backend': { type: 'boolean', default: false, usage: 'Skip verifying the identity of the kubelet that logs are requested from.  In theory, an attacker could provide invalid log content back. You might want to use this if your kubelet serving certificates have expired.' },
-    'limit-bytes': { type: 'int', default: 0, usage: 'Maximum bytes of logs to return. Defaults to no limit.' },
-    'max-log-requests': { type: 'int', default: 5, usage: 'Specify maximum number of concurrent logs to follow when using by a selector. Defaults to 5.' },
-    'pod-running-timeout': flag.podRunningTimeout2,
-    'prefix': { type: 'boolean', default: false, usage: 'Prefix each log line with the log source (pod name and container name)' },
-    'previous': { short: 'p', type: 'boolean', default: false, usage: 'If true, print the logs for the previous instance of the container in a pod if it exists.' },
-    'selector': flag.selector,
-    'since': { type: 'duration', default: '0s', usage: 'Only return logs newer than a relative duration like 5s, 2m, or 3h. Defaults to all logs. Only one of since-time / since may be used.' },
-    'since-time': { type: 'string', default: '', usage: 'Only return logs after a specific date (RFC3339). Defaults to all logs. Only one of since-time / since may be used.' },
-    'tail': { type: 'int', default: -1, usage: 'Lines of recent log file to display. Defaults to -1 with no selector, showing all log lines otherwise 10, if a selector is provided.' },
-    'timestamps': { type: 'boolean', default: false, usage: 'Include timestamps on each line in the log output' },
+    'all-containers': {
+      type: 'boolean',
+      default: false,
+      usage: 'Read every container, including init containers.',
+    },
+    'all-pods': {
+      type: 'boolean',
+      default: false,
+      usage: 'Read every Pod of the workload. This turns on --prefix.',
+    },
+    container: flag.container,
+    follow: {
+      short: 'f',
+      type: 'boolean',
+      default: false,
+      usage: 'Keep running, and print new lines. Ctrl+C stops it.',
+    },
+    'ignore-errors': {
+      type: 'boolean',
+      default: false,
+      usage: 'Continue with the other logs if one fails.',
+    },
+    'insecure-skip-tls-verify-backend': {
+      type: 'boolean',
+      default: false,
+      usage:
+        'Let the API server accept any certificate from the kubelet. The log could then be forged.',
+    },
+    'limit-bytes': {
+      type: 'int',
+      default: 0,
+      usage: 'Stop after this many bytes. 0 means no limit.',
+    },
+    'max-log-requests': { type: 'int', default: 5, usage: 'How many logs -f may follow at once.' },
+    'pod-running-timeout': { ...flag.podRunningTimeout, default: '20s' },
+    prefix: {
+      type: 'boolean',
+      default: false,
+      usage: 'Start each line with the names of its Pod and container.',
+    },
+    previous: {
+      short: 'p',
+      type: 'boolean',
+      default: false,
+      usage: "Read the log from before the container's last restart.",
+    },
+    selector: flag.selector,
+    since: {
+      type: 'duration',
+      default: '0s',
+      usage: 'Start this long ago, such as 30s or 2h. Not with --since-time.',
+    },
+    'since-time': {
+      type: 'string',
+      default: '',
+      usage: 'Start at this time, such as 2025-01-15T09:30:00Z. Not with --since.',
+    },
+    tail: {
+      type: 'int',
+      default: -1,
+      usage: 'Print only this many of the last lines. -1 prints all. With -l, the default is 10.',
+    },
+    timestamps: { type: 'boolean', default: false, usage: 'Start each line with its time.' },
   },
-} as const;
+} as const satisfies Help;

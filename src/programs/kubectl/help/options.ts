@@ -1,10 +1,8 @@
+import type { Help } from './types.ts';
 
 export const optionsHelp = {
   name: 'options',
-  short: 'Print the list of flags inherited by all commands',
-  long: '',
-  examples: '',
+  short: 'List the flags that every command accepts',
   usage: '',
-  flags: {
-  },
-} as const;
+  flags: {},
+} as const satisfies Help;

@@ -1,45 +1,51 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const patchHelp = {
   name: 'patch',
-  short: 'Update fields of a resource',
-  long: `Update fields of a resource using strategic merge patch, a JSON merge patch, or a JSON patch.
-
- JSON and YAML formats are accepted.
-
- Note: Strategic merge patch is not supported for custom resources.`,
-  examples: `  # Partially update a node using a strategic merge patch, specifying the patch as JSON
-  kubectl patch node k8s-node-1 -p '{"spec":{"unschedulable":true}}'
-  
-  # Partially update a node using a strategic merge patch, specifying the patch as YAML
-  kubectl patch node k8s-node-1 -p $'spec:\\n unschedulable: true'
-  
-  # Partially update a node identified by the type and name specified in "node.json" using strategic merge patch
-  kubectl patch -f node.json -p '{"spec":{"unschedulable":true}}'
-  
-  # Update a container's image; spec.containers[*].name is required because it's a merge key
-  kubectl patch pod valid-pod -p '{"spec":{"containers":[{"name":"kubernetes-serve-hostname","image":"new image"}]}}'
-  
-  # Update a container's image using a JSON patch with positional arrays
-  kubectl patch pod valid-pod --type='json' -p='[{"op": "replace", "path": "/spec/containers/0/image", "value":"new image"}]'
-  
-  # Update a deployment's replicas through the 'scale' subresource using a merge patch
-  kubectl patch deployment nginx-deployment --subresource='scale' --type='merge' -p '{"spec":{"replicas":2}}'`,
+  short: 'Change some fields of an object',
+  details: [
+    'Write the patch in JSON or YAML. By default it is a strategic merge patch: a part of the manifest, in which lists such as containers merge by name.',
+    '--type=merge replaces whole lists. --type=json takes a list of operations. Custom resources accept only these two.',
+  ],
+  examples: [
+    ['Set one field', 'kubectl patch service web -p \'{"spec":{"type":"NodePort"}}\''],
+    ['Write the patch in YAML', "kubectl patch cronjob backup -p 'spec: {suspend: true}'"],
+    [
+      'Find the object by its manifest',
+      'kubectl patch -f web.yaml -p \'{"spec":{"minReadySeconds":5}}\'',
+    ],
+    [
+      'Change one container, chosen by its name',
+      'kubectl patch pod app -p \'{"spec":{"containers":[{"name":"nginx","image":"nginx:alpine"}]}}\'',
+    ],
+    [
+      'Change an item of a list, chosen by its position',
+      'kubectl patch service web --type=json -p \'[{"op":"replace","path":"/spec/ports/0/port","value":8080}]\'',
+    ],
+    [
+      'Remove a field',
+      'kubectl patch configmap settings --type=merge -p \'{"data":{"MODE":null}}\'',
+    ],
+    [
+      'Patch a subresource',
+      'kubectl patch deployment web --type=merge -p \'{"spec":{"replicas":4}}\' --subresource=scale',
+    ],
+  ],
   usage: 'kubectl patch (-f FILENAME | TYPE NAME) [-p PATCH|--patch-file FILE] [options]',
   flags: {
-    'allow-missing-template-keys': flag.allowMissingTemplateKeys,
+    ...flag.printFlags,
+    ...flag.fileFlags,
     'dry-run': flag.dryRun,
-    'field-manager': { type: 'string', default: 'kubectl-patch', usage: 'Name of the manager used to track field ownership.' },
-    'filename': flag.filename4,
-    'kustomize': flag.kustomize,
-    'local': { type: 'boolean', default: false, usage: 'If true, patch will operate on the content of the file, not the server-side resource.' },
-    'output': flag.output,
-    'patch': { short: 'p', type: 'string', default: '', usage: 'The patch to be applied to the resource JSON file.' },
-    'patch-file': { type: 'string', default: '', usage: 'A file containing a patch to be applied to the resource.' },
-    'recursive': flag.recursive,
-    'show-managed-fields': flag.showManagedFields,
-    'subresource': { type: 'string', default: '', usage: 'If specified, patch will operate on the subresource of the requested object.' },
-    'template': flag.template,
-    'type': { type: 'string', default: 'strategic', usage: 'The type of patch being provided; one of [json merge strategic]' },
+    'field-manager': { ...flag.fieldManager, default: 'kubectl-patch' },
+    local: flag.local,
+    patch: { short: 'p', type: 'string', default: '', usage: 'The patch, in quotes.' },
+    'patch-file': { type: 'string', default: '', usage: 'Read the patch from this file.' },
+    subresource: flag.subresource,
+    type: {
+      type: 'string',
+      default: 'strategic',
+      usage: 'How to read the patch: strategic, merge or json.',
+    },
   },
-} as const;
+} as const satisfies Help;

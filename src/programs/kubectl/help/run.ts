@@ -1,70 +1,120 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const runHelp = {
   name: 'run',
-  short: 'Run a particular image on the cluster',
-  long: 'Create and run a particular image in a pod.',
-  examples: `  # Start a nginx pod
-  kubectl run nginx --image=nginx
-  
-  # Start a hazelcast pod and let the container expose port 5701
-  kubectl run hazelcast --image=hazelcast/hazelcast --port=5701
-  
-  # Start a hazelcast pod and set environment variables "DNS_DOMAIN=cluster" and "POD_NAMESPACE=default" in the container
-  kubectl run hazelcast --image=hazelcast/hazelcast --env="DNS_DOMAIN=cluster" --env="POD_NAMESPACE=default"
-  
-  # Start a hazelcast pod and set labels "app=hazelcast" and "env=prod" in the container
-  kubectl run hazelcast --image=hazelcast/hazelcast --labels="app=hazelcast,env=prod"
-  
-  # Dry run; print the corresponding API objects without creating them
-  kubectl run nginx --image=nginx --dry-run=client
-  
-  # Start a nginx pod, but overload the spec with a partial set of values parsed from JSON
-  kubectl run nginx --image=nginx --overrides='{ "apiVersion": "v1", "spec": { ... } }'
-  
-  # Start a busybox pod and keep it in the foreground, don't restart it if it exits
-  kubectl run -i -t busybox --image=busybox --restart=Never
-  
-  # Start the nginx pod using the default command, but use custom arguments (arg1 .. argN) for that command
-  kubectl run nginx --image=nginx -- <arg1> <arg2> ... <argN>
-  
-  # Start the nginx pod using a different command and custom arguments
-  kubectl run nginx --image=nginx --command -- <cmd> <arg1> ... <argN>`,
-  usage: 'kubectl run NAME --image=image [--env="key=value"] [--port=port] [--dry-run=server|client] [--overrides=inline-json] [--command] -- [COMMAND] [args...] [options]',
+  short: 'Start one Pod from an image',
+  details: [
+    'The Pod has no controller, so nothing replaces it if it is deleted. For an application, use "kubectl create deployment".',
+  ],
+  examples: [
+    ['Start a web server', 'kubectl run site --image=nginx'],
+    ["Declare the container's port", 'kubectl run store --image=redis --port=6379'],
+    [
+      'Set environment variables',
+      'kubectl run tuned --image=nginx --env=MODE=fast --env=COLOR=blue',
+    ],
+    ['Set labels', 'kubectl run front --image=nginx --labels=app=shop,tier=front'],
+    [
+      'Write a manifest instead',
+      'kubectl run site --image=nginx -o yaml --dry-run=client > site.yaml',
+    ],
+    [
+      'Set a field that has no flag',
+      'kubectl run pinned --image=nginx --overrides=\'{"spec":{"nodeName":"worker-1"}}\'',
+    ],
+    [
+      'Open a shell in a Pod that is deleted when you leave',
+      'kubectl run test --image=busybox --rm -it --restart=Never -- sh',
+    ],
+    [
+      "Pass arguments to the image's entrypoint",
+      'kubectl run queue --image=redis -- redis-server --port 7000',
+    ],
+    ['Replace the entrypoint', 'kubectl run idle --image=busybox --command -- sleep 3600'],
+  ],
+  usage:
+    'kubectl run NAME --image=image [--env="key=value"] [--port=port] [--dry-run=server|client] [--overrides=inline-json] [--command] -- [COMMAND] [args...] [options]',
   flags: {
-    'allow-missing-template-keys': flag.allowMissingTemplateKeys,
-    'annotations': { type: 'array', default: [], usage: 'Annotations to apply to the pod.' },
-    'attach': { type: 'boolean', default: false, usage: 'If true, wait for the Pod to start running, and then attach to the Pod as if \'kubectl attach ...\' were called.  Default false, unless \'-i/--stdin\' is set, in which case the default is true. With \'--restart=Never\' the exit code of the container process is returned.' },
-    'cascade': flag.cascade,
-    'command': { type: 'boolean', default: false, usage: 'If true and extra arguments are present, use them as the \'command\' field in the container, rather than the \'args\' field which is the default.' },
+    ...flag.printFlags,
+    annotations: {
+      type: 'array',
+      default: [],
+      usage: 'An annotation, as KEY=value. Repeat it for more.',
+    },
+    attach: {
+      type: 'boolean',
+      default: false,
+      usage:
+        "Connect to the container once it runs. -i turns this on. With --restart=Never, kubectl returns the container's exit code.",
+    },
+    cascade: flag.cascade,
+    command: {
+      type: 'boolean',
+      default: false,
+      usage:
+        "Use the words after -- as the container's command. Without this flag they are its args.",
+    },
+    'detach-keys': flag.detachKeys,
     'dry-run': flag.dryRun,
-    'env': flag.env,
-    'expose': { type: 'boolean', default: false, usage: 'If true, create a ClusterIP service associated with the pod.  Requires `--port`.' },
-    'field-manager': { type: 'string', default: 'kubectl-run', usage: 'Name of the manager used to track field ownership.' },
-    'filename': { short: 'f', type: 'list', default: [], usage: 'to use to replace the resource.' },
-    'force': flag.force,
+    env: flag.env,
+    expose: {
+      type: 'boolean',
+      default: false,
+      usage: 'Also create a ClusterIP Service for --port.',
+    },
+    'field-manager': { ...flag.fieldManager, default: 'kubectl-run' },
+    filename: {
+      short: 'f',
+      type: 'list',
+      default: [],
+      deprecated: {
+        since: 'runFilenameDeprecated',
+        warning: 'it is ignored by kubectl run and will be removed in a future release',
+      },
+      usage: 'Ignored. To create a Pod from a manifest, use "kubectl apply -f".',
+    },
+    force: flag.force,
     'grace-period': flag.gracePeriod,
-    'image': { type: 'string', default: '', usage: 'The image for the container to run.' },
-    'image-pull-policy': { type: 'string', default: '', usage: 'The image pull policy for the container.  If left empty, this value will not be specified by the client and defaulted by the server.' },
-    'kustomize': flag.kustomize2,
-    'labels': { short: 'l', type: 'string', default: '', usage: 'Comma separated labels to apply to the pod. Will override previous values.' },
-    'leave-stdin-open': { type: 'boolean', default: false, usage: 'If the pod is started in interactive mode or with stdin, leave stdin open after the first attach completes. By default, stdin will be closed after the first attach completes.' },
-    'output': flag.output,
+    image: flag.image,
+    'image-pull-policy': flag.imagePullPolicy,
+    kustomize: { short: 'k', type: 'string', default: '', usage: 'Ignored, like -f.' },
+    labels: {
+      short: 'l',
+      type: 'string',
+      default: '',
+      usage: "The Pod's labels, such as app=shop,tier=front. The default is run=NAME.",
+    },
+    'leave-stdin-open': {
+      type: 'boolean',
+      default: false,
+      usage: "With -i, keep the container's input open after you disconnect.",
+    },
     'override-type': flag.overrideType,
-    'overrides': flag.overrides,
+    overrides: flag.overrides,
     'pod-running-timeout': flag.podRunningTimeout,
-    'port': { type: 'string', default: '', usage: 'The port that this container exposes.' },
-    'privileged': { type: 'boolean', default: false, usage: 'If true, run the container in privileged mode.' },
-    'quiet': { short: 'q', type: 'boolean', default: false, usage: 'If true, suppress prompt messages.' },
-    'recursive': flag.recursive,
-    'restart': { type: 'string', default: 'Always', usage: 'The restart policy for this Pod.  Legal values [Always, OnFailure, Never].' },
-    'rm': { type: 'boolean', default: false, usage: 'If true, delete the pod after it exits.  Only valid when attaching to the container, e.g. with \'--attach\' or with \'-i/--stdin\'.' },
+    port: { type: 'string', default: '', usage: 'The containerPort to declare.' },
+    privileged: {
+      type: 'boolean',
+      default: false,
+      usage: 'Give the container full access to its node.',
+    },
+    quiet: flag.quiet,
+    recursive: { short: 'R', type: 'boolean', default: false, usage: 'Ignored, like -f.' },
+    restart: {
+      type: 'string',
+      default: 'Always',
+      usage: 'When the kubelet restarts the container: Always, OnFailure or Never.',
+    },
+    rm: {
+      type: 'boolean',
+      default: false,
+      usage: 'Delete the Pod when you disconnect. Needs -i or --attach.',
+    },
     'save-config': flag.saveConfig,
-    'show-managed-fields': flag.showManagedFields,
-    'stdin': { short: 'i', type: 'boolean', default: false, usage: 'Keep stdin open on the container in the pod, even if nothing is attached.' },
-    'template': flag.template,
-    'timeout': flag.timeout,
-    'tty': { short: 't', type: 'boolean', default: false, usage: 'Allocate a TTY for the container in the pod.' },
-    'wait': flag.wait,
+    stdin: flag.stdin,
+    timeout: flag.timeout,
+    tty: flag.tty,
+    wait: flag.wait,
   },
-} as const;
+} as const satisfies Help;

@@ -1,42 +1,42 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const taintHelp = {
   name: 'taint',
-  short: 'Update the taints on one or more nodes',
-  long: `Update the taints on one or more nodes.
-
-  *  A taint consists of a key, value, and effect. As an argument here, it is expressed as key=value:effect.
-  *  The key must begin with a letter or number, and may contain letters, numbers, hyphens, dots, and underscores, up to 253 characters.
-  *  Optionally, the key can begin with a DNS subdomain prefix and a single '/', like example.com/my-app.
-  *  The value is optional. If given, it must begin with a letter or number, and may contain letters, numbers, hyphens, dots, and underscores, up to 63 characters.
-  *  The effect must be NoSchedule, PreferNoSchedule or NoExecute.
-  *  Currently taint can only apply to node.`,
-  examples: `  # Update node 'foo' with a taint with key 'dedicated' and value 'special-user' and effect 'NoSchedule'
-  # If a taint with that key and effect already exists, its value is replaced as specified
-  kubectl taint nodes foo dedicated=special-user:NoSchedule
-  
-  # Remove from node 'foo' the taint with key 'dedicated' and effect 'NoSchedule' if one exists
-  kubectl taint nodes foo dedicated:NoSchedule-
-  
-  # Remove from node 'foo' all the taints with key 'dedicated'
-  kubectl taint nodes foo dedicated-
-  
-  # Add a taint with key 'dedicated' on nodes having label myLabel=X
-  kubectl taint node -l myLabel=X  dedicated=foo:PreferNoSchedule
-  
-  # Add to node 'foo' a taint with key 'bar' and no value
-  kubectl taint nodes foo bar:NoSchedule`,
-  usage: 'kubectl taint NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N [options]',
+  short: 'Add or remove taints, which keep Pods off a node',
+  details: [
+    'Write a taint as KEY=value:EFFECT or KEY:EFFECT, with the same characters as in a label. A - at the end removes it.',
+    'The effect applies to Pods without a matching toleration. NoSchedule keeps new Pods away. PreferNoSchedule does so if another node fits. NoExecute also evicts running Pods.',
+  ],
+  examples: [
+    [
+      'Reserve worker-1 for Pods that tolerate team=blue',
+      'kubectl taint node worker-1 team=blue:NoSchedule',
+    ],
+    ['Remove that taint', 'kubectl taint node worker-1 team:NoSchedule-'],
+    [
+      'Add a taint without a value, and evict the Pods',
+      'kubectl taint node worker-1 repair:NoExecute',
+    ],
+    ['Remove a key, whatever its effects', 'kubectl taint node worker-1 repair-'],
+    [
+      'Taint the nodes with a label',
+      'kubectl taint nodes -l disk=ssd costly=true:PreferNoSchedule',
+    ],
+  ],
+  usage:
+    'kubectl taint NODE NAME KEY_1=VAL_1:TAINT_EFFECT_1 ... KEY_N=VAL_N:TAINT_EFFECT_N [options]',
   flags: {
-    'all': { type: 'boolean', default: false, usage: 'Select all nodes in the cluster' },
-    'allow-missing-template-keys': flag.allowMissingTemplateKeys,
+    ...flag.printFlags,
+    all: { type: 'boolean', default: false, usage: 'Act on every node.' },
     'dry-run': flag.dryRun,
-    'field-manager': { type: 'string', default: 'kubectl-taint', usage: 'Name of the manager used to track field ownership.' },
-    'output': flag.output,
-    'overwrite': { type: 'boolean', default: false, usage: 'If true, allow taints to be overwritten, otherwise reject taint updates that overwrite existing taints.' },
-    'selector': flag.selector,
-    'show-managed-fields': flag.showManagedFields,
-    'template': flag.template,
-    'validate': flag.validate,
+    'field-manager': { ...flag.fieldManager, default: 'kubectl-taint' },
+    overwrite: {
+      type: 'boolean',
+      default: false,
+      usage: 'Allow a new value for a taint that the node already has.',
+    },
+    selector: flag.selector,
+    validate: flag.validate,
   },
-} as const;
+} as const satisfies Help;

@@ -1,70 +1,74 @@
 import * as flag from './flags.ts';
+import type { Help } from './types.ts';
 
 export const topHelp = {
   name: 'top',
-  short: 'Display resource (CPU/memory) usage',
-  long: `Display resource (CPU/memory) usage.
-
- The top command allows you to see the resource consumption for nodes or pods.
-
- This command requires Metrics Server to be correctly configured and working on the server.`,
-  examples: '',
+  short: 'Show how much CPU and memory is in use',
+  details: [
+    'The numbers are recent measurements, not requests or limits. They come from metrics-server, which must be installed. Autoscalers use the same numbers, and no history is kept.',
+  ],
   usage: 'kubectl top [flags] [options]',
-  flags: {
-  },
+  flags: {},
   children: {
-    'node': {
+    node: {
       name: 'node',
-      short: 'Display resource (CPU/memory) usage of nodes',
       aliases: ['nodes', 'no'],
-      long: `Display resource (CPU/memory) usage of nodes.
-
- The top-node command allows you to see the resource consumption of nodes.`,
-      examples: `  # Show metrics for all nodes
-  kubectl top node
-  
-  # Show metrics for a given node
-  kubectl top node NODE_NAME`,
+      short: 'Show the CPU and memory use of nodes',
+      details: [
+        "1000m is one CPU core. The percentages refer to the node's allocatable resources.",
+      ],
+      examples: [
+        ['Compare all nodes', 'kubectl top node'],
+        ['Show one', 'kubectl top node worker-1'],
+      ],
       usage: 'kubectl top node [NAME | -l label] [options]',
       flags: {
-        'no-headers': { type: 'boolean', default: false, usage: 'If present, print output without headers' },
-        'selector': flag.selector,
-        'show-capacity': { type: 'boolean', default: false, usage: 'Print node resources based on Capacity instead of Allocatable(default) of the nodes.' },
-        'sort-by': { type: 'string', default: '', usage: 'If non-empty, sort nodes list using specified field. The field can be either \'cpu\' or \'memory\'.' },
+        'no-headers': flag.noHeaders,
+        selector: flag.selector,
+        'show-capacity': {
+          type: 'boolean',
+          default: false,
+          usage: "Compute the percentages from the node's whole capacity.",
+        },
+        'show-swap': flag.showSwap,
+        'sort-by': {
+          type: 'string',
+          default: '',
+          usage: 'Put the highest use first: cpu or memory.',
+        },
         'use-protocol-buffers': flag.useProtocolBuffers,
       },
     },
-    'pod': {
+    pod: {
       name: 'pod',
-      short: 'Display resource (CPU/memory) usage of pods',
       aliases: ['pods', 'po'],
-      long: `Display resource (CPU/memory) usage of pods.
-
- The 'top pod' command allows you to see the resource consumption of pods.
-
- Due to the metrics pipeline delay, they may be unavailable for a few minutes since pod creation.`,
-      examples: `  # Show metrics for all pods in the default namespace
-  kubectl top pod
-  
-  # Show metrics for all pods in the given namespace
-  kubectl top pod --namespace=NAMESPACE
-  
-  # Show metrics for a given pod and its containers
-  kubectl top pod POD_NAME --containers
-  
-  # Show metrics for the pods defined by label name=myLabel
-  kubectl top pod -l name=myLabel`,
+      short: 'Show the CPU and memory use of Pods',
+      details: [
+        '1000m is one CPU core. A new Pod appears only after metrics-server has measured it.',
+      ],
+      examples: [
+        ['Show the Pods of this namespace', 'kubectl top pod'],
+        ['Show those of dev', 'kubectl top pod -n dev'],
+        ['Find the Pod that uses the most memory', 'kubectl top pod -A --sort-by=memory'],
+        ['Show each container of a Pod', 'kubectl top pod app --containers'],
+        ['Choose by label', 'kubectl top pod -l app=web'],
+      ],
       usage: 'kubectl top pod [NAME | -l label] [options]',
       flags: {
         'all-namespaces': flag.allNamespaces,
-        'containers': { type: 'boolean', default: false, usage: 'If present, print usage of containers within a pod.' },
+        containers: { type: 'boolean', default: false, usage: 'Print a row for each container.' },
         'field-selector': flag.fieldSelector,
-        'no-headers': { type: 'boolean', default: false, usage: 'If present, print output without headers.' },
-        'selector': flag.selector,
-        'sort-by': { type: 'string', default: '', usage: 'If non-empty, sort pods list using specified field. The field can be either \'cpu\' or \'memory\'.' },
-        'sum': { type: 'boolean', default: false, usage: 'Print the sum of the resource usage' },
+        'no-headers': flag.noHeaders,
+        selector: flag.selector,
+        'show-swap': flag.showSwap,
+        'sort-by': {
+          type: 'string',
+          default: '',
+          usage: 'Put the highest use first: cpu or memory.',
+        },
+        sum: { type: 'boolean', default: false, usage: 'Add a row with the totals.' },
         'use-protocol-buffers': flag.useProtocolBuffers,
       },
     },
   },
-} as const;
+} as const satisfies Help;

@@ -1,13 +1,21 @@
+import type { Help } from './types.ts';
 
 export const versionHelp = {
   name: 'version',
-  short: 'Print the client and server version information',
-  long: 'Print the client and server version information for the current context.',
-  examples: `  # Print the client and server versions for the current context
-  kubectl version`,
+  short: 'Show the versions of kubectl and the API server',
+  details: ['They should differ by at most one minor release.'],
+  examples: [
+    ['Show both', 'kubectl version'],
+    ['Check kubectl without a cluster', 'kubectl version --client'],
+  ],
   usage: 'kubectl version [flags] [options]',
   flags: {
-    'client': { type: 'boolean', default: false, usage: 'If true, shows client version only (no server required).' },
-    'output': { short: 'o', type: 'string', default: '', usage: 'One of \'yaml\' or \'json\'.' },
+    client: { type: 'boolean', default: false, usage: 'Do not ask the API server.' },
+    output: {
+      short: 'o',
+      type: 'string',
+      default: '',
+      usage: 'Print all build details, as yaml or json.',
+    },
   },
-} as const;
+} as const satisfies Help;

@@ -3,19 +3,18 @@
  * cli-runtime pkg/genericclioptions/print_flags.go and printers/name.go.
  */
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { normalizePath } from '../../../host/index.ts';
+import { type Process, normalizePath } from '../../../host/index.ts';
 import type { AnyFlags, Help } from '../command.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
 import { cmdError } from '../errors.ts';
-import type { CommandError } from '../../../lib/command-error.ts';
 import { metadataOf } from '../targets.ts';
 import { customColumns } from './custom-columns.ts';
 import { goTemplate } from './go-template.ts';
 import { prettyJson, typedJson } from './json.ts';
 import { jsonPath, jsonPathAsJson } from './json-path.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
-import type { Flag } from '../../../lib/flag-types.ts';
+import { differencesOf, formatNote, formatsOf } from '../release.ts';
 
 /** Formats an object or a list. */
 export type Printer = (object: JsonObject) => string;
@@ -56,22 +55,18 @@ export function printerFor(
   if (format === '' && wanted.template !== '')
     return printerOf(context, 'go-template', wanted.template, wanted);
   if (format === '' || format === 'wide') return undefined;
-  if (!allowedFormats(help.flags['output']).includes(format))
-    throw noCompatiblePrinterError(wanted.output, help);
+  checkFormat(context.process, help, wanted.output);
   return printerOf(context, format, argument, wanted);
 }
 
-/** Creates the error for an output format that a command does not support. */
-export const noCompatiblePrinterError = (format: string, { flags }: Help): CommandError =>
-  cmdError(
-    `unable to match a printer suitable for the output format ${JSON.stringify(format)}, ` +
-      `allowed formats are: ${allowedFormats(flags['output']).join(',')}`,
+/** Throws unless a command supports the format of an `--output` value. */
+export function checkFormat(process: Process, help: Help, output: string): void {
+  const formats = formatsOf(help.flags['output'], differencesOf(process));
+  if (formats.includes(output.split('=')[0] ?? '')) return;
+  throw cmdError(
+    `unable to match a printer suitable for the output format ${JSON.stringify(output)}, ` +
+      `allowed formats are: ${formats.toSorted().join(',')}${formatNote(process, help, output)}`,
   );
-
-/** The formats that a flag's own help lists. */
-function allowedFormats(flag: Flag | undefined): readonly string[] {
-  const listed = /\(([\w-]+(?:, [\w-]+)+)\)/.exec(flag?.usage ?? '')?.[1] ?? 'json, yaml, name';
-  return listed.split(', ').sort();
 }
 
 // oxlint-disable-next-line max-params -- a format and its argument belong together
