@@ -62,7 +62,6 @@
 
 <header class="head">
   <h2>{messages.current.sandbox}</h2>
-  {#if versions}<small>Kubernetes {versions}</small>{/if}
 </header>
 <div class="body try" class:short={hasColumn()}>
   {#if shown}
@@ -90,16 +89,13 @@
 <div class="foot">
   <button class="button" onclick={() => showCatalogue()}>{messages.current.lessons}</button>
   <AskForDiagnosis isInFoot />
+  {#if versions}<small>Kubernetes {versions}</small>{/if}
 </div>
 
 <style>
-  header.head {
-    display: flex;
-    flex-direction: row;
-    align-items: baseline;
-    justify-content: space-between;
-  }
   small {
+    align-self: center;
+    margin: 0 8px 0 auto;
     color: var(--quiet);
     font-size: var(--type-small);
   }
