@@ -65,6 +65,72 @@ export const differences = {
   // kubectl
   /** `delete` prints `deleted from default namespace`. */
   deleteNamesNamespace: '1.34',
+  /** `delete -i` asks `(y/N)`. */
+  deletePromptDefaultsToNo: '1.34',
+  /** Objects that kubectl generates have no `creationTimestamp: null`. */
+  generatedOmitsTimestamp: '1.34',
+  /** kubectl writes a kubeconfig without `preferences: {}`. */
+  configOmitsPreferences: '1.34',
+  /** Attaching warns that the session ends up in the container's log. */
+  attachWarnsOfLogs: '1.34',
+  /** `debug node/…` labels its Pod. */
+  debugLabelsNodePod: '1.34',
+  /** `describe` prints the names of a container's ports. */
+  describeNamesPorts: '1.34',
+  /** `describe service` prints the traffic distribution. */
+  describeTrafficDistribution: '1.34',
+  /** The skew warning of `version` starts with `Warning:`, and obeys `--warnings-as-errors`. */
+  skewIsWarning: '1.34',
+  /** `get --watch` obeys `--ignore-not-found`. */
+  watchIgnoresNotFound: '1.34',
+  /** `autoscale -n` puts the namespace into the generated object. */
+  autoscaleSetsNamespace: '1.35',
+  /** `describe` starts an event's message with its field path. */
+  describeEventFieldPath: '1.35',
+  /** `describe serviceaccount` no longer reads Secrets. */
+  describeOmitsTokens: '1.35',
+  /** `describe` of a custom resource prints `podCIDR` as `Pod Cidr`. */
+  describeLowersAcronyms: '1.35',
+  /** `scale` reports a missing object as other commands do. */
+  scaleReportsNotFound: '1.35',
+  /** `apply --dry-run=client` merges the file with the live object. */
+  applyPatchesLocally: '1.36',
+  /** The error for a wrong container lists the Pod's containers. */
+  containerErrorListsNames: '1.36',
+  /** `describe service` prints a port's application protocol. */
+  describeAppProtocol: '1.36',
+  /** `describe` of a custom resource prints `podCIDRs` as `Pod CIDRs`. */
+  describeKeepsAcronyms: '1.36',
+  /** `describe node` has no kube-proxy version. */
+  describeOmitsKubeProxy: '1.36',
+  /** `describe cronjob` prints the time zone. */
+  describeTimeZone: '1.36',
+  /** `drain` no longer prints `cannot delete cannot delete`. */
+  drainErrorNotRepeated: '1.36',
+  /** `label` prints `modified` if it both sets and removes labels. */
+  labelReportsModified: '1.36',
+  /** `logs -f` waits for a container that has not started. */
+  logsFollowRetries: '1.36',
+  /** The command to resume a session has `-n`, and is printed for every restart policy. */
+  reattachNamesNamespace: '1.36',
+  /** `run -i` prints what the container logged before kubectl attached. */
+  runPrintsEarlierLogs: '1.36',
+  /** `scale -o` prints the new number of replicas. */
+  scalePrintsNewReplicas: '1.36',
+  /** `rollout undo` warns about an object that `apply` manages. */
+  undoWarnsAfterApply: '1.36',
+  /** `describe` prints `failureThreshold=3` for `#failure=3`. */
+  describeProbeThresholds: '1.37',
+  /** `describe statefulset` prints the Service's name and two policies. */
+  describeStatefulSetPolicies: '1.37',
+  /** `exec` refuses a second argument before `--`. */
+  execRefusesExtraArguments: '1.37',
+  /** `get` refuses `-L` with custom columns. */
+  labelColumnsNeedTable: '1.37',
+  /** A plugin finds kubectl's path in `KUBECTL_PATH`. */
+  pluginsGetKubectlPath: '1.37',
+  /** `run` and `set resources` have reworded errors, and `run --expose` prints the Pod first. */
+  generatorsRemoved: '1.37',
 
   // kubeadm, etcd and the packages
 

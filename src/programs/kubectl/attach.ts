@@ -14,6 +14,10 @@ export interface AttachOptions {
   readonly quiet: boolean;
 }
 
+const logWarning =
+  'All commands and output from this session will be recorded in container logs, including ' +
+  'credentials and sensitive information passed through the command prompt.\n';
+
 /** Attaches, with a TTY if both sides have one. Afterwards prints how to resume the session. */
 export function* attachToContainer(
   context: Context,
@@ -21,13 +25,7 @@ export function* attachToContainer(
   { container, stdin, tty, quiet }: AttachOptions,
 ): Coroutine {
   const { name, namespace = '' } = pod.metadata;
-  const {
-    containers = [],
-    initContainers = [],
-    ephemeralContainers = [],
-    restartPolicy,
-  } = pod.spec ?? {};
-  const isEphemeral = ephemeralContainers.some((one) => one.name === container);
+  const { containers = [], initContainers = [], ephemeralContainers = [] } = pod.spec ?? {};
   const found = [...containers, ...initContainers, ...ephemeralContainers].find(
     (one) => one.name === container,
   );
@@ -42,6 +40,7 @@ export function* attachToContainer(
   if (hasTty && stdin && !isTerminal) {
     context.printError('Unable to use a TTY - input is not a terminal or the right kind of file\n');
   }
+  if (!quiet && context.has('attachWarnsOfLogs')) context.printError(logWarning);
   if (!quiet) context.printError("If you don't see a command prompt, try pressing enter.\n");
   yield* attachTo(context, {
     namespace,
@@ -51,12 +50,19 @@ export function* attachToContainer(
     isTty: hasTty && isTerminal,
   });
   const isRaw = hasTty && stdin && isTerminal;
-  if (quiet || !isRaw || restartPolicy !== 'Always') return;
-  const command = `'kubectl attach ${name} -c ${container} -i -t'`;
+  if (!quiet && isRaw) printReattachMessage(context, pod, container);
+}
+
+function printReattachMessage(context: Context, { metadata, spec }: Pod, container: string): void {
+  const hasNamespace = context.has('reattachNamesNamespace');
+  if (!hasNamespace && spec?.restartPolicy !== 'Always') return;
+  const isEphemeral = spec?.ephemeralContainers?.some(({ name }) => name === container);
+  const namespace = hasNamespace ? ` -n ${metadata.namespace ?? ''}` : '';
+  const command = `'kubectl attach ${metadata.name} -c ${container}${namespace} -i -t'`;
   context.print(
     isEphemeral
       ? 'Session ended, the ephemeral container will not be restarted but may be reattached using ' +
           `${command} if it is still running\n`
-      : `Session ended, resume using ${command} command when the pod is running\n`,
+      : `Session ended, resume using ${command} command${hasNamespace ? '' : ' when the pod is running'}\n`,
   );
 }

@@ -11,12 +11,14 @@ import {
   type WatchEvent,
   networkFailureOf,
   parseServer,
+  releaseOf,
 } from '../../k8s/client/index.ts';
 import { ConnectionError } from './errors.ts';
 import type { ClientSettings } from './kubeconfig.ts';
 import { notSimulatedError } from './settings.ts';
 import { addressInHosts } from '../../host/net/resolver.ts';
 import { isIp } from '../../host/net/address.ts';
+import { userAgentOf } from '../../lib/kubernetes/builds.ts';
 
 /** A streaming response: a watch, a followed log, or a shell in a container. */
 export interface Stream {
@@ -24,8 +26,6 @@ export interface Stream {
   /** The rest of the stream. Undefined if `response` is already complete. */
   readonly open: OpenStream | undefined;
 }
-
-export const userAgent = 'kubectl/v1.33.1 (linux/amd64) kubernetes/8adc0f0';
 
 /** kubectl has no default timeout. The server ends a request before this one. */
 const defaultTimeoutMs = 3_600_000;
@@ -105,7 +105,7 @@ export class ServerConnection {
       server: { ip, port: address.port },
       credential: this.settings.credential,
       trust: this.settings.trust,
-      userAgent,
+      userAgent: userAgentOf('kubectl', releaseOf(this.process)),
     });
     return this.client;
   }

@@ -32,14 +32,24 @@ export function defaultContainer(
   const [first] = containers;
   if (first === undefined) throw cmdError(`no container found in pod ${pod.metadata.name}`);
   if (all.length > 1 && !isQuiet) {
-    const names = [
-      ...containers.map(({ name }) => name),
-      ...initContainers.map(({ name }) => `${name} (init)`),
-      ...ephemeralContainers.map(({ name }) => `${name} (ephem)`),
-    ];
-    context.printError(`Defaulted container "${first.name}" out of: ${names.join(', ')}\n`);
+    context.printError(`Defaulted container "${first.name}" out of: ${containerNames(pod)}\n`);
   }
   return first.name;
+}
+
+const containerNames = ({ spec }: Pod): string =>
+  [
+    ...(spec?.containers ?? []).map(({ name }) => name),
+    ...(spec?.initContainers ?? []).map(({ name }) => `${name} (init)`),
+    ...(spec?.ephemeralContainers ?? []).map(({ name }) => `${name} (ephem)`),
+  ].join(', ');
+
+/** Throws if a Pod has no such container. Older releases leave this check to the API server. */
+export function checkContainer(context: Context, pod: Pod, container: string): void {
+  if (!context.has('containerErrorListsNames') || hasContainer(pod, container)) return;
+  throw cmdError(
+    `container ${container} is not valid for pod ${pod.metadata.name} out of: ${containerNames(pod)}`,
+  );
 }
 
 /** Whether a Pod has a regular, init or ephemeral container with this name. */

@@ -10,9 +10,10 @@ import {
   type Reason,
   discoveryAccept,
   staleVersions,
+  releaseOf,
 } from '../../k8s/client/index.ts';
 import { klogHeader } from '../../k8s/client/klog.ts';
-import { ServerConnection, type Stream, userAgent } from './connection.ts';
+import { ServerConnection, type Stream } from './connection.ts';
 import {
   type Resource,
   expandCategory,
@@ -28,6 +29,8 @@ import { checkSameVersion } from './client-version.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { holdServerNotes } from './server-notes.ts';
+import { type Difference, releaseHas } from '../../lib/kubernetes/differences.ts';
+import { userAgentOf } from '../../lib/kubernetes/builds.ts';
 
 /** Returns the simulated internet's manifest at a URL, if there is one. */
 export type FetchUrl = (url: string) => string | undefined;
@@ -88,6 +91,16 @@ export class Context {
 
   get settings(): ClientSettings {
     return (this.knownSettings ??= clientSettings(this.process, this.flags));
+  }
+
+  /** kubectl's own release, which may differ from the server's. */
+  get release(): string {
+    return releaseOf(this.process);
+  }
+
+  /** Whether kubectl's own release has a difference. */
+  has(difference: Difference): boolean {
+    return releaseHas(this.release, difference);
   }
 
   get namespace(): string {
@@ -197,7 +210,7 @@ export class Context {
   private logRequestStart(request: ApiRequest): number {
     if (!this.hasLoggedStart) logStart(this, configPaths(this.process, this.flags.kubeconfig));
     this.hasLoggedStart = true;
-    logRequest(this, request, userAgent);
+    logRequest(this, request, userAgentOf('kubectl', this.release));
     return this.process.site.now;
   }
 

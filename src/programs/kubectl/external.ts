@@ -10,6 +10,7 @@ import { ShellState } from '../../shell/state.ts';
 export function* runChildProgram(
   process: Process,
   words: readonly string[],
+  env = process.env,
 ): Coroutine<number | string> {
   const [name = ''] = words;
   const found = findProgram(process, new ShellState(process.env, words), name);
@@ -19,7 +20,7 @@ export function* runChildProgram(
     program: found.program,
     args: argvFor(found, words),
     cwd: process.cwd,
-    env: process.env,
+    env,
     parent: process,
     stdin: process.stdin,
     stdout: parentSink(process, 'print'),

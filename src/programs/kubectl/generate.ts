@@ -1,5 +1,5 @@
 /** Helpers for commands that build an object from flags and create it. */
-import type { Json, JsonObject } from '../../lib/json.ts';
+import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import { canonicalQuantity, quantityProblem } from '../../api/quantity.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { AnyFlags, Help } from './command.ts';
@@ -51,6 +51,17 @@ export const metadata = (
     : { annotations: parts.annotations }),
 });
 
+/** Removes every `creationTimestamp: null` from a generated object, if kubectl's release does. */
+export const omitZeroTimestamps = (context: Context, object: JsonObject): JsonObject =>
+  context.has('generatedOmitsTimestamp') ? withoutZeroTimestamps(object) : object;
+
+const withoutZeroTimestamps = (object: JsonObject): JsonObject =>
+  Object.fromEntries(
+    Object.entries(object)
+      .filter(([key, value]) => key !== 'creationTimestamp' || value !== null)
+      .map(([key, value]) => [key, isObject(value) ? withoutZeroTimestamps(value) : value]),
+  );
+
 /** Returns the namespace only if a flag set it. Otherwise the object has none. */
 export const explicitNamespace = ({ settings }: Context): { namespace?: string } =>
   settings.isNamespaceGiven ? { namespace: settings.namespace } : {};
@@ -86,7 +97,8 @@ export function* createAndPrint(context: Context, options: CreateOptions): Corou
   const validate = flags['validate'] as string | undefined;
   if (validate !== undefined) checkValidate(validate);
   const reporter = new ResultPrinter(context, flags, help, { isTyped: dryRun === 'client' });
-  let object = flags['save-config'] === true ? withLastApplied(options.object) : options.object;
+  let object = omitZeroTimestamps(context, options.object);
+  if (flags['save-config'] === true) object = withLastApplied(object);
   if (dryRun !== 'client') {
     object = yield* requestWithPrefix(context, options.failure ?? failures[resource.kind], {
       method: 'POST',
@@ -146,14 +158,14 @@ export function readPairs(text: string, invalid: (pair: string) => string): Labe
   return pairs;
 }
 
-/** Parses `cpu=100m,memory=1Gi` into quantities. */
-export function readResources(text: string): Labels | undefined {
+/** Parses `cpu=100m,memory=1Gi` into quantities. `invalid` is the first word of a syntax error. */
+export function readResources(text: string, invalid = 'Invalid'): Labels | undefined {
   if (text === '') return undefined;
   const list: Record<string, string> = {};
   for (const pair of text.split(',')) {
     const [name = '', quantity, ...more] = pair.split('=');
     if (quantity === undefined || more.length > 0) {
-      throw cmdError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
+      throw cmdError(`${invalid} argument syntax ${pair}, expected <resource>=<value>`);
     }
     const problem = quantityProblem(quantity);
     if (problem !== undefined) throw cmdError(problem);

@@ -13,6 +13,8 @@ import {
   readConfig,
 } from './kubeconfig.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../../k8s/client/index.ts';
 
 export type ListName = 'clusters' | 'contexts' | 'users';
 
@@ -101,7 +103,7 @@ function withMode(exec: JsonObject): JsonObject {
 const keys = { clusters: 'cluster', users: 'user', contexts: 'context' } as const;
 
 /** Converts a kubeconfig to an object with its fields in Go's order. */
-export function configObject(config: Kubeconfig): JsonObject {
+export function configObject(process: Process, config: Kubeconfig): JsonObject {
   const listed = (list: ListName): Json => {
     const entries = config[list].toSorted((a, b) => (a.name < b.name ? -1 : 1));
     if (entries.length === 0) return null;
@@ -110,7 +112,7 @@ export function configObject(config: Kubeconfig): JsonObject {
   return {
     kind: 'Config',
     apiVersion: 'v1',
-    preferences: {},
+    ...(releaseHas(releaseOf(process), 'configOmitsPreferences') ? {} : { preferences: {} }),
     clusters: listed('clusters'),
     users: listed('users'),
     contexts: listed('contexts'),
@@ -220,7 +222,7 @@ function editFile(
   process.files.write(
     file,
     yamlText(
-      configObject({
+      configObject(process, {
         ...changed,
         clusters: relative('clusters'),
         users: relative('users'),

@@ -292,12 +292,22 @@ function inClusterSettings(process: Process) {
 const textsOf = (value: Json | undefined): readonly string[] =>
   isList(value) ? value.map(textOf) : [];
 
+/** Groups the values of `--as-user-extra KEY=VALUE` by key. Returns undefined without the flag. */
+function parseUserExtra(pairs: readonly string[] = []): JsonObject | undefined {
+  const values = new Map<string, readonly string[]>();
+  for (const pair of pairs) {
+    const [key = '', ...value] = pair.split('=');
+    if (value.length > 0) values.set(key, [...(values.get(key) ?? []), value.join('=')]);
+  }
+  return pairs.length === 0 ? undefined : Object.fromEntries(values);
+}
+
 /** Returns the impersonation headers. Each flag overrides its field in the kubeconfig. */
 function impersonation(
   flags: GlobalFlags,
   { name, value }: NamedEntry,
 ): Readonly<Record<string, string>> {
-  const extra = value['as-user-extra'];
+  const extra = parseUserExtra(flags['as-user-extra']) ?? value['as-user-extra'];
   const groups = flags['as-group'].length > 0 ? flags['as-group'] : textsOf(value['as-groups']);
   const user = flags.as || textOf(value['as']);
   const headers = [

@@ -2,10 +2,12 @@
  * Plugins: an executable `kubectl-foo` on the PATH is `kubectl foo`.
  * Follows kubectl pkg/cmd/cmd.go (HandlePluginCommand) and pkg/cmd/plugin/plugin.go.
  */
-import { type Process, programIn } from '../../host/index.ts';
+import { type Process, programIn, normalizePath } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { runChildProgram } from './external.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../../k8s/client/index.ts';
 
 const pathDirectories = ({ env }: Process): readonly string[] =>
   (env['PATH'] ?? '').split(':').filter((place) => place.trim() !== '');
@@ -32,10 +34,23 @@ export function* runPlugin(
   for (let count = parts.length; count > 0; count -= 1) {
     const path = lookUp(process, `kubectl-${parts.slice(0, count).join('-')}`);
     if (path === undefined) continue;
-    const code = yield* runChildProgram(process, [path, ...words.slice(count)]);
+    const code = yield* runChildProgram(
+      process,
+      [path, ...words.slice(count)],
+      pluginEnvironment(process),
+    );
     return typeof code === 'number' ? code : 126;
   }
   return undefined;
+}
+
+function pluginEnvironment(process: Process): Process['env'] {
+  if (!releaseHas(releaseOf(process), 'pluginsGetKubectlPath')) return process.env;
+  const [name = ''] = process.args;
+  return {
+    ...process.env,
+    KUBECTL_PATH: lookUp(process, name) ?? normalizePath(name, process.cwd),
+  };
 }
 
 const isExecutable = (process: Process, path: string): boolean => {

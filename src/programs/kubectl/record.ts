@@ -8,7 +8,7 @@
 import type { JsonObject } from '../../lib/json.ts';
 import type { FlagTable } from '../../lib/flags.ts';
 
-/** The commands that have the flag in kubectl 1.33. */
+/** The commands that have the flag. */
 const recorders = new Set([
   'annotate',
   'apply',

@@ -10,6 +10,8 @@ import {
   createTwoWayPatch,
   strategicDiff,
   createMergePatch,
+  mergePatch,
+  strategicMerge,
 } from '../../api/patch/index.ts';
 import { hasDefinition } from '../../api/schema.ts';
 import { sleep } from '../../host/index.ts';
@@ -45,6 +47,18 @@ export function patchToApply(
   return definition === undefined
     ? createThreeWayMergePatch(original, modified, current)
     : strategicDiff(definition, original, modified, current);
+}
+
+/** Applies the result of `patchToApply` without the API server. */
+export function patchLocally(
+  resource: Resource,
+  current: JsonObject,
+  patch: JsonObject,
+): JsonObject {
+  const definition = definitionOf(resource);
+  return definition === undefined
+    ? (mergePatch(current, patch) as JsonObject)
+    : strategicMerge(definition, current, patch);
 }
 
 /** The patch between two states of one object (set, edit, taint, cordon). */

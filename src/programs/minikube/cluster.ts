@@ -75,7 +75,7 @@ export function otherWorldError({ process }: MinikubeCall): MinikubeExitError {
 /** Returns the cluster of the current context, in a world that has no minikube machine. */
 function* existingCluster(call: MinikubeCall): Coroutine<Cluster> {
   const { process } = call;
-  const text = JSON.stringify(configObject(withAbsolutePaths(readKubeconfig(call))));
+  const text = JSON.stringify(configObject(process, withAbsolutePaths(readKubeconfig(call))));
   const config = clientConfig(parseKubeconfig(text, (path) => process.files.read(path)));
   const cluster = config && new Cluster(call, { ...config, ...client });
   const nodes = cluster && (yield* cluster.list<Node>('/api/v1/nodes'));

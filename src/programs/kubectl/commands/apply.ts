@@ -26,6 +26,7 @@ import {
   patchToApply,
   withLastApplied,
   withoutNulls,
+  patchLocally,
 } from '../three-way.ts';
 import { listOf } from './get.ts';
 import {
@@ -174,7 +175,8 @@ function* applyOne(run: ApplyRun, info: Info): Coroutine<Info> {
       : error;
   }
   const modified = withLastApplied(info.object);
-  if (dryRun === 'client') return printResult(run, { ...info, object: current }, 'configured');
+  if (dryRun === 'client' && !context.has('applyPatchesLocally'))
+    return printResult(run, { ...info, object: current }, 'configured');
   if (metadataOf(current).annotations?.[lastAppliedKey] === undefined) {
     context.printError(
       `Warning: resource ${objectName(info)} is missing the ${lastAppliedKey} ` +
@@ -186,6 +188,10 @@ function* applyOne(run: ApplyRun, info: Info): Coroutine<Info> {
   const patch = patchToApply(info.resource, current, modified);
   if (Object.keys(patch).length === 0)
     return printResult(run, { ...info, object: current }, 'unchanged');
+  if (dryRun === 'client') {
+    const merged = patchLocally(info.resource, current, patch);
+    return printResult(run, { ...info, object: merged }, 'configured');
+  }
   const object = yield* applyPatch(context, info, patch, {
     ...query(run, 'kubectl-client-side-apply'),
     current,

@@ -39,7 +39,7 @@ const view = command(children.view, function* (context, { args }, flags) {
   if (flags.minify) config = minified(config, context);
   if (flags.flatten) config = flattened(config, context);
   else if (!flags.raw) config = mapEntries(config, redact);
-  if (printer !== undefined) context.print(printer(configObject(config)));
+  if (printer !== undefined) context.print(printer(configObject(context.process, config)));
 });
 
 function minified(config: Kubeconfig, context: Context): Kubeconfig {

@@ -12,7 +12,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { inboxOf } from '../../../shell/streams.ts';
 import { type TarEntry, readTar, writeTar } from '../../../lib/tar-archive.ts';
 import { command } from '../command.ts';
-import { defaultContainer } from '../containers.ts';
+import { defaultContainer, checkContainer } from '../containers.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
@@ -202,6 +202,7 @@ function* run(
     throw cmdError(`cannot exec into a container in a completed pod; current phase is ${phase}`);
   }
   const container = options.container || defaultContainer(io, pod);
+  checkContainer(context, pod, container);
   const { namespace = '', name } = pod.metadata;
   const hasStdin = words.includes('-xmf');
   yield* execInContainer(

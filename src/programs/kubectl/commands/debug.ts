@@ -123,8 +123,11 @@ function check(
   }
   if (flags.profile === 'legacy') {
     context.printError(
-      '--profile=legacy is deprecated and will be removed in the future. It is ' +
-        'recommended to explicitly specify a profile, for example "--profile=general".\n',
+      context.has('debugGeneralProfile')
+        ? '--profile=legacy is deprecated and planned to be removed in v1.39. It is ' +
+            'recommended to specify other profile, for example "--profile=general".\n'
+        : '--profile=legacy is deprecated and will be removed in the future. It is ' +
+            'recommended to explicitly specify a profile, for example "--profile=general".\n',
     );
   }
 }
@@ -345,7 +348,9 @@ function* debugNode(options: DebugOptions, node: JsonObject): Coroutine<DebugTar
     {
       apiVersion: 'v1',
       kind: 'Pod',
-      metadata: { name },
+      metadata: context.has('debugLabelsNodePod')
+        ? { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } }
+        : { name },
       spec: {
         containers: [containerFor(options, container)],
         nodeName,

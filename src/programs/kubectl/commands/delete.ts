@@ -16,6 +16,7 @@ import { watchUntil } from '../watch-until.ts';
 import { addSourceToError } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
+import { deletedText } from '../printers/deleted.ts';
 
 type DeleteFlags = FlagsOf<(typeof deleteHelp)['flags']>;
 
@@ -113,7 +114,7 @@ function* confirmDeletion(context: Context, infos: readonly Info[]): Coroutine<b
   const names = infos.map(({ resource, name }) => `${kindName(resource)}/${name}\n`).join('');
   context.print(
     `You are about to delete the following ${infos.length} resource(s):\n${names}` +
-      'Do you want to continue? (y/n): ',
+      `Do you want to continue? (y/${context.has('deletePromptDefaultsToNo') ? 'N' : 'n'}): `,
   );
   const answer = (yield* take(context.process.stdin)) ?? '';
   if (answer.trim().toLowerCase() === 'y') return true;
@@ -183,7 +184,7 @@ function* deleteOne(
   context.print(
     flags.output === 'name'
       ? `${kind}/${name}\n`
-      : `${kind} "${name}" ${grace === 0 ? 'force deleted' : 'deleted'}${suffix}\n`,
+      : `${deletedText(context, info, grace === 0 ? 'force deleted' : 'deleted')}${suffix}\n`,
   );
   return uid;
 }

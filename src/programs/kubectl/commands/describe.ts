@@ -16,7 +16,6 @@ export const describe = command(describeHelp, function* (context, { args }, flag
         'Use "kubectl api-resources" for a complete list of supported resources.',
     );
   }
-  const showEvents = flags['show-events'];
   const found = yield* findSources(context, {
     args,
     filenames: flags.filename,
@@ -28,6 +27,9 @@ export const describe = command(describeHelp, function* (context, { args }, flag
     isNested: true,
   });
   const { infos, errors } = yield* fetchInfos(context, found);
+  const showsByDefault =
+    !context.has('describeOmitsEvents') || (infos.length <= 1 && errors.length === 0);
+  const showEvents = flags.changed.has('show-events') ? flags['show-events'] : showsByDefault;
   const [problem] = errors;
   const isOneName = args.length === 2 && infos.length === 0 && errors.length === 1;
   if (isOneName && problem !== undefined && isNotFound(problem)) {
@@ -78,7 +80,7 @@ function* describeMatching(
 function* describeOne(context: Context, info: Info, showEvents: boolean): Coroutine<string> {
   const { resource, namespace, name } = info;
   const object = yield* context.get(resource, namespace, name);
-  const w = new DescribeWriter(context.nowMs);
+  const w = new DescribeWriter(context);
   yield* describerFor(resource)(w, { context, resource, namespace, name, object, showEvents });
   return w.finish();
 }

@@ -154,11 +154,12 @@ function* filterPod(context: Context, flags: DrainFlags, pod: Pod): Coroutine<Po
   if (owner !== undefined) {
     return hasLocal ? { isDeleted: true, warning: 'deleting Pods with local storage' } : okay;
   }
+  const repeated = context.has('drainErrorNotRepeated') ? '' : 'cannot delete ';
   return flags.force
     ? { isDeleted: true, warning: 'deleting Pods that declare no controller' }
     : {
         isDeleted: false,
-        problem: 'cannot delete Pods that declare no controller (use --force to override)',
+        problem: `${repeated}Pods that declare no controller (use --force to override)`,
       };
 }
 

@@ -1,7 +1,13 @@
 /** `kubectl exec` and `kubectl attach`. Follows kubectl pkg/cmd/exec and pkg/cmd/attach. */
 import type { Pod } from '../../../api/types.gen.ts';
 import { command } from '../command.ts';
-import { defaultContainer, findPod, podForObject, podRunningTimeoutMs } from '../containers.ts';
+import {
+  defaultContainer,
+  findPod,
+  podForObject,
+  podRunningTimeoutMs,
+  checkContainer,
+} from '../containers.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { attachToContainer } from '../attach.ts';
@@ -13,7 +19,7 @@ import { fetchAll } from '../targets.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 
 export const exec = command(execHelp, function* (context, words, flags) {
-  const { target, typed } = split(words, flags.filename.length > 0);
+  const { target, typed } = split(context, words, flags.filename.length > 0);
   const timeoutMs = podRunningTimeoutMs(flags, 'exec');
   const pod =
     target === undefined
@@ -38,13 +44,13 @@ export const exec = command(execHelp, function* (context, words, flags) {
   );
 });
 
-function split({ args, dash }: PositionalArgs, hasFile: boolean) {
+function split(context: Context, { args, dash }: PositionalArgs, hasFile: boolean) {
   const before = dash < 0 ? args : args.slice(0, dash);
   const after = dash < 0 ? [] : args.slice(dash);
   const [target] = before;
   if (target === undefined && !hasFile)
     throw cmdError('pod, type/name or --filename must be specified');
-  if (dash < 0 && args.length > 1) {
+  if (before.length > 1 && (dash < 0 || context.has('execRefusesExtraArguments'))) {
     throw usageError(
       'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead',
       'exec',
@@ -67,7 +73,9 @@ function containerOf(
   pod: Pod,
   { named, isQuiet }: { named: string; isQuiet: boolean },
 ): string {
-  return named === '' ? defaultContainer(context, pod, isQuiet) : named;
+  if (named === '') return defaultContainer(context, pod, isQuiet);
+  checkContainer(context, pod, named);
+  return named;
 }
 
 /** Whether to request a TTY. Warns if standard input is not a terminal. */

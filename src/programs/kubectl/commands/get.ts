@@ -7,7 +7,7 @@ import { type AnyFlags, type FlagsOf, command } from '../command.ts';
 import { nextEvent } from '../connection.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName, resourcePath } from '../discovery.ts';
-import { ServerError, cmdError, throwIfErrors } from '../errors.ts';
+import { ServerError, cmdError, throwIfErrors, isNotFound } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { getHelp } from '../help/get.ts';
 import { printerFor } from '../printers/output.ts';
@@ -77,6 +77,11 @@ function check(context: Context, words: PositionalArgs, flags: GetFlags): void {
   if (flags.raw !== '') checkRaw(words, flags);
   if (flags['show-labels'] && flags.output !== '' && flags.output !== 'wide') {
     throw cmdError(`--show-labels option cannot be used with ${flags.output} printer`);
+  }
+  const hasBothColumns =
+    flags['label-columns'].length > 0 && flags.output.startsWith('custom-columns');
+  if (hasBothColumns && context.has('labelColumnsNeedTable')) {
+    throw cmdError(`--label-columns option cannot be used with ${flags.output} printer`);
   }
   if (flags['output-watch-events'] && !flags.watch && !flags['watch-only']) {
     throw cmdError('--output-watch-events option can only be used with --watch or --watch-only');
@@ -286,7 +291,12 @@ function* watch(context: Context, words: PositionalArgs, flags: GetFlags): Corou
             'more than 1 resource was found',
     );
   }
-  yield* watchSource(context, sources[0] as Source, flags);
+  try {
+    yield* watchSource(context, sources[0] as Source, flags);
+  } catch (error) {
+    const ignoresNotFound = flags['ignore-not-found'] && context.has('watchIgnoresNotFound');
+    if (!ignoresNotFound || !isNotFound(error)) throw error;
+  }
 }
 
 function* watchSource(context: Context, source: Source, flags: GetFlags): Coroutine {

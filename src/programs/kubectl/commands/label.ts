@@ -176,7 +176,10 @@ function* changeOne(context: Context, info: Info, { set, remove }: Changes, run:
     [variant.field]: next,
     ...(version === '' ? {} : { resourceVersion: version }),
   });
-  const done = doneText(info.object, after, run);
+  const done =
+    variant.what === 'label' && context.has('labelReportsModified')
+      ? labelChangeText(old, { set, remove })
+      : doneText(info.object, after, run);
   if (!isSent) return { object: after, done };
   const before = version === '' ? info.object : withMetadata(info.object, { resourceVersion: '' });
   const object = yield* context.request({
@@ -216,6 +219,14 @@ function checkOverwrites(
       '--overwrite is false but found the following declared annotation(s): ' + declared.join('; '),
     );
   }
+}
+
+/** Names the operation after the labels that really change. */
+function labelChangeText(old: Changes['set'], { set, remove }: Changes): string {
+  const removes = remove.some((key) => Object.hasOwn(old, key));
+  if (Object.keys(set).some((key) => old[key] !== set[key]))
+    return removes ? 'modified' : 'labeled';
+  return removes ? 'unlabeled' : 'not labeled';
 }
 
 function doneText(before: JsonObject, after: JsonObject, { flags, variant }: Run): string {

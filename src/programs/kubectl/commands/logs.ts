@@ -2,7 +2,7 @@
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Pod } from '../../../api/types.gen.ts';
-import { type Source, select } from '../../../host/index.ts';
+import { type Source, select, sleep } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ServerMessage } from '../../../k8s/client/index.ts';
 import { type FlagsOf, command } from '../command.ts';
@@ -13,10 +13,11 @@ import {
   podForObject,
   podRunningTimeoutMs,
   podsForObject,
+  checkContainer,
 } from '../containers.ts';
 import type { Context } from '../context.ts';
 import { type Resource, kindName } from '../discovery.ts';
-import { bareMessage, cmdError, isNotFound } from '../errors.ts';
+import { bareMessage, cmdError, isNotFound, ServerError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { logsHelp } from '../help/logs.ts';
@@ -35,7 +36,6 @@ interface LogSource {
 export const logs = command(logsHelp, function* (context, words, flags) {
   const { args, container } = check(words, flags);
   const sources = yield* sourcesOf(context, args, { ...flags, container });
-  const query = queryOf(flags);
   if (flags.follow && sources.length > 1) {
     if (sources.length > flags['max-log-requests']) {
       throw cmdError(
@@ -43,12 +43,12 @@ export const logs = command(logsHelp, function* (context, words, flags) {
           `concurrency is ${flags['max-log-requests']}, use --max-log-requests to increase the limit`,
       );
     }
-    return yield* followAll(context, sources, { flags, query });
+    return yield* followAll(context, sources, flags);
   }
   for (const source of sources) {
     const prefix = flags.prefix ? prefixOf(source) : '';
     try {
-      yield* printLogs(context, source, query, prefix);
+      yield* printStream(context, yield* openWithRetries(context, source, flags), prefix);
     } catch (error) {
       if (!flags['ignore-errors'] || !(error instanceof CommandError)) throw error;
       context.printError(`${error.message}\n`);
@@ -134,6 +134,7 @@ function* sourcesOf(
       }));
     }
     const container = flags.container || defaultContainer(context, pod);
+    checkContainer(context, pod, container);
     if (!hasContainer(pod, container)) {
       throw cmdError(`container ${container} is not valid for pod ${pod.metadata.name}`);
     }
@@ -196,9 +197,11 @@ export function* printLogs(
   context: Context,
   source: LogSource,
   query: Readonly<Record<string, string | undefined>> = {},
-  prefix = '',
 ): Coroutine {
-  const stream = yield* openLog(context, source, query);
+  yield* printStream(context, yield* openLog(context, source, query), '');
+}
+
+function* printStream(context: Context, stream: Stream, prefix: string): Coroutine {
   const { body } = stream.response;
   if (stream.open === undefined) {
     if (typeof body === 'string') context.print(prefixed(body, prefix));
@@ -219,18 +222,34 @@ const openLog = (
 ): Coroutine<Stream> =>
   context.stream({ path: logPath(source), query: { container: source.container, ...query } });
 
+/** Opens a log. With `--follow`, newer releases retry every second until `--pod-running-timeout`. */
+function* openWithRetries(
+  context: Context,
+  source: LogSource,
+  flags: LogsFlags,
+): Coroutine<Stream> {
+  const retries = flags.follow && !flags['ignore-errors'] && context.has('logsFollowRetries');
+  const untilMs = context.nowMs + podRunningTimeoutMs(flags, 'logs');
+  while (context.nowMs < untilMs) {
+    try {
+      return yield* openLog(context, source, queryOf(flags));
+    } catch (error) {
+      if (!retries || !(error instanceof ServerError)) throw error;
+      context.printError(`${bareMessage(error)}\n`);
+      yield* sleep(1000);
+    }
+  }
+  throw cmdError('context deadline exceeded');
+}
+
 const prefixed = (text: string, prefix: string): string =>
   prefix === '' ? text : text.replace(/^(?=.)/gm, prefix);
 
 /** Follows several logs at once, printing lines as they arrive. */
-function* followAll(
-  context: Context,
-  sources: readonly LogSource[],
-  { flags, query }: { flags: LogsFlags; query: Readonly<Record<string, string | undefined>> },
-): Coroutine {
+function* followAll(context: Context, sources: readonly LogSource[], flags: LogsFlags): Coroutine {
   const open: { inbox: Source; prefix: string }[] = [];
   for (const source of sources) {
-    const stream = yield* openLog(context, source, query);
+    const stream = yield* openWithRetries(context, source, flags);
     const prefix = flags.prefix ? prefixOf(source) : '';
     if (stream.open !== undefined) open.push({ inbox: stream.open.inbox, prefix });
     else if (typeof stream.response.body === 'string')

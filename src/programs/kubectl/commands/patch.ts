@@ -20,6 +20,7 @@ import { addSourceToError } from './apply.ts';
 import { checkRawFlags, rawRequest } from './raw.ts';
 import { checkValidate, fieldValidation } from '../validate-flag.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
+import { deletedText } from '../printers/deleted.ts';
 
 type PatchFlags = FlagsOf<(typeof patchHelp)['flags']>;
 
@@ -236,8 +237,8 @@ function* deleteForReplace(
         path: resourcePath(resource, namespace, name),
         body,
       });
-      const kind = kindName(resource);
-      context.print(flags.output === 'name' ? `${kind}/${name}\n` : `${kind} "${name}" deleted\n`);
+      const text = deletedText(context, { resource, namespace, name });
+      context.print(flags.output === 'name' ? `${kindName(resource)}/${name}\n` : `${text}\n`);
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }

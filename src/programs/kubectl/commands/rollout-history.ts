@@ -113,7 +113,7 @@ function historyText(revisions: readonly Revision[]): string {
 
 /** Formats a Pod template without aligning its columns: kubectl leaves the tabs in. */
 export function templateText(context: Context, revision: Revision | undefined): string {
-  const writer = new DescribeWriter(context.nowMs, false);
+  const writer = new DescribeWriter(context, false);
   const { template, cause } = revision ?? {};
   const annotations = {
     ...template?.metadata?.annotations,

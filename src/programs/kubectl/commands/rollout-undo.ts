@@ -22,10 +22,21 @@ export const rolloutUndo = command(help, function* (context, { args }, flags) {
   const dryRun = dryRunStrategy(context, flags['dry-run']);
   const reporter = new ResultPrinter(context, flags, help);
   for (const info of infos) {
+    if (context.has('undoWarnsAfterApply')) warnIfApplied(context, info);
     const done = yield* undo(context, info, { toRevision: flags['to-revision'], dryRun });
     reporter.report(info.resource, info.object, done);
   }
 });
+
+function warnIfApplied(context: Context, { resource, name, object }: Info): void {
+  if (metadataOf(object).annotations?.[lastAppliedKey] === undefined) return;
+  context.printError(
+    `Warning: resource ${resource.plural}/${name} was previously managed with 'kubectl apply'. ` +
+      `Rolling back will not update the ${lastAppliedKey} annotation, which may cause ` +
+      "unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' " +
+      'with your previous configuration file instead.\n',
+  );
+}
 
 const annotationsToSkip = [
   lastAppliedKey,

@@ -21,6 +21,7 @@ import {
   pods,
   readPairs,
   services,
+  omitZeroTimestamps,
 } from '../generate.ts';
 import { requireFlags, usageError } from '../pairs.ts';
 import { dryRunStrategy } from '../printers/output.ts';
@@ -31,6 +32,8 @@ import { watchUntil } from '../watch-until.ts';
 import { printLogs } from './logs.ts';
 import type { PositionalArgs } from '../../../lib/flag-types.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
+import { deletedText } from '../printers/deleted.ts';
+import { formatMicroTime } from '../../../kernel/calendar.ts';
 
 type RunFlags = FlagsOf<(typeof runHelp)['flags']>;
 
@@ -38,18 +41,20 @@ export const run = command(runHelp, function* (context, words, flags) {
   requireFlags(flags, 'image');
   checkCascade(flags.cascade);
   const dryRun = dryRunStrategy(context, flags['dry-run']);
-  const name = validateArgs(words, flags, dryRun !== 'none');
+  const name = validateArgs(context, words, flags, dryRun !== 'none');
   // The real kubectl runs discovery before it creates the Pod.
   yield* context.resources();
   const pod = applyOverrides(context, podOf(context, name, words, flags), flags);
-  if (flags.expose) {
+  const wantsAttach = flags.attach || (flags.stdin && !flags.changed.has('attach'));
+  const isAttached = wantsAttach && dryRun === 'none' && flags.output === '';
+  const isPodFirst = context.has('generatorsRemoved') && !isAttached;
+  if (flags.expose && !isPodFirst) {
     yield* exposePod(context, name, flags);
     // Both kubectl and its printer put a separator here.
     if (flags.output === 'yaml') context.print('---\n---\n');
   }
-  const isAttached = flags.attach || (flags.stdin && !flags.changed.has('attach'));
-  if (isAttached && dryRun === 'none' && flags.output === '') {
-    yield* runAttached(context, { name, pod, flags });
+  if (isAttached) {
+    yield* runAttached(context, { name, pod: omitZeroTimestamps(context, pod), flags });
     return;
   }
   yield* createAndPrint(context, {
@@ -61,37 +66,54 @@ export const run = command(runHelp, function* (context, words, flags) {
     // kubectl decodes the overrides as a Pod, which already drops unknown fields.
     ...(flags.overrides === '' ? {} : { fieldValidation: 'Ignore' }),
   });
+  if (flags.expose && isPodFirst) {
+    if (flags.output === 'yaml') context.print('---\n');
+    yield* exposePod(context, name, flags);
+  }
 });
 
-function validateArgs({ args, dash }: PositionalArgs, flags: RunFlags, isDry: boolean): string {
+function validateArgs(
+  context: Context,
+  { args, dash }: PositionalArgs,
+  flags: RunFlags,
+  isDry: boolean,
+): string {
+  const isReworded = context.has('generatorsRemoved');
+  const flagError = (message: string) =>
+    isReworded ? cmdError(message) : usageError(message, 'run');
+  const checkPolicy = (what: string, value: string, valid: readonly string[]) => {
+    if (value === '' || valid.includes(value)) return;
+    const list = isReworded ? `, valid values are: ${valid.join(', ')}` : '';
+    throw flagError(`invalid ${what} policy: ${value}${list}`);
+  };
   const [name] = args;
-  if (name === undefined || dash === 0) throw usageError('NAME is required for run', 'run');
-  if (!['Always', 'OnFailure', 'Never', ''].includes(flags.restart)) {
-    throw usageError(`invalid restart policy: ${flags.restart}`, 'run');
-  }
-  const pullPolicy = flags['image-pull-policy'];
-  if (!['', 'Always', 'IfNotPresent', 'Never'].includes(pullPolicy)) {
-    throw usageError(`invalid image pull policy: ${pullPolicy}`, 'run');
-  }
+  if (name === undefined || dash === 0) throw flagError('NAME is required for run');
+  checkPolicy('restart', flags.restart, ['Always', 'OnFailure', 'Never']);
+  checkPolicy('image pull', flags['image-pull-policy'], ['Always', 'IfNotPresent', 'Never']);
   const isAttached = flags.attach || flags.stdin;
   if (flags.rm && !isAttached) {
-    throw usageError('--rm should only be used for attached containers', 'run');
+    throw flagError('--rm should only be used for attached containers');
   }
   if (flags.tty && !flags.stdin)
-    throw usageError('-i/--stdin is required for containers with -t/--tty=true', 'run');
+    throw flagError('-i/--stdin is required for containers with -t/--tty=true');
   if (flags.expose && flags.port === '')
-    throw usageError('--port must be set when exposing a service', 'run');
+    throw flagError('--port must be set when exposing a service');
   if (isAttached && isDry) {
-    throw usageError(
+    throw flagError(
       "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
-      'run',
     );
   }
-  if (flags.image === '') throw cmdError('--image is required');
-  if (!isImageName(flags.image)) {
-    throw cmdError(`Invalid image name ${JSON.stringify(flags.image)}: invalid reference format`);
-  }
+  checkImageAndPort(flags, isReworded);
   return name;
+}
+
+function checkImageAndPort({ image, port }: RunFlags, isReworded: boolean): void {
+  if (image === '') throw cmdError('--image is required');
+  if (!isImageName(image)) {
+    const invalid = isReworded ? 'invalid' : 'Invalid';
+    throw cmdError(`${invalid} image name ${JSON.stringify(image)}: invalid reference format`);
+  }
+  if (isReworded && !/^\d*$/.test(port)) throw cmdError('--port must be a number');
 }
 
 function podOf(
@@ -188,6 +210,7 @@ function* attachOrFollow(
   context: Context,
   { name, pod, flags }: Omit<AttachedRun, 'pod'> & { readonly pod: Pod },
 ): Coroutine {
+  const sinceTime = yield* printEarlierLogs(context, pod, name);
   try {
     yield* attachToContainer(context, pod, { ...flags, container: name });
   } catch (error) {
@@ -196,7 +219,24 @@ function* attachOrFollow(
       `warning: couldn't attach to pod/${name}, falling back to streaming logs: ` +
         `${bareMessage(error)}\n`,
     );
-    yield* printLogs(context, { pod, container: name });
+    yield* printLogs(context, { pod, container: name }, { sinceTime });
+  }
+}
+
+/** Prints what a container has logged so far. Returns the time from which a later log continues. */
+function* printEarlierLogs(
+  context: Context,
+  pod: Pod,
+  container: string,
+): Coroutine<string | undefined> {
+  if (!context.has('runPrintsEarlierLogs')) return undefined;
+  try {
+    yield* printLogs(context, { pod, container });
+    return formatMicroTime(context.nowMs);
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    context.printError(`warning: couldn't fetch pre-attach logs: ${bareMessage(error)}\n`);
+    return undefined;
   }
 }
 
@@ -241,7 +281,7 @@ function* runAttached(context: Context, { name, pod, flags }: AttachedRun): Coro
         path: resourcePath(pods, namespace, name),
         body: deleteOptions(flags.cascade),
       });
-      if (!flags.quiet) context.print(`pod "${name}" deleted\n`);
+      if (!flags.quiet) context.print(`${deletedText(context, watched)}\n`);
     }
   }
 }

@@ -11,6 +11,7 @@ import { requireFlags } from '../pairs.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
+import { withField } from '../pod-spec.ts';
 
 type ScaleFlags = FlagsOf<(typeof scaleHelp)['flags']>;
 
@@ -38,12 +39,17 @@ export const scale = command(scaleHelp, function* (context, { args }, flags) {
     throw cmdError('cannot use --resource-version with multiple resources');
   }
   if (infos.length === 0) {
+    if (context.has('scaleReportsNotFound')) throwIfErrors(errors);
     const why = errors.map(bareMessage).join(', ');
     throw cmdError(`no objects passed to scale${why === '' ? '' : ` ${why}`}`);
   }
   for (const info of infos) {
     if (dryRun !== 'client') yield* scaleOne(context, info, flags, dryRun === 'server');
-    reporter.report(info.resource, info.object, 'scaled');
+    const { resource, object } = info;
+    const isUpdated =
+      context.has('scalePrintsNewReplicas') && ['', 'apps'].includes(resource.group);
+    const shown = isUpdated ? withField(object, ['spec', 'replicas'], flags.replicas) : object;
+    reporter.report(resource, shown, 'scaled');
   }
   throwIfErrors(errors);
 });

@@ -11,6 +11,7 @@ import { fieldAt, podSpecPath, withField } from '../pod-spec.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchInfos, findSources, mixedForms, withMetadata } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
+import { omitZeroTimestamps } from '../generate.ts';
 
 /** The flags that all `set` subcommands have. */
 export interface SetFlags {
@@ -61,7 +62,9 @@ export function* runSet(context: Context, change: SetOperation): Coroutine {
   const problems: CommandError[] = [...errors];
   for (const info of infos) {
     try {
-      const object = flags.local ? withZeroValues(info.object) : info.object;
+      const object = flags.local
+        ? omitZeroTimestamps(context, withZeroValues(info.object))
+        : info.object;
       const after = change.change(object, info);
       const resourceVersion = flags['resource-version'];
       const patch = patchBetween(info.resource, object, after);

@@ -58,7 +58,9 @@ const image = command(children.image, function* (context, { args }, flags) {
 });
 
 const resources = command(children.resources, function* (context, { args }, flags) {
-  const [limits, requests] = [readResources(flags.limits), readResources(flags.requests)];
+  const invalid = context.has('generatorsRemoved') ? 'invalid' : 'Invalid';
+  const limits = readResources(flags.limits, invalid);
+  const requests = readResources(flags.requests, invalid);
   if (args.length === 0 && flags.filename.length === 0) throw cmdError(missingResource);
   if (limits === undefined && requests === undefined) {
     throw cmdError(

@@ -21,13 +21,17 @@ type WaitFlags = FlagsOf<(typeof waitHelp)['flags']>;
 const week = 604_800_000;
 
 export const wait = command(waitHelp, function* (context, { args }, flags) {
-  const condition = [flags.for].flat().at(-1) ?? '';
-  const isMet = conditionOf(condition);
+  const texts = [flags.for].flat();
+  if (texts.length === 0) throw cmdError('unrecognized condition: []');
+  const conditions = texts.map((text) => ({
+    isMet: conditionOf(text),
+    isForDelete: text.toLowerCase() === 'delete',
+  }));
   const asked = parseGoDuration(flags.timeout) ?? 30_000;
   const timeoutMs = asked < 0 ? week : asked;
   const untilMs = context.process.site.now + timeoutMs;
-  const isForDelete = condition.toLowerCase() === 'delete';
-  if (condition.toLowerCase() === 'create')
+  const isForDelete = conditions.some((condition) => condition.isForDelete);
+  if (texts.some((text) => text.toLowerCase() === 'create'))
     yield* waitForCreation(context, { args, flags, untilMs });
   const { infos, errors } = yield* fetchAll(context, selectionOf(args, flags), {
     latest: true,
@@ -39,8 +43,10 @@ export const wait = command(waitHelp, function* (context, { args }, flags) {
   const problems: CommandError[] = [];
   for (const info of infos) {
     try {
-      yield* waitForOne(context, info, { isMet, isForDelete, timeoutMs, untilMs });
-      reporter.report(info.resource, info.object, 'condition met');
+      for (const condition of conditions) {
+        yield* waitForOne(context, info, { ...condition, timeoutMs, untilMs });
+        reporter.report(info.resource, info.object, 'condition met');
+      }
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       problems.push(error);
@@ -144,7 +150,7 @@ function* waitForOne(
   const { resource, name, object } = info;
   const { uid } = metadataOf(object);
   if (timeoutMs === 0) {
-    if (isMet(isForDelete ? object : object)) return;
+    if (isMet(object)) return;
     throw cmdError(`condition not met for ${resource.plural}/${name}`);
   }
   const isDone = yield* watchUntil(

@@ -44,7 +44,10 @@ export const describeSecret: Describer = function* (w, subject) {
 
 export const describeServiceAccount: Describer = function* (w, subject) {
   const account = subject.object as unknown as ServiceAccount;
-  const { tokens, existing } = yield* secretsOf(subject, account);
+  const readsSecrets = !w.has('describeOmitsTokens');
+  const { tokens, existing } = readsSecrets
+    ? yield* secretsOf(subject, account)
+    : { tokens: [], existing: undefined };
   const events = yield* eventsOf(subject);
   writeHead(w, account.metadata);
   const lists = [
@@ -52,7 +55,7 @@ export const describeServiceAccount: Describer = function* (w, subject) {
     ['Mountable secrets: ', account.secrets ?? []],
     ['Tokens:            ', tokens],
   ] as const;
-  for (const [title, secrets] of lists) {
+  for (const [title, secrets] of readsSecrets ? lists : lists.slice(0, 1)) {
     if (secrets.length === 0) w.write(0, `${title}\t<none>\n`);
     secrets.forEach(({ name = '' }, i) => {
       const suffix = existing?.has(name) === false ? ' (not found)' : '';

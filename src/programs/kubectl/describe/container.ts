@@ -49,15 +49,17 @@ function writeBasics(
   w.field(2, 'Image', container.image);
   if (status !== undefined) w.field(2, 'Image ID', status.imageID);
   const { ports = [] } = container;
+  const suffixOf = ({ protocol = '', name }: (typeof ports)[number]) =>
+    name && w.has('describeNamesPorts') ? `${protocol} (${name})` : protocol;
   writePorts(
     w,
     'Port',
-    ports.map((port) => `${port.containerPort}/${port.protocol ?? ''}`),
+    ports.map((port) => `${port.containerPort}/${suffixOf(port)}`),
   );
   writePorts(
     w,
     'Host Port',
-    ports.map((port) => `${port.hostPort ?? 0}/${port.protocol ?? ''}`),
+    ports.map((port) => `${port.hostPort ?? 0}/${suffixOf(port)}`),
   );
   const seccomp = container.securityContext?.seccompProfile;
   if (seccomp === undefined) return;
@@ -126,15 +128,18 @@ function writeProbes(w: DescribeWriter, container: Container): void {
     ['Readiness', container.readinessProbe],
     ['Startup', container.startupProbe],
   ] as const;
-  for (const [title, probe] of probes) if (probe !== undefined) w.field(2, title, probeText(probe));
+  for (const [title, probe] of probes)
+    if (probe !== undefined) w.field(2, title, probeText(w, probe));
 }
 
 /** `http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3`. */
-export function probeText(probe: Probe): string {
+function probeText(w: DescribeWriter, probe: Probe): string {
+  const threshold = (name: string) =>
+    w.has('describeProbeThresholds') ? `${name}Threshold` : `#${name}`;
   const times =
     `delay=${probe.initialDelaySeconds ?? 0}s timeout=${probe.timeoutSeconds ?? 0}s ` +
-    `period=${probe.periodSeconds ?? 0}s #success=${probe.successThreshold ?? 0} ` +
-    `#failure=${probe.failureThreshold ?? 0}`;
+    `period=${probe.periodSeconds ?? 0}s ${threshold('success')}=${probe.successThreshold ?? 0} ` +
+    `${threshold('failure')}=${probe.failureThreshold ?? 0}`;
   const { exec, httpGet, tcpSocket, grpc } = probe;
   if (exec !== undefined) return `exec [${(exec.command ?? []).join(' ')}] ${times}`;
   if (httpGet !== undefined) {

@@ -51,10 +51,11 @@ export function writeEvents(w: DescribeWriter, events: readonly Event[] | undefi
   w.write(1, '----\t------\t----\t----\t-------\n');
   for (const event of events.toSorted((a, b) => lastTime(a) - lastTime(b))) {
     const source = event.source?.component || event.reportingComponent;
+    const path = w.has('describeEventFieldPath') ? event.involvedObject.fieldPath : undefined;
     w.write(
       1,
       `${event.type ?? ''}\t${event.reason ?? ''}\t${ageText(w.nowMs, event)}\t${source ?? ''}\t` +
-        `${(event.message ?? '').trim()}\n`,
+        `${path ? `${path}: ` : ''}${(event.message ?? '').trim()}\n`,
     );
   }
 }

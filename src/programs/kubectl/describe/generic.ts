@@ -35,12 +35,12 @@ function writeContent(w: DescribeWriter, level: number, content: JsonObject, pat
     const fieldPath = `${path}.${field}`;
     if (value === undefined || skipped.has(fieldPath)) continue;
     if (isList(value)) {
-      w.write(level, `${titleOf(field)}:\n`);
+      w.write(level, `${titleOf(w, field)}:\n`);
       for (const item of value) writeItem(w, level + 1, item, fieldPath);
     } else if (value !== null && typeof value === 'object') {
-      w.write(level, `${titleOf(field)}:\n`);
+      w.write(level, `${titleOf(w, field)}:\n`);
       writeContent(w, level + 1, value, fieldPath);
-    } else w.field(level, titleOf(field), goPlain(value));
+    } else w.field(level, titleOf(w, field), goPlain(value));
   }
 }
 
@@ -54,13 +54,18 @@ function writeItem(w: DescribeWriter, level: number, item: Json, path: string): 
 const acronyms = ['API', 'URL', 'UID', 'OSB', 'GUID'];
 
 /** `creationTimestamp` → `Creation Timestamp`. */
-export function titleOf(field: string): string {
+function titleOf(w: DescribeWriter, field: string): string {
   if (!/^[\p{L}-]+$/u.test(field)) return field;
-  const parts = field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g) ?? [field];
-  return parts
+  const keepsAcronyms = w.has('describeKeepsAcronyms');
+  const isLowered = w.has('describeLowersAcronyms') && !keepsAcronyms;
+  const word = keepsAcronyms
+    ? /[A-Z]{3,}[a-z]+|[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g
+    : /[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g;
+  return (field.match(word) ?? [field])
     .map((part) => {
       const upper = part.toUpperCase();
-      return acronyms.includes(upper) ? upper : part.charAt(0).toUpperCase() + part.slice(1);
+      const rest = (isLowered ? part.toLowerCase() : part).slice(1);
+      return acronyms.includes(upper) ? upper : part.charAt(0).toUpperCase() + rest;
     })
     .join(' ');
 }

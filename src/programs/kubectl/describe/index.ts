@@ -33,6 +33,7 @@ import {
   describePersistentVolume,
   describePersistentVolumeClaim,
   describeStorageClass,
+  describeVolumeAttributesClass,
 } from './storage.ts';
 import {
   describeDaemonSet,
@@ -73,6 +74,7 @@ const describers: Readonly<Record<string, Describer>> = {
   'IPAddress.networking.k8s.io': describeIpAddress,
   'ServiceCIDR.networking.k8s.io': describeServiceCidr,
   'StorageClass.storage.k8s.io': describeStorageClass,
+  'VolumeAttributesClass.storage.k8s.io': describeVolumeAttributesClass,
   'ClusterRole.rbac.authorization.k8s.io': describeRole,
   'ClusterRoleBinding.rbac.authorization.k8s.io': describeRoleBinding,
   'Role.rbac.authorization.k8s.io': describeRole,

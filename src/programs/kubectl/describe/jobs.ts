@@ -75,6 +75,7 @@ export const describeCronJob: Describer = function* (w, subject) {
   w.field(0, 'Schedule', spec.schedule);
   w.field(0, 'Concurrency Policy', spec.concurrencyPolicy);
   w.field(0, 'Suspend', spec.suspend === undefined ? '<unset>' : trueFalse(spec.suspend));
+  if (w.has('describeTimeZone')) w.field(0, 'Time Zone', spec.timeZone ?? '<unset>');
   w.field(0, 'Successful Job History Limit', spec.successfulJobsHistoryLimit ?? '<unset>');
   w.field(0, 'Failed Job History Limit', spec.failedJobsHistoryLimit ?? '<unset>');
   const { startingDeadlineSeconds: deadline } = spec;

@@ -124,9 +124,10 @@ function writeStatus(w: DescribeWriter, { status }: Node): void {
     ['Architecture', nodeInfo?.architecture],
     ['Container Runtime Version', nodeInfo?.containerRuntimeVersion],
     ['Kubelet Version', nodeInfo?.kubeletVersion],
-    ['Kube-Proxy Version', nodeInfo?.kubeProxyVersion],
   ] as const;
   for (const [title, value] of info) w.field(1, title, value);
+  if (!w.has('describeOmitsKubeProxy'))
+    w.field(1, 'Kube-Proxy Version', nodeInfo?.kubeProxyVersion);
 }
 
 type Amounts = Readonly<Record<string, Quantity>>;

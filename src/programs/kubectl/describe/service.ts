@@ -42,6 +42,8 @@ export const describeService: Describer = function* (w, subject) {
   if (spec?.loadBalancerSourceRanges?.length) {
     w.field(0, 'LoadBalancer Source Ranges', spec.loadBalancerSourceRanges.join(','));
   }
+  if (spec?.trafficDistribution && w.has('describeTrafficDistribution'))
+    w.field(0, 'Traffic Distribution', spec.trafficDistribution);
   writeEvents(w, events);
 };
 
@@ -53,6 +55,7 @@ function writePort(w: DescribeWriter, port: ServicePort, slices: readonly Endpoi
   const protocol = port.protocol ?? 'TCP';
   w.field(0, 'Port', `${name}\t${port.port}/${protocol}`);
   w.field(0, 'TargetPort', `${port.targetPort ?? port.port}/${protocol}`);
+  if (port.appProtocol && w.has('describeAppProtocol')) w.field(0, 'AppProtocol', port.appProtocol);
   if (port.nodePort) w.field(0, 'NodePort', `${name}\t${port.nodePort}/${protocol}`);
   w.field(0, 'Endpoints', endpointsText(slices, port.name ?? ''));
 }

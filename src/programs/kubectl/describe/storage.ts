@@ -220,3 +220,16 @@ function writeTopologies(
     });
   });
 }
+
+export const describeVolumeAttributesClass: Describer = function* (w, subject) {
+  const { metadata, driverName, parameters } = subject.object as unknown as Pick<
+    StorageClass,
+    'metadata' | 'parameters'
+  > & { readonly driverName: string };
+  const events = yield* eventsOf(subject);
+  w.field(0, 'Name', metadata.name);
+  w.field(0, 'Annotations', orNone(formatLabels(metadata.annotations)));
+  w.field(0, 'DriverName', driverName);
+  w.field(0, 'Parameters', orNone(formatLabels(parameters)));
+  writeEvents(w, events);
+};

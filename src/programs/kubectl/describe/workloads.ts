@@ -100,10 +100,23 @@ export const describeStatefulSet: Describer = function* (w, subject) {
   w.field(0, 'Selector', selector);
   writeLabels(w, 'Labels', metadata.labels);
   writeAnnotations(w, 'Annotations', metadata.annotations);
+  const {
+    serviceName,
+    podManagementPolicy,
+    persistentVolumeClaimRetentionPolicy: retention,
+  } = (w.has('describeStatefulSetPolicies') ? spec : undefined) ?? {};
+  if (serviceName) w.field(0, 'Service Name', serviceName);
+  if (podManagementPolicy) w.field(0, 'Pod Management Policy', podManagementPolicy);
   w.field(0, 'Replicas', `${spec?.replicas ?? 1} desired | ${status?.replicas ?? 0} total`);
   w.field(0, 'Update Strategy', spec?.updateStrategy?.type);
   const rolling = spec?.updateStrategy?.rollingUpdate;
   if (rolling?.partition !== undefined) w.field(1, 'Partition', rolling.partition);
+  if (rolling?.maxUnavailable !== undefined) w.field(1, 'MaxUnavailable', rolling.maxUnavailable);
+  if (retention !== undefined) {
+    w.write(0, 'Persistent Volume Claim Retention Policy:\n');
+    w.field(1, 'WhenDeleted', retention.whenDeleted);
+    w.field(1, 'WhenScaled', retention.whenScaled);
+  }
   w.field(0, 'Pods Status', pods);
   writePodTemplate(w, spec?.template);
   writeClaims(w, spec?.volumeClaimTemplates as readonly PersistentVolumeClaim[] | undefined);

@@ -8,17 +8,25 @@ import {
   weekdayNames,
 } from '../../../kernel/calendar.ts';
 import { TabWriter, describeTabs } from '../../../lib/go/tab-writer.ts';
+import { type Difference, releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 export class DescribeWriter {
   /** The simulated time in ms since 1970, for computing ages. */
   readonly nowMs: number;
+  private readonly release: string;
   private readonly tabs: TabWriter | undefined;
   private text = '';
 
   /** @param isTabbed false keeps the tabs, as `rollout history --revision` does. */
-  constructor(nowMs: number, isTabbed = true) {
+  constructor({ nowMs, release }: { nowMs: number; release: string }, isTabbed = true) {
     this.nowMs = nowMs;
+    this.release = release;
     this.tabs = isTabbed ? new TabWriter(describeTabs) : undefined;
+  }
+
+  /** Whether kubectl's release has a difference. */
+  has(difference: Difference): boolean {
+    return releaseHas(this.release, difference);
   }
 
   write(level: number, text: string): void {

@@ -36,7 +36,7 @@ export function checkFormats(invocation: Invocation): CommandFinding | undefined
     return { problem: { is: 'unquotedJson' }, corrected: replaceSpan(line, patch, `'${json}'`) };
   const image = flagOf(invocation, 'image')?.value;
   const lowered = image?.text.replace(/^[^:]*/, (name) => name.toLowerCase()) ?? '';
-  if (image?.isLiteral && lowered !== image.text && errorOf(invocation, /Invalid image name/))
+  if (image?.isLiteral && lowered !== image.text && errorOf(invocation, /invalid image name/i))
     return { problem: { is: 'imageCase' }, corrected: replaceSpan(line, image, lowered) };
   const [, pair] = args;
   if (
