@@ -91,6 +91,8 @@ export const differences = {
   describeOmitsTokens: '1.35',
   /** `describe` of a custom resource prints `podCIDR` as `Pod Cidr`. */
   describeLowersAcronyms: '1.35',
+  /** A kuberc file may have a policy for credential plugins. */
+  kubercPluginPolicy: '1.35',
   /** `scale` reports a missing object as other commands do. */
   scaleReportsNotFound: '1.35',
   /** `apply --dry-run=client` merges the file with the live object. */

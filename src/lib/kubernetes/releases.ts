@@ -7,6 +7,8 @@ export interface MinorRelease {
   readonly etcd: string;
   readonly coredns: string;
   readonly pause: string;
+  /** The version of Kustomize inside kubectl. */
+  readonly kustomize: string;
   /** The version of the package kubernetes-cni. cri-tools has the version of the first patch. */
   readonly cniPlugins: string;
   /** The minor release that `stable.txt` names in its worlds. Stored sessions depend on it. */
@@ -20,6 +22,7 @@ export const minorReleases = {
     etcd: '3.5.21-0',
     coredns: 'v1.12.0',
     pause: '3.10',
+    kustomize: 'v5.6.0',
     cniPlugins: '1.6.0',
     stable: '1.33',
   },
@@ -28,6 +31,7 @@ export const minorReleases = {
     etcd: '3.6.5-0',
     coredns: 'v1.12.1',
     pause: '3.10.1',
+    kustomize: 'v5.7.1',
     cniPlugins: '1.7.1',
     stable: '1.37',
   },
@@ -36,6 +40,7 @@ export const minorReleases = {
     etcd: '3.6.6-0',
     coredns: 'v1.13.1',
     pause: '3.10.1',
+    kustomize: 'v5.7.1',
     cniPlugins: '1.8.0',
     stable: '1.37',
   },
@@ -44,6 +49,7 @@ export const minorReleases = {
     etcd: '3.6.8-0',
     coredns: 'v1.14.2',
     pause: '3.10.2',
+    kustomize: 'v5.8.1',
     cniPlugins: '1.9.1',
     stable: '1.37',
   },
@@ -52,6 +58,7 @@ export const minorReleases = {
     etcd: '3.7.0-0',
     coredns: 'v1.14.6',
     pause: '3.10.2',
+    kustomize: 'v5.8.1',
     cniPlugins: '1.9.1',
     stable: '1.37',
   },

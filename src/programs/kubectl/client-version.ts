@@ -1,22 +1,11 @@
 /** kubectl's own version, and its comparison with the server's. */
 import type { Process } from '../../host/index.ts';
-import { buildInfoOf } from '../../k8s/client/index.ts';
+import { releaseOf } from '../../k8s/client/index.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { cmdError } from './errors.ts';
+import { buildInfo } from '../../lib/kubernetes/builds.ts';
 
-const newest = {
-  major: '1',
-  minor: '33',
-  gitVersion: 'v1.33.1',
-  gitCommit: '8adc0f041b8e7ad1d30e29cc59c6ae7a15e19828',
-  gitTreeState: 'clean',
-  buildDate: '2025-05-15T08:27:33Z',
-  goVersion: 'go1.24.2',
-  compiler: 'gc',
-  platform: 'linux/amd64',
-};
-
-export const clientVersionOf = (process: Process) => buildInfoOf(process, newest);
+export const clientVersionOf = (process: Process) => buildInfo('kubectl', releaseOf(process));
 
 /** Formats a version as Go's `%#v` does. */
 function goSyntaxOf(info: JsonObject): string {

@@ -12,6 +12,7 @@ import { Context } from './context.ts';
 import { cmdError } from './errors.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { globalFlags } from './help/flags.ts';
+import { applyKuberc } from './kuberc/apply.ts';
 import { runPlugin } from './plugins.ts';
 import { changeCause, recordWarning } from './record.ts';
 import { refuseNotSimulated } from './settings.ts';
@@ -26,7 +27,7 @@ export const kubectl: Program = { name: 'kubectl', startMs: 60, main };
 
 function* main(process: Process): Coroutine<number> {
   try {
-    return yield* dispatch(process, process.args.slice(1));
+    return yield* dispatch(process, applyKuberc(process, process.args.slice(1)));
   } catch (problem) {
     const isInputError = problem instanceof PatchError || problem instanceof ParseError;
     const error = isInputError ? cmdError(problem.message) : problem;

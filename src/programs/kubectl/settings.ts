@@ -20,8 +20,10 @@ const onlyDefaults = (program: string, simulated: string): SettingsDeclaration =
 export const restrictedFlags: readonly SettingsDeclaration[] = [
   onlyDefaults('kubectl', 'text profile=none vmodule='),
   onlyDefaults('kubectl apply', 'bool overwrite=true'),
+  onlyDefaults('kubectl attach', 'text detach-keys=ctrl-p,ctrl-q'),
   onlyDefaults('kubectl kustomize', 'bool enable-alpha-plugins=false enable-helm=false'),
   onlyDefaults('kubectl proxy', 'text unix-socket='),
+  onlyDefaults('kubectl run', 'text detach-keys=ctrl-p,ctrl-q'),
   onlyDefaults('kubectl wait', 'bool local=false'),
 ];
 

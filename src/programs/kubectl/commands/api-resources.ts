@@ -8,13 +8,14 @@ import { apiResourcesHelp } from '../help/api-resources.ts';
 import { apiVersionsHelp } from '../help/api-versions.ts';
 import { usageError } from '../pairs.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
+import { type Printer, printerFor } from '../printers/output.ts';
+import { formatNote } from '../release.ts';
+import type { JsonObject } from '../../../lib/json.ts';
 
 export const apiResources = command(apiResourcesHelp, function* (context, { args }, flags) {
   if (args.length > 0)
     throw usageError(`unexpected arguments: [${args.join(' ')}]`, 'api-resources');
-  if (!['', 'wide', 'name'].includes(flags.output)) {
-    throw cmdError(`--output ${flags.output} is not available`);
-  }
+  const printer = objectPrinter(context, flags);
   if (!['', 'name', 'kind'].includes(flags['sort-by'])) {
     throw cmdError('--sort-by accepts only name or kind');
   }
@@ -28,6 +29,13 @@ export const apiResources = command(apiResourcesHelp, function* (context, { args
       flags.categories.every((category) => resource.categories.includes(category)),
   );
   const resources = sorted(preferred(all), flags['sort-by']);
+  if (printer !== undefined) {
+    const list = resources.length === 0 ? null : resources.map(apiResourceOf);
+    context.print(
+      printer({ kind: 'APIResourceList', apiVersion: 'v1', groupVersion: '', resources: list }),
+    );
+    return checkComplete(context);
+  }
   if (flags.output === 'name') {
     for (const resource of resources) context.print(`${resourceName(resource)}\n`);
     return checkComplete(context);
@@ -43,6 +51,30 @@ export const apiResources = command(apiResourcesHelp, function* (context, { args
   context.print(writer.flush());
   checkComplete(context);
 });
+
+/** Returns the printer for a format such as JSON, or undefined for names and tables. */
+function objectPrinter(context: Context, { output }: { output: string }): Printer | undefined {
+  if (['', 'wide', 'name'].includes(output)) return undefined;
+  if (context.has('apiResourcesPrintsObjects'))
+    return printerFor(context, { output }, apiResourcesHelp, true);
+  const note = formatNote(context.process, apiResourcesHelp, output);
+  throw cmdError(`--output ${output} is not available${note}`);
+}
+
+function apiResourceOf(resource: Resource): JsonObject {
+  const { group, version, kind, verbs, shortNames, categories } = resource;
+  return {
+    name: resource.plural,
+    singularName: resource.singular,
+    namespaced: resource.isNamespaced,
+    ...(group !== '' && { group }),
+    version,
+    kind,
+    verbs,
+    ...(shortNames.length > 0 && { shortNames }),
+    ...(categories.length > 0 && { categories }),
+  };
+}
 
 /** Reports failed discovery, after the known resources are printed. */
 function checkComplete({ staleGroupVersions: stale }: Context): void {

@@ -152,7 +152,7 @@ function maskForDiff(versions: Versions, flags: DiffFlags): Versions {
     if (object === undefined) return undefined;
     const clean = flags['show-managed-fields'] ? object : withoutManagedFields(object);
     const data = clean['data'] as JsonObject | undefined;
-    if (clean['kind'] !== 'Secret' || data === undefined) return clean;
+    if (clean['kind'] !== 'Secret' || data === undefined || flags['show-secrets']) return clean;
     const changed = at === 0 ? '*** (before)' : '*** (after)';
     const masked = Object.keys(data).map((key) => [key, isChanged(key) ? changed : '***'] as const);
     return { ...clean, data: Object.fromEntries(masked) };

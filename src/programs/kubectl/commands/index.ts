@@ -38,6 +38,7 @@ import { top } from './top.ts';
 import { completion } from './completion.ts';
 import { plugin } from './plugin.ts';
 import { options } from './options.ts';
+import { alpha, kuberc } from './kuberc.ts';
 
 /** The remaining kubectl commands. */
 export const otherCommands: readonly Command[] = [
@@ -59,6 +60,8 @@ export const otherCommands: readonly Command[] = [
   completion,
   plugin,
   options,
+  kuberc,
+  alpha,
 ];
 
 export const commands: readonly Command[] = [

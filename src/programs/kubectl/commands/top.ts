@@ -1,6 +1,8 @@
 /**
  * `kubectl top node` and `kubectl top pod`, which read from metrics-server. Follows kubectl
  * pkg/cmd/top and pkg/metricsutil (metrics_printer.go).
+ *
+ * Simplified (kubectl top): Containers never swap, so `--show-swap` shows no use.
  */
 import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import type { JsonObject } from '../../../lib/json.ts';
@@ -15,6 +17,7 @@ import { cmdError } from '../errors.ts';
 import { topHelp } from '../help/top.ts';
 import { usageError } from '../pairs.ts';
 import { tableTabs, TabWriter } from '../../../lib/go/tab-writer.ts';
+import { fieldAt } from '../pod-spec.ts';
 
 const root = '/apis/metrics.k8s.io/v1beta1';
 /** Upstream's metricsCreationDelay. */
@@ -115,7 +118,11 @@ const topNode = command(topHelp.children.node, function* (context, { args }, fla
     }),
   );
   const writer = new TabWriter(tableTabs);
-  if (!flags['no-headers']) writer.write('NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n');
+  const showsSwap = flags['show-swap'];
+  const swapHeader = showsSwap ? 'SWAP(bytes)\tSWAP(%)\t' : '';
+  const swapCells = (node: string) => (showsSwap ? nodeSwapCells(nodes, node) : '');
+  if (!flags['no-headers'])
+    writer.write(`NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t${swapHeader}\n`);
   const lines = metrics.map(({ metadata, usage }) => lineOf([metadata.name], [usage ?? {}]));
   for (const {
     cells: [node = ''],
@@ -128,15 +135,22 @@ const topNode = command(topHelp.children.node, function* (context, { args }, fla
         ? ''
         : `${Math.trunc((used / amountOf(resource, whole[resource])) * 100)}%\t`;
     writer.write(
-      `${node}\t${cpu}m\t${share(cpu, 'cpu')}${mebibytes(memory)}\t${share(memory, 'memory')}\n`,
+      `${node}\t${cpu}m\t${share(cpu, 'cpu')}${mebibytes(memory)}\t${share(memory, 'memory')}${swapCells(node)}\n`,
     );
     available.delete(node);
   }
   for (const node of available.keys()) {
-    writer.write(`${node}\t<unknown>\t<unknown>\t<unknown>\t<unknown>\t\n`);
+    writer.write(`${node}\t${'<unknown>\t'.repeat(showsSwap ? 6 : 4)}\n`);
   }
   context.print(writer.flush());
 });
+
+/** Returns the cells of `--show-swap`. They are unknown for a node that reports no swap space. */
+function nodeSwapCells(nodes: readonly JsonObject[], name: string): string {
+  const node = nodes.find((one) => fieldAt(one, ['metadata', 'name']) === name) ?? {};
+  const capacity = fieldAt(node, ['status', 'nodeInfo', 'swap', 'capacity']);
+  return capacity === undefined ? '<unknown>\t<unknown>\t' : '0Mi\t0%\t';
+}
 
 const topPod = command(topHelp.children.pod, function* (context, { args }, flags) {
   check(args, flags, 'pod', 'selector');
@@ -208,6 +222,7 @@ interface PodTableFlags {
   readonly containers: boolean;
   readonly 'no-headers': boolean;
   readonly 'sort-by': string;
+  readonly 'show-swap': boolean;
   readonly sum: boolean;
 }
 
@@ -220,7 +235,9 @@ function podTable(metrics: readonly Metrics[], flags: PodTableFlags): string {
     'NAME',
     'CPU(cores)',
     'MEMORY(bytes)',
+    ...(flags['show-swap'] ? ['SWAP(bytes)'] : []),
   ];
+  const swap = flags['show-swap'] ? '0Mi\t' : '';
   if (!flags['no-headers']) writer.write(`${columns.join('\t')}\t\n`);
   const pods = metrics.map(({ metadata, containers = [] }) => {
     const first = isAllNamespaces ? [metadata.namespace ?? '', metadata.name] : [metadata.name];
@@ -232,12 +249,12 @@ function podTable(metrics: readonly Metrics[], flags: PodTableFlags): string {
   const by = flags['sort-by'];
   const whole = sorted(pods, by).flatMap((pod) => (isDetailed ? sorted(pod.parts, by) : [pod]));
   for (const { cells, cpu, memory } of whole) {
-    writer.write(`${cells.join('\t')}\t${cpu}m\t${mebibytes(memory)}\t\n`);
+    writer.write(`${cells.join('\t')}\t${cpu}m\t${mebibytes(memory)}\t${swap}\n`);
   }
   if (flags.sum) {
     const blank = '\t'.repeat(columns.length - 2);
     const [cpu, memory] = [sumOf(whole, 'cpu'), sumOf(whole, 'memory')];
-    writer.write(`${blank}________\t________\t\n${blank}${cpu}m\t${mebibytes(memory)}\t\n`);
+    writer.write(`${blank}________\t________\t\n${blank}${cpu}m\t${mebibytes(memory)}\t${swap}\n`);
   }
   return writer.flush();
 }

@@ -5,8 +5,8 @@ import { command } from '../command.ts';
 import { cmdError } from '../errors.ts';
 import { versionHelp } from '../help/version.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
-
-const kustomize = 'v5.6.0';
+import { componentsOf, minorNumberOf, minorOf } from '../../../lib/kubernetes/releases.ts';
+import type { Context } from '../context.ts';
 
 export const version = command(versionHelp, function* (context, { args }, flags) {
   if (args.length > 0) throw cmdError(`extra arguments: [${args.join(' ')}]`);
@@ -14,6 +14,7 @@ export const version = command(versionHelp, function* (context, { args }, flags)
     throw cmdError("--output must be 'yaml' or 'json'");
   }
   const client = clientVersionOf(context.process);
+  const { kustomize } = componentsOf(context.release);
   const isStructured = flags.output !== '';
   const printVersions = (server: JsonObject | undefined) => {
     if (!isStructured) {
@@ -39,11 +40,16 @@ export const version = command(versionHelp, function* (context, { args }, flags)
     throw error;
   }
   printVersions(server);
-  const skew = Number.parseInt(String(server['minor']), 10) - 33;
-  if (Math.abs(skew) > 1) {
-    context.printError(
-      `WARNING: version difference between client (1.33) and server ` +
-        `(${String(server['major'])}.${String(server['minor'])}) exceeds the supported minor version skew of +/-1\n`,
-    );
-  }
+  warnOfSkew(context, server);
 });
+
+function warnOfSkew(context: Context, server: JsonObject): void {
+  const skew = Number.parseInt(String(server['minor']), 10) - minorNumberOf(context.release);
+  if (Number.isNaN(skew) || Math.abs(skew) <= 1) return;
+  const text =
+    `version difference between client (${minorOf(context.release)}) and server ` +
+    `(${String(server['major'])}.${String(server['minor'])}) exceeds the supported minor version skew of +/-1`;
+  const isWarning = context.has('skewIsWarning');
+  if (isWarning && context.flags['warnings-as-errors']) throw cmdError(text);
+  context.printError(`${isWarning ? 'Warning' : 'WARNING'}: ${text}\n`);
+}

@@ -12,6 +12,7 @@ import { metadataOf } from '../targets.ts';
 import { customColumns } from './custom-columns.ts';
 import { goTemplate } from './go-template.ts';
 import { prettyJson, typedJson } from './json.ts';
+import { kyamlText } from './kyaml.ts';
 import { jsonPath, jsonPathAsJson } from './json-path.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { differencesOf, formatNote, formatsOf } from '../release.ts';
@@ -89,6 +90,8 @@ function printerOf(
         `${wanted.isTyped === true ? typedJson(clean(object)) : prettyJson(clean(object))}\n`;
     case 'yaml':
       return yamlPrinter(clean);
+    case 'kyaml':
+      return (object) => kyamlText(clean(object), wanted.isTyped);
     case 'name':
       return namePrinter;
     case 'jsonpath':
