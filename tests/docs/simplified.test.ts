@@ -44,7 +44,9 @@ const sections: Readonly<Record<string, readonly string[]>> = {
     'kubectl exec, attach and cp',
     'kubectl port-forward and proxy',
     'kubectl --record',
+    'kubectl top',
     'kubeconfig files',
+    'kuberc',
   ],
   'Machines and commands': [
     'The internet and the browser',

@@ -29,8 +29,9 @@ import { checkSameVersion } from './client-version.ts';
 import type { GlobalFlags } from './command.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { holdServerNotes } from './server-notes.ts';
-import { type Difference, releaseHas } from '../../lib/kubernetes/differences.ts';
+import type { Difference } from '../../lib/kubernetes/differences.ts';
 import { userAgentOf } from '../../lib/kubernetes/builds.ts';
+import { differencesOf } from './release.ts';
 
 /** Returns the simulated internet's manifest at a URL, if there is one. */
 export type FetchUrl = (url: string) => string | undefined;
@@ -100,7 +101,7 @@ export class Context {
 
   /** Whether kubectl's own release has a difference. */
   has(difference: Difference): boolean {
-    return releaseHas(this.release, difference);
+    return differencesOf(this.process)(difference);
   }
 
   get namespace(): string {

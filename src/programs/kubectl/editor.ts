@@ -20,6 +20,8 @@ import { yamlText } from '../../lib/yaml/print.ts';
 import { type Info, infoOf, metadataOf, withMetadata } from './targets.ts';
 import { lastAppliedKey, patchBetween, patchType, withLastApplied } from './three-way.ts';
 import { goSyntax } from '../../lib/go/text.ts';
+import { differencesOf, formatNote } from './release.ts';
+import { kyamlText } from './printers/kyaml.ts';
 
 /** Whether edited objects are patched, created, or stored as the last applied configuration. */
 export type EditMode = 'normal' | 'create' | 'apply';
@@ -131,11 +133,16 @@ const withoutManaged = (object: JsonObject): JsonObject => {
   return object['metadata'] === undefined ? object : { ...object, metadata };
 };
 
-function print({ flags: { output } }: EditOptions, objects: readonly JsonObject[]): string {
-  if (!['', 'yaml', 'json'].includes(output)) {
+function print(
+  { context: { process }, flags: { output }, help }: EditOptions,
+  objects: readonly JsonObject[],
+): string {
+  const hasKyaml = differencesOf(process)('kyamlOutput');
+  const formats = ['json', ...(hasKyaml ? ['kyaml'] : []), 'yaml'];
+  if (output !== '' && !formats.includes(output)) {
     throw cmdError(
       `unable to match a printer suitable for the output format ${JSON.stringify(output)}, ` +
-        'allowed formats are: json,yaml',
+        `allowed formats are: ${formats.join(',')}${formatNote(process, help, output)}`,
     );
   }
   const [first] = objects;
@@ -143,6 +150,7 @@ function print({ flags: { output } }: EditOptions, objects: readonly JsonObject[
     objects.length === 1 && first !== undefined
       ? first
       : { apiVersion: 'v1', items: objects, kind: 'List', metadata: {} };
+  if (output === 'kyaml') return kyamlText(object);
   return output === 'json' ? `${prettyJson(object)}\n` : yamlText(object);
 }
 

@@ -153,7 +153,7 @@ function parseAllowlistEntry(text: string): JsonObject {
   return { command: value };
 }
 
-const groupOf = (help: typeof kubercHelp | typeof alphaHelp.children.kuberc): Command =>
+const groupOf = (help: typeof alphaHelp.children.kuberc): Command =>
   commandGroup(help, [command(help.children.set, set), command(help.children.view, view)]);
 
 export const kuberc = groupOf(kubercHelp);
