@@ -7,7 +7,6 @@ import {
   endOnSignal,
 } from '../host/index.ts';
 import { type HttpResponse, httpResponse } from '../host/net/http.ts';
-import { formatTime } from '../kernel/calendar.ts';
 import { withAccount } from './user-lands.ts';
 import {
   baseRelease,
@@ -19,85 +18,12 @@ import {
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { aliasTags, tagged } from './releases.ts';
 import { pathOf, serveHttp } from './http-server.ts';
-import { readGoFlags } from './options.ts';
-import { podinfoFlags } from './settings.ts';
 import { nginxProgram } from './nginx/program.ts';
 import { logLinks } from './nginx/log-files.ts';
 
 const MB = 1_000_000;
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
-const json = {
-  'Content-Type': 'application/json; charset=utf-8',
-  'X-Content-Type-Options': 'nosniff',
-};
 const hostname = ({ env }: Process): string => env['HOSTNAME'] ?? '';
-
-const podinfoVersion = '6.9.0';
-
-/** Serves information about itself as JSON. */
-const podinfoServer: Program = {
-  name: 'podinfo',
-  start: (process) => {
-    const { env } = process;
-    const options = readGoFlags(process, podinfoFlags);
-    if (options === undefined) return {};
-    const port = options.value('port') ?? '9898';
-    const message =
-      options.value('ui-message') ??
-      env['PODINFO_UI_MESSAGE'] ??
-      `greetings from podinfo v${podinfoVersion}`;
-    const about = {
-      hostname: hostname(process),
-      version: podinfoVersion,
-      revision: 'unknown',
-      color: options.value('ui-color') ?? env['PODINFO_UI_COLOR'] ?? '#34577c',
-      logo: 'https://raw.githubusercontent.com/stefanprodan/podinfo/gh-pages/cuddle_clap.gif',
-      message,
-      goos: 'linux',
-      goarch: 'amd64',
-      runtime: 'go1.24.3',
-      num_goroutine: '8',
-      num_cpu: String(process.machine.description.cpus),
-    };
-    const isReady = { status: 'OK' };
-    const pages: Readonly<Record<string, unknown>> = {
-      '/': about,
-      '/api/info': about,
-      '/healthz': isReady,
-      '/readyz': isReady,
-      '/version': { version: podinfoVersion, commit: 'unknown' },
-      '/env': Object.entries(env).map(([name, value]) => `${name}=${value}`),
-    };
-    process.printError(
-      `{"level":"info","ts":"${formatTime(process.site.clock)}","caller":"podinfo/main.go:153",` +
-        `"msg":"Starting podinfo","version":"${podinfoVersion}","revision":"unknown","port":"${port}"}\n`,
-    );
-    serveHttp(
-      process,
-      `${options.value('host') ?? env['PODINFO_HOST'] ?? ''}:${port}`,
-      (request) => {
-        const page = pages[pathOf(request)];
-        return page === undefined
-          ? httpResponse(404, '404 page not found\n', plain)
-          : httpResponse(200, JSON.stringify(page, undefined, 2), json);
-      },
-    );
-    return { signal: endOnSignal(process) };
-  },
-};
-
-const podinfo = defineImage({
-  repository: 'stefanprodan/podinfo',
-  command: ['./podinfo'],
-  workingDir: '/home/app',
-  sizeBytes: 24 * MB,
-  layers: 8,
-  ports: [9898],
-  userLand: 'alpine-curl',
-  memoryBytes: 16 * MB,
-  programs: { '/home/app/podinfo': podinfoServer },
-  tags: tagged('latest 6.9.0 6.8.0 6.7.1 6.7.0 6.6.0 6.5.0 6.4.0 6.3.0 6.0.0 5.0.0'),
-});
 
 const simpleServer: Program = {
   name: 'node',
@@ -293,4 +219,4 @@ const kubectls = [
   }),
 );
 
-export const courseTools = [podinfo, simpleapp, ...multitools, tomcat, nodeImage, ...kubectls];
+export const courseTools = [simpleapp, ...multitools, tomcat, nodeImage, ...kubectls];

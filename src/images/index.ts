@@ -37,6 +37,7 @@ import { courseTools } from './course-tools.ts';
 import { courseServers } from './nodejs-course.ts';
 import { pause } from './pause.ts';
 import { perl } from './perl.ts';
+import { podinfoImages } from './podinfo.ts';
 import { memcached, mongo, rabbitmq } from './port-only-servers.ts';
 import { postgres } from './databases/postgres.ts';
 import { registryImage } from './registry/image.ts';
@@ -120,6 +121,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   helloDocker,
   helloWorld,
   ...courseServers,
+  ...podinfoImages,
   ...courseTools,
   ...kubiaServers,
   nginxHello,

@@ -12,7 +12,7 @@ import { yamlText } from '../lib/yaml/print.ts';
 import { flannelObjects } from '../k8s/flannel/manifest.ts';
 import documentation from './documentation.json' with { type: 'json' };
 import { versions } from '../k8s/client/component-versions.ts';
-import { chartRepositoryFile, helmDownload } from './charts/index.ts';
+import { chartRegistryFile, chartRepositoryFile, helmDownload } from './charts/index.ts';
 import { moreExamples } from './more-examples.ts';
 import { repositoryFile } from './repositories/index.ts';
 import { addons } from '../addons/index.ts';
@@ -78,7 +78,9 @@ export function webPage(url: string, choices?: Choices): string | undefined {
     return flannelObjects()
       .map((object) => yamlText(object))
       .join('---\n');
-  const chartFile = /(\/index\.yaml|\.tgz)$/.test(url) ? chartRepositoryFile(url) : undefined;
+  const chartFile = /(\/index\.yaml|\.tgz)$/.test(url)
+    ? chartRepositoryFile(url)
+    : chartRegistryFile(url);
   if (chartFile !== undefined) return chartFile;
   if (/^https:\/\/(get\.helm\.sh|raw\.githubusercontent\.com\/helm)\//.test(url))
     return helmDownload(url);

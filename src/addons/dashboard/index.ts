@@ -1,7 +1,7 @@
 /** The add-ons Kubernetes Dashboard and Headlamp: two web interfaces, served by one program. */
 import { componentImage } from '../../images/component-image.ts';
 import type { Addon } from '../addon.ts';
-import { dashboardManifest, headlampManifest } from './manifest.ts';
+import { dashboardManifest, headlampManifest, headlampVersions } from './manifest.ts';
 import { dashboard, headlamp } from './program.ts';
 import { metricsScraper } from './scraper.ts';
 
@@ -32,7 +32,7 @@ export const dashboardAddon: Addon = {
     }),
     componentImage({
       repository: 'ghcr.io/headlamp-k8s/headlamp',
-      tags: { latest: {} },
+      tags: { latest: {}, ...Object.fromEntries(headlampVersions.map((one) => [`v${one}`, {}])) },
       programs: { '/headlamp/headlamp-server': headlamp },
       entrypoint: ['/headlamp/headlamp-server'],
       sizeMegabytes: 90,

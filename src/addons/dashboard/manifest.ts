@@ -129,6 +129,9 @@ export function dashboardManifest(variant: 'recommended' | 'minikube'): string {
   ]);
 }
 
+/** Newest first. */
+export const headlampVersions = ['0.45.0', '0.44.0', '0.43.0', '0.42.0', '0.41.0', '0.40.0'];
+
 export function headlampManifest(): string {
   const container = {
     name: 'headlamp',

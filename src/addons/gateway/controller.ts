@@ -3,7 +3,7 @@
  * routes, and updates the proxies and the statuses. Upstream: github.com/nginx/nginx-gateway-fabric
  * (internal/controller/manager.go, handler.go).
  *
- * Simplified (Gateway API): NGINX Gateway Fabric 2.0.0 to 2.2.2 all behave as 2.2.2 does. It has no leader
+ * Simplified (Gateway API): NGINX Gateway Fabric 2.0.0 to 2.6.7 all route as 2.2.2 does. It has no leader
  * election and no metrics. Without the CustomResourceDefinitions or the right to list them, it exits at once.
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
@@ -37,7 +37,7 @@ import {
 import { gatewayGroup } from './api/schema.ts';
 import { AgentServer } from './agent-server.ts';
 import { nginxFiles } from './configuration.ts';
-import { fabricResources } from './definitions.ts';
+import { fabricResources, optionalResources } from './definitions.ts';
 import { type ControllerIdentity, type Graph, buildGraph } from './graph.ts';
 import { errorOf, log } from './log.ts';
 import {
@@ -117,6 +117,7 @@ class FabricController implements ClusterObjects {
   private readonly flags: ReadonlyMap<string, string>;
   private readonly instance: FabricInstance;
   private readonly identity: ControllerIdentity;
+  private readonly optional: readonly Resource[];
   private readonly factory: InformerFactory;
   private readonly informers = new Map<string, Informer<ApiObject>>();
   private readonly recorder: EventRecorder;
@@ -135,7 +136,9 @@ class FabricController implements ClusterObjects {
     this.identity = {
       className: flags.get('gatewayclass') ?? '',
       controllerName: flags.get('gateway-ctlr-name') ?? '',
+      version: instance.version,
     };
+    this.optional = optionalResources(instance.version);
     this.factory = new InformerFactory(client);
     this.recorder = new EventRecorder(client, {
       component: `nginx-gateway-fabric-${this.identity.className}`,
@@ -159,7 +162,7 @@ class FabricController implements ClusterObjects {
         return this.isReady ? httpResponse(200, 'ok') : httpResponse(500, 'readyz check failed\n');
       });
     }
-    this.register(watchedResources());
+    this.register([...watchedResources(), ...this.optional]);
     return {
       receive: (event: 'sync' | 'retry') => (event === 'sync' ? this.sync() : this.schedule()),
       signal: (signal) => {
@@ -175,6 +178,7 @@ class FabricController implements ClusterObjects {
     const { kind, group, version } = resource;
     const path = collectionPath(resource);
     this.client.request({ method: 'GET', path, query: { limit: '1' } }, (response) => {
+      if (response.status === 404 && this.optional.includes(resource)) return this.register(rest);
       if (!isOk(response)) {
         const unknown = `no matches for kind "${kind}" in version "${group}/${version}"`;
         const error = response.status === 404 ? unknown : errorOf(response);
@@ -317,8 +321,11 @@ class FabricController implements ClusterObjects {
         names.map((name) => [name, '']),
       );
     }
-    for (const kind of [...this.informers.keys()].filter((one) => one.endsWith('Policy')))
-      for (const policy of this.list(kind)) report(policy, fabricFeatures, [[kind, '']]);
+    for (const { source } of gateways)
+      if ('tls' in source.spec) report(source, fabricFeatures, [['Gateway.tls', '']]);
+    const policies = fabricResources().filter(({ kind }) => kind.endsWith('Policy'));
+    for (const { kind } of [...policies, ...this.optional])
+      for (const object of this.list(kind)) report(object, fabricFeatures, [[kind, '']]);
     const own = this.get(
       'NginxGateway',
       `${process.env['POD_NAMESPACE']}/${this.flags.get('config')}`,

@@ -4,6 +4,7 @@ import { yamlText } from '../../lib/yaml/print.ts';
 import {
   type Schema,
   customResourceDefinition,
+  gatewayGroup,
   integer,
   list,
   object,
@@ -11,22 +12,50 @@ import {
   port,
   text,
 } from './api/schema.ts';
+import { minorIn } from './releases.ts';
 
-export const fabricResources = (): Resource[] =>
-  [
-    ['ClientSettingsPolicy', 'v1alpha1'],
-    ['NginxGateway', 'v1alpha1'],
-    ['NginxProxy', 'v1alpha2'],
-    ['ObservabilityPolicy', 'v1alpha2'],
-    ['SnippetsFilter', 'v1alpha1'],
-    ['UpstreamSettingsPolicy', 'v1alpha1'],
-  ].map(([kind = '', version = '']) => ({
-    group: 'gateway.nginx.org',
-    version,
-    kind,
-    plural: `${kind.toLowerCase().replace(/cy$|xy$/, (end) => `${end[0]}ie`)}s`,
-    namespaced: true,
-  }));
+const resourceOf = (kind: string, version = 'v1alpha1', group = 'gateway.nginx.org'): Resource => ({
+  group,
+  version,
+  kind,
+  plural: `${kind.toLowerCase().replace(/cy$|xy$/, (end) => `${end[0]}ie`)}s`,
+  namespaced: true,
+});
+
+/** Returns the kinds that every release has. */
+export const fabricResources = (): Resource[] => [
+  resourceOf('ClientSettingsPolicy'),
+  resourceOf('NginxGateway'),
+  resourceOf('NginxProxy', 'v1alpha2'),
+  resourceOf('ObservabilityPolicy', 'v1alpha2'),
+  resourceOf('SnippetsFilter'),
+  resourceOf('UpstreamSettingsPolicy'),
+];
+
+/** The later kinds, each with the minor release that added it. */
+const laterKinds = {
+  AuthenticationFilter: 4,
+  ProxySettingsPolicy: 4,
+  RateLimitPolicy: 4,
+  SnippetsPolicy: 4,
+  WAFPolicy: 6,
+};
+
+const laterResources = (release: string): Resource[] =>
+  Object.entries(laterKinds).flatMap(([kind, since]) =>
+    minorIn(release) < since ? [] : resourceOf(kind),
+  );
+
+/** Returns the kinds that a release watches if they are installed. None of them is simulated. */
+export const optionalResources = (release: string): Resource[] =>
+  minorIn(release) < 3
+    ? []
+    : [
+        ...['BackendTLSPolicy', 'ListenerSet', 'TCPRoute', 'TLSRoute', 'UDPRoute'].map((kind) =>
+          resourceOf(kind, 'v1', gatewayGroup),
+        ),
+        ...laterResources(release),
+      ];
 
 function nginxProxySpec(): Schema {
   const note = 'Kubarium does not simulate this.';
@@ -74,8 +103,9 @@ function nginxProxySpec(): Schema {
   });
 }
 
-export const fabricDefinitions = (): string =>
-  fabricResources()
+export const fabricDefinitions = (release: string): string =>
+  [...fabricResources(), ...laterResources(release)]
+    .toSorted((a, b) => (a.kind < b.kind ? -1 : 1))
     .map(({ group, kind, plural, version }) =>
       customResourceDefinition({
         group,

@@ -21,6 +21,7 @@ import {
   unmet,
   unsupportedValue,
 } from './references.ts';
+import { minorIn, newestFabric, supportedApiOf } from './releases.ts';
 import { type RouteNode, buildRoute } from './rules.ts';
 
 export interface GatewayNode {
@@ -52,11 +53,12 @@ export interface Graph {
 export interface ControllerIdentity {
   readonly className: string;
   readonly controllerName: string;
+  readonly version: string;
 }
 
 export function buildGraph(
   cluster: ClusterObjects,
-  { className, controllerName }: ControllerIdentity,
+  { className, controllerName, version }: ControllerIdentity,
 ): Graph {
   const named = cluster.get<GatewayClass>('GatewayClass', className);
   if (named !== undefined && named.spec.controllerName !== controllerName)
@@ -64,7 +66,13 @@ export function buildGraph(
   const classes = cluster
     .list<GatewayClass>('GatewayClass')
     .filter(({ spec }) => spec.controllerName === controllerName)
-    .map((one) => [one, classConditions(cluster, one, one === named)] as const);
+    .map(
+      (one) =>
+        [
+          one,
+          one === named ? classConditions(cluster, one, supportedApiOf(version)) : [classConflict],
+        ] as const,
+    );
   const gateways = cluster
     .list<Gateway>('Gateway')
     .filter(({ spec }) => spec.gatewayClassName === className)
@@ -87,20 +95,22 @@ export function graphOfClass(list: ClusterObjects['list'], className: string): G
   const get = <T extends ApiObject>(kind: string, key: string): T | undefined =>
     list<T>(kind).find((one) => keyOf(one) === key);
   const controllerName = get<GatewayClass>('GatewayClass', className)?.spec.controllerName ?? '';
-  return buildGraph({ list, get }, { className, controllerName });
+  return buildGraph({ list, get }, { className, controllerName, version: newestFabric });
 }
 
-function classConditions(cluster: ClusterObjects, source: GatewayClass, isOwn: boolean) {
-  if (!isOwn) {
-    const message = 'The resource is ignored due to a conflicting GatewayClass resource';
-    return [unmet('Accepted', 'GatewayClassConflict', message)];
-  }
+const classConflict = unmet(
+  'Accepted',
+  'GatewayClassConflict',
+  'The resource is ignored due to a conflicting GatewayClass resource',
+);
+
+function classConditions(cluster: ClusterObjects, source: GatewayClass, supported: string) {
   const definition = cluster.get('CustomResourceDefinition', `gateways.${gatewayGroup}`);
   const version = definition?.metadata.annotations?.[`${gatewayGroup}/bundle-version`] ?? '';
-  const advice = 'Gateway API CRD versions are not recommended. Recommended version is v1.3.0';
+  const advice = `Gateway API CRD versions are not recommended. Recommended version is ${supported}`;
   return [
     met('Accepted', 'GatewayClass is accepted'),
-    version.startsWith('v1.3.')
+    minorIn(version) === minorIn(supported)
       ? met('SupportedVersion', 'Gateway API CRD versions are supported')
       : unmet('SupportedVersion', 'UnsupportedVersion', advice),
     ...parameterConditions(cluster, source, source.spec.parametersRef),

@@ -9,9 +9,7 @@ import { fabricController } from './controller.ts';
 import { fabricDefinitions } from './definitions.ts';
 import { controllerRepository, fabricManifest } from './manifest.ts';
 import { proxyRepository } from './provisioner.ts';
-
-/** The releases for Gateway API v1.3.0. */
-const versions = '2.0.0 2.0.1 2.0.2 2.1.0 2.1.1 2.1.2 2.1.3 2.1.4 2.2.0 2.2.1 2.2.2'.split(' ');
+import { fabricVersions, newestFabric, supportedApiOf } from './releases.ts';
 
 const controllerImage = defineImage({
   repository: controllerRepository,
@@ -22,7 +20,7 @@ const controllerImage = defineImage({
   memoryBytes: 30_000_000,
   cpuMillis: 2,
   tags: Object.fromEntries(
-    versions.map((tag) => [tag, { programs: { '/usr/bin/gateway': fabricController(tag) } }]),
+    fabricVersions.map((tag) => [tag, { programs: { '/usr/bin/gateway': fabricController(tag) } }]),
   ),
 });
 
@@ -47,22 +45,22 @@ const proxyImage = defineImage({
   startMs: 100,
   memoryBytes: 40_000_000,
   cpuMillis: 2,
-  tags: Object.fromEntries(versions.map((tag) => [tag, {}])),
+  tags: Object.fromEntries(fabricVersions.map((tag) => [tag, {}])),
 });
 
 const urlPattern =
-  /^https:\/\/raw\.githubusercontent\.com\/nginx(?:inc)?\/nginx-gateway-fabric\/(?:refs\/tags\/)?v([\d.]+)\/(.+)\.yaml$/;
+  /^https:\/\/raw\.githubusercontent\.com\/nginx(?:inc)?\/nginx-gateway-fabric\/(?:main|(?:refs\/tags\/)?v([\d.]+))\/(.+)\.yaml$/;
 
 /** The kustomization of NGINX's guide, which refers to Gateway API's definitions. */
 const kustomizationPattern =
-  /^git::https:\/\/github\.com\/nginx(?:inc)?\/nginx-gateway-fabric\/config\/crd\/gateway-api\/standard\?ref=v([\d.]+)$/;
+  /^git::https:\/\/github\.com\/nginx(?:inc)?\/nginx-gateway-fabric\/config\/crd\/gateway-api\/standard(?:\?ref=(?:main|v([\d.]+))?)?$/;
 
 function manifestAt(url: string): string | undefined {
-  if (versions.includes(kustomizationPattern.exec(url)?.[1] ?? ''))
-    return standardInstall('v1.3.0');
-  const [, version = '', path = ''] = urlPattern.exec(url) ?? [];
-  if (!versions.includes(version)) return standardInstallAt(url);
-  if (path === 'deploy/crds') return fabricDefinitions();
+  const [kustomization, ref = newestFabric] = kustomizationPattern.exec(url) ?? [];
+  if (kustomization && fabricVersions.includes(ref)) return standardInstall(supportedApiOf(ref));
+  const [, version = newestFabric, path] = urlPattern.exec(url) ?? [];
+  if (path === undefined || !fabricVersions.includes(version)) return standardInstallAt(url);
+  if (path === 'deploy/crds') return fabricDefinitions(version);
   if (path === 'deploy/default/deploy') return fabricManifest(version, 'LoadBalancer');
   if (path === 'deploy/nodeport/deploy') return fabricManifest(version, 'NodePort');
   return cafeExample(/^examples\/cafe-example\/(.+)/.exec(path)?.[1] ?? '');

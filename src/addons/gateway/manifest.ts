@@ -1,16 +1,39 @@
 /** The manifest of NGINX Gateway Fabric, with the names of upstream's deploy/default/deploy.yaml. */
-
-const name = 'nginx-gateway';
+import { optionalResources } from './definitions.ts';
 
 export const controllerRepository = 'ghcr.io/nginx/nginx-gateway-fabric';
 
 /** @param serviceType the type of each Gateway's Service. */
 export function fabricManifest(version: string, serviceType: string): string {
-  const selector = `app.kubernetes.io/instance: ${name}, app.kubernetes.io/name: ${name}`;
+  const name = 'nginx-gateway';
+  const names = { name, namespace: name, instance: name, application: name, className: 'nginx' };
+  const proxySpec = `
+  kubernetes:
+    deployment:
+      container:
+        image:
+          pullPolicy: IfNotPresent
+          repository: ${controllerRepository}/nginx
+          tag: ${version}
+      replicas: 1
+    service:
+      externalTrafficPolicy: Local
+      type: ${serviceType}`;
+  return `apiVersion: v1\nkind: Namespace\nmetadata:\n  name: ${name}\n---\n${controllerObjects(version, { ...names, proxySpec })}`;
+}
+
+/** The parts in which the manifest and the Helm chart differ, as YAML or as templates. */
+type Installation = Readonly<
+  Record<'name' | 'namespace' | 'instance' | 'application' | 'className' | 'proxySpec', string>
+>;
+
+export function controllerObjects(version: string, installation: Installation): string {
+  const { name, namespace, instance, application, className, proxySpec } = installation;
+  const selector = `app.kubernetes.io/instance: ${instance}, app.kubernetes.io/name: ${application}`;
   const head = (apiVersion: string, kind: string, title = name) =>
     `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n` +
     `  labels: {${selector}, app.kubernetes.io/version: ${version}}\n  name: ${title}\n` +
-    (/^Cluster|Class$/.test(kind) ? '' : `  namespace: ${name}\n`);
+    (/^Cluster|Class$/.test(kind) ? '' : `  namespace: ${namespace}\n`);
   const rule = (group: string, resources: string, verbs: string) =>
     `- apiGroups: ["${group}"]\n  resources: [${resources}]\n  verbs: [${verbs}]\n`;
   const manage = 'create, update, delete, list, get, watch';
@@ -18,7 +41,6 @@ export function fabricManifest(version: string, serviceType: string): string {
     `- name: ${variable}\n          valueFrom: {fieldRef: {fieldPath: "metadata.${path}"}}`;
   const rbac = 'rbac.authorization.k8s.io';
   return [
-    `apiVersion: v1\nkind: Namespace\nmetadata:\n  name: ${name}\n`,
     head('v1', 'ServiceAccount'),
     `${head(`${rbac}/v1`, 'ClusterRole')}rules:\n${[
       rule('', 'secrets, configmaps, serviceaccounts, services', manage),
@@ -43,10 +65,11 @@ export function fabricManifest(version: string, serviceType: string): string {
         'list, watch',
       ),
       rule('apiextensions.k8s.io', 'customresourcedefinitions', 'list, watch'),
+      ...optionalResources(version).map(({ group, plural }) => rule(group, plural, 'list, watch')),
     ].join('')}`,
     `${head(`${rbac}/v1`, 'ClusterRoleBinding')}roleRef: {apiGroup: ${rbac}, kind: ClusterRole, name: ${name}}
 subjects:
-- {kind: ServiceAccount, name: ${name}, namespace: ${name}}
+- {kind: ServiceAccount, name: ${name}, namespace: ${namespace}}
 `,
     `${head('v1', 'Service')}spec:
   ports:
@@ -62,13 +85,13 @@ subjects:
       labels: {${selector}}
     spec:
       containers:
-      - name: ${name}
+      - name: nginx-gateway
         image: ${controllerRepository}:${version}
         args:
         - controller
-        - --gateway-ctlr-name=gateway.nginx.org/${name}-controller
-        - --gatewayclass=nginx
-        - --config=${name}-config
+        - --gateway-ctlr-name=gateway.nginx.org/nginx-gateway-controller
+        - --gatewayclass=${className}
+        - --config=${instance}-config
         - --service=${name}
         - --health-port=8081
         env:
@@ -91,27 +114,16 @@ subjects:
           seccompProfile: {type: RuntimeDefault}
       serviceAccountName: ${name}
 `,
-    `${head('gateway.networking.k8s.io/v1', 'GatewayClass', 'nginx')}spec:
-  controllerName: gateway.nginx.org/${name}-controller
+    `${head('gateway.networking.k8s.io/v1', 'GatewayClass', className)}spec:
+  controllerName: gateway.nginx.org/nginx-gateway-controller
   parametersRef:
     group: gateway.nginx.org
     kind: NginxProxy
-    name: ${name}-proxy-config
-    namespace: ${name}
+    name: ${instance}-proxy-config
+    namespace: ${namespace}
 `,
-    `${head('gateway.nginx.org/v1alpha1', 'NginxGateway', `${name}-config`)}spec:\n  logging: {level: info}\n`,
-    `${head('gateway.nginx.org/v1alpha2', 'NginxProxy', `${name}-proxy-config`)}spec:
-  kubernetes:
-    deployment:
-      container:
-        image:
-          pullPolicy: IfNotPresent
-          repository: ${controllerRepository}/nginx
-          tag: ${version}
-      replicas: 1
-    service:
-      externalTrafficPolicy: Local
-      type: ${serviceType}
+    `${head('gateway.nginx.org/v1alpha1', 'NginxGateway', `${instance}-config`)}spec:\n  logging: {level: info}\n`,
+    `${head('gateway.nginx.org/v1alpha2', 'NginxProxy', `${instance}-proxy-config`)}spec:${proxySpec}
 `,
   ].join('---\n');
 }

@@ -61,6 +61,7 @@ export function buildRoute(cluster: ClusterObjects, source: Route): RouteNode {
   const invalid: string[][] = [];
   const rules = (source.spec.rules ?? []).map((rule, index): RuleNode => {
     const path = `spec.rules[${index}]`;
+    if ('name' in rule) ignored.push(`${path}.name: Forbidden: Name`);
     if (rule.timeouts !== undefined) ignored.push(`${path}.timeouts: Forbidden: Timeouts`);
     const inMatches = rule.matches.flatMap((one, i) => matchErrors(one, `${path}.matches[${i}]`));
     const inFilters = filterErrors(rule, path);

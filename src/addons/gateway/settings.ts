@@ -47,5 +47,7 @@ export const fabricFeatures: SettingsDeclaration = {
   simulated: `text HTTPRoute NginxGateway.logging.level=info
 text RequestHeaderModifier ResponseHeaderModifier RequestRedirect URLRewrite`,
   notSimulated: `text GRPCRoute ClientSettingsPolicy ObservabilityPolicy UpstreamSettingsPolicy
-text RequestMirror ExtensionRef`,
+text BackendTLSPolicy ListenerSet TCPRoute TLSRoute UDPRoute Gateway.tls
+text AuthenticationFilter ProxySettingsPolicy RateLimitPolicy SnippetsPolicy WAFPolicy
+text RequestMirror ExtensionRef CORS`,
 };

@@ -4,6 +4,7 @@ import type { Service } from '../../api/types.gen.ts';
 import type { GatewayNode, Graph } from './graph.ts';
 import type { Fields } from './provisioner.ts';
 import { type ClusterObjects, type Condition, lastOfEachType, unmet } from './references.ts';
+import { minorIn } from './releases.ts';
 
 export interface StatusUpdate {
   readonly object: ApiObject;
@@ -16,11 +17,28 @@ export interface StatusUpdate {
 export interface StatusContext {
   readonly cluster: ClusterObjects;
   readonly controllerName: string;
+  readonly version: string;
   reloadError(proxy: string): string | undefined;
 }
 
-const conditionsOf = ({ metadata }: ApiObject, all: readonly Condition[]) =>
-  lastOfEachType(all).map((one) => ({ ...one, observedGeneration: metadata.generation }));
+/** Returns a condition's message as a release words it. Since 2.3, the common ones start with an article. */
+const wordedFor = (version: string, message: string): string =>
+  minorIn(version) < 3
+    ? message
+    : message
+        .replace(/^The route /, 'Route ')
+        .replace(/^(Gateway(Class)?|Listener|Route|ParametersRef) /, 'The $&');
+
+const conditionsOf = (
+  { version }: StatusContext,
+  { metadata }: ApiObject,
+  all: readonly Condition[],
+) =>
+  lastOfEachType(all).map((one) => ({
+    ...one,
+    message: wordedFor(version, one.message),
+    observedGeneration: metadata.generation,
+  }));
 
 function summaryOf(all: readonly Condition[]): string {
   const conditions = lastOfEachType(all);
@@ -31,7 +49,7 @@ export function statusUpdates(graph: Graph, context: StatusContext): StatusUpdat
   const { controllerName } = context;
   const classes = [...graph.classes].map(([object, conditions]) => ({
     object,
-    status: { conditions: conditionsOf(object, conditions) },
+    status: { conditions: conditionsOf(context, object, conditions) },
     summary: summaryOf(conditions),
   }));
   const routes = [...graph.routes].map(([{ source: object, conditions }, parents]) => {
@@ -40,7 +58,7 @@ export function statusUpdates(graph: Graph, context: StatusContext): StatusUpdat
       const only = listeners.length === 1 && ref.port === undefined ? listeners[0] : undefined;
       const sectionName = ref.sectionName ?? only?.source.name;
       return {
-        conditions: conditionsOf(object, problem ? [...conditions, problem] : conditions),
+        conditions: conditionsOf(context, object, problem ? [...conditions, problem] : conditions),
         controllerName,
         parentRef: { group, kind, name, namespace: source.metadata.namespace, sectionName },
       };
@@ -71,13 +89,13 @@ function gatewayUpdate(gateway: GatewayNode, context: StatusContext): StatusUpda
   const addresses = service && [...addressesOf(service), ...asked].filter(Boolean);
   const listeners = gateway.listeners.map((one) => ({
     attachedRoutes: one.routes.size,
-    conditions: conditionsOf(object, [...one.conditions, ...failure('Listener')]),
+    conditions: conditionsOf(context, object, [...one.conditions, ...failure('Listener')]),
     name: one.source.name,
     supportedKinds: one.supportedKinds,
   }));
   const status = {
     addresses: addresses?.length ? addresses.map(addressOf) : undefined,
-    conditions: conditionsOf(object, conditions),
+    conditions: conditionsOf(context, object, conditions),
     listeners: isValid ? listeners : undefined,
   };
   return { object, status, summary: summaryOf(conditions) };

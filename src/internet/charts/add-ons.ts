@@ -1,7 +1,12 @@
 /** The charts of add-ons. Each is the add-on's manifest, with a few fields turned into values. */
+import { fabricDefinitions } from '../../addons/gateway/definitions.ts';
+import { controllerObjects } from '../../addons/gateway/manifest.ts';
+import { proxyRepository } from '../../addons/gateway/provisioner.ts';
+import { fabricVersions } from '../../addons/gateway/releases.ts';
 import { controllerManifest } from '../../addons/ingress-nginx/manifest.ts';
 import { metricsServerManifest } from '../../addons/metrics-server/manifest.ts';
-import { type ChartSource, valuesHeader } from './chart-source.ts';
+import { fullnameTemplate, nameValues } from './application-parts.ts';
+import { type ChartSource, sameVersions, valuesHeader } from './chart-source.ts';
 
 const releaseNamespace = 'namespace: {{ .Release.Namespace }}';
 
@@ -79,5 +84,55 @@ export const metricsServerChart = (): ChartSource => ({
         '        image:',
         '        {{- range .Values.args }}\n        - {{ quote . }}\n        {{- end }}\n$&',
       ),
+  }),
+});
+
+export const gatewayFabricChart = (): ChartSource => ({
+  name: 'nginx-gateway-fabric',
+  description: 'a controller for Gateway API',
+  keywords: ['gateway', 'nginx'],
+  versions: sameVersions(fabricVersions.toReversed()),
+  files: (version) => ({
+    'values.yaml': `${valuesHeader}
+nginxGateway:
+  gatewayClassName: nginx
+
+# The proxy that each Gateway gets.
+nginx:
+  replicas: 1
+  image:
+    repository: ${proxyRepository}
+    tag: ${version}
+    pullPolicy: IfNotPresent
+  service:
+    type: LoadBalancer
+    externalTrafficPolicy: Local
+    # Each has a port and a listenerPort.
+    nodePorts: []
+  # Other fields of the NginxProxy.
+  config: {}
+${nameValues}
+`,
+    'crds/definitions.yaml': fabricDefinitions(version),
+    'templates/_helpers.tpl': fullnameTemplate('nginx-gateway'),
+    'templates/controller.yaml': controllerObjects(version, {
+      name: '{{ include "nginx-gateway.fullname" . }}',
+      namespace: '{{ .Release.Namespace }}',
+      instance: '{{ .Release.Name }}',
+      application: '{{ .Values.nameOverride | default .Chart.Name }}',
+      className: '{{ .Values.nginxGateway.gatewayClassName }}',
+      proxySpec: `
+  {{- with .Values.nginx.config }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+  kubernetes:
+    deployment:
+      container:
+        image:
+          {{- toYaml .Values.nginx.image | nindent 10 }}
+      replicas: {{ .Values.nginx.replicas }}
+    service:
+      {{- toYaml .Values.nginx.service | nindent 6 }}`,
+    }),
   }),
 });

@@ -1,10 +1,12 @@
 /** The values and templates that the application charts share. */
 
-export const imageValues = (repository: string, registry = 'docker.io'): string => `
+export const nameValues = `
 # Replaces the chart's name in the names of the objects.
 nameOverride: ""
 # Replaces the whole name, which is RELEASE-CHART by default.
-fullnameOverride: ""
+fullnameOverride: ""`;
+
+export const imageValues = (repository: string, registry = 'docker.io'): string => `${nameValues}
 # Labels for all objects.
 commonLabels: {}
 
@@ -17,13 +19,15 @@ image:
 `;
 
 /** Named templates are shared with a parent chart, so their names start with the chart's. */
-export const namedTemplates = (chart: string): string => `{{/* The name of the objects. */}}
+export const fullnameTemplate = (chart: string): string => `{{/* The name of the objects. */}}
 {{- define "${chart}.fullname" -}}
 {{- $name := .Values.nameOverride | default .Chart.Name -}}
 {{- $joined := ternary .Release.Name (printf "%s-%s" .Release.Name $name) (contains $name .Release.Name) -}}
 {{- .Values.fullnameOverride | default $joined | trunc 63 | trimSuffix "-" -}}
 {{- end }}
+`;
 
+export const namedTemplates = (chart: string): string => `${fullnameTemplate(chart)}
 {{/* The labels that select the Pods. They must not change in an upgrade. */}}
 {{- define "${chart}.selectorLabels" -}}
 app.kubernetes.io/name: {{ .Values.nameOverride | default .Chart.Name }}
@@ -64,4 +68,37 @@ export const optionalField = (name: string, value: string, indent: number): stri
 export const notesHeader = `CHART NAME: {{ .Chart.Name }}
 CHART VERSION: {{ .Chart.Version }}
 APP VERSION: {{ .Chart.AppVersion }}
+`;
+
+/** Returns an optional Ingress for the list `ingress.hosts`. Charts differ in the names of two values. */
+export const hostsIngress = (
+  chart: string,
+  className: string,
+  pathType: string,
+): string => `{{- if .Values.ingress.enabled }}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+${metadataOf(chart)}
+  ${optionalField('annotations', 'ingress.annotations', 2)}
+spec:
+  {{- with .Values.ingress.${className} }}
+  ingressClassName: {{ . }}
+  {{- end }}
+  ${optionalField('tls', 'ingress.tls', 2)}
+  rules:
+    {{- range .Values.ingress.hosts }}
+    - host: {{ quote .host }}
+      http:
+        paths:
+          {{- range .paths }}
+          - path: {{ .path }}
+            pathType: {{ .${pathType} }}
+            backend:
+              service:
+                name: {{ include "${chart}.fullname" $ }}
+                port:
+                  name: http
+          {{- end }}
+    {{- end }}
+{{- end }}
 `;

@@ -12,3 +12,7 @@ export interface ChartSource {
 export const valuesHeader = `# This is Kubarium's simplified chart. It has only the values below.
 # As in any chart, a value that no template reads has no effect.
 `;
+
+/** Returns the versions of a chart that is numbered like its application. */
+export const sameVersions = (versions: readonly string[]): ChartSource['versions'] =>
+  versions.map((version) => [version, version]);

@@ -1,37 +1,68 @@
 /**
- * The chart repositories of the simulated internet, and Helm's own downloads.
+ * The chart repositories and registries of the simulated internet, and Helm's own downloads.
  *
- * Simplified (Helm): The simulated internet has three chart repositories: `https://charts.bitnami.com/bitnami`
- * (apache, nginx, node, redis), `https://kubernetes.github.io/ingress-nginx` and
- * `https://kubernetes-sigs.github.io/metrics-server`. Their charts are Kubarium's own, with few
- * values. `helm show values` lists them.
+ * Simplified (Helm): The simulated internet has only [a few charts](own-application.md#chart-repositories).
+ * They are Kubarium's own, with few values. `helm show values` lists them.
  */
 import { gzipSync } from 'fflate';
 import { executable } from '../../host/index.ts';
+import { blobDigestOf } from '../../host/runtime/layer.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
+import { chartArtifact } from '../../lib/chart-artifact.ts';
 import { hexDigest } from '../../lib/sha256.ts';
 import { writeTar } from '../../lib/tar-archive.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
-import { ingressNginxChart, metricsServerChart } from './add-ons.ts';
+import { gatewayFabricChart, ingressNginxChart, metricsServerChart } from './add-ons.ts';
 import type { ChartSource } from './chart-source.ts';
+import { headlampChart } from './headlamp.ts';
+import { podinfoChart } from './podinfo.ts';
 import { redisChart } from './redis.ts';
 import { webServerCharts } from './web-servers.ts';
 
 /** The time of all files, in seconds since 1970. */
 const publishedAt = 1_765_000_000;
 
+/** Returns the charts of a chart repository, or of a folder in an OCI registry. */
 function chartsAt(repository: string): readonly ChartSource[] {
   switch (repository) {
+    case 'https://stefanprodan.github.io/podinfo':
+    case 'oci://ghcr.io/stefanprodan/charts':
+      return [podinfoChart()];
     case 'https://charts.bitnami.com/bitnami':
+    case 'oci://registry-1.docker.io/bitnamicharts':
       return [...webServerCharts(), redisChart()];
     case 'https://kubernetes.github.io/ingress-nginx':
       return [ingressNginxChart()];
     case 'https://kubernetes-sigs.github.io/metrics-server':
       return [metricsServerChart()];
+    case 'https://kubernetes-sigs.github.io/headlamp':
+      return [headlampChart()];
+    case 'oci://ghcr.io/nginx/charts':
+      return [gatewayFabricChart()];
     default:
       return [];
   }
+}
+
+/** Returns a chart's tags, manifest or blob at a URL of an OCI registry, or undefined if there is none. */
+export function chartRegistryFile(url: string): string | undefined {
+  const route = /^https:\/\/([^/]+)\/v2\/(.+)\/([^/]+)\/(tags|manifests|blobs)\/([^/]+)$/.exec(url);
+  const [, host, folder, name, list, target = ''] = route ?? [];
+  const chart = chartsAt(`oci://${host}/${folder}`).find((one) => one.name === name);
+  if (chart === undefined) return undefined;
+  if (list === 'tags')
+    return JSON.stringify({ name: `${folder}/${name}`, tags: chart.versions.map(([tag]) => tag) });
+  const isDigest = target.startsWith('sha256:');
+  for (const version of chart.versions.filter(([tag]) => isDigest || tag === target)) {
+    const { manifest, blobs } = chartArtifact(
+      metadataOf(chart, version),
+      archiveOf(chart, version),
+    );
+    if (list === 'blobs' && blobs.has(target)) return blobs.get(target);
+    if (list === 'manifests' && (!isDigest || blobDigestOf(manifest) === target)) return manifest;
+  }
+  return undefined;
 }
 
 /** Returns a repository's index.yaml or one of its archives, or undefined if there is none. */

@@ -139,6 +139,8 @@ export const differences = {
   // The simulated internet
   /** Tags such as `nginx:latest` name current versions. Stored sessions need the earlier ones. */
   movedImageTags: '1.34',
+  /** Adding Bitnami's chart repository prints a note, which stored sessions do not have. */
+  bitnamiNote: '1.34',
 } as const satisfies Record<string, Minor>;
 
 export type Difference = keyof typeof differences;

@@ -77,7 +77,11 @@ export class HelmContext {
       NAMESPACE: setting('NAMESPACE', flags.namespace),
       PLUGINS: `${data}/plugins`,
       QPS: '0.00',
-      REGISTRY_CONFIG: `${config}/registry/config.json`,
+      REGISTRY_CONFIG: setting(
+        'REGISTRY_CONFIG',
+        flags['registry-config'],
+        `${config}/registry/config.json`,
+      ),
       REPOSITORY_CACHE: setting(
         'REPOSITORY_CACHE',
         flags['repository-cache'],

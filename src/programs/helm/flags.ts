@@ -98,10 +98,10 @@ export const chartPathFlags = {
 export const restrictedFlags: SettingsDeclaration = {
   program: 'helm',
   kind: 'flag',
-  simulated: `bool verify=false prov=false sign=false plain-http=false enable-dns=false
+  simulated: `bool verify=false prov=false sign=false enable-dns=false
     bool disable-openapi-validation=false
     int burst-limit=100
-    text color=auto|never colour=auto|never qps= registry-config= keyring= cert-file= key-file=
+    text color=auto|never colour=auto|never qps= keyring= cert-file= key-file=
     text wait=watcher|hookOnly|true|false post-renderer= post-renderer-args=`,
   notSimulated: '',
 };

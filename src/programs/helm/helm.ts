@@ -2,8 +2,9 @@
  * Helm, the package manager for Kubernetes, with the output of Helm v4.2.0. Follows helm/helm
  * pkg/cmd and spf13/cobra.
  *
- * Simplified (Helm): Plugins, post-renderers, signatures and OCI registries are not simulated, and
- * the output has no colours. The help texts are shorter than Helm's.
+ * Simplified (Helm): Plugins, post-renderers and signatures are not simulated, and the output has no
+ * colours. `push` and `registry login` work only with a registry in the local network.
+ * The help texts are shorter than Helm's.
  */
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';

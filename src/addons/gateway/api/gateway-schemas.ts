@@ -1,4 +1,4 @@
-/** The schemas of GatewayClass, Gateway and ReferenceGrant. Upstream: apis/v1, apis/v1beta1. */
+/** The schemas of the kinds other than routes, by minor release. Upstream: apis/v1, apis/v1beta1. */
 import {
   type DefinitionSource,
   type Schema,
@@ -16,6 +16,7 @@ import {
   name,
   namespace,
   object,
+  openObject,
   port,
   text,
   textMap,
@@ -178,7 +179,7 @@ const addresses = (description: string): Schema =>
     { maxItems: 16 },
   );
 
-export const gatewaySource = (): DefinitionSource => ({
+export const gatewaySource = (minor: number): DefinitionSource => ({
   ...shared,
   kind: 'Gateway',
   plural: 'gateways',
@@ -198,6 +199,10 @@ export const gatewaySource = (): DefinitionSource => ({
       parametersRef: parametersRef(),
     }),
     'listeners!': listeners(),
+    ...(minor >= 5 && {
+      allowedListeners: openObject('The namespaces whose ListenerSets may attach.'),
+      tls: openObject('Client certificates: those to accept, and the one to show to backends.'),
+    }),
   }),
   status: object(
     'Written by the controller.',
@@ -219,12 +224,12 @@ export const gatewaySource = (): DefinitionSource => ({
   ),
 });
 
-export const referenceGrantSource = (): DefinitionSource => ({
+export const referenceGrantSource = (minor: number): DefinitionSource => ({
   ...shared,
   kind: 'ReferenceGrant',
   plural: 'referencegrants',
   shortName: 'refgrant',
-  versions: ['v1beta1'],
+  versions: minor >= 5 ? ['v1beta1', 'v1'] : ['v1beta1'],
   description:
     'A ReferenceGrant lets routes or Gateways of other namespaces refer to Services or Secrets. ' +
     'Create it in the namespace of the Service or Secret.',
@@ -248,4 +253,34 @@ export const referenceGrantSource = (): DefinitionSource => ({
       { maxItems: 16, minItems: 1 },
     ),
   }),
+});
+
+export const backendTlsPolicySource = (): DefinitionSource => ({
+  ...shared,
+  kind: 'BackendTLSPolicy',
+  plural: 'backendtlspolicies',
+  shortName: 'btlspolicy',
+  versions: ['v1'],
+  description: 'A BackendTLSPolicy makes Gateways use TLS when they connect to a Service.',
+  spec: object('Kubarium does not simulate this.', {
+    options: textMap('Settings that depend on the controller.'),
+    'targetRefs!': list('The Services.', openObject('')),
+    'validation!': openObject("The host name and the authority of the backend's certificate."),
+  }),
+  status: openObject('Written by the controllers.'),
+});
+
+export const listenerSetSource = (): DefinitionSource => ({
+  ...shared,
+  kind: 'ListenerSet',
+  plural: 'listenersets',
+  shortName: 'lset',
+  versions: ['v1'],
+  columns: { Accepted: statusOf('Accepted'), Programmed: statusOf('Programmed') },
+  description: 'A ListenerSet adds listeners to a Gateway that allows it.',
+  spec: object('Kubarium does not simulate this.', {
+    'listeners!': listeners(),
+    'parentRef!': openObject('The Gateway.'),
+  }),
+  status: { ...openObject('Written by the controller.'), ...waiting('Accepted', 'Programmed') },
 });

@@ -1,4 +1,4 @@
-/** The schemas of HTTPRoute and GRPCRoute. Upstream: apis/v1/httproute_types.go. */
+/** The schemas of the routes, by minor release of Gateway API. Upstream: apis/v1/httproute_types.go. */
 import {
   type DefinitionSource,
   type Schema,
@@ -106,7 +106,7 @@ const headerModifier = (description: string): Schema =>
   });
 
 const lowerFirst = (word: string): string =>
-  word.replace(/^(URL|.)/, (start) => start.toLowerCase());
+  word.replace(/^(URL|CORS|.)/, (start) => start.toLowerCase());
 
 function pathModifier(): Schema {
   const types = ['ReplaceFullPath', 'ReplacePrefixMatch'];
@@ -135,15 +135,20 @@ function pathModifier(): Schema {
   );
 }
 
-function filters(): Schema {
+function filters(minor: number): Schema {
   const single = [
     'RequestHeaderModifier',
     'ResponseHeaderModifier',
     'RequestRedirect',
     'URLRewrite',
   ];
-  const types = [...single.toSpliced(2, 0, 'RequestMirror'), 'ExtensionRef'];
+  const types = [
+    ...single.toSpliced(2, 0, 'RequestMirror'),
+    'ExtensionRef',
+    ...(minor >= 5 ? ['CORS'] : []),
+  ];
   const fields = {
+    ...(minor >= 5 && { cors: openObject('Allows requests from the pages of other origins.') }),
     extensionRef: object("A filter in the controller's own format.", {
       'group!': group(),
       'kind!': kind(),
@@ -156,7 +161,11 @@ function filters(): Schema {
       path: pathModifier(),
       port: port("By default, the port of the scheme, or without a scheme the listener's."),
       scheme: text('', { enum: ['http', 'https'] }),
-      statusCode: { type: 'integer', default: 302, enum: [301, 302] },
+      statusCode: {
+        type: 'integer',
+        default: 302,
+        enum: [301, 302, ...(minor >= 5 ? [303, 307, 308] : [])],
+      },
     }),
     responseHeaderModifier: headerModifier('Changes the headers that the client receives.'),
     'type!': text('Says which of the other fields is set.', { enum: types }),
@@ -222,7 +231,7 @@ const backendRefs = (): Schema =>
     { maxItems: 16 },
   );
 
-function httpRule(): Schema {
+function httpRule(minor: number): Schema {
   const duration = (description: string) =>
     text(description, { pattern: '^([0-9]{1,5}(h|m|s|ms)){1,4}$' });
   const needsOnePrefix = (type: string) =>
@@ -236,7 +245,7 @@ function httpRule(): Schema {
     '',
     {
       backendRefs: backendRefs(),
-      filters: filters(),
+      filters: filters(minor),
       matches: list(
         'The rule applies if any one of these matches. If several rules apply, an exact path wins, ' +
           'then the longest prefix, a method, the most headers, the most query parameters, ' +
@@ -244,6 +253,7 @@ function httpRule(): Schema {
         match(),
         { default: [{ path: rootPath }], maxItems: 64 },
       ),
+      ...(minor >= 4 && { name: dnsName('A name for the rule, unique within the route.') }),
       timeouts: object('Time limits, such as 10s. Not every controller supports them.', {
         backendRequest: duration('For one request to a backend.'),
         request: duration("For the client's whole request."),
@@ -269,11 +279,13 @@ const routeSource = (protocol: string, rules: Schema) => ({
   columns: { Hostnames: '.spec.hostnames' },
   description: `This route attaches to Gateways, and sends their ${protocol} requests to Services.`,
   spec: object('The Gateways, host names and rules.', {
-    hostnames: list(
-      "The host names to match. At least one must fit the listener's hostname. By default, all.",
-      hostname(''),
-      { maxItems: 16 },
-    ),
+    ...(!['TCP', 'UDP'].includes(protocol) && {
+      hostnames: list(
+        "The host names to match. At least one must fit the listener's hostname. By default, all.",
+        hostname(''),
+        { maxItems: 16 },
+      ),
+    }),
     parentRefs: list('The Gateways to attach to. A listener must allow the route.', parentRef(), {
       maxItems: 32,
       ...distinctParents(),
@@ -292,10 +304,10 @@ const routeSource = (protocol: string, rules: Schema) => ({
   }),
 });
 
-export const httpRouteSource = (): DefinitionSource => ({
+export const httpRouteSource = (minor: number): DefinitionSource => ({
   ...routeSource(
     'HTTP',
-    list('Each rule has matches, filters and backends. Other requests get 404.', httpRule(), {
+    list('Each rule has matches, filters and backends. Other requests get 404.', httpRule(minor), {
       default: [{ matches: [{ path: rootPath }] }],
       maxItems: 16,
     }),
@@ -305,5 +317,17 @@ export const httpRouteSource = (): DefinitionSource => ({
 
 export const grpcRouteSource = (): DefinitionSource => ({
   ...routeSource('gRPC', list('Kubarium does not simulate gRPC.', openObject(''))),
+  versions: ['v1'],
+});
+
+export const streamRouteSource = (protocol: 'TCP' | 'TLS' | 'UDP'): DefinitionSource => ({
+  ...routeSource(
+    protocol,
+    list(
+      'Kubarium does not simulate this route.',
+      object('', { 'backendRefs!': backendRefs(), name: dnsName('') }),
+    ),
+  ),
+  columns: {},
   versions: ['v1'],
 });

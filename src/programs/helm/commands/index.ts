@@ -11,6 +11,7 @@ import { lint } from './lint.ts';
 import { list } from './list.ts';
 import { packageChart } from './package.ts';
 import { pull } from './pull.ts';
+import { push, registry } from './registry.ts';
 import { repo } from './repo.ts';
 import { rollback } from './rollback.ts';
 import { test } from './run-tests.ts';
@@ -52,8 +53,8 @@ Common actions for Helm:
     packageChart,
     notSimulated('plugin', 'install, list, or uninstall Helm plugins'),
     pull,
-    notSimulated('push', 'push a chart to remote'),
-    notSimulated('registry', 'login to or logout from a registry'),
+    push,
+    registry,
     repo,
     rollback,
     search,

@@ -18,7 +18,8 @@ import { maxHistory, successorFlags } from '../release/options.ts';
 import { printRelease } from '../release/print-release.ts';
 import { upgradeRelease } from '../release/upgrade.ts';
 
-const chartAndValues = `CHART is REPO/NAME, a folder, a .tgz file or a URL. The chart has default values.
+const chartAndValues = `CHART is REPO/NAME, an oci:// address, a folder, a .tgz file or a URL.
+The chart has default values.
 Override them with a file (-f values.yaml), or one at a time (--set image.tag=1.28).
 If both set a value, --set wins.`;
 
@@ -44,7 +45,7 @@ export const install = command(
 
 ${chartAndValues}
 
-    $ helm install web bitnami/nginx --set replicaCount=2`,
+    $ helm install web oci://ghcr.io/stefanprodan/charts/podinfo --set replicaCount=2`,
     args: [1, Infinity],
     flags: {
       ...deployFlags,

@@ -6,6 +6,7 @@ import { boolFlag, intFlag, outputFlag, stringFlag } from '../flags.ts';
 import { formatOutput, formatTable } from '../output.ts';
 import { compilePattern } from '../pattern.ts';
 import { type ChartVersion, versionFilter } from '../repo/index-file.ts';
+import { sampleRepository } from '../repo/notes.ts';
 import { readCachedIndex, readRepositories } from '../repo/repositories.ts';
 
 const resultFlags = {
@@ -98,7 +99,7 @@ const hub = command(
   () => {
     throw new HelmError(
       `${notSimulatedError('Artifact Hub').message}. Add a repository, and search it:\n` +
-        '  helm repo add bitnami https://charts.bitnami.com/bitnami\n  helm search repo KEYWORD',
+        `  helm repo add podinfo ${sampleRepository}\n  helm search repo KEYWORD`,
     );
   },
 );

@@ -1,8 +1,9 @@
 /** The facts about a cluster that templates read in `.Capabilities`. */
+import { buildInfo } from '../build-info.ts';
 import { ChartError } from '../chart/chart.ts';
 
 export interface Capabilities {
-  /** The API server's `gitVersion`, such as `v1.33.1`. */
+  /** The API server's `gitVersion`. */
   readonly kubeVersion: string;
   /** Each group's versions, such as `apps/v1`. From a cluster also its kinds: `apps/v1/Deployment`. */
   readonly apiVersions: readonly string[];
@@ -21,7 +22,7 @@ const knownVersions = `admissionregistration.k8s.io v1 v1alpha1 v1beta1,internal
 
 /** Returns what Helm assumes when it does not ask a cluster. */
 export const defaultCapabilities = (): Capabilities => ({
-  kubeVersion: 'v1.36.0',
+  kubeVersion: `${buildInfo.KubeClientVersion}.0`,
   apiVersions: [
     'v1',
     ...knownVersions.split(',').flatMap((entry) => {
@@ -31,7 +32,7 @@ export const defaultCapabilities = (): Capabilities => ({
   ],
 });
 
-/** Returns the numbers of a version: `v1.33.4` for `v1.33.4-gke.1`. Undefined if it is invalid. */
+/** Returns a version without a suffix such as `-gke.1`. Undefined if it is invalid. */
 export function normalizeKubeVersion(text: string): string | undefined {
   const numbers = /^\s*v?(\d+(?:\.\d+)+)/.exec(text)?.[1];
   return numbers && `v${numbers}`;

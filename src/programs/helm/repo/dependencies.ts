@@ -10,8 +10,8 @@ import type { Dependency } from '../chart/metadata.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError, messageOf, prefixErrors, withErrorPrefix } from '../errors.ts';
 import { structJson, structYaml } from '../output.ts';
+import { RegistryChart, isOci } from '../registry/charts.ts';
 import { timestamp } from '../timestamps.ts';
-import { ociError } from './download.ts';
 import { type ChartIndex, findVersion, versionFilter } from './index-file.ts';
 import { digestOf } from './locate-chart.ts';
 import {
@@ -141,9 +141,7 @@ class DependencyUpdater {
         `dependency "${name}" has an invalid version/constraint format`,
         () => versionFilter(range),
       );
-      const candidates = isRemote(dependency)
-        ? (yield* this.indexAt(repository)).get(name)
-        : [this.localChart(dependency).metadata];
+      const candidates = yield* this.candidatesFor(dependency);
       if (!candidates) throw new HelmError(`${name} chart not found in repo ${repository}`);
       const version = repository === '' ? range : candidates.find(isInRange)?.version;
       if (version !== undefined) locked.push({ name, version, repository });
@@ -179,6 +177,24 @@ class DependencyUpdater {
     }
   }
 
+  /** Returns the versions that a dependency may get, the newest first. */
+  private *candidatesFor(
+    dependency: Dependency,
+  ): Coroutine<readonly { version: string }[] | undefined> {
+    const { name, repository, version: range = '' } = dependency;
+    if (isRemote(dependency)) return (yield* this.indexAt(repository)).get(name);
+    if (!isOci(repository)) return [this.localChart(dependency).metadata];
+    const version = yield* prefixErrors(
+      `could not retrieve list of tags for repository ${repository}`,
+      this.registryChart(dependency).findVersion(range),
+    );
+    return version === undefined ? [] : [{ version }];
+  }
+
+  private registryChart({ name, repository }: Dependency): RegistryChart {
+    return new RegistryChart(this.helm, `${withoutSlash(repository)}/${name}`, this.flags);
+  }
+
   private *fetch(dependency: Dependency): Coroutine<ChartArchive[]> {
     const { helm } = this;
     const { name, repository, version = '' } = dependency;
@@ -187,6 +203,11 @@ class DependencyUpdater {
       helm.print(`Downloading ${name} from repo ${repository}\n`);
       const downloading = downloadVersion(helm, this.repositoryAt(repository), found);
       return [yield* prefixErrors(`could not download ${found.urls?.[0] ?? name}`, downloading)];
+    }
+    if (isOci(repository)) {
+      helm.print(`Downloading ${name} from repo ${repository}\n`);
+      const pulling = this.registryChart(dependency).pull(version);
+      return [yield* prefixErrors(`could not download ${repository}/${name}`, pulling)];
     }
     if (repository === '') {
       const assumption = 'Assuming it exists in the charts directory';
@@ -203,8 +224,7 @@ class DependencyUpdater {
 
   private withUrl(dependency: Dependency): Dependency {
     const { repository } = dependency;
-    if (repository.startsWith('oci://')) throw ociError(`${repository}/${dependency.name}`);
-    if (repository === '' || /^(https?|file):\/\//.test(repository)) return dependency;
+    if (repository === '' || /^(https?|file|oci):\/\//.test(repository)) return dependency;
     const alias = /^(?:@|alias:)(.*)$/.exec(repository)?.[1];
     const known = this.repositories.find(({ name }) => name === alias);
     if (known !== undefined) return { ...dependency, repository: known.url };

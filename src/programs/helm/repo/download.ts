@@ -15,7 +15,7 @@ import { parseUrl } from '../../../shell/commands/net/url.ts';
 import { resolveUrl } from '../../../lib/resolve-url.ts';
 import { userAgent } from '../build-info.ts';
 import type { HelmContext } from '../context.ts';
-import { HelmError, notSimulatedError, withErrorPrefix } from '../errors.ts';
+import { HelmError, withErrorPrefix } from '../errors.ts';
 
 /** The settings of a connection, with the names that they have in repositories.yaml. */
 export interface DownloadOptions {
@@ -34,11 +34,10 @@ export function* download(
   url: string,
   options: DownloadOptions = {},
 ): Coroutine<string> {
-  if (url.startsWith('oci://')) throw ociError(url);
   const scheme = /^([a-z][a-z\d+.-]*):/i.exec(url)?.[1] ?? '';
   if (!/^https?$/i.test(scheme)) throw new HelmError(`scheme "${scheme}" not supported`);
   for (let at = url, redirects = 0; redirects < maxRedirects; redirects += 1) {
-    const { status, reason, headers, body } = yield* get(helm, at, options);
+    const { status, reason, headers, body } = yield* sendRequest(helm, at, options);
     if (status === 200) return body;
     const location = headers['Location'] ?? headers['location'];
     if (status < 300 || status >= 400 || location === undefined)
@@ -48,16 +47,21 @@ export function* download(
   throw new HelmError(`Get "${url}": stopped after ${maxRedirects} redirects`);
 }
 
-export const ociError = (reference: string): HelmError =>
-  new HelmError(
-    `${notSimulatedError(`the OCI registry of ${reference}`).message}. ` +
-      'Use a chart repository: helm repo add bitnami https://charts.bitnami.com/bitnami',
-  );
+export interface RequestOptions extends DownloadOptions {
+  readonly method?: string;
+  readonly body?: string;
+}
 
-function* get(helm: HelmContext, url: string, options: DownloadOptions): Coroutine<HttpResponse> {
+/** Sends one request. Throws Go's error if no response arrives. */
+export function* sendRequest(
+  helm: HelmContext,
+  url: string,
+  options: RequestOptions,
+): Coroutine<HttpResponse> {
   const { process } = helm;
-  const { username, password, caFile, timeoutMs = 120_000 } = options;
-  const failure = (text: string) => new HelmError(`Get "${url}": ${text}`);
+  const { username, password, caFile, timeoutMs = 120_000, method = 'GET', body } = options;
+  const failure = (text: string) =>
+    new HelmError(`${method[0]}${method.slice(1).toLowerCase()} "${url}": ${text}`);
   const address = parseUrl(url);
   if (address === undefined) throw failure('invalid URL');
   const { host, port, path } = address;
@@ -70,9 +74,9 @@ function* get(helm: HelmContext, url: string, options: DownloadOptions): Corouti
     : undefined;
   const trust = verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host);
   const handshake = options.insecure_skip_tls_verify === true ? {} : { trust };
-  const request = requestTo(address, { method: 'GET', headers }, handshake);
+  const request = requestTo(address, { method, headers, ...(body && { body }) }, handshake);
   const result = yield* exchange(process, { ip, port }, request, {
-    note: `GET ${path}`,
+    note: `${method} ${path}`,
     timeoutMs,
   });
   if (result.type === 'failure') {

@@ -59,7 +59,7 @@ export function findVersion(index: ChartIndex, name: string, range: string): Cha
 }
 
 /** Returns a test for charts whose version is in a range. Throws if the range is invalid. */
-export function versionFilter(range: string): (chart: ChartMetadata) => boolean {
+export function versionFilter(range: string): (chart: Pick<ChartMetadata, 'version'>) => boolean {
   const constraint = parseConstraint(range);
   if (constraint === undefined) throw new HelmError(`improper constraint: "${range}"`);
   return ({ version }) => {

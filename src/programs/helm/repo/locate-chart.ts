@@ -10,6 +10,7 @@ import { hexDigest } from '../../../lib/sha256.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError, messageOf, withErrorPrefix } from '../errors.ts';
 import type { FlagValues, chartPathFlags } from '../flags.ts';
+import { RegistryChart, isOci } from '../registry/charts.ts';
 import { type ChartIndex, type ChartVersion, findVersion } from './index-file.ts';
 import {
   type ChartArchive,
@@ -75,6 +76,7 @@ export function* downloadChart(
     }
     return yield* downloadVersion(helm, repository, found);
   }
+  if (isOci(reference)) return yield* new RegistryChart(helm, reference, options).pull(range);
   if (reference.includes('://'))
     return yield* downloadArchive(helm, repositoryOf('', reference, options), reference);
   const [alias, name] = reference.split(/\/(.*)/s);

@@ -4,6 +4,7 @@
  */
 import type { Coroutine } from '../../../kernel/index.ts';
 import { isList, isObject } from '../../../lib/json.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { resolveUrl } from '../../../lib/resolve-url.ts';
 import { decodeYaml } from '../../kubectl/manifest/decode.ts';
 import type { HelmContext } from '../context.ts';
@@ -13,6 +14,7 @@ import { structYaml } from '../output.ts';
 import { zeroTime } from '../timestamps.ts';
 import { type DownloadOptions, download } from './download.ts';
 import { type ChartIndex, type ChartVersion, parseIndex } from './index-file.ts';
+import { noteBitnami, repositoriesNote } from './notes.ts';
 
 /** An entry of repositories.yaml. */
 export interface Repository extends DownloadOptions {
@@ -21,7 +23,10 @@ export interface Repository extends DownloadOptions {
   readonly pass_credentials_all?: boolean;
 }
 
-export type DownloadFlags = FlagValues<typeof downloadFlags> & { 'pass-credentials'?: boolean };
+export type DownloadFlags = FlagValues<typeof downloadFlags> & {
+  'pass-credentials'?: boolean;
+  'plain-http'?: boolean;
+};
 
 export const repositoryOf = (name: string, url: string, flags: DownloadFlags) => ({
   name,
@@ -70,7 +75,7 @@ export function* downloadIndex(
   timeoutMs?: number,
 ): Coroutine<ChartIndex> {
   const { name, url } = repository;
-  if (!/^(https?|oci):\/\//i.test(url)) {
+  if (!/^https?:\/\//i.test(url)) {
     const scheme = /^([a-z][a-z\d+.-]*):/i.exec(url)?.[1] ?? '';
     throw new HelmError(`could not find protocol handler for: ${scheme}`);
   }
@@ -86,20 +91,25 @@ export function* downloadFirstIndex(
   repository: Repository,
   timeoutMs?: number,
 ): Coroutine<ChartIndex> {
+  const invalid = `looks like "${repository.url}" is not a valid chart repository or cannot be reached`;
+  if (repository.url.startsWith('oci://')) {
+    const note =
+      'an OCI registry has no index. Use the whole address: helm install RELEASE oci://HOST/PATH/CHART';
+    throw new HelmError(
+      `${invalid}: failed to perform "FetchReference" on source: invalid reference\nkubarium: ${note}`,
+    );
+  }
+  if (releaseHas(helm.process.machine.kubernetesRelease, 'bitnamiNote'))
+    noteBitnami(helm, repository.url);
   try {
     return yield* downloadIndex(helm, repository, timeoutMs);
   } catch (error) {
     const message = messageOf(error);
     if (!/^https?:/i.test(repository.url)) throw error;
-    const note = /^failed to fetch https:\/\/[^/:]+\/.* 404 /.test(message) ? internetNote : '';
-    throw new HelmError(
-      `looks like "${repository.url}" is not a valid chart repository or cannot be reached: ${message}${note}`,
-    );
+    const note = /^failed to fetch https:\/\/[^/:]+\/.* 404 /.test(message) ? repositoriesNote : '';
+    throw new HelmError(`${invalid}: ${message}${note}`);
   }
 }
-
-const internetNote =
-  "\nKubarium's internet has only a few chart repositories. Try https://charts.bitnami.com/bitnami";
 
 export const updateStarted =
   'Hang tight while we grab the latest from your chart repositories...\n';
