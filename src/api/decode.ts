@@ -8,9 +8,17 @@ import { goQuote } from '../lib/go/text.ts';
 import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { ParseError } from '../lib/parse-error.ts';
 import { canonicalQuantity } from './quantity.ts';
-import { fieldsOf, toSchema, type Definition, type Schema } from './schema.ts';
+import {
+  definitionOf,
+  hasDefinition,
+  fieldsOf,
+  toSchema,
+  type Definition,
+  type Schema,
+} from './schema.ts';
 import { goTimeError, goTypeOf, converterError } from './go/types.ts';
 import { zeroFields, zeroOf } from './go/zero-values.ts';
+import type { FieldUse } from './schema/availability.ts';
 
 /** How unknown fields are handled (`fieldValidation`). */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
@@ -24,6 +32,14 @@ export interface DecodeResult {
    * The error that makes the object undecodable, such as `json: cannot unmarshal string into Go …`.
    */
   readonly fatal?: string;
+  /** The fields that the schema's release lacks or disables, if there are any. */
+  readonly unavailable?: readonly UnavailableField[];
+}
+
+export interface UnavailableField extends FieldUse {
+  readonly path: readonly (string | number)[];
+  /** Whether the schema has it. It then stays in the object, although its feature gate is off. */
+  readonly isKnown: boolean;
 }
 
 /**
@@ -43,10 +59,13 @@ export function decode(
     struct: '',
     problems: mode === 'Ignore' ? undefined : [],
     fatal: undefined,
+    unavailable: undefined,
   };
   const object = read(walk, toSchema(schema), value) as JsonObject;
   const problems = walk.problems?.length ? [...new Set(walk.problems)] : [];
-  return walk.fatal === undefined ? { object, problems } : { object, problems, fatal: walk.fatal };
+  const { fatal, unavailable } = walk;
+  if (fatal !== undefined) return { object, problems, fatal };
+  return unavailable === undefined ? { object, problems } : { object, problems, unavailable };
 }
 
 /** Formats errors as `strict decoding error: unknown field "a", unknown field "b"`. */
@@ -70,6 +89,7 @@ interface Walk {
   /** Undefined if unknown fields are not to be reported. */
   readonly problems: string[] | undefined;
   fatal: string | undefined;
+  unavailable: UnavailableField[] | undefined;
 }
 
 function read(walk: Walk, schema: Schema, value: Json): Json {
@@ -122,6 +142,8 @@ function readObject(walk: Walk, schema: Schema, value: JsonObject): JsonObject {
     walk.struct = definition.name;
     const after =
       field === undefined ? reportUnknownField(walk, key) : readField(walk, field, key, before);
+    if (field?.isDisabled && after !== undefined)
+      reportUnavailable(walk, definition.name, key, true);
     if (after === before) continue;
     copy ??= { ...value } as Record<string, Json>;
     if (after === undefined) delete copy[key];
@@ -136,10 +158,22 @@ function readObject(walk: Walk, schema: Schema, value: JsonObject): JsonObject {
 const metadataName = 'meta.v1.ObjectMeta';
 
 function reportUnknownField(walk: Walk, key: string): undefined {
-  if (walk.problems === undefined || walk.problems.length >= 100) return;
+  const { struct, problems } = walk;
+  if (hasDefinition(struct) && definitionOf(struct).fields.has(key))
+    reportUnavailable(walk, struct, key, false);
+  if (problems !== undefined && problems.length < 100)
+    problems.push(`unknown field ${goQuote(pathText(walk, key))}`);
+}
+
+function reportUnavailable(walk: Walk, definition: string, key: string, isKnown: boolean): void {
+  const path = [...walk.path, key];
+  (walk.unavailable ??= []).push({ definition, key, path, shown: pathText(walk, key), isKnown });
+}
+
+function pathText(walk: Walk, key: string): string {
   let path = '';
   for (const part of walk.path) path += typeof part === 'number' ? `[${part}]` : `.${part}`;
-  walk.problems.push(`unknown field ${goQuote(path === '' ? key : `${path.slice(1)}.${key}`)}`);
+  return `${path}.${key}`.slice(1);
 }
 
 function readField(
@@ -187,6 +221,9 @@ const longList = 16;
 /** The frozen items of long lists that were read without a change or an error, with their schema. */
 const cleanItems = new WeakMap<object, Schema>();
 
+const isClean = ({ fatal, unavailable }: Walk): boolean =>
+  fatal === undefined && unavailable === undefined;
+
 function readList(walk: Walk, schema: Schema, list: readonly Json[]): Json {
   const item = schema.item;
   if (item === undefined) return list;
@@ -198,7 +235,7 @@ function readList(walk: Walk, schema: Schema, list: readonly Json[]): Json {
     walk.path.push(i);
     const after = before === null ? (zeroOf(item) ?? null) : read(walk, item, before);
     walk.path.pop();
-    if (isCached && after === before && walk.fatal === undefined && Object.isFrozen(before))
+    if (isCached && after === before && isClean(walk) && Object.isFrozen(before))
       cleanItems.set(before, item);
     if (after === before) continue;
     copy ??= [...list];

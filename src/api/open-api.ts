@@ -15,6 +15,7 @@ import {
   watchPathsOf,
 } from './open-api-paths.ts';
 import { longName, schemaOf, shortName, type Schema } from './schema.ts';
+import { baseRelease } from '../lib/kubernetes/releases.ts';
 
 /**
  * Definition (short name) → field → description. The field `''` describes the definition itself.
@@ -22,6 +23,7 @@ import { longName, schemaOf, shortName, type Schema } from './schema.ts';
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 export interface OpenApiOptions {
+  readonly release?: string;
   /** `schema/descriptions.json`, if it is loaded. */
   readonly descriptions?: Descriptions;
   /** Returns the schema of a kind that a CustomResourceDefinition defines. */
@@ -48,17 +50,19 @@ const namedScalars: Readonly<Partial<Record<Schema['type'], readonly [string, Js
 
 /** Builds the document for `kinds`, which must all have the same group and version. */
 export function openApiV3(kinds: readonly Kind[], options: OpenApiOptions = {}): JsonObject {
-  const writer = new SchemaWriter(options.descriptions ?? {});
+  const { release = baseRelease } = options;
+  const writer = new SchemaWriter(options.descriptions ?? {}, release);
   const paths: Record<string, JsonObject> = {};
   for (const kind of kinds) {
-    const schema = options.schemaOfKind?.(kind) ?? kind.custom?.schema ?? schemaOf(kind.schema);
+    const schema =
+      options.schemaOfKind?.(kind) ?? kind.custom?.schema ?? schemaOf(kind.schema, release);
     writer.addKind(kind, schema);
     const parts = subresourcePathsOf(kind, options.subresourcesOfKind?.(kind) ?? []);
     Object.assign(paths, pathsOfKind(kind), parts, watchPathsOf(kind));
   }
   return {
     openapi: '3.0.0',
-    info: { title: 'Kubernetes', version: 'v1.33.1' },
+    info: { title: 'Kubernetes', version: release },
     paths: sortKeys(paths),
     components: {
       schemas: sortKeys(writer.schemas),
@@ -98,7 +102,10 @@ const sortKeys = <T>(record: Readonly<Record<string, T>>): Record<string, T> =>
 class SchemaWriter {
   readonly schemas: Record<string, JsonObject> = {};
   private readonly descriptions: Descriptions;
-  constructor(descriptions: Descriptions) {
+  private readonly release: string;
+
+  constructor(descriptions: Descriptions, release: string) {
+    this.release = release;
     this.descriptions = descriptions;
   }
 
@@ -112,8 +119,8 @@ class SchemaWriter {
       ...this.schemas[name],
       'x-kubernetes-group-version-kind': gvk(kind.kind),
     };
-    this.addDefinition(`${meta}.ListMeta`, schemaOf('meta.v1.ListMeta'));
-    this.addDefinition(`${meta}.DeleteOptions`, schemaOf('meta.v1.DeleteOptions'));
+    this.addDefinition(`${meta}.ListMeta`, schemaOf('meta.v1.ListMeta', this.release));
+    this.addDefinition(`${meta}.DeleteOptions`, schemaOf('meta.v1.DeleteOptions', this.release));
     this.schemas[`${meta}.Patch`] = {
       type: 'object',
       description:
@@ -201,7 +208,7 @@ class SchemaWriter {
       return ref(longName(name));
     }
     // Schemas from a CustomResourceDefinition have no names to refer to, so inline them.
-    const holder = new SchemaWriter(this.descriptions);
+    const holder = new SchemaWriter(this.descriptions, this.release);
     holder.addDefinition('it', schema);
     const { it = {}, ...others } = holder.schemas;
     Object.assign(this.schemas, others);

@@ -1,7 +1,7 @@
 /**
  * Encodes an object as the API server stores it: the magic `k8s\0`, then runtime.Unknown around the
  * object's protobuf. Follows apimachinery pkg/runtime/serializer/protobuf. The field numbers are
- * those of the structs' tags (tools/protobuf-fields.mjs).
+ * those of the structs' tags (tools/schema/protobuf.mjs).
  */
 import { bytesOf, concatBytes } from '../kernel/bytes.ts';
 import { parseTime } from '../kernel/calendar.ts';

@@ -13,6 +13,7 @@
 import { type Minor, minorOf } from '../lib/kubernetes/releases.ts';
 import { definitionAddedIn, definitionSource } from './schema/history.ts';
 import type { Json } from '../lib/json.ts';
+import { isGateOn } from './schema/field-gates.ts';
 
 export type SchemaType =
   | 'object'
@@ -63,6 +64,8 @@ export interface Schema {
   readonly values?: readonly string[];
   /** The feature gates without which the API server drops the field. */
   readonly gates?: readonly string[];
+  /** Whether one of those gates is off in the schema's release. */
+  readonly isDisabled?: boolean;
 }
 
 export interface Definition {
@@ -171,6 +174,7 @@ function readField(text: string, required: boolean, minor: Minor | undefined): S
   const field: { -readonly [K in keyof Schema]: Schema[K] } = { ...readType(code, minor) };
   if (required) field.required = true;
   for (const option of options) readOption(field, option);
+  if (minor && field.gates?.some((gate) => !isGateOn(minor, gate))) field.isDisabled = true;
   return Object.freeze(field);
 }
 

@@ -6,6 +6,8 @@
 // from github.com/kubernetes. Only facts are taken from them: no comments and no code.
 import { writeFileSync } from 'node:fs';
 import { readGoTypes } from './go-source.mjs';
+import { podStructsOf } from './pod-structs.mjs';
+import { protobufOf } from './protobuf.mjs';
 import { sortKeys, structureOf } from './structure.mjs';
 import { typeScriptOf } from './typescript.mjs';
 
@@ -65,11 +67,19 @@ const lines = (record, format = JSON.stringify) =>
 const write = (name, text) =>
   writeFileSync(new URL(`../../src/api/${name}`, import.meta.url), `${text.trimEnd()}\n`);
 
+const changedEntries = (before, after) =>
+  Object.fromEntries(Object.entries(after).filter(([name, text]) => before[name] !== text));
+
+/** Formats the first release's data, and what each later release changed. */
+function historyOf(data, compare) {
+  const changes = revisions.map(([minor], i) => [minor, compare(data[i - 1] ?? {}, data[i])]);
+  return lines(Object.fromEntries(changes), lines);
+}
+
 const goTypes = revisions.map(([, revision]) => readGoTypes(clones, revision));
 const structures = goTypes.map(structureOf);
-const changes = revisions.map(([minor], i) => [
-  minor,
-  changesBetween(structures[i - 1] ?? {}, structures[i]),
-]);
-write('schema/structure.json', lines(Object.fromEntries(changes), lines));
-write('types.gen.ts', typeScriptOf(unionOf(structures)));
+const union = unionOf(structures);
+write('schema/structure.json', historyOf(structures, changesBetween));
+write('schema/pod-structs.json', historyOf(goTypes.map(podStructsOf), changedEntries));
+write('schema/protobuf-fields.json', lines(protobufOf(goTypes, union)));
+write('types.gen.ts', typeScriptOf(union));

@@ -31,6 +31,17 @@ const metaKinds = ['APIGroup', 'APIVersions', 'Status'].map((name) => `meta.v1.$
 /** The defaults of list keys, which server-side apply needs. */
 const defaults = { 'core.v1.ContainerPort protocol': 'TCP', 'core.v1.ServicePort protocol': 'TCP' };
 
+/** The feature gates of fields whose marker is missing or wrong in some release. */
+const correctedGates = {
+  'apps.v1.DeploymentStatus terminatingReplicas': 'DeploymentReplicaSetTerminatingReplicas',
+  'apps.v1.ReplicaSetStatus terminatingReplicas': 'DeploymentReplicaSetTerminatingReplicas',
+  'apps.v1.RollingUpdateStatefulSetStrategy maxUnavailable': 'MaxUnavailableStatefulSet',
+  'authentication.v1.TokenRequestSpec attestations': 'APIServerWebhookAuthenticationToken',
+  'core.v1.ContainerStatus allocatedResources': 'InPlacePodVerticalScaling',
+  'core.v1.Lifecycle stopSignal': 'ContainerStopSignals',
+  'core.v1.VolumeProjection podCertificate': 'PodCertificateRequest',
+};
+
 export const sortKeys = (record) =>
   Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
 
@@ -71,6 +82,7 @@ export function structureOf(types) {
     for (const field of fieldsOf(name).sort((a, b) => (a.key < b.key ? -1 : 1))) {
       const code = typeCode(field.type);
       const preset = defaults[`${name} ${field.key}`];
+      const gates = correctedGates[`${name} ${field.key}`] ?? field.markers.featureGate?.join(',');
       // The API server keeps the type of an object, and these two groups, as they were written.
       const isPlain =
         /^api(extensions|registration)\./.test(name) ||
@@ -80,7 +92,7 @@ export function structureOf(types) {
         ...mergeOptions(field),
         ...(isPlain ? [] : goOptions(field, code, types)),
         preset && `d=${preset}`,
-        field.markers.featureGate && `f=${field.markers.featureGate.join(',')}`,
+        gates && `f=${gates}`,
       ]
         .filter(Boolean)
         .join(';');

@@ -1,5 +1,5 @@
 /**
- * Every kind that the API server knows, in the order in which `kubectl api-resources` lists them:
+ * The built-in kinds of all releases, in the order in which `kubectl api-resources` lists them:
  * by group, and by plural name within a group.
  */
 import { apiVersionOf, type Kind } from '../kind.ts';
@@ -64,6 +64,17 @@ import { validatingAdmissionPolicy } from './validatingadmissionpolicy.ts';
 import { validatingAdmissionPolicyBinding } from './validatingadmissionpolicybinding.ts';
 import { validatingWebhookConfiguration } from './validatingwebhookconfiguration.ts';
 import { volumeAttachment } from './volumeattachment.ts';
+import { deviceClass } from './deviceclass.ts';
+import { resourceClaim } from './resourceclaim.ts';
+import { resourceClaimTemplate } from './resourceclaimtemplate.ts';
+import { resourceSlice } from './resourceslice.ts';
+import { deviceTaintRule } from './devicetaintrule.ts';
+import { volumeAttributesClass } from './volumeattributesclass.ts';
+import { mutatingAdmissionPolicy } from './mutatingadmissionpolicy.ts';
+import { mutatingAdmissionPolicyBinding } from './mutatingadmissionpolicybinding.ts';
+import { clusterTrustBundle } from './clustertrustbundle.ts';
+import { podCertificateRequest } from './podcertificaterequest.ts';
+import { storageVersionMigration } from './storageversionmigration.ts';
 
 export const kinds: readonly Kind[] = [
   // core
@@ -85,6 +96,8 @@ export const kinds: readonly Kind[] = [
   serviceAccount,
   service,
   // admissionregistration.k8s.io
+  mutatingAdmissionPolicy,
+  mutatingAdmissionPolicyBinding,
   mutatingWebhookConfiguration,
   validatingAdmissionPolicy,
   validatingAdmissionPolicyBinding,
@@ -115,6 +128,8 @@ export const kinds: readonly Kind[] = [
   job,
   // certificates.k8s.io
   certificateSigningRequest,
+  clusterTrustBundle,
+  podCertificateRequest,
   // coordination.k8s.io
   lease,
   // discovery.k8s.io
@@ -139,6 +154,12 @@ export const kinds: readonly Kind[] = [
   clusterRole,
   roleBinding,
   role,
+  // resource.k8s.io
+  deviceClass,
+  deviceTaintRule,
+  resourceClaim,
+  resourceClaimTemplate,
+  resourceSlice,
   // scheduling.k8s.io
   priorityClass,
   // storage.k8s.io
@@ -147,6 +168,9 @@ export const kinds: readonly Kind[] = [
   csiStorageCapacity,
   storageClass,
   volumeAttachment,
+  volumeAttributesClass,
+  // storagemigration.k8s.io
+  storageVersionMigration,
 ];
 
 // Reversed, so that the first (preferred) version of a resource wins.

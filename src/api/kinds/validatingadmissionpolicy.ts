@@ -1,9 +1,11 @@
 import { defineKind } from '../kind.ts';
 import type { ValidatingAdmissionPolicy } from '../types.gen.ts';
-import { ageColumn, describeColumns, integer, nameColumn, text } from './columns.ts';
+import { ageColumn, describeColumns, integer, nameColumn } from './columns.ts';
 import { validatePolicy } from './policy-validation.ts';
 import { isSpecChanged, prepareSpecAndStatus, storedVerbs } from './strategy.ts';
-import { policyDefaults } from './webhook-defaults.ts';
+import { policySpecDefaults } from './webhook-defaults.ts';
+import { paramKindColumn } from './policy-columns.ts';
+import { mapField } from './path-copy.ts';
 
 export const validatingAdmissionPolicy = defineKind<ValidatingAdmissionPolicy>({
   group: 'admissionregistration.k8s.io',
@@ -17,7 +19,7 @@ export const validatingAdmissionPolicy = defineKind<ValidatingAdmissionPolicy>({
   verbs: storedVerbs,
   subresources: ['status'],
   schema: 'io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicy',
-  defaults: policyDefaults,
+  defaults: (policy) => mapField(policy, 'spec', policySpecDefaults),
   prepare: prepareSpecAndStatus<ValidatingAdmissionPolicy>({
     freshStatus: () => ({}),
     isChanged: isSpecChanged,
@@ -28,10 +30,7 @@ export const validatingAdmissionPolicy = defineKind<ValidatingAdmissionPolicy>({
     [
       nameColumn,
       integer('Validations', ({ spec }) => spec?.validations?.length ?? 0),
-      text('ParamKind', ({ spec }) => {
-        const { apiVersion = '', kind = '' } = spec?.paramKind ?? {};
-        return spec?.paramKind ? `${apiVersion}/${kind}` : '<unset>';
-      }),
+      paramKindColumn,
       ageColumn,
     ],
   ),

@@ -1,9 +1,11 @@
 import { defineKind } from '../kind.ts';
 import type { ValidatingAdmissionPolicyBinding } from '../types.gen.ts';
-import { ageColumn, describeColumns, nameColumn, text } from './columns.ts';
+import { ageColumn, describeColumns, nameColumn } from './columns.ts';
 import { validatePolicyBinding } from './policy-validation.ts';
 import { prepareWithGeneration, storedVerbs } from './strategy.ts';
-import { policyBindingDefaults } from './webhook-defaults.ts';
+import { bindingSpecDefaults } from './webhook-defaults.ts';
+import { bindingColumns } from './policy-columns.ts';
+import { mapField } from './path-copy.ts';
 
 export const validatingAdmissionPolicyBinding = defineKind<ValidatingAdmissionPolicyBinding>({
   group: 'admissionregistration.k8s.io',
@@ -17,20 +19,11 @@ export const validatingAdmissionPolicyBinding = defineKind<ValidatingAdmissionPo
   verbs: storedVerbs,
   subresources: [],
   schema: 'io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding',
-  defaults: policyBindingDefaults,
+  defaults: (binding) => mapField(binding, 'spec', bindingSpecDefaults),
   prepare: prepareWithGeneration<ValidatingAdmissionPolicyBinding>(({ spec }) => spec),
   validate: validatePolicyBinding,
   columns: describeColumns<ValidatingAdmissionPolicyBinding>(
     'validatingadmissionpolicybindings.admissionregistration.k8s.io',
-    [
-      nameColumn,
-      text('PolicyName', ({ spec }) => spec?.policyName ?? ''),
-      text('ParamRef', ({ spec }) => {
-        const { namespace, name = '' } = spec?.paramRef ?? {};
-        if (spec?.paramRef === undefined) return '<unset>';
-        return namespace ? `${namespace}/${name}` : name || '*';
-      }),
-      ageColumn,
-    ],
+    [nameColumn, ...bindingColumns, ageColumn],
   ),
 });

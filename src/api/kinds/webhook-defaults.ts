@@ -2,11 +2,10 @@
  * Follows pkg/apis/admissionregistration/v1/defaults.go.
  */
 import type {
+  MatchResources,
   MutatingWebhook,
   MutatingWebhookConfiguration,
   RuleWithOperations,
-  ValidatingAdmissionPolicy,
-  ValidatingAdmissionPolicyBinding,
   ValidatingWebhook,
   ValidatingWebhookConfiguration,
 } from '../types.gen.ts';
@@ -47,22 +46,23 @@ export const validatingDefaults = (
 
 const matchValues = { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} };
 
-export const policyDefaults = (object: ValidatingAdmissionPolicy): ValidatingAdmissionPolicy =>
-  mapField(object, 'spec', (spec) =>
-    mapField(fillAbsent(spec, { failurePolicy: 'Fail' }), 'matchConstraints', (match) =>
-      mapField(fillAbsent(match, matchValues), 'resourceRules', (rules) =>
-        mapItems(rules, (rule) => fillAbsent(rule, { scope: '*' })),
-      ),
-    ),
+const matchDefaults = (match: MatchResources): MatchResources =>
+  mapField(fillAbsent(match, matchValues), 'resourceRules', (rules) =>
+    mapItems(rules, (rule) => fillAbsent(rule, { scope: '*' })),
   );
 
-export const policyBindingDefaults = (
-  object: ValidatingAdmissionPolicyBinding,
-): ValidatingAdmissionPolicyBinding =>
-  mapField(object, 'spec', (spec) =>
-    mapField(spec, 'matchResources', (match) =>
-      mapField(fillAbsent(match, matchValues), 'resourceRules', (rules) =>
-        mapItems(rules, (rule) => fillAbsent(rule, { scope: '*' })),
-      ),
-    ),
-  );
+/** The fields with defaults in the spec of a validating or a mutating policy. */
+interface PolicySpec {
+  readonly failurePolicy?: string;
+  readonly matchConstraints?: MatchResources;
+}
+
+interface BindingSpec {
+  readonly matchResources?: MatchResources;
+}
+
+export const policySpecDefaults = (spec: PolicySpec): PolicySpec =>
+  mapField(fillAbsent(spec, { failurePolicy: 'Fail' }), 'matchConstraints', matchDefaults);
+
+export const bindingSpecDefaults = (spec: BindingSpec): BindingSpec =>
+  mapField(spec, 'matchResources', matchDefaults);

@@ -37,7 +37,3 @@ export function definitionSource(name: string, release?: Minor): DefinitionSourc
   }
   return new Map([...fields].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
-
-/** Returns the releases in which a definition has a field, oldest first. */
-export const releasesWithField = (name: string, field: string): readonly Minor[] =>
-  minors.filter((minor) => definitionSource(name, minor).has(field));

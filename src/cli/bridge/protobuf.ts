@@ -2,7 +2,7 @@
  * Bodies in Kubernetes' protobuf, which kubectl >= 1.32 sends for typed writes: the magic `k8s\0`,
  * then runtime.Unknown around the object. Decoded to what the same client would have sent as
  * JSON. Follows apimachinery pkg/runtime/serializer/protobuf; field numbers are those of the
- * structs' tags (tools/protobuf-fields.mjs).
+ * structs' tags (tools/schema/protobuf.mjs).
  */
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { formatTime } from '../../kernel/calendar.ts';

@@ -243,7 +243,12 @@ export class ActiveRequest implements StreamPort {
     this.server.site.trace({ type: 'response', id: context.id, status: response.status });
     this.report(response);
     this.server.audit?.record(context, 'ResponseComplete', this.startedAt, response);
-    this.connection.send({ type: 'response', id: this.wireId, response });
+    this.connection.send({
+      type: 'response',
+      id: this.wireId,
+      response,
+      release: this.server.release,
+    });
     this.cleanUp();
   }
 

@@ -32,7 +32,9 @@ const priorities: Readonly<Record<string, readonly [group: number, version: numb
   'v1.coordination.k8s.io': [16_500, 15],
   'v1.node.k8s.io': [16_300, 15],
   'v1.discovery.k8s.io': [16_200, 15],
+  'v1.resource.k8s.io': [16_200, 21],
   'v1.flowcontrol.apiserver.k8s.io': [16_100, 21],
+  'v1.storagemigration.k8s.io': [15_800, 15],
 };
 
 /** The aggregator's own group, which has no APIService. */

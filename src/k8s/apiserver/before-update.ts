@@ -15,6 +15,7 @@ import type { WriteOptions } from './write-options.ts';
 import { admitWrite } from './write-stages.ts';
 import { type UpdateResult } from './updating.ts';
 import { rejectInvalid } from './validation.ts';
+import { warnOfNewAttributes } from './no-effect-warnings.ts';
 
 /** Kinds whose updates need a resourceVersion (AllowUnconditionalUpdate is false upstream). */
 const conditional = new Set([
@@ -83,6 +84,7 @@ function* validateUpdate(
   );
   if (kind.warnings !== undefined && subresource === '' && isSpecChanged(prepared, previous))
     context.warnings.push(...kind.warnings(prepared, previous, facts.release));
+  warnOfNewAttributes(context, prepared, previous);
   return prepared;
 }
 

@@ -1,8 +1,15 @@
-/** Warns a user who creates an object that the API server stores, but that nothing here acts on. */
+/**
+ * Warns a user who creates an object that the API server stores, but that nothing here acts on.
+ *
+ * Simplified (The API): The kinds of dynamic resource allocation, VolumeAttributesClasses, mutating
+ * admission policies, ClusterTrustBundles, PodCertificateRequests and StorageVersionMigrations are
+ * stored with a warning. They have no effect, and most of their values are not validated.
+ */
 import type { ApiObject } from '../../api/object.ts';
 import type { RequestContext } from './request-context.ts';
 
 interface Spec {
+  readonly volumeAttributesClassName?: string;
   readonly conversion?: { readonly strategy?: string };
   readonly updateStrategy?: { readonly rollingUpdate?: { readonly maxSurge?: number | string } };
   readonly persistentVolumeReclaimPolicy?: string;
@@ -12,6 +19,7 @@ interface Spec {
 /** Returns the feature that an object needs and that is not simulated, if there is one. */
 function missingFeatureOf(object: ApiObject): string | false {
   const spec = (object as { spec?: Spec }).spec ?? {};
+  if (spec.volumeAttributesClassName) return 'volumeAttributesClassName';
   switch (object.kind) {
     case 'FlowSchema':
     case 'PriorityLevelConfiguration':
@@ -20,7 +28,22 @@ function missingFeatureOf(object: ApiObject): string | false {
     case 'CSINode':
     case 'CSIStorageCapacity':
     case 'VolumeAttachment':
+    case 'VolumeAttributesClass':
       return 'CSI drivers';
+    case 'DeviceClass':
+    case 'DeviceTaintRule':
+    case 'ResourceClaim':
+    case 'ResourceClaimTemplate':
+    case 'ResourceSlice':
+      return 'dynamic resource allocation';
+    case 'MutatingAdmissionPolicy':
+    case 'MutatingAdmissionPolicyBinding':
+      return 'mutating admission policies';
+    case 'ClusterTrustBundle':
+    case 'PodCertificateRequest':
+      return 'Pod certificates and trust bundles';
+    case 'StorageVersionMigration':
+      return 'storage version migration';
     case 'CustomResourceDefinition':
       return spec.conversion?.strategy === 'Webhook' && 'conversion webhooks';
     case 'DaemonSet':
@@ -42,4 +65,15 @@ export function warnOfNoEffect({ user, warnings, route }: RequestContext, object
   const feature =
     !isComponent && route.resource?.kind.custom === undefined && missingFeatureOf(object);
   if (feature) warnings.push(`Kubarium does not simulate ${feature}, so this has no effect here.`);
+}
+
+/** Warns of an update that gives a volume or a claim another VolumeAttributesClass. */
+export function warnOfNewAttributes(
+  context: RequestContext,
+  next: ApiObject,
+  previous: ApiObject,
+): void {
+  const classOf = (object: ApiObject) =>
+    (object as { spec?: Spec }).spec?.volumeAttributesClassName;
+  if (classOf(next) !== classOf(previous)) warnOfNoEffect(context, next);
 }

@@ -16,6 +16,7 @@ import { parseYaml, unrecognized } from './yaml.ts';
 import { type RequestContext, header } from './request-context.ts';
 import type { Resource } from './resource.ts';
 import type { WriteOptions } from './write-options.ts';
+import { dropDisabledFields, noteUnknownFields } from './disabled-fields.ts';
 
 const accepted = ['application/json', 'application/yaml', 'application/vnd.kubernetes.protobuf'];
 
@@ -153,9 +154,10 @@ export function decodeObject(
   const fresh = isWhole ? data : withoutShared(data, previous);
   const decoded =
     kind.custom === undefined
-      ? decode(kind.schema, fresh, options.validation, reading.source)
+      ? decode(resource.schema, fresh, options.validation, reading.source)
       : kind.custom.decode(fresh, options.validation);
   const { fatal } = decoded;
+  noteUnknownFields(context, decoded);
   const repeated = options.validation === 'Ignore' ? [] : (reading.repeated ?? []);
   const problems = [...repeated, ...decoded.problems];
   const object = fresh === data ? decoded.object : withShared(decoded.object, data, fresh);
@@ -168,8 +170,9 @@ export function decodeObject(
   const complete =
     typed.metadata === undefined ? { ...typed, metadata: {} as ApiObject['metadata'] } : typed;
   const defaulted = kind.defaults?.(complete, context.server.release) ?? complete;
-  if (kind.storedAs === undefined) return defaulted;
-  const stored = kind.storedAs.toStored(defaulted);
+  const enabled = dropDisabledFields(context, defaulted, decoded, previous);
+  if (kind.storedAs === undefined) return enabled;
+  const stored = kind.storedAs.toStored(enabled);
   return resource.store.kind.defaults?.(stored, context.server.release) ?? stored;
 }
 

@@ -3,7 +3,7 @@
  * Upstream's equivalent is a registry store (apiserver pkg/registry/generic/registry/store.go).
  */
 import { type Kind, apiVersionOf } from '../../api/kind.ts';
-import type { Schema } from '../../api/schema.ts';
+import { type Schema, schemaOf } from '../../api/schema.ts';
 import { prefixEnd } from '../etcd/index.ts';
 import type { Cacher } from './cacher.ts';
 import { NodePods } from './node-pods.ts';
@@ -18,17 +18,17 @@ export class Resource {
   /** The resource that stores its objects: itself, or the one that serves the stored version. */
   store: Resource = this;
   cache!: Cacher;
-  /** The schema of its objects, or the name of a built-in schema. */
-  readonly schema: Schema | string;
+  /** The schema of its objects in the API server's release. */
+  readonly schema: Schema;
   /** For a custom resource, converts stored objects to this version. */
   readonly reader: EntryReader | undefined;
 
-  constructor(kind: Kind) {
+  constructor(kind: Kind, release?: string) {
     this.kind = kind;
     this.apiVersion = apiVersionOf(kind);
     this.prefix = `/registry/${directoryOf(kind)}/`;
     this.prefixEnd = prefixEnd(this.prefix);
-    this.schema = kind.custom?.schema ?? kind.schema;
+    this.schema = kind.custom?.schema ?? schemaOf(kind.schema, release);
     this.reader = kind.custom === undefined ? undefined : new EntryReader(kind.custom.read);
   }
 
@@ -90,8 +90,8 @@ export class ResourceRegistry {
   private readonly byPlural = new Map<string, Resource>();
   private readonly customs = new Map<string, readonly Resource[]>();
 
-  constructor(kinds: readonly Kind[]) {
-    this.builtIn = kinds.map((kind) => new Resource(kind));
+  constructor(kinds: readonly Kind[], release: string) {
+    this.builtIn = kinds.map((kind) => new Resource(kind, release));
     this.all = this.builtIn;
     for (const resource of this.all) {
       const { storedAs } = resource.kind;

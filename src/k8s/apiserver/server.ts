@@ -47,6 +47,7 @@ import { EntryReader } from './stored.ts';
 import { failedHandshake } from './tls.ts';
 import { rejectPlainHttp } from '../client/tls-port.ts';
 import { releaseOf } from '../client/release.ts';
+import { kindsIn } from '../../api/schema/availability.ts';
 
 /**
  * Returns the `kube-apiserver` program for these kinds.
@@ -74,7 +75,8 @@ export const kubeApiserver = (
     if (typeof encryption === 'string') return commandFailed(process, encryption);
     const audit = auditOf(process, flags);
     if (typeof audit === 'string') return commandFailed(process, audit);
-    const read = applyConfigFiles(process, flags, readOptions(kinds, flags, process, nodePorts));
+    const served = kindsIn(releaseOf(process), kinds);
+    const read = applyConfigFiles(process, flags, readOptions(served, flags, process, nodePorts));
     if (typeof read === 'string') return commandFailed(process, read);
     const options = encryption === undefined ? read : { ...read, encryption };
     logStart(process, options);
@@ -157,7 +159,7 @@ class ApiServer implements Daemon, Server {
     this.charts = requestCharts(process.site);
     this.release = releaseOf(process);
     this.options = options;
-    this.registry = new ResourceRegistry(options.kinds);
+    this.registry = new ResourceRegistry(options.kinds, this.release);
     this.addresses = new ServiceAddresses(options.serviceRange, options.nodePorts);
     this.eventLeases = new EventLeases(this.site, this.options.eventTtlSeconds);
     this.etcd = new EtcdClient(process, this.options.etcd, (isConnected) => {

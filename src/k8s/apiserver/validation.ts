@@ -5,6 +5,7 @@ import type { ApiObject } from '../../api/object.ts';
 import { StatusError, invalidObject } from '../../api/status.ts';
 import { addedInNote, differences } from '../../lib/kubernetes/differences.ts';
 import type { RequestContext } from './request-context.ts';
+import { gatedValueNotes } from './disabled-fields.ts';
 
 /** Identifies an error, even after its item has moved within a list. */
 const keyOf = ({ field, message }: FieldError): string => field.replace(/\[\d+\]/g, '') + message;
@@ -29,5 +30,6 @@ export function rejectInvalid(
   for (const { until, feature } of errors)
     if (until !== undefined && feature !== undefined)
       notes.push(addedInNote(feature, differences[until], 'this API server', release));
+  notes.push(...errors.flatMap((error) => gatedValueNotes(kind.kind, error)));
   throw new StatusError(invalidObject(kind, next.metadata.name, errors));
 }

@@ -65,6 +65,16 @@ export class ApiClient {
     return this.shared.process;
   }
 
+  /** The release of the API server that responded last. */
+  get serverRelease(): string | undefined {
+    return this.shared.serverRelease;
+  }
+
+  /** Calls the listener whenever an API server of another minor release responds. */
+  onServerRelease(listener: () => void): void {
+    this.shared.releaseListeners.push(listener);
+  }
+
   /**
    * Uses another credential, such as a renewed token, from the next request on.
    * @param onUnauthorized called whenever the server rejects the credential of a request.

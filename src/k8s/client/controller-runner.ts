@@ -20,6 +20,7 @@ import type { IndexFunction } from './store.ts';
 import { CacheView } from './view.ts';
 import { WorkQueue } from './work-queue.ts';
 import { performWrites, resourceOfWrite, type WriteListener } from './writes.ts';
+import { releaseOf } from './release.ts';
 
 /** The client and informers that the controllers of one process share. */
 export interface ControllerContext {
@@ -47,7 +48,7 @@ export class ControllerRunner {
     this.controller = controller;
     this.client = client;
     this.informers = informers;
-    this.view = new CacheView(informers, () => site.clock);
+    this.view = new CacheView(informers, () => site.clock, releaseOf(client.process));
     this.recorder = new EventRecorder(client, { component: controller.name });
     this.expectations = new Expectations((key) => this.queue.resume(key));
     this.queue = new WorkQueue(site, {

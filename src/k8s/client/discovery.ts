@@ -60,6 +60,10 @@ export function discover(
   new Discovery(client, found).start();
 }
 
+/** Repeats discovery after each upgrade of the API server. Real controllers poll for new kinds. */
+export const rediscover: typeof discover = (client, found) =>
+  client.onServerRelease(() => discover(client, found));
+
 class Discovery {
   private readonly client: ApiClient;
   private readonly found: (resources: readonly ServedResource[]) => void;

@@ -7,6 +7,7 @@ import type { TimerHandle } from '../../kernel/index.ts';
 import { deadlineFailure, type NetworkFailure } from './network-failure.ts';
 import { ApiConnection, type ApiConnectionListener } from './api-connection.ts';
 import type { ApiRequest, ApiResponse, ServerMessage, WatchEvent } from './wire.ts';
+import { minorOf } from '../../lib/kubernetes/releases.ts';
 
 export type ResponseCallback = (response: ApiResponse) => void;
 
@@ -46,6 +47,9 @@ const retriesMax = 10;
 export class InFlightRequests implements ApiConnectionListener {
   readonly process: Process;
   readonly link: ApiConnection;
+  /** The release of the API server that responded last. */
+  serverRelease: string | undefined;
+  readonly releaseListeners: (() => void)[] = [];
   private readonly calls = new Map<number, PendingRequest>();
   private readonly address: number;
   private lastId = 0;
@@ -89,11 +93,20 @@ export class InFlightRequests implements ApiConnectionListener {
     if (call.isSent && this.process.isRunning) this.link.send({ type: 'cancel', id });
   }
 
+  private followRelease(release: string | undefined): void {
+    if (release === undefined || release === this.serverRelease) return;
+    const before = this.serverRelease ?? release;
+    this.serverRelease = release;
+    if (minorOf(before) !== minorOf(release))
+      for (const listener of this.releaseListeners) listener();
+  }
+
   message(message: ServerMessage): void {
     const call = this.calls.get(message.id);
     if (call === undefined) return;
     switch (message.type) {
       case 'response':
+        this.followRelease(message.release);
         this.handleResponse(call, message.response, message.isStream ?? false);
         return;
       case 'event':

@@ -3,10 +3,13 @@ import type { ApiObject } from '../../api/object.ts';
 import type { InformerFactory } from './informer.ts';
 import type { KindName, ObjectsByKind } from './resources.ts';
 import { type IndexFunction, type Lister, Store } from './store.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 
 export interface ReconcileView {
   /** Simulated milliseconds since 1970-01-01 UTC. */
   readonly nowMs: number;
+  /** The release of the component that reconciles. */
+  readonly release: string;
   /** A kind's cache. */
   of<K extends KindName>(kind: K): Lister<ObjectsByKind[K]>;
   get<K extends KindName>(kind: K, key: string): ObjectsByKind[K] | undefined;
@@ -16,6 +19,7 @@ export interface ReconcileView {
 
 abstract class BaseView implements ReconcileView {
   abstract readonly nowMs: number;
+  abstract readonly release: string;
   abstract of<K extends KindName>(kind: K): Lister<ObjectsByKind[K]>;
 
   get<K extends KindName>(kind: K, key: string): ObjectsByKind[K] | undefined {
@@ -29,11 +33,13 @@ abstract class BaseView implements ReconcileView {
 
 /** A view of live caches. Only kinds that are watched are in it. */
 export class CacheView extends BaseView {
+  readonly release: string;
   private readonly factory: InformerFactory;
   private readonly clock: () => number;
 
-  constructor(factory: InformerFactory, clock: () => number) {
+  constructor(factory: InformerFactory, clock: () => number, release: string) {
     super();
+    this.release = release;
     this.factory = factory;
     this.clock = clock;
   }
@@ -50,10 +56,12 @@ export class CacheView extends BaseView {
 /** A view of just these objects. */
 export class FixedView extends BaseView {
   readonly nowMs: number;
+  readonly release: string;
   private readonly stores = new Map<string, Store<ApiObject>>();
 
-  constructor(objects: readonly ApiObject[], nowMs = 0) {
+  constructor(objects: readonly ApiObject[], nowMs = 0, release = baseRelease) {
     super();
+    this.release = release;
     this.nowMs = nowMs;
     for (const object of objects) this.store(object.kind).put(object);
   }

@@ -83,6 +83,8 @@ export type ServerMessage =
       readonly id: number;
       readonly response: ApiResponse;
       readonly isStream?: boolean;
+      /** The API server's release. A real client would have to ask for /version. */
+      readonly release?: string;
     }
   | { readonly type: 'event'; readonly id: number; readonly event: WatchEvent }
   | {

@@ -29,6 +29,7 @@ import {
   type RemainingObjects,
 } from './namespace-conditions.ts';
 import type { StartController, ControllerManagerOptions } from './options.ts';
+import { rediscover } from '../client/discovery.ts';
 
 const workers = 10;
 /**
@@ -43,10 +44,13 @@ const staleMs = 15_000;
 export const namespaceController: StartController = (context, options) =>
   new NamespaceController(context, options).start();
 
+const isContent = ({ namespaced, verbs }: ServedResource): boolean =>
+  namespaced && verbs.includes('deletecollection') && verbs.includes('list');
+
 class NamespaceController {
   private readonly client: ApiClient;
   private readonly informers: InformerFactory;
-  private readonly builtIn: readonly ServedResource[];
+  private builtIn: readonly ServedResource[];
   private readonly definitions: Informer<ApiObject> | undefined;
   /** The namespaced resources, as of the last sync. */
   private contents: readonly ServedResource[];
@@ -55,10 +59,8 @@ class NamespaceController {
   constructor({ client, informers }: ControllerContext, { served }: ControllerManagerOptions) {
     this.client = client;
     this.informers = informers;
-    this.builtIn = served.filter(
-      ({ namespaced, verbs }) =>
-        namespaced && verbs.includes('deletecollection') && verbs.includes('list'),
-    );
+    this.builtIn = served.filter(isContent);
+    rediscover(client, (now) => (this.builtIn = now.filter(isContent)));
     this.contents = this.builtIn;
     const definitions = served.find(({ kind }) => kind === 'CustomResourceDefinition');
     if (definitions !== undefined) this.definitions = informers.select(definitions);

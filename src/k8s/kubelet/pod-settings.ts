@@ -67,7 +67,9 @@ text containers.volumeMounts.readOnly containers.volumeMounts.recursiveReadOnly=
 text containers.volumeMounts.subPath containers.volumeMounts.subPathExpr
 text volumes.name volumes.configMap volumes.downwardAPI volumes.emptyDir.medium=|Memory
 text volumes.emptyDir.sizeLimit volumes.ephemeral volumes.hostPath volumes.persistentVolumeClaim
-text volumes.projected volumes.secret`,
+text volumes.projected.defaultMode volumes.projected.sources.configMap
+text volumes.projected.sources.downwardAPI volumes.projected.sources.secret
+text volumes.projected.sources.serviceAccountToken volumes.secret`,
   notSimulated: `text resourceClaims resources securityContext.seLinuxChangePolicy
 text securityContext.seLinuxOptions securityContext.seccompProfile.localhostProfile
 text containers.securityContext.seLinuxOptions containers.volumeDevices
@@ -76,6 +78,7 @@ text volumes.awsElasticBlockStore volumes.azureDisk volumes.azureFile volumes.ce
 text volumes.csi volumes.fc volumes.flexVolume volumes.flocker volumes.gcePersistentDisk
 text volumes.gitRepo volumes.glusterfs volumes.image volumes.iscsi volumes.nfs
 text volumes.photonPersistentDisk volumes.portworxVolume volumes.quobyte volumes.rbd volumes.scaleIO
+text volumes.projected.sources.clusterTrustBundle volumes.projected.sources.podCertificate
 text volumes.storageos volumes.vsphereVolume`,
 };
 

@@ -2,7 +2,54 @@
 import { type Minor, minorNumberOf } from './releases.ts';
 
 export const differences = {
-  // The API's kinds and fields
+  // The API's kinds and fields are generated: see api/schema/structure.json. These are the feature
+  // gates of fields, by their real names. Before its release, the API server drops the field.
+  /** A Pod's `resourceClaims`. */
+  DynamicResourceAllocation: '1.34',
+  /** A Pod's own `resources`. */
+  PodLevelResources: '1.34',
+  /** `observedGeneration` in a Pod's status. */
+  PodObservedGenerationTracking: '1.34',
+  /** A volume's `volumeAttributesClassName`. */
+  VolumeAttributesClass: '1.34',
+  /** A container's `restartPolicyRules`. */
+  ContainerRestartRules: '1.35',
+  /** `status.terminatingReplicas`. */
+  DeploymentReplicaSetTerminatingReplicas: '1.35',
+  /** A variable's `fileKeyRef`. */
+  EnvFiles: '1.35',
+  /** A Pod's `hostnameOverride`. */
+  HostnameOverride: '1.35',
+  /** An autoscaler's `tolerance`. */
+  HPAConfigurableTolerance: '1.35',
+  /** Volumes of the type `image`. */
+  ImageVolume: '1.35',
+  /** A CSIDriver's `nodeAllocatableUpdatePeriodSeconds`. */
+  MutableCSINodeAllocatableCount: '1.35',
+  /** Devices that several claims share. */
+  DRAConsumableCapacity: '1.36',
+  /** A device's `bindingConditions`. */
+  DRADeviceBindingConditions: '1.36',
+  /** A device's `taints`. */
+  DRADeviceTaints: '1.36',
+  /** A DeviceClass's `extendedResourceName`. */
+  DRAExtendedResource: '1.36',
+  /** A ResourceSlice's `sharedCounters`. */
+  DRAPartitionableDevices: '1.36',
+  /** `resources` in a Pod's status. */
+  InPlacePodLevelResourcesVerticalScaling: '1.36',
+  /** A node's `declaredFeatures`. */
+  NodeDeclaredFeatures: '1.36',
+  /** A container's `allocatedResourcesStatus`. */
+  ResourceHealthStatus: '1.36',
+  /** A projected `clusterTrustBundle`. */
+  ClusterTrustBundleProjection: '1.37',
+  /** A StatefulSet's `maxUnavailable`. The real 1.35.0 also had it, until a regression. */
+  MaxUnavailableStatefulSet: '1.37',
+  /** A projected `podCertificate`. */
+  PodCertificateRequest: '1.37',
+  /** A CSIDriver's `preventPodSchedulingIfMissing`. */
+  VolumeLimitScaling: '1.37',
 
   // The API server
 

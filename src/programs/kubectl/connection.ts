@@ -89,6 +89,11 @@ export class ServerConnection {
     return { ...request, headers: { ...request.headers, ...impersonate } };
   }
 
+  /** The release of the API server, once it has responded. */
+  get serverRelease(): string | undefined {
+    return this.client?.serverRelease;
+  }
+
   private connect(): ApiClient {
     if (this.client !== undefined) return this.client;
     if (this.settings.notSimulated !== undefined)

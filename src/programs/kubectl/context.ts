@@ -32,6 +32,7 @@ import { holdServerNotes } from './server-notes.ts';
 import type { Difference } from '../../lib/kubernetes/differences.ts';
 import { userAgentOf } from '../../lib/kubernetes/builds.ts';
 import { differencesOf } from './release.ts';
+import { noteNewerKind } from './newer-api.ts';
 
 /** Returns the simulated internet's manifest at a URL, if there is one. */
 export type FetchUrl = (url: string) => string | undefined;
@@ -265,9 +266,10 @@ export class Context {
   /** Calls `find` on the resources, and retries after discovery if the cache may be stale. */
   *lookUp<T>(find: (resources: readonly Resource[]) => T | undefined): Coroutine<T | undefined> {
     const found = find(yield* this.resources());
-    if (found !== undefined || this.isFresh) return found;
-    this.known = yield* this.discover();
-    return find(this.known);
+    if (found !== undefined) return found;
+    const fresh = this.isFresh ? undefined : find((this.known = yield* this.discover()));
+    if (fresh === undefined) noteNewerKind(this.process, this.connection.serverRelease, find);
+    return fresh;
   }
 
   /** Expands a category into its resources. Any other word is returned as is. */

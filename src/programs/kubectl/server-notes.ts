@@ -4,7 +4,7 @@ import type { ApiResponse } from '../../k8s/client/wire.ts';
 
 const held = new WeakMap<Process, readonly string[]>();
 
-export function holdServerNotes(process: Process, { notes }: ApiResponse): void {
+export function holdServerNotes(process: Process, { notes }: Pick<ApiResponse, 'notes'>): void {
   if (notes !== undefined) held.set(process, [...(held.get(process) ?? []), ...notes]);
 }
 

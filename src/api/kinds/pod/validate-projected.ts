@@ -33,6 +33,7 @@ function checkProjection(errors: Errors, part: VolumeProjection, path: string): 
     'downwardAPI',
     'serviceAccountToken',
     'clusterTrustBundle',
+    'podCertificate',
   ] as const;
   const used = kinds.filter((kind) => part[kind]);
   for (const kind of ['secret', 'configMap'] as const) {

@@ -25,7 +25,9 @@ export const groupOrder: readonly string[] = [
   'coordination.k8s.io',
   'node.k8s.io',
   'discovery.k8s.io',
+  'resource.k8s.io',
   'flowcontrol.apiserver.k8s.io',
+  'storagemigration.k8s.io',
 ];
 
 type SubresourceInfo = Partial<Pick<DiscoveredResource, 'kind' | 'group' | 'version' | 'verbs'>>;

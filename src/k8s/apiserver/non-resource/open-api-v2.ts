@@ -7,22 +7,16 @@ import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
 
 type Draft = Record<string, Json>;
 
-/** The descriptions of the most common query parameters (OpenAPI of 1.33). */
+/** The descriptions of the most common query parameters. */
 const parameterTexts: Readonly<Record<string, string>> = {
-  fieldSelector:
-    'A selector to restrict the list of returned objects by their fields. Defaults to everything.',
-  labelSelector:
-    'A selector to restrict the list of returned objects by their labels. Defaults to everything.',
-  timeoutSeconds:
-    'Timeout for the list/watch call. This limits the duration of the call, regardless of any ' +
-    'activity or inactivity.',
-  watch:
-    'Watch for changes to the described resources and return them as a stream of add, update, ' +
-    'and remove notifications. Specify resourceVersion.',
+  fieldSelector: 'Returns only the objects whose fields match.',
+  labelSelector: 'Returns only the objects whose labels match.',
+  timeoutSeconds: 'Ends a list or a watch after this many seconds, even if it is active.',
+  watch: 'Streams each change after resourceVersion as an event.',
 };
 
 /** @param documents the v3 documents of all group-versions. */
-export function openApiV2(documents: readonly JsonObject[]): JsonObject {
+export function openApiV2(documents: readonly JsonObject[], release: string): JsonObject {
   const paths: Draft = {};
   const definitions: Draft = {};
   for (const document of documents) {
@@ -36,7 +30,7 @@ export function openApiV2(documents: readonly JsonObject[]): JsonObject {
   }
   return {
     swagger: '2.0',
-    info: { title: 'Kubernetes', version: 'v1.33.1' },
+    info: { title: 'Kubernetes', version: release },
     paths: sorted(paths),
     definitions: sorted(definitions),
     securityDefinitions: {

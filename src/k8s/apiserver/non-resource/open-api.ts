@@ -15,7 +15,10 @@ import { openApiV2 } from './open-api-v2.ts';
  * An empty v2 document in protobuf, one character for each byte: swagger "2.0", info, and no paths.
  * Clients that find v3 need no more.
  */
-const v2 = '\n\x032.0\x12\x15\n\nKubernetes\x12\x07v1.33.1B\x00J\x00';
+function emptyV2(release: string): string {
+  const sized = (text: string) => String.fromCharCode(text.length) + text;
+  return `\n\x032.0\x12${sized(`\n\nKubernetes\x12${sized(release)}`)}B\x00J\x00`;
+}
 
 export function openApi(context: RequestContext): ApiResponse | undefined {
   const { path } = context.request;
@@ -24,11 +27,12 @@ export function openApi(context: RequestContext): ApiResponse | undefined {
       return json(wholeV2(context.server), v2Hash(context.server));
     return {
       status: 200,
-      body: v2,
+      body: emptyV2(context.server.release),
       headers: { 'content-type': 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf' },
     };
   }
-  if (path === '/openapi/v3' || path === '/openapi/v3/') return json(indexOf(context.server));
+  if (path === '/openapi/v3' || path === '/openapi/v3/')
+    return json(indexOf(context.server), builtInHash(context.server.release));
   const match = /^\/openapi\/v3\/(?:api\/(v1)|apis\/([^/]+\/[^/]+))$/.exec(path);
   const groupVersion = match?.[1] ?? match?.[2];
   if (groupVersion === undefined) return undefined;
@@ -36,28 +40,31 @@ export function openApi(context: RequestContext): ApiResponse | undefined {
   return document === undefined ? undefined : json(document, hashOf(context.server, groupVersion));
 }
 
-const json = (body: JsonObject, hash = builtInHash): ApiResponse => ({
+const json = (body: JsonObject, hash: string): ApiResponse => ({
   status: 200,
   headers: { 'content-type': 'application/json', etag: `"${hash}"` },
   body,
 });
 
-/** The hash of all built-in documents, which change only together. */
-const builtInHash = 'KUBARIUM1331';
+/** The hash of all built-in documents, which change only with the release. */
+const builtInHash = (release: string): string => `KUBARIUM${release.replaceAll(/\D/g, '')}`;
 
 /** Returns a group version's hash. For custom resources it changes with their definitions. */
-function hashOf({ registry }: Server, groupVersion: string): string {
+function hashOf({ registry, release }: Server, groupVersion: string): string {
   const customs = registry.all.flatMap(({ apiVersion, kind }) =>
     apiVersion === groupVersion && kind.custom !== undefined ? [kind.custom.openApi()] : [],
   );
-  if (customs.length === 0) return builtInHash;
+  if (customs.length === 0) return builtInHash(release);
   return fnv32a(JSON.stringify(customs)).toString(16).toUpperCase().padStart(8, '0');
 }
 
 /** Builds the v2 document. It is not cached, because it is large and rarely requested. */
 function wholeV2(server: Server): JsonObject {
   const documents = groupVersionsOf(server).map((one) => documentOf(server, one));
-  return openApiV2(documents.filter((document) => document !== undefined));
+  return openApiV2(
+    documents.filter((document) => document !== undefined),
+    server.release,
+  );
 }
 
 const v2Hash = (server: Server): string => {
@@ -93,6 +100,7 @@ function documentOf(server: Server, groupVersion: string): JsonObject | undefine
   const subresourcesOfKind = (kind: Kind) =>
     kind.subresources.map((name) => ({ verbs: [], ...subresourceInfo(name, kind), name }));
   const document = openApiV3(kinds, {
+    release: server.release,
     subresourcesOfKind,
     ...(descriptions === undefined ? {} : { descriptions }),
   });

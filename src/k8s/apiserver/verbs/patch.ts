@@ -2,7 +2,6 @@
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
 import { appliedConfigErrors } from '../../../api/apply-validation.ts';
 import { decode } from '../../../api/decode.ts';
-import { toSchema } from '../../../api/schema.ts';
 import { jsonKind } from '../../../lib/go/json.ts';
 import { applyManaged } from '../../../api/managed-fields.ts';
 import type { ApiObject } from '../../../api/object.ts';
@@ -42,6 +41,7 @@ import { managedWrite, readEntry } from '../storage.ts';
 import { type UpdateResult, updateObject } from '../updating.ts';
 import { parseYaml } from '../yaml.ts';
 import { checkName, checkNamespace } from './name-checks.ts';
+import { noteUnknownFields } from '../disabled-fields.ts';
 
 const jsonType = 'application/json-patch+json';
 const mergeType = 'application/merge-patch+json';
@@ -278,14 +278,16 @@ function checkApplied({ kind, apiVersion }: Resource, body: JsonObject): void {
 /** Returns the applied configuration, checked for kind and name and without unknown fields. */
 function configOf(context: RequestContext, resource: Resource, body: JsonObject): JsonObject {
   checkApplied(resource, body);
-  const { custom, schema } = resource.kind;
+  const {
+    kind: { custom },
+    schema,
+  } = resource;
   const subject = appliedName(context, resource);
-  const errors = appliedConfigErrors(
-    toSchema(custom?.schema ?? schema),
-    body,
-    custom !== undefined,
-  );
-  if (errors.length > 0) throw typedPatchError(subject, errors);
+  const errors = appliedConfigErrors(schema, body, custom !== undefined);
+  if (errors.length > 0) {
+    noteUnknownFields(context, decode(schema, body, 'Ignore'));
+    throw typedPatchError(subject, errors);
+  }
   const { object, problems, fatal } =
     custom === undefined ? decode(schema, body, 'Strict', 'map') : custom.decode(body, 'Strict');
   if (fatal !== undefined) {

@@ -63,7 +63,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   }
   if (isTerminating(set)) return nothingToDo;
   const past = claimRevisions(view, set, set.spec.selector);
-  const { hash, writes: revisions } = constructHistory(set, past.owned);
+  const { hash, writes: revisions } = constructHistory(set, past.owned, view.release);
   const open = openNodes(view, set, hash);
   const { owned, writes } = claimObjects(set, 'Pod', open.pods, selectorMatches(set.spec.selector));
   const plan = manage(view, set, open.nodes, owned, hash);

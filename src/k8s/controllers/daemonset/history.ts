@@ -9,10 +9,10 @@ import { type RevisionNaming, truncateHistory, ensureRevision as reviseOwner } f
 
 export const hashLabel = 'controller-revision-hash';
 
-const naming: RevisionNaming = {
+const namingIn = (release: string): RevisionNaming => ({
   hashLabel,
-  hash: ({ spec, status }) => templateHash(spec.template, status?.collisionCount),
-};
+  hash: ({ spec, status }) => templateHash(spec.template, status?.collisionCount, release),
+});
 
 /** The hash of the current template, and the writes that record it in the history. */
 export interface DaemonSetHistory {
@@ -23,7 +23,8 @@ export interface DaemonSetHistory {
 export function constructHistory(
   set: DaemonSet,
   revisions: readonly ControllerRevision[],
+  release: string,
 ): DaemonSetHistory {
-  const { name, hash, writes } = reviseOwner(set, revisions, naming);
+  const { name, hash, writes } = reviseOwner(set, revisions, namingIn(release));
   return { hash, writes: [...writes, ...truncateHistory(set, revisions, new Set([name]))] };
 }

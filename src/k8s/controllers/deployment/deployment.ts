@@ -95,7 +95,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   ];
   const matches = selectorMatches(deployment.spec.selector);
   const { owned, writes } = claimObjects(deployment, 'ReplicaSet', candidates, matches);
-  const plan = new DeploymentPlan(deployment, owned, formatTime(view.nowMs));
+  const plan = new DeploymentPlan(deployment, owned, formatTime(view.nowMs), view.release);
   plan.writes.push(...writes);
   if (isTerminating(deployment)) return syncStatusOnly(plan, view.nowMs);
   const conditions = pauseConditions(deployment, view.nowMs);

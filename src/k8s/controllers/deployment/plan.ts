@@ -42,8 +42,15 @@ export class DeploymentPlan {
   /** The revision that the Deployment will carry. */
   revision: string | undefined;
   readonly nowText: string;
+  readonly release: string;
 
-  constructor(deployment: Deployment, sets: readonly ReplicaSet[], nowText: string) {
+  constructor(
+    deployment: Deployment,
+    sets: readonly ReplicaSet[],
+    nowText: string,
+    release: string,
+  ) {
+    this.release = release;
     this.deployment = deployment;
     this.nowText = nowText;
     this.newSet = findNewSet(deployment, sets);
@@ -139,7 +146,7 @@ export class DeploymentPlan {
   private create(revision: number): void {
     const { deployment } = this;
     const { template, selector, minReadySeconds } = deployment.spec;
-    const hash = templateHash(template, deployment.status?.collisionCount);
+    const hash = templateHash(template, deployment.status?.collisionCount, this.release);
     const name = `${deployment.metadata.name}-${hash}`;
     const labels = { ...template.metadata?.labels, [hashLabel]: hash };
     const annotations: Record<string, string> = {

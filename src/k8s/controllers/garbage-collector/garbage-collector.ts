@@ -28,6 +28,7 @@ import {
   ownerKey,
   waitsForDependents,
 } from './graph.ts';
+import { rediscover } from '../../client/discovery.ts';
 
 const workers = 20;
 /** Events are numerous, and have neither owners nor dependents. */
@@ -73,13 +74,16 @@ class GarbageCollector {
 
   start(): void {
     const needed = ['list', 'watch', 'delete'];
-    const all = this.served.filter(
-      ({ verbs, kind }) => !ignored.has(kind) && needed.every((verb) => verbs.includes(verb)),
-    );
+    const isCollected = ({ verbs, kind }: ServedResource) =>
+      !ignored.has(kind) && needed.every((verb) => verbs.includes(verb));
+    const all = this.served.filter(isCollected);
     for (const resource of all) this.informers.push(this.context.informers.select(resource));
     this.informers.forEach((informer, index) =>
       this.monitor(informer, all[index] as ServedResource),
     );
+    rediscover(this.client, (served) => {
+      for (const resource of served.filter(isCollected)) this.monitorNew(resource);
+    });
   }
 
   private monitor(informer: Informer<ApiObject>, resource: ServedResource): void {
@@ -91,8 +95,8 @@ class GarbageCollector {
     });
   }
 
-  /** Starts monitoring the resource of a new CustomResourceDefinition. */
-  private monitorCustom(resource: ServedResource | undefined): void {
+  /** Starts monitoring the resource of a new CustomResourceDefinition or a newer API server. */
+  private monitorNew(resource: ServedResource | undefined): void {
     if (resource === undefined) return;
     if (this.served.some((one) => isSameResource(one, resource))) return;
     this.served = [...this.served, resource];
@@ -120,7 +124,7 @@ class GarbageCollector {
   }
 
   private onObjectUpdate(resource: ServedResource, object: ApiObject): void {
-    if (isCrd(object)) this.monitorCustom(servedResourceOf(object));
+    if (isCrd(object)) this.monitorNew(servedResourceOf(object));
     const before = this.graph.get(object.metadata.uid)?.object;
     this.graph.put(resource, object);
     // An owner that this object no longer blocks can now be deleted.

@@ -33,6 +33,7 @@ import {
 import { isCrd, isSameResource, servedResourceOf } from '../custom-resources.ts';
 import type { StartController } from '../options.ts';
 import { needsReplenishment } from './replenishment.ts';
+import { rediscover } from '../../client/discovery.ts';
 
 const workers = 5;
 const neededVerbs = ['create', 'list', 'watch', 'delete'];
@@ -84,6 +85,9 @@ class QuotaController {
   start(): void {
     for (const resource of this.served) this.monitor(resource);
     this.monitorDefinitions();
+    rediscover(this.client, (served) => {
+      for (const resource of served) this.monitor(resource);
+    });
     this.quotas.on({
       added: (quota) => this.queue.add(keyOf(quota)),
       updated: (quota, old) => this.onQuotaUpdate(quota, old),

@@ -11,6 +11,7 @@ import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { explainHelp } from '../help/explain.ts';
 import { compactJson } from '../../../lib/go/json.ts';
+import { noteNewerField } from '../newer-api.ts';
 
 /** The parts of an OpenAPI schema that `explain` reads. */
 interface Schema {
@@ -39,6 +40,9 @@ export const explain = command(explainHelp, function* (context, { args }, flags)
     );
   }
   if (args.length > 1) throw cmdError('We accept only this format: explain RESOURCE');
+  const maxDepth = flags['max-depth'];
+  if (maxDepth > 0 && !flags.recursive) throw cmdError('--max-depth requires --recursive');
+  if (maxDepth < 0) throw cmdError('--max-depth must be non-negative');
   if (word.startsWith('.') || word.includes('..') || word.includes('[')) {
     throw cmdError('invalid jsonpath syntax, first node must be field node');
   }
@@ -61,12 +65,15 @@ export const explain = command(explainHelp, function* (context, { args }, flags)
       `GVK map[group:${group} kind:${kind} version:${version}] not found in OpenAPI schema`,
     );
   }
-  const writer = new Explainer(schemas, flags.recursive);
+  const writer = new Explainer(schemas, flags.recursive, maxDepth || Infinity);
   const text = writer.output(schema, path, new Set());
   context.print(
     `${group === '' ? '' : `GROUP:      ${group}\n`}KIND:       ${kind}\nVERSION:    ${version}\n\n`,
   );
-  if (text === undefined) throw cmdError(`field ${JSON.stringify(path.at(-1))} does not exist`);
+  if (text === undefined) {
+    noteNewerField(context.process, context.connection.serverRelease, resource, path);
+    throw cmdError(`field ${JSON.stringify(path.at(-1))} does not exist`);
+  }
   context.print(`${text}\n`);
 });
 
@@ -118,8 +125,10 @@ function* schemasOf(
 class Explainer {
   private readonly schemas: Readonly<Record<string, Schema>>;
   private readonly isRecursive: boolean;
+  private readonly maxDepth: number;
 
-  constructor(schemas: Readonly<Record<string, Schema>>, isRecursive: boolean) {
+  constructor(schemas: Readonly<Record<string, Schema>>, isRecursive: boolean, maxDepth: number) {
+    this.maxDepth = maxDepth;
     this.schemas = schemas;
     this.isRecursive = isRecursive;
   }
@@ -186,7 +195,7 @@ class Explainer {
     for (const name of Object.keys(properties).sort()) {
       const field = properties[name] as Schema;
       text += this.fieldDetail(field, { name, level, isRequired: required.includes(name) });
-      if (this.isRecursive) text += this.fieldList(field, level + 1, next);
+      if (this.isRecursive && level < this.maxDepth) text += this.fieldList(field, level + 1, next);
     }
     for (const one of resolved.allOf ?? []) text += this.fieldList(one, level, next);
     if (resolved.items !== undefined) text += this.fieldList(resolved.items, level, next);
