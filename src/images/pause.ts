@@ -1,4 +1,5 @@
 import { pause as program } from '../host/runtime/pause.ts';
+import { minors, componentsOf } from '../lib/kubernetes/releases.ts';
 import { defineImage } from './define-image.ts';
 
 const MB = 1_000_000;
@@ -19,7 +20,9 @@ export const pause = defineImage({
     '3.7': { sizeBytes: 0.31 * MB },
     '3.8': { sizeBytes: 0.31 * MB },
     '3.9': { sizeBytes: 0.32 * MB },
-    '3.10': { sizeBytes: 0.32 * MB },
+    ...Object.fromEntries(
+      minors.map((minor) => [componentsOf(minor).pause, { sizeBytes: 0.32 * MB }]),
+    ),
     latest: { sizeBytes: 0.35 * MB },
   },
 });

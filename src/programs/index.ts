@@ -36,7 +36,7 @@ export const federationPrograms: readonly Program[] = [
 ];
 
 /** Programs that exist in every simulated Kubernetes release. */
-export const versionedPrograms: readonly Program[] = [kubeadm, kubectl];
+export const versionedPrograms: readonly Program[] = [kubeadm, kubectl, crictl];
 
 /** The add-ons that use the code of these programs. The others are in `addons/index.ts`. */
 export const programAddons: readonly Addon[] = [fluxAddon];

@@ -22,7 +22,6 @@ import { pause } from '../images/pause.ts';
 import { standInImage } from '../images/stand-in/image.ts';
 import { redisCli } from '../images/databases/redis-cli.ts';
 import { kubeApiserver } from '../k8s/apiserver/index.ts';
-import { kubernetesReleases } from '../k8s/client/index.ts';
 import { EtcdDisk, etcdProgram, etcdTools } from '../k8s/etcd/index.ts';
 import { kubeletProgram } from '../k8s/kubelet/index.ts';
 import type { Shard } from '../kernel/index.ts';
@@ -72,6 +71,7 @@ import { HollowPower } from '../host/hollow-power.ts';
 import { hollowNodesUnit } from '../programs/hollow-nodes/index.ts';
 import { addons } from '../addons/index.ts';
 import { installSystemFiles } from '../host/system-files.ts';
+import { releases } from '../lib/kubernetes/releases.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -88,6 +88,8 @@ const userPrograms: readonly Program[] = [
 ];
 const named = (programs: readonly Program[]) =>
   programs.map((program) => [programKey(program.name, program.release), program] as const);
+const atEveryRelease = (programs: readonly Program[]): readonly Program[] =>
+  releases.flatMap((release) => programs.map((program) => ({ ...program, release })));
 const inPath = userPrograms.map(({ name }) => name);
 const onLaptop = [...inPath, ...laptopPrograms.map(({ name }) => name)];
 /** All programs by name, including those that only containers can install. */
@@ -104,15 +106,15 @@ const byName = new Map(
     redisCli('7.0.15'),
   ]),
 );
+/** The programs on the laptop, which can download another release of kubectl or kubeadm. */
+const byNameOnLaptop = new Map([...byName, ...named(atEveryRelease(versionedPrograms))]);
 /** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
 export const byNameOnNodes = new Map([
-  ...byName,
+  ...byNameOnLaptop,
   ...named([...serverPrograms, kubeletProgram(), containerd, runc, sshd, ...unitPrograms]),
   ...named([...redHatCommands, ...rpmTools()]),
   ...named([containerd, ctr].map((program) => ({ ...program, release: earlierContainerd }))),
-  ...kubernetesReleases.flatMap((release) =>
-    named([...versionedPrograms, kubeletProgram()].map((program) => ({ ...program, release }))),
-  ),
+  ...named(atEveryRelease([kubeletProgram()])),
 ]);
 
 const imagePrograms: ImagePrograms = {
@@ -151,9 +153,13 @@ export function assemble(
     etcd: etcdProgram(etcdDisk),
     apiserver: kubeApiserver(kinds, outside.descriptions),
   };
-  const components = controlPlaneImages(servers, tools, imagePrograms);
+  const components = controlPlaneImages([definition.release], servers, tools, imagePrograms);
   const registry = new ImageRegistry(
-    () => [...workloadImages(imagePrograms, definition.release), ...addonImages, ...components],
+    () => [
+      ...workloadImages(imagePrograms, definition.release),
+      ...addonImages,
+      ...controlPlaneImages(releases, servers, tools, imagePrograms),
+    ],
     (reference) => standInImage(reference, imagePrograms),
   );
   const images = [...imagesOf(pause, imagePrograms), ...components];
@@ -199,7 +205,7 @@ function install(
   machine.kubernetesRelease = definition.release;
   machine.fleet = definition.fleet;
   machine.reach = (host) => reachFrom(machine, host);
-  machine.programs = description.role === 'workstation' ? byName : store.programs;
+  machine.programs = description.role === 'workstation' ? byNameOnLaptop : store.programs;
   const stack = installNetwork(machine, fabric);
   const isMinikube = definition.setup === 'minikube';
   const server = {
@@ -253,7 +259,10 @@ function installMinikubeNode(
 ): void {
   const runtime = new ContainerRuntime(machine, { registry, networks });
   for (const image of images) {
-    if (isPreloaded(image, 'control-plane') && !image.repository.includes('flannel'))
+    if (
+      isPreloaded(image, 'control-plane', machine.kubernetesRelease) &&
+      !image.repository.includes('flannel')
+    )
       runtime.loadImage(image);
   }
   setFilePermissions(machine);

@@ -1,9 +1,7 @@
 /** The images of Kubernetes' own components, whose programs are in k8s/. */
 import type { Program } from '../host/index.ts';
-import { containerdRelease, defaultSandboxImage } from '../host/runtime/containerd/releases.ts';
 import type { Image } from '../host/runtime/index.ts';
 import { defineImage, type ImagePrograms, imagesOf } from '../images/index.ts';
-import { kubernetesReleases } from '../k8s/client/index.ts';
 import { coredns } from '../k8s/coredns/index.ts';
 import { kubeControllerManager } from '../k8s/controllers/kube-controller-manager.ts';
 import { cniPluginFiles, flanneld, installCniPlugin, installConf } from '../k8s/flannel/index.ts';
@@ -11,39 +9,45 @@ import { kubeProxy } from '../k8s/kube-proxy/index.ts';
 import { kubeScheduler } from '../k8s/scheduler/kube-scheduler.ts';
 import { versions } from '../k8s/client/component-versions.ts';
 import { type Component, componentImage } from '../images/component-image.ts';
+import { componentsOf } from '../lib/kubernetes/releases.ts';
 
 const MB = 1_000_000;
 
-/** Returns the repository, tags and program of a component that is released with Kubernetes. */
-function released(
-  name: string,
-  program: Program,
-): Pick<Component, 'repository' | 'tags' | 'programs'> {
-  const path = `/usr/local/bin/${name}`;
-  const tags = kubernetesReleases.map(
-    (release) => [release, { programs: { [path]: { ...program, release } } }] as const,
+/** Returns an image's tags and programs. The programs of a tag have its release of Kubernetes. */
+function versioned(
+  releases: readonly string[],
+  programs: Component['programs'],
+  tagOf = (release: string): string => release,
+): Pick<Component, 'tags' | 'programs'> {
+  const programsAt = (release: string): Component['programs'] =>
+    Object.fromEntries(
+      Object.entries(programs).map(([path, program]) => [path, { ...program, release }]),
+    );
+  const tags = releases.map(
+    (release) => [tagOf(release), { programs: programsAt(release) }] as const,
   );
-  return {
-    repository: `registry.k8s.io/${name}`,
-    tags: Object.fromEntries(tags),
-    programs: { [path]: program },
-  };
+  return { tags: Object.fromEntries(tags), programs };
 }
 
-/** Returns the images. etcd and the API server are passed in, because each world has its own. */
+/** Returns the images of some releases. Each world passes its own etcd and API server. */
 export function controlPlaneImages(
+  releases: readonly string[],
   servers: { etcd: Program; apiserver: Program },
   etcdTools: readonly Program[],
   shared: ImagePrograms,
 ): Image[] {
+  const released = (name: string, program: Program) => ({
+    repository: `registry.k8s.io/${name}`,
+    ...versioned(releases, { [`/usr/local/bin/${name}`]: program }),
+  });
+  const etcdPrograms = Object.fromEntries(
+    [servers.etcd, ...etcdTools].map((tool) => [`/usr/local/bin/${tool.name}`, tool]),
+  );
   const flannel = 'ghcr.io/flannel-io';
   const definitions = [
     componentImage({
       repository: 'registry.k8s.io/etcd',
-      tags: { [versions.etcd]: {} },
-      programs: Object.fromEntries(
-        [servers.etcd, ...etcdTools].map((tool) => [`/usr/local/bin/${tool.name}`, tool]),
-      ),
+      ...versioned(releases, etcdPrograms, (release) => componentsOf(release).etcd),
       sizeMegabytes: 58,
       cpuMillis: 22,
       memoryMegabytes: 62,
@@ -74,8 +78,7 @@ export function controlPlaneImages(
     }),
     componentImage({
       repository: 'registry.k8s.io/coredns/coredns',
-      tags: { [versions.coredns]: {} },
-      programs: { '/coredns': coredns },
+      ...versioned(releases, { '/coredns': coredns }, (release) => componentsOf(release).coredns),
       entrypoint: ['/coredns'],
       sizeMegabytes: 21,
       cpuMillis: 2,
@@ -110,21 +113,17 @@ export function controlPlaneImages(
  *
  * @param release the cluster's release.
  */
-export function isPreloaded(
-  { repository, tag }: Image,
-  role: string,
-  release: string = versions.kubernetes,
-): boolean {
+export function isPreloaded({ repository, tag }: Image, role: string, release: string): boolean {
   if (repository.startsWith('ghcr.io/flannel-io/')) return true;
   switch (repository) {
     case 'registry.k8s.io/pause':
-      return `${repository}:${tag}` === defaultSandboxImage(containerdRelease);
+      return tag === componentsOf(release).pause;
     case 'registry.k8s.io/coredns/coredns':
-      return tag === versions.coredns;
+      return tag === componentsOf(release).coredns;
     case 'registry.k8s.io/kube-proxy':
       return tag === release;
     case 'registry.k8s.io/etcd':
-      return role === 'control-plane' && tag === versions.etcd;
+      return role === 'control-plane' && tag === componentsOf(release).etcd;
     default:
       return (
         role === 'control-plane' &&

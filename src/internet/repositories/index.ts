@@ -20,7 +20,7 @@ function repositories(): readonly UrlRoute<Repository>[] {
   const suite = '(?:pool|dists/(?:jammy|noble)(?:-updates|-security|-backports)?)';
   return [
     [
-      String.raw`${kubernetes}/v(1\.(?:2[4-9]|3[0-5]))/(deb|rpm)`,
+      String.raw`${kubernetes}/v(1\.(?:2[4-9]|[3-9]\d))/(deb|rpm)`,
       (minor, kind) => kubernetesPackages(minor, kind === 'rpm'),
     ],
     [`${mirror}/kubernetes/yum/repos/kubernetes-el7-x86_64`, () => frozenPackages(true)],

@@ -1,8 +1,15 @@
-/** Kubernetes' packages at pkgs.k8s.io and its mirrors, and the frozen legacy repositories. */
+/**
+ * Kubernetes' packages at pkgs.k8s.io and its mirrors, and the frozen legacy repositories.
+ *
+ * Simplified (Packages): Installing kubeadm and the kubelet also installs cri-tools and conntrack,
+ * which today's real packages leave out. The deb package of the oldest release starts the kubelet;
+ * the real ones only enable it.
+ */
 import { cniPackage } from '../../host/net/cni.ts';
 import { executable } from '../../host/index.ts';
-import { kubernetesReleases } from '../../k8s/client/index.ts';
 import type { SigningKey } from '../../shell/commands/packages/machine/keys.ts';
+import { releases, componentsOf, minorOf, newestOf } from '../../lib/kubernetes/releases.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { kubeadmPackage, kubeletPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
@@ -33,6 +40,7 @@ function releasePackages(release: string, ending: string, isRpm: boolean): reado
       files: { ...kubeletPackage(own, settings), '/etc/kubernetes/manifests/': '' },
       settings: [settings],
       units: ['kubelet'],
+      ...(releaseHas(own, 'packageLeavesKubeletStopped') && { isOnlyEnabled: true }),
     },
   ];
 }
@@ -44,7 +52,7 @@ function dependencyPackages(criTools: string, cni: string, isRpm: boolean): read
       name: 'cri-tools',
       version: criTools,
       size: isRpm ? [7_680, 39_500] : [17_300, 52_000],
-      files: { '/usr/bin/crictl': executable('crictl') },
+      files: { '/usr/bin/crictl': executable('crictl', newestOf(minorOf(criTools))) },
     },
     {
       name: 'kubernetes-cni',
@@ -59,10 +67,14 @@ const absent = (one: Package): Package => ({ ...one, isAbsent: true });
 
 /** @param minor such as `1.33`. The packages of releases that are not simulated have only names. */
 export function kubernetesPackages(minor: string, isRpm: boolean): Repository {
-  const ours = kubernetesReleases.filter((release) => release.startsWith(`v${minor}.`));
+  const ours = releases.filter((release) => release.startsWith(`v${minor}.`));
   const ending = isRpm ? '-150500.1.1' : '-1.1';
   const packages = [
-    ...dependencyPackages(`${minor}.0${ending}`, `1.6.0${ending}`, isRpm),
+    ...dependencyPackages(
+      `${minor}.0${ending}`,
+      `${componentsOf(minor).cniPlugins}${ending}`,
+      isRpm,
+    ),
     ...(ours.length === 0
       ? releasePackages(`${minor}.0`, ending, isRpm).map(absent)
       : ours.flatMap((release) => releasePackages(release.slice(1), ending, isRpm))),

@@ -15,6 +15,8 @@ export interface Package {
   readonly files?: FileTable;
   /** Its services. Debian starts them on installation; Red Hat does not. */
   readonly units?: readonly string[];
+  /** Whether Debian only enables its services, without a message, and does not start them. */
+  readonly isOnlyEnabled?: boolean;
   /** Configuration files, which are not overwritten since the user may have changed them. */
   readonly settings?: readonly string[];
   /** The system groups that its installation creates. */
@@ -55,7 +57,7 @@ export function controlText(entry: Package, isRpm: boolean): string {
  * @param url the archive's URL.
  */
 export function archiveText(entry: Package, url: string): string {
-  const { files = {}, units = [], settings = [], groups } = entry;
+  const { files = {}, units = [], settings = [], groups, isOnlyEnabled } = entry;
   const control = controlText(entry, false).replace(/^Filename: .*/m, () => `Filename: ${url}`);
-  return JSON.stringify({ control, files, units, settings, groups });
+  return JSON.stringify({ control, files, units, settings, groups, isOnlyEnabled });
 }

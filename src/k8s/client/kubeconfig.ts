@@ -24,6 +24,8 @@ import {
 import { readYaml } from './read-yaml.ts';
 import type { Credential, VerifyOptions } from './wire.ts';
 import { verifyOptionsFor, issuerOf } from '../../lib/x509/verify.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 export interface KubeconfigCluster {
   /** `https://172.30.0.10:6443`. */
@@ -194,11 +196,13 @@ export interface KubeconfigOptions {
   readonly token?: string;
   /** The file with the user's certificate and key, if they are not embedded. */
   readonly certificateFile?: string;
+  /** The release of the program that writes it. */
+  readonly release?: string;
 }
 
 /** The text of a kubeconfig with one cluster, one user and one context, as kubeadm writes it. */
 export function writeKubeconfig(options: KubeconfigOptions): string {
-  const { clusterName, server, userName, namespace } = options;
+  const { clusterName, server, userName, namespace, release = baseRelease } = options;
   const contextName = options.contextName ?? `${userName}@${clusterName}`;
   const authority =
     options.authority ?? encodeCertificate({ commonName: clusterName, organizations: [] });
@@ -222,7 +226,7 @@ export function writeKubeconfig(options: KubeconfigOptions): string {
     ],
     'current-context': contextName,
     kind: 'Config',
-    preferences: {},
+    ...(!releaseHas(release, 'kubeadmOmitsEmptyFields') && { preferences: {} }),
     users: [{ name: userName, user: userData(options) }],
   });
 }

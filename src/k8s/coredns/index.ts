@@ -35,6 +35,8 @@ import { DnsServer, describeAnswer } from './server.ts';
 import { corednsOptions, corednsPlugins } from './settings.ts';
 import { checkPlugins, fqdn } from './validation.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
+import { componentsOf } from '../../lib/kubernetes/releases.ts';
+import { releaseOf } from '../client/release.ts';
 
 export const coredns: Program = {
   name: 'coredns',
@@ -171,7 +173,8 @@ class Coredns implements Daemon {
 
   private serve(): void {
     this.listen();
-    this.process.print('CoreDNS-1.12.0\nlinux/amd64, go1.23.3, 51e11f166\n');
+    const version = componentsOf(releaseOf(this.process)).coredns.slice(1);
+    this.process.print(`CoreDNS-${version}\nlinux/amd64, go1.23.3, 51e11f166\n`);
     this.scheduleReloadCheck();
   }
 

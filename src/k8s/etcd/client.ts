@@ -6,9 +6,9 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { errorAnswer } from './database.ts';
 import { Logger } from './logger.ts';
 import { type EtcdRequestBody, type EtcdAnswer, type EtcdMessage, etcdErrors } from './protocol.ts';
-import { etcdVersion } from './server.ts';
 import { clientHelloFor, type TlsFiles } from './tls.ts';
 import { dialError, parseEndpointUrl } from './urls.ts';
+import { etcdVersionOf } from './version.ts';
 
 /** The calling process, and its endpoints, timeout and TLS files. */
 export interface EtcdClientConfig {
@@ -105,7 +105,7 @@ function codeOf(message: string): string {
 
 function warn({ process, endpoints }: EtcdClientConfig, code: string, description: string): void {
   const { host, port } = parseEndpointUrl(endpoints[0] ?? '');
-  const place = `v3@v${etcdVersion}/retry_interceptor.go:63`;
+  const place = `v3@v${etcdVersionOf(process)}/retry_interceptor.go:63`;
   new Logger(process, 'etcd-client').warn(place, 'retrying of unary invoker failed', {
     target: `etcd-endpoints://0xc0000341e0/${host}:${port}`,
     attempt: 0,

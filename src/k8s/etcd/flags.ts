@@ -1,12 +1,13 @@
 /**
- * Parses etcd's flags (server/etcdmain of 3.5), with the error messages of Go's flag package.
+ * Parses etcd's flags (server/etcdmain), with the error messages of Go's flag package.
  *
  * Simplified (etcd): A member checks its own peer certificate and key, but not those of its peers.
  */
 import { flagValueError } from '../../lib/pflag.ts';
 import { type SettingsDeclaration, settingType } from '../../lib/settings.ts';
+import { type VersionedSettings } from '../../lib/kubernetes/release-settings.ts';
 
-export const etcdFlags: SettingsDeclaration = {
+export const etcdFlags: VersionedSettings = {
   program: 'etcd',
   kind: 'flag',
   simulated: `bool auto-tls=false client-cert-auth=true experimental-initial-corrupt-check=true
@@ -44,16 +45,38 @@ text experimental-enable-v2v3 host-whitelist listen-client-http-urls log-outputs
 text log-rotation-config-json metrics peer-cert-allowed-cn peer-cert-allowed-hostname
 text peer-client-cert-file peer-client-key-file peer-crl-file proxy tls-max-version
 text tls-min-version v2-deprecation wal-dir`,
+  changes: [
+    {
+      since: 'etcdFeatureGates',
+      simulated: `text feature-gates=InitialCorruptCheck=true log-format=json
+duration watch-progress-notify-interval=5s`,
+      notSimulated: `bool discovery-insecure-skip-tls-verify discovery-insecure-transport
+bool enable-distributed-tracing memory-mlock peer-skip-client-san-verification
+duration compact-hash-check-time compaction-sleep-interval corrupt-check-time discovery-dial-timeout
+duration discovery-keepalive-time discovery-keepalive-timeout discovery-request-timeout
+duration downgrade-check-time warning-apply-duration warning-unary-request-duration
+int bootstrap-defrag-threshold-megabytes compaction-batch-limit distributed-tracing-sampling-rate
+int max-learners snapshot-catchup-entries
+text discovery-cacert discovery-cert discovery-endpoints discovery-key discovery-password
+text discovery-token discovery-user distributed-tracing-address distributed-tracing-instance-id
+text distributed-tracing-service-name`,
+      removed: 'enable-v2 experimental-enable-v2v3 experimental-max-learners proxy*',
+    },
+    { since: 'etcdDropsExperimentalFlags', removed: 'discovery discovery-proxy experimental-*' },
+  ],
 };
 
 /** Returns the flags by name, or an error message. */
-export function parseEtcdFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
+export function parseEtcdFlags(
+  args: readonly string[],
+  declaration: SettingsDeclaration,
+): ReadonlyMap<string, string> | string {
   const flags = new Map<string, string>();
   for (let i = 1; i < args.length; i++) {
     const arg = args[i] ?? '';
     const [, name = '', value] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
     if (name === '') return `'${arg}' is not a valid flag`;
-    const type = settingType(etcdFlags, name);
+    const type = settingType(declaration, name);
     if (type === undefined) return `flag provided but not defined: -${name}`;
     const text = value ?? (type === 'bool' ? 'true' : args[(i += 1)]);
     if (text === undefined) return `flag needs an argument: -${name}`;

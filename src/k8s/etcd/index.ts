@@ -3,7 +3,6 @@ export { callEtcd } from './client.ts';
 export { EtcdDisk, joinedMemberFiles } from './disk.ts';
 export { initialClusterOf } from './membership.ts';
 export { etcdProgram } from './program.ts';
-export { etcdVersion } from './server.ts';
 export { clientHelloFor, type TlsFiles } from './tls.ts';
 export { etcdTools } from './tools/index.ts';
 export {

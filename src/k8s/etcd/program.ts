@@ -6,8 +6,9 @@ import { type Daemon, type Process, type Program, endOnSignal } from '../../host
 import { bootstrap, memberNameOf } from './bootstrap.ts';
 import type { EtcdDisk, MemberData } from './disk.ts';
 import { Logger } from './logger.ts';
-import { EtcdServer, etcdVersion } from './server.ts';
+import { EtcdServer } from './server.ts';
 import { type EtcdFlags, exitFatally, exitWith, startEtcd } from './start-up.ts';
+import { etcdVersionOf } from './version.ts';
 
 /** @param disk holds the data that survives the process. */
 export const etcdProgram = (disk: EtcdDisk): Program => ({
@@ -16,7 +17,7 @@ export const etcdProgram = (disk: EtcdDisk): Program => ({
     const flags = startEtcd(process);
     if (!(flags instanceof Map)) return flags as Daemon;
     if (flags.get('version') !== 'true') return start(process, flags, disk);
-    process.print(`etcd Version: ${etcdVersion}\nGo OS/Arch: linux/amd64\n`);
+    process.print(`etcd Version: ${etcdVersionOf(process)}\nGo OS/Arch: linux/amd64\n`);
     return exitWith(process, 0);
   },
 });
@@ -27,7 +28,7 @@ function start(process: Process, flags: EtcdFlags, disk: EtcdDisk): Daemon {
   const found = disk.open(process, directory);
   log.info('etcdmain/etcd.go:73', 'Running: ', { args: process.args });
   log.info('embed/etcd.go:323', 'starting an etcd server', {
-    'etcd-version': etcdVersion,
+    'etcd-version': etcdVersionOf(process),
     'member-initialized': found !== undefined,
     name: memberNameOf(flags),
     'data-dir': directory,

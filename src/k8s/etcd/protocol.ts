@@ -146,6 +146,7 @@ export interface MemberStatus {
   readonly version: string;
   readonly dbSizeBytes: number;
   readonly dbSizeInUseBytes: number;
+  readonly quotaBytes: number;
   readonly alarms: readonly string[];
   /** The leader's member id; undefined while there is none. */
   readonly leader: string | undefined;

@@ -36,9 +36,7 @@ import { type EtcdFlags, exitFatally } from './start-up.ts';
 import { type ClientHello, verifyHandshake } from './tls.ts';
 import { parseEndpointUrl } from './urls.ts';
 import { Watches } from './watches.ts';
-
-/** The etcd version that kubeadm 1.33 installs. */
-export const etcdVersion = '3.5.21';
+import { etcdVersionOf, storageVersionOf } from './version.ts';
 
 type ServerEvent =
   | { readonly type: 'lease'; readonly id: number }
@@ -153,8 +151,9 @@ export class EtcdServer implements Daemon, ClientRequestHandler, StateMachine {
   }
 
   readonly serveHttp = (path: string, respond: Respond): void => {
+    const version = etcdVersionOf(this.process);
     if (path === '/version')
-      respond(200, JSON.stringify({ etcdserver: etcdVersion, etcdcluster: '3.5.0' }));
+      respond(200, JSON.stringify({ etcdserver: version, etcdcluster: storageVersionOf(version) }));
     else checkHealth(this.replica, this.data.database.alarms.length > 0, path, respond);
   };
 
@@ -383,9 +382,10 @@ export class EtcdServer implements Daemon, ClientRequestHandler, StateMachine {
     return {
       clusterId: database.clusterId,
       memberId: id,
-      version: etcdVersion,
+      version: etcdVersionOf(this.process),
       dbSizeBytes: database.store.bytes,
       dbSizeInUseBytes: database.store.bytesInUse,
+      quotaBytes: this.quotaBytes,
       alarms: database.alarms,
       leader: leader === '' ? undefined : leader,
       raftTerm: term,

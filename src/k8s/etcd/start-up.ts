@@ -5,6 +5,8 @@
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import type { Daemon, Process } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { releaseOf } from '../client/release.ts';
+import { settingsAt, settingNote } from '../../lib/kubernetes/release-settings.ts';
 import { etcdFlags, parseEtcdFlags, etcdUsage } from './flags.ts';
 import { Logger } from './logger.ts';
 
@@ -21,15 +23,18 @@ const fileFlags = [
 
 /** Returns the validated flags or, if they are invalid, a daemon that exits with an error. */
 export function startEtcd(process: Process): EtcdFlags | Daemon {
-  const flags = parseEtcdFlags(process.args);
+  const declaration = settingsAt(etcdFlags, releaseOf(process));
+  const flags = parseEtcdFlags(process.args, declaration);
   if (typeof flags === 'string') {
-    process.printError(`${flags}\n${etcdUsage}`);
+    process.printError(
+      `${flags}\n${etcdUsage}${settingNote(etcdFlags, releaseOf(process), flags)}`,
+    );
     return exitWith(process, 2);
   }
   const problem =
     checkTiming(flags) ?? checkFiles(process, flags) ?? checkListenAddresses(process, flags);
   if (problem !== undefined) return exitFatally(process, problem);
-  reportNotSimulated(process, etcdFlags, flags);
+  reportNotSimulated(process, declaration, flags);
   return flags;
 }
 

@@ -19,6 +19,7 @@ function fieldOfFlag(flag: string): string {
     'authorization-mode': 'authorization.mode',
     'client-ca-file': 'authentication.x509.clientCAFile',
     'event-qps': 'eventRecordQPS',
+    'fail-cgroupv1': 'failCgroupV1',
     'image-gc-high-threshold': 'imageGCHighThresholdPercent',
     'image-gc-low-threshold': 'imageGCLowThresholdPercent',
     'logging-format': 'logging.format',

@@ -4,6 +4,7 @@
  */
 import type { Endpoint } from '../../host/index.ts';
 import type { Credential, VerifyOptions } from '../client/wire.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 
 export interface KubeletConfig {
   readonly nodeName: string;
@@ -135,7 +136,7 @@ export function kubeletConfig(
     isAnonymousAllowed: false,
     authorizationMode: 'Webhook',
     resolvConf: '/etc/resolv.conf',
-    version: 'v1.33.1',
+    version: baseRelease,
     cgroupDriver: 'systemd',
     ...own,
   };

@@ -1,14 +1,15 @@
-/** The kubelet's flags (cmd/kubelet/app/options of 1.33). */
+/** The kubelet's flags (cmd/kubelet/app/options). */
 import { componentFlags } from '../client/command-line.ts';
+import { type VersionedSettings } from '../../lib/kubernetes/release-settings.ts';
 
-export const kubeletFlags = componentFlags('kubelet', {
+const oldest = componentFlags('kubelet', {
   simulated: `text config config-dir kubeconfig bootstrap-kubeconfig container-runtime-endpoint
 text hostname-override node-ip pod-infra-container-image register-with-taints authorization-mode
 text cgroup-driver client-ca-file cluster-domain pod-manifest-path provider-id resolv-conf
 text tls-cert-file tls-private-key-file cert-dir=/var/lib/kubelet/pki root-dir=/var/lib/kubelet
 bool anonymous-auth authentication-token-webhook enable-debugging-handlers fail-swap-on
 bool protect-kernel-defaults rotate-certificates rotate-server-certificates seccomp-default
-bool serialize-image-pulls enable-server=true register-node=true
+bool fail-cgroupv1 serialize-image-pulls enable-server=true register-node=true
 duration eviction-pressure-transition-period minimum-image-ttl-duration node-status-update-frequency
 int eviction-max-pod-grace-period healthz-port image-gc-high-threshold image-gc-low-threshold
 int max-pods pods-per-core port read-only-port
@@ -18,7 +19,7 @@ list eviction-soft eviction-soft-grace-period kube-reserved system-reserved
 list enforce-node-allocatable=pods`,
   notSimulated: `bool cgroups-per-qos contention-profiling cpu-cfs-quota
 bool enable-controller-attach-detach enable-load-reader exit-on-lock-contention
-bool experimental-allocatable-ignore-eviction fail-cgroupv1 kernel-memcg-notification
+bool experimental-allocatable-ignore-eviction kernel-memcg-notification
 bool local-storage-capacity-isolation log-cadvisor-usage make-iptables-util-chains
 bool register-schedulable runonce storage-driver-secure
 duration authentication-token-webhook-cache-ttl authorization-webhook-cache-authorized-ttl
@@ -41,3 +42,17 @@ text runtime-cgroups storage-driver-db storage-driver-host storage-driver-passwo
 text storage-driver-table storage-driver-user system-cgroups system-reserved-cgroup tls-min-version
 text topology-manager-policy topology-manager-scope volume-plugin-dir`,
 });
+
+export const kubeletFlags: VersionedSettings = {
+  ...oldest,
+  changes: [
+    { since: 'kubeletDropsCloudConfig', removed: 'cloud-config register-schedulable' },
+    { since: 'kubeletDropsPauseFlag', removed: 'pod-infra-container-image' },
+    {
+      since: 'kubeletDropsCadvisorFlags',
+      removed: `application-metrics-count-limit boot-id-file container-hints containerd
+containerd-namespace enable-load-reader event-storage-* global-housekeeping-interval
+log-cadvisor-usage machine-id-file storage-driver-*`,
+    },
+  ],
+};

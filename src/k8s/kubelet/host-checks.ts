@@ -6,6 +6,8 @@ import { type Files, type Machine, parentOf, type Process } from '../../host/ind
 import { cgroupsOf } from '../../host/kernel-facts/index.ts';
 import { parameterPath, startParameters } from '../../host/kernel-facts/sysctl.ts';
 import { type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../client/release.ts';
 import { aggregate } from './request-error.ts';
 
 /** Returns an error if no container runtime responds at the endpoint. */
@@ -37,6 +39,17 @@ export function cgroupProblem({ files }: Process): string | undefined {
   const missing = ['cpu', 'cpuset', 'memory'].filter((name) => !controllers.includes(name));
   if (controllers.length === 0 || missing.length === 0) return undefined;
   return `system validation failed - Following Cgroup subsystem not mounted: [${missing.join(' ')}]`;
+}
+
+/** @param failCgroupV1 the kubelet's setting, if it is given. */
+export function cgroupVersionProblem(process: Process, failCgroupV1: unknown): string | undefined {
+  const refuses = failCgroupV1 ?? releaseHas(releaseOf(process), 'refusesCgroupV1');
+  const { version, controllers } = cgroupsOf(process.files);
+  if (!refuses || version !== 1 || controllers.length === 0) return undefined;
+  return (
+    'failed to validate kubelet configuration, error: kubelet is configured to not run on a host using cgroup v1. ' +
+    'cgroup v1 support is unsupported and will be removed in a future release, path: &TypeMeta{Kind:,APIVersion:,}'
+  );
 }
 
 /** /proc/swaps has a header line, and one line per device. */

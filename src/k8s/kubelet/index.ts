@@ -4,6 +4,7 @@ import { parseSettingList } from '../../lib/settings.ts';
 import { type Daemon, endOnSignal, type Process, type Program } from '../../host/index.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
+import { settingsAt, settingNote } from '../../lib/kubernetes/release-settings.ts';
 import { DaemonTimers } from './daemon-timers.ts';
 import { bootstrapKubeconfig } from './bootstrap.ts';
 import { kubeletFlags } from './flags.ts';
@@ -89,14 +90,15 @@ function printVersion(process: Process): Daemon {
 }
 
 function printFlags(process: Process): Daemon {
+  const { simulated, notSimulated } = settingsAt(kubeletFlags, releaseOf(process));
   const list = (flags: string) =>
     [...parseSettingList(flags).keys()]
       .toSorted()
       .map((name) => `      --${name}\n`)
       .join('');
   process.print(
-    `Usage:\n  kubelet [flags]\n\nFlags:\n${list(kubeletFlags.simulated)}\n` +
-      `Flags that Kubarium does not simulate:\n${list(kubeletFlags.notSimulated)}`,
+    `Usage:\n  kubelet [flags]\n\nFlags:\n${list(simulated)}\n` +
+      `Flags that Kubarium does not simulate:\n${list(notSimulated)}`,
   );
   process.after(0, {});
   return { receive: () => process.end(0) };
@@ -111,6 +113,8 @@ function exitWithError(process: Process, { error, prefix, isPanic }: StartError)
     : goQuote(error);
   if (isPanic) process.printError(`panic: ${error}\n\ngoroutine 1 [running]:\n`);
   else klog(process, 'E', location, `"${message}" err=${value}`);
+  const note = settingNote(kubeletFlags, releaseOf(process), error);
+  if (note !== '') process.printError(note);
   process.after(0, {});
   return { receive: () => process.end(isPanic ? 2 : 1) };
 }

@@ -1,4 +1,4 @@
-/** The fields of a KubeletConfiguration (k8s.io/kubelet/config/v1beta1 of 1.33). */
+/** The fields of a KubeletConfiguration (k8s.io/kubelet/config/v1beta1). */
 import type { SettingsDeclaration } from '../../lib/settings.ts';
 
 const signals = (field: string): string =>
@@ -22,7 +22,7 @@ text ${signals('evictionSoftGracePeriod')}
 text ${signals('evictionMinimumReclaim')}
 bool authentication.anonymous.enabled authentication.webhook.enabled enableDebuggingHandlers
 bool failSwapOn mergeDefaultEvictionSettings protectKernelDefaults rotateCertificates seccompDefault
-bool serializeImagePulls serverTLSBootstrap enableServer=true registerNode=true
+bool failCgroupV1 serializeImagePulls serverTLSBootstrap enableServer=true registerNode=true
 bool featureGates.RotateKubeletServerCertificate
 int evictionMaxPodGracePeriod healthzPort imageGCHighThresholdPercent imageGCLowThresholdPercent
 int maxParallelImagePulls maxPods podsPerCore port readOnlyPort logging.verbosity=0|1|2
@@ -44,7 +44,7 @@ text evictionHard.* evictionMinimumReclaim.* evictionSoft.* evictionSoftGracePer
 text kubeReserved.* systemReserved.*
 bool cgroupsPerQOS cpuCFSQuota enableContentionProfiling enableControllerAttachDetach
 bool enableDebugFlagsHandler enableProfilingHandler enableSystemLogHandler enableSystemLogQuery
-bool failCgroupV1 featureGates.* kernelMemcgNotification localStorageCapacityIsolation
+bool featureGates.* kernelMemcgNotification localStorageCapacityIsolation
 bool logging.options.json.splitStream logging.options.text.splitStream makeIPTablesUtilChains
 bool runOnce singleProcessOOMKill
 int containerLogMaxFiles containerLogMaxWorkers eventBurst eventRecordQPS iptablesDropBit

@@ -14,6 +14,7 @@ import { parseCommandLine } from '../client/command-line.ts';
 import { gatesProblem, isDefaultGate } from '../client/feature-gates.ts';
 import { klog } from '../client/klog.ts';
 import { releaseOf } from '../client/release.ts';
+import { settingsAt } from '../../lib/kubernetes/release-settings.ts';
 import { type BootstrapPaths, loadClientConfig } from './client-config.ts';
 import { type ConfigValues, entriesOf, mergeDropIns, readConfigFile } from './config-file.ts';
 import {
@@ -27,7 +28,13 @@ import { parseReserved, parseThresholds } from './config-resources.ts';
 import { configProblem } from './config-validation.ts';
 import { type KubeletConfig, kubeletConfig } from './config.ts';
 import { kubeletFlags } from './flags.ts';
-import { cgroupProblem, runtimeEndpointProblem, swapProblem, tuneKernel } from './host-checks.ts';
+import {
+  cgroupProblem,
+  runtimeEndpointProblem,
+  swapProblem,
+  tuneKernel,
+  cgroupVersionProblem,
+} from './host-checks.ts';
 import { reservationProblem } from './node-resources.ts';
 import { prepareServingCertificate, servingKeyPairProblem } from './serving-certificate.ts';
 import { kubeletSettings } from './settings.ts';
@@ -54,7 +61,7 @@ const failed = (problem: string): StartError => ({ error: `failed to run Kubelet
 
 /** Reads flags and files. */
 export function readKubeletConfig(process: Process): KubeletStart {
-  const flags = parseCommandLine(process.args, kubeletFlags);
+  const flags = parseCommandLine(process.args, settingsAt(kubeletFlags, releaseOf(process)));
   if (typeof flags === 'string') {
     const isCommand = flags.startsWith('unknown command');
     return { error: isCommand ? flags : `failed to parse kubelet flag: ${flags}` };
@@ -91,7 +98,7 @@ function readValues(process: Process, flags: Flags): ConfigValues | StartError {
   const inFiles = new Map(values);
   const malformed = applyFlags(flags, values);
   if (malformed !== undefined) return { error: `failed to parse kubelet flag: ${malformed}` };
-  const error = configProblem(values);
+  const error = configProblem(values) ?? cgroupVersionProblem(process, values.get('failCgroupV1'));
   if (error !== undefined) return { error };
   // The entries of a map flag are reported one by one, as the file's are.
   const fields = [...values]

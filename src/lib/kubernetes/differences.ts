@@ -182,6 +182,64 @@ export const differences = {
   generatorsRemoved: '1.37',
 
   // kubeadm, etcd and the packages
+  /** Installing the deb package neither starts nor restarts the kubelet. Stored marks need the opposite before. */
+  packageLeavesKubeletStopped: '1.34',
+  /** kubeadm starts errors with `error:`, and prints failed preflight checks before them. */
+  kubeadmErrorPrefix: '1.34',
+  /** kubeadm corrects several messages, and prints invalid values as JSON. */
+  kubeadmRewordedMessages: '1.34',
+  /** kubeadm's files have no `creationTimestamp: null` and no `preferences: {}`. */
+  kubeadmOmitsEmptyFields: '1.34',
+  /** kubeadm has `--vmodule` instead of `--add-dir-header` and `--skip-headers`. */
+  kubeadmLogFlags: '1.34',
+  /** kubeadm accepts the `encryptionAlgorithm` ECDSA-P384. */
+  kubeadmP384: '1.34',
+  /** The probes of the static Pods and of CoreDNS use named ports. */
+  namedProbePorts: '1.34',
+  /** The CRI socket is in instance-config.yaml, not in a kubelet flag and a Node annotation. */
+  kubeletInstanceConfig: '1.34',
+  /** The kubelet has no `--cloud-config` and no `--register-schedulable`. */
+  kubeletDropsCloudConfig: '1.34',
+  /** etcd 3.6: only etcdutl has `snapshot restore` and `snapshot status`, and `ETCDCTL_API` is unknown. */
+  etcdutlOnlyRestores: '1.34',
+  /** etcd 3.6: the tools print the storage version, and `endpoint status` has more columns. */
+  etcdStorageVersion: '1.34',
+  /** etcd 3.6: feature gates and stable flags replace the experimental flags. */
+  etcdFeatureGates: '1.34',
+  /** The kubelet has no `--pod-infra-container-image`, and `kubeadm upgrade` removes it. */
+  kubeletDropsPauseFlag: '1.35',
+  /** kubeadm and the kubelet refuse cgroup v1, unless they are configured to accept it. */
+  refusesCgroupV1: '1.35',
+  /** kubeadm warns about containerd 1.x, and checks the machine before an upgrade. */
+  runtimeVersionCheck: '1.35',
+  /** kubeadm has no feature gate WaitForAllControlPlaneComponents. */
+  kubeadmDropsWaitGate: '1.35',
+  /** `kubeadm join phase` has `etcd-join` and `kubelet-wait-bootstrap`. */
+  kubeadmJoinPhases: '1.35',
+  /** `kubeadm upgrade` no longer removes `--pod-infra-container-image`. */
+  kubeadmKeepsPauseFlag: '1.36',
+  /** kubeadm does not mount the FlexVolume directory into the controller manager. */
+  kubeadmDropsFlexVolumes: '1.36',
+  /** `extraArgs` follow kubeadm's sorted flags, in their own order. */
+  extraArgsKeepOrder: '1.36',
+  /** `kubeadm config validate` warns about v1beta3, unless it gets `--allow-deprecated-api`. */
+  validateWarnsOfDeprecatedApi: '1.36',
+  /** kubeadm has no feature gate ControlPlaneKubeletLocalMode. */
+  kubeadmDropsLocalModeGate: '1.36',
+  /** kubeadm refuses v1beta3, and has no feature gates PublicKeysECDSA and NodeLocalCRISocket. */
+  kubeadmDropsV1beta3: '1.37',
+  /** kubeadm writes `mode: iptables` for kube-proxy. */
+  kubeadmSetsProxyMode: '1.37',
+  /** `--patches` has the target `kubeproxydaemonset`. */
+  proxyPatchTarget: '1.37',
+  /** The API server's kubelet client has a binding of its own, and is no cluster administrator. */
+  kubeletClientBinding: '1.37',
+  /** The kubelet has none of cAdvisor's flags, except `--housekeeping-interval`. */
+  kubeletDropsCadvisorFlags: '1.37',
+  /** etcd 3.7 has no experimental flags. */
+  etcdDropsExperimentalFlags: '1.37',
+  /** etcd 3.7: the tools draw tables with box-drawing characters. */
+  etcdBoxTables: '1.37',
 
   // The simulated internet
   /** Tags such as `nginx:latest` name current versions. Stored sessions need the earlier ones. */

@@ -1,4 +1,4 @@
-/** `crictl`: talks to the container runtime without Kubernetes. Output follows cri-tools 1.33. */
+/** `crictl`: talks to the container runtime without Kubernetes. Output follows cri-tools. */
 import type { Process, Program } from '../../host/index.ts';
 import { type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -23,6 +23,8 @@ import {
 import { showContainers, showImages, showPods } from './lists.ts';
 import { exec, showLogs } from './logs-exec.ts';
 import { claimRoot } from '../../host/privileges.ts';
+import { minorOf } from '../../lib/kubernetes/releases.ts';
+import { releaseOf } from '../../k8s/client/release.ts';
 
 interface CrictlCommand extends UrfaveSpec {
   readonly run: (
@@ -135,7 +137,7 @@ function* run(process: Process): Coroutine<number> {
     const names = ['config', ...Object.keys(commands)].map((name) => `   ${name}\n`).join('');
     process.print(
       global.has('version')
-        ? 'crictl version v1.33.0\n'
+        ? `crictl version v${minorOf(releaseOf(process))}.0\n`
         : `NAME:\n   crictl - client for CRI\n\nCOMMANDS:\n${names}\nGLOBAL ${describeUrfaveFlags(globalSpec)}`,
     );
     return 0;

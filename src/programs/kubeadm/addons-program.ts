@@ -20,6 +20,8 @@ import {
   type Reason,
 } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../../k8s/client/release.ts';
 import { criSocketMark } from './phases/kubelet-start.ts';
 import { controlPlaneMarks } from './phases/mark-control-plane.ts';
 import { type FinishedCluster, finishedObjects } from './phases/finished.ts';
@@ -58,21 +60,27 @@ export const addonsProgram = (finished: FinishedCluster): Program =>
         node,
         because: ['kubeadm init: mark-control-plane'],
         patch: (found: unknown) =>
-          mergePatch(controlPlaneMarks(found), criSocketMark()) as JsonObject,
+          mergePatch(controlPlaneMarks(found), socketMark(finished)) as JsonObject,
       })),
-      ...finished.workers.map((node): NodeMark => ({
-        node,
-        because: ['kubeadm: which runtime the node has'],
-        patch: () => workerMark(finished),
-      })),
+      ...(Object.keys(workerMark(finished)).length === 0 ? [] : finished.workers).map(
+        (node): NodeMark => ({
+          node,
+          because: ['kubeadm: which runtime the node has'],
+          patch: () => workerMark(finished),
+        }),
+      ),
     ],
   });
 
+const socketMark = ({ cluster }: FinishedCluster): JsonObject =>
+  releaseHas(cluster.kubeadmRelease, 'kubeletInstanceConfig') ? {} : criSocketMark();
+
 /** Returns the patch for a worker's Node. Among hollow nodes, it also gets its zone and its kind. */
-function workerMark({ fleet }: FinishedCluster): JsonObject {
-  if (fleet === undefined) return criSocketMark();
+function workerMark(finished: FinishedCluster): JsonObject {
+  const { fleet } = finished;
+  if (fleet === undefined) return socketMark(finished);
   const labels = { [hollowNodeKey]: 'false', [zoneLabel]: fleet.zones[0] };
-  return mergePatch(criSocketMark(), { metadata: { labels } }) as JsonObject;
+  return mergePatch(socketMark(finished), { metadata: { labels } }) as JsonObject;
 }
 
 const markTries = 60;
@@ -101,7 +109,11 @@ function sendRequest(
   request: ApiRequest,
 ): Coroutine<ApiResponse> {
   const { server, credential } = config;
-  return callApi(process, { server, credential, userAgent: 'kubeadm/v1.33.1' }, request);
+  return callApi(
+    process,
+    { server, credential, userAgent: `kubeadm/${releaseOf(process)}` },
+    request,
+  );
 }
 
 function* isUp(process: Process, config: ClientConfig): Coroutine<boolean> {

@@ -1,11 +1,11 @@
 /**
  * The configuration of `kubeadm init` and `join`, in the shape of kubeadm.k8s.io/v1beta4. All
- * phases derive their output from it. The defaults are kubeadm 1.33's
+ * phases derive their output from it. The defaults are kubeadm's
  * (cmd/kubeadm/app/apis/kubeadm/v1beta4/defaults.go).
  */
 import type { JsonObject } from '../../lib/json.ts';
 import { writeSortedYaml } from '../../lib/yaml/write.ts';
-import { versions } from '../../k8s/client/component-versions.ts';
+import { minors, componentsOf, minorNumberOf } from '../../lib/kubernetes/releases.ts';
 
 /** One argument of a component, as v1beta4 lists them. */
 export interface Argument {
@@ -59,6 +59,8 @@ export interface ClusterConfiguration {
   };
   readonly featureGates?: Readonly<Record<string, boolean>>;
   readonly imageRepository: string;
+  /** The release of the kubeadm that reads this configuration. It is not stored. */
+  readonly kubeadmRelease: string;
   readonly kubernetesVersion: string;
   readonly networking: {
     readonly dnsDomain: string;
@@ -77,32 +79,34 @@ export interface ControlPlaneMachine {
   readonly bindPort: number;
 }
 
-/** The default configuration. It has no podSubnet, which flannel needs. */
-export const defaultCluster: ClusterConfiguration = {
+export const defaultCertificatesDir = '/etc/kubernetes/pki';
+const defaultRepository = 'registry.k8s.io';
+
+/** Returns a kubeadm's default configuration. It has no podSubnet, which flannel needs. */
+export const defaultCluster = (release: string): ClusterConfiguration => ({
   apiServer: {},
   caCertificateValidityPeriod: '87600h0m0s',
   certificateValidityPeriod: '8760h0m0s',
-  certificatesDir: '/etc/kubernetes/pki',
+  certificatesDir: defaultCertificatesDir,
   clusterName: 'kubernetes',
   controllerManager: {},
   dns: {},
   encryptionAlgorithm: 'RSA-2048',
   etcd: { local: { dataDir: '/var/lib/etcd' } },
-  imageRepository: 'registry.k8s.io',
-  kubernetesVersion: versions.kubernetes,
+  imageRepository: defaultRepository,
+  kubeadmRelease: release,
+  kubernetesVersion: release,
   networking: { dnsDomain: 'cluster.local', serviceSubnet: '10.96.0.0/12' },
   proxy: {},
   scheduler: {},
-};
-
-/** The configuration of the worlds that start with a finished cluster. */
-export const finishedCluster: ClusterConfiguration = {
-  ...defaultCluster,
-  networking: { ...defaultCluster.networking, podSubnet: '10.244.0.0/16' },
-};
+});
 
 /** Returns the YAML of `kubeadm config print` and of the ConfigMap, with sorted keys. */
-export function clusterYaml({ componentConfigs: _, ...cluster }: ClusterConfiguration): string {
+export function clusterYaml({
+  componentConfigs: _configs,
+  kubeadmRelease: _release,
+  ...cluster
+}: ClusterConfiguration): string {
   const document = {
     ...cluster,
     apiVersion: 'kubeadm.k8s.io/v1beta4',
@@ -113,7 +117,7 @@ export function clusterYaml({ componentConfigs: _, ...cluster }: ClusterConfigur
 
 /** Returns the API's URL for clients: the controlPlaneEndpoint, or else this machine's address. */
 export function serverUrlOf(
-  { controlPlaneEndpoint }: ClusterConfiguration,
+  { controlPlaneEndpoint }: Pick<ClusterConfiguration, 'controlPlaneEndpoint'>,
   { advertiseAddress, bindPort }: Omit<ControlPlaneMachine, 'node'>,
 ): string {
   if (controlPlaneEndpoint === undefined) return `https://${advertiseAddress}:${bindPort}`;
@@ -129,24 +133,32 @@ export function addressIn(range: string, offset: number): string {
   return [24, 16, 8, 0].map((by) => Math.floor(number / 2 ** by) % 256).join('.');
 }
 
+/** Returns the release that comes with a cluster's etcd. kubeadm knows none after its own. */
+export function etcdReleaseOf(cluster: ClusterConfiguration): string {
+  const { kubernetesVersion: wanted, kubeadmRelease: own, etcd } = cluster;
+  const pinned = minors.find((minor) => componentsOf(minor).etcd === etcd.local.imageTag);
+  return pinned ?? (minorNumberOf(wanted) < minorNumberOf(own) ? wanted : own);
+}
+
 /** Returns the images of a control plane and its add-ons, in kubeadm's order. */
-export function imagesOf({ imageRepository, kubernetesVersion, dns, etcd }: ClusterConfiguration): {
+export function imagesOf(cluster: ClusterConfiguration): {
   readonly [name in ImageName]: string;
 } {
+  const { imageRepository, kubernetesVersion, dns, etcd } = cluster;
+  const { coredns, pause } = componentsOf(cluster.kubeadmRelease);
+  const etcdTag = etcd.local.imageTag ?? componentsOf(etcdReleaseOf(cluster)).etcd;
   const own = (name: string) => `${imageRepository}/${name}:${kubernetesVersion}`;
   const dnsRepository =
     dns.imageRepository ??
-    (imageRepository === defaultCluster.imageRepository
-      ? `${imageRepository}/coredns`
-      : imageRepository);
+    (imageRepository === defaultRepository ? `${imageRepository}/coredns` : imageRepository);
   return {
     'kube-apiserver': own('kube-apiserver'),
     'kube-controller-manager': own('kube-controller-manager'),
     'kube-scheduler': own('kube-scheduler'),
     'kube-proxy': own('kube-proxy'),
-    coredns: `${dnsRepository}/coredns:${dns.imageTag ?? versions.coredns}`,
-    pause: `${imageRepository}/pause:${versions.pause}`,
-    etcd: `${etcd.local.imageRepository ?? imageRepository}/etcd:${etcd.local.imageTag ?? versions.etcd}`,
+    coredns: `${dnsRepository}/coredns:${dns.imageTag ?? coredns}`,
+    pause: `${imageRepository}/pause:${pause}`,
+    etcd: `${etcd.local.imageRepository ?? imageRepository}/etcd:${etcdTag}`,
   };
 }
 

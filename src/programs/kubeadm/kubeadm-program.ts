@@ -10,6 +10,9 @@ import { CommandError } from '../../lib/command-error.ts';
 import { parseFlags } from '../../lib/flags.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 import type { KubeadmEvent } from '../../trace/setup-records.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../../k8s/client/release.ts';
+import { settingNote } from '../../lib/kubernetes/release-settings.ts';
 import { KubeadmCall, KubeadmError } from './commands/call.ts';
 import { randomCertificateKey } from './commands/certificates-secret.ts';
 import { findCommand, isGroup } from './commands/command-tree.ts';
@@ -20,14 +23,14 @@ import {
   pullAllImages,
   validateFile,
 } from './commands/config.ts';
-import { flagsNamed, globalFlags } from './commands/flags.ts';
+import { flagsNamed, globalFlagsOf } from './commands/flags.ts';
 import { generateRequests } from './commands/generate-csr.ts';
 import { helpOf, printCompletion } from './commands/help.ts';
 import { init } from './commands/init.ts';
 import { join } from './commands/join.ts';
 import { reset } from './commands/reset.ts';
 import { checkExpiration, printUserKubeconfig, renewCertificates } from './commands/certs.ts';
-import { reportFlags } from './commands/settings.ts';
+import { reportFlags, kubeadmFlags, kubeadmFeatureGates } from './commands/settings.ts';
 import { createToken, deleteTokens, listTokens, randomToken } from './commands/token.ts';
 import { upgradePlan } from './commands/upgrade-plan.ts';
 import { upgradeApply, upgradeDiff, upgradeNode } from './commands/upgrade.ts';
@@ -77,13 +80,18 @@ function* runToEnd(run: Run, call: KubeadmCall): Coroutine {
   }
 }
 
-function* dispatch(process: Process): Coroutine {
+/** Returns a command line's handler and call, or undefined if it only asks for help. */
+function prepare(process: Process): { run: Run; call: KubeadmCall } | undefined {
+  const release = releaseOf(process);
   const isHelp = process.args[1] === 'help';
   const line = process.args.slice(isHelp ? 2 : 1);
-  const command = findCommand(line);
+  const command = findCommand(line, release);
   const { path, flags, argument, below } = command;
-  const words = parseFlags(line, flagsNamed([...flags, ...globalFlags]), 'kubeadm');
-  if (isHelp || words.wantsHelp || words.args.length === 0) return process.print(helpOf(command));
+  const words = parseFlags(line, flagsNamed([...flags, ...globalFlagsOf(release)]), 'kubeadm');
+  if (isHelp || words.wantsHelp || words.args.length === 0) {
+    process.print(helpOf(command, release));
+    return undefined;
+  }
   const extra = words.args[path.split(' ').length - 1];
   if (extra !== undefined && argument === undefined) {
     const names = path === 'kubeadm' ? below.map(({ name }) => name) : [];
@@ -94,24 +102,32 @@ function* dispatch(process: Process): Coroutine {
   const [, run] =
     Object.entries(handlers).find(([name]) => path.startsWith(`kubeadm ${name}`)) ?? [];
   if (run === undefined || isGroup(command)) {
-    process.print(`${helpOf(command)}\n`);
+    process.print(`${helpOf(command, release)}\n`);
     throw new KubeadmError('error: subcommand is required');
   }
   const call = new KubeadmCall(process, words);
   reportFlags(call);
-  yield* runToEnd(run, call);
+  return { run, call };
 }
 
 export const kubeadm: Program = {
   name: 'kubeadm',
   *main(process) {
+    let command: ReturnType<typeof prepare>;
     try {
-      yield* dispatch(process);
+      command = prepare(process);
+      if (command !== undefined) yield* runToEnd(command.run, command.call);
       return 0;
     } catch (problem) {
       if (!(problem instanceof KubeadmError) && !(problem instanceof CommandError)) throw problem;
+      const release = releaseOf(process);
+      const text = textOf(problem);
+      const note =
+        command?.call.failureNote ||
+        settingNote(kubeadmFlags, release, text) ||
+        settingNote(kubeadmFeatureGates, release, text);
       process.printError(
-        `${textOf(problem)}\nTo see the stack trace of this error execute with --v=5 or higher\n`,
+        `${formatError(text, release)}\nTo see the stack trace of this error execute with --v=5 or higher\n${note}`,
       );
       return 1;
     }
@@ -121,3 +137,11 @@ export const kubeadm: Program = {
 /** Converts an error of kubectl's flag parser, which kubeadm shares, to kubeadm's one-line form. */
 const textOf = ({ message }: Error): string =>
   message.replace(/^error: (unknown|flag|invalid|bad)/, '$1').replace(/\nSee '.*$/s, '');
+
+/** Formats an error as a release prints it. The trace has the same text in every release. */
+function formatError(text: string, release: string): string {
+  if (!releaseHas(release, 'kubeadmErrorPrefix') || text.startsWith('kubarium:')) return text;
+  const at = text.indexOf('[preflight] Some fatal errors occurred');
+  if (at < 0) return `error: ${text}`;
+  return `${text.slice(at)}\nerror: ${text.slice(0, at)}preflight checks failed`;
+}

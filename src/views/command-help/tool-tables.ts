@@ -22,6 +22,7 @@ import {
   globalFlags as minikubeFlags,
   subcommands,
 } from '../../programs/minikube/commands.ts';
+import { latestRelease } from '../../lib/kubernetes/releases.ts';
 
 export interface ToolFlag {
   /** The names without dashes, the long one first. */
@@ -150,7 +151,7 @@ const builders = new Map<string, () => ToolCommand>([
     }),
   ],
   ['helm', () => fromHelm(rootCommand)],
-  ['kubeadm', () => fromKubeadm(commandTree())],
+  ['kubeadm', () => fromKubeadm(commandTree(latestRelease))],
   ['docker', () => engineTable('docker')],
   ['podman', () => engineTable('podman')],
   ['minikube', minikubeTable],

@@ -1,7 +1,10 @@
 /** The initial contents of each machine's disk, as kubeadm leaves them. */
 import { cniPackage } from '../../host/net/cni.ts';
 import { executable, type FileTable, type Machine } from '../../host/index.ts';
-import { containerdConfigPath, preparedConfig } from '../../host/runtime/containerd/read-config.ts';
+import {
+  containerdConfigPath,
+  preparedConfigWith,
+} from '../../host/runtime/containerd/read-config.ts';
 import { certificateFileOf, credentialPaths, writeKubeconfig } from '../../k8s/client/index.ts';
 import { systemUuidOf } from '../../host/machine-id.ts';
 import { nodePackageDatabase } from '../../shell/commands/packages/machine/database.ts';
@@ -25,8 +28,9 @@ import { minikubeDisk } from '../../programs/minikube/node.ts';
 import { rigFiles } from '../rig/files.ts';
 import { hollowHost } from '../../host/fleet.ts';
 import { hollowKubeconfig } from '../../programs/hollow-nodes/index.ts';
-import { baseRelease } from '../../lib/kubernetes/releases.ts';
+import { baseRelease, componentsOf } from '../../lib/kubernetes/releases.ts';
 import { homeOf } from '../../host/home.ts';
+import { kubernetesRepositoryOf } from '../../shell/commands/packages/machine/lists.ts';
 import { sampleManifests } from './sample-manifests.ts';
 
 /** Returns the API server's URL in kubeconfigs. */
@@ -125,22 +129,20 @@ const packageFiles: FileTable = {
   '/etc/cni/net.d/.keep': '',
   '/etc/kubernetes/manifests/.keep': '',
   // The results of preparing the machine for kubeadm.
-  '/etc/apt/sources.list.d/kubernetes.list':
-    'deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /\n',
   '/etc/apt/keyrings/kubernetes-apt-keyring.gpg': 'public key 234654DA9A296436\n',
-  [containerdConfigPath]: preparedConfig,
   '/etc/fstab': '/dev/sda1 / ext4 defaults 0 1\n#/swap.img\tnone\tswap\tsw\t0\t0\n',
   '/swap.img': '',
   '/etc/modules-load.d/k8s.conf': 'overlay\nbr_netfilter\n',
   '/etc/sysctl.d/k8s.conf': 'net.ipv4.ip_forward = 1\n',
 };
 
-/** Returns the programs and the package database of a node at an older Kubernetes release. */
-const olderPackages = (release: string): FileTable => ({
-  ...kubeletPackage(release),
-  ...kubeadmPackage(release),
-  '/usr/bin/kubectl': executable('kubectl', release),
-  ...nodePackageDatabase(release),
+/** Returns the files of a node that name its release. The base release holds no packages. */
+const releaseFiles = (release: string): FileTable => ({
+  '/etc/apt/sources.list.d/kubernetes.list': `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${kubernetesRepositoryOf(release)}deb/ /\n`,
+  [containerdConfigPath]: preparedConfigWith(
+    `registry.k8s.io/pause:${componentsOf(release).pause}`,
+  ),
+  ...(release !== baseRelease && nodePackageDatabase(release)),
 });
 
 /** The kernel's state after boot, precomputed so that a finished cluster opens faster. */
@@ -186,6 +188,7 @@ function adminConfig(world: WorldDefinition, cluster?: string): string {
   if (cluster !== undefined) return adminKubeconfigOf(world, cluster);
   if (world.clusters !== undefined) return mergedKubeconfigOf(world);
   return writeKubeconfig({
+    release: world.release,
     clusterName: 'kubernetes',
     server: serverUrl(world),
     userName: 'kubernetes-admin',
@@ -199,6 +202,7 @@ function otherMachine(world: WorldDefinition, { role, cluster }: DefinedMachine)
   if (cluster !== undefined)
     return { ...sshPackage, ...serverFiles(world), ...karmadaFiles(world, cluster) };
   const kubeconfig = writeKubeconfig({
+    release: world.release,
     clusterName: 'kubernetes',
     server: serverUrl(world),
     userName: hollowHost,
@@ -218,7 +222,7 @@ function node(world: WorldDefinition, { name, role, cluster }: DefinedMachine): 
   const finished = finishedClusterOf(world, cluster);
   const machine = {
     ...packageFiles,
-    ...(world.release !== baseRelease && olderPackages(world.release)),
+    ...releaseFiles(world.release),
     ...serverFiles(world),
   };
   if (startsWithoutCluster(world)) return machine;

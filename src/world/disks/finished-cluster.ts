@@ -1,6 +1,6 @@
 /** Describes the cluster that kubeadm would have built on a world's machines. */
 import { machinesOf, type WorldDefinition } from '../definition.ts';
-import { finishedCluster } from '../../programs/kubeadm/configuration.ts';
+import { defaultCluster } from '../../programs/kubeadm/configuration.ts';
 import type { FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
 
 /** Large clusters raise these rate limits. At the default, a controller needs 4 minutes for 5,000 writes. */
@@ -16,22 +16,22 @@ const largeClusterRates = {
  * @param clusterName selects one of several clusters. The default is the first.
  */
 export function finishedClusterOf(world: WorldDefinition, clusterName?: string): FinishedCluster {
-  const { release, podSubnet, fleet, clusters } = world;
+  const { release, podSubnet = '10.244.0.0/16', fleet, clusters } = world;
   const own = clusters?.find(({ name }) => name === clusterName) ?? clusters?.[0];
   const machines = machinesOf(world, own?.name);
   const controlPlanes = machines
     .filter(({ role }) => role === 'control-plane')
     .map(({ name, ip }) => ({ node: name, advertiseAddress: ip, bindPort: 6443 }));
   const balancer = machines.find(({ role }) => role === 'load-balancer');
+  const defaults = defaultCluster(release);
   return {
     cluster: {
-      ...finishedCluster,
-      kubernetesVersion: release,
-      ...(podSubnet && { networking: { ...finishedCluster.networking, podSubnet } }),
+      ...defaults,
+      networking: { ...defaults.networking, podSubnet },
       ...(own && {
         clusterName: own.name,
         networking: {
-          dnsDomain: finishedCluster.networking.dnsDomain,
+          dnsDomain: defaults.networking.dnsDomain,
           ...(own.podSubnet && { podSubnet: own.podSubnet }),
           serviceSubnet: own.serviceSubnet,
         },

@@ -8,6 +8,8 @@ import { callEtcd } from '../client.ts';
 import type { EtcdDisk } from '../disk.ts';
 import type { EtcdRequestBody, EtcdAnswer } from '../protocol.ts';
 import { tlsFilesProblem } from '../tls.ts';
+import { type Difference, releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../../client/release.ts';
 import { formatTable } from './tables.ts';
 
 export type EtcdctlCommand = (call: EtcdctlCall, disk: EtcdDisk) => Coroutine<void>;
@@ -59,6 +61,10 @@ export class EtcdctlCall {
     }
   }
 
+  has(difference: Difference): boolean {
+    return releaseHas(releaseOf(this.process), difference);
+  }
+
   /** Throws if a flag is unknown or lacks its value. */
   checkFlags(): void {
     if (this.flagError !== undefined) throw new EtcdctlError(this.flagError);
@@ -92,7 +98,7 @@ export class EtcdctlCall {
   ): void {
     const { process, format } = this;
     const rows = cells.map((row) => row.map(String));
-    if (format === 'table') process.print(formatTable(heads, rows));
+    if (format === 'table') process.print(formatTable(heads, rows, this.has('etcdBoxTables')));
     else if (format === 'json')
       process.print(`${JSON.stringify(json).replace(/"#(\d+)"/g, '$1')}\n`);
     else for (const row of rows) process.print(`${row.join(', ')}\n`);

@@ -5,6 +5,8 @@
 import { formatGoDuration } from '../../../lib/go/duration.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type MemberStatus, etcdErrors } from '../protocol.ts';
+import { storageVersionOf } from '../version.ts';
+import { type Difference } from '../../../lib/kubernetes/differences.ts';
 import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { parseId } from './members.ts';
 import { sizeText } from './tables.ts';
@@ -70,11 +72,10 @@ export const endpointStatus: EtcdctlCommand = function* (call) {
       `Failed to get the status of endpoint ${endpoint} (${answer.message})\n`,
     );
   }
-  const heads =
-    'ENDPOINT,ID,VERSION,DB SIZE,IS LEADER,IS LEARNER,RAFT TERM,RAFT INDEX,RAFT APPLIED INDEX,ERRORS';
+  const columns = statusColumns.filter(([, , since]) => since === undefined || call.has(since));
   call.printResult(
-    heads.split(','),
-    found.map(statusRow),
+    columns.map(([head]) => head),
+    found.map((status) => columns.map(([, cell]) => cell(status))),
     found.map((status) => statusJson(call, status)),
   );
   if (found.length < endpoints.length) throw new EtcdctlError();
@@ -88,17 +89,32 @@ const errorsOf = ({ leader, alarms }: MemberStatus): string[] => [
   ...alarms.map(alarmText),
 ];
 
-const statusRow = (status: EndpointStatus) => [
-  status.endpoint,
-  status.memberId,
-  status.version,
-  sizeText(status.dbSizeBytes),
-  status.leader === status.memberId,
-  status.isLearner,
-  status.raftTerm,
-  status.raftIndex,
-  status.raftAppliedIndex,
-  errorsOf(status).join(', '),
+type Column = readonly [
+  head: string,
+  cell: (status: EndpointStatus) => unknown,
+  since?: Difference,
+];
+
+const unusedShare = ({ dbSizeBytes, dbSizeInUseBytes }: MemberStatus): string =>
+  `${100 - Math.floor((dbSizeInUseBytes * 100) / dbSizeBytes)}%`;
+
+const statusColumns: readonly Column[] = [
+  ['ENDPOINT', (status) => status.endpoint],
+  ['ID', (status) => status.memberId],
+  ['VERSION', (status) => status.version],
+  ['STORAGE VERSION', (status) => storageVersionOf(status.version), 'etcdStorageVersion'],
+  ['DB SIZE', (status) => sizeText(status.dbSizeBytes)],
+  ['IN USE', (status) => sizeText(status.dbSizeInUseBytes), 'etcdStorageVersion'],
+  ['PERCENTAGE NOT IN USE', unusedShare, 'etcdStorageVersion'],
+  ['QUOTA', (status) => sizeText(status.quotaBytes), 'etcdStorageVersion'],
+  ['IS LEADER', (status) => status.leader === status.memberId],
+  ['IS LEARNER', (status) => status.isLearner],
+  ['RAFT TERM', (status) => status.raftTerm],
+  ['RAFT INDEX', (status) => status.raftIndex],
+  ['RAFT APPLIED INDEX', (status) => status.raftAppliedIndex],
+  ['ERRORS', (status) => errorsOf(status).join(', ')],
+  ['DOWNGRADE TARGET VERSION', () => '', 'etcdStorageVersion'],
+  ['DOWNGRADE ENABLED', () => false, 'etcdStorageVersion'],
 ];
 
 const statusJson = (call: EtcdctlCall, status: EndpointStatus) => ({
@@ -119,6 +135,11 @@ const statusJson = (call: EtcdctlCall, status: EndpointStatus) => ({
     errors: errorsOf(status).length > 0 ? errorsOf(status) : undefined,
     dbSizeInUse: status.dbSizeInUseBytes,
     isLearner: status.isLearner || undefined,
+    ...(call.has('etcdStorageVersion') && {
+      storageVersion: storageVersionOf(status.version),
+      dbSizeQuota: status.quotaBytes,
+      downgradeInfo: {},
+    }),
   },
 });
 

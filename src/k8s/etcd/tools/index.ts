@@ -6,7 +6,8 @@
  */
 import type { Program } from '../../../host/index.ts';
 import type { EtcdDisk } from '../disk.ts';
-import { etcdVersion } from '../server.ts';
+import { etcdVersionOf } from '../version.ts';
+import { Logger } from '../logger.ts';
 import { EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { endpointHealth, endpointStatus, moveLeader } from './endpoints.ts';
 import { get, write } from './keys.ts';
@@ -19,15 +20,16 @@ type Commands = Readonly<Record<string, EtcdctlCommand>>;
 // oxlint-disable-next-line require-yield -- a command like the others
 const version = (name: string): EtcdctlCommand =>
   function* ({ process }) {
-    process.print(`${name} version: ${etcdVersion}\nAPI version: 3.5\n`);
+    const own = etcdVersionOf(process);
+    process.print(`${name} version: ${own}\nAPI version: ${own.replace(/\.\d+$/, '')}\n`);
   };
 
 const offline = (): Commands => ({
   'snapshot status': snapshotStatus,
   'snapshot restore': restore,
 });
-const all = (): Commands => ({
-  ...offline(),
+const all = (call: EtcdctlCall): Commands => ({
+  ...(!call.has('etcdutlOnlyRestores') && offline()),
   get,
   put: write('put', () => 'OK'),
   del: write('delete', String),
@@ -47,16 +49,38 @@ const all = (): Commands => ({
   'snapshot save': save,
 });
 
-function tool(name: string, disk: EtcdDisk, commands: () => Commands): Program {
+/** Answers a command that has moved to etcdutl. Without an unknown flag, cobra only prints help. */
+function refuseMovedCommand({ process, flags }: EtcdctlCall, verb: string): number {
+  const unknown = [...flags.keys()].find((flag) =>
+    /^(data-dir|wal-dir|name|initial-.*|skip-hash-check|bump-revision|mark-compacted)$/.test(flag),
+  );
+  if (unknown === undefined) process.print('NAME:\n\tsnapshot\n\nCOMMANDS:\n\tsave\n');
+  else process.printError(`Error: unknown flag: --${unknown}\n`);
+  process.printError(
+    `kubarium: etcdctl ${etcdVersionOf(process)} has no "${verb}"; use "etcdutl ${verb}"\n`,
+  );
+  return unknown === undefined ? 0 : 1;
+}
+
+/** Warns about `ETCDCTL_API=3`, which older guides set. */
+function warnOfApiVariable(call: EtcdctlCall): void {
+  const value = call.value('api');
+  if (value === undefined || !call.has('etcdutlOnlyRestores')) return;
+  new Logger(call.process).warn('flags/flag.go:94', 'unrecognized environment variable', {
+    'environment-variable': `ETCDCTL_API=${value}`,
+  });
+}
+
+function tool(name: string, disk: EtcdDisk, commands: (call: EtcdctlCall) => Commands): Program {
   return {
     name,
     *main(process) {
-      const known: Commands = { ...commands(), version: version(name) };
       const call = new EtcdctlCall(process);
-      const verb = [call.args.slice(0, 2).join(' '), call.args[0] ?? ''].find((one) =>
-        Object.hasOwn(known, one),
-      );
+      const known: Commands = { ...commands(call), version: version(name) };
+      const pair = call.args.slice(0, 2).join(' ');
+      const verb = [pair, call.args[0] ?? ''].find((one) => Object.hasOwn(known, one));
       if (verb === undefined) {
+        if (Object.hasOwn(offline(), pair)) return refuseMovedCommand(call, pair);
         if (call.args.length === 0 && call.flagError !== undefined) {
           process.printError(`Error: ${call.flagError}\n`);
           return 1;
@@ -73,6 +97,7 @@ function tool(name: string, disk: EtcdDisk, commands: () => Commands): Program {
       }
       try {
         call.checkFlags();
+        if (name === 'etcdctl' && verb !== 'version') warnOfApiVariable(call);
         yield* (known[verb] as EtcdctlCommand)(call, disk);
         return 0;
       } catch (problem) {

@@ -2,11 +2,11 @@
 import { normalizePath, parentOf } from '../../../host/index.ts';
 import { parseInitialCluster } from '../bootstrap.ts';
 import { initialMemberData } from '../disk.ts';
-import { etcdVersion } from '../server.ts';
 import { Store } from '../store.ts';
 import { type EtcdctlCall, type EtcdctlCommand, EtcdctlUsageError, EtcdctlError } from './call.ts';
 import { sizeText } from './tables.ts';
 import { isRestricted } from '../../../host/privileges.ts';
+import { etcdVersionOf, storageVersionOf } from '../version.ts';
 
 export const save: EtcdctlCommand = function* (call) {
   const { process, endpoints } = call;
@@ -27,7 +27,7 @@ export const save: EtcdctlCommand = function* (call) {
   call.log('snapshot/v3_snapshot.go:65', 'created temporary db file', { path: `${given}.part` });
   const answer = yield* call.request({ type: 'snapshot' }, 'snapshot');
   const client = { logger: 'client' };
-  const source = `v3@v${etcdVersion}/maintenance.go`;
+  const source = `v3@v${etcdVersionOf(process)}/maintenance.go`;
   call.log(`${source}:212`, 'opened snapshot stream; downloading', client);
   call.log('snapshot/v3_snapshot.go:73', 'fetching snapshot', { endpoint });
   if (process.files.write(path, answer.text, 0o600) !== undefined)
@@ -37,6 +37,8 @@ export const save: EtcdctlCommand = function* (call) {
   call.log('snapshot/v3_snapshot.go:88', 'fetched snapshot', { endpoint, size, took: 'now' });
   call.log('snapshot/v3_snapshot.go:97', 'saved', { path: given });
   process.print(`Snapshot saved at ${given}\n`);
+  if (call.has('etcdStorageVersion'))
+    process.print(`Server version ${storageVersionOf(etcdVersionOf(process))}\n`);
 };
 
 // oxlint-disable-next-line require-yield -- a command like the others, that only reads a file
@@ -51,10 +53,13 @@ export const snapshotStatus: EtcdctlCommand = function* (call, disk) {
   const totalKey = store.versions.length;
   const hash = (revision * 2_654_435_761) >>> 0;
   const totalSize = Math.max(text.length, Store.of(store).bytes);
+  const version = call.has('etcdStorageVersion')
+    ? storageVersionOf(etcdVersionOf(call.process))
+    : undefined;
   call.printResult(
-    ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'],
-    [[hash.toString(16), revision, totalKey, sizeText(totalSize)]],
-    { hash, revision, totalKey, totalSize },
+    ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', ...(version ? ['VERSION'] : [])],
+    [[hash.toString(16), revision, totalKey, sizeText(totalSize), ...(version ? [version] : [])]],
+    { hash, revision, totalKey, totalSize, version },
   );
 };
 

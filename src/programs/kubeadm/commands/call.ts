@@ -17,6 +17,8 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import type { Parsed } from '../../../lib/flags.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import type { KubeadmEvent } from '../../../trace/setup-records.ts';
+import { type Difference, releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { userAgentOf } from '../../../lib/kubernetes/builds.ts';
 import { defaultTimeouts, type NodeSettings } from './node-settings.ts';
 
 /** An error that ends the command. Like the real kubeadm, it is printed with a hint at `--v=5`. */
@@ -49,9 +51,21 @@ export class KubeadmCall {
   /** Flag values that come from the configuration file, by flag name. */
   flagsFromFile: Readonly<Record<string, unknown>> = {};
 
+  /** Kubarium's note, as a line, which follows the error if the command fails. */
+  failureNote = '';
+
   constructor(process: Process, words: Parsed) {
     this.process = process;
     this.words = words;
+  }
+
+  /** kubeadm's own release. */
+  get release(): string {
+    return releaseOf(this.process);
+  }
+
+  has(difference: Difference): boolean {
+    return releaseHas(this.release, difference);
   }
 
   private flagValue(flag: string): unknown {
@@ -213,7 +227,7 @@ export function* sendRequest(
   // A dry run of `init` has no API server to read from.
   if (kubeadm.isDryRun && (request.method !== 'GET' || kubeadm.words.args[0] === 'init'))
     return dryRunResponse(kubeadm, request);
-  const userAgent = `kubeadm/${releaseOf(kubeadm.process)} (linux/amd64) kubernetes/8adc0f0`;
+  const userAgent = userAgentOf('kubeadm', kubeadm.release);
   const response = yield* callApi(kubeadm.process, { ...client, userAgent }, request);
   if (/POST|PUT|PATCH/.test(request.method) && response.status >= 200 && response.status < 300) {
     const { kind, metadata } = response.body as unknown as ApiObject;

@@ -24,7 +24,7 @@ import { fetchClusterConfiguration, printReadingConfig } from './stored-configur
 function* configuration(call: KubeadmCall, tag: string): Coroutine<ClusterConfiguration> {
   const file = readConfigurationFile(call);
   const isVerbose = file === undefined && !wantsObjects(call);
-  let cluster = withClusterDefaults(file?.cluster);
+  let cluster = withClusterDefaults(call, file?.cluster);
   if (isVerbose) printReadingConfig(call, tag);
   try {
     if (file === undefined)
@@ -130,6 +130,7 @@ export function printUserKubeconfig(call: KubeadmCall): void {
     const server = serverUrlOf(cluster, machine);
     return call.println(
       writeKubeconfig({
+        release: call.release,
         clusterName: cluster.clusterName,
         server,
         authority: call.open(ca),

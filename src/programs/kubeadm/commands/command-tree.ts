@@ -27,12 +27,12 @@ export const isGroup = (command: Command): boolean =>
   command.below.length > 0 && phasesBelow(command) === undefined;
 
 /** Returns the root command, `kubeadm`. */
-export function commandTree(): Command {
+export function commandTree(release: string): Command {
   const summary =
     'Set up a Kubernetes cluster: run "kubeadm init" on the first machine, and "kubeadm join" on the others';
   const root: Command = { name: 'kubeadm', path: 'kubeadm', summary, flags: [], below: [] };
   const ancestors = [root];
-  for (const line of outline().trim().split('\n')) {
+  for (const line of outline(release).trim().split('\n')) {
     const [, indent = '', name, argument, text = ''] =
       /^( *)([a-z.-]+)(?: (\S+))?: (.*)/.exec(line) ?? [];
     if (name === undefined) {
@@ -57,9 +57,9 @@ export function commandTree(): Command {
 }
 
 /** Returns the deepest command that the arguments name. Flags may appear between them. */
-export function findCommand(words: readonly string[]): Command {
+export function findCommand(words: readonly string[], release: string): Command {
   const table = allFlags();
-  let command = commandTree();
+  let command = commandTree(release);
   for (let at = 0; at < words.length; at++) {
     const word = words[at] ?? '';
     if (word.startsWith('-')) {

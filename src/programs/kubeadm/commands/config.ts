@@ -5,7 +5,7 @@
 import { formatGoDuration } from '../../../lib/go/duration.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { clusterYaml, defaultCluster, imagesOf } from '../configuration.ts';
+import { clusterYaml, defaultCluster, imagesOf, defaultCertificatesDir } from '../configuration.ts';
 import { type BootstrapToken, defaultToken, documentedToken } from '../phases/bootstrap-token.ts';
 import { containerdSocket } from '../phases/kubelet-start.ts';
 import { controlPlaneTaint } from '../phases/mark-control-plane.ts';
@@ -56,7 +56,7 @@ function documentOf(kind: 'Init' | 'Join' | 'Reset' | 'Upgrade', overrides: obje
   const pulling = { imagePullPolicy: 'IfNotPresent', imagePullSerial: true };
   const nodeRegistration = { ...pulling, criSocket: containerdSocket, taints: null };
   const upgrading = { ...pulling, certificateRenewal: true, etcdUpgrade: true };
-  const { certificatesDir } = defaultCluster;
+  const certificatesDir = defaultCertificatesDir;
   const defaults = {
     Init: { nodeRegistration },
     Join: { nodeRegistration, caCertPath: `${certificatesDir}/ca.crt` },
@@ -87,13 +87,11 @@ function initDefaults(call: KubeadmCall): string {
     localAPIEndpoint: { advertiseAddress: '1.2.3.4', bindPort: 6443 },
     nodeRegistration: { name: 'node' },
   });
-  const cluster = clusterYaml({
-    ...defaultCluster,
-    kubernetesVersion: firstPatch(defaultCluster.kubernetesVersion),
-  });
+  const defaults = defaultCluster(call.release);
+  const cluster = clusterYaml({ ...defaults, kubernetesVersion: firstPatch(call.release) });
   const components = call.listFlag('component-configs').map((kind) => {
-    if (kind === 'KubeletConfiguration') return kubeletYaml(defaultCluster);
-    if (kind === 'KubeProxyConfiguration') return proxyYaml('""');
+    if (kind === 'KubeletConfiguration') return kubeletYaml(defaults);
+    if (kind === 'KubeProxyConfiguration') return proxyYaml(defaults);
     throw new KubeadmError(
       '--component-configs needs to contain some of [KubeProxyConfiguration KubeletConfiguration]',
     );
@@ -127,7 +125,7 @@ export function printDefaults(call: KubeadmCall): void {
 function withDefaults(call: KubeadmCall, flag: string): string {
   const path = call.stringFlag(flag);
   if (path === undefined) throw new KubeadmError(`the --${flag} flag is mandatory`);
-  const file = parseConfiguration(call.open(path));
+  const file = parseConfiguration(call, call.open(path));
   const documents: string[] = [];
   if (file.init ?? file.cluster) {
     const { cluster, machine, tokens, taints = [controlPlaneTaint] } = initContextOf(call, file);

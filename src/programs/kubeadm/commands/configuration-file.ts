@@ -59,7 +59,7 @@ export function readConfigurationFile(call: KubeadmCall): ConfigurationFile | un
   const path = call.stringFlag('config');
   if (path === undefined) return undefined;
   const text = wrapError(`unable to read config from "${path}" `, () => call.open(path));
-  const file = parseConfiguration(text, (place, warning) => call.warn(place, warning));
+  const file = parseConfiguration(call, text, (place, warning) => call.warn(place, warning));
   reportFields(call, [file.cluster, file.init, file.join, file.reset, file.upgrade]);
   return file;
 }
@@ -89,7 +89,11 @@ type Warn = (place: string, text: string) => void;
  * Parses a configuration file.
  * @param warn without it, an unknown field or kind is an error.
  */
-export function parseConfiguration(text: string, warn?: Warn): ConfigurationFile {
+export function parseConfiguration(
+  call: KubeadmCall,
+  text: string,
+  warn?: Warn,
+): ConfigurationFile {
   const documents = new Map<string, Document>();
   const oldDocuments: Document[] = [];
   for (const part of text.split(/^---[ \t]*$\n?/m)) {
@@ -101,7 +105,8 @@ export function parseConfiguration(text: string, warn?: Warn): ConfigurationFile
     // The kubelet's and kube-proxy's documents are passed on unchecked.
     const isComponentConfig = /^Kube(let|Proxy)Configuration$/.test(type.kind);
     if (isComponentConfig) documents.set(type.kind, document);
-    else if (isKnown(type, warn)) documents.set(type.kind, validateDocument(document, type, warn));
+    else if (isKnown(call, type, warn))
+      documents.set(type.kind, validateDocument(document, type, warn));
     if (type.version === 'v1beta3') oldDocuments.push(document);
   }
   for (const document of oldDocuments) convertTimeouts(document, documents);
@@ -156,20 +161,31 @@ function typeOf(document: Document): DocumentType {
 }
 
 /** Whether a document's type is known. Throws for a version that only an older kubeadm reads. */
-function isKnown(type: DocumentType, warn: Warn | undefined): boolean {
+function isKnown(call: KubeadmCall, type: DocumentType, warn: Warn | undefined): boolean {
   const { group, version, kind } = type;
   const spec = `API spec: "${group}/${version}" (kind: "${kind}"). Please use`;
   const migrate =
     "'kubeadm config migrate --old-config old-config-file --new-config new-config-file', " +
     'which will write the new, similar spec using a newer API version.';
   const isOwn = group === 'kubeadm.k8s.io';
-  const reader = { v1alpha1: 11, v1alpha2: 12, v1alpha3: 14, v1beta1: 15, v1beta2: 22 }[version];
+  const reader = {
+    v1alpha1: 11,
+    v1alpha2: 12,
+    v1alpha3: 14,
+    v1beta1: 15,
+    v1beta2: 22,
+    v1beta3: call.has('kubeadmDropsV1beta3') && 36,
+  }[version];
   if (isOwn && reader)
     throw new KubeadmError(
       `your configuration file uses an old ${spec} kubeadm v1.${reader} instead and run ${migrate}`,
     );
-  if (isOwn && version === 'v1beta3')
-    warn?.('common.go:101', `your configuration file uses a deprecated ${spec} ${migrate}`);
+  const warnsOfDeprecation =
+    call.words.args[1] === 'validate'
+      ? call.has('validateWarnsOfDeprecatedApi') && !call.boolFlag('allow-deprecated-api')
+      : warn !== undefined;
+  if (isOwn && version === 'v1beta3' && warnsOfDeprecation)
+    call.warn('common.go:101', `your configuration file uses a deprecated ${spec} ${migrate}`);
   const isKind = isOwn && /^(Cluster|Init|Join|Reset|Upgrade)Configuration$/.test(kind);
   if (isKind && /^v1beta[34]$/.test(version)) return true;
   if (warn === undefined)
@@ -251,9 +267,10 @@ function convertExtraArgs(value: Document): Document {
 
 /** Returns a cluster configuration with defaults for the missing fields. */
 export function withClusterDefaults(
+  { release }: KubeadmCall,
   given: Partial<ClusterConfiguration> = {},
 ): ClusterConfiguration {
-  const merged = mergeDocuments(defaultCluster, given) as unknown as ClusterConfiguration;
+  const merged = mergeDocuments(defaultCluster(release), given) as unknown as ClusterConfiguration;
   const { kubernetesVersion } = merged;
   return {
     ...merged,

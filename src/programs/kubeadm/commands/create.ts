@@ -67,14 +67,16 @@ export function* patchNode(call: KubeadmCall, config: ClientConfig, mark: NodeMa
   }
 }
 
-/** Annotates a Node with its CRI socket. */
-export const annotateCriSocket = (
+/** Annotates a Node with its CRI socket, unless this kubeadm keeps the socket in a file. */
+export function* annotateCriSocket(
   call: KubeadmCall,
   config: ClientConfig,
   node: string,
-): Coroutine =>
-  patchNode(call, config, {
+): Coroutine {
+  if (call.has('kubeletInstanceConfig')) return;
+  yield* patchNode(call, config, {
     node,
     patch: () => criSocketMark(criSocketOf(call)),
     because: ['kubeadm: which runtime the node has'],
   });
+}

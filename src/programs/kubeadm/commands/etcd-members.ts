@@ -12,7 +12,7 @@ import {
   type Member,
 } from '../../../k8s/etcd/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { defaultCluster } from '../configuration.ts';
+import { defaultCertificatesDir } from '../configuration.ts';
 import { kubeconfigPath } from '../phases/kubeconfigs.ts';
 import { etcdManifest } from '../phases/static-pods.ts';
 import {
@@ -35,7 +35,7 @@ const timeoutMs = 2_000;
 const certificatesDirOf = (call: KubeadmCall): string =>
   /--etcd-cafile=(\S+)\/etcd\//.exec(
     call.read('/etc/kubernetes/manifests/kube-apiserver.yaml') ?? '',
-  )?.[1] ?? defaultCluster.certificatesDir;
+  )?.[1] ?? defaultCertificatesDir;
 
 /**
  * Sends a request to etcd until it succeeds.

@@ -1,9 +1,11 @@
 /** The flags of all kubeadm commands, with their types and usage texts. */
 import type { FlagTable } from '../../../lib/flags.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 /** One flag per line: `name,letter type: usage`. The default type is string. */
 const described = `
 add-dir-header boolean: Add the source file's directory to log headers
+allow-deprecated-api boolean: Do not warn about deprecated versions of the configuration API
 allow-experimental-api boolean: Accept unreleased versions of the configuration API
 allow-experimental-upgrades boolean: Allow upgrades to alpha and beta releases
 allow-missing-template-keys boolean: Ignore missing fields in output templates (default true)
@@ -63,10 +65,14 @@ upload-certs boolean: Upload the control plane's certificates to the kubeadm-cer
 usages list: Allowed uses of the token (default [signing,authentication])
 v,v int: Log verbosity level
 validity-period duration: Validity period of the client certificate (default 8760h0m0s)
+vmodule: Log verbosity for single source files, as PATTERN=N,...
 yes,y boolean: Do not ask for confirmation`;
 
-/** The flags that every command has. */
-export const globalFlags = ['add-dir-header', 'rootfs', 'skip-headers', 'v'];
+/** Returns the flags that every command has. */
+export const globalFlagsOf = (release: string): readonly string[] =>
+  releaseHas(release, 'kubeadmLogFlags')
+    ? ['rootfs', 'v', 'vmodule']
+    : ['add-dir-header', 'rootfs', 'skip-headers', 'v'];
 
 /**
  * Returns the table for the parser. It has no defaults, so that a configuration file can set

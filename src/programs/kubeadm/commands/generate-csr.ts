@@ -26,7 +26,11 @@ export function generateRequests(call: KubeadmCall): void {
       throw new KubeadmError(`file already exists: key or CSR ${path}`);
     key = privateKey(call);
     const { names = [], ips = [] } = serves?.(cluster, machine) ?? {};
-    const request = { ...subject(machine), key: derivePublicKey(key), names: [...names, ...ips] };
+    const request = {
+      ...subject(machine, call.release),
+      key: derivePublicKey(key),
+      names: [...names, ...ips],
+    };
     call.write(`${path}.key`, encodePrivateKey(key));
     call.write(`${path}.csr`, encodeCertificateRequest(request));
     call.println(`  ${file}`);

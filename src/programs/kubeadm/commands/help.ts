@@ -6,7 +6,7 @@
  */
 import { type KubeadmCall, KubeadmError } from './call.ts';
 import { type Command, commandTree, phasesBelow } from './command-tree.ts';
-import { flagsNamed, globalFlags } from './flags.ts';
+import { flagsNamed, globalFlagsOf } from './flags.ts';
 
 type Row = readonly [left: string, right: string];
 
@@ -30,7 +30,7 @@ const phaseRows = (phases: readonly Command[], prefix = ''): readonly Row[] =>
     .flatMap(({ name, summary, below }) => [[prefix + name, summary], ...phaseRows(below, '  /')]);
 
 /** Returns a command's help in cobra's layout. */
-export function helpOf(command: Command): string {
+export function helpOf(command: Command, release: string): string {
   const { name, path, argument, summary, flags, below } = command;
   const hasMore = below.length > 0;
   return [
@@ -42,7 +42,7 @@ export function helpOf(command: Command): string {
       below.map((one): Row => [one.name, one.summary]).sort(([a], [b]) => (a < b ? -1 : 1)),
     ),
     ...section('Flags', [...flagRows(flags), ['-h, --help', `help for ${name}`]]),
-    ...section('Global Flags', flagRows(globalFlags)),
+    ...section('Global Flags', flagRows(globalFlagsOf(release))),
     ...(hasMore ? [`Use "${path} [command] --help" for more information about a command.\n`] : []),
   ].join('\n');
 }
@@ -69,7 +69,7 @@ export function printCompletion(call: KubeadmCall): void {
 __start_kubeadm() {
   local next
   case "\${COMP_WORDS[*]}" in
-${branches(commandTree())}  esac
+${branches(commandTree(call.release))}  esac
   COMPREPLY=($(compgen -W "$next" -- "\${COMP_WORDS[COMP_CWORD]}"))
 }
 complete -o default -F __start_kubeadm kubeadm`);

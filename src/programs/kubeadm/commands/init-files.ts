@@ -17,17 +17,14 @@ import {
   kubeconfigText,
   serverOf,
 } from '../phases/kubeconfigs.ts';
-import { kubeletFiles } from '../phases/kubelet-start.ts';
-import type { Taint } from '../phases/mark-control-plane.ts';
 import { controlPlaneManifests, etcdManifest } from '../phases/static-pods.ts';
 import { kubeletYaml } from '../phases/upload-config.ts';
 import { wrapError, type KubeadmCall, loadKubeconfig, KubeadmError } from './call.ts';
-import { criSocketOf } from './cri-socket.ts';
 import { type InitContext, privateKey, issueKeyAndValidity } from './init-context.ts';
-import { hostNameOf, nodeNameOf } from './node-name.ts';
 import { applyPatches } from './patches.ts';
 import { hasExternalCa, isExternalCa } from './renewal.ts';
 import type { Phase } from './workflow.ts';
+import { writeKubeletFiles } from './kubelet-files.ts';
 
 type InitPhase = Phase<InitContext>;
 
@@ -79,11 +76,7 @@ function verifyExistingCertificate({ call, cluster }: InitContext, spec: Certifi
 /** Writes files. Only those that contain no secrets are readable by all. */
 function writeAll(call: KubeadmCall, files: Readonly<Record<string, string>>): void {
   for (const [path, text] of Object.entries(files)) {
-    call.write(
-      path,
-      text,
-      /\.(crt|pub|yaml|env)$/.test(path) && !path.includes('/manifests/') ? 0o644 : 0o600,
-    );
+    call.write(path, text, /\.(crt|pub)$/.test(path) ? 0o644 : 0o600);
   }
 }
 
@@ -152,9 +145,11 @@ function makeKubeconfig(context: InitContext, spec: KubeconfigSpec): void {
   const { call, cluster, machine } = context;
   const path = `${kubeconfigFolderOf(call)}/${spec.name}.conf`;
   const authorityPath = `${cluster.certificatesDir}/ca.crt`;
+  const problem = call.has('kubeadmRewordedMessages')
+    ? "couldn't create a kubeconfig; the CA files couldn't be loaded"
+    : 'the CA files do not exist, please run `kubeadm init phase certs ca` to generate it';
   const authority = wrapError(
-    'the CA files do not exist, please run `kubeadm init phase certs ca` to generate it: ' +
-      `failed to load certificate: couldn't load the certificate file ${authorityPath}`,
+    `${problem}: failed to load certificate: couldn't load the certificate file ${authorityPath}`,
     () => call.open(authorityPath),
   );
   if (spec.name !== 'kubelet') warnOfPorts(context);
@@ -240,40 +235,10 @@ export function startKubelet({ process, isDryRun }: KubeadmCall): void {
   systemd?.start(service);
 }
 
-/** Writes the kubelet's flags and configuration, including this node's settings. */
-export function writeKubeletFiles(
-  call: KubeadmCall,
-  cluster: InitContext['cluster'],
-  { yaml, taints = [] }: { readonly yaml: string; readonly taints?: readonly Taint[] | undefined },
-): void {
-  const node = nodeNameOf(call);
-  const taintArgs = taints.map(
-    ({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`,
-  );
-  writeAll(call, {
-    ...kubeletFiles(cluster, [
-      { name: 'container-runtime-endpoint', value: criSocketOf(call) },
-      ...(node === hostNameOf(call) ? [] : [{ name: 'hostname-override', value: node }]),
-      ...(taintArgs.length === 0
-        ? []
-        : [{ name: 'register-with-taints', value: taintArgs.join() }]),
-      ...(call.settings.nodeRegistration?.kubeletExtraArgs ?? []),
-    ]),
-    '/var/lib/kubelet/config.yaml': applyPatches(call, 'kubeletconfiguration', yaml),
-  });
-}
-
 export const kubeletStartPhase: InitPhase = {
   name: 'kubelet-start',
   *run({ call, cluster }) {
     yield* stopKubelet(call);
-    call.println(
-      '[kubelet-start] Writing kubelet environment file with flags to file ' +
-        '"/var/lib/kubelet/kubeadm-flags.env"',
-    );
-    call.println(
-      '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"',
-    );
     writeKubeletFiles(call, cluster, { yaml: kubeletYaml(cluster) });
     call.println('[kubelet-start] Starting the kubelet');
     startKubelet(call);

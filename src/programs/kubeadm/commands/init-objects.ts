@@ -18,7 +18,7 @@ import { uploadedConfig } from '../phases/upload-config.ts';
 import { loadKubeconfig } from './call.ts';
 import { createAll, annotateCriSocket, patchNode } from './create.ts';
 import type { InitContext } from './init-context.ts';
-import { patchedDnsDeployment } from './patches.ts';
+import { patchedAddonObject } from './patches.ts';
 import { waitForControlPlane, waitForKubelet } from './waiting.ts';
 import type { Phase } from './workflow.ts';
 
@@ -116,8 +116,8 @@ export const markPhase: InitPhase = {
   },
 };
 
-/** The output of the phase `bootstrap-token`. */
-export const tokenLines = [
+/** Returns the output of the phase `bootstrap-token`. */
+export const tokenLines = (call: KubeadmCall): readonly string[] => [
   'Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles',
   'Configured RBAC rules to allow Node Bootstrap tokens to get nodes',
   'Configured RBAC rules to allow Node Bootstrap tokens to post CSRs in order for nodes to get ' +
@@ -126,6 +126,11 @@ export const tokenLines = [
     'Node Bootstrap Token',
   'Configured RBAC rules to allow certificate rotation for all node client certificates in the ' +
     'cluster',
+  ...(call.has('kubeletClientBinding')
+    ? [
+        'Configured RBAC rules to allow the API server kubelet client certificate to access the kubelet API',
+      ]
+    : []),
   'Creating the "cluster-info" ConfigMap in the "kube-public" namespace',
 ];
 
@@ -137,23 +142,24 @@ export const tokenPhase: InitPhase = {
       for (const { id, secret } of tokens)
         call.println(`[bootstrap-token] Using token: ${id}.${secret}`);
     }
-    for (const line of tokenLines) call.println(`[bootstrap-token] ${line}`);
+    for (const line of tokenLines(call)) call.println(`[bootstrap-token] ${line}`);
     const ca = call.read(`${cluster.certificatesDir}/ca.crt`) ?? '';
     const secrets = tokens.map((token) => tokenSecret(token, call.process.site.clock));
     yield* create(
       context,
-      [...secrets, ...tokenRbacObjects, ...clusterInfo(serverUrlOf(cluster, machine), ca)],
+      [
+        ...secrets,
+        ...tokenRbacObjects(call.release),
+        ...clusterInfo(serverUrlOf(cluster, machine), ca, call.release),
+      ],
       'bootstrap-token',
     );
   },
 };
 
-function* applyAddon(
-  context: InitContext,
-  title: string,
-  objects: readonly JsonObject[],
-): Coroutine {
+function* applyAddon(context: InitContext, title: string, plain: readonly JsonObject[]): Coroutine {
   const { call } = context;
+  const objects = plain.map((object) => patchedAddonObject(call, object) ?? object);
   if (call.boolFlag('print-manifest'))
     return call.process.print(objects.map((object) => `---\n${writeSortedYaml(object)}`).join(''));
   yield* create(context, objects, `addon ${title.toLowerCase()}`);
@@ -166,13 +172,8 @@ export const addonPhase: InitPhase = {
     {
       name: 'coredns',
       *run(context) {
-        const { call, cluster } = context;
-        if (cluster.dns.disabled) return;
-        const patched = patchedDnsDeployment(call, cluster);
-        const objects = dnsObjects(cluster).map((one) =>
-          one['kind'] === 'Deployment' ? (patched ?? one) : one,
-        );
-        yield* applyAddon(context, 'CoreDNS', objects);
+        const { cluster } = context;
+        if (!cluster.dns.disabled) yield* applyAddon(context, 'CoreDNS', dnsObjects(cluster));
       },
     },
     {

@@ -14,7 +14,7 @@ import {
 import { certificateKeyOf, uploadCertsPhase } from './certificates-secret.ts';
 import { checkCriSocket } from './cri-socket.ts';
 import { finalizePhase } from './finalize.ts';
-import { globalFlags } from './flags.ts';
+import { globalFlagsOf } from './flags.ts';
 import type { InitContext } from './init-context.ts';
 import {
   certsPhase,
@@ -47,7 +47,7 @@ const closing: Phase<InitContext> = {
   run: (context) => context.call.process.print(closingText(context)),
 };
 
-/** The phases, in the order of 1.33. */
+/** The phases, in order. */
 const phases: readonly Phase<InitContext>[] = [
   preflight,
   certsPhase,
@@ -81,7 +81,6 @@ const allowedWithConfig = new Set([
   'skip-phases',
   'skip-token-print',
   'upload-certs',
-  ...globalFlags,
 ]);
 
 /** Returns the cluster configuration. Flags override the file, which overrides the defaults. */
@@ -109,7 +108,10 @@ export function clusterOf(
       serviceSubnet: call.stringFlag('service-cidr'),
     },
   };
-  const cluster = withClusterDefaults(mergeDocuments(withClusterDefaults(file?.cluster), flagged));
+  const cluster = withClusterDefaults(
+    call,
+    mergeDocuments(withClusterDefaults(call, file?.cluster), flagged),
+  );
   reportFeatureGates(call, cluster.featureGates);
   return cluster;
 }
@@ -150,7 +152,9 @@ export function initContextOf(call: KubeadmCall, file = readConfigurationFile(ca
 /** `kubeadm init`, and `kubeadm init phase …`. */
 export function* init(call: KubeadmCall): Coroutine {
   const [, word] = call.words.args;
-  const mixed = [...call.words.flags.changed].filter((name) => !allowedWithConfig.has(name));
+  const mixed = [...call.words.flags.changed].filter(
+    (name) => !allowedWithConfig.has(name) && !globalFlagsOf(call.release).includes(name),
+  );
   if (call.hasFlag('config') && mixed.length > 0)
     throw new KubeadmError(`can not mix '--config' with arguments [${mixed.toSorted().join(' ')}]`);
   const context = initContextOf(call);

@@ -3,14 +3,15 @@ import { sleep } from '../../../host/index.ts';
 import { credentialPaths, writeKubeconfig } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { defaultCluster } from '../configuration.ts';
-import { sendRequest, type KubeadmCall, loadKubeconfig, KubeadmError } from './call.ts';
+import { minorOf } from '../../../lib/kubernetes/releases.ts';
+import { sendRequest, type KubeadmCall, loadKubeconfig, KubeadmError, wrapError } from './call.ts';
 import { type ConfigurationFile, readConfigurationFile } from './configuration-file.ts';
 import { annotateCriSocket } from './create.ts';
 import { checkCriSocket } from './cri-socket.ts';
 import { discover, type DiscoveredCluster, type Discovery, discoveryOf } from './discovery.ts';
 import { checkEtcd, joinEtcd } from './etcd-members.ts';
 import type { InitContext } from './init-context.ts';
-import { startKubelet, stopKubelet, writeKubeletFiles } from './init-files.ts';
+import { startKubelet, stopKubelet } from './init-files.ts';
 import { markPhase } from './init-objects.ts';
 import { checkControlPlane, joinedAsControlPlane, preparePhase } from './join-control-plane.ts';
 import { nodeNameOf } from './node-name.ts';
@@ -22,6 +23,8 @@ import {
 } from './stored-configuration.ts';
 import { waitForControlPlane, waitForKubelet } from './waiting.ts';
 import { type Phase, runCommand } from './workflow.ts';
+import { writeKubeletFiles } from './kubelet-files.ts';
+import { checkSupported } from './version.ts';
 
 /** A control plane that joins runs phases of `init`, too. */
 interface JoinContext extends InitContext {
@@ -44,6 +47,15 @@ function* ensureDiscovered(context: JoinContext): Coroutine {
     call,
     loadKubeconfig(call, credentialPaths.bootstrap),
   );
+  const { kubernetesVersion } = context.cluster;
+  wrapError('unable to fetch the kubeadm-config ConfigMap', () =>
+    checkSupported(call, kubernetesVersion),
+  );
+  if (minorOf(kubernetesVersion) === minorOf(call.release)) return;
+  call.process.printError(
+    `kubarium: kubeadm is ${call.release} and the cluster is ${kubernetesVersion}; kubeadm does not ` +
+      'refuse this, but the version skew policy supports joining only with the same minor release\n',
+  );
 }
 
 const preflight: Phase<JoinContext> = {
@@ -60,6 +72,7 @@ const preflight: Phase<JoinContext> = {
 function writeBootstrapFile({ call, found }: JoinContext, server = found.server): void {
   const { credential } = found;
   const text = writeKubeconfig({
+    release: call.release,
     clusterName: 'kubernetes',
     server,
     authority: found.authority,
@@ -103,13 +116,6 @@ const kubeletStart: Phase<JoinContext> = {
       writeBootstrapFile(context, local);
     }
     yield* stopKubelet(call);
-    call.println(
-      '[kubelet-start] Writing kubelet configuration to file "/var/lib/kubelet/config.yaml"',
-    );
-    call.println(
-      '[kubelet-start] Writing kubelet environment file with flags to file ' +
-        '"/var/lib/kubelet/kubeadm-flags.env"',
-    );
     writeKubeletFiles(call, cluster, {
       yaml,
       taints: context.isControlPlane ? [] : context.taints,
@@ -137,7 +143,7 @@ const waitBootstrap: Phase<JoinContext> = {
 };
 
 /**
- * The phases, in the order of 1.33: a control plane's kubelet needs its API server, which needs
+ * The phases, in order: a control plane's kubelet needs its API server, which needs
  * etcd.
  */
 const phasesOf = (isControlPlane: boolean): readonly Phase<JoinContext>[] =>
@@ -167,7 +173,7 @@ function controlPlaneOf(
   const address = call.stringFlag('apiserver-advertise-address') ?? local?.advertiseAddress;
   return {
     call,
-    cluster: defaultCluster,
+    cluster: defaultCluster(call.release),
     machine: {
       node,
       advertiseAddress: address ?? call.process.net.ip ?? '127.0.0.1',

@@ -1,12 +1,21 @@
 /**
- * kubeadm's commands and their flags, as `--help` of 1.33 lists them. The summaries are our own.
+ * kubeadm's commands and their flags, as `--help` lists them. The summaries are our own.
  */
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 /**
  * Returns the outline. A command is `name ARGUMENT: summary`, indented below its parent; phases are
  * in execution order. Lines with `--` list its flags. A group's flags apply to all its commands.
  */
-export function outline(): string {
+export function outline(release: string): string {
+  const deprecatedApi = releaseHas(release, 'validateWarnsOfDeprecatedApi')
+    ? ' allow-deprecated-api'
+    : '';
+  const joinPhases = `
+    etcd-join: Add this node's member to the etcd cluster
+      -- apiserver-advertise-address config control-plane dry-run node-name patches
+    kubelet-wait-bootstrap: Wait until the kubelet has its client certificate
+      -- config cri-socket dry-run`;
   const endpoint = 'apiserver-advertise-address apiserver-bind-port';
   const discovery =
     'discovery-file discovery-token discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification tls-bootstrap-token token';
@@ -51,7 +60,7 @@ config: Print, validate and migrate kubeadm configuration files
     reset-defaults: Print the default configuration for 'kubeadm reset'
     upgrade-defaults: Print the default configuration for 'kubeadm upgrade'
   validate: Validate a configuration file
-    -- allow-experimental-api config
+    -- allow-experimental-api config${deprecatedApi}
 init: Set up the first control plane node
   -- ${endpoint} apiserver-cert-extra-sans cert-dir certificate-key config control-plane-endpoint
   -- cri-socket dry-run feature-gates ignore-preflight-errors image-repository kubernetes-version
@@ -150,7 +159,7 @@ join [api-server-endpoint]: Join this machine to an existing cluster as a node
       control-plane: Write the control plane's static Pod manifests
         -- ${endpoint} patches
     kubelet-start [api-server-endpoint]: Configure and start the kubelet
-      -- ${discovery} config cri-socket dry-run node-name patches
+      -- ${discovery} config cri-socket dry-run node-name patches${releaseHas(release, 'kubeadmJoinPhases') ? joinPhases : ''}
     control-plane-join: Join this machine as a control plane node
       -- config control-plane dry-run node-name
       all: Run all control-plane-join phases
@@ -205,7 +214,7 @@ upgrade: Upgrade the cluster to a newer version
         coredns: Upgrade the CoreDNS add-on
           -- patches
         kube-proxy: Upgrade the kube-proxy add-on
-      post-upgrade: Does nothing in this release
+      post-upgrade: Clean up after the upgrade, if this release needs it
   diff [version]: Show how the static Pod manifests would change
     -- context-lines
   node: Upgrade this node to the cluster's version
@@ -225,7 +234,7 @@ upgrade: Upgrade the cluster to a newer version
         coredns: Upgrade the CoreDNS add-on
           -- patches
         kube-proxy: Upgrade the kube-proxy add-on
-      post-upgrade: Does nothing in this release
+      post-upgrade: Clean up after the upgrade, if this release needs it
         -- dry-run kubeconfig
   plan [version]: Show the versions that the cluster can be upgraded to
     -- ${printing} ${unstable} etcd-upgrade ignore-preflight-errors print-config

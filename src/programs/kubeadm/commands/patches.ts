@@ -3,8 +3,6 @@ import type { JsonObject } from '../../../lib/json.ts';
 import { jsonPatch, mergePatch, PatchError, strategicMerge } from '../../../api/patch/index.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { normalizePath } from '../../../host/index.ts';
-import type { ClusterConfiguration } from '../configuration.ts';
-import { dnsObjects } from '../phases/dns.ts';
 import { type KubeadmCall, KubeadmError } from './call.ts';
 import { parseYamlDocument } from './configuration-file.ts';
 
@@ -14,12 +12,13 @@ const patchFolderOf = (call: KubeadmCall): string | undefined =>
 /** The schemas of the targets that have merge keys, by kind. */
 const definitions: Readonly<Record<string, string>> = {
   Pod: 'core.v1.Pod',
+  DaemonSet: 'apps.v1.DaemonSet',
   Deployment: 'apps.v1.Deployment',
 };
 
 /**
  * Applies the patches for a target to its YAML.
- * @param target a static Pod's name, `kubeletconfiguration` or `corednsdeployment`.
+ * @param target a static Pod's name, `kubeletconfiguration` or an add-on's workload.
  */
 export function applyPatches(call: KubeadmCall, target: string, text: string): string {
   const folder = patchFolderOf(call);
@@ -47,20 +46,24 @@ export function applyPatches(call: KubeadmCall, target: string, text: string): s
         `could not apply the patch "${name}" to target "${target}": ${problem.message}`,
       );
     }
-    call.println(
-      `[patches] Applied patch of type "application/${type}-patch+json" to target "${target}"`,
-    );
+    printPatched(call, type, target);
   }
   return writeSortedYaml(object);
 }
 
-/** Returns CoreDNS's Deployment with its patches, or undefined if no patch changes it. */
-export function patchedDnsDeployment(
-  call: KubeadmCall,
-  cluster: ClusterConfiguration,
-): JsonObject | undefined {
-  if (patchFolderOf(call) === undefined) return undefined;
-  const text = writeSortedYaml(dnsObjects(cluster).find(({ kind }) => kind === 'Deployment') ?? {});
-  const patched = applyPatches(call, 'corednsdeployment', text);
+export const printPatched = (call: KubeadmCall, type: string, target: string): void =>
+  call.println(
+    `[patches] Applied patch of type "application/${type}-patch+json" to target "${target}"`,
+  );
+
+/** Returns an add-on's object with its patches, or undefined if no patch changes it. */
+export function patchedAddonObject(call: KubeadmCall, object: JsonObject): JsonObject | undefined {
+  const target = {
+    Deployment: 'corednsdeployment',
+    DaemonSet: call.has('proxyPatchTarget') ? 'kubeproxydaemonset' : undefined,
+  }[String(object['kind'])];
+  if (target === undefined || patchFolderOf(call) === undefined) return undefined;
+  const text = writeSortedYaml(object);
+  const patched = applyPatches(call, target, text);
   return patched === text ? undefined : (parseYamlDocument(patched) as JsonObject);
 }

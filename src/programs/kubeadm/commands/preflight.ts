@@ -11,7 +11,7 @@ import {
   runtimeOf,
 } from '../../../host/runtime/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
-import { kubernetesReleases, kubernetesVersion, releaseOf } from '../../../k8s/client/index.ts';
+import { kubernetesVersion, releaseOf } from '../../../k8s/client/index.ts';
 import { runtimeEndpointProblem } from '../../../k8s/kubelet/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { findProgram } from '../../../shell/find-program.ts';
@@ -26,8 +26,8 @@ import { type KubeadmCall, KubeadmError } from './call.ts';
 import { criSocketOf } from './cri-socket.ts';
 import { nodeNameOf } from './node-name.ts';
 import { verifySystem } from './system-verification.ts';
-import { minorOf } from './version.ts';
 import { claimRoot } from '../../../host/privileges.ts';
+import { minorNumberOf } from '../../../lib/kubernetes/releases.ts';
 
 /** An error or a warning from a check. */
 export interface PreflightFinding {
@@ -48,6 +48,9 @@ const passed: readonly PreflightFinding[] = [];
 const megabyte = 2 ** 20;
 const minMemoryMb = 1700;
 const minCpus = 2;
+
+/** How many minor releases a kubelet may be behind kubeadm and the control plane. */
+export const maxKubeletSkew = 3;
 
 const isRoot: PreflightCheck = ({ process }) =>
   claimRoot(process) ? passed : found('IsPrivilegedUser', 'user is not running as root');
@@ -128,8 +131,14 @@ const inPath =
       ? passed
       : found(`FileExisting-${name}`, `${name} not found in system path`);
 
+/** Returns the release of the kubelet in PATH, if there is one. */
+function kubeletReleaseOf(call: KubeadmCall): string | undefined {
+  const kubelet = programOf(call, 'kubelet');
+  return kubelet && (kubelet.release ?? call.process.machine.kubernetesRelease);
+}
+
 const system: PreflightCheck = (call) => {
-  const { errors, warnings } = verifySystem(call);
+  const { errors, warnings } = verifySystem(call, kubeletReleaseOf(call));
   return [...warnings, ...errors].flatMap((text) =>
     found('SystemVerification', text, warnings.includes(text)),
   );
@@ -138,8 +147,8 @@ const system: PreflightCheck = (call) => {
 const kubeadmVersion =
   (wanted: string): PreflightCheck =>
   ({ process }) => {
-    const own = minorOf(releaseOf(process));
-    if (minorOf(wanted) <= own) return passed;
+    const own = minorNumberOf(releaseOf(process));
+    if (minorNumberOf(wanted) <= own) return passed;
     return warned(
       'KubernetesVersion',
       'Kubernetes version is greater than kubeadm version. Please consider to upgrade kubeadm. ' +
@@ -151,15 +160,20 @@ const kubeadmVersion =
 const kubeletVersion =
   (wanted: string | undefined): PreflightCheck =>
   (call) => {
-    const kubelet = programOf(call, 'kubelet');
-    if (kubelet === undefined) {
+    const own = kubeletReleaseOf(call);
+    if (own === undefined) {
       return found(
         'KubeletVersion',
         "couldn't get kubelet version: cannot execute 'kubelet --version': executable file not found in $PATH",
       );
     }
-    const own = kubelet.release ?? kubernetesVersion;
-    if (wanted === undefined || minorOf(own) <= minorOf(wanted)) return passed;
+    if (minorNumberOf(own) < minorNumberOf(call.release) - maxKubeletSkew) {
+      return found(
+        'KubeletVersion',
+        `Kubelet version "${own.slice(1)}" is lower than kubeadm can support. Please upgrade kubelet`,
+      );
+    }
+    if (wanted === undefined || minorNumberOf(own) <= minorNumberOf(wanted)) return passed;
     return found(
       'KubeletVersion',
       'the kubelet version is higher than the control plane version. This is not a supported version skew and ' +
@@ -230,8 +244,25 @@ const runtime: PreflightCheck = (call) => {
   return passed;
 };
 
+/** Warns about containerd 1.x. Each release has announced its end for the next one. */
+const runtimeVersion: PreflightCheck = (call) => {
+  const isOld = runtimeOf(call.process.machine)?.unreportedCgroupDriver !== undefined;
+  if (!call.has('runtimeVersionCheck') || !isOld || runtimeProblem(call)) return passed;
+  return warned(
+    'ContainerRuntimeVersion',
+    'You must update your container runtime to a version that supports the CRI method RuntimeConfig. ' +
+      `Falling back to using cgroupDriver from kubelet config will be removed in 1.${minorNumberOf(call.release) + 1}. ` +
+      'For more information, see https://git.k8s.io/enhancements/keps/sig-node/4033-group-driver-detection-over-cri',
+  );
+};
+
+/** Returns the checks of a machine before its upgrade. */
+export const upgradeChecks = (call: KubeadmCall): readonly PreflightCheck[] =>
+  call.has('runtimeVersionCheck') ? [system, runtimeVersion] : [];
+
 const nodeChecks = (version?: string): readonly PreflightCheck[] => [
   runtime,
+  runtimeVersion,
   swap,
   inPath('losetup'),
   inPath('mount'),
@@ -345,7 +376,7 @@ export function* pullControlPlane(
     call.warn(
       'checks.go:846',
       `detected that the sandbox image "${sandbox}" of the container runtime is inconsistent with that used ` +
-        `by kubeadm.It is recommended to use "${images.pause}" as the CRI sandbox image.`,
+        `by kubeadm.${call.has('kubeadmRewordedMessages') ? ' ' : ''}It is recommended to use "${images.pause}" as the CRI sandbox image.`,
     );
   }
   const findings: PreflightFinding[] = [];
@@ -354,11 +385,6 @@ export function* pullControlPlane(
     const why = yield* pullImage(call, image);
     if (why !== undefined)
       findings.push({ name: 'ImagePull', text: `failed to pull image ${image}: ${why}` });
-  }
-  if (findings.length > 0 && !kubernetesReleases.includes(cluster.kubernetesVersion)) {
-    call.process.printError(
-      `kubarium: registries here have Kubernetes ${kubernetesReleases.join(' and ')}\n`,
-    );
   }
   failOnErrors(call, findings);
 }

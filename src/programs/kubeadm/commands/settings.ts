@@ -6,28 +6,45 @@ import {
   type SettingsDeclaration,
   settingsOfFields,
 } from '../../../lib/settings.ts';
+import { type VersionedSettings, settingsAt } from '../../../lib/kubernetes/release-settings.ts';
+import { baseRelease } from '../../../lib/kubernetes/releases.ts';
 import type { KubeadmCall } from './call.ts';
-import { allFlags, globalFlags } from './flags.ts';
+import { allFlags, globalFlagsOf } from './flags.ts';
 
 /** All flags work, except for the global ones. */
-export const kubeadmFlags: SettingsDeclaration = {
+export const kubeadmFlags: VersionedSettings = {
   program: 'kubeadm',
   kind: 'flag',
   get simulated() {
-    const names = Object.keys(allFlags()).filter((name) => !globalFlags.includes(name));
+    const others = [...globalFlagsOf(baseRelease), 'vmodule', 'allow-deprecated-api'];
+    const names = Object.keys(allFlags()).filter((name) => !others.includes(name));
     return `text ${names.join(' ')}\nbool add-dir-header=false skip-headers=false\nint v=0`;
   },
   notSimulated: 'text rootfs',
+  changes: [
+    {
+      since: 'kubeadmLogFlags',
+      notSimulated: 'text vmodule',
+      removed: 'add-dir-header skip-headers',
+    },
+    { since: 'validateWarnsOfDeprecatedApi', simulated: 'bool allow-deprecated-api' },
+  ],
 };
 
 /** Only the default of each gate is simulated. */
-export const kubeadmFeatureGates: SettingsDeclaration = {
+export const kubeadmFeatureGates: VersionedSettings = {
   program: 'kubeadm',
   kind: 'feature gate',
   simulated: `
     bool ControlPlaneKubeletLocalMode=true NodeLocalCRISocket=false PublicKeysECDSA=false
     bool RootlessControlPlane=false WaitForAllControlPlaneComponents=true`,
   notSimulated: '',
+  changes: [
+    { since: 'kubeletInstanceConfig', simulated: 'bool NodeLocalCRISocket=true' },
+    { since: 'kubeadmDropsWaitGate', removed: 'WaitForAllControlPlaneComponents' },
+    { since: 'kubeadmDropsLocalModeGate', removed: 'ControlPlaneKubeletLocalMode' },
+    { since: 'kubeadmDropsV1beta3', removed: 'NodeLocalCRISocket PublicKeysECDSA' },
+  ],
 };
 
 /** The fields of all five kinds of documents. `configuration-shapes.ts` checks their types. */
@@ -50,15 +67,15 @@ export const kubeadmConfiguration: SettingsDeclaration = {
 };
 
 /** Prints a note for each flag on the command line that is not simulated. */
-export function reportFlags({ process, words: { flags } }: KubeadmCall): void {
+export function reportFlags({ process, release, words: { flags } }: KubeadmCall): void {
   const given = [...flags.changed].map((name): GivenSetting => [name, String(flags[name])]);
-  reportNotSimulated(process, kubeadmFlags, given);
+  reportNotSimulated(process, settingsAt(kubeadmFlags, release), given);
 }
 
 /** Prints a note for each feature gate that is not at its default. */
-export function reportFeatureGates({ process }: KubeadmCall, gates: object = {}): void {
+export function reportFeatureGates({ process, release }: KubeadmCall, gates: object = {}): void {
   const given = Object.entries(gates).map(([name, isOn]): GivenSetting => [name, String(isOn)]);
-  reportNotSimulated(process, kubeadmFeatureGates, given);
+  reportNotSimulated(process, settingsAt(kubeadmFeatureGates, release), given);
 }
 
 /** Prints a note for each field of these documents that is not simulated. */

@@ -11,11 +11,12 @@ import { decodeDocument } from './configuration-shapes.ts';
 
 /** Prints the message that precedes reading the configuration. */
 export function printReadingConfig(call: KubeadmCall, tag: string): void {
+  const phase = call.has('kubeadmRewordedMessages') ? 'upload-config kubeadm' : 'upload-config';
   call.println(
     `[${tag}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
   );
   call.println(
-    `[${tag}] Use 'kubeadm init phase upload-config --config your-config-file' to re-upload it.`,
+    `[${tag}] Use 'kubeadm init phase ${phase} --config your-config-file' to re-upload it.`,
   );
 }
 
@@ -37,6 +38,7 @@ export function* fetchClusterConfiguration(
 ): Coroutine<ClusterConfiguration> {
   const { ClusterConfiguration: text = '' } = yield* dataOf(call, config, 'kubeadm-config');
   return withClusterDefaults(
+    call,
     decodeDocument(parseYamlDocument(text), 'ClusterConfiguration', () => undefined),
   );
 }

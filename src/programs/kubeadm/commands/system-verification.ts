@@ -1,9 +1,19 @@
 /** Checks that the kernel supports containers. Follows k8s.io/system-validators. */
 import { cgroupsOf, kernelRelease } from '../../../host/kernel-facts/index.ts';
+import { differences, releaseHas } from '../../../lib/kubernetes/differences.ts';
 import type { KubeadmCall } from './call.ts';
 
+const cgroupV1Deprecation =
+  'cgroups v1 support is deprecated and will be removed in a future release. Please migrate to cgroups v2. ' +
+  `To explicitly enable cgroups v1 support for kubelet v${differences.refusesCgroupV1} or newer, you must set the kubelet ` +
+  "configuration option 'FailCgroupV1' to 'false'. You must also explicitly skip this validation. For more " +
+  'information, see https://git.k8s.io/enhancements/keps/sig-node/5573-remove-cgroup-v1';
+
 /** Returns the errors and warnings. If there are errors, it prints the full report. */
-export function verifySystem(call: KubeadmCall): { errors: string[]; warnings: string[] } {
+export function verifySystem(
+  call: KubeadmCall,
+  kubeletRelease: string | undefined,
+): { errors: string[]; warnings: string[] } {
   const { files } = call.process;
   const { version, controllers } = cgroupsOf(files);
   const required = `cpu ${version === 1 ? 'cpuacct ' : ''}cpuset devices freezer memory pids`.split(
@@ -16,7 +26,10 @@ export function verifySystem(call: KubeadmCall): { errors: string[]; warnings: s
   };
   const errors = missing('required', required);
   const warnings = missing('optional', optional);
-  if (version === 1)
+  if (version === 1 && call.has('refusesCgroupV1')) {
+    const isRefused = kubeletRelease !== undefined && releaseHas(kubeletRelease, 'refusesCgroupV1');
+    (isRefused ? errors : warnings).push(cgroupV1Deprecation);
+  } else if (version === 1)
     warnings.push('cgroups v1 support is in maintenance mode, please migrate to cgroups v2');
   if (errors.length === 0) return { errors, warnings };
   const options =

@@ -10,17 +10,25 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { compareVersions } from '../../../shell/commands/packages/machine/resolver.ts';
 import { type ClusterConfiguration, clusterYaml, imagesOf } from '../configuration.ts';
 import {
+  minorNumberOf,
+  minorOf,
+  newestOf,
+  baseRelease,
+  missingReleaseNote,
+} from '../../../lib/kubernetes/releases.ts';
+import {
   loadAdminKubeconfig,
   sendRequest,
   type KubeadmCall,
   errorMessageOf,
   KubeadmError,
+  wrapError,
 } from './call.ts';
 import { readOptionsFile } from './configuration-file.ts';
 import { formatTable, wantsObjects } from './output.ts';
-import { runChecks } from './preflight.ts';
+import { runChecks, maxKubeletSkew } from './preflight.ts';
 import { fetchClusterConfiguration, printReadingConfig } from './stored-configuration.ts';
-import { minorOf, resolveVersion } from './version.ts';
+import { checkSupported, resolveVersion } from './version.ts';
 
 function* list<T>(
   call: KubeadmCall,
@@ -73,8 +81,27 @@ export function printConfigIfAsked(call: KubeadmCall, cluster: ClusterConfigurat
   );
 }
 
+/** Throws if kubeadm is too new for a cluster, as it is after skipping a minor release. */
+export function checkUpgradable(call: KubeadmCall, from: string, errorPrefix: string): void {
+  const next = `v1.${minorNumberOf(from) + 1}`;
+  call.failureNote = `kubarium: an upgrade cannot skip a minor release; install kubeadm ${next} and upgrade to ${next} first\n`;
+  wrapError(errorPrefix, () => checkSupported(call, from));
+  call.failureNote = '';
+}
+
+/** Returns the versions of the kubelets that a control plane at a release would not support. */
+function* outdatedKubelets(call: KubeadmCall, release: string): Coroutine<readonly string[]> {
+  const oldest = minorNumberOf(release) - maxKubeletSkew;
+  // No kubelet is older than the base release.
+  if (oldest <= minorNumberOf(baseRelease)) return [];
+  const all = (yield* list<Node>(call, 'nodes')).flatMap(
+    ({ status }) => status?.nodeInfo?.kubeletVersion ?? [],
+  );
+  return [...new Set(all)].filter((version) => minorNumberOf(version) < oldest);
+}
+
 /** Enforces the version skew policy: one minor release at a time, and kubeadm first. */
-export function enforcePolicy(call: KubeadmCall, from: string, to: string): void {
+export function* enforcePolicy(call: KubeadmCall, from: string, to: string): Coroutine {
   const own = releaseOf(call.process);
   const head = `Specified version to upgrade to "${to}" is`;
   const refuse = (kind: string, problems: readonly (string | false)[], advice: string) => {
@@ -87,21 +114,26 @@ export function enforcePolicy(call: KubeadmCall, from: string, to: string): void
   refuse(
     'fatal errors',
     [
-      minorOf(to) > minorOf(from) + 1 &&
+      minorNumberOf(to) > minorNumberOf(from) + 1 &&
         `${head} too high; kubeadm can upgrade only 1 minor version at a time`,
-      minorOf(to) > minorOf(own) &&
-        `${head} at least one minor release higher than the kubeadm minor release (${minorOf(to)} > ${minorOf(own)}). Such an upgrade is not supported`,
+      minorNumberOf(to) < minorNumberOf(from) - 1 &&
+        `Specified version to downgrade to "${to}" is too low; kubeadm can downgrade only 1 minor version at a time`,
+      minorNumberOf(to) > minorNumberOf(own) &&
+        `${head} at least one minor release higher than the kubeadm minor release (${minorNumberOf(to)} > ${minorNumberOf(own)}). Such an upgrade is not supported`,
     ],
     'Please fix the misalignments highlighted above and try upgrading again',
   );
   if (call.boolFlag('force')) return;
+  const outdated = yield* outdatedKubelets(call, to);
   refuse(
     'errors',
     [
       compareVersions(to, own) > 0 &&
         `${head} higher than the kubeadm version "${own}". Upgrade kubeadm first using the tool you used to install kubeadm`,
-      minorOf(to) < minorOf(own) &&
-        `Kubeadm version ${own} can only be used to upgrade to Kubernetes version 1.${minorOf(own)}`,
+      minorNumberOf(to) < minorNumberOf(own) &&
+        `Kubeadm version ${own} can only be used to upgrade to Kubernetes version 1.${minorNumberOf(own)}`,
+      outdated.length > 0 &&
+        `There are kubelets in this cluster that are too old that have these versions [${outdated.join(' ')}]`,
     ],
     'Can be bypassed if you pass the --force flag',
   );
@@ -115,19 +147,46 @@ export function* upgradePlan(call: KubeadmCall): Coroutine {
   call.println('[preflight] Running pre-flight checks.');
   printReadingConfig(call, 'upgrade/config');
   const cluster = yield* fetchClusterConfiguration(call, config);
+  checkUpgradable(call, cluster.kubernetesVersion, '[upgrade/init config] FATAL');
   printConfigIfAsked(call, cluster);
   yield* checkHealth(call);
-  const own = releaseOf(call.process);
   const current = cluster.kubernetesVersion;
-  const target = resolveVersion(call, call.words.args[2] ?? call.stringFlag('kubernetes-version'));
-  const series = `version in the v1.${minorOf(current)} series`;
+  const asked = call.words.args[2] ?? call.stringFlag('kubernetes-version');
+  const target = resolveVersion(call, asked);
+  const isSameMinor = minorNumberOf(target) === minorNumberOf(current);
+  const patch = asked || isSameMinor ? target : newestOf(minorOf(current));
+  const series = `version in the v1.${minorNumberOf(current)} series`;
   call.println(`[upgrade] Fetching available versions to upgrade to
 [upgrade/versions] Cluster version: ${current.slice(1)}
-[upgrade/versions] kubeadm version: ${own}
+[upgrade/versions] kubeadm version: ${call.release}
 [upgrade/versions] Target version: ${target}
-[upgrade/versions] Latest ${series}: ${target}
+[upgrade/versions] Latest ${series}: ${patch}
 `);
-  if (compareVersions(target, current) <= 0) return;
+  let offers = '';
+  for (const version of new Set([patch, target])) {
+    if (compareVersions(version, current) > 0)
+      offers += yield* describeUpgrade(
+        call,
+        cluster,
+        version,
+        version === patch ? series : 'stable version',
+      );
+  }
+  if (offers !== '') call.println(`${offers}\n${componentConfigs}`);
+  const note = missingReleaseNote(target);
+  if (note !== '') call.process.printError(note);
+}
+
+const rule = '_'.repeat(69);
+
+/** Returns the tables and the command for one possible upgrade. */
+function* describeUpgrade(
+  call: KubeadmCall,
+  cluster: ClusterConfiguration,
+  target: string,
+  title: string,
+): Coroutine<string> {
+  const current = cluster.kubernetesVersion;
   const images = imagesOf({ ...cluster, kubernetesVersion: target });
   function* rowsOf(name: keyof typeof images): Coroutine<readonly string[]> {
     const found = yield* instancesOf(call, `component=${name}`);
@@ -147,11 +206,10 @@ export function* upgradePlan(call: KubeadmCall): Coroutine {
     ...(call.isFlagOff('etcd-upgrade') ? [] : yield* rowsOf('etcd')),
   ];
   const note = `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n`;
-  const rule = '_'.repeat(69);
-  call.println(`Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
+  return `Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
 ${formatTable([head, ...kubelets])}
 
-Upgrade to the latest ${series}:
+Upgrade to the latest ${title}:
 
 ${formatTable([head, ...components])}
 
@@ -159,10 +217,12 @@ You can now apply the upgrade by executing the following command:
 
 	kubeadm upgrade apply ${target}
 
-${own === target ? '' : note}${rule}
+${compareVersions(target, call.release) > 0 ? note : ''}${rule}
 
+`;
+}
 
-The table below shows the current state of component configs as understood by this version of kubeadm.
+const componentConfigs = `The table below shows the current state of component configs as understood by this version of kubeadm.
 Configs that have a "yes" mark in the "MANUAL UPGRADE REQUIRED" column require manual config upgrade or
 resetting to kubeadm defaults before a successful upgrade can be performed. The version to manually
 upgrade to is denoted in the "PREFERRED VERSION" column.
@@ -171,5 +231,4 @@ API GROUP                 CURRENT VERSION   PREFERRED VERSION   MANUAL UPGRADE R
 kubeproxy.config.k8s.io   v1alpha1          v1alpha1            no
 kubelet.config.k8s.io     v1beta1           v1beta1             no
 ${rule}
-`);
-}
+`;

@@ -22,7 +22,7 @@ type Context = Pick<InitContext, 'call' | 'cluster'>;
 export const manifestPath = (name: string): string => `/etc/kubernetes/manifests/${name}.yaml`;
 
 /** Returns the Node's name from the kubelet's certificate. */
-const nodeOf = (call: KubeadmCall): string =>
+export const nodeOf = (call: KubeadmCall): string =>
   certificateIn(call, credentialPaths.current)?.commonName.replace('system:node:', '') ??
   hostNameOf(call);
 

@@ -2,7 +2,8 @@
  * `kubeadm upgrade apply` on the first control plane, and `upgrade node` on all other machines.
  * Follows cmd/kubeadm/app/cmd/upgrade.
  *
- * Simplified (kubeadm): `kubeadm upgrade` knows only the releases 1.33.0 and 1.33.1.
+ * Simplified (kubeadm): An upgrade keeps your changes to the Deployment of CoreDNS and the DaemonSet
+ * of kube-proxy, and does not back up etcd's data directory.
  */
 import {
   type ClientConfig,
@@ -14,9 +15,15 @@ import {
 import type { Coroutine } from '../../../kernel/index.ts';
 import { formatGoDuration } from '../../../lib/go/duration.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
-import { type ClusterConfiguration, imagesOf } from '../configuration.ts';
+import { type ClusterConfiguration } from '../configuration.ts';
 import { tokenRbacObjects } from '../phases/bootstrap-token.ts';
 import { uploadedConfig } from '../phases/upload-config.ts';
+import { containerdSocket, criSocketMark, kubeletPaths } from '../phases/kubelet-start.ts';
+import { dnsDeployment } from '../phases/dns.ts';
+import { proxyDaemonSet, withProxyMode } from '../phases/proxy.ts';
+import { type JsonObject } from '../../../lib/json.ts';
+import { type ConfigMap, type Deployment } from '../../../api/types.gen.ts';
+import { componentHash } from '../phases/component-config.ts';
 import {
   loadAdminKubeconfig,
   sendRequest,
@@ -26,19 +33,31 @@ import {
   KubeadmError,
 } from './call.ts';
 import { readOptionsFile } from './configuration-file.ts';
-import { createAll } from './create.ts';
+import { createAll, patchNode } from './create.ts';
 import { isKubeletConfigObject, tokenLines } from './init-objects.ts';
-import { applyPatches, patchedDnsDeployment } from './patches.ts';
-import { runChecks, pullControlPlane } from './preflight.ts';
+import { applyPatches, patchedAddonObject } from './patches.ts';
+import { runChecks, pullControlPlane, upgradeChecks } from './preflight.ts';
 import {
   fetchClusterConfiguration,
   fetchKubeletConfiguration,
   printReadingConfig,
 } from './stored-configuration.ts';
-import { checkHealth, enforcePolicy, instancesOf, printConfigIfAsked } from './upgrade-plan.ts';
-import { manifestPath, newManifests, upgradeStaticPods } from './upgrade-static-pods.ts';
+import {
+  checkHealth,
+  enforcePolicy,
+  instancesOf,
+  printConfigIfAsked,
+  checkUpgradable,
+} from './upgrade-plan.ts';
+import { manifestPath, newManifests, upgradeStaticPods, nodeOf } from './upgrade-static-pods.ts';
 import { resolveVersion } from './version.ts';
 import { type Phase, runCommand } from './workflow.ts';
+import {
+  printWriting,
+  removeKubeletFlag,
+  withInstanceConfig,
+  writeInstanceConfig,
+} from './kubelet-files.ts';
 
 interface UpgradeContext {
   readonly call: KubeadmCall;
@@ -56,13 +75,14 @@ const notHere = 'Not a control plane node.';
 
 function* applyPreflight({ call, cluster, from }: UpgradeContext): Coroutine {
   call.println('[upgrade/preflight] Running preflight checks');
+  if (upgradeChecks(call).length > 0) runChecks(call, upgradeChecks(call));
   yield* checkHealth(call);
   call.println(
     `[upgrade/preflight] You have chosen to upgrade the cluster version to "${cluster.kubernetesVersion}"`,
   );
   call.println(`[upgrade/versions] Cluster version: ${from}`);
   call.println(`[upgrade/versions] kubeadm version: ${releaseOf(call.process)}`);
-  enforcePolicy(call, from, cluster.kubernetesVersion);
+  yield* enforcePolicy(call, from, cluster.kubernetesVersion);
   if (!call.skipsConfirmation && !(yield* call.confirm('upgrade'))) {
     throw new KubeadmError("won't proceed; the user didn't answer (Y|y) in order to continue");
   }
@@ -71,7 +91,7 @@ function* applyPreflight({ call, cluster, from }: UpgradeContext): Coroutine {
 
 function* nodePreflight({ call, cluster, isControlPlane }: UpgradeContext): Coroutine {
   call.println('[upgrade/preflight] Running pre-flight checks');
-  runChecks(call, []);
+  runChecks(call, upgradeChecks(call));
   if (isControlPlane) yield* pullControlPlane(call, cluster, 'upgrade/preflight');
   else call.println(`[upgrade/preflight] Skipping prepull. ${notHere}`);
 }
@@ -106,16 +126,34 @@ function* uploadConfig({ call, config, cluster }: UpgradeContext): Coroutine {
   );
 }
 
-/** The real kubeadm has the typo `upgrad` too. */
+/** The real kubeadm had the typo `upgrad` too. */
 const kubeconfig = ({ call, isControlPlane }: UpgradeContext): void =>
   call.println(
     isControlPlane
-      ? '[upgrad/kubeconfig] The kubeconfig files for this node were successfully upgraded!'
+      ? `[${call.has('kubeadmRewordedMessages') ? 'upgrade' : 'upgrad'}/kubeconfig] The kubeconfig files for this node were successfully upgraded!`
       : `[upgrade/kubeconfig] Skipping phase. ${notHere}`,
   );
 
-function* kubeletConfig({ call, config }: UpgradeContext): Coroutine {
-  const path = '/var/lib/kubelet/config.yaml';
+/** Moves the CRI socket from the kubelet's flag and the Node's annotation to instance-config.yaml. */
+function* moveCriSocket({ call, config }: UpgradeContext): Coroutine {
+  if (!call.has('kubeletInstanceConfig') || call.read(kubeletPaths.instance) !== undefined) return;
+  writeInstanceConfig(
+    call,
+    removeKubeletFlag(call, 'container-runtime-endpoint') ?? containerdSocket,
+  );
+  yield* patchNode(call, config, { node: nodeOf(call), patch: () => criSocketMark(null), because });
+}
+
+function removePauseFlag({ call }: UpgradeContext): void {
+  const backup = `${call.temporaryFolder('kubelet-env')}/kubeadm-flags.env`;
+  call.println(`[upgrade] Backing up kubelet env file to ${backup}`);
+  call.write(backup, call.read(kubeletPaths.flags) ?? '');
+  removeKubeletFlag(call, 'pod-infra-container-image');
+}
+
+function* kubeletConfig(context: UpgradeContext): Coroutine {
+  const { call, config } = context;
+  const path = kubeletPaths.config;
   const folder = call.temporaryFolder('kubelet-config');
   const advice = 'To override it set the environment variable KUBEADM_UPGRADE_DRYRUN_DIR';
   call.warn(
@@ -124,12 +162,10 @@ function* kubeletConfig({ call, config }: UpgradeContext): Coroutine {
   );
   call.println(`[upgrade] Backing up kubelet config file to ${folder}/config.yaml`);
   call.write(`${folder}/config.yaml`, call.read(path) ?? '');
-  call.write(
-    path,
-    applyPatches(call, 'kubeletconfiguration', yield* fetchKubeletConfiguration(call, config)),
-    0o644,
-  );
-  call.println(`[kubelet-start] Writing kubelet configuration to file "${path}"`);
+  yield* moveCriSocket(context);
+  const merged = withInstanceConfig(call, yield* fetchKubeletConfiguration(call, config));
+  call.write(path, applyPatches(call, 'kubeletconfiguration', merged), 0o644);
+  printWriting(call, 'config');
   call.println(
     '[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!',
   );
@@ -137,8 +173,39 @@ function* kubeletConfig({ call, config }: UpgradeContext): Coroutine {
 
 function* bootstrapToken({ call, config }: UpgradeContext): Coroutine {
   call.println('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules');
-  yield* createAll(call, config, tokenRbacObjects, because);
-  for (const line of tokenLines.slice(1, -1)) call.println(`[bootstrap-token] ${line}`);
+  yield* createAll(call, config, tokenRbacObjects(call.release), because);
+  for (const line of tokenLines(call).slice(1, -1)) call.println(`[bootstrap-token] ${line}`);
+}
+
+/** Returns a patch with the fields of an add-on's container that differ between releases. */
+function containerPatch(call: KubeadmCall, workload: JsonObject): JsonObject {
+  const containers = (workload as unknown as Deployment).spec.template.spec.containers.map(
+    ({ name, image, ports, livenessProbe, readinessProbe }) => ({
+      name,
+      image,
+      // Two of CoreDNS's ports have the same number, so the lists cannot be merged.
+      ...(call.has('namedProbePorts') &&
+        ports && { ports: [...ports, { $patch: 'replace' }], livenessProbe, readinessProbe }),
+    }),
+  );
+  return { spec: { template: { spec: { containers } } } } as unknown as JsonObject;
+}
+
+/** Fills in an empty `mode` in kube-proxy's ConfigMap. */
+function* setProxyMode(call: KubeadmCall, config: ClientConfig): Coroutine {
+  const path = '/api/v1/namespaces/kube-system/configmaps/kube-proxy';
+  const found = yield* sendRequest(call, config, { method: 'GET', path });
+  const old = isOk(found) ? (found.body as unknown as ConfigMap).data : undefined;
+  if (old?.['config.conf'] === undefined) return;
+  const data = { ...old, 'config.conf': withProxyMode(old['config.conf'], call.release) };
+  const response = yield* sendRequest(call, config, {
+    method: 'PATCH',
+    path,
+    headers: { 'content-type': 'application/merge-patch+json' },
+    body: { metadata: { annotations: componentHash(data) }, data },
+    because,
+  });
+  if (!isOk(response)) throw new KubeadmError(errorMessageOf(response));
 }
 
 /** Returns the phase for an add-on, which is upgraded after the last control plane. */
@@ -159,15 +226,16 @@ const addon = (
         `upgrade of addons because control plane instances [${behind.join(' ')}] have not been upgraded`,
       );
     }
-    const patched = name === 'coredns' ? patchedDnsDeployment(call, cluster) : undefined;
+    if (name === 'kube-proxy' && call.has('kubeadmSetsProxyMode'))
+      yield* setProxyMode(call, config);
+    const workload = name === 'coredns' ? dnsDeployment(cluster) : proxyDaemonSet(cluster);
+    const patched = patchedAddonObject(call, workload);
     const response = yield* sendRequest(call, config, {
       method: 'PATCH',
       path: `/apis/apps/v1/namespaces/kube-system/${resource}/${name}`,
-      // The patched Deployment is complete, so its lists replace the old ones.
+      // The patched workload is complete, so its lists replace the old ones.
       headers: { 'content-type': `application/${patched ? '' : 'strategic-'}merge-patch+json` },
-      body: patched ?? {
-        spec: { template: { spec: { containers: [{ name, image: imagesOf(cluster)[name] }] } } },
-      },
+      body: patched ?? containerPatch(call, workload),
       because,
     });
     if (response.status === 404) return skip(`the addon/${name} phase. The addon is disabled.`);
@@ -176,7 +244,7 @@ const addon = (
   },
 });
 
-const phasesOf = (isFirst: boolean): readonly Phase<UpgradeContext>[] => [
+const phasesOf = (call: KubeadmCall, isFirst: boolean): readonly Phase<UpgradeContext>[] => [
   { name: 'preflight', run: isFirst ? applyPreflight : nodePreflight },
   { name: 'control-plane', run: controlPlane },
   ...(isFirst ? [{ name: 'upload-config', run: uploadConfig }] : []),
@@ -190,6 +258,9 @@ const phasesOf = (isFirst: boolean): readonly Phase<UpgradeContext>[] => [
       addon('kube-proxy', 'daemonsets', 'kube-proxy'),
     ],
   },
+  ...(call.has('kubeletDropsPauseFlag') && !call.has('kubeadmKeepsPauseFlag')
+    ? [{ name: 'post-upgrade', run: removePauseFlag }]
+    : []),
 ];
 
 function* contextOf(
@@ -205,6 +276,13 @@ function* contextOf(
   printReadingConfig(call, tag);
   const stored = yield* fetchClusterConfiguration(call, config);
   const from = stored.kubernetesVersion;
+  checkUpgradable(
+    call,
+    from,
+    call.words.args[1] === 'node'
+      ? 'unable to fetch the kubeadm-config ConfigMap'
+      : '[upgrade] FATAL',
+  );
   const cluster = { ...stored, kubernetesVersion: resolveVersion(call, version ?? from) };
   printConfigIfAsked(call, cluster);
   return { call, config, cluster, from, isControlPlane };
@@ -220,7 +298,7 @@ export function* upgradeApply(call: KubeadmCall): Coroutine {
     'upgrade',
     version === 'phase' ? call.stringFlag('kubernetes-version') : version,
   );
-  if (!(yield* runCommand(phasesOf(true), context))) return;
+  if (!(yield* runCommand(phasesOf(call, true), context))) return;
   if (call.isDryRun) return call.println('[upgrade/successful] Finished dryrunning successfully!');
   call.println(`
 [upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${context.cluster.kubernetesVersion}".
@@ -230,7 +308,7 @@ export function* upgradeApply(call: KubeadmCall): Coroutine {
 
 export function* upgradeNode(call: KubeadmCall): Coroutine {
   readOptionsFile(call);
-  yield* runCommand(phasesOf(false), yield* contextOf(call, 'upgrade', undefined));
+  yield* runCommand(phasesOf(call, false), yield* contextOf(call, 'upgrade', undefined));
 }
 
 export function* upgradeDiff(call: KubeadmCall): Coroutine {

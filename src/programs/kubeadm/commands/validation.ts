@@ -3,6 +3,8 @@ import { isDnsSubdomain, isWildcardDnsSubdomain } from '../../../api/names.ts';
 import { isIp, parseCidr } from '../../../host/net/index.ts';
 import { settingType } from '../../../lib/settings.ts';
 import type { ClusterConfiguration } from '../configuration.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { settingsAt } from '../../../lib/kubernetes/release-settings.ts';
 import { type KubeadmCall, KubeadmError, aggregateErrors } from './call.ts';
 import type { InitContext } from './init-context.ts';
 import { kubeadmFeatureGates } from './settings.ts';
@@ -49,7 +51,8 @@ export function parseToken(token: string): { readonly id: string; readonly secre
   );
 }
 
-const isFeature = (name: string): boolean => settingType(kubeadmFeatureGates, name) !== undefined;
+const isFeature = (name: string, release: string): boolean =>
+  settingType(settingsAt(kubeadmFeatureGates, release), name) !== undefined;
 
 /** Parses the flag `--feature-gates`. Returns undefined if it is not set. */
 export function parseFeatureGates(
@@ -63,7 +66,8 @@ export function parseFeatureGates(
     const [name = '', value] = pair.split('=').map((part) => part.trim());
     if (value === undefined)
       throw new KubeadmError(`missing bool value for feature-gate key:${name}`);
-    if (!isFeature(name)) throw new KubeadmError(`unrecognized feature-gate key: ${name}`);
+    if (!isFeature(name, call.release))
+      throw new KubeadmError(`unrecognized feature-gate key: ${name}`);
     if (!/^([01tTfF]|[tT]rue|TRUE|[fF]alse|FALSE)$/.test(value))
       throw new KubeadmError(
         `invalid value ${value} for feature-gate key: ${name}, use true|false instead`,
@@ -113,6 +117,7 @@ function checkCluster(problems: ErrorList, cluster: ClusterConfiguration): void 
     encryptionAlgorithm: algorithm,
     imageRepository,
     featureGates = {},
+    kubeadmRelease: release,
   } = cluster;
   problems.invalid(
     'networking.dnsDomain',
@@ -139,9 +144,12 @@ function checkCluster(problems: ErrorList, cluster: ClusterConfiguration): void 
   };
   for (const [field, path] of Object.entries(folders))
     problems.invalid(field, path, !path.startsWith('/') && 'path is not absolute');
-  const gates = `map[string]bool${JSON.stringify(featureGates).replaceAll(',', ', ')}`;
+  const json = JSON.stringify(featureGates);
+  const gates = releaseHas(release, 'kubeadmRewordedMessages')
+    ? json
+    : `map[string]bool${json.replaceAll(',', ', ')}`;
   for (const name of Object.keys(featureGates)) {
-    if (!isFeature(name))
+    if (!isFeature(name, release))
       problems.all.push(
         `featureGates: Invalid value: ${gates}: ${name} is not a valid feature name.`,
       );
@@ -151,7 +159,13 @@ function checkCluster(problems: ErrorList, cluster: ClusterConfiguration): void 
     imageRepository,
     !/^[\w.-]+(:\d+)?(\/[a-z\d._-]+)*$/.test(imageRepository) && 'invalid image repository format',
   );
-  const algorithms = ['ECDSA-P256', 'RSA-2048', 'RSA-3072', 'RSA-4096'];
+  const algorithms = [
+    'ECDSA-P256',
+    ...(releaseHas(release, 'kubeadmP384') ? ['ECDSA-P384'] : []),
+    'RSA-2048',
+    'RSA-3072',
+    'RSA-4096',
+  ];
   problems.invalid(
     'encryptionAlgorithm',
     algorithm,

@@ -3,16 +3,35 @@
  * cmd/kubeadm/app/util/version.go.
  */
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
-import { buildInfoOf, klog, releaseOf } from '../../../k8s/client/index.ts';
-import { versions } from '../../../k8s/client/component-versions.ts';
+import { klog, releaseOf } from '../../../k8s/client/index.ts';
+import {
+  minorNumberOf,
+  minorOf,
+  newestOf,
+  findRelease,
+  missingReleaseNote,
+  stableReleaseIn,
+} from '../../../lib/kubernetes/releases.ts';
+import { buildInfo } from '../../../lib/kubernetes/builds.ts';
 import { type KubeadmCall, KubeadmError } from './call.ts';
 
-/** `v1.33.1` → 33. */
-export const minorOf = (version: string): number => Number(version.split('.')[1]);
+/** Returns the release that dl.k8s.io has for a label, but none of a later minor than kubeadm's. */
+function publishedVersion({ process, release }: KubeadmCall, label: string): string {
+  const [minor] = /1\.\d+$/.exec(label) ?? [];
+  if (minor !== undefined) return findRelease(minor) ?? `v${minor}.0`;
+  const stable = stableReleaseIn(process.machine.kubernetesRelease);
+  if (minorNumberOf(stable) > minorNumberOf(release)) {
+    const fallback = `falling back to: stable-${minorOf(release)}`;
+    klog(process, 'I', 'version.go:260', `remote version is much newer: ${stable}; ${fallback}`);
+  }
+  return newestOf(minorOf(release));
+}
 
-/** Returns the newest release from dl.k8s.io, or kubeadm's own if that is unreachable. */
-function fetchLatestVersion({ process }: KubeadmCall, label: string): string {
-  if (process.machine.reach('dl.k8s.io').problem === undefined) return versions.kubernetes;
+/** Returns the release of a label such as `stable-1`, or kubeadm's own without the internet. */
+function fetchVersion(call: KubeadmCall, label: string): string {
+  const { process } = call;
+  if (process.machine.reach('dl.k8s.io').problem === undefined)
+    return publishedVersion(call, label);
   const url = `"https://dl.k8s.io/release/${label}.txt"`;
   const why = `unable to get URL ${url}: Get ${url}: context deadline exceeded (Client.Timeout exceeded while awaiting headers)`;
   klog(
@@ -30,17 +49,25 @@ function fetchLatestVersion({ process }: KubeadmCall, label: string): string {
   return releaseOf(process);
 }
 
-/** `1.33.0` or `stable-1` → `v1.33.x`. */
+/** Converts a version or a label to a version that starts with `v`. Throws if it is too old. */
 export function resolveVersion(call: KubeadmCall, requested = 'stable-1'): string {
-  if (/^(stable|latest)(-1(\.33)?)?$/.test(requested)) return fetchLatestVersion(call, requested);
-  const version = `v${requested.replace(/^v/, '').replace(/^stable-(1\.\d+)$/, '$1.0')}`;
+  const version = /^(stable|latest)(-1(\.\d+)?)?$/.test(requested)
+    ? fetchVersion(call, requested)
+    : requested.replace(/^v?/, 'v');
   if (!/^v\d+\.\d+\.\d+$/.test(version)) {
     throw new KubeadmError(
       `version "${requested}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     );
   }
-  const oldest = minorOf(versions.kubernetes) - 1;
-  if (minorOf(version) >= oldest) return version;
+  checkSupported(call, version);
+  call.failureNote = missingReleaseNote(version);
+  return version;
+}
+
+/** Throws if a control plane is more than one minor release older than kubeadm. */
+export function checkSupported({ release }: KubeadmCall, version: string): void {
+  const oldest = minorNumberOf(release) - 1;
+  if (minorNumberOf(version) >= oldest) return;
   throw new KubeadmError(
     `this version of kubeadm only supports deploying clusters with the control plane version >= 1.${oldest}.0. Current version: ${version}`,
   );
@@ -48,16 +75,8 @@ export function resolveVersion(call: KubeadmCall, requested = 'stable-1'): strin
 
 /** `kubeadm version`. */
 export function printVersion(call: KubeadmCall): void {
-  const build = buildInfoOf(call.process, {
-    gitVersion: versions.kubernetes,
-    gitCommit: '8adc0f041b8e7ad1d30e29cc59c6ae7a15e19828',
-    gitTreeState: 'clean',
-    buildDate: '2025-05-15T08:25:36Z',
-    goVersion: 'go1.24.2',
-    compiler: 'gc',
-    platform: 'linux/amd64',
-  });
-  const all = { clientVersion: { major: '1', minor: '33', ...build } };
+  const all = { clientVersion: buildInfo('kubeadm', call.release) };
+  const { major, minor, ...build } = all.clientVersion;
   const output = call.stringFlag('output');
   if (output === 'short') return call.println(build.gitVersion);
   if (output === 'json') return call.println(JSON.stringify(all, null, 2));
@@ -67,7 +86,7 @@ export function printVersion(call: KubeadmCall): void {
     ([name, value]) => `${name.charAt(0).toUpperCase()}${name.slice(1)}:"${value}"`,
   );
   call.println(
-    'kubeadm version: &version.Info{Major:"1", Minor:"33", EmulationMajor:"", EmulationMinor:"", ' +
+    `kubeadm version: &version.Info{Major:"${major}", Minor:"${minor}", EmulationMajor:"", EmulationMinor:"", ` +
       `MinCompatibilityMajor:"", MinCompatibilityMinor:"", ${fields.join(', ')}}`,
   );
 }

@@ -91,7 +91,7 @@ export function* runCommand<Context extends PhaseContext>(
     : (call.settings.skipPhases ?? []);
   const paths = [
     ...pathsOf(known),
-    ...pathsOf(outlined(phasesBelow(findCommand(call.words.args)))),
+    ...pathsOf(outlined(phasesBelow(findCommand(call.words.args, call.release)))),
   ];
   const unknown = at < 0 ? skipped.find((path) => !paths.includes(path)) : undefined;
   if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);

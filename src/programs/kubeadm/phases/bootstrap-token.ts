@@ -13,6 +13,7 @@ import {
   configMapReader,
   user,
 } from '../../../api/object-builders.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 /** The group of machines that authenticate with a token from `kubeadm init`. */
 export const bootstrappers = 'system:bootstrappers:kubeadm:default-node-token';
@@ -72,7 +73,16 @@ export function tokenSecret(token: BootstrapToken, nowMs: number): JsonObject {
 const csr = 'system:certificates.k8s.io:certificatesigningrequests';
 
 /** The RBAC objects that let machines with a token join, and approve their CSRs automatically. */
-export const tokenRbacObjects: readonly JsonObject[] = [
+export const tokenRbacObjects = (release: string): readonly JsonObject[] => [
+  ...(releaseHas(release, 'kubeletClientBinding')
+    ? [
+        clusterBinding(
+          'kubeadm:apiserver-kubelet-client',
+          'system:kubelet-api-admin',
+          user('kube-apiserver-kubelet-client'),
+        ),
+      ]
+    : []),
   clusterRole('kubeadm:get-nodes', [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }]),
   clusterBinding('kubeadm:get-nodes', 'kubeadm:get-nodes', group(bootstrappers)),
   clusterBinding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', group(bootstrappers)),
@@ -88,7 +98,7 @@ export const tokenRbacObjects: readonly JsonObject[] = [
  * Returns the public cluster-info ConfigMap, which the bootstrap signer signs, and its RBAC.
  * @param ca the cluster's CA certificate.
  */
-export const clusterInfo = (server: string, ca: string): readonly JsonObject[] => [
+export const clusterInfo = (server: string, ca: string, release: string): readonly JsonObject[] => [
   configMap('cluster-info', 'kube-public', {
     kubeconfig: `apiVersion: v1
 clusters:
@@ -99,8 +109,7 @@ clusters:
 contexts: null
 current-context: ""
 kind: Config
-preferences: {}
-users: null
+${releaseHas(release, 'kubeadmOmitsEmptyFields') ? '' : 'preferences: {}\n'}users: null
 `,
   }),
   ...configMapReader('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', 'cluster-info', [

@@ -15,6 +15,8 @@ import {
   type ClusterConfiguration,
   type ControlPlaneMachine,
 } from '../configuration.ts';
+import { baseRelease } from '../../../lib/kubernetes/releases.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 /** A certificate that `kubeadm init phase certs NAME` creates. */
 export interface CertificateSpec {
@@ -24,7 +26,7 @@ export interface CertificateSpec {
   readonly file: string;
   /** The phase of its CA; undefined for a self-signed CA. */
   readonly authority: string | undefined;
-  readonly subject: (machine: ControlPlaneMachine) => CertificateSubject;
+  readonly subject: (machine: ControlPlaneMachine, release?: string) => CertificateSubject;
   /** Returns the alternative names of a serving certificate. */
   readonly serves?: (cluster: ClusterConfiguration, machine: ControlPlaneMachine) => AltNames;
   /** Its description in the output of `certs renew`. */
@@ -99,7 +101,10 @@ export const certificates: readonly CertificateSpec[] = [
     phase: 'apiserver-kubelet-client',
     file: 'apiserver-kubelet-client',
     authority: 'ca',
-    subject: () => subjectOf('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins'),
+    subject: (_, release = baseRelease) =>
+      releaseHas(release, 'kubeletClientBinding')
+        ? subjectOf('kube-apiserver-kubelet-client')
+        : subjectOf('kube-apiserver-kubelet-client', 'kubeadm:cluster-admins'),
     purpose: 'certificate for the API server to connect to kubelet',
   },
   {
@@ -183,7 +188,7 @@ export function certificateFiles(
   const signer = certificates.find(({ phase }) => phase === spec.authority)?.subject(machine);
   const certificate = withKeyAndValidity(
     {
-      ...spec.subject(machine),
+      ...spec.subject(machine, cluster.kubeadmRelease),
       ...(signer && { issuer: signer.commonName, key: derivePublicKey(issued.privateKey) }),
       names: [...names, ...ips],
     },

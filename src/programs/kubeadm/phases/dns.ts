@@ -8,6 +8,7 @@ import {
   configMap,
   serviceAccount,
 } from '../../../api/object-builders.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 /** The offset of the DNS Service's address in the Service range. */
 const dnsOffset = 10;
@@ -44,7 +45,12 @@ export const corefile = (domain: string): string => `.:53 {
 
 const dnsLabels = { 'k8s-app': 'kube-dns' };
 
-const deployment = (image: string): JsonObject => ({
+const probePorts = [
+  { containerPort: 8080, name: 'liveness-probe', protocol: 'TCP' },
+  { containerPort: 8181, name: 'readiness-probe', protocol: 'TCP' },
+];
+
+const deployment = (image: string, namesPorts: boolean): JsonObject => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
   metadata: { name: 'coredns', namespace: 'kube-system', labels: dnsLabels },
@@ -90,14 +96,25 @@ const deployment = (image: string): JsonObject => ({
               { containerPort: 53, name: 'dns', protocol: 'UDP' },
               { containerPort: 53, name: 'dns-tcp', protocol: 'TCP' },
               { containerPort: 9153, name: 'metrics', protocol: 'TCP' },
+              ...(namesPorts ? probePorts : []),
             ],
             livenessProbe: {
-              httpGet: { path: '/health', port: 8080, scheme: 'HTTP' },
+              httpGet: {
+                path: '/health',
+                port: namesPorts ? 'liveness-probe' : 8080,
+                scheme: 'HTTP',
+              },
               initialDelaySeconds: 60,
               timeoutSeconds: 5,
               failureThreshold: 5,
             },
-            readinessProbe: { httpGet: { path: '/ready', port: 8181, scheme: 'HTTP' } },
+            readinessProbe: {
+              httpGet: {
+                path: '/ready',
+                port: namesPorts ? 'readiness-probe' : 8181,
+                scheme: 'HTTP',
+              },
+            },
             securityContext: {
               allowPrivilegeEscalation: false,
               capabilities: { add: ['NET_BIND_SERVICE'], drop: ['ALL'] },
@@ -149,12 +166,15 @@ const role = clusterRole('system:coredns', [
   { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] },
 ]);
 
+export const dnsDeployment = (cluster: ClusterConfiguration): JsonObject =>
+  deployment(imagesOf(cluster).coredns, releaseHas(cluster.kubeadmRelease, 'namedProbePorts'));
+
 /** Returns CoreDNS' objects, in the order in which they are created. */
 export const dnsObjects = (cluster: ClusterConfiguration): readonly JsonObject[] => [
   configMap('coredns', 'kube-system', { Corefile: corefile(cluster.networking.dnsDomain) }),
   role,
   clusterBinding('system:coredns', 'system:coredns', account('coredns', 'kube-system')),
   serviceAccount('coredns', 'kube-system'),
-  deployment(imagesOf(cluster).coredns),
+  dnsDeployment(cluster),
   service(dnsAddress(cluster)),
 ];

@@ -21,7 +21,6 @@ import { onRealNodesOnly } from '../../hollow-nodes/real-nodes-only.ts';
 import {
   type ClusterConfiguration,
   type ControlPlaneMachine,
-  finishedCluster,
   serverUrlOf,
 } from '../configuration.ts';
 import {
@@ -120,7 +119,7 @@ export function nodeFiles(node: string, finished: FinishedCluster): FileTable {
   const { cluster, first, controlPlanes } = finished;
   const own = controlPlanes.find((machine) => machine.node === node);
   // A control plane's kubelet uses the local API server.
-  const server = own ? serverUrlOf(finishedCluster, own) : serverUrlOf(cluster, first);
+  const server = own ? serverUrlOf({}, own) : serverUrlOf(cluster, first);
   const ca = `${cluster.certificatesDir}/ca.crt`;
   const text = authorityOf(finished);
   return {
@@ -203,8 +202,8 @@ export function finishedObjects(
     adminBinding,
     ...uploadedConfig(cluster),
     tokenSecret(defaultToken(bootstrapTokenOf(keyOwner)), nowMs),
-    ...tokenRbacObjects,
-    ...clusterInfo(server, ca),
+    ...tokenRbacObjects(cluster.kubeadmRelease),
+    ...clusterInfo(server, ca, cluster.kubeadmRelease),
     ...place(dnsObjects(cluster)),
     ...place(proxyObjects(cluster, server)),
     // flannel is applied by the user.

@@ -66,6 +66,7 @@ export function kubeconfigText(
   const user = subject(machine);
 
   return writeKubeconfig({
+    release: cluster.kubeadmRelease,
     clusterName: cluster.clusterName,
     server: serverOf(cluster, machine, { isLocal }),
     userName: user.commonName,

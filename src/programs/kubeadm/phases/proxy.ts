@@ -12,10 +12,11 @@ import {
   configMapReader,
   serviceAccount,
 } from '../../../api/object-builders.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 const labels = { 'k8s-app': 'kube-proxy' };
 
-const daemonSet = (image: string): JsonObject => ({
+export const proxyDaemonSet = (cluster: ClusterConfiguration): JsonObject => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: { name: 'kube-proxy', namespace: 'kube-system', labels },
@@ -29,7 +30,7 @@ const daemonSet = (image: string): JsonObject => ({
         containers: [
           {
             name: 'kube-proxy',
-            image,
+            image: imagesOf(cluster)['kube-proxy'],
             imagePullPolicy: 'IfNotPresent',
             command: [
               '/usr/local/bin/kube-proxy',
@@ -80,10 +81,10 @@ users:
     tokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
 `;
 
-/** kube-proxy's configuration as kubeadm 1.33 writes it out. */
-export const proxyYaml = (
-  podSubnet: string,
-): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
+/** kube-proxy's configuration as kubeadm writes it out. */
+const proxyDefaults = ({
+  networking,
+}: ClusterConfiguration): string => `apiVersion: kubeproxy.config.k8s.io/v1alpha1
 bindAddress: 0.0.0.0
 bindAddressHardFail: false
 clientConnection:
@@ -92,7 +93,7 @@ clientConnection:
   contentType: ""
   kubeconfig: /var/lib/kube-proxy/kubeconfig.conf
   qps: 0
-clusterCIDR: ${podSubnet}
+clusterCIDR: ${networking.podSubnet ?? '""'}
 configSyncPeriod: 0s
 conntrack:
   maxPerCore: null
@@ -144,14 +145,26 @@ winkernel:
   sourceVip: ""
 `;
 
+/** Fills in an empty `mode` in kube-proxy's configuration, if this kubeadm does so. */
+export const withProxyMode = (text: string, release: string): string =>
+  releaseHas(release, 'kubeadmSetsProxyMode')
+    ? text.replace(/^mode: ""$/m, 'mode: iptables')
+    : text;
+
+/** Returns kube-proxy's configuration, with the user's settings. */
+export const proxyYaml = (cluster: ClusterConfiguration): string =>
+  withProxyMode(
+    withOverrides(proxyDefaults(cluster), cluster.componentConfigs?.proxy),
+    cluster.kubeadmRelease,
+  );
+
 /**
  * Returns kube-proxy's objects, in creation order.
  * @param server the API server's URL.
  */
 export function proxyObjects(cluster: ClusterConfiguration, server: string): readonly JsonObject[] {
-  const { podSubnet } = cluster.networking;
   const data = {
-    'config.conf': withOverrides(proxyYaml(podSubnet ?? '""'), cluster.componentConfigs?.proxy),
+    'config.conf': proxyYaml(cluster),
     'kubeconfig.conf': kubeconfig(server),
   };
   return [
@@ -160,7 +173,7 @@ export function proxyObjects(cluster: ClusterConfiguration, server: string): rea
       labels: { app: 'kube-proxy' },
       annotations: componentHash(data),
     }),
-    daemonSet(imagesOf(cluster)['kube-proxy']),
+    proxyDaemonSet(cluster),
     clusterBinding(
       'kubeadm:node-proxier',
       'system:node-proxier',

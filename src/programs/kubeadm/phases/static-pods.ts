@@ -10,7 +10,9 @@ import {
   type ControlPlaneMachine,
   type HostPathMount,
   imagesOf,
+  etcdReleaseOf,
 } from '../configuration.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 interface ComponentSpec {
   readonly name: string;
@@ -47,35 +49,33 @@ const byName = (mounts: readonly HostPathMount[]): readonly HostPathMount[] =>
   );
 
 /** Returns a component's command with sorted flags. Extra arguments override kubeadm's. */
-function commandOf(
-  name: string,
-  args: Readonly<Record<string, string>>,
-  extra: readonly Argument[] = [],
-): readonly string[] {
+function commandOf({ name, args, own }: ComponentSpec, release: string): readonly string[] {
+  const extra = own.extraArgs ?? [];
   const overridden = new Set(extra.map((argument) => argument.name));
-  const all = [
-    ...Object.entries(args).flatMap(([flag, value]) =>
-      overridden.has(flag) ? [] : [{ flag, value }],
-    ),
-    ...extra.map((argument) => ({ flag: argument.name, value: argument.value })),
-  ];
-  return [
-    name,
-    ...all
-      .toSorted((a, b) => (a.flag < b.flag ? -1 : a.flag > b.flag ? 1 : 0))
-      .map(({ flag, value }) => `--${flag}=${value}`),
-  ];
+  const defaults = Object.entries(args)
+    .filter(([flag]) => !overridden.has(flag))
+    .map(([flag, value]) => ({ name: flag, value }));
+  const all = releaseHas(release, 'extraArgsKeepOrder')
+    ? [...sortArguments(defaults), ...extra]
+    : sortArguments([...defaults, ...extra]);
+  return [name, ...all.map((argument) => `--${argument.name}=${argument.value}`)];
 }
 
-function staticPod(spec: ComponentSpec): string {
-  const { name, image, args, own, cpu, memory, annotations, health, probes } = spec;
+const sortArguments = (all: readonly Argument[]): readonly Argument[] =>
+  all.toSorted((a, b) => Number(a.name > b.name) - Number(a.name < b.name));
+
+function staticPod({ kubeadmRelease: release }: ClusterConfiguration, spec: ComponentSpec): string {
+  const { name, image, own, cpu, memory, annotations, health, probes } = spec;
+  const port = releaseHas(release, 'namedProbePorts')
+    ? { containerPort: health.port, name: 'probe-port', protocol: 'TCP' }
+    : undefined;
   const probe = (
     path: string,
     failureThreshold: number,
     pace: object = { initialDelaySeconds: 10, periodSeconds: 10 },
   ) => ({
     failureThreshold,
-    httpGet: { ...health, path },
+    httpGet: { ...health, path, port: port?.name ?? health.port },
     timeoutSeconds: 15,
     ...pace,
   });
@@ -87,7 +87,7 @@ function staticPod(spec: ComponentSpec): string {
     kind: 'Pod',
     metadata: {
       annotations,
-      creationTimestamp: null,
+      creationTimestamp: releaseHas(release, 'kubeadmOmitsEmptyFields') ? undefined : null,
       labels: { component: name, tier: 'control-plane' },
       name,
       namespace: 'kube-system',
@@ -95,12 +95,13 @@ function staticPod(spec: ComponentSpec): string {
     spec: {
       containers: [
         {
-          command: commandOf(name, args, own.extraArgs),
+          command: commandOf(spec, release),
           env: own.extraEnvs,
           image,
           imagePullPolicy: 'IfNotPresent',
           livenessProbe: probe(probes.liveness, 8),
           name,
+          ports: port && [port],
           readinessProbe: probes.readiness && probe(probes.readiness, 3, { periodSeconds: 1 }),
           resources: { requests: { cpu, memory } },
           startupProbe: probe(probes.startup ?? probes.liveness, 24),
@@ -138,7 +139,7 @@ export function etcdManifest(
 ): string {
   const { certificatesDir: pki, etcd } = cluster;
   const { dataDir } = etcd.local;
-  return staticPod({
+  return staticPod(cluster, {
     name: 'etcd',
     image: imagesOf(cluster).etcd,
     args: {
@@ -146,8 +147,12 @@ export function etcdManifest(
       'cert-file': `${pki}/etcd/server.crt`,
       'client-cert-auth': 'true',
       'data-dir': dataDir,
-      'experimental-initial-corrupt-check': 'true',
-      'experimental-watch-progress-notify-interval': '5s',
+      ...(releaseHas(etcdReleaseOf(cluster), 'etcdFeatureGates')
+        ? { 'feature-gates': 'InitialCorruptCheck=true', 'watch-progress-notify-interval': '5s' }
+        : {
+            'experimental-initial-corrupt-check': 'true',
+            'experimental-watch-progress-notify-interval': '5s',
+          }),
       'initial-advertise-peer-urls': `https://${ip}:2380`,
       'initial-cluster': peers.initialCluster,
       ...(peers.isExisting ? { 'initial-cluster-state': 'existing' } : {}),
@@ -173,6 +178,12 @@ export function etcdManifest(
   });
 }
 
+const flexVolumes = mount(
+  'flexvolume-dir',
+  '/usr/libexec/kubernetes/kubelet-plugins/volume/exec',
+  false,
+);
+
 const kubeconfigs = {
   controllerManager: '/etc/kubernetes/controller-manager.conf',
   scheduler: '/etc/kubernetes/scheduler.conf',
@@ -189,7 +200,7 @@ export function controlPlaneManifests(
   const images = imagesOf(cluster);
   const certificates = [mount('ca-certs', '/etc/ssl/certs'), mount('k8s-certs', pki)];
   return {
-    'kube-apiserver': staticPod({
+    'kube-apiserver': staticPod(cluster, {
       name: 'kube-apiserver',
       image: images['kube-apiserver'],
       args: {
@@ -230,7 +241,7 @@ export function controlPlaneManifests(
       health: { host: ip, port: bindPort, scheme: 'HTTPS' },
       probes: { liveness: '/livez', readiness: '/readyz' },
     }),
-    'kube-controller-manager': staticPod({
+    'kube-controller-manager': staticPod(cluster, {
       name: 'kube-controller-manager',
       image: images['kube-controller-manager'],
       args: {
@@ -260,13 +271,13 @@ export function controlPlaneManifests(
       cpu: '200m',
       mounts: [
         ...certificates,
-        mount('flexvolume-dir', '/usr/libexec/kubernetes/kubelet-plugins/volume/exec', false),
+        ...(releaseHas(cluster.kubeadmRelease, 'kubeadmDropsFlexVolumes') ? [] : [flexVolumes]),
         mount('kubeconfig', kubeconfigs.controllerManager),
       ],
       health: { host: '127.0.0.1', port: 10257, scheme: 'HTTPS' },
       probes: { liveness: '/healthz' },
     }),
-    'kube-scheduler': staticPod({
+    'kube-scheduler': staticPod(cluster, {
       name: 'kube-scheduler',
       image: images['kube-scheduler'],
       args: {

@@ -6,7 +6,7 @@ import type { ParsedArgs } from '../../../command.ts';
 import { formatAptList } from '../archive.ts';
 import { aptQueries } from './apt-queries.ts';
 import { type AptJob, runAptTransaction } from './apt-transaction.ts';
-import { archiveOf, laterPatchNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
+import { archiveOf, missingVersionNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
 import {
   compareVersions,
   planInstall,
@@ -40,7 +40,7 @@ function* install(job: AptJob, asked: readonly string[]): Coroutine<number> {
     if (offer === undefined) {
       const note = skippedToolNotice(name);
       if (known.length > 0)
-        problems += `E: Version '${version}' for '${name}' was not found\n${laterPatchNotice(word)}`;
+        problems += `E: Version '${version}' for '${name}' was not found\n${missingVersionNotice(word)}`;
       else if (note !== undefined) process.printError(note);
       else problems += `E: Unable to locate package ${name}\n`;
     } else if (own === undefined && words.has('only-upgrade')) {

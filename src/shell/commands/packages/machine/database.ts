@@ -2,8 +2,8 @@
  * The database of installed packages. dpkg's and rpm's both use the format of dpkg's status file.
  */
 import { type Files, type FileTable, parentOf } from '../../../../host/index.ts';
-import { kubernetesVersion } from '../../../../k8s/client/index.ts';
-import { controlField, type PackageOffer, readOffer } from './lists.ts';
+import { componentsOf, minorOf, baseRelease } from '../../../../lib/kubernetes/releases.ts';
+import { controlField, type PackageOffer, readOffer, kubernetesRepositoryOf } from './lists.ts';
 
 const dpkgDatabase = '/var/lib/dpkg/status';
 export const rpmDatabase = '/var/lib/rpm/rpmdb.sqlite';
@@ -46,7 +46,7 @@ function initialPackages(files: Files): readonly InstalledPackage[] {
   if (files.stat('/usr/sbin/haproxy'))
     return [...system, ...preinstalled('haproxy 2.8.5-1ubuntu3.3')];
   if (files.stat('/etc/default/kubelet') === undefined) return system;
-  return nodePackages(kubernetesVersion);
+  return nodePackages(baseRelease);
 }
 
 const ubuntuPackages = (): readonly InstalledPackage[] =>
@@ -56,7 +56,7 @@ const ubuntuPackages = (): readonly InstalledPackage[] =>
       'tar 1.35+dfsg-3build1|ufw 0.36.2-6',
   );
 
-/** Returns the packages of an Ubuntu node at a Kubernetes release, such as `v1.33.0`. */
+/** Returns the packages of an Ubuntu node at a Kubernetes release. */
 function nodePackages(release: string): readonly InstalledPackage[] {
   const version = `${release.slice(1)}-1.1`;
   return [
@@ -67,9 +67,9 @@ function nodePackages(release: string): readonly InstalledPackage[] {
       'https://download.docker.com/linux/ubuntu/pool/NAME_VERSION_amd64.deb',
     ).map((one) => ({ ...one, provides: ['containerd'], conflicts: ['containerd', 'runc'] })),
     ...preinstalled(
-      `cri-tools 1.33.0-1.1|kubeadm ${version} cri-tools|kubectl ${version}|` +
-        `kubelet ${version} conntrack kubernetes-cni|kubernetes-cni 1.6.0-1.1`,
-      'https://pkgs.k8s.io/core:/stable:/v1.33/deb/NAME_VERSION_amd64.deb',
+      `cri-tools ${minorOf(release)}.0-1.1|kubeadm ${version} cri-tools|kubectl ${version}|` +
+        `kubelet ${version} conntrack kubernetes-cni|kubernetes-cni ${componentsOf(release).cniPlugins}-1.1`,
+      `${kubernetesRepositoryOf(release)}deb/NAME_VERSION_amd64.deb`,
     ),
   ];
 }

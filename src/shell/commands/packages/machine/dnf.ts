@@ -11,7 +11,7 @@ import { sortPackages, installedPackages } from './database.ts';
 import { cacheFolder, fetchErrorMessage, loadOffers, reposFolder, readRepos } from './dnf-repos.ts';
 import { DnfError, fullName, plainName, rowFormatter } from './dnf-text.ts';
 import { runDnfTransaction, type DnfJob } from './dnf-transaction.ts';
-import { laterPatchNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
+import { missingVersionNotice, skippedToolNotice, type PackageOffer } from './lists.ts';
 import {
   compareVersions,
   planInstall,
@@ -59,7 +59,7 @@ function* install(job: DnfJob, verb: string, words: readonly string[]): Coroutin
     else if (found.length === 0) {
       const isHidden = matchSpec(job.excluded, word).length > 0;
       const why = isHidden ? 'All matches were filtered out by exclude filtering' : 'No match';
-      process.print(`${why} for argument: ${word}\n${laterPatchNotice(word)}`);
+      process.print(`${why} for argument: ${word}\n${missingVersionNotice(word)}`);
       unknown.push(word);
     }
     if (verb !== 'install') {

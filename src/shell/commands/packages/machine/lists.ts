@@ -1,9 +1,14 @@
 /** A package version that a repository offers. */
 import { executable, type Process } from '../../../../host/index.ts';
-import { kubernetesVersion } from '../../../../k8s/client/index.ts';
 import { toolPackages, packages } from '../archive.ts';
 import { multiplexerAdvice } from '../../../missing-programs.ts';
 import { isKnownPackage } from '../known-packages.ts';
+import {
+  minorOf,
+  baseRelease,
+  latestRelease,
+  missingReleaseNote,
+} from '../../../../lib/kubernetes/releases.ts';
 
 export interface PackageOffer {
   readonly name: string;
@@ -25,6 +30,7 @@ export interface PackageOffer {
 export interface PackageArchive {
   readonly files: Readonly<Record<string, string>>;
   readonly units: readonly string[];
+  readonly isOnlyEnabled?: boolean;
   readonly settings: readonly string[];
   readonly groups?: readonly string[];
 }
@@ -86,10 +92,16 @@ export function archiveOf({ machine }: Process, { name, url }: PackageOffer): Pa
   return { files, units: [], settings: [] };
 }
 
+/** Returns the URL of the repository that has a release's packages, without `deb/` or `rpm/`. */
+export const kubernetesRepositoryOf = (release: string): string =>
+  `https://pkgs.k8s.io/core:/stable:/v${minorOf(release)}/`;
+
 /** Returns the message for a real package that is not simulated. */
 export const notSimulatedNotice = ({ name, version }: PackageOffer): string =>
   `kubarium: ${name} ${version} is not simulated` +
-  (name.startsWith('kube') ? '; 1.33 is, from https://pkgs.k8s.io/core:/stable:/v1.33/\n' : '\n');
+  (name.startsWith('kube')
+    ? `; ${minorOf(baseRelease)} to ${minorOf(latestRelease)} are, from repositories such as ${kubernetesRepositoryOf(latestRelease)}\n`
+    : '\n');
 
 /**
  * Returns a notice for an unsimulated convenience tool, or undefined for any other name. Guides
@@ -101,10 +113,8 @@ export function skippedToolNotice(name: string): string | undefined {
   return isKnownPackage(name) ? `kubarium: ${name} is not simulated, and is left out\n` : undefined;
 }
 
-/**
- * Returns a notice if the request is for a Kubernetes patch release newer than the simulated one.
- */
-export const laterPatchNotice = (asked: string): string =>
-  /^kube\w+[=-]1\.33\.([2-9]|\d\d)/.test(asked)
-    ? `kubarium: repositories here end at ${kubernetesVersion.slice(1)}\n`
-    : '';
+/** Returns a notice if a request that failed is for a Kubernetes release that is not simulated. */
+export function missingVersionNotice(asked: string): string {
+  const [, version] = /^kube(?:adm|ctl|let)[=-](1\.\d+(?:\.\d+)?)/.exec(asked) ?? [];
+  return version === undefined ? '' : missingReleaseNote(version);
+}

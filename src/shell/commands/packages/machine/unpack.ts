@@ -51,10 +51,12 @@ function addSystemGroup({ machine: { files } }: Process, name: string): void {
 export function startUnits(process: Process, offer: PackageOffer): string {
   const systemd = systemdOf(process.machine);
   let output = '';
-  for (const name of archiveOf(process, offer).units) {
+  const { units, isOnlyEnabled } = archiveOf(process, offer);
+  for (const name of units) {
     const service = systemd?.find(name);
     if (systemd === undefined || service === undefined) continue;
     const link = systemd.enable(service, true);
+    if (isOnlyEnabled) continue;
     systemd.stop(service, () => systemd.start(service));
     if (link !== undefined) output += `Created symlink ${link} → ${service.unit.source?.path}.\n`;
   }
