@@ -126,8 +126,7 @@ export const usages = {
   },
   chaos: {
     usage: 'chaos [--seed N] [--seeds N] [--for 10m] [--world W] [--calm] [--save FILE]',
-    about:
-      'Run random commands and faults, undo the faults, and check that the cluster recovers and no invariant is violated.',
+    about: `Run random commands and faults, undo the faults, and check that the cluster recovers and no invariant is violated. ${versionHelp}`,
     flags: {
       seed: 'a whole number',
       seeds: 'a number',

@@ -86,7 +86,7 @@ test('an exam that was started on 1.33 opens its next task there', async ({ page
   const attempt = {
     ...{ version: 1, exam: 'ckad-1', seed: 1, isPractice: false, startedAt: now },
     ...{ current: 0, flagged: [], opened: [], answers: {}, owner: '', isOpen: false },
-    clock: { usedMs: 0, seenAt: now, isRunning: true },
+    clock: { usedMs: 0, seenAt: now, isPaused: false },
   };
   const local = { 'kubarium.exam.ckad-1': JSON.stringify(attempt) };
   await restoreStorage(page, { databases: {}, local });
