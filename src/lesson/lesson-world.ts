@@ -5,6 +5,7 @@ import {
   withoutVersion,
   worldAt,
 } from '../lib/kubernetes/world-name.ts';
+import { minorOf } from '../lib/kubernetes/releases.ts';
 
 export interface LessonWorld {
   /** The world of a new session, with its exact release. */
@@ -12,6 +13,8 @@ export interface LessonWorld {
   readonly seed: number;
   /** Further releases whose sessions count. */
   readonly otherReleases?: readonly string[];
+  /** By release: today's values in the lesson, each with the value that it had there. */
+  readonly earlierValues?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 const acceptsRelease = ({ name, otherReleases = [] }: LessonWorld, release = ''): boolean =>
@@ -26,9 +29,13 @@ export const isInLessonWorld = (
   withoutVersion(session.world) === withoutVersion(world.name) &&
   acceptsRelease(world, releaseOfWorld(session.world));
 
-/** Returns the name of a lesson's world at a release, or its own if it does not accept that release. */
-export const lessonWorldAt = (world: LessonWorld, release: string): string =>
-  world.otherReleases?.includes(release) ? worldAt(world.name, release) : world.name;
+/** Returns the name of a lesson's world at a release, or at the patch of it that the lesson accepts, or else its own. */
+export function lessonWorldAt(world: LessonWorld, release: string): string {
+  if (release === releaseOfWorld(world.name)) return world.name;
+  const patches = world.otherReleases?.filter((each) => minorOf(each) === minorOf(release)) ?? [];
+  const accepted = patches.includes(release) ? release : patches.at(-1);
+  return accepted === undefined ? world.name : worldAt(world.name, accepted);
+}
 
 /** Whether a session runs another minor release than the one that its lesson's texts describe. */
 export const isOutdated = (sessionWorld: string, { name }: LessonWorld): boolean =>

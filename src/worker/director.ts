@@ -66,6 +66,7 @@ import type {
 import { updateRecord } from './sessions/update-record.ts';
 import { EngineHost } from './shards/engine-host.ts';
 import { isSingleThreadPace, isSteadyPace } from './shards/handover.ts';
+import { withEarlierValues } from '../lesson/earlier-values.ts';
 
 export class SessionDirector implements Director {
   private readonly environment: DirectorEnvironment;
@@ -112,7 +113,8 @@ export class SessionDirector implements Director {
     if (saved === undefined) {
       // Reuse an untouched checkpoint instead of booting the cluster again.
       current.until = Math.max(definition.openAt, this.replayer.checkpoints.earliest ?? 0);
-      if (lesson !== undefined) inputs.push(...setupInputs(lesson, current.until));
+      const own = lesson && withEarlierValues(lesson, lesson.world, definition.release);
+      if (own !== undefined) inputs.push(...setupInputs(own, current.until));
     }
     const isFar = replayTimeLimit(() => this.environment.now(), inputs);
     await this.goTo(Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt), isFar);

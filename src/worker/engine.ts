@@ -20,6 +20,7 @@ import { Observer } from '../views/observer/observer.ts';
 import type { ObservedWorld } from '../views/observed-world.ts';
 import { CommandOutcomes } from '../session/migration/command-outcomes.ts';
 import type { HistoryMark, TimedMove } from './protocol.ts';
+import { withEarlierValues } from '../lesson/earlier-values.ts';
 
 /** Conditions that stop an advance early. */
 export interface AdvanceLimits {
@@ -89,8 +90,10 @@ export class HistoryRecorder {
 
   /** Sets the lesson whose progress is tracked, or none. */
   setLesson(lesson: Lesson | undefined): void {
+    const { release, openAt } = this.observer.definition;
     this.lesson =
-      lesson && new Progress(lesson, this.observer.cluster, this.observer.definition.openAt);
+      lesson &&
+      new Progress(withEarlierValues(lesson, lesson.world, release), this.observer.cluster, openAt);
   }
 
   /** Starts a new advance by showing the entries that were held back. */

@@ -2,6 +2,7 @@
  * The values that the page needs for lessons and the catalogue. They are not in protocol.ts, because
  * every value there is loaded before the page's first picture.
  */
+export { withEarlierValues } from '../lesson/earlier-values.ts';
 export { isOutdated, lessonWorldAt } from '../lesson/lesson-world.ts';
 export type { RecordedAction } from '../lesson/assignment/actions.ts';
 export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';

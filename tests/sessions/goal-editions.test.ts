@@ -10,6 +10,9 @@ import { valueOf } from '../../src/lesson/exam/read/read-exam.ts';
 import { readTask } from '../../src/lesson/exam/read/read-task.ts';
 import { goalExpressions } from '../../src/lesson/goals/expressions.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { withEarlierValues } from '../../src/lesson/earlier-values.ts';
+import { minorOf } from '../../src/lib/kubernetes/releases.ts';
+import { releaseOfWorld } from '../../src/lib/kubernetes/world-name.ts';
 
 const folder = 'lessons';
 const read = readerOf(folder);
@@ -21,8 +24,23 @@ const namesIn = (expressions, names) =>
     return code.split(/\W+/).includes(name) ? { ...used, [name]: expression } : used;
   }, {});
 
+/** Returns the lines of the oldest release, and those that differ on a later one, marked with it. */
+function onEachRelease(part, world, linesOf) {
+  const found = new Map();
+  for (const release of [...Object.keys(world.earlierValues ?? {}), releaseOfWorld(world.name)]) {
+    const mark = found.size === 0 ? '' : ` on ${minorOf(release)}`;
+    for (const line of linesOf(withEarlierValues(part, world, release)))
+      if (!found.has(line)) found.set(line, line + mark);
+  }
+  return [...found.values()];
+}
+
 function editionsOfLesson(id) {
-  const { steps, names } = valueOf(readLesson(read, id)).lesson;
+  const { lesson } = valueOf(readLesson(read, id));
+  return onEachRelease(lesson, lesson.world, linesOfLesson);
+}
+
+function linesOfLesson({ id, steps, names }) {
   return steps.flatMap(({ id: step, goals, earlierGoals = [], questions = [] }) =>
     [...earlierGoals, goals].map((edition, i) => {
       const used = namesIn(edition.flatMap(goalExpressions), names);
@@ -36,6 +54,10 @@ function editionsOfTask(path) {
   const [kind, id] = path.split('/');
   const set = kind === 'drills' ? drillSet : 'exam';
   const tasks = [1, 2, 3].map((seed) => valueOf(readTask(read, { set, id, seed })).task);
+  return onEachRelease(tasks, tasks[0].module.lesson.world, (own) => linesOfTask(path, own));
+}
+
+function linesOfTask(path, tasks) {
   return Array.from({ length: tasks[0].edition }, (_, i) => {
     const goals = tasks.flatMap((task) => (task.earlierEditions[i] ?? task).goals);
     const judged = goals.map((goal) => [goal.id, goal.points, goal.needs, goal.test]);

@@ -8,6 +8,7 @@ import {
 } from '../../lib/kubernetes/world-name.ts';
 import type { LessonWorld } from '../lesson-world.ts';
 import type { YamlPart } from './yaml-part.ts';
+import { isObject } from '../../lib/json.ts';
 
 export const versionKeys = ['version', 'earlierVersions'] as const;
 
@@ -22,10 +23,38 @@ export function readWorld(
   const version = fields.version ? readVersion(fields.version) : named;
   const release = version && findRelease(version);
   const exact = release ? `${withoutVersion(name)}@${release.slice(1)}` : name;
-  const earlier = fields.earlierVersions?.items().map(readVersion) ?? [];
-  const accepted = [version ?? [], earlier].flat().flatMap(releasesOf);
+  const earlier = fields.earlierVersions?.items().map(readEarlierVersion) ?? [];
+  const accepted = [version ?? [], earlier.map((each) => each.version)].flat().flatMap(releasesOf);
   const otherReleases = accepted.filter((each) => each !== releaseOfWorld(exact));
-  return { name: exact, seed, ...(otherReleases.length > 0 && { otherReleases }) };
+  const values = earlier.flatMap((each) =>
+    each.replace.length === 0
+      ? []
+      : releasesOf(each.version)
+          .filter((other) => otherReleases.includes(other))
+          .map((other) => [other, Object.fromEntries(each.replace)] as const),
+  );
+  return {
+    name: exact,
+    seed,
+    ...(otherReleases.length > 0 && { otherReleases }),
+    ...(values.length > 0 && { earlierValues: Object.fromEntries(values) }),
+  };
+}
+
+function readEarlierVersion(part: YamlPart): { version: string; replace: [string, string][] } {
+  if (!isObject(part.data())) return { version: readVersion(part), replace: [] };
+  const { version, replace } = part.fields(['version', 'replace']);
+  const entries = replace.entries();
+  for (const [today, earlier] of entries) {
+    if (!/^v?\d+(\.\d+)+$/.test(today))
+      earlier.report(`"${today}" is not a version number, such as 2.4`);
+    if (entries.some(([other]) => other === earlier.text()))
+      earlier.report(`"${earlier.text()}" is both today's value and an earlier one`);
+  }
+  return {
+    version: readVersion(version),
+    replace: entries.map(([today, earlier]) => [today, earlier.text()]),
+  };
 }
 
 /** Returns a version as it is written, and reports it if it is not simulated. */

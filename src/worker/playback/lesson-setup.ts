@@ -7,6 +7,7 @@ import type { Lesson, LessonMove, Setup } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
 import { beginMove } from '../../lesson/results/editions.ts';
 import { stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
+import { withEarlierValues } from '../../lesson/earlier-values.ts';
 
 /** The timeout for a lesson's setup, in simulated time. */
 export const lessonSetupLimit: Ms = 15 * minute;
@@ -50,7 +51,9 @@ async function setUpStep(
   step: string,
   options: AdvanceOptions,
 ): Promise<boolean> {
-  const setup = timeline.lesson?.steps.find(({ id }) => id === step)?.setup;
+  const { release } = engine.observer.definition;
+  const own = timeline.lesson && withEarlierValues(timeline.lesson, timeline.lesson.world, release);
+  const setup = own?.steps.find(({ id }) => id === step)?.setup;
   const { lesson } = engine;
   if (setup === undefined || lesson === undefined) return true;
   // A second click on Next must not run it again.

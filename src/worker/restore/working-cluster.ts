@@ -13,6 +13,8 @@ import { type FileCopy, keepFiles } from './kept-files.ts';
 import { type PlayContext, type Sliced, SolutionPlayer } from './solution-player.ts';
 import { fileUse } from './file-use.ts';
 import { isOutdated } from '../../lesson/lesson-world.ts';
+import { withEarlierValues } from '../../lesson/earlier-values.ts';
+import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
 
 type Solution = Solutions[number];
 
@@ -43,17 +45,19 @@ export interface WorkingCluster {
 export function* buildWorkingCluster(
   { timeline, engine, earned }: LeftBranch,
   { solutions, waits, shown }: RestoreRequest,
-  context: BuildContext,
+  given: BuildContext,
 ): Sliced<WorkingCluster | undefined> {
-  const { lesson } = context;
+  const written = given.lesson.world;
+  const isShwritten = shown !== undefined;
+  const isOld = isOutdated(timeline.world, written);
+  const world = isOld && !isShown ? written.name : timeline.world;
+  const lesson = withEarlierValues(given.lesson, written, releaseOfWorld(world));
+  const context = { ...given, lesson };
   const view = engine.lesson?.view;
   const index = lesson.steps.findIndex(({ id }) => id === view?.step);
   const step = lesson.steps[index];
   if (view === undefined || step === undefined) return undefined;
-  const isShown = shown !== undefined;
-  const isOld = isOutdated(timeline.world, lesson.world);
   const { seed, epoch } = timeline;
-  const world = isOld && !isShown ? lesson.world.name : timeline.world;
   const moves = [earned.carry(timeline.session(), view), beginMove(lesson, step.id)];
   if (isShown) moves.push({ do: 'show' });
   const own = isShown ? [] : homeFilesOf(engine);

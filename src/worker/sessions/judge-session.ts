@@ -11,14 +11,17 @@ import { HeadlessEngine } from '../../session/headless-engine.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { migrateSession } from './migrate-session.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
+import { withEarlierValues } from '../../lesson/earlier-values.ts';
+import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
 
 /** A session of another task earns nothing, and neither does one in which a solution was shown. */
 export function judgeSession(
   session: SessionFile,
-  task: Task,
+  current: Task,
   descriptions: () => Descriptions,
 ): TaskScore {
-  const { id, world } = task.module.lesson;
+  const { id, world } = current.module.lesson;
+  const task = withEarlierValues(current, world, releaseOfWorld(session.world));
   const moves = session.lesson?.moves ?? [];
   const [begin] = moves.flatMap(({ at, move }) => (move.do === 'begin' ? { ...move, at } : []));
   const isOfTask = session.lesson?.id === id && isInLessonWorld(session, world);

@@ -57,7 +57,9 @@ async function parseExam(id: string, seed: number, stored?: StoredPaper): Promis
   // The worker does not need a result's sessions.
   const asked = stored && { paper: stored.paper, isRunning: stored.isRunning === true };
   const exam = await runTask('openExam', [{ ...own, ...tasks }, id, seed, asked], PARSE_LIMIT_MS);
-  for (const task of exam.tasks) examTasks.set(task.module.lesson.id, task);
+  // An attempt on an earlier release has that release's values in its tasks.
+  if (exam.kubernetes === examEntries.find((entry) => entry.id === id)?.kubernetes)
+    for (const task of exam.tasks) examTasks.set(task.module.lesson.id, task);
   return exam;
 }
 

@@ -76,10 +76,11 @@ class Demonstration {
   async #begin(lessonId: string): Promise<readonly LearnerAction[] | undefined> {
     await untilOpen();
     const { step = '', isShown } = world.lesson ?? {};
-    const solutions = await fetchSolutions();
-    if (solutions === undefined) return undefined;
-    const variants = distinctSolutions(solutions, step);
+    const written = await fetchSolutions();
+    if (written === undefined) return undefined;
     const isTask = parseTaskName(lessonId) !== undefined;
+    const solutions = isTask ? written : lesson.forSession(written);
+    const variants = distinctSolutions(solutions, step);
     const login = isTask ? await loginOf(lessonId) : [];
     const left = isTask && isShown !== true ? await leaveOutdatedTask(lessonId) : undefined;
     const { branch, isPlaying, pace } = world.playback;

@@ -11,13 +11,13 @@ import type {
   StepCost,
   StepWords,
 } from '../../../worker/protocol.ts';
-import { isOutdated, plainText } from '../../../worker/for-lessons.ts';
+import { isOutdated, plainText, withEarlierValues } from '../../../worker/for-lessons.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from './route.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
-import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
+import { minorOfWorld, releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
 /**
  * A time this near the end counts as the present, in simulated ms. While playing, the page lags.
@@ -33,7 +33,10 @@ class OpenLesson {
   nextLesson = $state.raw<Course['lessons'][number] | undefined>();
   /** Lessons that it builds on. */
   prerequisites = $state.raw<Course['lessons']>([]);
-  module = $state.raw<LessonModule | undefined>();
+  /** The lesson as it is written. */
+  source = $state.raw<LessonModule | undefined>();
+  readonly #release = $derived(world.playback.world && releaseOfWorld(world.playback.world));
+  readonly module = $derived(this.forSession(this.source));
   hasFailed = $state(false);
   /** Whether the learner has finished the last step. */
   isAtEnd = $state(false);
@@ -67,10 +70,15 @@ class OpenLesson {
       this.prerequisites = courses
         .flatMap(({ lessons }) => lessons)
         .filter((each) => module.lesson.requires?.includes(each.id));
-      this.module = module;
+      this.source = module;
     } catch {
       this.hasFailed = true;
     }
+  }
+
+  /** Returns a part of the lesson with the image tags and versions of the session's release. */
+  forSession<Part>(part: Part): Part {
+    return this.source ? withEarlierValues(part, this.source.lesson.world, this.#release) : part;
   }
 
   /** Resets the panel's own state, for a lesson that starts again. */

@@ -79,7 +79,7 @@ class Restore {
 
   /** Opens the session that continues the lesson on its own version of Kubernetes. */
   async #openMoved({ session, copies }: Extract<RestoreOutcome, { is: 'moved' }>): Promise<void> {
-    const own = lesson.module?.lesson;
+    const own = lesson.source?.lesson;
     const left = await world.director?.export();
     if (own === undefined || left?.lesson?.id !== own.id) return;
     if (!(await world.sessions.openBeside({ session, lesson: own }))) return;

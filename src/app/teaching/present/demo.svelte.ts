@@ -41,7 +41,7 @@ class Demo {
   }
 
   get actions(): readonly LearnerAction[] {
-    return this.solution[world.lesson?.step ?? ''] ?? [];
+    return lesson.forSession(this.solution[world.lesson?.step ?? ''] ?? []);
   }
 
   async load(id: string): Promise<void> {

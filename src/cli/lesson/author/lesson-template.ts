@@ -43,7 +43,7 @@ solutions:
     one-more: ['sed -i "s/replicas: 2/replicas: 3/" web.yaml', 'kubectl apply -f web.yaml']
 rejects:
   by-hand:
-    one-more: {run: ['kubectl run web --image=nginx:1.27'], fails: [three-ready], hint: made-by-hand}
+    one-more: {run: ['kubectl run web --image=nginx:1.30'], fails: [three-ready], hint: made-by-hand}
   took-one-away:
     one-more: {run: ['kubectl delete pod {one}'], fails: [three-ready, old-ones-stay], hint: took-one-away}
   too-many:
@@ -182,7 +182,7 @@ spec:
     spec:
       containers:
         - name: nginx
-          image: nginx:1.27
+          image: nginx:1.30
 `;
 
 /** Returns the template's files by name. */

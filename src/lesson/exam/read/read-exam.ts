@@ -20,8 +20,11 @@ import type { StoredPaper } from '../paper.ts';
 import { readQuestions, withShuffledOptions } from './questions.ts';
 import { readTask } from './read-task.ts';
 import { readReleased, releasedFile } from './released.ts';
-import { findRelease } from '../../../lib/kubernetes/releases.ts';
+import { baseRelease, findRelease } from '../../../lib/kubernetes/releases.ts';
 import { readVersion } from '../../read/world-part.ts';
+import { withEarlierValues } from '../../earlier-values.ts';
+import { lessonWorldAt } from '../../lesson-world.ts';
+import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
 export const examFile = (id: string): string => `practice/exams/${id}.yaml`;
 
@@ -135,6 +138,12 @@ export function readExam(
   return draw(source.current, 'rejected');
 }
 
+/** Returns a task as an attempt on a release has it. */
+function taskOn(task: Task, release = baseRelease): Task {
+  const { world } = task.module.lesson;
+  return withEarlierValues(task, world, releaseOfWorld(lessonWorldAt(world, release)));
+}
+
 /** Looks up the tasks and questions of a paper. Each must still exist, with the same points. */
 function assemble(
   read: ReadFile,
@@ -151,7 +160,9 @@ function assemble(
     const task =
       current.find((each) => each.id === id) ??
       readTask(read, { set: entry.id, id, seed, conditions }).value?.task;
-    return task?.points === points ? [task] : missing(`the task "${id}" with ${points} points`);
+    return task?.points === points
+      ? [taskOn(task, kubernetes)]
+      : missing(`the task "${id}" with ${points} points`);
   });
   const questions = paper.questions.flatMap((id) => {
     const question = bank.find((each) => each.id === id);
