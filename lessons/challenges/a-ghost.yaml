@@ -5,7 +5,7 @@ topic: cluster
 difficulty: intermediate
 requires: [pull-the-plug]
 run:
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
   - kubectl rollout status deployment web
   - ssh worker-1 sudo systemctl stop kubelet
 symptom: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "Unknown")'

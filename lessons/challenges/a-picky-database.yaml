@@ -69,7 +69,7 @@ hints:
       Read the Pod's `Events`, then its `Node-Selectors`. A node selector lists the labels that a node must have to
       run this Pod.
     zh: 先看 Pod 的 `Events`，再看 `Node-Selectors`。节点选择算符列出了节点必须带有哪些标签，才能运行这个 Pod。
-    look: kubectl describe pods -l app=db
+    look: kubectl describe pods -l app=db --show-events
   - en: The Pod needs a node with the label `disk=ssd`. Does any node have it?
     zh: 这个 Pod 需要带有 `disk=ssd` 标签的节点。有这样的节点吗？
     look: kubectl get nodes --show-labels

@@ -6,7 +6,7 @@ difficulty: beginner
 requires: [namespaces, one-node-cluster]
 bullets: [K1.2, D3.3]
 run:
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
   - kubectl create namespace load-test
   - kubectl config set-context --current --namespace=load-test
   - kubectl delete namespace load-test
@@ -27,7 +27,7 @@ repairs:
   - ['kubectl config set-context --current --namespace=default']
 wrong:
   created-again:
-    run: ['kubectl create namespace load-test', 'kubectl create deployment web --image=nginx:1.27 --replicas=2']
+    run: ['kubectl create namespace load-test', 'kubectl create deployment web --image=nginx:1.30 --replicas=2']
     when: 'allDeployments.filter(d, d.metadata.name == "web").size() > 1'
     en: You created a second `web`. The first one was never deleted. Compare them with `kubectl get deployments -A`.
     zh: 你又创建了一个 `web`，而原来那个从未被删除。用 `kubectl get deployments -A` 比较一下。

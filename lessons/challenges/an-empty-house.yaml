@@ -7,7 +7,7 @@ requires: [nobody-lives-here]
 apply:
   - visitor: {asks: frontend}
 run:
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
   - kubectl create service clusterip frontend --tcp=80:80
 symptom: 'deploy["web"].status.readyReplicas == 2 && "frontend" in svc && po["visitor"].status.containerStatuses.exists(c, has(c.state.running) && !c.ready)'
 goals:

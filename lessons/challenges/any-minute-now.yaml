@@ -14,7 +14,7 @@ apply:
             - name: wait-for-db
               image: busybox:1.36
               command: [sh, -c, 'until nslookup db.default.svc.cluster.local; do sleep 2; done']
-          containers: [{image: 'nginx:1.27'}]
+          containers: [{image: 'nginx:1.30'}]
 run: ['kubectl create deployment database --image=redis:7']
 symptom: 'deploy["database"].status.readyReplicas == 1 && pods.exists(p, p.status.initContainerStatuses.exists(c, has(c.state.running)))'
 goals:

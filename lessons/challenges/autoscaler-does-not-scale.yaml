@@ -13,11 +13,11 @@ apply:
         spec:
           terminationGracePeriodSeconds: 1
           containers:
-            - {name: nginx, image: 'nginx:1.27', resources: {requests: {cpu: 100m}}}
+            - {name: nginx, image: 'nginx:1.30', resources: {requests: {cpu: 100m}}}
             - {name: log-agent, image: 'busybox:1.36', command: [sleep, infinity]}
 run:
   - kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
-  - kubectl autoscale deployment web --cpu-percent=60 --min=1 --max=4
+  - kubectl autoscale deployment web --cpu=60% --min=1 --max=4
 symptom: 'hpa["web"].status.conditions.exists(c, c.message.contains("missing request"))'
 goals:
   - id: can-scale

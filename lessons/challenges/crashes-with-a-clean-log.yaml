@@ -13,7 +13,7 @@ apply:
       template:
         spec:
           containers:
-            - {name: web, image: 'nginx:1.27'}
+            - {name: web, image: 'nginx:1.30'}
             - {name: carts, image: 'redis:7.4', args: [--port, '6379', --appendonly, 'true']}
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:

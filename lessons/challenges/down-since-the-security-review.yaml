@@ -26,7 +26,7 @@ apply:
 run:
   - kubectl apply -f https://raw.githubusercontent.com/kubernetes-sigs/kube-network-policies/main/install.yaml
   - kubectl rollout status -n kube-system daemonset/kube-network-policies
-  - kubectl create deployment web --image=nginx:1.27
+  - kubectl create deployment web --image=nginx:1.30
   - kubectl expose deployment web --port=80
 symptom: 'deploy["web"].status.readyReplicas == 1 && "web" in svc && po["visitor"].status.containerStatuses.exists(c, has(c.state.running) && !c.ready) && events.exists(e, e.message.contains("timed out"))'
 wait: 15s

@@ -6,7 +6,7 @@ difficulty: advanced
 requires: [etcd-backup]
 bullets: [A2.2, A4.4]
 run:
-  - kubectl create deployment shop --image=nginx:1.27 --replicas=2
+  - kubectl create deployment shop --image=nginx:1.30 --replicas=2
   - kubectl annotate deployment shop team=sales
   - kubectl rollout status deployment shop
   - >-

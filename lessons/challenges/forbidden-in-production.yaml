@@ -16,7 +16,7 @@ run:
   - kubectl create role reporter --verb=get,list --resource=configmaps -n production
   - kubectl create rolebinding reporter --role=reporter --serviceaccount=staging:reporter -n production
   - >-
-    for n in staging production; do kubectl run reporter -n $n --image=alpine/kubectl:1.33.1
+    for n in staging production; do kubectl run reporter -n $n --image=alpine/kubectl:1.37.4
     --overrides='{"spec":{"serviceAccountName":"reporter"}}' --command -- sh -c 'while true; do kubectl get configmaps; sleep 20; done'; done
 symptom: 'allPods.filter(p, p.metadata.name == "reporter" && p.status.phase == "Running").size() == 2'
 wait: 3s

@@ -1,6 +1,6 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 topic: workloads
 difficulty: intermediate
 requires: [one-too-many]
@@ -11,8 +11,8 @@ apply:
       template:
         spec:
           containers:
-            - {name: shop, image: 'nginx:1.27', ports: [{containerPort: 80}]}
-            - {name: admin, image: 'nginx:1.27', ports: [{containerPort: 8080}]}
+            - {name: shop, image: 'nginx:1.30', ports: [{containerPort: 80}]}
+            - {name: admin, image: 'nginx:1.30', ports: [{containerPort: 8080}]}
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
   - id: both-serve
@@ -26,7 +26,7 @@ goals:
 repairs:
   - - >-
       kubectl patch deployment shop --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/1"}]'
-    - kubectl create deployment admin --image=nginx:1.27
+    - kubectl create deployment admin --image=nginx:1.30
   - - >-
       kubectl patch deployment shop --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/1/command",
       "value": ["sh", "-c", "sed -i s/80/8080/ /etc/nginx/conf.d/default.conf; exec nginx -g \"daemon off;\""]}]'
@@ -59,8 +59,8 @@ hints:
     look: kubectl get pods -o wide
   - en: >-
       The containers of a Pod share one IP address. Both nginx processes use port 80, whatever `containerPort` says.
-      Remove the container `admin` here. Then create a Deployment named `admin` with the image `nginx:1.27`.
-    zh: 同一个 Pod 里的容器共用一个 IP 地址。不管 `containerPort` 写什么，两个 nginx 都监听 80 端口。请在这里删掉容器 `admin`，再用镜像 `nginx:1.27` 创建一个名为 `admin` 的 Deployment。
+      Remove the container `admin` here. Then create a Deployment named `admin` with the image `nginx:1.30`.
+    zh: 同一个 Pod 里的容器共用一个 IP 地址。不管 `containerPort` 写什么，两个 nginx 都监听 80 端口。请在这里删掉容器 `admin`，再用镜像 `nginx:1.30` 创建一个名为 `admin` 的 Deployment。
     look: kubectl edit deployment shop
 mended:
   en: >-

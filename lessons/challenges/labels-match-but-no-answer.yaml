@@ -14,7 +14,7 @@ apply:
       selector: {app: web}
       ports: [{port: 80, nodePort: 30080}]
 run:
-  - kubectl create deployment web -n shop --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web -n shop --image=nginx:1.30 --replicas=2
 symptom: 'allDeployments.exists(d, d.metadata.name == "web" && d.status.readyReplicas == 2)'
 goals:
   - id: port-reaches-the-shop
@@ -33,7 +33,7 @@ repairs:
     - kubectl create service nodeport web -n shop --tcp=80:80 --node-port=30080
 wrong:
   copied-the-pods:
-    run: ['kubectl create deployment web --image=nginx:1.27']
+    run: ['kubectl create deployment web --image=nginx:1.30']
     when: 'size(pods) > 0 && "web" in deploy'
     en: The Service finds these new Pods, but they are not the team's. What is different about the team's Pods?
     zh: Service 能找到这些新的 Pod，但它们不是这个团队的。团队的 Pod 有什么不同？

@@ -13,7 +13,7 @@ apply:
       template:
         spec:
           containers:
-            - {image: 'nginx:1.27', readinessProbe: {httpGet: {path: /healthz, port: 80}}}
+            - {image: 'nginx:1.30', readinessProbe: {httpGet: {path: /healthz, port: 80}}}
 run: ['kubectl expose deployment web --port=80']
 symptom: '"web" in svc && pods.all(p, p.status.containerStatuses.exists(c, has(c.state.running) && !c.ready))'
 goals:
@@ -73,7 +73,7 @@ hints:
       A readiness probe is a check that the kubelet repeats to decide whether a container is ready. Find its path in
       the line `Readiness`, and its result under `Events`.
     zh: 就绪探针是 kubelet 定期执行的检查，用来判断容器是否就绪。`Readiness` 一行写着它访问的路径，`Events` 里有检查的结果。
-    look: kubectl describe pods -l app=web
+    look: kubectl describe pods -l app=web --show-events
   - en: >-
       The probe asks for `/healthz` and gets 404, because nginx has no such page. Under `readinessProbe`, change
       `path` to `/`.

@@ -1,21 +1,21 @@
 minutes: 3
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 topic: basics
 difficulty: beginner
 requires: [one-too-many]
-run: ['kubectl create deployment web --image=ngnix:1.27']
+run: ['kubectl create deployment web --image=ngnix:1.30']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "ImagePullBackOff"))'
 goals:
   - runs: {of: web, image: nginx, count: 1}
   - serves: {kind: deploy, of: web}
 repairs:
-  - ['kubectl set image deployment/web ngnix=nginx:1.27']
+  - ['kubectl set image deployment/web ngnix=nginx:1.30']
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx']
 wrong:
   restarted: ['kubectl rollout restart deployment web']
   wrong-container:
-    run: ['kubectl set image deployment/web nginx=nginx:1.27']
+    run: ['kubectl set image deployment/web nginx=nginx:1.30']
     when: 'typed.exists(t, t.contains(" nginx=nginx"))'
     en: >-
       The left side of `=` must be the container's name, and this container is not named `nginx`. `kubectl get
@@ -36,9 +36,9 @@ hints:
     zh: kubelet 拉取不到镜像。请逐个字母检查镜像的名字。
     look: kubectl get deployment web -o wide
   - en: >-
-      The image is `ngnix:1.27`, and should be `nginx:1.27`. The container is named `ngnix`, too, and you must use
+      The image is `ngnix:1.30`, and should be `nginx:1.30`. The container is named `ngnix`, too, and you must use
       that name here: `kubectl set image deployment/web CONTAINER=IMAGE`.
-    zh: 镜像写成了 `ngnix:1.27`，应该是 `nginx:1.27`。容器的名字也是 `ngnix`，命令里要照这个名字写：`kubectl set image deployment/web 容器名=镜像`。
+    zh: 镜像写成了 `ngnix:1.30`，应该是 `nginx:1.30`。容器的名字也是 `ngnix`，命令里要照这个名字写：`kubectl set image deployment/web 容器名=镜像`。
 mended:
   en: >-
     The name of the **image** had a typo, so the kubelet could not pull it. It tried again after longer and longer

@@ -10,7 +10,7 @@ apply:
 run:
   - kubectl get daemonset kube-proxy -n kube-system -o yaml | sed s,/config.conf,/config.yaml, | kubectl replace -f -
   - kubectl delete pods -n kube-system -l k8s-app=kube-proxy
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
   - kubectl expose deployment web --port=80
 symptom: 'deploy["web"].status.readyReplicas == 2 && "web" in svc'
 wait: 30s

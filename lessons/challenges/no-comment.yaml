@@ -7,7 +7,7 @@ requires: [eleven-steps]
 run:
   - ssh control-plane sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /root/
   - sleep 5
-  - kubectl create deployment web --image=nginx:1.27
+  - kubectl create deployment web --image=nginx:1.30
 symptom: 'pods.exists(p, p.status.phase == "Pending" && p.spec.nodeName == "")'
 goals:
   - ready: {of: web, count: 1}
@@ -37,7 +37,7 @@ complaint:
 hints:
   - en: A Pod that does not fit on any node has an event that says why. Look at `Events`, at the end.
     zh: 如果没有节点能容纳某个 Pod，它会有一条说明原因的事件。看看最后的 `Events`。
-    look: kubectl describe pods -l app=web
+    look: kubectl describe pods -l app=web --show-events
   - en: >-
       There are no events, so no component has tried to choose a node. Which part of the control plane does that,
       and is it running?

@@ -12,7 +12,7 @@ apply:
       template:
         spec:
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               # It needs a minute before it opens.
               command: [sh, -c, "sleep 60; exec nginx -g 'daemon off;'"]
               livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 5}
@@ -105,7 +105,7 @@ hints:
       A liveness probe is a check that the kubelet repeats. After several failures in a row, it restarts the
       container. Read `delay`, `period` and `#failure` in the line `Liveness`.
     zh: 存活探针是 kubelet 定期执行的检查，连续失败几次，容器就会被重启。看看 `Liveness` 一行里的 `delay`、`period` 和 `#failure`。
-    look: kubectl describe pods -l app=web
+    look: kubectl describe pods -l app=web --show-events
   - en: >-
       The probe gives up after about 15 seconds, and the program needs 60. Add `initialDelaySeconds: 90` under
       `livenessProbe`, at the same level as `periodSeconds`. Then wait a minute for the new Pod.

@@ -6,7 +6,7 @@ difficulty: intermediate
 requires: [one-too-many]
 run:
   - kubectl create quota team --hard=pods=2
-  - kubectl create deployment web --image=nginx:1.27 --replicas=3
+  - kubectl create deployment web --image=nginx:1.30 --replicas=3
 symptom: 'deploy["web"].status.readyReplicas == 2 && size(pods) == 2'
 goals:
   - ready: {of: web, count: 3}

@@ -7,7 +7,7 @@ requires: [nobody-lives-here]
 apply:
   - visitor: {asks: web}
 run:
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
   - kubectl expose deployment web --port=80 --target-port=8080
 symptom: 'deploy["web"].status.readyReplicas == 2 && "web" in svc && po["visitor"].status.containerStatuses.exists(c, has(c.state.running) && !c.ready)'
 goals:

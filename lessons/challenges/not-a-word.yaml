@@ -5,20 +5,20 @@ topic: workloads
 difficulty: beginner
 requires: [one-too-many]
 run:
-  - kubectl create deployment web --image=nginx:1.27 -- ngnix -g 'daemon off;'
+  - kubectl create deployment web --image=nginx:1.30 -- ngnix -g 'daemon off;'
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
   - runs: {of: web, image: nginx, count: 1}
   - serves: {kind: deploy, of: web}
 repairs:
-  - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.27']
+  - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.30']
   - - >-
       kubectl patch deployment web --type=json
       -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/command"}]'
 wrong:
   deleted-the-pod: ['kubectl delete pods -l app=web']
   newer-image:
-    run: ['kubectl set image deployment/web nginx=nginx:1.28']
+    run: ['kubectl set image deployment/web nginx=nginx:1.31']
     when: 'deploy["web"].spec.template.spec.containers[0].image != start.deploy["web"].spec.template.spec.containers[0].image'
     en: The original image was fine. Another image does not change how the Deployment starts the container.
     zh: 原来的镜像没有问题。换镜像并不会改变 Deployment 启动容器的方式。
@@ -39,7 +39,7 @@ hints:
     look: kubectl logs deployment/web
   - en: The kubelet records why a container could not start. Read `Message` under `Last State`.
     zh: kubelet 会记录容器启动失败的原因。看看 `Last State` 下面的 `Message`。
-    look: kubectl describe pods -l app=web
+    look: kubectl describe pods -l app=web --show-events
   - en: >-
       The field `command` replaces the program that the image normally starts. Here it says `ngnix`, which does not
       exist. Correct it to `nginx`, or remove `command` and its three items.

@@ -23,7 +23,7 @@ apply:
                 periodSeconds: 2
                 timeoutSeconds: 2
 run:
-  - kubectl create deployment web --image=nginx:1.27
+  - kubectl create deployment web --image=nginx:1.30
   - kubectl expose deployment web --port=80
 symptom: 'po["visitor"].status.containerStatuses.exists(c, c.ready) && pods.all(p, p.status.phase == "Running") && events.exists(e, e.involvedObject.name.startsWith("reports") && e.message.contains("bad address"))'
 names: {address: 'svc["web"].spec.clusterIP'}

@@ -13,7 +13,7 @@ apply:
       template:
         spec:
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               env: [{name: COLOUR, valueFrom: {configMapKeyRef: {name: settings, key: colour}}}]
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waiting) && c.state.waiting.reason == "CreateContainerConfigError"))'
 goals:
@@ -59,7 +59,7 @@ complaint:
 hints:
   - en: The container did not crash. The kubelet could not create it. Read why under `Events`.
     zh: 容器不是崩溃了，而是 kubelet 没能创建它。原因在 `Events` 里。
-    look: kubectl describe pods -l app=web
+    look: kubectl describe pods -l app=web --show-events
   - en: >-
       A ConfigMap stores settings as keys and values. The Pod reads one key of the ConfigMap `settings`. Compare it
       with the keys under `data`.

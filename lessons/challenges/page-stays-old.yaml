@@ -12,7 +12,7 @@ apply:
       template:
         spec:
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               volumeMounts: [{name: page, mountPath: /usr/share/nginx/html/index.html, subPath: index.html}]
           volumes: [{name: page, configMap: {name: page}}]
 run:

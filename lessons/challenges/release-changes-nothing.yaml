@@ -1,31 +1,31 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 topic: configuration
 difficulty: beginner
 requires: [kustomize]
 bullets: [D2.4]
 run:
   - mkdir base production
-  - kubectl create deployment shop --image=nginx:1.27 --dry-run=client -o yaml | sed '/name/s/nginx/web/' > base/deployment.yaml
+  - kubectl create deployment shop --image=nginx:1.30 --dry-run=client -o yaml | sed '/name/s/nginx/web/' > base/deployment.yaml
   - printf 'resources:\n  - deployment.yaml\n' > base/kustomization.yaml
   - >-
-    printf 'resources:\n  - ../base\nreplicas:\n  - name: shop\n    count: 2\nimages:\n  - name: web\n    newTag: "1.28"\n' > production/kustomization.yaml
+    printf 'resources:\n  - ../base\nreplicas:\n  - name: shop\n    count: 2\nimages:\n  - name: web\n    newTag: "1.31"\n' > production/kustomization.yaml
   - kubectl apply -k production
 symptom: 'deploy["shop"].status.readyReplicas == 2'
 wait: 30s
 goals:
   - id: new-version
-    cel: 'containerOf(deploy["shop"]).image == "nginx:1.28" && isReady(deploy["shop"], 2)'
-    en: '`shop` runs `nginx:1.28`, and is ready: `2/2`'
-    zh: '`shop` 运行 `nginx:1.28` 并已就绪：`2/2`'
+    cel: 'containerOf(deploy["shop"]).image == "nginx:1.31" && isReady(deploy["shop"], 2)'
+    en: '`shop` runs `nginx:1.31`, and is ready: `2/2`'
+    zh: '`shop` 运行 `nginx:1.31` 并已就绪：`2/2`'
   - id: from-the-overlay
     cel: >-
-      files["base/deployment.yaml"].contains("nginx:1.27") && !files["base/kustomization.yaml"].contains("1.28")
+      files["base/deployment.yaml"].contains("nginx:1.30") && !files["base/kustomization.yaml"].contains("1.31")
       && fromYaml(files["production/kustomization.yaml"]) != fromYaml(start.files["production/kustomization.yaml"])
       && fromYaml(files["production/kustomization.yaml"]).exists(k, k.exists(key, key.matches("^(patches|replacements|components|transformers)"))
-      || k.images.exists(i, i.name.contains("nginx") && string(i.newTag) == "1.28"))
-      && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.28")
+      || k.images.exists(i, i.name.contains("nginx") && string(i.newTag) == "1.31"))
+      && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.31")
     en: The new version comes from the directory `production`, and `base` keeps the old one
     zh: 新版本来自 `production` 目录，`base` 仍保留旧版本
 repairs:
@@ -33,23 +33,23 @@ repairs:
 wrong:
   restarted: ['kubectl rollout restart deployment shop']
   by-hand:
-    run: ['kubectl set image deployment/shop web=nginx:1.28']
+    run: ['kubectl set image deployment/shop web=nginx:1.31']
     misses: [from-the-overlay]
     when: 'typed.exists(t, t.contains("set image")) && files["production/kustomization.yaml"] == start.files["production/kustomization.yaml"]'
     en: The next `kubectl apply -k production` would bring back the old version. Correct the overlay.
     zh: 下一次 `kubectl apply -k production` 又会变回旧版本。请改正覆盖目录。
   base-edited:
-    run: ['sed -i s/1.27/1.28/ base/deployment.yaml; kubectl apply -k production']
+    run: ['sed -i s/1.30/1.31/ base/deployment.yaml; kubectl apply -k production']
     misses: [from-the-overlay]
-    when: '!files["base/deployment.yaml"].contains("nginx:1.27")'
+    when: '!files["base/deployment.yaml"].contains("nginx:1.30")'
     en: A change in the base reaches every environment. Undo it, and correct the overlay.
     zh: 基准里的改动会影响所有环境。请撤销它，再改正覆盖目录。
 title:
   en: The release changes nothing
   zh: 发布了新版本，却毫无变化
 complaint:
-  en: “I set the version to 1.28 and ran `kubectl apply -k production`. There was no error, but `shop` still runs `nginx:1.27`.”
-  zh: “我把版本改成了 1.28，也运行了 `kubectl apply -k production`。没有任何报错，可 `shop` 运行的还是 `nginx:1.27`。”
+  en: “I set the version to 1.31 and ran `kubectl apply -k production`. There was no error, but `shop` still runs `nginx:1.30`.”
+  zh: “我把版本改成了 1.31，也运行了 `kubectl apply -k production`。没有任何报错，可 `shop` 运行的还是 `nginx:1.30`。”
 hints:
   - en: First see what kubectl sends to the cluster. Which image is in the result?
     zh: 先看看 kubectl 发给集群的是什么。生成的结果里是哪个镜像？
@@ -75,10 +75,10 @@ mended:
 earlierGoals:
   1:
     - id: new-version
-      cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.28" && deploy["shop"].status.replicas == 2 && deploy["shop"].status.updatedReplicas == 2 && deploy["shop"].status.readyReplicas == 2'
-      en: '`shop` runs `nginx:1.28`, and is ready: `2/2`'
-      zh: '`shop` 运行 `nginx:1.28` 并已就绪：`2/2`'
+      cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.31" && deploy["shop"].status.replicas == 2 && deploy["shop"].status.updatedReplicas == 2 && deploy["shop"].status.readyReplicas == 2'
+      en: '`shop` runs `nginx:1.31`, and is ready: `2/2`'
+      zh: '`shop` 运行 `nginx:1.31` 并已就绪：`2/2`'
     - id: from-the-overlay
-      cel: 'files["production/kustomization.yaml"] != start.files["production/kustomization.yaml"] && files["base/deployment.yaml"].contains("nginx:1.27") && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.28")'
+      cel: 'files["production/kustomization.yaml"] != start.files["production/kustomization.yaml"] && files["base/deployment.yaml"].contains("nginx:1.30") && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.31")'
       en: The new version comes from the directory `production`, and `base` keeps the old one
       zh: 新版本来自 `production` 目录，`base` 仍保留旧版本

@@ -13,7 +13,7 @@ apply:
       template:
         spec:
           containers:
-            - {image: 'nginx:1.27'}
+            - {image: 'nginx:1.30'}
   - kind: Service
     metadata: {name: shop}
     spec:

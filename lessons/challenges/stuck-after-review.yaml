@@ -49,7 +49,7 @@ complaint:
 hints:
   - en: The container never started, so it has no log. Read the Pod's events.
     zh: 容器从未启动，所以没有日志。请查看 Pod 的事件。
-    look: kubectl describe pod -l app=worker
+    look: kubectl describe pod -l app=worker --show-events
   - en: The image runs as root unless the manifest chooses another user. Does any of these settings choose one?
     zh: 除非清单另行指定用户，否则这个镜像以 root 运行。这些设置里有哪一项指定了用户吗？
     look: kubectl get deployment worker -o yaml

@@ -11,7 +11,7 @@ run:
     sleep 5; cp kube-controller-manager.yaml kube-controller-manager.bak;
     sed -i s,--leader-election=,--leader-elect=, kube-controller-manager.yaml"
   - {wait: 5s}
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
 symptom: '"web" in deploy && !("kube-controller-manager" in machines["control-plane"].daemons)'
 wait: 50s
 goals:

@@ -5,7 +5,7 @@ topic: cluster
 difficulty: advanced
 requires: [cut-off]
 run:
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
   - kubectl create poddisruptionbudget web --selector=app=web --min-available=2
   - kubectl rollout status deployment web
   - kubectl drain worker-1 --ignore-daemonsets --timeout=6s

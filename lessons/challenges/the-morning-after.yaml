@@ -6,7 +6,7 @@ difficulty: beginner
 requires: [cut-off]
 run:
   - kubectl cordon worker-1 worker-2
-  - kubectl create deployment web --image=nginx:1.27
+  - kubectl create deployment web --image=nginx:1.30
 symptom: 'pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'
 goals:
   - ready: {of: web, count: 1}

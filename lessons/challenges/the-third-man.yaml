@@ -9,7 +9,7 @@ apply:
     metadata: {name: web}
     spec:
       replicas: 3
-      template: {spec: {containers: [{image: 'nginx:1.27', resources: {requests: {cpu: 1200m}}}]}}
+      template: {spec: {containers: [{image: 'nginx:1.30', resources: {requests: {cpu: 1200m}}}]}}
 symptom: 'deploy["web"].status.readyReplicas == 2 && waiting != null'
 names: {waiting: 'pods.filter(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'}
 goals:
@@ -18,7 +18,7 @@ goals:
   - matches-template: {of: web}
 repairs:
   - ['kubectl set resources deployment web --requests=cpu=100m']
-  - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.27 --replicas=3']
+  - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.30 --replicas=3']
 wrong:
   deleted-the-pod: {run: ['kubectl delete pod {waiting}'], misses: [ready]}
   asked-for-more:

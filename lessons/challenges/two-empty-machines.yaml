@@ -6,7 +6,7 @@ difficulty: intermediate
 requires: [pull-the-plug]
 run:
   - kubectl taint nodes worker-1 worker-2 team=blue:NoSchedule
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
 symptom: 'size(pods) == 2 && pods.all(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'
 goals:
   - ready: {of: web, count: 2}
@@ -69,7 +69,7 @@ complaint:
 hints:
   - en: The scheduler rejected all three nodes. Its reasons are under `Events`.
     zh: 调度器排除了全部三个节点，理由写在 `Events` 里。
-    look: kubectl describe pods -l app=web
+    look: kubectl describe pods -l app=web --show-events
   - en: A taint on a node keeps away every Pod that has no matching toleration. Look at the line `Taints`.
     zh: 节点上的污点会挡住所有没有相应容忍度的 Pod。看看 `Taints` 一行。
     look: kubectl describe node worker-1

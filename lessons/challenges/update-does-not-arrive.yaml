@@ -1,25 +1,25 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 topic: workloads
 difficulty: intermediate
 requires: [security-contexts]
 bullets: [D4.2, A3.5]
 run:
-  - kubectl create deployment web --image=nginx:1.27 --replicas=2
+  - kubectl create deployment web --image=nginx:1.30 --replicas=2
   - kubectl rollout status deployment web
   - kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
   - >-
-    kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.28","securityContext":{"capabilities":{"add":["NET_ADMIN"]}}}]}}}}'
+    kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.31","securityContext":{"capabilities":{"add":["NET_ADMIN"]}}}]}}}}'
 symptom: 'deploy["web"].status.conditions.exists(c, c.type == "ReplicaFailure") && deploy["web"].status.readyReplicas == 2'
 wait: 25s
 goals:
   - id: updated
     cel: >-
-      deploy["web"].spec.template.spec.containers[0].image == "nginx:1.28" && deploy["web"].status.observedGeneration == deploy["web"].metadata.generation
+      deploy["web"].spec.template.spec.containers[0].image == "nginx:1.31" && deploy["web"].status.observedGeneration == deploy["web"].metadata.generation
       && deploy["web"].status.replicas == 2 && deploy["web"].status.updatedReplicas == 2 && deploy["web"].status.readyReplicas == 2
-    en: Both Pods of `web` run `nginx:1.28`
-    zh: '`web` 的两个 Pod 都运行 `nginx:1.28`'
+    en: Both Pods of `web` run `nginx:1.31`
+    zh: '`web` 的两个 Pod 都运行 `nginx:1.31`'
   - house-rules:
       are: >-
         ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] in ["baseline", "restricted"]
@@ -46,9 +46,9 @@ wrong:
 title: {en: The update does not arrive, zh: 更新迟迟不生效}
 complaint:
   en: >-
-    “I updated `web` to `nginx:1.28`, with a few lines that I found online. All Pods look healthy, but they still run
+    “I updated `web` to `nginx:1.31`, with a few lines that I found online. All Pods look healthy, but they still run
     the old version.”
-  zh: “我把 `web` 更新到了 `nginx:1.28`，还加了几行网上找来的配置。所有 Pod 看起来都正常，可运行的还是旧版本。”
+  zh: “我把 `web` 更新到了 `nginx:1.31`，还加了几行网上找来的配置。所有 Pod 看起来都正常，可运行的还是旧版本。”
 hints:
   - en: No Pod is failing, because no new Pod exists. Which object should create them?
     zh: 没有 Pod 报错，因为新的 Pod 根本不存在。本该由哪个对象来创建它们？

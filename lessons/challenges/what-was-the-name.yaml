@@ -7,7 +7,7 @@ requires: [nobody-lives-here]
 apply:
   - visitor: {asks: web}
 run:
-  - kubectl create deployment web --image=nginx:1.27
+  - kubectl create deployment web --image=nginx:1.30
   - kubectl expose deployment web --port=80
   - kubectl scale deployment coredns -n kube-system --replicas=0
 symptom: 'deploy["web"].status.readyReplicas == 1 && "web" in svc && po["visitor"].status.containerStatuses.exists(c, has(c.state.running) && !c.ready) && events.exists(e, e.message.contains("timed out"))'

@@ -8,7 +8,7 @@ test('a solved challenge is ticked in the catalogue, and Surprise me opens anoth
   const errors = collectErrors(page);
   await openLesson(page, 'never-heard-of-it');
   await expect(page.locator('.reader').getByRole('listitem').getByText(/nginx/)).toBeVisible();
-  await run(page, 'kubectl set image deployment/web ngnix=nginx:1.27');
+  await run(page, 'kubectl set image deployment/web ngnix=nginx:1.30');
   const more = page.getByRole('button', { name: 'More challenges' });
   await advanceUntil(page, more);
   await more.click();

@@ -142,14 +142,14 @@ test('a step blocks the commands it denies, and a lesson links to its prerequisi
   await untilFinished(page, () => press(page, '.task .command'));
   await finishStep(page);
   await atStep(page, 1);
-  await run(page, 'kubectl set image replicaset/day nginx=nginx:1.28');
+  await run(page, 'kubectl set image replicaset/day nginx=nginx:1.31');
   await finishStep(page);
   await atStep(page, 2);
-  await startCommand(page, 'kubectl set image pods --all nginx=nginx:1.28');
+  await startCommand(page, 'kubectl set image pods --all nginx=nginx:1.31');
   await expect(page.locator('.notice')).toContainText('“kubectl set image pod” is not allowed');
   await run(
     page,
-    'echo old: $(kubectl get pods -o jsonpath={..spec..image} | grep -o 1.27 | wc -l)',
+    'echo old: $(kubectl get pods -o jsonpath={..spec..image} | grep -o 1.30 | wc -l)',
   );
   await expect.poll(() => consoleText(page)).toContain('old: 3');
   await expect(page.locator('.notice')).toBeHidden();

@@ -104,7 +104,7 @@ test('three exam tasks are solved in vim, without the mouse', async ({ page }) =
       ':wq<Enter>',
     );
     await edit(
-      'k run reader --image nginx:1.27 --dry-run=client -o yaml > pod.yaml; vim pod.yaml',
+      'k run reader --image nginx:1.30 --dry-run=client -o yaml > pod.yaml; vim pod.yaml',
       '/resources<Enter>',
       'CvolumeMounts: [{name: data, mountPath: /data, readOnly: true}]<Esc>',
       `ovolumes: [{name: data, persistentVolumeClaim: {claimName: ${claim}}}]<Esc>`,

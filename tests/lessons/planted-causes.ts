@@ -58,7 +58,7 @@ export const plantedCauses: Readonly<Record<string, readonly ExpectedCause[]>> =
   'may-i': [{ is: 'accessRuleMismatch', at: 'Role reader', wanted: 'list', found: 'get' }],
   'must-be-logged-in': [{ is: 'clientCertificateUntrusted', at: 'machine laptop', user: 'jane' }],
   'never-heard-of-it': [
-    { is: 'imageUnknown', at: 'Pod web-.*', image: 'ngnix:1.27', near: 'nginx' },
+    { is: 'imageUnknown', at: 'Pod web-.*', image: 'ngnix:1.30', near: 'nginx' },
   ],
   'new-service-does-not-answer': [
     {

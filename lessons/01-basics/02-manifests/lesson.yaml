@@ -7,7 +7,11 @@ difficulty: beginner
 bullets: [K1.1, D1.2]
 teaches: [manifest, manifest.apply, deployment, service.node-port]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   files: [web.yaml]
 pane: application
@@ -166,7 +170,7 @@ solutions:
       - "sed -i 's/replica:/replicas:/; s/ image:/  image:/' shop.yaml; kubectl apply -f shop.yaml"
     open-the-page: ['kubectl create -f service.yaml', {wait: 3s}, {visit: 'http://worker-2:30080'}]
     your-turn:
-      - "(cat service.yaml; echo ---; cat web.yaml) | sed 's/web/blog/; s/30080/30081/; s/nginx:1.27/httpd:2.4/; s/replicas: 3/replicas: 2/' > blog.yaml; kubectl create -f blog.yaml"
+      - "(cat service.yaml; echo ---; cat web.yaml) | sed 's/web/blog/; s/30080/30081/; s/nginx:1.30/httpd:2.4/; s/replicas: 3/replicas: 2/' > blog.yaml; kubectl create -f blog.yaml"
       - {wait: 15s}
       - {visit: 'http://worker-2:30081'}
 rejects:
@@ -242,7 +246,7 @@ rejects:
       hint: kept-the-label
   kept-the-image:
     your-turn:
-      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/httpd:2.4/nginx:1.27/' blog.yaml; kubectl apply -f blog.yaml"]
+      run: [{write: blog.yaml, from: solutions/blog.yaml}, "sed -i 's/httpd:2.4/nginx:1.30/' blog.yaml; kubectl apply -f blog.yaml"]
       fails: [written, blog-runs, blog-opened]
       hint: wrong-image
   selects-others:

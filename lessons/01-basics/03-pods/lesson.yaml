@@ -170,7 +170,7 @@ solutions:
       - 'kubectl delete pod orders'
       - 'kubectl apply -f orders.yaml'
   with-the-keyboard:
-    ask-for-one: ['kubectl run shop --image=nginx:1.27 --port=80']
+    ask-for-one: ['kubectl run shop --image=nginx:1.30 --port=80']
     kill-the-program: [{do: kill-container, pod: '{web}', container: '{web}'}]
     kill-the-sleeper: [{wait: 15s}, 'ssh {home} sudo pkill -n pause']
     strike-it-off: ['kubectl delete pods --all']

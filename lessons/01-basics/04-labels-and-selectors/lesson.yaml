@@ -186,7 +186,7 @@ solutions:
     find-a-home:
       - >-
         kubectl patch pod {stray} -p '{"metadata":{"labels":{"app":"web"}}}'
-      - 'kubectl create deployment web --image=nginx:1.27 --replicas=3'
+      - 'kubectl create deployment web --image=nginx:1.30 --replicas=3'
     one-is-enough:
       - >-
         kubectl patch deployment web -p '{"spec":{"replicas":1}}'
@@ -233,7 +233,7 @@ rejects:
       hint: still-adrift
   another-family:
     find-a-home:
-      run: ['kubectl label pod {stray} app=web --overwrite', 'kubectl create deployment shop --image=nginx:1.27 --replicas=3']
+      run: ['kubectl label pod {stray} app=web --overwrite', 'kubectl create deployment shop --image=nginx:1.30 --replicas=3']
       fails: [it-has-an-owner, three-serve]
       hint: another-family
   sent-two-away:

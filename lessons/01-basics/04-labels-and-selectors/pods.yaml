@@ -8,7 +8,7 @@ metadata:
 spec:
   containers:
     - name: nginx
-      image: nginx:1.27
+      image: nginx:1.30
 ---
 apiVersion: v1
 kind: Pod
@@ -20,7 +20,7 @@ metadata:
 spec:
   containers:
     - name: nginx
-      image: nginx:1.27
+      image: nginx:1.30
 ---
 apiVersion: v1
 kind: Pod
@@ -32,7 +32,7 @@ metadata:
 spec:
   containers:
     - name: nginx
-      image: nginx:1.27
+      image: nginx:1.30
 ---
 apiVersion: v1
 kind: Pod
@@ -44,4 +44,4 @@ metadata:
 spec:
   containers:
     - name: nginx
-      image: nginx:1.27
+      image: nginx:1.30

@@ -7,7 +7,11 @@ bullets: [K1.1, D1.2, A3.4]
 requires: [a-pod-drifts-away]
 teaches: [replicaset, replicaset.template, replicaset.adoption]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup: {apply: [day.yaml], until: 'rs["day"].status.readyReplicas == 3'}
 names:
   one: 'pods'
@@ -40,37 +44,37 @@ steps:
   - id: another-recipe
     predict:
       id: how-many-are-new
-      done: 'rs["day"].spec.template.spec.containers[0].image.contains("1.28")'
+      done: 'rs["day"].spec.template.spec.containers[0].image.contains("1.31")'
       after: 3s
       options:
-        all: 'pods.all(p, p.spec.containers[0].image.contains("1.28"))'
-        one: 'pods.filter(p, p.spec.containers[0].image.contains("1.28")).size() == 1'
-        none: 'pods.all(p, !p.spec.containers[0].image.contains("1.28"))'
+        all: 'pods.all(p, p.spec.containers[0].image.contains("1.31"))'
+        one: 'pods.filter(p, p.spec.containers[0].image.contains("1.31")).size() == 1'
+        none: 'pods.all(p, !p.spec.containers[0].image.contains("1.31"))'
       ordered: true
       answer: none
     goals:
       - id: recipe-is-new
-        cel: 'rs["day"].spec.template.spec.containers[0].image.contains("1.28")'
+        cel: 'rs["day"].spec.template.spec.containers[0].image.contains("1.31")'
     hints:
       - {id: where-it-is-written}
       - id: old-recipe-again
-        when: 'start.pods.exists(s, !(s.metadata.name in po)) && !rs["day"].spec.template.spec.containers[0].image.contains("1.28")'
+        when: 'start.pods.exists(s, !(s.metadata.name in po)) && !rs["day"].spec.template.spec.containers[0].image.contains("1.31")'
       - id: only-this-pod
-        when: 'pods.exists(p, p.spec.containers[0].image.contains("1.28")) && !rs["day"].spec.template.spec.containers[0].image.contains("1.28")'
+        when: 'pods.exists(p, p.spec.containers[0].image.contains("1.31")) && !rs["day"].spec.template.spec.containers[0].image.contains("1.31")'
     wait: 30s
   - id: all-new
     # Editing the Pods would meet the goal without the ReplicaSet.
     deny: [kubectl set image pod, kubectl edit pod, kubectl patch pod]
     goals:
       - id: three-new
-        cel: 'size(pods) == 3 && pods.all(p, p.spec.containers[0].image.contains("1.28") && p.status.containerStatuses.exists(c, c.ready))'
+        cel: 'size(pods) == 3 && pods.all(p, p.spec.containers[0].image.contains("1.31") && p.status.containerStatuses.exists(c, c.ready))'
     hints:
       - {id: somebody-missing}
       - {id: take-them-away}
       - {id: no-restart, when: 'typed.exists(t, t.contains("restart"))'}
       - id: the-others-stay
-        when: 'pods.exists(p, p.spec.containers[0].image.contains("1.28") && p.status.containerStatuses.exists(c, c.ready)) && pods.exists(p, !p.spec.containers[0].image.contains("1.28") && !has(p.metadata.deletionTimestamp))'
-      - {id: the-old-file, when: '"day" in rs && !rs["day"].spec.template.spec.containers[0].image.contains("1.28")'}
+        when: 'pods.exists(p, p.spec.containers[0].image.contains("1.31") && p.status.containerStatuses.exists(c, c.ready)) && pods.exists(p, !p.spec.containers[0].image.contains("1.31") && !has(p.metadata.deletionTimestamp))'
+      - {id: the-old-file, when: '"day" in rs && !rs["day"].spec.template.spec.containers[0].image.contains("1.31")'}
     wait: 30s
   - id: night-shift
     open: day.yaml
@@ -129,7 +133,7 @@ steps:
       - id: file-is-saved
         cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop")'
       - id: shop-runs
-        cel: 'deploy["shop"].spec.replicas == 3 && deploy["shop"].status.readyReplicas == 3 && deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.27"'
+        cel: 'deploy["shop"].spec.replicas == 3 && deploy["shop"].status.readyReplicas == 3 && deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.30"'
     hints:
       - {id: apply-the-file}
     wait: 30s
@@ -137,17 +141,17 @@ steps:
     edition: 2
     predict:
       id: how-many-this-time
-      done: 'deploy["shop"].spec.template.spec.containers[0].image.contains("1.28")'
+      done: 'deploy["shop"].spec.template.spec.containers[0].image.contains("1.31")'
       after: 30s
       options:
-        all: 'pods.all(p, p.spec.containers[0].image.contains("1.28"))'
-        one: 'pods.filter(p, p.spec.containers[0].image.contains("1.28")).size() == 1'
-        none: 'pods.all(p, !p.spec.containers[0].image.contains("1.28"))'
+        all: 'pods.all(p, p.spec.containers[0].image.contains("1.31"))'
+        one: 'pods.filter(p, p.spec.containers[0].image.contains("1.31")).size() == 1'
+        none: 'pods.all(p, !p.spec.containers[0].image.contains("1.31"))'
       ordered: true
       answer: all
     goals:
       - id: template-is-new
-        cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.28"'
+        cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.31"'
     hints:
       - {id: find-the-image}
     wait: 60s
@@ -159,11 +163,11 @@ steps:
     open: blog.yaml
     goals:
       - id: four-replicas
-        cel: 'isReady(deploy["blog"], 4) && podSpecOf(deploy["blog"]).containers.exists(c, c.image == "nginx:1.28")'
+        cel: 'isReady(deploy["blog"], 4) && podSpecOf(deploy["blog"]).containers.exists(c, c.image == "nginx:1.31")'
       - id: every-pod-labelled
         cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && podsOf(deploy["blog"]).all(p, p.metadata.labels["team"] == "news")'
       - id: in-the-manifest
-        cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && podSpecOf(d).containers.exists(c, c.image == "nginx:1.28") && (!("blog" in deploy) || !has(d.spec.selector.matchLabels) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
+        cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && podSpecOf(d).containers.exists(c, c.image == "nginx:1.31") && (!("blog" in deploy) || !has(d.spec.selector.matchLabels) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
       - {id: blog-answers, request: {to: deploy/blog, port: 80}}
     hints:
       - {id: generate-it}
@@ -182,15 +186,15 @@ steps:
     earlierGoals:
       1:
         - id: four-replicas
-          cel: 'deploy["blog"].spec.replicas == 4 && deploy["blog"].status.readyReplicas == 4 && deploy["blog"].spec.template.spec.containers[0].image == "nginx:1.28"'
+          cel: 'deploy["blog"].spec.replicas == 4 && deploy["blog"].status.readyReplicas == 4 && deploy["blog"].spec.template.spec.containers[0].image == "nginx:1.31"'
         - id: every-pod-labelled
           cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && pods.filter(p, "team" in p.metadata.labels && p.metadata.labels["team"] == "news").size() >= 4'
         - id: in-the-manifest
-          cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.28" && (!("blog" in deploy) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
+          cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.31" && (!("blog" in deploy) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
 solutions:
   as-written:
-    one-more: ['kubectl run extra --image=nginx:1.27 --labels=app=web']
-    another-recipe: ['kubectl set image replicaset/day nginx=nginx:1.28']
+    one-more: ['kubectl run extra --image=nginx:1.30 --labels=app=web']
+    another-recipe: ['kubectl set image replicaset/day nginx=nginx:1.31']
     all-new: ['kubectl delete pods --all']
     night-shift:
       - {write: day.yaml, from: solutions/night.yaml}
@@ -199,15 +203,15 @@ solutions:
       - {answer: told-apart, click: 'pod/{nights}'}
     day-is-over: ['kubectl delete replicaset day --cascade=orphan']
     generate-a-manifest:
-      - 'kubectl create deployment shop --image=nginx:1.27 --replicas=3 --dry-run=client -o yaml > shop.yaml'
+      - 'kubectl create deployment shop --image=nginx:1.30 --replicas=3 --dry-run=client -o yaml > shop.yaml'
       - 'kubectl apply -f shop.yaml'
-    edit-the-object: ['kubectl set image deployment/shop nginx=nginx:1.28']
+    edit-the-object: ['kubectl set image deployment/shop nginx=nginx:1.31']
     your-turn:
       - {write: blog.yaml, from: solutions/blog.yaml}
       - 'kubectl apply -f blog.yaml'
   by-files-and-numbers:
     one-more: ['kubectl run fourth --image=nginx', 'kubectl label pod fourth app=web']
-    another-recipe: ['sed -i s/1.27/1.28/ day.yaml', 'kubectl apply -f day.yaml']
+    another-recipe: ['sed -i s/1.30/1.31/ day.yaml', 'kubectl apply -f day.yaml']
     all-new: ['kubectl scale replicaset day --replicas=0', 'kubectl scale replicaset day --replicas=3']
     night-shift:
       - 'sed s/day/night/ day.yaml > night.yaml'
@@ -216,17 +220,17 @@ solutions:
       - {answer: told-apart, click: 'pod/{nights}'}
     day-is-over: ['kubectl delete -f day.yaml --cascade=orphan']
     generate-a-manifest:
-      - 'kubectl create deployment shop --image=nginx:1.27 --replicas=3 --dry-run=client -o yaml > shop.yaml'
+      - 'kubectl create deployment shop --image=nginx:1.30 --replicas=3 --dry-run=client -o yaml > shop.yaml'
       - 'kubectl create -f shop.yaml'
-    edit-the-object: ["KUBE_EDITOR='sed -i s/nginx:1.27/nginx:1.28/' kubectl edit deployment shop"]
+    edit-the-object: ["KUBE_EDITOR='sed -i s/nginx:1.30/nginx:1.31/' kubectl edit deployment shop"]
     your-turn:
-      - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+      - 'kubectl create deployment blog --image=nginx:1.31 --replicas=4 --dry-run=client -o yaml > blog.yaml'
       - "sed -i 's/^        app: blog/&\\n        team: news/' blog.yaml"
       - 'kubectl create -f blog.yaml'
 rejects:
   without-the-label:
     one-more:
-      run: ['kubectl run extra --image=nginx:1.27']
+      run: ['kubectl run extra --image=nginx:1.30']
       fails: [yours-was-counted, three-again]
       hint: without-the-label
   another-number:
@@ -241,7 +245,7 @@ rejects:
       hint: old-recipe-again
   told-the-pod:
     another-recipe:
-      run: ['kubectl set image pod/{one} nginx=nginx:1.28']
+      run: ['kubectl set image pod/{one} nginx=nginx:1.31']
       fails: [recipe-is-new]
       hint: only-this-pod
   restarted:
@@ -282,7 +286,7 @@ rejects:
   label-on-the-deployment:
     your-turn:
       run:
-        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+        - 'kubectl create deployment blog --image=nginx:1.31 --replicas=4 --dry-run=client -o yaml > blog.yaml'
         - "sed -i 's/^    app: blog/&\\n    team: news/' blog.yaml"
         - 'kubectl apply -f blog.yaml'
       fails: [every-pod-labelled, in-the-manifest]
@@ -290,7 +294,7 @@ rejects:
   selector-changed:
     your-turn:
       run:
-        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+        - 'kubectl create deployment blog --image=nginx:1.31 --replicas=4 --dry-run=client -o yaml > blog.yaml'
         - 'kubectl apply -f blog.yaml'
         - {write: blog.yaml, from: solutions/blog.yaml}
         - "sed -i 's/^      app: blog/&\\n      team: news/' blog.yaml"
@@ -300,7 +304,7 @@ rejects:
   labelled-by-hand:
     your-turn:
       run:
-        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml > blog.yaml'
+        - 'kubectl create deployment blog --image=nginx:1.31 --replicas=4 --dry-run=client -o yaml > blog.yaml'
         - 'kubectl apply -f blog.yaml'
         - {wait: 5s}
         - 'kubectl label pods --all team=news'
@@ -308,13 +312,13 @@ rejects:
       hint: labelled-by-hand
   no-manifest:
     your-turn:
-      run: ['kubectl create deployment blog --image=nginx:1.28 --replicas=4']
+      run: ['kubectl create deployment blog --image=nginx:1.31 --replicas=4']
       fails: [every-pod-labelled, in-the-manifest]
       hint: no-manifest
   command-replaced:
     your-turn:
       run:
-        - 'kubectl create deployment blog --image=nginx:1.28 --replicas=4 --dry-run=client -o yaml -- sleep infinity > blog.yaml'
+        - 'kubectl create deployment blog --image=nginx:1.31 --replicas=4 --dry-run=client -o yaml -- sleep infinity > blog.yaml'
         - "sed -i 's/app: blog/team: news/' blog.yaml; kubectl apply -f blog.yaml"
       fails: [blog-answers]
       hint: command-replaced

@@ -7,7 +7,11 @@ bullets: [K2.1, K2.3, A2.5, A5.1]
 requires: [nobody-lives-here]
 teaches: [network.overlay, network.partition]
 curriculum: {KCNA: [container-orchestration], CKA: [services-and-networking, troubleshooting]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   apply: [web.yaml, toolbox.yaml]
   until: 'deploy["web"].status.readyReplicas == 4 && po["toolbox"].status.phase == "Running"'
@@ -127,15 +131,15 @@ steps:
         - 'kubectl create deployment web --image=nginxdemos/hello:plain-text --replicas=4'
         - 'kubectl rollout status deployment web'
         - 'kubectl cordon worker-1'
-        - 'kubectl run report --image=nginx:1.27'
+        - 'kubectl run report --image=nginx:1.30'
       until: 'po["report"].status.phase == "Running"'
     open: report.yaml
     goals:
       - id: report-is-managed
         cel: >-
-          isReady(deploy["report"], 1) && containerOf(deploy["report"]).image == "nginx:1.27"
+          isReady(deploy["report"], 1) && containerOf(deploy["report"]).image == "nginx:1.30"
           && fromYaml(files["report.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "report"
-          && containerOf(d).image == "nginx:1.27" && (!has(d.spec.replicas) || d.spec.replicas == 1))
+          && containerOf(d).image == "nginx:1.30" && (!has(d.spec.replicas) || d.spec.replicas == 1))
       - id: node-is-drained
         cel: >-
           no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2"
@@ -160,7 +164,7 @@ steps:
     earlierGoals:
       1:
         - id: report-is-managed
-          cel: 'deploy["report"].spec.replicas == 1 && deploy["report"].status.readyReplicas == 1 && deploy["report"].spec.template.spec.containers[0].image == "nginx:1.27" && fromYaml(files["report.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "report")'
+          cel: 'deploy["report"].spec.replicas == 1 && deploy["report"].status.readyReplicas == 1 && deploy["report"].spec.template.spec.containers[0].image == "nginx:1.30" && fromYaml(files["report.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "report")'
         - id: node-is-drained
           cel: 'no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
         - id: web-serves
@@ -188,7 +192,7 @@ solutions:
       - 'kubectl rollout status deployment web'
       - 'ssh {there} sudo ip link set eth0 down &'
     your-turn:
-      - 'kubectl create deployment report --image=nginx:1.27 --dry-run=client -o yaml > report.yaml'
+      - 'kubectl create deployment report --image=nginx:1.30 --dry-run=client -o yaml > report.yaml'
       - 'kubectl create -f report.yaml'
       - 'kubectl uncordon worker-1'
       - 'kubectl cordon worker-2'
@@ -276,7 +280,7 @@ rejects:
     your-turn:
       run:
         - 'kubectl uncordon worker-1'
-        - 'kubectl create deployment report --image=nginx:1.27 --dry-run=client -o yaml -- sleep infinity > report.yaml'
+        - 'kubectl create deployment report --image=nginx:1.30 --dry-run=client -o yaml -- sleep infinity > report.yaml'
         - 'kubectl drain worker-2 --ignore-daemonsets --force'
         - 'kubectl apply -f report.yaml'
       fails: [report-answers]

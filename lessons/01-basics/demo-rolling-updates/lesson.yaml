@@ -4,7 +4,11 @@ kind: demo
 minutes: 7
 topic: workloads
 difficulty: beginner
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28', '1.81': '1.82'}}]
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   wanted: 'deploy["web"].spec.template.spec.containers[0].image'
@@ -14,7 +18,7 @@ steps:
   - id: new-version
     predict:
       id: who-goes-first
-      done: 'wanted == "nginx:1.28"'
+      done: 'wanted == "nginx:1.31"'
       after: 1s
       options:
         all-at-once: 'pods.all(p, has(p.metadata.deletionTimestamp))'
@@ -25,12 +29,12 @@ steps:
       - {cue: one-too-many, when: 'size(pods) > 3', view: all}
     goals:
       - id: all-are-new
-        cel: 'size(pods) == 3 && serving == 3 && pods.all(p, p.spec.containers[0].image == "nginx:1.28")'
+        cel: 'size(pods) == 3 && serving == 3 && pods.all(p, p.spec.containers[0].image == "nginx:1.31")'
       - {id: never-closed, always: 'serving >= 3'}
   - id: two-digits-swapped
     predict:
       id: what-visitors-see
-      done: 'wanted == "nginx:1.82"'
+      done: 'wanted == "nginx:1.81"'
       after: 30s
       options:
         nothing: 'serving == 0'
@@ -47,10 +51,10 @@ steps:
   - id: never-mind
     goals:
       - id: as-before
-        cel: 'wanted == "nginx:1.28" && size(pods) == 3 && serving == 3'
+        cel: 'wanted == "nginx:1.31" && size(pods) == 3 && serving == 3'
       - {id: never-closed, always: 'serving >= 3'}
 solutions:
   shown:
-    new-version: ['kubectl set image deployment/web nginx=nginx:1.28']
-    two-digits-swapped: ['kubectl set image deployment/web nginx=nginx:1.82', {wait: 20s}, 'kubectl get pods']
+    new-version: ['kubectl set image deployment/web nginx=nginx:1.31']
+    two-digits-swapped: ['kubectl set image deployment/web nginx=nginx:1.81', {wait: 20s}, 'kubectl get pods']
     never-mind: ['kubectl rollout undo deployment/web', 'kubectl rollout history deployment/web']

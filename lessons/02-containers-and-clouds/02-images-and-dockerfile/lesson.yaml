@@ -7,7 +7,11 @@ requires: [containers-and-vms, a-new-coat-of-paint]
 teaches: [image.dockerfile, image.layer, image.registry, image.tag]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
 bullets: [D1.1, K1.4]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   files:
     - {path: site/index.html, from: index.html}

@@ -1,2 +1,2 @@
-FROM nginx:1.27-alpine
+FROM nginx:1.30-alpine
 COPY index.html /usr/share/nginx/html/

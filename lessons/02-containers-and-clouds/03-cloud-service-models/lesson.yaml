@@ -7,7 +7,11 @@ requires: [pull-the-plug, containers-and-vms]
 teaches: [cloud.iaas, cloud.paas, cloud.saas]
 curriculum: {KCNA: [cloud-native-architecture]}
 bullets: [K4.2]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.03': '1.72'}}]
 setup:
   run: ['ssh worker-1 sudo systemctl stop kubelet']
   until: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status != "True")'
@@ -66,8 +70,8 @@ steps:
     goals:
       - {id: nodes-ready, cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'}
       - id: blog-runs
-        cel: 'isReady(deploy["blog"], 2) && containerOf(deploy["blog"]).image == "nginx:1.27"'
-      - {id: file-fixed, cel: 'fromYaml(files["blog.yaml"]).exists(d, d.spec.template.spec.containers[0].image == "nginx:1.27")'}
+        cel: 'isReady(deploy["blog"], 2) && containerOf(deploy["blog"]).image == "nginx:1.30"'
+      - {id: file-fixed, cel: 'fromYaml(files["blog.yaml"]).exists(d, d.spec.template.spec.containers[0].image == "nginx:1.30")'}
       - {id: blog-answers, request: {to: deploy/blog, port: 80}}
     hints:
       - {id: check-both-programs}
@@ -79,7 +83,7 @@ steps:
       1:
         - nodes-ready
         - id: blog-runs
-          assert: {kind: Deployment, metadata: {name: blog}, spec: {template: {spec: {containers: [{image: 'nginx:1.27'}]}}}, status: {readyReplicas: 2}}
+          assert: {kind: Deployment, metadata: {name: blog}, spec: {template: {spec: {containers: [{image: 'nginx:1.30'}]}}}, status: {readyReplicas: 2}}
         - file-fixed
 solutions:
   as-written:
@@ -88,13 +92,13 @@ solutions:
     repair-the-application: ['kubectl rollout restart deployment/shop']
     fix-both-layers:
       - 'ssh worker-2 sudo systemctl start containerd'
-      - 'sed -i s/1.72/1.27/ blog.yaml && kubectl apply -f blog.yaml'
+      - 'sed -i s/1.03/1.30/ blog.yaml && kubectl apply -f blog.yaml'
   another-way:
     repair-your-vm: ['ssh worker-1 sudo systemctl restart kubelet']
     break-the-application: ['kubectl exec deployment/shop -- rm /usr/share/nginx/html/index.html']
     repair-the-application: ['kubectl delete pods -l app=shop']
     fix-both-layers:
-      - 'sed -i s/1.72/1.27/ blog.yaml && kubectl apply -f blog.yaml && ssh worker-2 sudo systemctl restart containerd'
+      - 'sed -i s/1.03/1.30/ blog.yaml && kubectl apply -f blog.yaml && ssh worker-2 sudo systemctl restart containerd'
 rejects:
   on-the-laptop:
     repair-your-vm: {run: ['sudo systemctl start kubelet'], fails: [node-ready], hint: on-the-laptop}

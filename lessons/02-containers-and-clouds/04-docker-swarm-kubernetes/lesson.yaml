@@ -7,7 +7,11 @@ requires: [pull-the-plug, images-and-dockerfile]
 teaches: [orchestration.swarm, orchestration.desired-state]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.1]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   files: [start.sh]
   run:
@@ -72,7 +76,7 @@ steps:
   - id: run-with-kubernetes
     goals:
       - id: three-pods
-        cel: 'deploy["web"].status.readyReplicas == 3 && deploy["web"].spec.template.spec.containers[0].image.endsWith("nginx:1.27")'
+        cel: 'deploy["web"].status.readyReplicas == 3 && deploy["web"].spec.template.spec.containers[0].image.endsWith("nginx:1.30")'
       - {id: count-the-pods, needs: [three-pods], answer: {type: number, cel: 'answer == exposed'}}
     hints:
       - {id: create-deployment}
@@ -111,11 +115,11 @@ steps:
     setup:
       run:
         - {do: power-on, machine: worker-2}
-        - 'ssh control-plane docker service create -d --name shop --replicas 2 nginx:1.28'
+        - 'ssh control-plane docker service create -d --name shop --replicas 2 nginx:1.31'
       until: 'shopTasks == 2 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'
     goals:
       - id: same-in-kubernetes
-        cel: 'isReady(deploy["shop"], 2) && containerOf(deploy["shop"]).image == "nginx:1.28"'
+        cel: 'isReady(deploy["shop"], 2) && containerOf(deploy["shop"]).image == "nginx:1.31"'
       - id: gone-from-swarm
         cel: >-
           shopTasks == 0 && (tasks == 3 || tasks == start.tasks)
@@ -135,7 +139,7 @@ steps:
     earlierGoals:
       1:
         - id: same-in-kubernetes
-          cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image.contains("nginx:1.28")'
+          cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image.contains("nginx:1.31")'
         - {id: gone-from-swarm, cel: 'shopTasks == 0 && tasks >= 3', holdFor: 10s}
         - no-gap
 solutions:
@@ -147,15 +151,15 @@ solutions:
       - 'ssh worker-1 docker swarm join --token $(ssh control-plane docker swarm join-token -q worker) 192.168.56.10:2377'
       - 'ssh worker-2 docker swarm join --token $(ssh control-plane docker swarm join-token -q worker) 192.168.56.10:2377'
     run-with-swarm:
-      - 'ssh control-plane docker service create --name web --replicas 2 -p 8080:80 nginx:1.27'
+      - 'ssh control-plane docker service create --name web --replicas 2 -p 8080:80 nginx:1.30'
       - 'ssh control-plane docker service scale web=3'
     run-with-kubernetes:
-      - 'kubectl create deployment web --image=nginx:1.27 --replicas=3'
+      - 'kubectl create deployment web --image=nginx:1.30 --replicas=3'
       - {wait: 10s}
       - {answer: count-the-pods, type: '{exposed}'}
     compare-recovery: [{do: power-off, machine: worker-2}]
     move-the-shop:
-      - 'kubectl create deployment shop --image=nginx:1.28 --replicas=2'
+      - 'kubectl create deployment shop --image=nginx:1.31 --replicas=2'
       - 'kubectl rollout status deployment shop'
       - 'ssh control-plane docker service rm shop'
   another-way:
@@ -164,9 +168,9 @@ solutions:
     form-a-swarm:
       - 'join=$(ssh control-plane docker swarm init --advertise-addr eth0 | grep SWMTKN); ssh worker-2 $join; ssh worker-1 $join'
     run-with-swarm:
-      - 'ssh control-plane docker service create -d --name web --replicas 2 -p 8080:80 nginx:1.27 && ssh control-plane docker service update --replicas 3 web'
+      - 'ssh control-plane docker service create -d --name web --replicas 2 -p 8080:80 nginx:1.30 && ssh control-plane docker service update --replicas 3 web'
     run-with-kubernetes:
-      - 'kubectl create deployment web --image=nginx:1.27 && kubectl scale deployment web --replicas=3'
+      - 'kubectl create deployment web --image=nginx:1.30 && kubectl scale deployment web --replicas=3'
       - {wait: 10s}
       - {answer: count-the-pods, type: '{exposed}'}
     compare-recovery:
@@ -174,7 +178,7 @@ solutions:
       - {wait: 35s}
       - 'kubectl delete pods --field-selector spec.nodeName=worker-2 --wait=false'
     move-the-shop:
-      - 'kubectl create deployment shop --image=nginx:1.28 --replicas=2 && kubectl rollout status deployment shop && ssh control-plane docker service scale shop=0'
+      - 'kubectl create deployment shop --image=nginx:1.31 --replicas=2 && kubectl rollout status deployment shop && ssh control-plane docker service scale shop=0'
 rejects:
   script-again:
     lose-a-machine:
@@ -194,19 +198,19 @@ rejects:
   scaled-on-a-worker:
     run-with-swarm:
       run:
-        - 'ssh control-plane docker service create -d --name web --replicas 2 -p 8080:80 nginx:1.27'
+        - 'ssh control-plane docker service create -d --name web --replicas 2 -p 8080:80 nginx:1.30'
         - 'ssh worker-1 docker service scale web=3'
       fails: [three-tasks]
       hint: not-a-manager
   pods-in-docker:
     run-with-kubernetes:
-      run: ['kubectl create deployment web --image=nginx:1.27 --replicas=3', 'ssh worker-2 docker ps']
+      run: ['kubectl create deployment web --image=nginx:1.30 --replicas=3', 'ssh worker-2 docker ps']
       fails: [count-the-pods]
       hint: pods-are-not-in-docker
   removed-the-containers:
     move-the-shop:
       run:
-        - 'kubectl create deployment shop --image=nginx:1.28 --replicas=2 && kubectl rollout status deployment shop'
+        - 'kubectl create deployment shop --image=nginx:1.31 --replicas=2 && kubectl rollout status deployment shop'
         - 'for m in control-plane worker-1 worker-2; do ssh $m ''docker rm -f $(docker ps -qf name=shop)''; done'
       fails: [gone-from-swarm]
       hint: swarm-replaces-them
@@ -218,7 +222,7 @@ rejects:
   command-replaced:
     move-the-shop:
       run:
-        - 'kubectl create deployment shop --image=nginx:1.28 --replicas=2 -- sleep infinity'
+        - 'kubectl create deployment shop --image=nginx:1.31 --replicas=2 -- sleep infinity'
         - 'kubectl rollout status deployment shop'
         - 'ssh control-plane docker service rm shop'
       fails: [shop-answers]

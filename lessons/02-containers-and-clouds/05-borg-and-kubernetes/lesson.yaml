@@ -10,7 +10,7 @@ curriculum: {KCNA: [kubernetes-fundamentals]}
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
-    - 'kubectl create deployment web --image=nginx:1.27 --replicas=4'
+    - 'kubectl create deployment web --image=nginx:1.30 --replicas=4'
   until: 'deploy["web"].status.readyReplicas == 4'
 names:
   there: 'pods.filter(p, p.spec.nodeName == "worker-1" && p.status.phase == "Running" && !has(p.metadata.deletionTimestamp))'

@@ -7,7 +7,11 @@ bullets: [K4.1, K4.2, K4.3]
 requires: [borg-and-kubernetes]
 teaches: [cncf, oci, observability, community]
 curriculum: {KCNA: [cloud-native-architecture]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {}
 names:
   served: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "shop").map(e, e.endpoints.filter(p, p.conditions.ready).size())'
@@ -33,7 +37,7 @@ steps:
         runs: 'po["web"].status.containerStatuses.exists(c, c.containerID.startsWith("containerd://"))'
       answer: runs
     goals:
-      - {id: web-runs, cel: 'po["web"].status.phase == "Running" && po["web"].spec.containers[0].image.endsWith("nginx:1.27")'}
+      - {id: web-runs, cel: 'po["web"].status.phase == "Running" && po["web"].spec.containers[0].image.endsWith("nginx:1.30")'}
     hints:
       - {id: run-the-pod}
     wait: 10s
@@ -90,8 +94,8 @@ steps:
         - always-served
 solutions:
   written:
-    many-projects: [{answer: etcd-version, type: 3.5.21-0}]
-    open-standards: ['kubectl run web --image=nginx:1.27']
+    many-projects: [{answer: etcd-version, type: 3.7.0-0}]
+    open-standards: ['kubectl run web --image=nginx:1.30']
     logs-metrics-traces: [{answer: pod-count, type: 13}]
     your-turn:
       - {write: shop.yaml, from: solutions/shop.yaml}
@@ -99,8 +103,8 @@ solutions:
       - 'kubectl rollout status deployment/shop'
       - 'kubectl delete pod shop-by-hand'
   generated:
-    many-projects: [{answer: etcd-version, type: v3.5.21}]
-    open-standards: ['kubectl run web --image=docker.io/library/nginx:1.27']
+    many-projects: [{answer: etcd-version, type: v3.7.0}]
+    open-standards: ['kubectl run web --image=docker.io/library/nginx:1.30']
     logs-metrics-traces: [{answer: pod-count, type: 13}]
     your-turn:
       - "kubectl create deployment shop --image=gcr.io/kuar-demo/kuard-amd64:green --replicas=3 --dry-run=client -o yaml | sed 's/app: shop/app: storefront/' > shop.yaml && kubectl apply -f shop.yaml"

@@ -7,7 +7,11 @@ requires: [pull-the-plug]
 teaches: [kubeconfig.context, taint.control-plane, kubectl.port-forward]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.2]
-world: {name: one-node, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: one-node
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   run:
     - 'mkdir team'
@@ -80,7 +84,7 @@ steps:
 solutions:
   as-written:
     choose-a-context: ['kubectl config use-context practice']
-    run-three-replicas: ['kubectl create deployment web --image=nginx:1.27 --replicas=3']
+    run-three-replicas: ['kubectl create deployment web --image=nginx:1.30 --replicas=3']
     remove-the-taint: ['kubectl taint node control-plane node-role.kubernetes.io/control-plane:NoSchedule-']
     forward-a-port:
       - 'kubectl port-forward deployment/web 8080:80  # terminal 2'
@@ -92,7 +96,7 @@ solutions:
       - 'kubectl get nodes --kubeconfig=team.yaml'
   another-way:
     choose-a-context: ['kubectl config use practice']
-    run-three-replicas: ['kubectl create deployment web --image=nginx:1.27 --replicas=3']
+    run-three-replicas: ['kubectl create deployment web --image=nginx:1.30 --replicas=3']
     remove-the-taint: ['kubectl taint nodes --all node-role.kubernetes.io/control-plane-']
     forward-a-port:
       - 'kubectl port-forward deployment/web 8080:80  # terminal 2'

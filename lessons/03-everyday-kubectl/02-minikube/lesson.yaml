@@ -7,7 +7,11 @@ requires: [one-node-cluster]
 teaches: [minikube.start, minikube.service, minikube.tunnel, service.load-balancer]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.2]
-world: {name: minikube, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: minikube
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {}
 steps:
   - id: start-the-cluster
@@ -102,7 +106,7 @@ solutions:
   as-written:
     start-the-cluster: ['minikube start', {answer: server-address, type: 'https://192.168.49.2:8443'}]
     ask-for-a-load-balancer:
-      - 'kubectl create deployment web --image=nginx:1.27'
+      - 'kubectl create deployment web --image=nginx:1.30'
       - 'kubectl expose deployment web --port=80 --type=LoadBalancer'
     open-the-service: ['minikube service web']
     run-the-tunnel:
@@ -119,7 +123,7 @@ solutions:
   another-way:
     start-the-cluster: ['minikube start', {answer: server-address, type: '192.168.49.2'}]
     ask-for-a-load-balancer:
-      - 'kubectl create deployment web --image=nginx:1.27'
+      - 'kubectl create deployment web --image=nginx:1.30'
       - 'kubectl expose deployment web --port=80 --type=LoadBalancer'
     open-the-service: ['curl $(minikube service web --url)']
     run-the-tunnel:

@@ -7,12 +7,16 @@ requires: [pull-the-plug]
 teaches: [namespace.scope, kubectl.field-selector, kubectl.jsonpath]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-observability-and-maintenance]}
 bullets: [K1.2, D3.3]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   run:
     - 'kubectl create namespace shop'
     - 'kubectl create namespace finance'
-    - 'kubectl create deployment web -n shop --image=nginx:1.27 --replicas=2'
+    - 'kubectl create deployment web -n shop --image=nginx:1.30 --replicas=2'
     - 'kubectl expose deployment web -n shop --port=80'
     - 'kubectl run reports -n finance --image=httpd:2.4'
     - 'kubectl run cache -n finance --image=redis:7.4'
@@ -31,7 +35,7 @@ steps:
   - id: create-a-namespace
     goals:
       - id: second-web
-        assert: {kind: Deployment, metadata: {name: web, namespace: test}, spec: {template: {spec: {containers: [{image: 'nginx:1.28'}]}}}, status: {readyReplicas: 1}}
+        assert: {kind: Deployment, metadata: {name: web, namespace: test}, spec: {template: {spec: {containers: [{image: 'nginx:1.31'}]}}}, status: {readyReplicas: 1}}
     hints:
       - {id: add-the-flag}
       - {id: created-in-default, when: '"web" in deploy'}
@@ -71,7 +75,7 @@ steps:
     open: blog.yaml
     goals:
       - id: blog-runs
-        cel: 'isReady(allDeployments.byName("marketing", "blog"), 2) && containerOf(allDeployments.byName("marketing", "blog")).image == "nginx:1.27"'
+        cel: 'isReady(allDeployments.byName("marketing", "blog"), 2) && containerOf(allDeployments.byName("marketing", "blog")).image == "nginx:1.30"'
       - id: service-finds-it
         cel: 'allEndpointslices.exists(e, e.metadata.namespace == "marketing" && e.metadata.labels["kubernetes.io/service-name"] == "blog" && size(e.endpoints) > 0)'
       - id: in-the-manifest
@@ -99,7 +103,7 @@ solutions:
     find-a-pod: ['kubectl get pods -A', {answer: which-namespace, type: finance}]
     create-a-namespace:
       - 'kubectl create namespace test'
-      - 'kubectl create deployment web -n test --image=nginx:1.28'
+      - 'kubectl create deployment web -n test --image=nginx:1.31'
     cross-namespaces: ['kubectl run client -n test --image=busybox:1.36 --restart=Never -- wget -qO- -T 5 {address}']
     print-fields:
       - "kubectl get pods -n finance -o jsonpath='{.items[*].spec.containers[*].image}' > images.txt"
@@ -112,7 +116,7 @@ solutions:
     find-a-pod: ['kubectl get pods -n finance', {answer: which-namespace, type: finance}]
     create-a-namespace:
       - 'kubectl create ns test'
-      - 'kubectl --namespace=test create deploy web --image=nginx:1.28'
+      - 'kubectl --namespace=test create deploy web --image=nginx:1.31'
     cross-namespaces: ['kubectl run client -n test --image=busybox:1.36 --restart=Never -- wget -qO- -T 5 {address}']
     print-fields:
       - "kubectl get pods -n finance --no-headers -o custom-columns='IMAGE:.spec.containers[0].image' > images.txt"
@@ -124,7 +128,7 @@ solutions:
 rejects:
   created-in-default:
     create-a-namespace:
-      run: ['kubectl create namespace test', 'kubectl create deployment web --image=nginx:1.28']
+      run: ['kubectl create namespace test', 'kubectl create deployment web --image=nginx:1.31']
       fails: [second-web]
       hint: created-in-default
   misspelled-path:
@@ -141,7 +145,7 @@ rejects:
     move-the-blog:
       run:
         - 'kubectl create namespace marketing'
-        - 'kubectl create deployment blog -n marketing --image=nginx:1.27 --replicas=2'
+        - 'kubectl create deployment blog -n marketing --image=nginx:1.30 --replicas=2'
       fails: [service-finds-it, in-the-manifest, default-is-clean]
       hint: service-left-behind
   no-namespace-yet:

@@ -10,7 +10,7 @@ bullets: [K3.2, D3.4, A2.4]
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
-    - 'kubectl create deployment web --image=nginx:1.27 --replicas=3'
+    - 'kubectl create deployment web --image=nginx:1.30 --replicas=3'
     - 'kubectl rollout status deployment web'
     # One request fails. Twelve more for each Pod push it out of the last ten lines.
     - "ips=$(kubectl get pods -o jsonpath='{.items[*].status.podIP}')"

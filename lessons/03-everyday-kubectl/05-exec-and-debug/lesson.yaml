@@ -93,27 +93,27 @@ steps:
 solutions:
   as-written:
     open-a-shell: ["kubectl exec web -- sh -c 'echo closed > /usr/share/nginx/html/index.html'"]
-    add-a-container: ['kubectl debug api -it --image=busybox:1.36 --profile=general -- ps | tee ps.txt']
+    add-a-container: ['kubectl debug api -it --image=busybox:1.36 -- ps | tee ps.txt']
     target-the-application:
-      - 'kubectl debug api -it --image=busybox --profile=general --target=server -- cat /proc/1/root/etc/api/settings.conf'
+      - 'kubectl debug api -it --image=busybox --target=server -- cat /proc/1/root/etc/api/settings.conf'
       - {answer: which-database, type: db-west-2}
     debug-a-node:
-      - 'kubectl debug node/worker-1 -it --image=busybox --profile=general -- grep cgroupDriver /host/var/lib/kubelet/config.yaml'
+      - 'kubectl debug node/worker-1 -it --image=busybox -- grep cgroupDriver /host/var/lib/kubelet/config.yaml'
       - {answer: which-driver, type: systemd}
       - 'kubectl delete $(kubectl get pods -o name | grep node-debugger)'
     find-the-port:
-      - 'kubectl debug monitor -it --image=busybox --profile=general -- netstat -ltn'
+      - 'kubectl debug monitor -it --image=busybox -- netstat -ltn'
       - 'sed -i s/8080/5678/ status.yaml && kubectl apply -f status.yaml'
       - {wait: 2s}
       - 'kubectl exec web -- curl -s status'
   another-way:
     open-a-shell: ['echo closed | kubectl exec -i web -- tee /usr/share/nginx/html/index.html']
-    add-a-container: ['kubectl debug api -it --image=busybox:1.36 --profile=general -- ps | tee ps.txt']
+    add-a-container: ['kubectl debug api -it --image=busybox:1.36 -- ps | tee ps.txt']
     target-the-application:
-      - 'kubectl debug api -it --image=busybox --profile=general --target=server -- cat /proc/1/root/etc/api/settings.conf'
+      - 'kubectl debug api -it --image=busybox --target=server -- cat /proc/1/root/etc/api/settings.conf'
       - {answer: which-database, type: 'database = db-west-2'}
     debug-a-node:
-      - 'kubectl debug node/worker-1 -it --image=busybox --profile=general -- grep cgroupDriver /host/var/lib/kubelet/config.yaml'
+      - 'kubectl debug node/worker-1 -it --image=busybox -- grep cgroupDriver /host/var/lib/kubelet/config.yaml'
       - {answer: which-driver, type: systemd}
       - 'kubectl delete $(kubectl get pods -o name | grep node-debugger)'
     find-the-port:
@@ -125,12 +125,12 @@ rejects:
     open-a-shell: {run: ['kubectl exec web -- echo closed > index.html'], fails: [page-changed], hint: written-on-the-laptop}
   no-target:
     target-the-application:
-      run: ['kubectl debug api -it --image=busybox:1.36 --profile=general -- ls /proc/1/root/etc']
+      run: ['kubectl debug api -it --image=busybox:1.36 -- ls /proc/1/root/etc']
       fails: [targeted, which-database]
       hint: no-target
   pod-remains:
     debug-a-node:
-      run: ['kubectl debug node/worker-1 -it --image=busybox:1.36 --profile=general -- ls /host']
+      run: ['kubectl debug node/worker-1 -it --image=busybox:1.36 -- ls /host']
       fails: [which-driver, cleaned-up]
       hint: pod-remains
   no-tools:

@@ -5,7 +5,7 @@ metadata:
 spec:
   containers:
     - name: nginx
-      image: nginx:1.27
+      image: nginx:1.30
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -5,7 +5,7 @@ metadata:
 spec:
   containers:
   - name: api
-    image: nginx:1.27
+    image: nginx:1.30
 env:
 - name: MODE
   value: live

@@ -10,4 +10,4 @@ spec:
     image: busybox:1.36
     command: [sleep, infinity]
   - name: draft
-    image: nginx:1.27
+    image: nginx:1.30

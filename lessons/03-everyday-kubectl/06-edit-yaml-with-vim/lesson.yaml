@@ -5,7 +5,11 @@ topic: basics
 difficulty: beginner
 requires: [one-node-cluster]
 teaches: [vim.modes, vim.indent, vim.vimrc, kubectl.editor]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   apply: [web.yaml]
   until: 'isReady(deploy["web"], 1)'
@@ -25,7 +29,7 @@ steps:
       - id: debug-is-gone
         cel: >-
           fromYaml(files["blog.yaml"]).exists(p, size(p.spec.containers) == 1
-          && containerOf(p).image == "nginx:1.27" && commandOf(p) == [])
+          && containerOf(p).image == "nginx:1.30" && commandOf(p) == [])
       - id: renamed
         cel: >-
           fromYaml(files["blog.yaml"]).exists(p, p.metadata.name == "blog" && p.metadata.labels["app"] == "blog"

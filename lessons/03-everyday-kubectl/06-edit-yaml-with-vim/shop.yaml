@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
       - name: store
-        image: nginx:1.27
+        image: nginx:1.30
       env:
       - name: DEBUG
         value: all

@@ -15,4 +15,4 @@ spec:
     spec:
       containers:
         - name: news
-          image: nginx:1.27
+          image: nginx:1.30

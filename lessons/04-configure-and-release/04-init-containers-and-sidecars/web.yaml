@@ -12,7 +12,7 @@ spec:
           mountPath: /work
   containers:
     - name: nginx
-      image: nginx:1.27
+      image: nginx:1.30
       volumeMounts:
         - name: page
           mountPath: /usr/share/nginx/html

@@ -7,7 +7,11 @@ requires: [configmaps]
 teaches: [kustomize.base, kustomize.overlay, kustomize.generator, kustomize.patch]
 curriculum: {CKAD: [application-deployment], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [D2.4, A4.6]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   files: &base
     - {path: base/deployment.yaml, from: deployment.yaml}
@@ -52,9 +56,9 @@ steps:
     open: staging/kustomization.yaml
     goals:
       - id: staging-runs
-        cel: 'containers.exists(c, c.namespace == "staging" && c.env["GREETING"] == "test" && "CURRENCY" in c.env) && allDeployments.exists(d, d.metadata.namespace == "staging" && d.spec.template.spec.containers[0].image == "nginx:1.28")'
+        cel: 'containers.exists(c, c.namespace == "staging" && c.env["GREETING"] == "test" && "CURRENCY" in c.env) && allDeployments.exists(d, d.metadata.namespace == "staging" && d.spec.template.spec.containers[0].image == "nginx:1.31")'
       - id: base-unchanged
-        cel: 'files["base/deployment.yaml"].contains("nginx:1.27") && !files["base/kustomization.yaml"].contains("=test")'
+        cel: 'files["base/deployment.yaml"].contains("nginx:1.30") && !files["base/kustomization.yaml"].contains("=test")'
     hints:
       - {id: render-first}
     wait: 20s
@@ -83,7 +87,7 @@ steps:
       - id: three-pods
         cel: >-
           allDeployments.exists(d, d.metadata.namespace == "production" && (d.metadata.name == "shop" || d.spec.template.metadata.labels["app"] == "shop")
-          && isReady(d, 3) && podSpecOf(d).containers.map(c, c.image) == ["nginx:1.28"])
+          && isReady(d, 3) && podSpecOf(d).containers.map(c, c.image) == ["nginx:1.31"])
       - id: settings-merged
         cel: >-
           allDeployments.exists(d, d.metadata.namespace == "production" && (d.metadata.name == "shop" || d.spec.template.metadata.labels["app"] == "shop")
@@ -111,7 +115,7 @@ steps:
         - id: from-an-overlay
           cel: 'fromYaml(files["production/kustomization.yaml"]).exists(k, k.resources.exists(r, r.contains("../base"))) && production != null'
         - id: three-pods
-          cel: 'production.spec.replicas == 3 && production.status.readyReplicas == 3 && production.spec.template.spec.containers[0].image == "nginx:1.28"'
+          cel: 'production.spec.replicas == 3 && production.status.readyReplicas == 3 && production.spec.template.spec.containers[0].image == "nginx:1.31"'
         - id: settings-merged
           cel: 'containers.exists(c, c.namespace == "production" && c.env["CURRENCY"] == "USD" && c.env["GREETING"] == "hello" && !("DEBUG" in c.env))'
         - id: base-unchanged

@@ -1,3 +1,3 @@
-FROM nginx:1.27
+FROM nginx:1.30
 COPY default.conf /etc/nginx/conf.d/
 COPY index.html /usr/share/nginx/html/

@@ -7,7 +7,11 @@ requires: [a-new-coat-of-paint, kustomize]
 teaches: [git.commit, git.revert, gitops.sync, gitops.drift, gitops.prune]
 curriculum: {KCNA: [cloud-native-application-delivery, cloud-native-architecture]}
 bullets: [K3.1, K4.2]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.31': '1.28'}}]
 setup:
   files: [sync.yaml]
   run:
@@ -38,27 +42,27 @@ steps:
     open: shop/apps/web.yaml
     goals:
       - id: released
-        cel: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.28" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision != sync.status.lastAppliedRevision) && files["shop/apps/web.yaml"].contains("nginx:1.28")'
+        cel: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.31" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision != sync.status.lastAppliedRevision) && files["shop/apps/web.yaml"].contains("nginx:1.31")'
     hints:
       - {id: save-commit-push}
       - &not-pushed
         id: not-pushed
         when: 'files["shop/.git/refs/heads/main"] != files["shop/.git/refs/remotes/origin/main"]'
       - id: applied-by-hand
-        when: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.28" && files["shop/.git/refs/remotes/origin/main"] == start.files["shop/.git/refs/remotes/origin/main"]'
+        when: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.31" && files["shop/.git/refs/remotes/origin/main"] == start.files["shop/.git/refs/remotes/origin/main"]'
     wait: 15s
   - id: undo
     predict:
       id: does-it-last
-      done: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.28"'
+      done: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.31"'
       after: 21s
       options:
-        lasts: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.28" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision == sync.status.lastAppliedRevision)'
-        commits: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.28" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision != sync.status.lastAppliedRevision)'
-        returns: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.28"'
+        lasts: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.31" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision == sync.status.lastAppliedRevision)'
+        commits: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.31" && start.custom["Kustomization"].all(k, k.status.lastAppliedRevision != sync.status.lastAppliedRevision)'
+        returns: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.31"'
       answer: returns
     goals:
-      - {id: undone, eventually: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.28"'}
+      - {id: undone, eventually: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.31"'}
       - {id: watched, needs: [undone], cel: '"web" in deploy', holdFor: 22s}
     hints:
       - {id: watch-the-image}
@@ -109,8 +113,8 @@ solutions:
       - {answer: sale-author, type: Omar}
     connect: &connect ['kubectl apply -f ~/sync.yaml']
     release: &release
-      - 'cd ~/shop; sed -i s/nginx:1.27/nginx:1.28/ apps/web.yaml'
-      - 'git commit -am "Release nginx 1.28"'
+      - 'cd ~/shop; sed -i s/nginx:1.27/nginx:1.31/ apps/web.yaml'
+      - 'git commit -am "Release nginx 1.31"'
       - 'git push'
     undo: &undo ['kubectl rollout undo deployment/web']
     revert: &revert ['cd ~/shop; git revert HEAD', 'git push']
@@ -133,12 +137,12 @@ solutions:
 rejects:
   release-not-pushed:
     release:
-      run: ['cd ~/shop; sed -i s/nginx:1.27/nginx:1.28/ apps/web.yaml; git commit -am Release']
+      run: ['cd ~/shop; sed -i s/nginx:1.27/nginx:1.31/ apps/web.yaml; git commit -am Release']
       fails: [released]
       hint: not-pushed
   applied-by-hand:
     release:
-      run: [{wait: 5s}, 'cd ~/shop; sed -i s/nginx:1.27/nginx:1.28/ apps/web.yaml; kubectl apply -f apps/web.yaml']
+      run: [{wait: 5s}, 'cd ~/shop; sed -i s/nginx:1.27/nginx:1.31/ apps/web.yaml; kubectl apply -f apps/web.yaml']
       fails: [released]
       hint: applied-by-hand
   revert-not-pushed:

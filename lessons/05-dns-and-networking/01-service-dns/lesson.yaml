@@ -11,7 +11,7 @@ world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   apply: [client.yaml]
   run:
-    - 'kubectl create deployment web --image=nginx:1.27 --replicas=3'
+    - 'kubectl create deployment web --image=nginx:1.30 --replicas=3'
     - 'kubectl expose deployment web --port=80'
     - 'kubectl create namespace accounts'
     - 'kubectl create deployment login -n accounts --image=hashicorp/http-echo -- /http-echo -text="Please log in"'

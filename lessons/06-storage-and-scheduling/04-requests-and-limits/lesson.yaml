@@ -7,7 +7,11 @@ requires: [logs-and-events]
 teaches: [resources.requests, resources.limits, resources.quota, resources.limit-range]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
 bullets: [K1.3, D4.3, D4.4, A3.5]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 2'}
 names:
   blog: 'allDeployments.filter(d, d.metadata.namespace == "team")'
@@ -133,7 +137,7 @@ solutions:
     third-replica: ['kubectl scale deployment web --replicas=3']
     lower-the-request: ['kubectl set resources deployment web --requests=cpu=250m']
     exceed-the-limits: ['kubectl apply -f stress.yaml']
-    meet-a-quota: ['kubectl create deployment blog -n team --image=nginx:1.27']
+    meet-a-quota: ['kubectl create deployment blog -n team --image=nginx:1.30']
     set-defaults: ['kubectl apply -f defaults.yaml']
     your-turn:
       - {write: reports.yaml, from: solutions/reports.yaml}
@@ -142,7 +146,7 @@ solutions:
     third-replica: ["sed 's/replicas: 2/replicas: 3/' web.yaml | kubectl apply -f -"]
     lower-the-request: ["sed 's/replicas: 2/replicas: 3/;s/1200m/0.25/' web.yaml | kubectl apply -f -"]
     exceed-the-limits: ['kubectl create -f stress.yaml']
-    meet-a-quota: ['kubectl create deployment blog -n team --image=nginx:1.27']
+    meet-a-quota: ['kubectl create deployment blog -n team --image=nginx:1.30']
     set-defaults: ['kubectl create -f defaults.yaml && kubectl rollout restart deployment blog -n team']
     your-turn:
       - 'kubectl set resources -f reports.yaml --local --requests=cpu=200m --limits=memory=240Mi -o yaml | kubectl apply -f -'

@@ -15,7 +15,7 @@ spec:
       priorityClassName: high
       containers:
         - name: nginx
-          image: nginx:1.27
+          image: nginx:1.30
           resources:
             requests:
               cpu: 800m

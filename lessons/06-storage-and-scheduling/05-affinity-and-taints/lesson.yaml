@@ -7,7 +7,11 @@ requires: [requests-and-limits]
 teaches: [scheduling.node-selector, scheduling.node-affinity, scheduling.taints, scheduling.pod-anti-affinity, scheduling.priority]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
 bullets: [K1.3, A3.5]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup: {apply: [db.yaml], until: 'size(pods) == 1'}
 pane: nodes
 steps:
@@ -63,16 +67,16 @@ steps:
       until: 'deploy["web"].status.readyReplicas == 2'
     predict:
       id: does-it-finish
-      done: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.27"'
+      done: 'deploy["web"].spec.template.spec.containers[0].image != "nginx:1.30"'
       after: 10s
       options:
-        finishes: 'pods.all(p, p.spec.containers[0].image != "nginx:1.27")'
-        shares: 'pods.exists(p, p.spec.containers[0].image == "nginx:1.27") && pods.all(p, p.spec.nodeName != "")'
+        finishes: 'pods.all(p, p.spec.containers[0].image != "nginx:1.30")'
+        shares: 'pods.exists(p, p.spec.containers[0].image == "nginx:1.30") && pods.all(p, p.spec.nodeName != "")'
         stuck: 'pods.exists(p, p.spec.nodeName == "")'
       answer: stuck
     goals:
       - id: update-started
-        cel: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.28"'
+        cel: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.31"'
         holdFor: 10s
     hints:
       - {id: watch-the-pods}
@@ -84,7 +88,7 @@ steps:
     diagram: {show: scheduling, of: deploy/web}
     goals:
       - id: both-updated
-        cel: 'size(pods) == 2 && deploy["web"].status.readyReplicas == 2 && pods.all(p, p.spec.containers[0].image == "nginx:1.28")'
+        cel: 'size(pods) == 2 && deploy["web"].status.readyReplicas == 2 && pods.all(p, p.spec.containers[0].image == "nginx:1.31")'
       - id: rule-kept
         cel: 'size(deploy["web"].spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution) > 0'
     hints:
@@ -153,7 +157,7 @@ solutions:
   as-written:
     select-a-node: ['kubectl label node worker-2 disk=ssd', {wait: 3s}, 'kubectl label node worker-2 disk-']
     taint-a-node: ['kubectl taint node worker-2 team=data:NoSchedule', 'kubectl apply -f reports.yaml']
-    keep-replicas-apart: ['kubectl set image deployment/web nginx=nginx:1.28']
+    keep-replicas-apart: ['kubectl set image deployment/web nginx=nginx:1.31']
     finish-the-update:
       - {write: web.yaml, from: solutions/web.yaml}
       - 'kubectl apply -f web.yaml'
@@ -166,7 +170,7 @@ solutions:
   another-way:
     select-a-node: ['kubectl label node worker-2 disk=ssd && sleep 3 && kubectl label nodes --all disk-']
     taint-a-node: ['kubectl create -f reports.yaml && kubectl taint node worker-2 team=data:NoSchedule']
-    keep-replicas-apart: ['sed s/1.27/1.28/ web.yaml | kubectl apply -f -']
+    keep-replicas-apart: ['sed s/1.30/1.31/ web.yaml | kubectl apply -f -']
     finish-the-update: ['kubectl replace --force -f web.yaml']
     raise-the-priority: ['kubectl create priorityclass high --value=1000', 'kubectl create -f checkout.yaml']
     your-turn:

@@ -18,4 +18,4 @@ spec:
           effect: NoSchedule
       containers:
         - name: nginx
-          image: nginx:1.27
+          image: nginx:1.30

@@ -21,4 +21,4 @@ spec:
               topologyKey: kubernetes.io/hostname
       containers:
         - name: nginx
-          image: nginx:1.28
+          image: nginx:1.31

@@ -21,4 +21,4 @@ spec:
               topologyKey: kubernetes.io/hostname
       containers:
         - name: nginx
-          image: nginx:1.27
+          image: nginx:1.30

@@ -132,7 +132,7 @@ solutions:
       - 'kubectl top pods'
       - {answer: busiest-pod, type: mailer}
     add-load:
-      - 'kubectl autoscale deployment web --cpu-percent=50 --min=1 --max=5'
+      - 'kubectl autoscale deployment web --cpu=50% --min=1 --max=5'
       - 'kubectl apply -f load.yaml'
     remove-load: ['kubectl delete pod load']
     scale-down-sooner:

@@ -7,7 +7,7 @@ spec:
     - {key: team, value: finance, effect: NoSchedule}
   containers:
     - name: batch
-      image: nginx:1.27
+      image: nginx:1.30
       resources:
         requests:
           cpu: 600m

@@ -5,7 +5,7 @@ metadata:
 spec:
   containers:
     - name: cache
-      image: nginx:1.27
+      image: nginx:1.30
       resources:
         requests:
           cpu: 100m

@@ -12,7 +12,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: reporter
-          image: alpine/kubectl:1.33.1
+          image: alpine/kubectl:1.37.4
           command: [sh, -c]
           args:
             - while true; do kubectl get pods; sleep 30; done

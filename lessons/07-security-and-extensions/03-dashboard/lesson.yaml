@@ -9,7 +9,7 @@ teaches: [dashboard, service-account.token]
 curriculum: {CKAD: [application-environment-configuration-and-security]}
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
-  run: ['kubectl create deployment web --image=nginx:1.27']
+  run: ['kubectl create deployment web --image=nginx:1.30']
   until: 'deploy["web"].status.readyReplicas == 1'
 pane: browser
 steps:
@@ -61,7 +61,7 @@ steps:
     wait: 3s
   - id: your-turn
     setup:
-      run: ['kubectl create namespace shop', 'kubectl -n shop create deployment cart --image=nginx:1.27']
+      run: ['kubectl create namespace shop', 'kubectl -n shop create deployment cart --image=nginx:1.30']
       until: 'allDeployments.exists(d, d.metadata.name == "cart" && d.status.readyReplicas == 1)'
     diagram: {show: api-request}
     goals:

@@ -7,7 +7,11 @@ bullets: [D4.8, D4.2, A3.5]
 requires: [rbac, init-containers-and-sidecars]
 teaches: [security-context, linux-capability, admission, pod-security-standards]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   run: ['kubectl create namespace shop']
   apply: [tools.yaml]
@@ -71,7 +75,7 @@ steps:
     open: web.yaml
     goals:
       - id: web-runs
-        cel: 'isReady(web) && podSpecOf(web).containers.exists(c, c.image == "nginxinc/nginx-unprivileged:1.27")'
+        cel: 'isReady(web) && podSpecOf(web).containers.exists(c, c.image == "nginxinc/nginx-unprivileged:1.30")'
         holdFor: 3s
       - id: web-read-only
         cel: 'podSpecOf(web).containers.all(c, securityContextOf(web, c.name).readOnlyRootFilesystem)'
@@ -86,7 +90,7 @@ steps:
       - {id: read-the-warning}
       - {id: the-fields}
       - {id: the-volume}
-      - {id: image-runs-as-root, when: 'web.spec.template.spec.containers[0].image == "nginx:1.27" && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'}
+      - {id: image-runs-as-root, when: 'web.spec.template.spec.containers[0].image == "nginx:1.30" && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'}
       - {id: cannot-write, when: 'size(web.spec.template.spec.volumes) == 0 && podsOf(web).exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0)) && containerOf(web).securityContext.readOnlyRootFilesystem && containerOf(web).image.contains("unprivileged") && size(commandOf(web)) == 0'}
       - {id: label-removed, when: '!("pod-security.kubernetes.io/enforce" in ns["shop"].metadata.labels) || ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce"] != "restricted"'}
       - id: command-replaced
@@ -97,7 +101,7 @@ steps:
     earlierGoals:
       1:
         - id: web-runs
-          cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "web" && p.spec.containers[0].image.endsWith("nginxinc/nginx-unprivileged:1.27") && p.status.containerStatuses.exists(c, c.ready && c.restartCount == 0)) && web.status.replicas == web.status.updatedReplicas'
+          cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "web" && p.spec.containers[0].image.endsWith("nginxinc/nginx-unprivileged:1.30") && p.status.containerStatuses.exists(c, c.ready && c.restartCount == 0)) && web.status.replicas == web.status.updatedReplicas'
           holdFor: 3s
         - {id: web-read-only, cel: 'web.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem'}
         - {id: still-restricted, always: 'enforced'}

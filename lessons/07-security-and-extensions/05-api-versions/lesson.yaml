@@ -99,7 +99,7 @@ solutions:
     a-removed-version: ['sed s/v1beta1/v1/ report.yaml | kubectl create -f -']
     your-turn:
       - >-
-        { kubectl create deployment shop --image=nginx:1.27 --replicas=2 --dry-run=client -o yaml; echo ---;
+        { kubectl create deployment shop --image=nginx:1.30 --replicas=2 --dry-run=client -o yaml; echo ---;
         kubectl create service clusterip shop --tcp=80 --dry-run=client -o yaml; echo ---;
         kubectl create ingress shop '--rule=shop.example.com/*=shop:80' --dry-run=client -o yaml; } > shop.yaml && kubectl apply -f shop.yaml
 rejects:

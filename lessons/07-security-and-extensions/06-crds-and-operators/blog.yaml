@@ -3,4 +3,4 @@ kind: Site
 metadata:
   name: blog
 spec:
-  image: nginx:1.27
+  image: nginx:1.30

@@ -7,7 +7,11 @@ bullets: [D4.1, A4.8]
 requires: [rbac, api-versions]
 teaches: [custom-resource-definition, custom-resource, operator]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {files: [site-crd.yaml, blog.yaml, operator.yaml]}
 names:
   backupCrd: 'customresourcedefinitions.filter(d, d.metadata.name == "backups.example.com")'

@@ -38,7 +38,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: operator
-          image: alpine/kubectl:1.33.1
+          image: alpine/kubectl:1.37.4
           command: [sh, -c]
           args:
             - |

@@ -77,7 +77,7 @@ solutions:
       - "kubectl get csr jane -o jsonpath='{.status.certificate}' | base64 -d > jane.crt"
       - 'kubectl get pods --context=jane'
     a-role: ['kubectl create role developer --verb=get,list,create --resource=pods', 'kubectl get pods --context=jane']
-    a-binding: ['kubectl create rolebinding jane --role=developer --user=jane', 'kubectl run web --image=nginx:1.27 --context=jane']
+    a-binding: ['kubectl create rolebinding jane --role=developer --user=jane', 'kubectl run web --image=nginx:1.30 --context=jane']
     another-namespace: ['kubectl create namespace shop', 'kubectl get pods --context=jane -n shop']
     a-privileged-pod: ['kubectl label namespace default pod-security.kubernetes.io/enforce=baseline', 'kubectl run tools --image=busybox --privileged --context=jane']
     remove-the-binding: ['kubectl delete rolebinding jane', 'kubectl get pods --context=jane']

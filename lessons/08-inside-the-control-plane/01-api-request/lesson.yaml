@@ -7,7 +7,11 @@ requires: [security-contexts, requests-and-limits, affinity-and-taints]
 teaches: [api-server.request-stages, admission.mutating, admission.validating, dry-run]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-environment-configuration-and-security]}
 bullets: [D4.2]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: three-nodes
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   apply: [shop.yaml]
   until: 'allLimitranges.exists(l, l.metadata.namespace == "shop") && allServiceaccounts.exists(a, a.metadata.namespace == "shop")'
@@ -79,7 +83,7 @@ steps:
           && extraPermissions("dana", ["get,list,create,patch,delete pods in finance"]) == []
       - id: report-runs
         cel: >-
-          isReady(report) && containerOf(report).image == "nginx:1.27"
+          isReady(report) && containerOf(report).image == "nginx:1.30"
           && quantity(containerOf(report).resources.requests["memory"]).compareTo(quantity("128Mi")) == 0
           && writes.exists(w, w.user == "dana" && w.verb == "create" && w.kind == "Pod" && w.namespace == "finance" && w.name == "report")
       - id: quota-unchanged
@@ -104,9 +108,9 @@ steps:
           cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard["requests.memory"] == "512Mi")'
 solutions:
   as-dana:
-    follow-a-request: &first ['kubectl run web --image=nginx:1.27']
+    follow-a-request: &first ['kubectl run web --image=nginx:1.30']
     try-without-storing: &second
-      - 'kubectl run cart -n shop --image=nginx:1.27 --dry-run=server -o yaml > cart.yaml'
+      - 'kubectl run cart -n shop --image=nginx:1.30 --dry-run=server -o yaml > cart.yaml'
       - {answer: cpu-limit, type: 200m}
     read-a-refusal: &third
       - 'kubectl get pods --user=old -v=6'
@@ -129,7 +133,7 @@ solutions:
 rejects:
   client-only:
     try-without-storing:
-      run: ['kubectl run cart -n shop --image=nginx:1.27 --dry-run=client -o yaml > cart.yaml']
+      run: ['kubectl run cart -n shop --image=nginx:1.30 --dry-run=client -o yaml > cart.yaml']
       fails: [response-saved, cpu-limit]
       hint: client-only
   request-lowered:

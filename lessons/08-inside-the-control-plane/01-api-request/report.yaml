@@ -6,7 +6,7 @@ metadata:
 spec:
   containers:
     - name: Web
-      image: nginx:1.27
+      image: nginx:1.30
       resources:
         requests:
           memory: 128Gi

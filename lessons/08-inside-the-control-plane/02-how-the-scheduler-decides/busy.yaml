@@ -6,7 +6,7 @@ spec:
   nodeName: worker-1
   containers:
     - name: web
-      image: nginx:1.27
+      image: nginx:1.30
       resources:
         requests:
           cpu: 1200m
@@ -19,7 +19,7 @@ spec:
   nodeName: worker-2
   containers:
     - name: web
-      image: nginx:1.27
+      image: nginx:1.30
       resources:
         requests:
           cpu: 200m

@@ -7,4 +7,4 @@ spec:
     disk: ssd
   containers:
     - name: web
-      image: nginx:1.27
+      image: nginx:1.30

@@ -6,7 +6,7 @@ spec:
   priorityClassName: high
   containers:
     - name: checkout
-      image: nginx:1.27
+      image: nginx:1.30
       resources:
         requests:
           cpu: 800m

@@ -6,4 +6,4 @@ spec:
   schedulerName: by-hand
   containers:
     - name: web
-      image: nginx:1.27
+      image: nginx:1.30

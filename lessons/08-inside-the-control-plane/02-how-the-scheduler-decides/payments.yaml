@@ -16,7 +16,7 @@ spec:
       schedulerName: kube-scheduler
       containers:
         - name: payments
-          image: nginx:1.27
+          image: nginx:1.30
           resources:
             requests:
               cpu: 800m

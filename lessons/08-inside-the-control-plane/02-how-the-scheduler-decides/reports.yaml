@@ -15,7 +15,7 @@ spec:
       priorityClassName: high
       containers:
         - name: reports
-          image: nginx:1.27
+          image: nginx:1.30
           resources:
             requests:
               cpu: 1500m

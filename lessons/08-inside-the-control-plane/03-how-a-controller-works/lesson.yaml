@@ -8,7 +8,7 @@ teaches: [controller.work-queue, controller.reconcile, controller.level-triggere
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [troubleshooting]}
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
-  run: ['kubectl create deployment web --image=nginx:1.27 --replicas=3']
+  run: ['kubectl create deployment web --image=nginx:1.30 --replicas=3']
   until: 'deploy["web"].status.readyReplicas == 3'
 names:
   set: 'replicasets'

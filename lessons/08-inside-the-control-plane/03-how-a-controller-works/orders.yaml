@@ -21,7 +21,7 @@ spec:
       serviceAccountName: orders
       containers:
         - name: orders
-          image: nginx:1.27
+          image: nginx:1.30
 ---
 apiVersion: v1
 kind: ServiceAccount

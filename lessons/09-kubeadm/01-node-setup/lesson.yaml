@@ -7,7 +7,11 @@ bullets: [K1.4, A4.2, A4.7]
 requires: [pull-the-plug, edit-yaml-with-vim]
 teaches: [machine.swap, machine.forwarding, machine.identity, container-runtime]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: bare, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: bare
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {v1.37: v1.33}}]
 setup: {}
 names:
   box: 'machines["control-plane"]'
@@ -24,7 +28,7 @@ steps:
   - id: three-tools
     predict:
       id: what-the-kubelet-does
-      done: '"kubelet" in box.packages'
+      done: '"kubelet" in box.packages && box.units["kubelet"] != "inactive"'
       after: 5s
       options:
         builds: '"kube-apiserver" in box.daemons'
@@ -33,6 +37,7 @@ steps:
       answer: dies
     goals:
       - {id: all-three, cel: '["kubelet", "kubeadm", "kubectl"].all(p, p in box.packages)'}
+      - {id: kubelet-started, cel: '"kubelet" in box.packages && box.units["kubelet"] != "inactive"'}
     hints:
       - {id: in-this-order}
       - id: closed-down
@@ -40,6 +45,8 @@ steps:
       - id: not-from-ubuntu
         when: 'typed.exists(t, t.matches("install.* kube")) && !typed.exists(t, t.contains("sources.list")) && !("kubeadm" in box.packages)'
     wait: 20s
+    earlierGoals:
+      1: [all-three]
   - id: three-switches
     goals:
       - {id: no-swap, cel: '!box.hasSwap'}
@@ -79,8 +86,8 @@ steps:
         - {do: power-on, machine: worker-1}
         - {do: mend-cable, machine: worker-1}
         - {wait: 15s}
-        - 'ssh worker-1 "rm -f /etc/apt/keyrings/k8s.gpg; curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
-        - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /" | ssh worker-1 tee /etc/apt/sources.list.d/kubernetes.list'
+        - 'ssh worker-1 "rm -f /etc/apt/keyrings/k8s.gpg; curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
+        - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.37/deb/ /" | ssh worker-1 tee /etc/apt/sources.list.d/kubernetes.list'
     goals:
       - id: runtime
         cel: '"containerd" in worker.daemons && worker.hasCri && "/etc/systemd/system/multi-user.target.wants/containerd.service" in worker.files'
@@ -107,9 +114,10 @@ solutions:
   as-taught:
     a-runtime: ['ssh control-plane "apt-get update && apt-get install -y containerd"']
     three-tools:
-      - 'ssh control-plane "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
-      - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /" | ssh control-plane tee /etc/apt/sources.list.d/kubernetes.list'
+      - 'ssh control-plane "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
+      - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.37/deb/ /" | ssh control-plane tee /etc/apt/sources.list.d/kubernetes.list'
       - 'ssh control-plane "apt-get update && apt-get install -y kubelet kubeadm kubectl"'
+      - 'ssh control-plane systemctl enable --now kubelet'
     three-switches:
       - 'ssh control-plane swapoff -a'
       - 'ssh control-plane sysctl -w net.ipv4.ip_forward=1'
@@ -129,9 +137,10 @@ solutions:
   from-a-mirror:
     a-runtime: ['ssh control-plane "apt update; apt install -y runc containerd"']
     three-tools:
-      - 'ssh control-plane "curl -fsSL https://mirrors.aliyun.com/kubernetes-new/core/stable/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
-      - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://mirrors.aliyun.com/kubernetes-new/core/stable/v1.33/deb/ /" | ssh control-plane tee /etc/apt/sources.list.d/kubernetes.list'
+      - 'ssh control-plane "curl -fsSL https://mirrors.aliyun.com/kubernetes-new/core/stable/v1.37/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
+      - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://mirrors.aliyun.com/kubernetes-new/core/stable/v1.37/deb/ /" | ssh control-plane tee /etc/apt/sources.list.d/kubernetes.list'
       - 'ssh control-plane "apt-get update && apt-get install -y kubelet kubeadm kubectl"'
+      - 'ssh control-plane systemctl enable --now kubelet'
     three-switches:
       - 'ssh control-plane "swapoff /swap.img; echo 1 > /proc/sys/net/ipv4/ip_forward; modprobe br_netfilter"'
     off-and-on: [{do: power-off, machine: control-plane}, {do: power-on, machine: control-plane}]
@@ -150,12 +159,12 @@ rejects:
       run:
         - 'echo "deb https://apt.kubernetes.io/ kubernetes-xenial main" | ssh control-plane tee /etc/apt/sources.list.d/kubernetes.list'
         - 'ssh control-plane "apt-get update; apt-get install -y kubelet kubeadm kubectl"'
-      fails: [all-three]
+      fails: [all-three, kubelet-started]
       hint: closed-down
   asked-ubuntu:
     three-tools:
       run: ['ssh control-plane apt-get install -y kubelet kubeadm kubectl']
-      fails: [all-three]
+      fails: [all-three, kubelet-started]
       hint: not-from-ubuntu
   switched-again:
     for-good:

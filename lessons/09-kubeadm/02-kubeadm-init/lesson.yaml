@@ -142,7 +142,7 @@ solutions:
     your-turn:
       - >-
         printf '%s\n' 'apiVersion: v1' 'kind: Pod' 'metadata: {name: status, namespace: kube-system}'
-        'spec: {hostNetwork: true, containers: [{name: web, image: "nginx:1.27"}]}'
+        'spec: {hostNetwork: true, containers: [{name: web, image: "nginx:1.30"}]}'
         | ssh control-plane tee /etc/kubernetes/manifests/status.yaml
 rejects:
   in-one-go:

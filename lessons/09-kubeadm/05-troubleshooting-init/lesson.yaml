@@ -12,8 +12,8 @@ setup:
   run:
     - 'ssh control-plane "curl -fsSL https://download.docker.com/linux/ubuntu/gpg | gpg --dearmor -o /etc/apt/keyrings/docker.gpg"'
     - 'echo "deb [signed-by=/etc/apt/keyrings/docker.gpg] https://download.docker.com/linux/ubuntu noble stable" | ssh control-plane tee /etc/apt/sources.list.d/docker.list'
-    - 'ssh control-plane "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
-    - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.33/deb/ /" | ssh control-plane tee /etc/apt/sources.list.d/kubernetes.list'
+    - 'ssh control-plane "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.37/deb/Release.key | gpg --dearmor -o /etc/apt/keyrings/k8s.gpg"'
+    - 'echo "deb [signed-by=/etc/apt/keyrings/k8s.gpg] https://pkgs.k8s.io/core:/stable:/v1.37/deb/ /" | ssh control-plane tee /etc/apt/sources.list.d/kubernetes.list'
     - 'ssh control-plane "modprobe br_netfilter; apt-get update; apt-get install -y containerd.io kubelet kubeadm kubectl; apt-mark hold kubelet kubeadm kubectl"'
   until: '"kubectl" in machines["control-plane"].held'
 names:

@@ -7,7 +7,11 @@ bullets: [A4.2, A4.3]
 requires: [the-second-machine]
 teaches: [machine.dnf, machine.selinux, machine.firewalld]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: bare-rocky, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: bare-rocky
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {v1.37: v1.33}}]
 setup:
   files: [prepare.sh]
   run: ['ssh control-plane bash -s < prepare.sh']

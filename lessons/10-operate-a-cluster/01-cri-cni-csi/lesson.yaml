@@ -10,7 +10,7 @@ curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
-    - 'kubectl create deployment web --image=nginx:1.27 --replicas=2'
+    - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'
   until: 'deploy["web"].status.readyReplicas == 2'
 names:
   firstIsReady: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
@@ -89,7 +89,7 @@ steps:
             }
       run:
         - 'ssh worker-1 "sed -i s,containerd/containerd.sock,crio/crio.sock, /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet"; sleep 57'
-        - 'kubectl delete deployment shop --ignore-not-found; kubectl create deployment shop --image=nginx:1.27 --replicas=2; sleep 3'
+        - 'kubectl delete deployment shop --ignore-not-found; kubectl create deployment shop --image=nginx:1.30 --replicas=2; sleep 3'
     goals:
       - id: nodes-ready
         cel: 'size(nodes) == 3 && nodes.all(n, isReady(n) && !n.spec.unschedulable)'

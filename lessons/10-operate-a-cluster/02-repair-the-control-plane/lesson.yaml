@@ -10,7 +10,7 @@ curriculum: {CKA: [troubleshooting]}
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
-    - 'kubectl create deployment web --image=nginx:1.27 --replicas=2'
+    - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'
     - {wait: 10s}
     - 'ssh control-plane sed -i /--kubeconfig=/s/controller-manager.conf/admin.conf/ /etc/kubernetes/manifests/kube-controller-manager.yaml'
     - {wait: 5s}

@@ -10,7 +10,7 @@ curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   run:
-    - 'kubectl create deployment shop --image=nginx:1.27 && kubectl annotate deployment shop team=sales'
+    - 'kubectl create deployment shop --image=nginx:1.30 && kubectl annotate deployment shop team=sales'
     - 'ssh control-plane mkdir /backup'
   until: 'deploy["shop"].status.readyReplicas == 1'
 names:
@@ -33,7 +33,7 @@ steps:
   - id: restore-the-snapshot
     setup:
       run:
-        - 'kubectl delete deployment shop; kubectl create deployment blog --image=nginx:1.27; sleep 10'
+        - 'kubectl delete deployment shop; kubectl create deployment blog --image=nginx:1.30; sleep 10'
     predict:
       id: is-it-back
       done: '"/var/lib/etcd-first/member/snap/db" in machines["control-plane"].files'
@@ -70,7 +70,7 @@ steps:
       run:
         - >-
           ssh control-plane "cd /etc/kubernetes/pki/etcd; etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /backup/nightly-b.db"
-        - 'kubectl create deployment orders --image=nginx:1.27; kubectl annotate deployment orders team=sales; kubectl rollout status deployment orders'
+        - 'kubectl create deployment orders --image=nginx:1.30; kubectl annotate deployment orders team=sales; kubectl rollout status deployment orders'
         - >-
           ssh control-plane "cd /etc/kubernetes/pki/etcd; etcdctl --cacert=ca.crt --cert=server.crt --key=server.key snapshot save /backup/nightly-a.db"
         - 'kubectl delete deployment orders; sleep 10'
@@ -150,6 +150,6 @@ rejects:
     your-turn:
       run:
         - 'ssh control-plane etcdutl snapshot restore /backup/nightly-b.db --data-dir=/var/lib/etcd-second'
-        - 'kubectl create deployment orders --image=nginx:1.27'
+        - 'kubectl create deployment orders --image=nginx:1.30'
       fails: [present-saved, orders-restored]
       hint: older-snapshot

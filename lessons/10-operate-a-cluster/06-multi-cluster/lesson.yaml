@@ -7,7 +7,11 @@ requires: [certificates-and-users, nobody-lives-here, a-new-coat-of-paint]
 teaches: [cluster.contexts, federation.propagation, federation.override]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.2]
-world: {name: federation, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world:
+  name: federation
+  seed: 1
+  version: 1.37
+  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   files: [policy.yaml]
 names:
@@ -45,11 +49,11 @@ steps:
     open: override.yaml
     goals:
       - id: new-in-member2
-        cel: 'size(custom["OverridePolicy"]) > 0 && web2.spec.template.spec.containers[0].image == "nginx:1.28" && web2.status.updatedReplicas == web2.status.replicas && web2.status.readyReplicas == 2'
-      - {id: old-in-member1, cel: 'web1.spec.template.spec.containers[0].image == "nginx:1.27"'}
+        cel: 'size(custom["OverridePolicy"]) > 0 && web2.spec.template.spec.containers[0].image == "nginx:1.31" && web2.status.updatedReplicas == web2.status.replicas && web2.status.readyReplicas == 2'
+      - {id: old-in-member1, cel: 'web1.spec.template.spec.containers[0].image == "nginx:1.30"'}
     hints:
       - {id: apply-the-override}
-      - {id: changed-everywhere, when: 'web1.spec.template.spec.containers[0].image == "nginx:1.28"'}
+      - {id: changed-everywhere, when: 'web1.spec.template.spec.containers[0].image == "nginx:1.31"'}
     wait: 20s
   - id: lose-karmada
     diagnosis: on-request
@@ -74,7 +78,7 @@ steps:
         - {do: power-on, machine: karmada}
         - {wait: 10s}
         - 'kubectl config use-context karmada-apiserver'
-        - 'kubectl create deployment shop --image=nginx:1.27 --replicas=4'
+        - 'kubectl create deployment shop --image=nginx:1.30 --replicas=4'
         - 'kubectl expose deployment shop --port=80'
       until: '"shop" in svc'
     open: shop.yaml
@@ -82,7 +86,7 @@ steps:
       - id: shop-divided
         cel: 'deploy["shop"].spec.replicas == 4 && deploy["shop"].status.readyReplicas == 4 && isReady(shop1, 1) && isReady(shop2, 3)'
       - id: shop-overridden
-        cel: 'shop1.metadata.labels["karmada.io/managed"] == "true" && shop1.spec.template.spec.containers[0].image == "nginx:1.28" && shop2.spec.template.spec.containers[0].image == "nginx:1.27"'
+        cel: 'shop1.metadata.labels["karmada.io/managed"] == "true" && shop1.spec.template.spec.containers[0].image == "nginx:1.31" && shop2.spec.template.spec.containers[0].image == "nginx:1.30"'
         holdFor: 2s
       - id: shop-reachable
         cel: >-
@@ -90,7 +94,7 @@ steps:
           && selects(clusters[m].svc["shop"].spec.selector, deploy["shop"].spec.template)
           && clusters[m].svc["shop"].spec.ports.exists(p, p.port == 80 && portOf(deploy["shop"], p.targetPort) == 80))
       - id: web-unchanged
-        cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.27" && web2.spec.template.spec.containers[0].image == "nginx:1.28" && changes(start.deploy["web"], ["metadata"]) == []'
+        cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.30" && web2.spec.template.spec.containers[0].image == "nginx:1.31" && changes(start.deploy["web"], ["metadata"]) == []'
     hints:
       - {id: start-from-the-files}
       - {id: select-the-service}
@@ -106,14 +110,14 @@ steps:
         - id: shop-reachable
           cel: '["member1", "member2"].all(m, clusters[m].svc["shop"].metadata.labels["karmada.io/managed"] == "true")'
         - id: web-unchanged
-          cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.27" && web2.spec.template.spec.containers[0].image == "nginx:1.28"'
+          cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.30" && web2.spec.template.spec.containers[0].image == "nginx:1.31"'
 solutions:
   one-policy:
     switch-contexts: &look
       - 'kubectl --context member2 get service kubernetes'
       - {answer: service-address, type: 10.97.0.1}
     create-the-original: &create
-      - 'kubectl config use-context karmada-apiserver; kubectl create deployment web --image=nginx:1.27 --replicas=3'
+      - 'kubectl config use-context karmada-apiserver; kubectl create deployment web --image=nginx:1.30 --replicas=3'
     spread-it: &spread ['kubectl apply -f policy.yaml', 'kubectl scale deployment web --replicas=6']
     override-a-copy: &override ['kubectl apply -f override.yaml']
     lose-karmada: &lose
@@ -150,7 +154,7 @@ solutions:
             - targetCluster: {clusterNames: [member1]}
               overriders:
                 imageOverrider:
-                - {component: Tag, operator: replace, value: "1.28"}
+                - {component: Tag, operator: replace, value: "1.31"}
       - 'kubectl apply -f shop.yaml'
   a-policy-for-the-service:
     switch-contexts: *look
@@ -165,7 +169,7 @@ solutions:
 rejects:
   wrong-context:
     create-the-original:
-      run: ['kubectl --context member1 create deployment web --image=nginx:1.27 --replicas=3']
+      run: ['kubectl --context member1 create deployment web --image=nginx:1.30 --replicas=3']
       fails: [web-stored, members-empty]
       hint: wrong-context
   scaled-a-copy:
@@ -175,7 +179,7 @@ rejects:
       hint: scaled-a-copy
   changed-everywhere:
     override-a-copy:
-      run: ['kubectl set image deployment web nginx=nginx:1.28']
+      run: ['kubectl set image deployment web nginx=nginx:1.31']
       fails: [new-in-member2, old-in-member1]
       hint: changed-everywhere
   service-missing:
@@ -187,6 +191,6 @@ rejects:
       hint: same-name
   made-in-a-member:
     your-turn:
-      run: ['kubectl --context member1 create deployment shop --image=nginx:1.28']
+      run: ['kubectl --context member1 create deployment shop --image=nginx:1.31']
       fails: [shop-divided, shop-overridden, shop-reachable]
       hint: made-in-a-member

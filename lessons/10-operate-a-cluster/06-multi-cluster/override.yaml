@@ -13,4 +13,4 @@ spec:
       imageOverrider:
       - component: Tag
         operator: replace
-        value: "1.28"
+        value: "1.31"

@@ -8,7 +8,7 @@ vary:
 files:
   - path: /home/learner/__app__/Dockerfile
     text: |
-      FROM nginx:1.27-alpine
+      FROM nginx:1.30-alpine
       COPY index.html /usr/share/nginx/html/
   - path: /home/learner/__app__/index.html
     text: |

@@ -8,7 +8,7 @@ vary:
 apply:
   - kind: Pod
     metadata: {name: __pod__, labels: {app: __pod__, env: test}}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
 until: po["__pod__"].status.phase == "Running"
 title:
   en: Change a label

@@ -1,7 +1,7 @@
 minutes: 2
 lesson: your-first-manifest
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   app: [shop, blog, wiki, forum]
   n: {from: 2, to: 4}
@@ -24,7 +24,7 @@ files:
           spec:
             containers:
               - name: nginx
-                image: nginx:1.27
+                image: nginx:1.30
 run:
   - kubectl apply -f __app__.yaml
 until: deploy["__app__"].status.readyReplicas == 1
@@ -45,9 +45,9 @@ goals:
     points: 1
     cel: >-
       isReady(deploy["__app__"], __n__) &&
-      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.27"]
-    en: The Deployment `__app__` has __n__ ready Pods of `nginx:1.27`
-    zh: Deployment `__app__` 有 __n__ 个运行 `nginx:1.27` 的就绪 Pod
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.30"]
+    en: The Deployment `__app__` has __n__ ready Pods of `nginx:1.30`
+    zh: Deployment `__app__` 有 __n__ 个运行 `nginx:1.30` 的就绪 Pod
 explanation:
   en: Change `replicas` in the editor (the solution uses `sed` for that), then run `kubectl apply -f FILE`. With `kubectl scale` alone, the next apply would restore the old number.
   zh: 在编辑器中修改 `replicas`（参考解法用 `sed` 完成这一步），再运行 `kubectl apply -f FILE`。如果只用 `kubectl scale`，下次应用清单时副本数又会变回去。

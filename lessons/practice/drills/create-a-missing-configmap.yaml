@@ -12,7 +12,7 @@ apply:
     spec:
       containers:
         - name: main
-          image: nginx:1.27
+          image: nginx:1.30
           env:
             - name: THEME
               valueFrom: {configMapKeyRef: {name: __app__-settings, key: __key__}}

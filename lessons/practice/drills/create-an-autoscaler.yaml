@@ -11,7 +11,7 @@ apply:
     metadata: {name: __app__}
     spec:
       template:
-        spec: {containers: [{image: nginx:1.27, resources: {requests: {cpu: 100m}}}]}
+        spec: {containers: [{image: nginx:1.30, resources: {requests: {cpu: 100m}}}]}
 until: deploy["__app__"].status.readyReplicas == 1
 title:
   en: Create a HorizontalPodAutoscaler
@@ -42,19 +42,19 @@ goals:
     en: An autoscaler scales `__app__` from 2 to __max__ replicas, for __percent__% CPU utilization
     zh: 自动扩缩器以 __percent__% 的 CPU 利用率为目标，在 2 到 __max__ 个副本之间扩缩 `__app__`
 explanation:
-  en: '`kubectl autoscale deployment NAME --cpu-percent=PERCENT --min=N --max=N` creates a HorizontalPodAutoscaler. The percentage refers to the CPU request of the Pods.'
-  zh: '`kubectl autoscale deployment NAME --cpu-percent=PERCENT --min=N --max=N` 创建 HorizontalPodAutoscaler。这个百分比是相对于 Pod 的 CPU 请求而言的。'
+  en: '`kubectl autoscale deployment NAME --cpu=N% --min=N --max=N` creates a HorizontalPodAutoscaler. The percentage refers to the CPU request of the Pods.'
+  zh: '`kubectl autoscale deployment NAME --cpu=N% --min=N --max=N` 创建 HorizontalPodAutoscaler。这个百分比是相对于 Pod 的 CPU 请求而言的。'
 solutions:
   autoscale:
-    - kubectl autoscale deployment __app__ --cpu-percent=__percent__ --min=2 --max=__max__
+    - kubectl autoscale deployment __app__ --cpu=__percent__% --min=2 --max=__max__
   patch:
-    - kubectl autoscale deployment __app__ --name=cpu --cpu-percent=__percent__ --max=__max__
+    - kubectl autoscale deployment __app__ --name=cpu --cpu=__percent__% --max=__max__
     - kubectl patch hpa cpu -p '{"spec":{"minReplicas":2}}'
 wrong:
   no-minimum:
     points: 0
     run:
-      - kubectl autoscale deployment __app__ --cpu-percent=__percent__ --max=__max__
+      - kubectl autoscale deployment __app__ --cpu=__percent__% --max=__max__
 undo:
   - kubectl delete hpa __app__
 earlierGoals:

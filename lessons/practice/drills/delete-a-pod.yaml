@@ -8,10 +8,10 @@ vary:
 apply:
   - kind: Pod
     metadata: {name: old-__old__}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
   - kind: Pod
     metadata: {name: __kept__}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
 until: po["old-__old__"].status.phase == "Running" && po["__kept__"].status.phase == "Running"
 title:
   en: Find and delete a Pod
@@ -51,7 +51,7 @@ wrong:
     run:
       - kubectl delete pods --all
 undo:
-  - kubectl run old-__old__ --image=nginx:1.27
+  - kubectl run old-__old__ --image=nginx:1.30
 earlierGoals:
   1:
     - id: kept

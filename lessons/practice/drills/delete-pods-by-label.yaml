@@ -8,16 +8,16 @@ vary:
 apply:
   - kind: Pod
     metadata: {name: web-a, labels: {app: __app__, env: __env__}}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
   - kind: Pod
     metadata: {name: web-b, labels: {app: __app__, env: prod}}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
   - kind: Pod
     metadata: {name: web-c, labels: {app: mail, env: __env__}}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
   - kind: Pod
     metadata: {name: web-d, labels: {app: __app__, env: __env__}}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
 until: size(pods.filter(p, p.status.phase == "Running")) == 4
 title:
   en: Delete Pods by their labels
@@ -60,7 +60,7 @@ wrong:
     run:
       - kubectl label pods web-a web-d env-
 undo:
-  - kubectl run web-a --image=nginx:1.27 -l app=__app__,env=__env__
+  - kubectl run web-a --image=nginx:1.30 -l app=__app__,env=__env__
 earlierGoals:
   1:
     - id: kept

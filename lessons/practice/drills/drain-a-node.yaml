@@ -8,7 +8,7 @@ vary:
 apply:
   - kind: Deployment
     metadata: {name: __app__}
-    spec: {replicas: 2, template: {spec: {containers: [{image: nginx:1.27}]}}}
+    spec: {replicas: 2, template: {spec: {containers: [{image: nginx:1.30}]}}}
 until: deploy["__app__"].status.readyReplicas == 2 && pods.exists(p, p.spec.nodeName == "__node__")
 title:
   en: Drain a node

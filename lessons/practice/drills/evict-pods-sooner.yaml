@@ -20,7 +20,7 @@ apply:
               operator: Exists
               effect: NoExecute
               tolerationSeconds: 300
-          containers: [{image: nginx:1.27}]
+          containers: [{image: nginx:1.30}]
 until: deploy["__app__"].status.readyReplicas == 1
 title:
   en: Replace Pods sooner after a node fails

@@ -8,7 +8,7 @@ vary:
 apply:
   - kind: Deployment
     metadata: {name: __app__}
-    spec: {template: {spec: {containers: [{image: nginx:1.27}]}}}
+    spec: {template: {spec: {containers: [{image: nginx:1.30}]}}}
 until: deploy["__app__"].status.readyReplicas == 1
 title:
   en: Create a Service

@@ -10,10 +10,10 @@ apply:
   - {kind: Namespace, metadata: {name: archive}}
   - kind: Pod
     metadata: {name: __app__, namespace: __ns__}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
   - kind: Pod
     metadata: {name: __app__-old, namespace: archive}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
 until: size(allPods.filter(p, p.metadata.name.startsWith("__app__") && p.status.phase == "Running")) == 2
 title:
   en: Find a Pod in any namespace

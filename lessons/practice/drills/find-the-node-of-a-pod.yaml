@@ -8,10 +8,10 @@ vary:
 apply:
   - kind: Pod
     metadata: {name: __pod__}
-    spec: {nodeName: __node.own__, containers: [{name: main, image: nginx:1.27}]}
+    spec: {nodeName: __node.own__, containers: [{name: main, image: nginx:1.30}]}
   - kind: Pod
     metadata: {name: mail}
-    spec: {nodeName: __node.other__, containers: [{name: main, image: nginx:1.27}]}
+    spec: {nodeName: __node.other__, containers: [{name: main, image: nginx:1.30}]}
 until: po["__pod__"].status.phase == "Running"
 title:
   en: Find the node of a Pod

@@ -8,7 +8,7 @@ vary:
 apply:
   - kind: Deployment
     metadata: {name: __app__}
-    spec: {template: {spec: {containers: [{image: nginx:1.27}]}}}
+    spec: {template: {spec: {containers: [{image: nginx:1.30}]}}}
   - kind: Service
     metadata: {name: __app__}
     spec: {selector: {app: __app__}, ports: [{port: 80}]}

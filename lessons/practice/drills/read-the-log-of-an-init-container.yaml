@@ -14,7 +14,7 @@ apply:
         - name: __init__
           image: busybox:1.36
           command: [sh, -c, echo Waiting for import __n__; sleep infinity]
-      containers: [{name: main, image: nginx:1.27}]
+      containers: [{name: main, image: nginx:1.30}]
 until: po["__app__"].status.initContainerStatuses.exists(c, has(c.state.running))
 title:
   en: Read the log of an init container

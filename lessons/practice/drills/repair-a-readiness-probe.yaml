@@ -1,7 +1,7 @@
 minutes: 2
 lesson: probes
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   app: [shop, blog, wiki, forum]
   port: [8080, 8000, 3000]
@@ -12,7 +12,7 @@ apply:
       template:
         spec:
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               name: nginx
               ports: [{containerPort: 80}]
               readinessProbe: {httpGet: {path: /, port: __port__}, periodSeconds: 2}
@@ -32,7 +32,7 @@ goals:
       (!has(c.readinessProbe.exec) || [c.readinessProbe.exec.command.join(" ")].all(line,
       line.matches("(curl|wget|nc) .*(localhost|127[.]|0[.]0[.]0[.]0|::1|[$])|/dev/tcp/")
       && !line.matches("([|][|]|;) *(true|:|exit 0|echo[^;&]*) *$")))) &&
-      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.27"] &&
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.30"] &&
       commandOf(deploy["__app__"]) == [] && containerOf(deploy["__app__"]).volumeMounts == []
     en: The container runs the same server, and still has a readiness probe that connects to it
     zh: 容器仍运行原来的服务器，且仍有连接该服务器的就绪探针
@@ -50,7 +50,7 @@ explanation:
   zh: '`kubectl describe pod NAME` 显示探针连接的是 `__port__` 端口，而容器监听的是 `80` 端口。用 `kubectl edit deployment NAME` 改正端口（参考解法用 `sed` 代替编辑器）。'
 solutions:
   replace:
-    - kubectl describe pods -l app=__app__
+    - kubectl describe pods -l app=__app__ --show-events
     - "kubectl get deployment __app__ -o yaml | sed 's/port: __port__/port: 80/' | kubectl replace -f -"
   patch:
     - kubectl patch deployment __app__ --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/readinessProbe/httpGet/port","value":80}]'

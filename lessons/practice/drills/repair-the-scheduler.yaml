@@ -9,7 +9,7 @@ host: control-plane
 run:
   - ssh control-plane sed -i s,--kubeconfig=/etc/kubernetes/scheduler,--kubeconfig=/etc/kubernetes/__typo__, /etc/kubernetes/manifests/kube-scheduler.yaml
   - until kubectl -n kube-system get pod kube-scheduler-control-plane -o yaml | grep -q __typo__; do sleep 2; done
-  - kubectl run __app__ --image=nginx:1.27
+  - kubectl run __app__ --image=nginx:1.30
 title:
   en: Repair a control plane component
   zh: 修复控制平面组件

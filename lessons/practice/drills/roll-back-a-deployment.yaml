@@ -1,10 +1,10 @@
 minutes: 1
 lesson: a-new-coat-of-paint
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   app: [shop, blog, wiki, forum]
-  tag: ['1.26', '1.27', '1.28']
+  tag: ['1.26', '1.30', '1.31']
 apply:
   - kind: Deployment
     metadata: {name: __app__}

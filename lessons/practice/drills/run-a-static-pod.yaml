@@ -1,10 +1,10 @@
 minutes: 2
 lesson: eleven-steps
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   app: [shop, blog, wiki, forum]
-  image: [nginx:1.27, nginx:1.28, httpd:2.4]
+  image: [nginx:1.30, nginx:1.31, httpd:2.4]
 host: control-plane
 title:
   en: Run a static Pod

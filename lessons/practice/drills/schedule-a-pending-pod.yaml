@@ -11,7 +11,7 @@ apply:
     metadata: {name: __app__}
     spec:
       nodeSelector: {__label.key__: __label.value__}
-      containers: [{name: main, image: nginx:1.27}]
+      containers: [{name: main, image: nginx:1.30}]
 until: size(po["__app__"].status.conditions) > 0
 title:
   en: Find out why a Pod is Pending

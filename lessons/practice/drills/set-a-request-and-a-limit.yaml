@@ -1,7 +1,7 @@
 minutes: 1
 lesson: requests-and-limits
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   app: [shop, blog, wiki, forum]
   cpu: [50, 100, 150, 200]
@@ -9,7 +9,7 @@ vary:
 apply:
   - kind: Deployment
     metadata: {name: __app__}
-    spec: {template: {spec: {containers: [{image: nginx:1.27, name: nginx}]}}}
+    spec: {template: {spec: {containers: [{image: nginx:1.30, name: nginx}]}}}
 until: deploy["__app__"].status.readyReplicas == 1
 title:
   en: Set a request and a limit
@@ -22,7 +22,7 @@ goals:
   - id: rolled-out
     points: 0
     cel: >-
-      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.27"] &&
+      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.30"] &&
       isReady(deploy["__app__"])
     en: '`__app__` is rolled out, and still has one container, with the same image'
     zh: '`__app__` 已完成上线，仍然只有一个容器，且镜像不变'

@@ -10,12 +10,12 @@ apply:
     metadata:
       name: __app__-__version.old__
       labels: {app: __app__, version: __version.old__}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
   - kind: Pod
     metadata:
       name: __app__-__version.new__
       labels: {app: __app__, version: __version.new__}
-    spec: {containers: [{name: main, image: nginx:1.27}]}
+    spec: {containers: [{name: main, image: nginx:1.30}]}
   - kind: Service
     metadata: {name: __app__}
     spec: {selector: {app: __app__, version: __version.old__}, ports: [{port: 80}]}

@@ -181,18 +181,18 @@
 - id: kubelet-version-skew
   lesson: upgrade-a-cluster
   text:
-    en: All API servers of a cluster run Kubernetes 1.33. Which kubelet version is *not* supported on its nodes?
-    zh: 某集群的所有 API 服务器都运行 Kubernetes 1.33。节点上的 kubelet *不能*使用哪个版本？
+    en: All API servers of a cluster run Kubernetes 1.37. Which kubelet version is *not* supported on its nodes?
+    zh: 某集群的所有 API 服务器都运行 Kubernetes 1.37。节点上的 kubelet *不能*使用哪个版本？
   right:
-    en: "1.34"
-    zh: "1.34"
+    en: "1.38"
+    zh: "1.38"
   wrong:
-    - en: "1.32"
-      zh: "1.32"
-    - en: "1.31"
-      zh: "1.31"
-    - en: "1.30"
-      zh: "1.30"
+    - en: "1.36"
+      zh: "1.36"
+    - en: "1.35"
+      zh: "1.35"
+    - en: "1.34"
+      zh: "1.34"
   explanation:
     en: A kubelet may be up to three minor versions older than the API server, but it must not be newer. That is why you upgrade the control plane first, and the worker nodes afterwards.
     zh: kubelet 最多可以比 API 服务器低三个次要版本，但不能比它更新。因此升级时要先升级控制平面，再升级工作节点。
@@ -201,18 +201,18 @@
 - id: upgrade-one-minor-at-a-time
   lesson: upgrade-a-cluster
   text:
-    en: A kubeadm control plane runs 1.31.2, and must reach 1.33.1. Which upgrade path is supported?
-    zh: 一个由 kubeadm 搭建的控制平面运行着 1.31.2，需要升级到 1.33.1。哪种升级方式是受支持的？
+    en: A kubeadm control plane runs 1.35.2, and must reach 1.37.1. Which upgrade path is supported?
+    zh: 一个由 kubeadm 搭建的控制平面运行着 1.35.2，需要升级到 1.37.1。哪种升级方式是受支持的？
   right:
-    en: Upgrade to a 1.32 release, then to 1.33.1
-    zh: 先升级到 1.32 的某个版本，再升级到 1.33.1
+    en: Upgrade to a 1.36 release, then to 1.37.1
+    zh: 先升级到 1.36 的某个版本，再升级到 1.37.1
   wrong:
-    - en: Upgrade directly to 1.33.1, after a backup
-      zh: 备份之后直接升级到 1.33.1
-    - en: Upgrade to the last 1.31 patch, then to 1.33.1
-      zh: 先升级到 1.31 的最后一个补丁版本，再升级到 1.33.1
-    - en: Add a 1.33.1 control plane node, and remove the old one
-      zh: 加入一个 1.33.1 的控制平面节点，再移除旧节点
+    - en: Upgrade directly to 1.37.1, after a backup
+      zh: 备份之后直接升级到 1.37.1
+    - en: Upgrade to the last 1.35 patch, then to 1.37.1
+      zh: 先升级到 1.35 的最后一个补丁版本，再升级到 1.37.1
+    - en: Add a 1.37.1 control plane node, and remove the old one
+      zh: 加入一个 1.37.1 的控制平面节点，再移除旧节点
   explanation:
     en: The control plane must not skip a minor version, which is the second number. Patch versions may be skipped. Adding a newer node does not avoid the rule, because the API servers of one cluster may differ by only one minor version.
     zh: 控制平面不能跳过次要版本，也就是版本号中的第二个数字；补丁版本则可以跳过。加入新版本的节点也绕不开这条规则，因为同一集群的各个 API 服务器最多只能相差一个次要版本。

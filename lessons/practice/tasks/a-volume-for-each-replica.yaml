@@ -2,7 +2,7 @@ minutes: 6
 lesson: statefulsets
 bullets: [A1.1, A1.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [queues, metrics, ledgers]
   name: [broker, shard, spool]
@@ -16,13 +16,13 @@ run:
 title: { en: A volume for each replica, zh: 为每个副本提供一个卷 }
 text:
   en: |
-    In the namespace `__ns__`, create a StatefulSet named `__name__` with 2 ready replicas of the image `nginx:1.27`.
+    In the namespace `__ns__`, create a StatefulSet named `__name__` with 2 ready replicas of the image `nginx:1.30`.
 
     - Each replica mounts its own volume at `/data`, from a claim template named `data` that requests `__size__`. The cluster's provisioner creates the volumes.
     - Deleting the StatefulSet must delete its claims, but scaling it down must not.
     - Both volumes must keep their data even when their claims are deleted.
   zh: |
-    在命名空间 `__ns__` 中创建名为 `__name__` 的 StatefulSet，使用镜像 `nginx:1.27`，要有 2 个就绪的副本。
+    在命名空间 `__ns__` 中创建名为 `__name__` 的 StatefulSet，使用镜像 `nginx:1.30`，要有 2 个就绪的副本。
 
     - 每个副本把自己的卷挂载到 `/data`。卷来自名为 `data` 的申领模板，请求 `__size__`，由集群的制备器创建。
     - 删除 StatefulSet 时必须同时删除它的申领，但缩容时不能删除。
@@ -50,11 +50,11 @@ goals:
       kind: StatefulSet
       metadata: { name: __name__, namespace: __ns__ }
       spec:
-        template: { spec: { containers: [{ image: 'nginx:1.27', volumeMounts: [{ name: data, mountPath: /data }] }] } }
+        template: { spec: { containers: [{ image: 'nginx:1.30', volumeMounts: [{ name: data, mountPath: /data }] }] } }
         volumeClaimTemplates: [{ metadata: { name: data }, spec: { resources: { requests: { storage: __size__ } } } }]
       status: { readyReplicas: 2 }
-    en: '`__name__` has 2 ready replicas of `nginx:1.27`, each with a claim `data` of `__size__` at `/data`'
-    zh: '`__name__` 有 2 个就绪的 `nginx:1.27` 副本，各自把 `__size__` 的申领 `data` 挂载在 `/data`'
+    en: '`__name__` has 2 ready replicas of `nginx:1.30`, each with a claim `data` of `__size__` at `/data`'
+    zh: '`__name__` 有 2 个就绪的 `nginx:1.30` 副本，各自把 `__size__` 的申领 `data` 挂载在 `/data`'
   - id: claims-follow
     points: 1
     assert:
@@ -101,7 +101,7 @@ solutions:
           spec:
             containers:
             - name: nginx
-              image: nginx:1.27
+              image: nginx:1.30
               volumeMounts:
               - {name: data, mountPath: /data}
         volumeClaimTemplates:
@@ -138,10 +138,10 @@ earlierGoals:
         kind: StatefulSet
         metadata: { name: __name__, namespace: __ns__ }
         spec:
-          template: { spec: { containers: [{ image: 'nginx:1.27', volumeMounts: [{ name: data, mountPath: /data }] }] } }
+          template: { spec: { containers: [{ image: 'nginx:1.30', volumeMounts: [{ name: data, mountPath: /data }] }] } }
           volumeClaimTemplates: [{ metadata: { name: data }, spec: { resources: { requests: { storage: __size__ } } } }]
         status: { readyReplicas: 2 }
-      en: '`__name__` has 2 ready replicas of `nginx:1.27`, each with a claim `data` of `__size__` at `/data`'
-      zh: '`__name__` 有 2 个就绪的 `nginx:1.27` 副本，各自把 `__size__` 的申领 `data` 挂载在 `/data`'
+      en: '`__name__` has 2 ready replicas of `nginx:1.30`, each with a claim `data` of `__size__` at `/data`'
+      zh: '`__name__` 有 2 个就绪的 `nginx:1.30` 副本，各自把 `__size__` 的申领 `data` 挂载在 `/data`'
     - claims-follow
     - volumes-retained

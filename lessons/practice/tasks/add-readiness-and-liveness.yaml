@@ -28,7 +28,7 @@ apply:
         spec:
           volumes: [{ name: config, configMap: { name: __app__ } }]
           containers:
-            - { image: 'nginx:1.27', volumeMounts: [{ name: config, mountPath: /etc/nginx/conf.d }] }
+            - { image: 'nginx:1.30', volumeMounts: [{ name: config, mountPath: /etc/nginx/conf.d }] }
 run:
   - kubectl -n __ns__ expose deployment __app__ --port=80 --target-port=__port__
   - kubectl -n __ns__ rollout status deployment __app__

@@ -11,7 +11,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
 run:
   - kubectl -n __ns__ rollout status deployment __app__
   - kubectl -n kube-system get configmap kube-proxy -o yaml | sed s,kube-proxy/kubeconfig.conf,kube-proxy/kubeconfig, | kubectl replace -f -

@@ -16,7 +16,7 @@ apply:
       template:
         spec:
           containers:
-            - { image: 'nginx:1.27', ports: [{ name: http, containerPort: 80 }] }
+            - { image: 'nginx:1.30', ports: [{ name: http, containerPort: 80 }] }
             - name: admin
               image: hashicorp/http-echo
               args: ['-listen=:9090', '-text=admin']

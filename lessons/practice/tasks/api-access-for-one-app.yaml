@@ -17,11 +17,11 @@ apply:
         spec:
           terminationGracePeriodSeconds: 1
           containers:
-            - image: alpine/kubectl:1.33.1
+            - image: alpine/kubectl:1.37.4
               command: [sh, -c, 'while true; do kubectl get configmaps; kubectl get secret webhook-key; sleep 60; done']
   - kind: Deployment
     metadata: { name: web, namespace: __ns__ }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
 until: 'size(allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.status.readyReplicas == 1)) == 2'
 wait: 25s
 title: { en: Give one application access to the API, zh: 只让一个应用访问 API }

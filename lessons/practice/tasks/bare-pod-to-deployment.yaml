@@ -2,7 +2,7 @@ minutes: 9
 lesson: storage-classes
 bullets: [D1.4, D1.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [handbook, support, training]
   app: [wiki, notes, journal]
@@ -15,7 +15,7 @@ apply:
     spec:
       containers:
         - name: server
-          image: nginx:1.27
+          image: nginx:1.30
           env: [{ name: DATA_DIR, value: /data }]
           volumeMounts: [{ name: data, mountPath: /data }]
       volumes: [{ name: data, emptyDir: {} }]
@@ -75,10 +75,10 @@ goals:
       metadata: { name: __app__, namespace: __ns__ }
       spec:
         strategy: { type: Recreate }
-        template: { spec: { containers: [{ image: 'nginx:1.27', env: [{ name: DATA_DIR, value: /data }] }] } }
+        template: { spec: { containers: [{ image: 'nginx:1.30', env: [{ name: DATA_DIR, value: /data }] }] } }
       status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 }
-    en: The Deployment has 1 ready replica, the strategy `Recreate`, the image `nginx:1.27` and the variable `DATA_DIR`
-    zh: Deployment 有 1 个就绪的副本，策略为 `Recreate`，镜像为 `nginx:1.27`，并有环境变量 `DATA_DIR`
+    en: The Deployment has 1 ready replica, the strategy `Recreate`, the image `nginx:1.30` and the variable `DATA_DIR`
+    zh: Deployment 有 1 个就绪的副本，策略为 `Recreate`，镜像为 `nginx:1.30`，并有环境变量 `DATA_DIR`
   - id: data
     points: 2
     needs: [mounted]
@@ -143,7 +143,7 @@ solutions:
           spec:
             containers:
             - name: server
-              image: nginx:1.27
+              image: nginx:1.30
               env:
               - {name: DATA_DIR, value: /data}
               volumeMounts:
@@ -197,10 +197,10 @@ earlierGoals:
         metadata: { name: __app__, namespace: __ns__ }
         spec:
           strategy: { type: Recreate }
-          template: { spec: { containers: [{ image: 'nginx:1.27', env: [{ name: DATA_DIR, value: /data }] }] } }
+          template: { spec: { containers: [{ image: 'nginx:1.30', env: [{ name: DATA_DIR, value: /data }] }] } }
         status: { replicas: 1, readyReplicas: 1 }
-      en: The Deployment has 1 ready replica, the strategy `Recreate`, the image `nginx:1.27` and the variable `DATA_DIR`
-      zh: Deployment 有 1 个就绪的副本，策略为 `Recreate`，镜像为 `nginx:1.27`，并有环境变量 `DATA_DIR`
+      en: The Deployment has 1 ready replica, the strategy `Recreate`, the image `nginx:1.30` and the variable `DATA_DIR`
+      zh: Deployment 有 1 个就绪的副本，策略为 `Recreate`，镜像为 `nginx:1.30`，并有环境变量 `DATA_DIR`
     - id: data
       points: 2
       needs: [mounted]

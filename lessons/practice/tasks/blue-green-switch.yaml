@@ -2,7 +2,7 @@ minutes: 7
 lesson: canary-and-blue-green
 bullets: [D2.1]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   ns: [tickets, travel, rentals]
   app: [checkout, basket, planner]
@@ -18,7 +18,7 @@ apply:
         metadata: { labels: *blue }
         spec:
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               ports: [{ name: http, containerPort: 80 }]
               readinessProbe: { httpGet: { path: /, port: http }, initialDelaySeconds: 5, periodSeconds: 5 }
   - kind: Deployment
@@ -27,7 +27,7 @@ apply:
       selector: { matchLabels: &other { app: reviews, slot: green } }
       template:
         metadata: { labels: *other }
-        spec: { containers: [{ image: 'nginx:1.27', ports: [{ name: http, containerPort: 80 }] }] }
+        spec: { containers: [{ image: 'nginx:1.30', ports: [{ name: http, containerPort: 80 }] }] }
   - kind: Service
     metadata: { name: __app__, namespace: __ns__ }
     spec: { selector: *blue, ports: [{ port: 80, targetPort: http }] }
@@ -40,14 +40,14 @@ text:
   en: |
     In the namespace `__ns__`, the Service `__app__` sends its traffic to the Deployment `__app__-blue`. Do not change or delete other applications.
 
-    - Create a Deployment `__app__-green` with the same number of replicas, ports and probe, but with the image `nginx:1.28` and the Pod label `slot=green`.
+    - Create a Deployment `__app__-green` with the same number of replicas, ports and probe, but with the image `nginx:1.31` and the Pod label `slot=green`.
     - Switch the Service so that it selects the Pods of `__app__-green` and no others, even if `__app__-blue` has Pods.
     - The Service must have a ready endpoint at all times.
     - Afterwards, scale `__app__-blue` to 0, and keep it with its image for a rollback.
   zh: |
     在命名空间 `__ns__` 中，Service `__app__` 把流量发给 Deployment `__app__-blue`。不要修改或删除其他应用。
 
-    - 创建 Deployment `__app__-green`，副本数、端口和探针与之相同，但镜像为 `nginx:1.28`，Pod 带有标签 `slot=green`。
+    - 创建 Deployment `__app__-green`，副本数、端口和探针与之相同，但镜像为 `nginx:1.31`，Pod 带有标签 `slot=green`。
     - 切换该 Service，使它只选中 `__app__-green` 的 Pod，即使 `__app__-blue` 还有 Pod 也是如此。
     - 该 Service 必须始终有就绪的端点。
     - 之后把 `__app__-blue` 缩容到 0，保留它和它的镜像以备回滚。
@@ -69,13 +69,13 @@ goals:
           metadata: { labels: { slot: green } }
           spec:
             containers:
-              - image: nginx:1.28
+              - image: nginx:1.31
                 ports: [{ name: http, containerPort: 80 }]
                 readinessProbe:
                   { httpGet: { path: / }, initialDelaySeconds: 5, periodSeconds: 5, timeoutSeconds: 1, successThreshold: 1, failureThreshold: 3 }
       status: { replicas: __replicas__, updatedReplicas: __replicas__, readyReplicas: __replicas__ }
-    en: '`__app__-green` has __replicas__ ready Pods with `nginx:1.28`, `slot=green`, the port `http` and the same readiness probe'
-    zh: '`__app__-green` 有 __replicas__ 个就绪的 Pod，带有 `nginx:1.28`、`slot=green`、端口 `http` 和相同的就绪探针'
+    en: '`__app__-green` has __replicas__ ready Pods with `nginx:1.31`, `slot=green`, the port `http` and the same readiness probe'
+    zh: '`__app__-green` 有 __replicas__ 个就绪的 Pod，带有 `nginx:1.31`、`slot=green`、端口 `http` 和相同的就绪探针'
   - id: answers
     points: 0
     request: { to: svc/__app__, namespace: __ns__, port: 80 }
@@ -117,7 +117,7 @@ explanation:
 solutions:
   copy-and-switch:
     - k -n __ns__ get pods --show-labels
-    - &copy k -n __ns__ get deployment __app__-blue -o yaml | sed 's/blue/green/; s/nginx:1.27/nginx:1.28/' | k create -f -
+    - &copy k -n __ns__ get deployment __app__-blue -o yaml | sed 's/blue/green/; s/nginx:1.30/nginx:1.31/' | k create -f -
     - &ready k -n __ns__ rollout status deployment __app__-green
     - k -n __ns__ set selector service __app__ app=__app__,slot=green
     - &down k -n __ns__ scale deployment __app__-blue --replicas=0
@@ -126,7 +126,7 @@ solutions:
     - |
       vim green.yaml
       :%s/blue/green/g
-      :%s/nginx:1.27/nginx:1.28/
+      :%s/nginx:1.30/nginx:1.31/
       :wq
     - k create -f green.yaml
     - *ready
@@ -138,7 +138,7 @@ solutions:
   own-labels:
     - >-
       echo '{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"__app__-green"},"spec":{"replicas":__replicas__,"selector":{"matchLabels":{"app":"next"}},
-      "template":{"metadata":{"labels":{"app":"next","slot":"green"}},"spec":{"containers":[{"name":"web","image":"nginx:1.28",
+      "template":{"metadata":{"labels":{"app":"next","slot":"green"}},"spec":{"containers":[{"name":"web","image":"nginx:1.31",
       "ports":[{"name":"http","containerPort":80}],"readinessProbe":{"httpGet":{"path":"/","port":80},"initialDelaySeconds":5,"periodSeconds":5}}]}}}}' | k -n __ns__ create -f -
     - *ready
     - k -n __ns__ patch service __app__ -p '{"spec":{"selector":{"app":"next","slot":"green"}}}'
@@ -172,12 +172,12 @@ earlierGoals:
             metadata: { labels: { slot: green } }
             spec:
               containers:
-                - image: nginx:1.28
+                - image: nginx:1.31
                   ports: [{ name: http, containerPort: 80 }]
                   readinessProbe: { httpGet: { path: / }, initialDelaySeconds: 5, periodSeconds: 5 }
         status: { replicas: __replicas__, readyReplicas: __replicas__ }
-      en: '`__app__-green` has __replicas__ ready Pods with `nginx:1.28`, `slot=green`, the port `http` and the same readiness probe'
-      zh: '`__app__-green` 有 __replicas__ 个就绪的 Pod，带有 `nginx:1.28`、`slot=green`、端口 `http` 和相同的就绪探针'
+      en: '`__app__-green` has __replicas__ ready Pods with `nginx:1.31`, `slot=green`, the port `http` and the same readiness probe'
+      zh: '`__app__-green` 有 __replicas__ 个就绪的 Pod，带有 `nginx:1.31`、`slot=green`、端口 `http` 和相同的就绪探针'
     - id: switched
       points: 2
       cel: >-
@@ -195,6 +195,6 @@ earlierGoals:
       assert:
         kind: Deployment
         metadata: { name: __app__-blue, namespace: __ns__ }
-        spec: { replicas: 0, template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
-      en: '`__app__-blue` has 0 replicas, and still has `nginx:1.27`'
-      zh: '`__app__-blue` 的副本数为 0，镜像仍是 `nginx:1.27`'
+        spec: { replicas: 0, template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
+      en: '`__app__-blue` has 0 replicas, and still has `nginx:1.30`'
+      zh: '`__app__-blue` 的副本数为 0，镜像仍是 `nginx:1.30`'

@@ -2,7 +2,7 @@ minutes: 7
 lesson: canary-and-blue-green
 bullets: [D2.1]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   ns: [travel, booking, tickets]
   app: [search, offers, planner]
@@ -19,7 +19,7 @@ apply:
       selector: { matchLabels: { app: __app__, track: stable } }
       template:
         metadata: { labels: { app: __app__, track: stable } }
-        spec: { containers: [{ image: 'nginx:1.27' }] }
+        spec: { containers: [{ image: 'nginx:1.30' }] }
   - kind: Service
     metadata: { name: __app__, namespace: __ns__ }
     spec: { selector: { app: __app__, track: stable }, ports: [{ port: 80 }] }
@@ -31,13 +31,13 @@ text:
   en: |
     In the namespace `__ns__`, the Service `__app__` sends all traffic to the Deployment `__app__-stable`. A new version must be tried on part of that traffic.
 
-    - Create a Deployment `__app__-canary` with the image `nginx:1.28`. `__app__-stable` keeps its image.
+    - Create a Deployment `__app__-canary` with the image `nginx:1.31`. `__app__-stable` keeps its image.
     - The two Deployments must have __split.total__ ready Pods in total.
     - The Service must send about __split.percent__% of its connections to the canary, and the rest to `__app__-stable`.
   zh: |
     在命名空间 `__ns__` 中，Service `__app__` 把全部流量发往 Deployment `__app__-stable`。现在要用一部分流量试用新版本。
 
-    - 创建 Deployment `__app__-canary`，使用镜像 `nginx:1.28`。`__app__-stable` 的镜像保持不变。
+    - 创建 Deployment `__app__-canary`，使用镜像 `nginx:1.31`。`__app__-stable` 的镜像保持不变。
     - 两个 Deployment 合计必须有 __split.total__ 个就绪的 Pod。
     - 该 Service 必须把约 __split.percent__% 的连接发往金丝雀版本，其余发往 `__app__-stable`。
 docs:
@@ -59,19 +59,19 @@ goals:
     assert:
       kind: Deployment
       metadata: { name: __app__-canary, namespace: __ns__ }
-      spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
+      spec: { template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
       status: { replicas: __split.canary__, updatedReplicas: __split.canary__, readyReplicas: __split.canary__ }
-    en: '`__app__-canary` runs `nginx:1.28` in __split.canary__ of the __split.total__ Pods'
-    zh: '`__app__-canary` 有 __split.canary__ 个运行 `nginx:1.28` 的就绪 Pod'
+    en: '`__app__-canary` runs `nginx:1.31` in __split.canary__ of the __split.total__ Pods'
+    zh: '`__app__-canary` 有 __split.canary__ 个运行 `nginx:1.31` 的就绪 Pod'
   - id: stable
     points: 2
     assert:
       kind: Deployment
       metadata: { name: __app__-stable, namespace: __ns__ }
-      spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+      spec: { template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
       status: { replicas: __split.stable__, updatedReplicas: __split.stable__, readyReplicas: __split.stable__ }
-    en: '`__app__-stable` runs `nginx:1.27` in __split.stable__ of the __split.total__ Pods'
-    zh: '`__app__-stable` 有 __split.stable__ 个运行 `nginx:1.27` 的就绪 Pod'
+    en: '`__app__-stable` runs `nginx:1.30` in __split.stable__ of the __split.total__ Pods'
+    zh: '`__app__-stable` 有 __split.stable__ 个运行 `nginx:1.30` 的就绪 Pod'
   - id: service-answers
     points: 0
     request: { to: svc/__app__, namespace: __ns__, port: 80, from: machine/control-plane }
@@ -112,14 +112,14 @@ solutions:
           spec:
             containers:
             - name: nginx
-              image: nginx:1.28
+              image: nginx:1.31
       EOF
     - k -n __ns__ set selector service __app__ app=__app__
     - k -n __ns__ scale deployment __app__-stable --replicas=__split.stable__
     - k -n __ns__ rollout status deployment __app__-canary
     - k -n __ns__ describe service __app__
   copy:
-    - k -n __ns__ get deployment __app__-stable -o yaml | sed 's/stable/canary/; s/1\.27/1.28/' | k create -f -
+    - k -n __ns__ get deployment __app__-stable -o yaml | sed 's/stable/canary/; s/1.30/1.31/' | k create -f -
     - k -n __ns__ scale deployment __app__-canary --replicas=__split.canary__
     - k -n __ns__ scale deployment __app__-stable --replicas=__split.stable__
     - k -n __ns__ patch service __app__ -p '{"spec":{"selector":{"track":null}}}'
@@ -127,12 +127,12 @@ wrong:
   not-selected:
     points: 4
     run:
-      - k -n __ns__ create deployment __app__-canary --image=nginx:1.28 --replicas=__split.canary__
+      - k -n __ns__ create deployment __app__-canary --image=nginx:1.31 --replicas=__split.canary__
       - k -n __ns__ scale deployment __app__-stable --replicas=__split.stable__
   stable-not-scaled:
     points: 2
     run:
-      - k -n __ns__ get deployment __app__-stable -o yaml | sed 's/stable/canary/; s/1\.27/1.28/' | k create -f -
+      - k -n __ns__ get deployment __app__-stable -o yaml | sed 's/stable/canary/; s/1.30/1.31/' | k create -f -
       - k -n __ns__ scale deployment __app__-canary --replicas=__split.canary__
       - k -n __ns__ set selector service __app__ app=__app__
   selects-nothing:
@@ -149,19 +149,19 @@ earlierGoals:
       assert:
         kind: Deployment
         metadata: { name: __app__-canary, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
+        spec: { template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
         status: { replicas: __split.canary__, readyReplicas: __split.canary__ }
-      en: '`__app__-canary` runs `nginx:1.28` in __split.canary__ of the __split.total__ Pods'
-      zh: '`__app__-canary` 有 __split.canary__ 个运行 `nginx:1.28` 的就绪 Pod'
+      en: '`__app__-canary` runs `nginx:1.31` in __split.canary__ of the __split.total__ Pods'
+      zh: '`__app__-canary` 有 __split.canary__ 个运行 `nginx:1.31` 的就绪 Pod'
     - id: stable
       points: 2
       assert:
         kind: Deployment
         metadata: { name: __app__-stable, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+        spec: { template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
         status: { replicas: __split.stable__, readyReplicas: __split.stable__ }
-      en: '`__app__-stable` runs `nginx:1.27` in __split.stable__ of the __split.total__ Pods'
-      zh: '`__app__-stable` 有 __split.stable__ 个运行 `nginx:1.27` 的就绪 Pod'
+      en: '`__app__-stable` runs `nginx:1.30` in __split.stable__ of the __split.total__ Pods'
+      zh: '`__app__-stable` 有 __split.stable__ 个运行 `nginx:1.30` 的就绪 Pod'
     - id: share
       points: 3
       cel: >-

@@ -40,7 +40,7 @@ apply:
     metadata: { name: __pod__, namespace: __ns__ }
     spec:
       containers:
-        - { name: web, image: 'nginx:1.27' }
+        - { name: web, image: 'nginx:1.30' }
         - name: reader
           image: busybox:1.36
           command: [sh, /scripts/reader]

@@ -15,7 +15,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
-    spec: { replicas: 2, template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+    spec: { replicas: 2, template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
 run:
   - kubectl -n __ns__ rollout status deployment __app__
 wait: 30s
@@ -133,7 +133,7 @@ solutions:
             volumes: [{name: v, projected: {sources: [{configMap: {name: __app__-config, items: [{key: banner.html, path: b}]}}]}}]
             containers:
             - name: web
-              image: nginx:1.27
+              image: nginx:1.30
               env: [{name: SHOP_MODE, valueFrom: {configMapKeyRef: {name: __app__-config, key: mode}}}]
               volumeMounts: [{name: v, mountPath: /usr/share/nginx/html/banner.html, subPath: b}]
       EOF

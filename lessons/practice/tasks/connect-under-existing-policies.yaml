@@ -12,7 +12,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27-alpine' }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30-alpine' }] } } }
   - kind: NetworkPolicy
     metadata: { name: default-deny, namespace: __ns__ }
     spec: { podSelector: {}, policyTypes: [Ingress] }
@@ -36,9 +36,9 @@ apply:
 run:
   - kubectl apply -f https://raw.githubusercontent.com/kubernetes-sigs/kube-network-policies/main/install.yaml
   - kubectl -n __ns__ expose deployment __app__ --port=80
-  - kubectl -n __ns__ run frontend --image=nginx:1.27-alpine -l app=frontend,tier=frontend
-  - kubectl -n __ns__ run database --image=nginx:1.27-alpine -l app=database,tier=data --port=80 --expose
-  - kubectl -n __ns__ run vault --image=nginx:1.27-alpine -l app=vault,tier=data --port=80 --expose
+  - kubectl -n __ns__ run frontend --image=nginx:1.30-alpine -l app=frontend,tier=frontend
+  - kubectl -n __ns__ run database --image=nginx:1.30-alpine -l app=database,tier=data --port=80 --expose
+  - kubectl -n __ns__ run vault --image=nginx:1.30-alpine -l app=vault,tier=data --port=80 --expose
 until: 'size(allPods.filter(p, p.metadata.namespace == "__ns__" && p.status.phase == "Running")) == 4'
 wait: 20s
 title: { en: Connect a new application, zh: 接入新的应用 }

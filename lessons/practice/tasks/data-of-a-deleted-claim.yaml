@@ -45,7 +45,7 @@ apply:
       replicas: 0
       template:
         spec:
-          containers: [{ image: 'nginx:1.27', volumeMounts: [{ name: data, mountPath: /usr/share/nginx/html }] }]
+          containers: [{ image: 'nginx:1.30', volumeMounts: [{ name: data, mountPath: /usr/share/nginx/html }] }]
           volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
 run:
   - kubectl wait pv --all --for=jsonpath='{.status.phase}'=Bound

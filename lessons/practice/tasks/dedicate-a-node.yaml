@@ -12,7 +12,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
-    spec: { replicas: 3, template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+    spec: { replicas: 3, template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
 run:
   - kubectl label node __node.other__ pool=__pool__
   - kubectl label node __node.own__ pool=general

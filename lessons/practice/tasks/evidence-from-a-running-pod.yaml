@@ -100,7 +100,7 @@ solutions:
   debug-and-exec:
     - k -n __ns__ describe pod __pod__
     - k -n __ns__ logs __pod__ -c uploader --previous > /opt/answers/crash.log
-    - k -n __ns__ debug __pod__ --image=busybox:1.36 --profile=general --target=server -c tools -- sleep 3600
+    - k -n __ns__ debug __pod__ --image=busybox:1.36 --target=server -c tools -- sleep 3600
     - { wait: 5s }
     - k -n __ns__ exec __pod__ -c tools -- cat /proc/1/root/var/lib/server/instance-id > /opt/answers/instance.txt
   through-the-log:

@@ -33,7 +33,7 @@ apply:
         spec:
           volumes: [{ name: config, configMap: { name: __app__ } }]
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               ports: [{ name: metrics, containerPort: 9113 }, { name: web, containerPort: __target__ }]
               volumeMounts: [{ name: config, mountPath: /etc/nginx/conf.d }]
 run:

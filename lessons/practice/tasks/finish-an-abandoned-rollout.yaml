@@ -2,7 +2,7 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [D2.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28', '1.81': '1.82'}}]
 vary:
   ns: [helpdesk, intranet, library]
   app: [frontdesk, directory, bulletin]
@@ -15,12 +15,12 @@ apply:
     spec:
       replicas: 3
       strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 1 } }
-      template: { spec: { containers: [{ name: server, image: 'nginx:1.27' }] } }
+      template: { spec: { containers: [{ name: server, image: 'nginx:1.30' }] } }
 run:
   - kubectl -n __ns__ rollout status deployment __app__
   - >-
     kubectl -n __ns__ patch deployment __app__ -p '{"metadata":{"annotations":{"kubernetes.io/change-cause":"monthly update"}},
-    "spec":{"template":{"spec":{"containers":[{"name":"server","image":"nginx:1.82"}]}}}}'
+    "spec":{"template":{"spec":{"containers":[{"name":"server","image":"nginx:1.81"}]}}}}'
   - sleep 10
   - kubectl -n __ns__ rollout pause deployment __app__
 wait: 30s
@@ -30,13 +30,13 @@ text:
     A colleague started to update the Deployment `__app__` in the namespace `__ns__`, and left before it was finished.
 
     - Set its rolling update to allow __surge__ extra Pods, given as an absolute number, and no unavailable ones.
-    - Roll out the image `nginx:1.28` to all 3 replicas.
+    - Roll out the image `nginx:1.31` to all 3 replicas.
     - In the rollout history, the revision with that image must have the change cause `ticket __ticket__`. The two existing revisions must keep theirs.
   zh: |
     一位同事开始更新命名空间 `__ns__` 中的 Deployment `__app__`，但没有做完就离开了。
 
     - 设置滚动更新：允许多出 __surge__ 个 Pod（使用绝对数值），不允许有不可用的 Pod。
-    - 把镜像 `nginx:1.28` 上线到全部 3 个副本。
+    - 把镜像 `nginx:1.31` 上线到全部 3 个副本。
     - 在上线历史中，使用该镜像的修订版本的变更原因必须是 `ticket __ticket__`，现有的两个修订版本必须保留各自的变更原因。
 docs:
   - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
@@ -55,10 +55,10 @@ goals:
     assert:
       kind: Deployment
       metadata: { name: __app__, namespace: __ns__ }
-      spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
+      spec: { template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
       status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
-    en: All 3 replicas are ready with `nginx:1.28`
-    zh: 3 个副本都已就绪，镜像为 `nginx:1.28`
+    en: All 3 replicas are ready with `nginx:1.31`
+    zh: 3 个副本都已就绪，镜像为 `nginx:1.31`
   - id: cause
     points: 1
     assert:
@@ -67,9 +67,9 @@ goals:
         namespace: __ns__
         ownerReferences: [{ name: __app__ }]
         annotations: { kubernetes.io/change-cause: ticket __ticket__ }
-      spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
-    en: The revision with `nginx:1.28` has the change cause `ticket __ticket__`
-    zh: 使用 `nginx:1.28` 的修订版本的变更原因是 `ticket __ticket__`
+      spec: { template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
+    en: The revision with `nginx:1.31` has the change cause `ticket __ticket__`
+    zh: 使用 `nginx:1.31` 的修订版本的变更原因是 `ticket __ticket__`
   - id: history
     points: 1
     needs: [cause]
@@ -88,13 +88,13 @@ solutions:
     - k -n __ns__ describe deployment __app__
     - k -n __ns__ rollout history deployment __app__
     - &strategy k -n __ns__ patch deployment __app__ -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":__surge__,"maxUnavailable":0}}}}'
-    - &image k -n __ns__ set image deployment __app__ server=nginx:1.28
+    - &image k -n __ns__ set image deployment __app__ server=nginx:1.31
     - &resume k -n __ns__ rollout resume deployment __app__
     - &cause k -n __ns__ annotate deployment __app__ kubernetes.io/change-cause='ticket __ticket__' --overwrite
   in-the-editor:
     - |
       k -n __ns__ edit deployment __app__
-      :%s/nginx:1.82/nginx:1.28/
+      :%s/nginx:1.81/nginx:1.31/
       :%s/monthly update/ticket __ticket__/
       :%s/maxSurge: .*/maxSurge: __surge__/
       :%s/maxUnavailable: .*/maxUnavailable: 0/
@@ -102,7 +102,7 @@ solutions:
       :wq
   one-edit:
     - >-
-      k -n __ns__ get deployment __app__ -o yaml | sed '/paused: true/d; s/nginx:1.82/nginx:1.28/; s/monthly update/ticket __ticket__/;
+      k -n __ns__ get deployment __app__ -o yaml | sed '/paused: true/d; s/nginx:1.81/nginx:1.31/; s/monthly update/ticket __ticket__/;
       s/maxSurge: 1/maxSurge: __surge__/; s/maxUnavailable: 1/maxUnavailable: 0%/' | k replace -f -
 wrong:
   still-paused:
@@ -122,14 +122,14 @@ earlierGoals:
       assert:
         kind: ReplicaSet
         metadata: { namespace: __ns__, annotations: { kubernetes.io/change-cause: ticket __ticket__ } }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
-      en: The revision with `nginx:1.28` has the change cause `ticket __ticket__`
-      zh: 使用 `nginx:1.28` 的修订版本的变更原因是 `ticket __ticket__`
+        spec: { template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
+      en: The revision with `nginx:1.31` has the change cause `ticket __ticket__`
+      zh: 使用 `nginx:1.31` 的修订版本的变更原因是 `ticket __ticket__`
     - id: history
       points: 1
       needs: [cause]
       cel: >-
-        ["nginx:1.27", "nginx:1.82"].map(i, allReplicasets.filter(r, r.metadata.namespace == "__ns__" && r.spec.template.spec.containers[0].image == i)
+        ["nginx:1.30", "nginx:1.81"].map(i, allReplicasets.filter(r, r.metadata.namespace == "__ns__" && r.spec.template.spec.containers[0].image == i)
         .map(r, r.metadata.annotations["kubernetes.io/change-cause"])[0]) == ["first release", "monthly update"]
       en: The earlier revisions still have the causes `first release` and `monthly update`
       zh: 之前的修订版本的变更原因仍是 `first release` 和 `monthly update`

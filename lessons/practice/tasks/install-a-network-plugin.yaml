@@ -17,7 +17,7 @@ run:
   - for node in worker-1 worker-2; do ssh $node $(ssh control-plane kubeadm token create --print-join-command); done
   - kubectl create namespace __ns__
   - >-
-    kubectl create deployment web --image=nginx:1.27 --dry-run=client -o yaml
+    kubectl create deployment web --image=nginx:1.30 --dry-run=client -o yaml
     | yq '.spec.template.spec.nodeSelector["kubernetes.io/hostname"] = "worker-1"' | kubectl -n __ns__ create -f -
   - >-
     kubectl create deployment client --image=busybox:1.36 --dry-run=client -o yaml -- sleep infinity

@@ -2,7 +2,7 @@ minutes: 7
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [legal, finance, design]
   name: [scans, drafts, exports]
@@ -21,13 +21,13 @@ text:
 
     - Create a `hostPath` PersistentVolume named `__name__-pv` for it: `__size__Gi`, `ReadWriteOnce`, storage class `manual`. Its data must be kept when its claim is deleted.
     - In the namespace `__ns__`, create a PersistentVolumeClaim named `__name__` that requests `500Mi` and is bound to this volume. Do not change or delete other volumes.
-    - In the same namespace, run a Pod named `reader` with the image `nginx:1.27`. It must mount the claim read-only at `/data`.
+    - In the same namespace, run a Pod named `reader` with the image `nginx:1.30`. It must mount the claim read-only at `/data`.
   zh: |
     两个工作节点上都有目录 `/srv/__name__`。
 
     - 为它创建名为 `__name__-pv` 的 `hostPath` 类型 PersistentVolume：容量 `__size__Gi`，访问模式 `ReadWriteOnce`，存储类 `manual`。删除申领后，数据必须保留。
     - 在命名空间 `__ns__` 中创建名为 `__name__` 的 PersistentVolumeClaim，请求 `500Mi`，并绑定到这个卷。不要修改或删除其他卷。
-    - 在同一命名空间中用镜像 `nginx:1.27` 运行名为 `reader` 的 Pod，把该申领以只读方式挂载到 `/data`。
+    - 在同一命名空间中用镜像 `nginx:1.30` 运行名为 `reader` 的 Pod，把该申领以只读方式挂载到 `/data`。
 docs:
   - url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
     en: Persistent Volumes
@@ -65,10 +65,10 @@ goals:
     points: 1
     cel: >-
       allPods.exists(p, p.metadata.namespace == "__ns__" && p.metadata.name == "reader" && isReady(p)
-      && p.spec.containers.exists(c, c.image == "nginx:1.27" && mountAt(p, "/data", c.name).sources == ["PersistentVolumeClaim/__name__"]
+      && p.spec.containers.exists(c, c.image == "nginx:1.30" && mountAt(p, "/data", c.name).sources == ["PersistentVolumeClaim/__name__"]
       && mountAt(p, "/data", c.name).subPath == "" && mountAt(p, "/data", c.name).readOnly))
-    en: The Pod `reader` runs `nginx:1.27`, and mounts the claim `__name__` read-only at `/data`
-    zh: Pod `reader` 运行 `nginx:1.27`，并把申领 `__name__` 以只读方式挂载到 `/data`
+    en: The Pod `reader` runs `nginx:1.30`, and mounts the claim `__name__` read-only at `/data`
+    zh: Pod `reader` 运行 `nginx:1.30`，并把申领 `__name__` 以只读方式挂载到 `/data`
 explanation:
   en: |
     A claim is bound to the smallest available volume that matches its class, access mode and size, and here that is `spare`.
@@ -114,7 +114,7 @@ solutions:
       spec:
         containers:
         - name: reader
-          image: nginx:1.27
+          image: nginx:1.30
           volumeMounts:
           - name: data
             mountPath: /data
@@ -132,7 +132,7 @@ solutions:
       echo '{"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"__name__"},
       "spec":{"storageClassName":"manual","accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"500Mi"}}}}' | k -n __ns__ create -f -
     - &pod >-
-      echo '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"reader"},"spec":{"containers":[{"name":"web","image":"nginx:1.27","volumeMounts":[{"name":"v","mountPath":"/data"}]}],
+      echo '{"apiVersion":"v1","kind":"Pod","metadata":{"name":"reader"},"spec":{"containers":[{"name":"web","image":"nginx:1.30","volumeMounts":[{"name":"v","mountPath":"/data"}]}],
       "volumes":[{"name":"v","persistentVolumeClaim":{"claimName":"__name__","readOnly":true}}]}}' | k -n __ns__ create -f -
 wrong:
   any-volume:
@@ -189,7 +189,7 @@ earlierGoals:
       cel: >-
         allPods.exists(p, p.metadata.namespace == "__ns__" && p.metadata.name == "reader" && p.status.phase == "Running"
         && p.spec.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "__name__"
-        && p.spec.containers.exists(c, c.image.matches("(^|/)nginx:1.27$") && c.volumeMounts.exists(m,
+        && p.spec.containers.exists(c, c.image.matches("(^|/)nginx:1.30$") && c.volumeMounts.exists(m,
         m.name == v.name && m.mountPath in ["/data", "/data/"] && (m.readOnly || v.persistentVolumeClaim.readOnly)))))
-      en: The Pod `reader` runs `nginx:1.27`, and mounts the claim `__name__` read-only at `/data`
-      zh: Pod `reader` 运行 `nginx:1.27`，并把申领 `__name__` 以只读方式挂载到 `/data`
+      en: The Pod `reader` runs `nginx:1.30`, and mounts the claim `__name__` read-only at `/data`
+      zh: Pod `reader` 运行 `nginx:1.30`，并把申领 `__name__` 以只读方式挂载到 `/data`

@@ -21,7 +21,7 @@ apply:
               env: [{ name: PGUSER, value: __app__ }, { name: PGPASSWORD, value: '__password__' }]
           containers:
             - name: api
-              image: nginx:1.27
+              image: nginx:1.30
               env:
                 - { name: DB_HOST, value: db.example.com }
                 - { name: DB_USER, value: __app__ }

@@ -2,7 +2,7 @@ minutes: 8
 lesson: security-contexts
 bullets: [D4.8, D4.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [payments, treasury, claims]
   app: [receipts, statements, invoices]
@@ -22,7 +22,7 @@ apply:
               command: [sh, -c, 'date > /scratch/started']
               volumeMounts: &mounts [{ name: scratch, mountPath: /scratch }]
           containers:
-            - { name: server, image: 'nginxinc/nginx-unprivileged:1.27', volumeMounts: *mounts }
+            - { name: server, image: 'nginxinc/nginx-unprivileged:1.30', volumeMounts: *mounts }
           volumes: [{ name: scratch, hostPath: { path: /tmp/scratch } }]
 until: 'allDeployments.exists(d, d.metadata.name == "__app__" && d.status.conditions.exists(c, c.type == "ReplicaFailure"))'
 wait: 30s
@@ -78,7 +78,7 @@ goals:
         template:
           spec:
             initContainers: [{ image: 'busybox:1.36', volumeMounts: [{ mountPath: /scratch }] }]
-            containers: [{ image: 'nginxinc/nginx-unprivileged:1.27', volumeMounts: [{ mountPath: /scratch }] }]
+            containers: [{ image: 'nginxinc/nginx-unprivileged:1.30', volumeMounts: [{ mountPath: /scratch }] }]
       status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 }
     en: 2 replicas are ready, with both containers and their volume at `/scratch`
     zh: 2 个副本已就绪，两个容器及其挂载在 `/scratch` 的卷都还在
@@ -169,7 +169,7 @@ earlierGoals:
           template:
             spec:
               initContainers: [{ image: 'busybox:1.36', volumeMounts: [{ mountPath: /scratch }] }]
-              containers: [{ image: 'nginxinc/nginx-unprivileged:1.27', volumeMounts: [{ mountPath: /scratch }] }]
+              containers: [{ image: 'nginxinc/nginx-unprivileged:1.30', volumeMounts: [{ mountPath: /scratch }] }]
         status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 }
       en: 2 replicas are ready, with both containers and their volume at `/scratch`
       zh: 2 个副本已就绪，两个容器及其挂载在 `/scratch` 的卷都还在

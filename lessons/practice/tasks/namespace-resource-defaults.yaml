@@ -11,7 +11,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: portal, namespace: __ns__ }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
   - kind: Deployment
     metadata: { name: search, namespace: __ns__ }
     spec:
@@ -19,7 +19,7 @@ apply:
         spec:
           containers:
             - name: proxy
-              image: nginx:1.27
+              image: nginx:1.30
               resources: &proxy { requests: { cpu: 20m, memory: 32Mi }, limits: { cpu: 200m, memory: 48Mi } }
             - name: index
               image: redis:7

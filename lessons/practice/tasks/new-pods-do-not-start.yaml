@@ -14,7 +14,7 @@ run:
     /etc/kubernetes/manifests/kube-scheduler.yaml"
   - sleep 25
   - kubectl create namespace __ns__
-  - kubectl -n __ns__ create deployment __app__ --image=nginx:1.27 --replicas=__replicas__
+  - kubectl -n __ns__ create deployment __app__ --image=nginx:1.30 --replicas=__replicas__
 until: >-
   !("kube-scheduler" in machines["control-plane"].daemons)
   && size(allPods.filter(p, p.metadata.namespace == "__ns__" && p.spec.nodeName == "")) == __replicas__

@@ -16,7 +16,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27' }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
 run:
   - kubectl -n __ns__ rollout status deployment __app__
 title: { en: Configure a web server, zh: 配置 Web 服务器 }

@@ -69,7 +69,7 @@ apply:
         spec:
           serviceAccountName: operator
           containers:
-            - image: alpine/kubectl:1.33.1
+            - image: alpine/kubectl:1.37.4
               command: [sh, -c]
               args:
                 - |

@@ -2,7 +2,7 @@ minutes: 8
 lesson: kustomize
 bullets: [D2.4]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   env: [staging, preview, qa]
   replicas: { from: 2, to: 4 }
@@ -37,7 +37,7 @@ files:
           spec:
             containers:
             - name: server
-              image: nginx:1.27
+              image: nginx:1.30
               envFrom:
               - configMapRef:
                   name: settings
@@ -50,13 +50,13 @@ text:
     `/opt/catalog/base` is a Kustomize base. Do not change its files. Write an overlay of it in `/opt/catalog/overlays/__env__/kustomization.yaml`, and apply it. Everything below must come from the overlay.
 
     - All objects are in the namespace `shop-__env__`, and their names start with `__env__-`.
-    - The Deployment has __replicas__ ready replicas with the image `nginx:1.28`.
+    - The Deployment has __replicas__ ready replicas with the image `nginx:1.31`.
     - In the generated ConfigMap, `LOG_LEVEL` is `__level__`. The containers still get its other keys.
   zh: |
     `/opt/catalog/base` 是一个 Kustomize 基准（base），不要修改其中的文件。请在 `/opt/catalog/overlays/__env__/kustomization.yaml` 中为它编写覆盖（overlay）并应用。以下各项都必须由该覆盖实现。
 
     - 所有对象都位于命名空间 `shop-__env__`，名称以 `__env__-` 开头。
-    - Deployment 有 __replicas__ 个就绪的副本，镜像为 `nginx:1.28`。
+    - Deployment 有 __replicas__ 个就绪的副本，镜像为 `nginx:1.31`。
     - 在生成的 ConfigMap 中，`LOG_LEVEL` 为 `__level__`，容器仍能得到其中的其他键。
 docs:
   - url: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/
@@ -97,10 +97,10 @@ goals:
     assert:
       kind: Deployment
       metadata: { name: __env__-catalog, namespace: shop-__env__ }
-      spec: { replicas: __replicas__, template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
+      spec: { replicas: __replicas__, template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
       status: { updatedReplicas: __replicas__, replicas: __replicas__, readyReplicas: __replicas__ }
-    en: It has __replicas__ ready replicas with `nginx:1.28`
-    zh: 它有 __replicas__ 个就绪的副本，镜像为 `nginx:1.28`
+    en: It has __replicas__ ready replicas with `nginx:1.31`
+    zh: 它有 __replicas__ 个就绪的副本，镜像为 `nginx:1.31`
   - id: generated
     points: 0
     cel: >-
@@ -136,7 +136,7 @@ solutions:
         count: __replicas__
       images:
       - name: nginx
-        newTag: "1.28"
+        newTag: "1.31"
       configMapGenerator:
       - name: settings
         behavior: merge
@@ -155,7 +155,7 @@ solutions:
       - target: {kind: Deployment}
         patch: |
           - {op: replace, path: /spec/replicas, value: __replicas__}
-          - {op: replace, path: /spec/template/spec/containers/0/image, value: 'nginx:1.28'}
+          - {op: replace, path: /spec/template/spec/containers/0/image, value: 'nginx:1.31'}
       - patch: |
           apiVersion: v1
           kind: ConfigMap
@@ -169,7 +169,7 @@ wrong:
     run: [*folder, *overlay, sed -i s/merge/replace/ kustomization.yaml, k apply -k .]
   changed-the-base:
     points: 0
-    run: [*folder, *overlay, sed -i s/1.27/1.28/ ../../base/deployment.yaml, k apply -k .]
+    run: [*folder, *overlay, sed -i s/1.30/1.31/ ../../base/deployment.yaml, k apply -k .]
 undo:
   - k delete -k .
 earlierGoals:
@@ -194,10 +194,10 @@ earlierGoals:
       assert:
         kind: Deployment
         metadata: { name: __env__-catalog, namespace: shop-__env__ }
-        spec: { replicas: __replicas__, template: { spec: { containers: [{ image: 'nginx:1.28' }] } } }
+        spec: { replicas: __replicas__, template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
         status: { readyReplicas: __replicas__ }
-      en: It has __replicas__ ready replicas with `nginx:1.28`
-      zh: 它有 __replicas__ 个就绪的副本，镜像为 `nginx:1.28`
+      en: It has __replicas__ ready replicas with `nginx:1.31`
+      zh: 它有 __replicas__ 个就绪的副本，镜像为 `nginx:1.31`
     - id: generated
       points: 0
       assert: { kind: ConfigMap, metadata: { namespace: shop-__env__ }, data: { LOG_LEVEL: __level__, CURRENCY: EUR } }

@@ -17,7 +17,7 @@ apply:
       template:
         spec:
           containers:
-            - { image: 'nginx:1.27', volumeMounts: [{ name: placeholder, mountPath: /usr/share/nginx/html }] }
+            - { image: 'nginx:1.30', volumeMounts: [{ name: placeholder, mountPath: /usr/share/nginx/html }] }
           volumes: [{ name: placeholder, configMap: { name: placeholder } }]
 until: 'allDeployments.exists(d, d.metadata.name == "__app__" && d.status.readyReplicas == 2)'
 wait: 30s
@@ -112,7 +112,7 @@ solutions:
   downward-api:
     - >-
       k -n __ns__ patch deployment __app__ --type=merge -p 'spec: {template: {spec: {volumes: [{name: site, emptyDir: {medium: Memory}}],
-      containers: [{name: nginx, image: "nginx:1.27", volumeMounts: [{name: site, mountPath: /usr/share/nginx/html/}]}],
+      containers: [{name: nginx, image: "nginx:1.30", volumeMounts: [{name: site, mountPath: /usr/share/nginx/html/}]}],
       initContainers: [{name: render, image: "busybox:1.36", env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}],
       command: [sh, -c, "echo __words__ $(POD) > /w/index.html"], volumeMounts: [{name: site, mountPath: /w}]}]}}}'
     - k -n __ns__ run nginx --image=nginx

@@ -15,12 +15,12 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: DaemonSet
     metadata: { name: node-agent, namespace: kube-system }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27', resources: { requests: { cpu: __fit.agent__ } } }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30', resources: { requests: { cpu: __fit.agent__ } } }] } } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
     spec:
       replicas: 0
-      template: { spec: { containers: [{ image: 'nginx:1.27', resources: { requests: { cpu: 1200m } } }] } }
+      template: { spec: { containers: [{ image: 'nginx:1.30', resources: { requests: { cpu: 1200m } } }] } }
 run:
   - kubectl -n kube-system rollout status daemonset node-agent
   - kubectl -n __ns__ scale deployment __app__ --replicas=__fit.replicas__

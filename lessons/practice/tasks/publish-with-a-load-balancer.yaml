@@ -24,14 +24,14 @@ apply:
       selector: { matchLabels: { app: __app__, track: live } }
       template:
         metadata: { labels: { app: __app__, track: live } }
-        spec: { containers: [{ image: 'nginx:1.27', ports: [{ name: http, containerPort: 80 }] }] }
+        spec: { containers: [{ image: 'nginx:1.30', ports: [{ name: http, containerPort: 80 }] }] }
   - kind: Deployment
     metadata: { name: __app__-preview, namespace: __ns__ }
     spec:
       selector: { matchLabels: { app: __app__, track: preview } }
       template:
         metadata: { labels: { app: __app__, track: preview } }
-        spec: { containers: [{ image: 'nginx:1.27', ports: [{ name: http, containerPort: 80 }] }] }
+        spec: { containers: [{ image: 'nginx:1.30', ports: [{ name: http, containerPort: 80 }] }] }
 run:
   - kubectl apply -f https://raw.githubusercontent.com/metallb/metallb/v0.15.2/config/manifests/metallb-native.yaml
   - kubectl -n metallb-system rollout status deployment controller

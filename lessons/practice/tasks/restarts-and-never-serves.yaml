@@ -83,7 +83,7 @@ explanation:
     应用需要 35 秒才会打开端口，而存活探针大约 8 秒后就判定失败。启动探针成功之前，其他探针不会运行。它允许的时间是 `failureThreshold` 乘以 `periodSeconds`，再加上初始延迟；阈值默认为 3，也就是只有 15 秒。与给存活探针设置很长的延迟不同，应用一启动完，启动探针就结束了。在 `kubectl edit` 中复制 `livenessProbe` 块（vim 中用 `V`、`y` 和 `p`），把复制出的块改名为 `startupProbe`，再修改其周期和阈值。参阅[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)。
 solutions:
   threshold:
-    - k -n __ns__ describe pods -l app=__app__
+    - k -n __ns__ describe pods -l app=__app__ --show-events
     - |
       cat > patch.yaml <<EOF
       spec:

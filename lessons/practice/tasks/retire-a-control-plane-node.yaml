@@ -23,7 +23,7 @@ apply:
                 - weight: 100
                   preference:
                     matchExpressions: [{ key: kubernetes.io/hostname, operator: In, values: [__node.old__] }]
-          containers: [{ image: 'nginx:1.27' }]
+          containers: [{ image: 'nginx:1.30' }]
 run:
   - kubectl -n __ns__ create poddisruptionbudget __app__ --selector=app=__app__ --min-available=1
   - kubectl -n __ns__ rollout status deployment __app__

@@ -17,7 +17,7 @@ run:
   - sleep 1; kubectl -n __ns__ set env deployment/__app__ CACHE=lazy
   - sleep 1; kubectl -n __ns__ set image deployment/__app__ nginx=nginx:1.26
   - sleep 1; kubectl -n __ns__ set env deployment/__app__ CACHE=eager
-  - sleep 1; kubectl -n __ns__ set image deployment/__app__ nginx=nginx:1.27
+  - sleep 1; kubectl -n __ns__ set image deployment/__app__ nginx=nginx:1.30
   - sleep 1; kubectl -n __ns__ set env deployment/__app__ CACHE=shared
   - kubectl -n __ns__ scale deployment/__app__ --replicas=3
 until: 'allDeployments.exists(d, d.metadata.namespace == "__ns__" && d.status.readyReplicas == 3)'
@@ -88,7 +88,7 @@ solutions:
     - printf __good.revision__ > /opt/answers/revision.txt
     - >-
       k -n __ns__ get deployment __app__ -o yaml | sed -e 's/maxSurge: .*/maxSurge: __surge__/' -e 's/maxUnavailable: .*/maxUnavailable: 0%/'
-      -e s/nginx:1.27/nginx:__good.tag__/ -e 's/value: shared/value: __good.mode__/' | k replace -f -
+      -e s/nginx:1.30/nginx:__good.tag__/ -e 's/value: shared/value: __good.mode__/' | k replace -f -
 wrong:
   image-only:
     points: 1

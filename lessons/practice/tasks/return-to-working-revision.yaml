@@ -2,7 +2,7 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [D2.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   ns: [payments, wallet, refunds]
   app: [gateway, terminal, receipts]
@@ -15,7 +15,7 @@ apply:
     metadata: { name: __app__, namespace: __ns__ }
     spec:
       replicas: 3
-      template: { spec: { containers: [{ image: 'nginx:1.27', env: [{ name: QUEUE, value: legacy }] }] } }
+      template: { spec: { containers: [{ image: 'nginx:1.30', env: [{ name: QUEUE, value: legacy }] }] } }
 run:
   - kubectl -n __ns__ rollout status deployment __app__
   - >-
@@ -25,9 +25,9 @@ run:
   - kubectl -n __ns__ rollout status deployment __app__
   - >-
     kubectl -n __ns__ patch deployment __app__ -p
-    '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.28-rc","env":[{"name":"QUEUE","value":"trial"}]}]}}}}'
+    '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.31-rc","env":[{"name":"QUEUE","value":"trial"}]}]}}}}'
   - sleep 3
-  - kubectl -n __ns__ set image deployment __app__ nginx=nginx:1.28-rc2
+  - kubectl -n __ns__ set image deployment __app__ nginx=nginx:1.31-rc2
   - sleep 5
 wait: 30s
 title: { en: Recover from a failed release, zh: 从失败的发布中恢复 }
@@ -68,10 +68,10 @@ goals:
     assert:
       kind: Deployment
       metadata: { name: __app__, namespace: __ns__ }
-      spec: { template: { spec: { containers: [{ image: 'nginx:1.27', env: [{ name: QUEUE, value: __queue__ }] }] } } }
+      spec: { template: { spec: { containers: [{ image: 'nginx:1.30', env: [{ name: QUEUE, value: __queue__ }] }] } } }
       status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
-    en: Three ready replicas run the template of revision __revision.good__, with `nginx:1.27` and `QUEUE` set to `__queue__`
-    zh: 三个就绪的副本使用修订版本 __revision.good__ 的模板：镜像为 `nginx:1.27`，`QUEUE` 为 `__queue__`
+    en: Three ready replicas run the template of revision __revision.good__, with `nginx:1.30` and `QUEUE` set to `__queue__`
+    zh: 三个就绪的副本使用修订版本 __revision.good__ 的模板：镜像为 `nginx:1.30`，`QUEUE` 为 `__queue__`
   - id: strategy
     points: 2
     assert:
@@ -100,7 +100,7 @@ solutions:
     - printf __revision.good__ > /opt/answers/revision.txt
     - >-
       k -n __ns__ get deployment __app__ -o yaml |
-      sed 's/1.28-rc2/1.27/; s/trial/__queue__/; s/maxSurge: .*/maxSurge: __surge__/; s/maxUnavailable: .*/maxUnavailable: 0/' | k replace -f -
+      sed 's/1.31-rc2/1.30/; s/trial/__queue__/; s/maxSurge: .*/maxSurge: __surge__/; s/maxUnavailable: .*/maxUnavailable: 0/' | k replace -f -
 wrong:
   one-step-back:
     points: 2
@@ -112,7 +112,7 @@ wrong:
     points: 1
     run:
       - echo __revision.good__ > /opt/answers/revision.txt
-      - k -n __ns__ set image deployment __app__ nginx=nginx:1.27
+      - k -n __ns__ set image deployment __app__ nginx=nginx:1.30
 undo:
   - rm /opt/answers/revision.txt
   - k -n __ns__ delete deployment __app__
@@ -124,8 +124,8 @@ earlierGoals:
       assert:
         kind: Deployment
         metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.27', env: [{ name: QUEUE, value: __queue__ }] }] } } }
+        spec: { template: { spec: { containers: [{ image: 'nginx:1.30', env: [{ name: QUEUE, value: __queue__ }] }] } } }
         status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
-      en: Three ready replicas run the template of revision __revision.good__, with `nginx:1.27` and `QUEUE` set to `__queue__`
-      zh: 三个就绪的副本使用修订版本 __revision.good__ 的模板：镜像为 `nginx:1.27`，`QUEUE` 为 `__queue__`
+      en: Three ready replicas run the template of revision __revision.good__, with `nginx:1.30` and `QUEUE` set to `__queue__`
+      zh: 三个就绪的副本使用修订版本 __revision.good__ 的模板：镜像为 `nginx:1.30`，`QUEUE` 为 `__queue__`
     - strategy

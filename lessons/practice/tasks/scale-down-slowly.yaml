@@ -13,7 +13,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27', resources: { requests: { memory: 32Mi } } }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30', resources: { requests: { memory: 32Mi } } }] } } }
 run:
   - kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
 until: 'allDeployments.exists(d, d.metadata.name == "metrics-server" && d.status.readyReplicas == 1)'
@@ -91,7 +91,7 @@ solutions:
   autoscale:
     - k -n __ns__ describe deployment __app__
     - k -n __ns__ set resources deployment __app__ --requests=cpu=100m
-    - k -n __ns__ autoscale deployment __app__ --min=2 --max=__max__ --cpu-percent=__percent__
+    - k -n __ns__ autoscale deployment __app__ --min=2 --max=__max__ --cpu=__percent__%
     - |
       k -n __ns__ patch hpa __app__ -p '
       spec:
@@ -114,7 +114,7 @@ wrong:
   two-policies:
     points: 2
     run:
-      - k -n __ns__ autoscale deployment __app__ --min=2 --max=__max__ --cpu-percent=__percent__
+      - k -n __ns__ autoscale deployment __app__ --min=2 --max=__max__ --cpu=__percent__%
       - >-
         k -n __ns__ patch hpa __app__ -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":__window.seconds__,
         "policies":[{"type":"Percent","value":100,"periodSeconds":15},{"type":"Pods","value":1,"periodSeconds":60}]}}}}'

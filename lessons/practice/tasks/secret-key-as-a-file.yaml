@@ -2,7 +2,7 @@ minutes: 6
 lesson: secrets
 bullets: [D4.6]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [partners, vendors, resellers]
   password: [Tq7-marble-41, Vx2-harbor-86, Lm9-copper-53]
@@ -22,7 +22,7 @@ apply:
       template:
         spec:
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               env: [{ name: DB_PASSWORD, valueFrom: { secretKeyRef: { name: db-2025, key: db.password } } }]
 run:
   # The annotation would show the values in plain text.
@@ -72,7 +72,7 @@ goals:
   - id: container-kept
     points: 0
     cel: >-
-      containerOf(allDeployments.byName("__ns__", "gateway")).image == "nginx:1.27" &&
+      containerOf(allDeployments.byName("__ns__", "gateway")).image == "nginx:1.30" &&
       envOf(allDeployments.byName("__ns__", "gateway"))["DB_PASSWORD"] == "__password__"
     en: The container still has its image and its database password
     zh: 容器的镜像和数据库密码保持不变
@@ -149,7 +149,7 @@ wrong:
     run:
       - >-
         k -n __ns__ patch deployment gateway --type=merge -p 'spec: {template: {spec: {volumes: [{name: s, secret: {secretName: partner-api, defaultMode: 0__mode__}}],
-        containers: [{name: nginx, image: "nginx:1.27", volumeMounts: [{name: s, mountPath: __dir__/token, subPath: api-token}]}]}}}'
+        containers: [{name: nginx, image: "nginx:1.30", volumeMounts: [{name: s, mountPath: __dir__/token, subPath: api-token}]}]}}}'
 undo:
   - rm /opt/answers/password.txt
   - k -n __ns__ rollout undo deployment gateway

@@ -2,7 +2,7 @@ minutes: 7
 lesson: requests-and-limits
 bullets: [D4.3, D4.4, A3.5]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [studio, render, media]
   app: [thumbnails, encoder, resizer]
@@ -21,7 +21,7 @@ apply:
       template:
         spec:
           containers:
-            - { image: 'nginx:1.27', resources: { requests: { memory: __size.other__ }, limits: { memory: 512Mi } } }
+            - { image: 'nginx:1.30', resources: { requests: { memory: __size.other__ }, limits: { memory: 512Mi } } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
     spec:
@@ -29,7 +29,7 @@ apply:
       template:
         spec:
           containers:
-            - { image: 'nginx:1.27', resources: { requests: { memory: 512Mi }, limits: { memory: 768Mi } } }
+            - { image: 'nginx:1.30', resources: { requests: { memory: 512Mi }, limits: { memory: 768Mi } } }
 run:
   - kubectl -n __ns__ rollout status deployment cache
   - kubectl -n __ns__ scale deployment __app__ --replicas=__size.replicas__
@@ -83,7 +83,7 @@ goals:
     needs: [others-unchanged]
     cel: >-
       isReady(allDeployments.byName("__ns__", "__app__"), __size.replicas__) &&
-      containerOf(allDeployments.byName("__ns__", "__app__")).image == "nginx:1.27" &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).image == "nginx:1.30" &&
       allDeployments.byName("__ns__", "cache").status.readyReplicas >= 1
     en: All __size.replicas__ replicas are up to date and ready with their image, and `cache` still runs
     zh: __size.replicas__ 个副本都已更新并就绪，镜像不变，`cache` 也仍在运行

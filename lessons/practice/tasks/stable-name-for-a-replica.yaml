@@ -15,7 +15,7 @@ apply:
     spec:
       serviceName: __service__
       replicas: 2
-      template: { spec: { containers: [{ image: 'nginx:1.27' }] } }
+      template: { spec: { containers: [{ image: 'nginx:1.30' }] } }
 run:
   - kubectl -n __ns__ run client --image=busybox:1.36 -- sleep infinity
 until: 'size(allPods.filter(p, p.metadata.namespace == "__ns__" && p.status.phase == "Running")) == 3'

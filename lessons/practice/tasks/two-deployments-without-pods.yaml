@@ -2,7 +2,7 @@ minutes: 6
 lesson: requests-and-limits
 bullets: [A2.1, A3.5]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [claims, lending, audit]
   api: [intake, scoring, review]
@@ -17,7 +17,7 @@ apply:
     metadata: { name: __api__, namespace: __ns__ }
     spec:
       replicas: 0
-      template: { spec: { containers: [{ image: 'nginx:1.27' }] } }
+      template: { spec: { containers: [{ image: 'nginx:1.30' }] } }
   - kind: Deployment
     metadata: { name: __cache__, namespace: __ns__ }
     spec:
@@ -26,7 +26,7 @@ apply:
         spec:
           nodeSelector: { disk: ssd }
           containers:
-            - image: nginx:1.27
+            - image: nginx:1.30
               resources: { requests: { cpu: 200m }, limits: { memory: 128Mi } }
 run:
   - kubectl label node __node__ disk=ssd
@@ -67,7 +67,7 @@ goals:
     # Not isReady: a full quota stops a later rollout, but the replicas stay ready.
     cel: >-
       allDeployments.byName("__ns__", "__api__").spec.replicas == 3 && allDeployments.byName("__ns__", "__api__").status.readyReplicas >= 3
-      && podsOf(allDeployments.byName("__ns__", "__api__")).all(p, containerOf(p).image == "nginx:1.27" && commandOf(p) == [])
+      && podsOf(allDeployments.byName("__ns__", "__api__")).all(p, containerOf(p).image == "nginx:1.30" && commandOf(p) == [])
     en: '`__api__` has 3 ready replicas, with its original image and command'
     zh: '`__api__` 有 3 个就绪的副本，镜像和命令保持原样'
   - id: labels-kept

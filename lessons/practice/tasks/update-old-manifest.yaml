@@ -60,7 +60,7 @@ apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
   - kind: Deployment
     metadata: { name: __app__, namespace: __ns__ }
-    spec: { template: { spec: { containers: [{ image: 'nginx:1.27', resources: { requests: { cpu: 100m } } }] } } }
+    spec: { template: { spec: { containers: [{ image: 'nginx:1.30', resources: { requests: { cpu: 100m } } }] } } }
 wait: 10s
 title: { en: Apply a manifest from an older cluster, zh: 应用来自旧集群的清单 }
 text:
@@ -147,7 +147,7 @@ solutions:
     - k apply -f __app__.yaml
   generate:
     - cd /opt/manifests && head -28 __app__.yaml | sed s/beta1// > new.yaml
-    - k -n __ns__ autoscale deployment __app__ --min=1 --max=__max__ --cpu-percent=__cpu__ --dry-run=client -o yaml >> new.yaml
+    - k -n __ns__ autoscale deployment __app__ --min=1 --max=__max__ --cpu=__cpu__% --dry-run=client -o yaml >> new.yaml
     - mv new.yaml __app__.yaml && k -n __ns__ create -f __app__.yaml
   autoscaling-v1:
     - cd /opt/manifests && sed -i 's|extensions/v1beta1|apps/v1|; s|v.beta1|v1|; /metrics:/,$d' __app__.yaml

@@ -17,7 +17,7 @@ apply:
       template:
         spec:
           nodeSelector: { kubernetes.io/hostname: __node__ }
-          containers: [{ image: 'nginx:1.27' }]
+          containers: [{ image: 'nginx:1.30' }]
 run:
   - ssh __node__ "systemctl disable --now containerd; rm /etc/cni/net.d/10-flannel.conflist"
   - sleep 45

@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
         - name: blog
-          image: nginx:1.27
+          image: nginx:1.30
           env:
             - name: LANGUAGE
               valueFrom:

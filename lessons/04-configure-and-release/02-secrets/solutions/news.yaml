@@ -15,7 +15,7 @@ spec:
     spec:
       containers:
         - name: news
-          image: nginx:1.27
+          image: nginx:1.30
           env:
             - name: MAIL_PASSWORD
               valueFrom:

@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: nginx:1.27
+          image: nginx:1.30
           readinessProbe:
             httpGet:
               path: /index.html

@@ -3,7 +3,7 @@ resources:
 namespace: staging
 images:
   - name: nginx
-    newTag: "1.28"
+    newTag: "1.31"
 configMapGenerator:
   - name: settings
     behavior: merge

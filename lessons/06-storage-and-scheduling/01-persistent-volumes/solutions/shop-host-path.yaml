@@ -13,7 +13,7 @@ spec:
     spec:
       containers:
         - name: nginx
-          image: nginx:1.27
+          image: nginx:1.30
           volumeMounts:
             - name: pages
               mountPath: /usr/share/nginx/html

@@ -26,4 +26,4 @@ spec:
                     values: [payments]
       containers:
         - name: nginx
-          image: nginx:1.27
+          image: nginx:1.30

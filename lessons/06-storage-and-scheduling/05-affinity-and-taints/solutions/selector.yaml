@@ -21,4 +21,4 @@ spec:
           effect: NoSchedule
       containers:
         - name: nginx
-          image: nginx:1.27
+          image: nginx:1.30

@@ -45,7 +45,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: monitor
-          image: alpine/kubectl:1.33.1
+          image: alpine/kubectl:1.37.4
           command: [sh, -c]
           args:
             - while true; do kubectl get deployments; sleep 30; done

@@ -16,7 +16,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: nginx
-          image: docker.io/nginxinc/nginx-unprivileged:1.27
+          image: docker.io/nginxinc/nginx-unprivileged:1.30
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -12,7 +12,7 @@ spec:
     spec:
       containers:
         - name: nginx
-          image: nginxinc/nginx-unprivileged:1.27
+          image: nginxinc/nginx-unprivileged:1.30
           securityContext:
             runAsNonRoot: true
             allowPrivilegeEscalation: false
