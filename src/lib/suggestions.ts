@@ -1,9 +1,13 @@
 /** Edit distance, and Cobra's suggestions for an unknown command. */
 
-/** Returns the "Did you mean this?" text, or '' if no name is similar to the word. */
-export function suggestionsFor(word: string, names: readonly string[]): string {
+/**
+ * Returns the "Did you mean this?" text, or '' if no name is similar to the word.
+ * @param synonym a name to suggest whatever its spelling.
+ */
+export function suggestionsFor(word: string, names: readonly string[], synonym?: string): string {
   const similar = names.filter(
     (name) =>
+      name === synonym ||
       editDistance(word.toLowerCase(), name.toLowerCase()) <= 2 ||
       name.startsWith(word.toLowerCase()),
   );

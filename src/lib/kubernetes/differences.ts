@@ -100,6 +100,8 @@ export const differences = {
   diffShowsSecrets: '1.36',
   /** `describe` of several objects omits their Events by default. */
   describeOmitsEvents: '1.36',
+  /** An unknown command such as `ls` or `inspect` gets a suggestion. */
+  suggestsForDockerCommands: '1.36',
   /** `explain` has `--max-depth`. */
   explainMaxDepth: '1.37',
   /** `run --filename` is deprecated. */

@@ -66,7 +66,7 @@ export function* completionCandidates(
   const before = words.slice(0, -1);
   let found: ReturnType<typeof findCommand>;
   try {
-    found = findCommand(before, commandsOf(has));
+    found = findCommand(before, has);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     return noCandidates;

@@ -22,13 +22,13 @@ export const commandsOf = (has: HasDifference): readonly Command[] =>
 
 /**
  * Finds the subcommand. Flags may come before and between its names.
- * @param known the top-level commands; by default those of all releases.
+ * Without `has`, it knows the commands of all releases.
  */
-export function findCommand(words: readonly string[], known = commands): FoundCommand {
+export function findCommand(words: readonly string[], has?: HasDifference): FoundCommand {
   let command: Command | undefined;
   let path = 'kubectl';
   let rest = words;
-  let candidates = known;
+  let candidates = has === undefined ? commands : commandsOf(has);
   for (;;) {
     const at = firstWord(rest, command);
     const word = at < 0 ? undefined : rest[at];
@@ -36,7 +36,7 @@ export function findCommand(words: readonly string[], known = commands): FoundCo
       ({ help }) => help.name === word || help.aliases?.includes(word ?? ''),
     );
     if (next === undefined) {
-      if (command === undefined && word !== undefined) throw unknownCommand(word, known);
+      if (command === undefined && word !== undefined) throw unknownCommand(word, candidates, has);
       return { command, path, rest };
     }
     command = next;
@@ -62,10 +62,25 @@ function firstWord(words: readonly string[], command: Command | undefined): numb
   return -1;
 }
 
-function unknownCommand(word: string, known: readonly Command[]): CommandError {
+/** The commands to suggest for words that other tools use (cobra's SuggestFor). */
+const synonyms: Readonly<Record<string, string>> = {
+  inspect: 'describe',
+  list: 'get',
+  ls: 'get',
+  remove: 'delete',
+  rm: 'delete',
+  stats: 'top',
+};
+
+function unknownCommand(
+  word: string,
+  known: readonly Command[],
+  has?: HasDifference,
+): CommandError {
   const suggestions = suggestionsFor(
     word,
     known.map(({ help }) => help.name),
+    has?.('suggestsForDockerCommands') ? synonyms[word.toLowerCase()] : undefined,
   );
   return new CommandError(
     `error: unknown command ${JSON.stringify(word)} for "kubectl"${suggestions}`,

@@ -4,7 +4,7 @@ import { CommandError } from '../../lib/command-error.ts';
 import { defaultsOf, type Parsed, parseFlags } from '../../lib/flags.ts';
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
-import { commandsOf, findCommand } from './find-command.ts';
+import { findCommand } from './find-command.ts';
 import { globalFlags } from './help/flags.ts';
 import { recordFlag } from './record.ts';
 import { acceptedFlags, differencesOf, flagNote, tooOldNote } from './release.ts';
@@ -20,7 +20,7 @@ interface CommandLine {
 export function parseCommandLine(process: Process, words: readonly string[]): CommandLine {
   const has = differencesOf(process);
   const { command, path, rest } = withNote(
-    () => findCommand(words, commandsOf(has)),
+    () => findCommand(words, has),
     (error) => commandNote(process, error),
   );
   const declared = { ...globalFlags, ...command?.help.flags, ...recordFlag(path) };

@@ -78,7 +78,10 @@ function flagText(name: string, flag: Flag): string {
   return `    ${short}--${name}=${defaultText(name, flag)}:\n\t${flag.usage.replaceAll('\n', '\n\t')}`;
 }
 
+/** The flags that are strings here, but have a type of their own in the real kubectl. */
+const unquotedFlags = new Set(['aggregation-rule', 'vmodule']);
+
 function defaultText(name: string, { type, default: value }: Flag): string {
   if (Array.isArray(value)) return `[${value.join(',')}]`;
-  return type === 'string' && name !== 'vmodule' ? `'${String(value)}'` : String(value);
+  return type === 'string' && !unquotedFlags.has(name) ? `'${String(value)}'` : String(value);
 }

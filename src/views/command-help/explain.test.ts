@@ -494,3 +494,21 @@ it('names the members that etcd lacks for a quorum', async () => {
     { is: 'noQuorum', machines: ['control-plane-2', 'control-plane-3'] },
   ]);
 }, 60_000);
+
+it("corrects a line only to flags that kubectl's release has", async () => {
+  const newer = consoleIn('one-node@latest');
+  for (const [line, corrected] of rows(`
+    kubectl explain pod --recursive --max-dept=1 → kubectl explain pod --recursive --max-depth=1
+    kubectl get nodes -o kyamll → kubectl get nodes -o kyaml
+    kubectl kubrc --help → kubectl kuberc --help
+  `)) {
+    expect((await newer.run(line)).note?.corrected).toBe(corrected);
+    expect((await run(line)).note?.corrected).not.toBe(corrected);
+    const { note, output } = await run(corrected);
+    expect(output).toContain('needs Kubernetes');
+    expect(note).toBeUndefined();
+  }
+  // The flag is valid in a later release, so it is no second mistake.
+  expect((await run('kubectl autoscal deploy web --max=2 --cpu=50%')).problems).toBe('misspelt');
+  expect((await run('kubectl gte nodes -o kyaml')).problems).toBe('misspelt');
+}, 60_000);

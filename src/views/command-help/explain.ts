@@ -22,7 +22,7 @@ import { tableOf } from './tool-tables.ts';
 
 const maxProblems = 8;
 const maxCommands = 12;
-/** The program has said itself that the cause is a limit of the simulation. */
+/** The program has said itself that the cause is a limit of the simulation, or its release. */
 const notSimulated = /(is|are) not simulated|does not simulate|^kubarium: /m;
 
 type Setting = Pick<Invocation, 'world' | 'last' | 'line' | 'address' | 'outer' | 'isCorrected'>;
@@ -107,7 +107,7 @@ async function checkCommand(
   const prefixes = all.slice(0, all.indexOf(programWord));
   const invocation = {
     ...setting,
-    ...readArguments(line, tableOf(program), words),
+    ...readArguments(line, tableOf(program, shell.release), words),
     shell,
     program,
     programWord,

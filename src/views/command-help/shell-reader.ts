@@ -7,6 +7,7 @@ import { completeDocker } from '../../programs/docker/complete.ts';
 import { builtins } from '../../shell/builtins.ts';
 import { type LastPrompt, lastPrompts } from '../../shell/last-prompt.ts';
 import { adviceForMissing } from '../../shell/missing-programs.ts';
+import { releaseOfProgram } from '../program-release.ts';
 import { nearMiss, only } from './near-miss.ts';
 
 /** The place of a command: an interactive shell, a Pod's container, or else a login over ssh. */
@@ -32,6 +33,8 @@ export interface WaitingShell extends LastPrompt {
 export interface ShellFacts {
   /** The program that was asked for, or the one for which it is an alias. */
   readonly program: string;
+  /** The program's release of Kubernetes. */
+  readonly release: string;
   /** Whether that is a real program which is missing, so that the shell prints advice. */
   readonly hasAdvice: boolean;
   /** All programs, builtins, functions and aliases. */
@@ -121,6 +124,7 @@ function shellFacts(machine: Machine, around: Surroundings, typed: string): Shel
       : [];
   return {
     program,
+    release: process ? releaseOfProgram(process, program) : machine.kubernetesRelease,
     hasAdvice: adviceForMissing(around, program) !== undefined,
     programs: [
       ...Object.keys(builtins),

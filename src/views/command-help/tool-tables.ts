@@ -3,6 +3,8 @@ import { realCommand } from '../../host/real-options-data.ts';
 import { systemctl, verbs as unitVerbs } from '../../host/systemctl.ts';
 import { type FlagTable, takesValue } from '../../lib/flags.ts';
 import { declaredOptions } from '../../lib/getopt.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { latestRelease } from '../../lib/kubernetes/releases.ts';
 import { commands as crictlCommands, globalSpec } from '../../programs/crictl/index.ts';
 import { commandsOf } from '../../programs/docker/commands.ts';
 import { flagsOf, refusedFlagsOf } from '../../programs/docker/flags.ts';
@@ -15,8 +17,9 @@ import {
 } from '../../programs/kubeadm/commands/command-tree.ts';
 import { flagsNamed, globalFlags as kubeadmFlags } from '../../programs/kubeadm/commands/flags.ts';
 import type { Command as KubectlCommand } from '../../programs/kubectl/command.ts';
-import { commands as kubectlCommands } from '../../programs/kubectl/commands/index.ts';
+import { commandsOf as kubectlCommandsOf } from '../../programs/kubectl/find-command.ts';
 import { globalFlags as kubectlFlags } from '../../programs/kubectl/help/flags.ts';
+import { acceptedFlags, type HasDifference, inRelease } from '../../programs/kubectl/release.ts';
 import {
   aliases,
   globalFlags as minikubeFlags,
@@ -79,12 +82,20 @@ function fromPaths(flags: readonly ToolFlag[], commands: readonly ListedCommand[
   return root;
 }
 
-const fromKubectl = ({ help: own, children = [] }: KubectlCommand): ToolCommand => ({
-  names: [own.name, ...(own.aliases ?? [])],
-  flags: fromTable({ ...kubectlFlags, ...own.flags }),
-  children: children.map(fromKubectl),
-  usage: children.length === 0 ? own.usage.split(` ${own.name} `)[1] : undefined,
-});
+function kubectlTable(release: string): ToolCommand {
+  const has: HasDifference = (difference) => releaseHas(release, difference);
+  const convert = ({ help: own, children = [] }: KubectlCommand): ToolCommand => ({
+    names: [own.name, ...(own.aliases ?? [])],
+    flags: fromTable(acceptedFlags({ ...kubectlFlags, ...own.flags }, has)),
+    children: children.map(convert),
+    usage: children.length === 0 ? inRelease(own, has).usage.split(` ${own.name} `)[1] : undefined,
+  });
+  return {
+    names: [],
+    flags: fromTable(acceptedFlags(kubectlFlags, has)),
+    children: kubectlCommandsOf(has).map(convert),
+  };
+}
 
 const fromHelm = (command: HelmCommand): ToolCommand => ({
   names: [nameOf(command), ...(command.aliases ?? [])],
@@ -141,15 +152,8 @@ function systemctlTable(): ToolCommand {
   ]);
 }
 
-const builders = new Map<string, () => ToolCommand>([
-  [
-    'kubectl',
-    () => ({
-      names: [],
-      flags: fromTable(kubectlFlags),
-      children: kubectlCommands.map(fromKubectl),
-    }),
-  ],
+const builders = new Map<string, (release: string) => ToolCommand>([
+  ['kubectl', kubectlTable],
   ['helm', () => fromHelm(rootCommand)],
   ['kubeadm', () => fromKubeadm(commandTree(latestRelease))],
   ['docker', () => engineTable('docker')],
@@ -173,10 +177,11 @@ const tables = new Map<string, ToolCommand>();
 export const isTool = (program: string): boolean => builders.has(program) && program !== 'ssh';
 
 /** Returns a program's root command. A small command has only the names of its flags. */
-export function tableOf(program: string): ToolCommand {
-  const table = tables.get(program) ?? builders.get(program)?.();
+export function tableOf(program: string, release = latestRelease): ToolCommand {
+  const key = `${program} ${release}`;
+  const table = tables.get(key) ?? builders.get(program)?.(release);
   if (table !== undefined) {
-    tables.set(program, table);
+    tables.set(key, table);
     return table;
   }
   const options = realCommand(program)?.options ?? [];

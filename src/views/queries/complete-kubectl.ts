@@ -10,6 +10,8 @@ import {
   type NameSource,
   containersOf,
 } from '../../programs/kubectl/completion-names.ts';
+import { differencesOf } from '../../programs/kubectl/release.ts';
+import { releaseOfProgram } from '../program-release.ts';
 
 /** Completes the last of the words after `kubectl`. Returns `paths` if a file name is expected. */
 export function completeKubectl(
@@ -18,8 +20,11 @@ export function completeKubectl(
   words: readonly string[],
 ): readonly string[] | 'paths' {
   const word = words.at(-1) ?? '';
-  const coroutine = completionCandidates(shell, words, (context) =>
-    namesAmong([...objects], () => context.namespace, word),
+  const coroutine = completionCandidates(
+    shell,
+    words,
+    (context) => namesAmong([...objects], () => context.namespace, word),
+    differencesOf(shell, releaseOfProgram(shell, 'kubectl')),
   );
   // All names are available locally, so the coroutine finishes without yielding.
   const { done, value } = coroutine.next();

@@ -1,7 +1,7 @@
 /** The spelling of flags, the spaces around them, and their values. */
 import { kinds } from '../../../api/kinds/index.ts';
 import { withDashes } from '../../../lib/getopt.ts';
-import type { TypedFlag } from '../arguments.ts';
+import { readArguments, type TypedFlag } from '../arguments.ts';
 import { partOf, replaceSpan, type Word } from '../command-line.ts';
 import {
   checkWord,
@@ -15,7 +15,7 @@ import {
 } from '../invocation.ts';
 import { typeNamed } from '../kubectl-scope.ts';
 import { nearMiss, only } from '../near-miss.ts';
-import { flagNamed, isTool } from '../tool-tables.ts';
+import { flagNamed, isTool, tableOf } from '../tool-tables.ts';
 
 const unknownFlag =
   /unknown (shorthand )?flag|bad flag syntax|not defined: -|(unrecognized|invalid) option|option .* is unknown/;
@@ -110,6 +110,7 @@ export function checkFlags(invocation: Invocation): CommandFinding | undefined {
         : flag.isKnown || !isRefused
     )
       continue;
+    if (!isKnownName && isInLatestRelease(invocation, name)) continue;
     if (!isKnownName && name !== 'it') return guessFlag(invocation, flag, typed);
     const meant = isKnownName ? withDashes(name) : '-it';
     if (meant === typed.text) return guessFlag(invocation, flag, typed);
@@ -120,6 +121,10 @@ export function checkFlags(invocation: Invocation): CommandFinding | undefined {
   }
   return undefined;
 }
+
+/** Whether a flag is spelled correctly for the newest release. The program itself explains that. */
+const isInLatestRelease = ({ program, line, words }: Invocation, name: string): boolean =>
+  flagNamed(readArguments(line, tableOf(program), words).command, name) !== undefined;
 
 /** Corrects a flag whose letters are right, but whose separators are not. */
 function reshapeFlag(
