@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { helpFacts } from './help-facts.mjs';
 import { KubectlRig } from './rig.ts';
 
 interface Golden {
@@ -43,7 +44,7 @@ function copy(from: string, to: string, rig: KubectlRig): void {
 }
 
 const clean = (text: string): string =>
-  text.replace(/[EW]\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+ /g, 'KLOG ');
+  helpFacts(text).replace(/[EW]\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+ /g, 'KLOG ');
 
 describe('output matches the real kubectl, except for known differences', () => {
   it.each(goldens.map((golden) => [golden.line, golden] as const))('%s', (line, golden) => {

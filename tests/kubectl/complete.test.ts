@@ -61,7 +61,7 @@ it.each([
 
 it('completions include descriptions', () => {
   const { out, err } = rigWithPods().run(['__complete', 'ro']);
-  expect(out).toBe('rollout\tManage the rollout of a resource\n:4\n');
+  expect(out).toBe("rollout\tFollow, undo or restart a workload's update\n:4\n");
   expect(err).toBe('Completion ended with directive: ShellCompDirectiveNoFileComp\n');
 });
 

@@ -8,6 +8,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { helpFacts } from './help-facts.mjs';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 if (process.argv[2] === undefined) {
@@ -87,7 +88,7 @@ function run(line) {
   child.stdout.on('data', (data) => (out += data));
   child.stderr.on('data', (data) => (err += data));
   const clean = (text) =>
-    text
+    helpFacts(text)
       .replaceAll(withServer, '/root')
       .replaceAll(home, '/root')
       .replace(/[EW]\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+ /g, 'KLOG ');

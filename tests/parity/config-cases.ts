@@ -220,7 +220,7 @@ kubectl config set-context --current --namespace=
 kubectl get pods
 kubectl config view --minify -o jsonpath='{..namespace}'
 kubectl cluster-info
-kubectl cluster-info dump --help | head -3
+kubectl cluster-info dump --help
 kubectl cluster-info dump --namespaces nosuch | head -5
 kubectl cluster-info dump --namespaces nosuch --output-directory=out
 ls out

@@ -1,3 +1,4 @@
+import { helpFacts } from '../kubectl/help-facts.mjs';
 import type { CommandOutput } from './worlds.ts';
 
 const alphabet = '[bcdfghjklmnpqrstvwxz2456789]';
@@ -46,8 +47,8 @@ export function normaliseOutput(text: string): string {
 
 /** Formats a command's output and exit code as in the recorded files. */
 export function formatOutput({ stdout, stderr, code }: CommandOutput): string {
-  const parts = [stdout === '' ? '' : normaliseOutput(stdout)];
-  if (stderr !== '') parts.push(`[stderr]\n${normaliseOutput(stderr)}`);
+  const parts = [stdout === '' ? '' : normaliseOutput(helpFacts(stdout))];
+  if (stderr !== '') parts.push(`[stderr]\n${normaliseOutput(helpFacts(stderr))}`);
   if (code !== 0) parts.push(`[exit ${code}]\n`);
   return parts.map((part) => (part === '' || part.endsWith('\n') ? part : `${part}\n`)).join('');
 }

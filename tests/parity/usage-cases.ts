@@ -20,9 +20,9 @@ kubectl gte pods
 kubectl descrbe pods
 kubectl rollot
 kubectl help nosuch
-kubectl help get | head -3
-kubectl help rollout status | head -3
-kubectl help rollout nosuch | head -3
+kubectl help get
+kubectl help rollout status
+kubectl help rollout nosuch
 kubectl rollout nosuch
 kubectl create nosuch
 kubectl set nosuch
