@@ -95,20 +95,20 @@ export function parseEtcdFlags(
 export const etcdUsage = `Usage:
 
   etcd [flags]
-    Start an etcd server.
+    Run one member of an etcd cluster.
 
   etcd --version
-    Show the version of etcd.
+    Print the version.
 
   etcd -h | --help
-    Show the help information about etcd.
+    Print this help.
 
   etcd --config-file
-    Path to the server configuration file. Note that if a configuration file is provided, other command line flags and environment variables will be ignored.
+    Take all settings from a file, and none from flags or the environment.
 
   etcd gateway
-    Run the stateless pass-through etcd TCP connection forwarding proxy.
+    Forward TCP connections to the members.
 
   etcd grpc-proxy
-    Run the stateless etcd v3 gRPC L7 reverse proxy.
+    Forward gRPC requests to the members.
 `;

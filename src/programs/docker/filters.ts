@@ -77,8 +77,8 @@ export function* confirm({ process, flags }: CommandContext, warning: string): C
 }
 
 export const pruneFlags = {
-  'f,force': 'Do not prompt for confirmation',
-  'filter=filter': 'Provide filter values (e.g. "label=<key>=<value>")',
+  'f,force': 'Do not ask first',
+  'filter=filter': 'Delete only what matches, such as label=KEY=value',
 };
 
 /** Formats what a prune has deleted. */

@@ -9,7 +9,7 @@ import { headingFunctions, templateFunctions } from './template-functions.ts';
 
 /** The flag `--format` of the commands that print a list. */
 export const listFormatFlag = {
-  'format=string': "Format output using a custom template, 'table TEMPLATE' or 'json'",
+  'format=string': "How to print: a Go template, 'table TEMPLATE' or 'json'",
 };
 
 /** Formats a duration as `5 seconds`, `About a minute`, `3 weeks`. */

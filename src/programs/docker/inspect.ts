@@ -40,10 +40,12 @@ function inspectCommand(kind: 'container' | 'network' | 'volume' | undefined): D
   return {
     names: [kind === undefined ? 'inspect' : `${kind} inspect`],
     usage: `[OPTIONS] ${noun} [${noun}...]`,
-    summary: `Display detailed information on one or more ${kind ?? 'object'}s`,
+    summary: `Print all details of ${kind ?? 'object'}s as JSON`,
     flags: {
-      'f,format=string': "Format output using a custom template or 'json'",
-      ...(kind === undefined && { 'type=string': 'Only inspect objects of the given type' }),
+      'f,format=string': "How to print: a Go template or 'json'",
+      ...(kind === undefined && {
+        'type=string': 'Look only for this type, such as container or image',
+      }),
     },
     notSimulated: 's,size v,verbose l,latest',
     argumentCount: [1, Infinity],

@@ -70,10 +70,10 @@ const create: DockerCommand = {
   usage: '[OPTIONS] NETWORK',
   summary: 'Create a network',
   flags: {
-    'd,driver=string': 'Driver to manage the Network (only "bridge")',
-    internal: 'Restrict external access to the network',
-    'label=list': 'Set metadata on a network',
-    'subnet=strings': 'Subnet in CIDR format that represents a network segment',
+    'd,driver=string': 'The type of network (only "bridge")',
+    internal: 'Allow no traffic into or out of the network',
+    'label=list': 'A label for the network, as KEY=value',
+    'subnet=strings': "The network's addresses, such as 172.20.0.0/16",
   },
   notSimulated: `attachable aux-address config-from config-only gateway ingress ip-range ipam-driver
     ipam-opt ipv4 ipv6 o,opt scope disable-dns dns ignore interface-name route`,
@@ -105,10 +105,10 @@ const list: DockerCommand = {
   usage: '[OPTIONS]',
   summary: 'List networks',
   flags: {
-    'f,filter=filter': 'Provide filter values (e.g. "driver=bridge")',
+    'f,filter=filter': 'Show only what matches, such as driver=bridge',
     ...listFormatFlag,
-    'no-trunc': 'Do not truncate the output',
-    'q,quiet': 'Only display network IDs',
+    'no-trunc': 'Print values in full',
+    'q,quiet': 'Print only IDs',
   },
   notSimulated: 'n,noheading',
   argumentCount: [0, 0],
@@ -155,8 +155,8 @@ const list: DockerCommand = {
 const remove: DockerCommand = {
   names: ['network rm', 'network remove'],
   usage: '[OPTIONS] NETWORK [NETWORK...]',
-  summary: 'Remove one or more networks',
-  dockerFlags: { 'f,force': 'Do not error if the network does not exist' },
+  summary: 'Delete networks',
+  dockerFlags: { 'f,force': 'Succeed even if it is missing' },
   podmanFlags: { 'f,force': 'Remove any containers using the network' },
   argumentCount: [1, Infinity],
   completes: 'networks',
@@ -197,7 +197,7 @@ export function pruneNetworks(context: CommandContext): string[] {
 const prune: DockerCommand = {
   names: ['network prune'],
   usage: '[OPTIONS]',
-  summary: 'Remove all unused networks',
+  summary: 'Delete the networks that no container uses',
   flags: pruneFlags,
   argumentCount: [0, 0],
   *run(context) {

@@ -14,7 +14,7 @@ import { pruneNetworks } from './networks.ts';
 import { dockerCommit, dockerVersion, podmanVersion } from './versions.ts';
 import { pruneVolumes } from './volumes.ts';
 
-const formatFlag = { 'f,format=string': "Format output using a custom template or 'json'" };
+const formatFlag = { 'f,format=string': "How to print: a Go template or 'json'" };
 
 /** Prints a text, or with `--format` the data behind it. */
 function show({ process, flags, flavor }: CommandContext, text: string, data: JsonObject): void {
@@ -182,8 +182,8 @@ const prune: DockerCommand = {
   usage: '[OPTIONS]',
   summary: 'Remove unused data',
   flags: {
-    'a,all': 'Remove all unused images not just dangling ones',
-    'f,force': 'Do not prompt for confirmation',
+    'a,all': 'Also delete tagged images that no container uses',
+    'f,force': 'Do not ask first',
     volumes: 'Prune anonymous volumes',
   },
   notSimulated: 'filter external',

@@ -45,8 +45,8 @@ const create: DockerCommand = {
   usage: '[OPTIONS] [VOLUME]',
   summary: 'Create a volume',
   flags: {
-    'd,driver=string': 'Specify volume driver name (only "local")',
-    'label=list': 'Set metadata for a volume',
+    'd,driver=string': 'The type of storage (only "local")',
+    'label=list': 'A label for the volume, as KEY=value',
   },
   dockerFlags: { 'name=string': 'Specify volume name' },
   notSimulated: `availability group limit-bytes o,opt required-bytes scope secret sharing
@@ -68,9 +68,9 @@ const list: DockerCommand = {
   usage: '[OPTIONS]',
   summary: 'List volumes',
   flags: {
-    'f,filter=filter': 'Provide filter values (e.g. "dangling=true")',
+    'f,filter=filter': 'Show only what matches, such as dangling=true',
     ...listFormatFlag,
-    'q,quiet': 'Only display volume names',
+    'q,quiet': 'Print only names',
   },
   notSimulated: 'cluster n,noheading',
   argumentCount: [0, 0],
@@ -115,8 +115,8 @@ const list: DockerCommand = {
 const remove: DockerCommand = {
   names: ['volume rm', 'volume remove'],
   usage: '[OPTIONS] VOLUME [VOLUME...]',
-  summary: 'Remove one or more volumes',
-  flags: { 'f,force': 'Force the removal of one or more volumes' },
+  summary: 'Delete volumes and their data',
+  flags: { 'f,force': 'Succeed even if it is missing' },
   podmanFlags: { 'a,all': 'Remove all volumes' },
   argumentCount: [1, Infinity],
   completes: 'volumes',
@@ -163,9 +163,9 @@ export function pruneVolumes(
 const prune: DockerCommand = {
   names: ['volume prune'],
   usage: '[OPTIONS]',
-  summary: 'Remove unused local volumes',
+  summary: 'Delete the volumes that no container uses',
   flags: pruneFlags,
-  dockerFlags: { 'a,all': 'Remove all unused volumes, not just anonymous ones' },
+  dockerFlags: { 'a,all': 'Include volumes that have a name' },
   argumentCount: [0, 0],
   *run(context) {
     const { flags, flavor, process } = context;

@@ -40,25 +40,25 @@ export const listFlag = flagOfType('list', []);
 export const arrayFlag = flagOfType('array', []);
 
 export const globalFlags = {
-  'burst-limit': intFlag('client-side default throttling limit', { default: 100 }),
-  color: stringFlag('use colored output (never, auto, always)', { default: 'auto' }),
-  colour: stringFlag('use colored output (never, auto, always)', { default: 'auto' }),
-  'content-cache': stringFlag('path to the directory of downloaded charts'),
+  'burst-limit': intFlag('how many requests Helm may send in one burst', { default: 100 }),
+  color: stringFlag('when to use colors: never, auto or always', { default: 'auto' }),
+  colour: stringFlag('when to use colors: never, auto or always', { default: 'auto' }),
+  'content-cache': stringFlag('where Helm keeps downloaded charts'),
   debug: boolFlag('enable verbose output'),
-  'kube-apiserver': stringFlag('the address and the port for the Kubernetes API server'),
-  'kube-as-group': arrayFlag('group to impersonate for the operation (can specify multiple)'),
-  'kube-as-user': stringFlag('username to impersonate for the operation'),
-  'kube-ca-file': stringFlag('the certificate authority file for the Kubernetes API server'),
-  'kube-context': stringFlag('name of the kubeconfig context to use'),
+  'kube-apiserver': stringFlag("the API server's URL"),
+  'kube-as-group': arrayFlag('act as a member of this group; repeat it for more'),
+  'kube-as-user': stringFlag('act as this user'),
+  'kube-ca-file': stringFlag('the CA certificate that verifies the API server'),
+  'kube-context': stringFlag('use this context instead of the current one'),
   'kube-insecure-skip-tls-verify': boolFlag("do not check the API server's certificate"),
   'kube-tls-server-name': stringFlag("server name to check the API server's certificate against"),
-  'kube-token': stringFlag('bearer token used for authentication'),
-  kubeconfig: stringFlag('path to the kubeconfig file'),
-  namespace: stringFlag('namespace scope for this request', { short: 'n' }),
+  'kube-token': stringFlag('identify yourself with this token'),
+  kubeconfig: stringFlag('read this file instead of $KUBECONFIG or ~/.kube/config'),
+  namespace: stringFlag("use this namespace instead of the context's", { short: 'n' }),
   qps: stringFlag('queries per second to the Kubernetes API', { valueName: 'float32' }),
-  'registry-config': stringFlag('path to the registry config file'),
-  'repository-cache': stringFlag('path to the directory containing cached repository indexes'),
-  'repository-config': stringFlag('path to the file containing repository names and URLs'),
+  'registry-config': stringFlag('where Helm keeps your registry logins'),
+  'repository-cache': stringFlag("where Helm keeps the repositories' indexes"),
+  'repository-config': stringFlag('where Helm keeps your list of repositories'),
 };
 
 export const outputFlag = stringFlag('the output format: table, json or yaml', {
@@ -70,27 +70,27 @@ export const outputFlag = stringFlag('the output format: table, json or yaml', {
 
 /** The flags for connections to a chart repository. */
 export const downloadFlags = {
-  'ca-file': stringFlag('verify certificates of HTTPS-enabled servers using this CA bundle'),
-  'cert-file': stringFlag('identify HTTPS client using this SSL certificate file'),
-  'insecure-skip-tls-verify': boolFlag('skip tls certificate checks for the chart download'),
-  'key-file': stringFlag('identify HTTPS client using this SSL key file'),
+  'ca-file': stringFlag('the CA certificate that verifies the repository'),
+  'cert-file': stringFlag('the certificate that identifies you to the repository'),
+  'insecure-skip-tls-verify': boolFlag('accept any certificate from the repository'),
+  'key-file': stringFlag('the private key of --cert-file'),
   password: stringFlag('chart repository password'),
   username: stringFlag('chart repository username'),
 };
 
 export const verifyFlags = {
-  keyring: stringFlag('location of public keys used for verification'),
-  'plain-http': boolFlag('use insecure HTTP connections for an OCI registry'),
-  verify: boolFlag('verify the package before using it'),
+  keyring: stringFlag('the file of keys that check signatures'),
+  'plain-http': boolFlag('reach an OCI registry without TLS'),
+  verify: boolFlag('refuse a chart without a valid signature'),
 };
 
 /** The flags of every command that takes a chart reference. `locateChart` reads them. */
 export const chartPathFlags = {
   ...downloadFlags,
   ...verifyFlags,
-  devel: boolFlag("use development versions, too. Equivalent to version '>0.0.0-0'"),
-  'pass-credentials': boolFlag('pass credentials to all domains'),
-  repo: stringFlag('chart repository url where to locate the requested chart'),
+  devel: boolFlag('include pre-releases, such as 2.0.0-rc.1'),
+  'pass-credentials': boolFlag('also send the login to other hosts that the index names'),
+  repo: stringFlag("take the chart from this URL, without 'helm repo add'"),
   version: stringFlag('a chart version (1.1.1) or a range (^2.0.0). The default is the latest'),
 };
 

@@ -32,7 +32,7 @@ export function usageText(command: Command, path: string): string {
     commands && `Available Commands:\n${commands.toSorted().join('')}`,
     `Flags:\n${flagLines(isRoot ? { ...globalFlags, ...own } : own)}`,
     isRoot ? undefined : `Global Flags:\n${flagLines(globalFlags)}`,
-    children && `Use "${path} [command] --help" for more information about a command.\n`,
+    children && `Use "${path} [command] --help" to read about one command.\n`,
   ]
     .filter((part) => part !== undefined)
     .join('\n');

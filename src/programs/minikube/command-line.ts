@@ -13,8 +13,7 @@ import {
 } from './commands.ts';
 
 const root: Subcommand = {
-  summary:
-    'minikube provisions and manages local Kubernetes clusters optimized for development workflows',
+  summary: 'minikube runs a small Kubernetes cluster on your own computer',
 };
 
 /** A subcommand with its words, such as `addons list`. They are empty for minikube itself. */

@@ -32,7 +32,7 @@ const oneNode = `node,n=${profileName}`;
 /** Returns the subcommands by their words, in the order of `--help`. */
 export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
   start: {
-    summary: 'Starts a local Kubernetes cluster',
+    summary: 'Create a cluster, or start a stopped one',
     simulated:
       'addons= container-runtime,c=containerd driver,d=docker keep-context kubernetes-version=v1.33.1|1.33.1|stable|latest ' +
       'namespace= nodes,n=1 vm-driver=docker cni=auto|bridge',
@@ -42,25 +42,25 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     run: start,
   },
   status: {
-    summary: 'Gets the status of a local Kubernetes cluster',
+    summary: 'Show which parts of the cluster are running',
     simulated: `format,f= output,o=text|json ${oneNode}`,
     notSimulated: 'l layout w watch',
     run: status,
   },
   stop: {
-    summary: 'Stops a running local Kubernetes cluster',
+    summary: 'Shut the cluster down, and keep its data',
     simulated: 'all keep-context-active',
     notSimulated: 'cancel-scheduled o output schedule',
     run: stop,
   },
   delete: {
-    summary: 'Deletes a local Kubernetes cluster',
+    summary: 'Remove the cluster and its data',
     simulated: 'all purge',
     notSimulated: 'o output',
     run: deleteCluster,
   },
   dashboard: {
-    summary: 'Access the Kubernetes dashboard running within the minikube cluster',
+    summary: "Open the cluster's web interface",
     simulated: 'port= url',
     run: openDashboard,
   },
@@ -75,8 +75,12 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
   },
   'image ls': { summary: 'List images', simulated: 'format=short|table', run: listImages },
   'image pull': { summary: 'Pull images', operands: 'IMAGE...', run: pullImages },
-  'image rm': { summary: 'Remove one or more images', operands: 'IMAGE...', run: removeImages },
-  addons: { summary: 'Enable or disable a minikube addon' },
+  'image rm': {
+    summary: 'Delete images from this machine',
+    operands: 'IMAGE...',
+    run: removeImages,
+  },
+  addons: { summary: 'Turn optional components on or off' },
   'addons disable': {
     summary: 'Disables an addon',
     operands: 'ADDON_NAME',
@@ -89,24 +93,24 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     run: enableAddon,
   },
   'addons list': {
-    summary: 'Lists all available minikube addons as well as their current statuses',
+    summary: 'Show the add-ons, and which are on',
     simulated: 'output,o=list|json',
     notSimulated: 'd docs',
     run: listAddons,
   },
   profile: {
-    summary: 'Get or list the current profiles (clusters)',
+    summary: 'Show your profiles: each is one cluster',
     operands: '[NAME]',
     run: printProfile,
   },
   'profile list': {
-    summary: 'Lists all minikube profiles',
+    summary: 'Show every profile with its state',
     simulated: 'output,o=table',
     notSimulated: 'l light',
     run: listProfiles,
   },
   'update-context': {
-    summary: 'Update kubeconfig in case of an IP or port change',
+    summary: "Write the cluster's present address into the kubeconfig",
     *run(call) {
       yield* runningCluster(call);
       addContext(call, true);
@@ -116,7 +120,7 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     },
   },
   service: {
-    summary: 'Returns a URL to connect to a service',
+    summary: 'Get an address at which this computer reaches a Service',
     operands: 'SERVICE',
     simulated: 'all format= https namespace,n= url',
     notSimulated: 'interval wait',
@@ -124,19 +128,19 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     run: openService,
   },
   'service list': {
-    summary: 'Lists the URLs for the services in your local cluster',
+    summary: 'Show every Service with its address',
     simulated: 'format= namespace,n= output,o=table|json',
     worksAnywhere: true,
     run: listServices,
   },
   tunnel: {
-    summary: 'Connect to LoadBalancer services',
+    summary: 'Give LoadBalancer Services an external address',
     noEffect: 'cleanup,c',
     notSimulated: 'bind-address',
     run: tunnel,
   },
   ssh: {
-    summary: 'Log into the minikube environment (for debugging)',
+    summary: 'Open a shell on the node',
     operands: '[-- COMMAND]',
     simulated: oneNode,
     notSimulated: 'native-ssh',
@@ -150,7 +154,7 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     },
   },
   kubectl: {
-    summary: 'Run a kubectl binary matching the cluster version',
+    summary: "Use minikube's own copy of kubectl",
     operands: '-- ARGUMENT...',
     notSimulated: 'ssh',
     run(call) {
@@ -163,13 +167,13 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     },
   },
   ip: {
-    summary: 'Retrieves the IP address of the specified node',
+    summary: "Print a node's IP address",
     simulated: oneNode,
     worksAnywhere: true,
     run: printIp,
   },
   version: {
-    summary: 'Print the version of minikube',
+    summary: 'Show which version of minikube this is',
     simulated: 'short',
     notSimulated: 'components o output',
     worksAnywhere: true,

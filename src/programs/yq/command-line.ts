@@ -50,7 +50,7 @@ Examples:
   kubectl get pod web -o yaml | yq 'del(.status)'
 
 Available Commands:
-  eval        (default) Apply the expression to each document in turn
+  eval        (default) Run the expression once for every document
   eval-all    Read all documents of all files, and apply the expression once
 
 Flags:

@@ -86,11 +86,11 @@ const missingError = ({ name }: EngineContainer, path: string): EngineError =>
 const cp: DockerCommand = {
   names: ['container cp', 'cp'],
   usage: '[OPTIONS] [CONTAINER:]SRC_PATH [CONTAINER:]DEST_PATH',
-  summary: 'Copy files/folders between a container and the local filesystem',
+  summary: 'Copy files into or out of a container',
   flags: {
-    'a,archive': 'Archive mode (copy all uid/gid information)',
+    'a,archive': "Keep the files' owners and groups",
     'L,follow-link': 'Always follow symbol link in SRC_PATH',
-    'q,quiet': 'Suppress progress output during copy',
+    'q,quiet': 'Show no progress',
   },
   notSimulated: 'overwrite',
   argumentCount: [2, 2],
@@ -125,8 +125,8 @@ const cp: DockerCommand = {
 const exportFiles: DockerCommand = {
   names: ['container export', 'export'],
   usage: '[OPTIONS] CONTAINER',
-  summary: "Export a container's filesystem as a tar archive",
-  flags: { 'o,output=string': 'Write to a file, instead of STDOUT' },
+  summary: "Pack a container's files into a tar file",
+  flags: { 'o,output=string': 'The file to write (default: standard output)' },
   argumentCount: [1, 1],
   completes: 'containers',
   run({ process, flavor, flags, engine, args }) {

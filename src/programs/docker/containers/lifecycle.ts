@@ -57,7 +57,7 @@ function* stopContainer(context: CommandContext, container: EngineContainer): Co
   );
 }
 
-const timeoutHelp = 'Seconds to wait before killing the container';
+const timeoutHelp = 'How many seconds the container gets to stop before SIGKILL';
 const stopping = {
   dockerFlags: { 't,timeout=int': timeoutHelp, 'time=int': 'The former name of --timeout' },
   podmanFlags: { 'a,all': 'Use all containers', 't,time=int': timeoutHelp },
@@ -65,9 +65,9 @@ const stopping = {
 };
 
 const start: DockerCommand = {
-  ...onContainers('start', 'Start one or more stopped containers'),
+  ...onContainers('start', 'Start containers that are not running'),
   flags: {
-    'a,attach': 'Attach STDOUT/STDERR and forward signals',
+    'a,attach': "Show the container's output, and pass Ctrl+C to it",
     'i,interactive': "Attach container's STDIN",
   },
   podmanFlags: { all: 'Use all containers' },
@@ -94,8 +94,8 @@ const start: DockerCommand = {
 const attach: DockerCommand = {
   names: ['container attach', 'attach'],
   usage: '[OPTIONS] CONTAINER',
-  summary: 'Attach local standard input, output, and error streams to a running container',
-  flags: { 'no-stdin': 'Do not attach STDIN' },
+  summary: "Connect your terminal to a container's main process",
+  flags: { 'no-stdin': 'Send no input to the container' },
   notSimulated: 'detach-keys sig-proxy l,latest',
   argumentCount: [1, 1],
   completes: 'containers',
@@ -121,7 +121,7 @@ const attach: DockerCommand = {
 };
 
 const stop: DockerCommand = {
-  ...onContainers('stop', 'Stop one or more running containers'),
+  ...onContainers('stop', 'Ask containers to stop, and kill them if they do not'),
   ...stopping,
   run(context) {
     const { engine, args, flags } = context;
@@ -143,7 +143,7 @@ const stop: DockerCommand = {
 };
 
 const restart: DockerCommand = {
-  ...onContainers('restart', 'Restart one or more containers'),
+  ...onContainers('restart', 'Stop containers and start them again'),
   ...stopping,
   run: (context) =>
     forEachContainer(context, function* (container, name) {
@@ -166,8 +166,8 @@ const restart: DockerCommand = {
 };
 
 const kill: DockerCommand = {
-  ...onContainers('kill', 'Kill one or more running containers'),
-  flags: { 's,signal=string': 'Signal to send to the container' },
+  ...onContainers('kill', 'End containers at once, or send them a signal'),
+  flags: { 's,signal=string': 'Which signal to send' },
   notSimulated: 'l,latest cidfile',
   run(context) {
     const signal = signalOf(context.flags.value('signal') ?? 'KILL');
@@ -190,11 +190,11 @@ const kill: DockerCommand = {
 };
 
 const rm: DockerCommand = {
-  ...onContainers('rm', 'Remove one or more containers'),
+  ...onContainers('rm', 'Delete containers'),
   names: ['container rm', 'container remove', 'rm'],
   flags: {
-    'f,force': 'Force the removal of a running container (uses SIGKILL)',
-    'v,volumes': 'Remove anonymous volumes associated with the container',
+    'f,force': 'Kill the container first if it is running',
+    'v,volumes': 'Also delete its volumes that have no name',
   },
   podmanFlags: stopping.podmanFlags,
   notSimulated: 'l,link latest depend filter i,ignore cidfile',
@@ -240,7 +240,7 @@ const rename: DockerCommand = {
 };
 
 const wait: DockerCommand = {
-  ...onContainers('wait', 'Block until one or more containers stop, then print their exit codes'),
+  ...onContainers('wait', 'Wait for containers to end, and show each exit code'),
   usage: 'CONTAINER [CONTAINER...]',
   podmanFlags: {},
   notSimulated: 'condition ignore i,interval l,latest',
@@ -266,7 +266,7 @@ export function pruneContainers(context: CommandContext): { ids: string[]; bytes
 const prune: DockerCommand = {
   names: ['container prune'],
   usage: '[OPTIONS]',
-  summary: 'Remove all stopped containers',
+  summary: 'Delete every container that is not running',
   flags: pruneFlags,
   argumentCount: [0, 0],
   *run(context) {

@@ -97,13 +97,13 @@ const ps: DockerCommand = {
   usage: '[OPTIONS]',
   summary: 'List containers',
   flags: {
-    'a,all': 'Show all containers (default shows just running)',
-    'f,filter=filter': 'Filter output based on conditions provided',
+    'a,all': 'Include stopped containers',
+    'f,filter=filter': 'Show only what matches KEY=value',
     ...listFormatFlag,
-    'n,last=int': 'Show n last created containers (includes all states)',
-    'l,latest': 'Show the latest created container (includes all states)',
+    'n,last=int': 'Show this many of the newest containers, running or not',
+    'l,latest': 'Show only the newest container, running or not',
     'no-trunc': "Don't truncate output",
-    'q,quiet': 'Only display container IDs',
+    'q,quiet': 'Print only IDs',
     's,size': 'Display the size of the files that each container has written',
   },
   notSimulated: 'external noheading ns p,pod sort sync w,watch',
@@ -154,7 +154,7 @@ const ps: DockerCommand = {
 const port: DockerCommand = {
   names: ['container port', 'port'],
   usage: 'CONTAINER [PRIVATE_PORT[/PROTO]]',
-  summary: 'List port mappings or a specific mapping for the container',
+  summary: 'Show which ports of the host lead to a container',
   argumentCount: [1, 2],
   completes: 'containers',
   run({ engine, process, flavor, args: [name = '', wanted] }) {
@@ -182,7 +182,7 @@ const processesIn = ({ process }: CommandContext, { id }: EngineContainer) =>
 const top: DockerCommand = {
   names: ['container top', 'top'],
   usage: 'CONTAINER',
-  summary: 'Display the running processes of a container',
+  summary: "List a container's processes",
   argumentCount: [1, Infinity],
   endsFlagsAtArgument: true,
   completes: 'containers',
@@ -244,7 +244,7 @@ const stats: DockerCommand = {
   usage: '--no-stream [OPTIONS] [CONTAINER...]',
   summary: 'Display the CPU and memory usage of containers',
   flags: {
-    'no-stream': 'Disable streaming stats and only pull the first result',
+    'no-stream': 'Print one measurement and return',
     ...listFormatFlag,
   },
   notSimulated: 'a,all no-trunc',

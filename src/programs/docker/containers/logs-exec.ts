@@ -34,11 +34,11 @@ export function timeOf(
 const logs: DockerCommand = {
   names: ['container logs', 'logs'],
   usage: '[OPTIONS] CONTAINER',
-  summary: 'Fetch the logs of a container',
+  summary: "Print a container's output",
   flags: {
     'f,follow': 'Follow log output',
     'since=string': 'Show logs since a timestamp or a relative time such as 42m',
-    'n,tail=string': 'Number of lines to show from the end of the logs (default "all")',
+    'n,tail=string': 'Print only this many of the last lines (default "all")',
     't,timestamps': 'Show timestamps',
     'until=string': 'Show logs before a timestamp or a relative time such as 42m',
   },
@@ -87,8 +87,8 @@ function notRunningError({ id, status }: EngineContainer): EngineError {
 const exec: DockerCommand = {
   names: ['container exec', 'exec'],
   usage: '[OPTIONS] CONTAINER COMMAND [ARG...]',
-  summary: 'Execute a command in a running container',
-  flags: { ...processFlags, 'd,detach': 'Detached mode: run command in the background' },
+  summary: 'Start another process inside a container',
+  flags: { ...processFlags, 'd,detach': 'Return at once, and leave the command running' },
   notSimulated: 'detach-keys privileged l,latest preserve-fds',
   argumentCount: [2, Infinity],
   endsFlagsAtArgument: true,

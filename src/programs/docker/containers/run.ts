@@ -79,8 +79,8 @@ const shared = {
 const run: DockerCommand = {
   ...shared,
   names: ['container run', 'run'],
-  summary: 'Create and run a new container from an image',
-  flags: { ...containerFlags, 'd,detach': 'Run container in background and print container ID' },
+  summary: 'Start an image as a new container',
+  flags: { ...containerFlags, 'd,detach': "Print the container's ID, and leave it running" },
   withoutEngine(_, error) {
     throw runError(error);
   },
@@ -111,7 +111,7 @@ const run: DockerCommand = {
 const create: DockerCommand = {
   ...shared,
   names: ['container create', 'create'],
-  summary: 'Create a new container',
+  summary: 'Prepare a container without starting it',
   flags: containerFlags,
   *run(context) {
     const { id } = yield* createContainer(context);

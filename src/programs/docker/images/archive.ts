@@ -175,9 +175,9 @@ export const archiveCommands: readonly DockerCommand[] = [
   {
     names: ['save', 'image save'],
     usage: '[OPTIONS] IMAGE [IMAGE...]',
-    summary: 'Save one or more images to a tar archive (streamed to STDOUT by default)',
-    flags: { 'o,output=string': 'Write to a file, instead of STDOUT' },
-    dockerFlags: { 'platform=string': 'Save only the given platform variant' },
+    summary: 'Pack images into a tar file',
+    flags: { 'o,output=string': 'The file to write (default: standard output)' },
+    dockerFlags: { 'platform=string': 'Which platform to save, such as linux/amd64' },
     podmanFlags: {
       'format=string': 'Save image to oci-archive or docker-archive',
       'm,multi-image-archive': 'Interpret additional arguments as images, not tags',
@@ -191,12 +191,12 @@ export const archiveCommands: readonly DockerCommand[] = [
   {
     names: ['load', 'image load'],
     usage: '[OPTIONS]',
-    summary: 'Load an image from a tar archive or STDIN',
+    summary: 'Add the images of a tar file to this machine',
     flags: {
-      'i,input=string': 'Read from tar archive file, instead of STDIN',
-      'q,quiet': 'Suppress the load output',
+      'i,input=string': 'The file to read (default: standard input)',
+      'q,quiet': 'Show no progress',
     },
-    dockerFlags: { 'platform=string': 'Load only the given platform variant' },
+    dockerFlags: { 'platform=string': 'Which platform to load, such as linux/amd64' },
     argumentCount: [0, 0],
     run: load,
   },

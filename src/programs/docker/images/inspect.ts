@@ -85,9 +85,9 @@ export const inspectCommands: readonly DockerCommand[] = [
   {
     names: ['image inspect'],
     usage: '[OPTIONS] IMAGE [IMAGE...]',
-    summary: 'Display detailed information on one or more images',
-    flags: { 'f,format=string': "Format output using a custom template or 'json'" },
-    dockerFlags: { 'platform=string': 'Inspect a specific platform of the multi-platform image' },
+    summary: 'Print all details of images as JSON',
+    flags: { 'f,format=string': "How to print: a Go template or 'json'" },
+    dockerFlags: { 'platform=string': 'Which platform to show, such as linux/amd64' },
     argumentCount: [1, Infinity],
     completes: 'images',
     run: inspect,

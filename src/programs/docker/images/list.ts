@@ -214,7 +214,7 @@ function showHistory(context: CommandContext): void {
 const outputFlags = {
   ...listFormatFlag,
   'no-trunc': "Don't truncate output",
-  'q,quiet': 'Only show image IDs',
+  'q,quiet': 'Print only IDs',
 };
 
 export const listCommands: readonly DockerCommand[] = [
@@ -225,9 +225,9 @@ export const listCommands: readonly DockerCommand[] = [
     flags: {
       ...outputFlags,
       // A build stores no intermediate images.
-      'a,all': 'Show all images (default hides intermediate images)',
+      'a,all': 'Include the images of single build steps',
       digests: 'Show digests',
-      'f,filter=filter': 'Filter output based on conditions provided',
+      'f,filter=filter': 'Show only what matches KEY=value',
     },
     podmanFlags: { 'n,noheading': 'Do not print column headings' },
     notSimulated: 'tree history sort',
@@ -238,12 +238,12 @@ export const listCommands: readonly DockerCommand[] = [
   {
     names: ['history', 'image history'],
     usage: '[OPTIONS] IMAGE',
-    summary: 'Show the history of an image',
+    summary: 'List the steps that built an image',
     flags: {
       ...outputFlags,
-      'H,human': 'Print sizes and dates in human readable format (default true)',
+      'H,human': 'Show ages and rounded sizes (default true)',
     },
-    dockerFlags: { 'platform=string': 'Show history for the given platform' },
+    dockerFlags: { 'platform=string': 'Which platform to show, such as linux/amd64' },
     argumentCount: [1, 1],
     completes: 'images',
     run: showHistory,

@@ -146,11 +146,11 @@ export const loginCommands: readonly DockerCommand[] = [
   {
     names: ['login'],
     usage: '[OPTIONS] [SERVER]',
-    summary: 'Authenticate to a registry',
+    summary: 'Store your credentials for a registry',
     flags: {
       'u,username=string': 'Username',
       'p,password=string': 'Password. Do not use a real one: it is stored in the session',
-      'password-stdin': 'Take the password from stdin',
+      'password-stdin': 'Read the password from standard input',
     },
     podmanFlags: {
       ...podmanRegistryFlags,
@@ -163,7 +163,7 @@ export const loginCommands: readonly DockerCommand[] = [
   {
     names: ['logout'],
     usage: '[SERVER]',
-    summary: 'Log out from a registry',
+    summary: 'Delete your stored credentials for a registry',
     podmanFlags: {
       'a,all': 'Remove the credentials for all registries',
       'authfile=string': 'Path of the authentication file',

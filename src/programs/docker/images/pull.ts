@@ -213,11 +213,11 @@ export function* pullForContainer(context: RegistryContext, name: string): Corou
 export const pullCommand: DockerCommand = {
   names: ['pull', 'image pull'],
   usage: '[OPTIONS] NAME[:TAG|@DIGEST]',
-  summary: 'Download an image from a registry',
+  summary: 'Copy an image from its registry to this machine',
   only: 'docker',
   flags: {
     'q,quiet': 'Suppress verbose output',
-    'platform=string': 'Set platform if server is multi-platform capable',
+    'platform=string': 'Which platform to use, such as linux/amd64',
   },
   notSimulated: 'a,all-tags disable-content-trust',
   argumentCount: [1, 1],

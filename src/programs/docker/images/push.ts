@@ -165,10 +165,10 @@ function* pushWithPodman(context: CommandContext): Coroutine {
 export const pushCommand: DockerCommand = {
   names: ['push', 'image push'],
   usage: '[OPTIONS] NAME[:TAG]',
-  summary: 'Upload an image to a registry',
+  summary: 'Send an image to the registry in its name',
   only: 'docker',
   flags: { 'q,quiet': 'Suppress verbose output' },
-  dockerFlags: { 'a,all-tags': 'Push all tags of an image to the repository' },
+  dockerFlags: { 'a,all-tags': 'Send every tag that this name has' },
   notSimulated: 'disable-content-trust platform',
   argumentCount: [1, 1],
   run: pushWithDocker,

@@ -181,7 +181,7 @@ function* prune(context: CommandContext): Coroutine {
 const tagCommand: DockerCommand = {
   names: ['tag', 'image tag'],
   usage: 'SOURCE_IMAGE[:TAG] TARGET_IMAGE[:TAG]',
-  summary: 'Create a tag TARGET_IMAGE that refers to SOURCE_IMAGE',
+  summary: 'Give an image another name',
   only: 'docker',
   argumentCount: [2, 2],
   completes: 'images',
@@ -191,10 +191,13 @@ const tagCommand: DockerCommand = {
 const removeCommand: DockerCommand = {
   names: ['rmi', 'image rm', 'image remove'],
   usage: '[OPTIONS] IMAGE [IMAGE...]',
-  summary: 'Remove one or more images',
+  summary: 'Delete images from this machine',
   only: 'docker',
   // A build stores no parent images, so there is never one to prune.
-  flags: { 'f,force': 'Force removal of the image', 'no-prune': 'Do not delete untagged parents' },
+  flags: {
+    'f,force': 'Delete it even if it has several names or a stopped container',
+    'no-prune': 'Keep its parent images',
+  },
   podmanFlags: {
     'a,all': 'Remove all images',
     'i,ignore': 'Ignore errors if a specified image does not exist',
@@ -215,9 +218,9 @@ export const removeCommands: readonly DockerCommand[] = [
     usage: '[OPTIONS]',
     summary: 'Remove unused images',
     flags: {
-      'a,all': 'Remove all unused images, not just dangling ones',
-      'filter=filter': 'Provide filter values (e.g. "until=24h")',
-      'f,force': 'Do not prompt for confirmation',
+      'a,all': 'Also delete tagged images that no container uses',
+      'filter=filter': 'Delete only what matches, such as until=24h',
+      'f,force': 'Do not ask first',
     },
     notSimulated: 'external',
     argumentCount: [0, 0],

@@ -12,7 +12,7 @@ import { baseOf } from '../functions/strings.ts';
 export const create = command(
   {
     use: 'create NAME',
-    short: 'create a new chart with the given name',
+    short: 'write the files of a starter chart',
     long: `Creates a folder with a chart that runs nginx, as a start for your own:
 
     NAME/

@@ -11,13 +11,13 @@ import { buildDependencies, updateDependencies } from '../repo/dependencies.ts';
 const flags = {
   ...downloadFlags,
   ...verifyFlags,
-  'skip-refresh': boolFlag('do not refresh the local repository cache'),
+  'skip-refresh': boolFlag('use the stored repository indexes as they are'),
 };
 
 const build = command(
   {
     use: 'build CHART',
-    short: 'rebuild the charts/ directory based on the Chart.lock file',
+    short: 'fill charts/ with the exact versions in Chart.lock',
     args: [0, 1],
     flags,
   },
@@ -28,7 +28,7 @@ const update = command(
   {
     use: 'update CHART',
     aliases: ['up'],
-    short: 'update charts/ based on the contents of Chart.yaml',
+    short: 'fill charts/ with the newest versions that Chart.yaml allows',
     args: [0, 1],
     flags,
   },
@@ -39,9 +39,11 @@ const list = command(
   {
     use: 'list CHART',
     aliases: ['ls'],
-    short: 'list the dependencies for the given chart',
+    short: 'show which charts a chart needs, and whether it has them',
     args: [0, 1],
-    flags: { 'max-col-width': intFlag('maximum column width for output table', { default: 80 }) },
+    flags: {
+      'max-col-width': intFlag("cut the table's columns at this many characters", { default: 80 }),
+    },
   },
   (helm, [path = '.'], given) => {
     const chart = loadChart(helm.process, path);
@@ -84,6 +86,10 @@ function statusOf({ name, version = '' }: Dependency, parent: Chart, files: read
 }
 
 export const dependency = commandGroup(
-  { use: 'dependency', aliases: ['dep', 'dependencies'], short: "manage a chart's dependencies" },
+  {
+    use: 'dependency',
+    aliases: ['dep', 'dependencies'],
+    short: 'list or download the charts that a chart needs',
+  },
   [build, list, update],
 );

@@ -2,7 +2,7 @@
 import { command } from '../command.ts';
 
 export const env = command(
-  { use: 'env', short: 'helm client environment information', args: [0, 1] },
+  { use: 'env', short: "print Helm's paths and settings", args: [0, 1] },
   (helm, [wanted]) => {
     const all = Object.entries({ ...helm.settings, NAMESPACE: helm.namespace });
     if (wanted === undefined)

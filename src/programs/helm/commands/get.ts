@@ -28,7 +28,7 @@ const getCommand = <F extends FlagTable>(
       ...help,
       use: `${help.use} RELEASE_NAME`,
       args: [1, 1],
-      flags: { ...help.flags, revision: intFlag('get the named release with revision') },
+      flags: { ...help.flags, revision: intFlag('read this revision instead of the newest') },
     },
     function* (helm, [name = ''], flags) {
       const { releases } = yield* connect(helm);
@@ -39,7 +39,7 @@ const getCommand = <F extends FlagTable>(
 const all = getCommand(
   {
     use: 'all',
-    short: 'download all information for a named release',
+    short: "print a release's values, hooks, manifest and notes",
     flags: { template: stringFlag('go template for formatting the output, eg: {{.Release.Name}}') },
   },
   (helm, release, { template }) => {
@@ -72,8 +72,8 @@ const templateData = ({ info, chart, hooks = [], config = {}, ...rest }: Release
 const values = getCommand(
   {
     use: 'values',
-    short: 'download the values file for a named release',
-    flags: { all: boolFlag('dump all (computed) values', { short: 'a' }), output: outputFlag },
+    short: 'print the values that you gave a release',
+    flags: { all: boolFlag("include the chart's defaults", { short: 'a' }), output: outputFlag },
   },
   (helm, release, flags) => {
     const shown = flags.all ? computedValues(helm, release) : (release.config ?? null);
@@ -90,7 +90,7 @@ const applyMethods: Readonly<Record<string, string>> = {
 const metadata = getCommand(
   {
     use: 'metadata',
-    short: 'This command fetches metadata for a given release',
+    short: "print a release's chart, version and status",
     flags: { output: outputFlag },
   },
   (helm, { name, namespace, version, info, labels, chart, apply_method }, { output }) => {
@@ -129,20 +129,20 @@ const metadata = getCommand(
 );
 
 export const get = commandGroup(
-  { use: 'get', short: 'download extended information of a named release' },
+  { use: 'get', short: 'print what Helm has stored about a release' },
   [
     all,
-    getCommand({ use: 'hooks', short: 'download all hooks for a named release' }, (helm, release) =>
-      helm.print(hookDocuments(release)),
+    getCommand(
+      { use: 'hooks', short: "print the manifests of a release's hooks" },
+      (helm, release) => helm.print(hookDocuments(release)),
     ),
     getCommand(
-      { use: 'manifest', short: 'download the manifest for a named release' },
+      { use: 'manifest', short: 'print the objects that a release installed' },
       (helm, { manifest = '' }) => helm.print(`${manifest}\n`),
     ),
     metadata,
-    getCommand(
-      { use: 'notes', short: 'download the notes for a named release' },
-      (helm, { info }) => helm.print(info.notes ? `NOTES:\n${info.notes}\n` : ''),
+    getCommand({ use: 'notes', short: "print a release's instructions again" }, (helm, { info }) =>
+      helm.print(info.notes ? `NOTES:\n${info.notes}\n` : ''),
     ),
     values,
   ],

@@ -16,7 +16,7 @@ export const history = command(
     short: 'fetch release history',
     args: [1, 1],
     flags: {
-      max: intFlag('maximum number of revision to include in history', { default: 256 }),
+      max: intFlag('show at most this many revisions', { default: 256 }),
       output: outputFlag,
     },
   },

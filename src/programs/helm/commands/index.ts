@@ -30,17 +30,16 @@ const notSimulated = (use: string, short: string): Command =>
 export const rootCommand: Command = commandGroup(
   {
     use: 'helm',
-    short: `The Kubernetes package manager
+    short: `Helm installs applications in Kubernetes. A chart is a package of manifest
+templates, and a release is one installation of a chart.
 
-Common actions for Helm:
-
-- helm search:    search for charts
-- helm pull:      download a chart to your local directory to view
-- helm install:   upload the chart to Kubernetes
-- helm list:      list releases of charts`,
+- helm search:    find a chart
+- helm pull:      get a chart's files, to read them
+- helm install:   create a release from a chart
+- helm list:      see what is installed`,
   },
   [
-    notSimulated('completion', 'generate autocompletion scripts for the specified shell'),
+    notSimulated('completion', 'print the script that lets Tab complete helm commands'),
     create,
     dependency,
     env,
@@ -51,7 +50,7 @@ Common actions for Helm:
     lint,
     list,
     packageChart,
-    notSimulated('plugin', 'install, list, or uninstall Helm plugins'),
+    notSimulated('plugin', 'manage programs that add commands to Helm'),
     pull,
     push,
     registry,
@@ -64,7 +63,7 @@ Common actions for Helm:
     test,
     uninstall,
     upgrade,
-    notSimulated('verify', 'verify that a chart at the given path has been signed and is valid'),
+    notSimulated('verify', "check a packaged chart's signature"),
     version,
   ],
 );

@@ -12,16 +12,16 @@ import { readValues, valueFlags } from '../values/flags.ts';
 export const lint = command(
   {
     use: 'lint PATH',
-    short: 'examine a chart for possible issues',
+    short: 'find errors in a chart without installing it',
     long: `Checks a chart without a cluster. An [ERROR] would make the installation fail, and a
 [WARNING] breaks a convention. The fields of the objects are not checked.`,
     args: [1, Infinity],
     flags: {
       ...valueFlags,
-      'kube-version': stringFlag('Kubernetes version used for capabilities and deprecation checks'),
-      quiet: boolFlag('print only warnings and errors'),
+      'kube-version': stringFlag('check the chart against this version of Kubernetes'),
+      quiet: boolFlag('hide messages that report no problem'),
       'skip-schema-validation': boolFlag('disable JSON schema validation'),
-      strict: boolFlag('fail on lint warnings'),
+      strict: boolFlag('count warnings as errors'),
       'with-subcharts': boolFlag('lint dependent charts'),
     },
   },

@@ -12,23 +12,23 @@ import type { Release } from '../release/release.ts';
 import { longTime, zeroTime } from '../timestamps.ts';
 
 const flags = {
-  'all-namespaces': boolFlag('list releases across all namespaces', { short: 'A' }),
-  date: boolFlag('sort by release date', { short: 'd' }),
+  'all-namespaces': boolFlag('look in every namespace', { short: 'A' }),
+  date: boolFlag('order by the time of the last change', { short: 'd' }),
   deployed: boolFlag('show deployed releases'),
   failed: boolFlag('show failed releases'),
   filter: stringFlag('a regular expression that the names must match', { short: 'f' }),
-  max: intFlag('maximum number of releases to fetch', { short: 'm', default: 256 }),
-  'no-headers': boolFlag("don't print headers when using the default output format"),
+  max: intFlag('show at most this many releases', { short: 'm', default: 256 }),
+  'no-headers': boolFlag('leave out the names of the columns'),
   offset: intFlag('the index of the first release to list'),
   output: outputFlag,
   pending: boolFlag('show pending releases'),
-  reverse: boolFlag('reverse the sort order', { short: 'r' }),
+  reverse: boolFlag('list in the opposite order', { short: 'r' }),
   selector: stringFlag('a label query, such as key1=value1,key2=value2', { short: 'l' }),
-  short: boolFlag('output short (quiet) listing format', { short: 'q' }),
+  short: boolFlag('print only names', { short: 'q' }),
   superseded: boolFlag('show superseded releases'),
   'time-format': stringFlag('format times with a layout of Go, such as "2006-01-02 15:04"'),
-  uninstalled: boolFlag("show uninstalled releases (if 'helm uninstall --keep-history' was used)"),
-  uninstalling: boolFlag('show releases that are currently being uninstalled'),
+  uninstalled: boolFlag('show releases that were uninstalled with --keep-history'),
+  uninstalling: boolFlag('show releases whose removal has not finished'),
 };
 
 const headers = ['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION'];

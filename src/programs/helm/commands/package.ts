@@ -12,20 +12,20 @@ import { updateDependencies } from '../repo/dependencies.ts';
 export const packageChart = command(
   {
     use: 'package [CHART_PATH] [...]',
-    short: 'package a chart directory into a chart archive',
+    short: "pack a chart's files into a .tgz file",
     long: `Packs a chart's folder into NAME-VERSION.tgz, the form in which repositories serve charts.
 Files that match .helmignore are left out.`,
     flags: {
       ...downloadFlags,
-      'app-version': stringFlag('set the appVersion on the chart to this version'),
+      'app-version': stringFlag('use this appVersion instead of the one in Chart.yaml'),
       'dependency-update': boolFlag('update the dependencies in "charts/" before packaging', {
         short: 'u',
       }),
-      destination: stringFlag('location to write the chart', { short: 'd', default: '.' }),
-      key: stringFlag('name of the key to use with --sign'),
+      destination: stringFlag('the directory that gets the chart', { short: 'd', default: '.' }),
+      key: stringFlag('the key that --sign uses'),
       keyring: verifyFlags.keyring,
-      sign: boolFlag('use a PGP private key to sign this package'),
-      version: stringFlag('set the version on the chart to this semver version'),
+      sign: boolFlag('also write a PGP signature'),
+      version: stringFlag('use this version instead of the one in Chart.yaml'),
     },
   },
   function* (helm, paths, flags) {

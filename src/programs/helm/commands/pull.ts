@@ -13,13 +13,13 @@ export const pull = command(
   {
     use: 'pull [chart URL | repo/chartname] [...]',
     aliases: ['fetch'],
-    short: 'download a chart from a repository and (optionally) unpack it in local directory',
+    short: 'save a chart on this machine without installing it',
     args: [1, Infinity],
     flags: {
       ...chartPathFlags,
-      destination: stringFlag('location to write the chart', { short: 'd', default: '.' }),
-      prov: boolFlag("fetch the provenance file, but don't perform verification"),
-      untar: boolFlag('unpack the chart after downloading it'),
+      destination: stringFlag('the directory that gets the chart', { short: 'd', default: '.' }),
+      prov: boolFlag('also save the signature file, unchecked'),
+      untar: boolFlag('save a directory instead of a .tgz file'),
       untardir: stringFlag('the directory into which --untar unpacks', { default: '.' }),
     },
   },

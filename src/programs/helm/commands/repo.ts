@@ -21,19 +21,19 @@ import {
 } from '../repo/repositories.ts';
 import { timestamp } from '../timestamps.ts';
 
-const timeout = durationFlag('time to wait for the index file download', { default: '2m0s' });
+const timeout = durationFlag('the time limit for fetching index.yaml', { default: '2m0s' });
 
 const add = command(
   {
     use: 'add [NAME] [URL]',
-    short: 'add a chart repository',
+    short: "give a repository's URL a name, and fetch its index",
     args: [2, 2],
     flags: {
       ...downloadFlags,
       'allow-deprecated-repos': boolFlag('allow official repositories that have been deleted'),
-      'force-update': boolFlag('replace (overwrite) the repo if it already exists'),
-      'pass-credentials': boolFlag('pass credentials to all domains'),
-      'password-stdin': boolFlag('read chart repository password from stdin'),
+      'force-update': boolFlag('allow a name that is already in use'),
+      'pass-credentials': boolFlag('also send the login to other hosts that the index names'),
+      'password-stdin': boolFlag('take the password from standard input'),
       timeout,
     },
   },
@@ -76,7 +76,7 @@ const list = command(
     aliases: ['ls'],
     short: 'list chart repositories',
     args: [0, 0],
-    flags: { 'no-headers': boolFlag('suppress headers in the output'), output: outputFlag },
+    flags: { 'no-headers': boolFlag('leave out the names of the columns'), output: outputFlag },
   },
   (helm, _, flags) => {
     const rows = readRepositories(helm).map(({ name, url }) => ({ name, url }));
@@ -92,7 +92,7 @@ const remove = command(
   {
     use: 'remove [REPO1 [REPO2 ...]]',
     aliases: ['rm'],
-    short: 'remove one or more chart repositories',
+    short: 'delete repositories from your list',
     args: [1, Infinity],
   },
   (helm, names) => {
@@ -113,7 +113,7 @@ const update = command(
   {
     use: 'update [REPO1 [REPO2 ...]]',
     aliases: ['up'],
-    short: 'update information of available charts locally from chart repositories',
+    short: "fetch the repositories' indexes again, to see new versions",
     flags: { timeout },
   },
   function* (helm, names, flags) {
@@ -139,13 +139,13 @@ const update = command(
 const index = command(
   {
     use: 'index [DIR]',
-    short: 'generate an index file given a directory containing packaged charts',
+    short: 'write the index.yaml that makes a directory a repository',
     long: 'Writes DIR/index.yaml. A web server that serves DIR is then a chart repository.',
     args: [1, 1],
     flags: {
-      json: boolFlag('output in JSON format'),
-      merge: stringFlag('merge the generated index into the given index'),
-      url: stringFlag('url of chart repository'),
+      json: boolFlag('write JSON instead of YAML'),
+      merge: stringFlag('also keep the entries of this index file'),
+      url: stringFlag('the address at which the charts will be served'),
     },
   },
   (helm, [typed = ''], { json, merge, url }) => {
@@ -190,6 +190,6 @@ function archivesIn(helm: HelmContext, folder: string, baseUrl: string): ChartVe
 }
 
 export const repo = commandGroup(
-  { use: 'repo', short: 'add, list, remove, update, and index chart repositories' },
+  { use: 'repo', short: 'manage the repositories from which you install charts' },
   [add, index, list, remove, update],
 );

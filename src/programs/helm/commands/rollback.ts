@@ -15,7 +15,7 @@ import { rollBack } from '../release/rollback.ts';
 export const rollback = command(
   {
     use: 'rollback <RELEASE> [REVISION]',
-    short: 'roll back a release to a previous revision',
+    short: 'restore an earlier revision of a release',
     long: `Creates a new revision with the chart and the values of an earlier one.
 Without REVISION, it takes the one before the last. 'helm history RELEASE' lists them.`,
     args: [1, Infinity],

@@ -10,20 +10,20 @@ import { sampleRepository } from '../repo/notes.ts';
 import { readCachedIndex, readRepositories } from '../repo/repositories.ts';
 
 const resultFlags = {
-  'fail-on-no-result': boolFlag('search fails if no results are found'),
-  'max-col-width': intFlag('maximum column width for output table', { default: 50 }),
+  'fail-on-no-result': boolFlag('exit with an error if nothing matches'),
+  'max-col-width': intFlag("cut the table's columns at this many characters", { default: 50 }),
   output: outputFlag,
 };
 
 const repo = command(
   {
     use: 'repo [keyword]',
-    short: 'search repositories for a keyword in charts',
+    short: 'find charts in the repositories that you have added',
     long: `Searches the names, descriptions and keywords of the charts in your repositories.
 It reads the local copies of their indexes; 'helm repo update' renews them.`,
     flags: {
       ...resultFlags,
-      devel: boolFlag("use development versions, too. Equivalent to version '>0.0.0-0'"),
+      devel: boolFlag('include pre-releases, such as 2.0.0-rc.1'),
       regexp: boolFlag('treat the keyword as a regular expression', { short: 'r' }),
       version: stringFlag('show only versions in this range, such as ^2.0.0'),
       versions: boolFlag('show every version of each chart', { short: 'l' }),
@@ -89,11 +89,11 @@ function cachedCharts(helm: HelmContext) {
 const hub = command(
   {
     use: 'hub [KEYWORD]',
-    short: 'search for charts in the Artifact Hub or your own hub instance',
+    short: 'find public charts on Artifact Hub',
     flags: {
       ...resultFlags,
-      endpoint: stringFlag('Hub instance to query for charts'),
-      'list-repo-url': boolFlag('print charts repository URL'),
+      endpoint: stringFlag('the URL of the hub to ask'),
+      'list-repo-url': boolFlag("add a column with each repository's URL"),
     },
   },
   () => {
@@ -104,7 +104,4 @@ const hub = command(
   },
 );
 
-export const search = commandGroup({ use: 'search', short: 'search for a keyword in charts' }, [
-  hub,
-  repo,
-]);
+export const search = commandGroup({ use: 'search', short: 'find charts by a word' }, [hub, repo]);

@@ -47,11 +47,11 @@ const part = (name: string, short: string, textOf: (chart: Chart) => string) =>
 const values = command(
   {
     use: 'values [CHART]',
-    short: "show the chart's values",
+    short: 'print values.yaml: the settings and their defaults',
     args: [1, 1],
     flags: {
       ...chartPathFlags,
-      jsonpath: stringFlag('supply a JSONPath expression to filter the output'),
+      jsonpath: stringFlag('print only the values that this JSONPath selects'),
     },
   },
   function* (helm, [reference = ''], flags) {
@@ -65,12 +65,12 @@ const values = command(
 );
 
 export const show = commandGroup(
-  { use: 'show', aliases: ['inspect'], short: 'show information of a chart' },
+  { use: 'show', aliases: ['inspect'], short: 'read a chart without installing it' },
   [
-    part('all', 'show all information of the chart', everythingOf),
-    part('chart', "show the chart's definition", definitionOf),
-    part('crds', "show the chart's CRDs", definitionsOf),
-    part('readme', "show the chart's README", readmeOf),
+    part('all', 'print Chart.yaml, the values, the README and the CRDs', everythingOf),
+    part('chart', 'print Chart.yaml', definitionOf),
+    part('crds', 'print the files in crds/', definitionsOf),
+    part('readme', 'print the README', readmeOf),
     values,
   ],
 );

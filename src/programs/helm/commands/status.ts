@@ -19,7 +19,7 @@ import { releaseJson } from '../release/release.ts';
 export const status = command(
   {
     use: 'status RELEASE_NAME',
-    short: 'display the status of the named release',
+    short: "show a release's state, objects and notes",
     long: "Shows a release's revision and state, its objects, the results of its tests, and its notes.",
     args: [1, 1],
     flags: { output: outputFlag, revision: intFlag('show this revision instead of the last') },

@@ -20,22 +20,22 @@ const installFlags = ({ output: _output, ...rest }: typeof deployFlags) => rest;
 const templateFlags = {
   ...installFlags(deployFlags),
   ...nameFlags,
-  'api-versions': listFlag('Kubernetes api versions used for Capabilities.APIVersions', {
+  'api-versions': listFlag('more entries for .Capabilities.APIVersions', {
     short: 'a',
   }),
   'dry-run': stringFlag('"client", or "server" to ask the cluster', {
     default: 'client',
     bare: 'unset',
   }),
-  'include-crds': boolFlag('include CRDs in the templated output'),
-  'is-upgrade': boolFlag('set .Release.IsUpgrade instead of .Release.IsInstall'),
-  'kube-version': stringFlag('Kubernetes version used for Capabilities.KubeVersion'),
-  'output-dir': stringFlag(
-    'writes the executed templates to files in output-dir instead of stdout',
-  ),
-  'release-name': boolFlag('use release name in the output-dir path'),
-  'show-only': arrayFlag('only show manifests rendered from the given templates', { short: 's' }),
-  'skip-tests': boolFlag('skip tests from templated output'),
+  'include-crds': boolFlag('also print the files in crds/'),
+  'is-upgrade': boolFlag('render as for an upgrade: .Release.IsUpgrade is true'),
+  'kube-version': stringFlag('the value that templates see in .Capabilities.KubeVersion'),
+  'output-dir': stringFlag('save the manifests in this directory instead of printing them'),
+  'release-name': boolFlag('with --output-dir, add a subdirectory named after the release'),
+  'show-only': arrayFlag('print just this template, such as templates/service.yaml', {
+    short: 's',
+  }),
+  'skip-tests': boolFlag("leave out the chart's tests"),
   validate: boolFlag('', { deprecated: "use '--dry-run=server' instead" }),
 };
 

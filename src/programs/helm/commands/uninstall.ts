@@ -19,10 +19,10 @@ export const uninstall = command(
       cascade: stringFlag('how to delete dependents: "background", "orphan" or "foreground"', {
         default: 'background',
       }),
-      description: stringFlag('add a custom description'),
+      description: stringFlag("a note for 'helm history'"),
       'dry-run': boolFlag('simulate a uninstall'),
-      'ignore-not-found': boolFlag('Treat "release not found" as a successful uninstall'),
-      'keep-history': boolFlag('mark the release as deleted, but retain its history'),
+      'ignore-not-found': boolFlag('succeed even if the release does not exist'),
+      'keep-history': boolFlag('keep the revisions, so that a rollback is still possible'),
     },
   },
   function* (helm, names, flags) {

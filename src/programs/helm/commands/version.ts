@@ -7,11 +7,11 @@ import { boolFlag, stringFlag } from '../flags.ts';
 export const version = command(
   {
     use: 'version',
-    short: 'print the helm version information',
+    short: 'show which version of Helm this is',
     args: [0, 0],
     flags: {
-      short: boolFlag('print the version number'),
-      template: stringFlag('template for version string format'),
+      short: boolFlag('print just the version'),
+      template: stringFlag('a Go template for the output, such as {{.Version}}'),
     },
   },
   (helm, _, { short, template }) => {

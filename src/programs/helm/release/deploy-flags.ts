@@ -25,19 +25,19 @@ import type { ChartRequest, DeployOptions } from './render-release.ts';
 export const requestFlags = {
   ...chartPathFlags,
   ...valueFlags,
-  'dependency-update': boolFlag('update dependencies if they are missing'),
+  'dependency-update': boolFlag('first download the charts that this chart needs'),
 };
 
 export const deployFlags = {
   ...requestFlags,
   ...revisionFlags,
   atomic: boolFlag('', { deprecated: 'use --rollback-on-failure instead' }),
-  'create-namespace': boolFlag('create the release namespace if not present'),
-  description: stringFlag('add a custom description'),
+  'create-namespace': boolFlag('first create the namespace, unless it exists'),
+  description: stringFlag("a note for 'helm history'"),
   'disable-openapi-validation': boolFlag('do not validate the rendered objects on the client'),
-  'enable-dns': boolFlag('enable DNS lookups when rendering templates'),
+  'enable-dns': boolFlag('let getHostByName in templates ask DNS'),
   'hide-notes': boolFlag("do not show the chart's notes"),
-  'hide-secret': boolFlag('hide Kubernetes Secrets when also using the --dry-run flag'),
+  'hide-secret': boolFlag('with --dry-run, leave Secrets out of the output'),
   labels: listFlag("labels for the release's Secret: key1=value1,key2=value2", {
     short: 'l',
     valueName: 'stringToString',
@@ -49,7 +49,7 @@ export const deployFlags = {
   output: outputFlag,
   'post-renderer': stringFlag('the name of a plugin that changes the rendered manifests'),
   'post-renderer-args': arrayFlag('an argument to the post-renderer'),
-  'render-subchart-notes': boolFlag('render subchart notes along with the parent'),
+  'render-subchart-notes': boolFlag('also print the notes of subcharts'),
   'rollback-on-failure': boolFlag('undo the operation if it fails. Implies --wait'),
   'skip-crds': boolFlag('do not install the definitions in crds/'),
   'skip-schema-validation': boolFlag('disable JSON schema validation'),
@@ -105,8 +105,8 @@ export function* loadRequest(
 
 /** The flags that `nameAndChart` reads. */
 export const nameFlags = {
-  'generate-name': boolFlag('generate the name (and omit the NAME parameter)', { short: 'g' }),
-  'name-template': stringFlag('specify template used to name the release'),
+  'generate-name': boolFlag("let Helm choose the release's name", { short: 'g' }),
+  'name-template': stringFlag("a Go template that gives the release's name"),
 };
 
 /** Returns the release's name and the chart reference of `install`. */

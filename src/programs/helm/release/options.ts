@@ -16,9 +16,9 @@ export const timeoutFlag = durationFlag('time to wait for each step, such as a h
 });
 
 export const waitFlags = {
-  'no-hooks': boolFlag('prevent hooks from running'),
+  'no-hooks': boolFlag("skip the chart's hooks"),
   timeout: timeoutFlag,
-  wait: stringFlag("wait until resources are ready, up to --timeout: 'watcher' or 'hookOnly'", {
+  wait: stringFlag("what to wait for, within --timeout: 'watcher' (all objects) or 'hookOnly'", {
     default: 'hookOnly',
     bare: 'watcher',
     valueName: 'WaitStrategy',
@@ -37,9 +37,9 @@ export const revisionFlags = {
     bare: 'unset',
   }),
   force: boolFlag('', { deprecated: 'use --force-replace instead' }),
-  'force-conflicts': boolFlag('if set server-side apply will force changes against conflicts'),
-  'force-replace': boolFlag('force resource updates by replacement'),
-  'wait-for-jobs': boolFlag('with --wait, also wait until all Jobs have completed'),
+  'force-conflicts': boolFlag('take over fields that another field manager owns'),
+  'force-replace': boolFlag('replace objects instead of patching them'),
+  'wait-for-jobs': boolFlag('let --wait include the completion of Jobs'),
 };
 
 /** The flags of the commands that replace a revision. */

@@ -8,12 +8,14 @@ import { mergeValueOptions } from './options.ts';
 import type { Values } from './values.ts';
 
 export const valueFlags = {
-  set: arrayFlag('set values on the command line (key1=val1,key2=val2)'),
+  set: arrayFlag('override values, such as replicaCount=2,image.tag=v2'),
   'set-file': arrayFlag('set values from files (key1=path1,key2=path2)'),
-  'set-json': arrayFlag('set JSON values on the command line (key1=jsonval1,key2=jsonval2)'),
-  'set-literal': arrayFlag('set a literal STRING value on the command line'),
-  'set-string': arrayFlag('set STRING values on the command line (key1=val1,key2=val2)'),
-  values: listFlag('specify values in a YAML file or a URL (can specify multiple)', { short: 'f' }),
+  'set-json': arrayFlag("like --set, with values in JSON, such as 'ports=[80,443]'"),
+  'set-literal': arrayFlag('override one value with exactly this text, including commas'),
+  'set-string': arrayFlag('like --set, but numbers and true or false stay strings'),
+  values: listFlag('override values from this file or URL; if repeated, the last one wins', {
+    short: 'f',
+  }),
 };
 
 /** Returns the user's values. */

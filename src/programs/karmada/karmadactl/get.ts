@@ -27,7 +27,7 @@ import {
 } from './context.ts';
 
 export const get: Command = {
-  summary: 'Display one or many resources in Karmada control plane and member clusters',
+  summary: 'List objects of Karmada itself or of its member clusters',
   usage: 'get TYPE [NAME] [--operation-scope=karmada|members|all]',
   flags: {
     'all-namespaces': { ...booleanFlag('List all namespaces.'), short: 'A' },

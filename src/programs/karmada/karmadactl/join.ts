@@ -78,7 +78,7 @@ function connectToMember({ process, flags }: Invocation): ClusterClient {
 }
 
 export const join: Command = {
-  summary: 'Register a cluster to Karmada control plane with Push mode',
+  summary: 'Add a member cluster, to which Karmada then sends workloads',
   usage: 'join CLUSTER_NAME --cluster-kubeconfig=FILE',
   flags: {
     ...memberFlags,
@@ -188,7 +188,7 @@ function* createAccount(
 }
 
 export const unjoin: Command = {
-  summary: 'Remove a cluster from Karmada control plane',
+  summary: 'Stop managing a member cluster',
   usage: 'unjoin CLUSTER_NAME [--cluster-kubeconfig=FILE]',
   flags: {
     ...memberFlags,

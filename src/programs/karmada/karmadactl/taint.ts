@@ -38,7 +38,7 @@ function forClusters<T>(run: () => T): T {
 }
 
 export const taint: Command = {
-  summary: 'Update the taints on one or more clusters',
+  summary: 'Add or remove taints, which keep workloads off a cluster',
   usage: 'taint clusters NAME KEY[=VALUE]:EFFECT[-] ...',
   flags: {
     'dry-run': dryRunFlag,

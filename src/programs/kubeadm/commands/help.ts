@@ -43,7 +43,7 @@ export function helpOf(command: Command, release: string): string {
     ),
     ...section('Flags', [...flagRows(flags), ['-h, --help', `help for ${name}`]]),
     ...section('Global Flags', flagRows(globalFlagsOf(release))),
-    ...(hasMore ? [`Use "${path} [command] --help" for more information about a command.\n`] : []),
+    ...(hasMore ? [`Use "${path} [command] --help" to read about one command.\n`] : []),
   ].join('\n');
 }
 

@@ -27,7 +27,7 @@ const nodeOrSelf = (store: Store, name: string): SwarmNode =>
 const list: DockerCommand = {
   names: ['node ls', 'node list'],
   usage: '[OPTIONS]',
-  summary: 'List nodes in the swarm',
+  summary: "Show the swarm's nodes",
   flags: listFlags,
   argumentCount: [0, 0],
   run(context) {
@@ -69,7 +69,7 @@ const list: DockerCommand = {
 const ps: DockerCommand = {
   names: ['node ps'],
   usage: '[OPTIONS] [NODE...]',
-  summary: 'List tasks running on one or more nodes, defaults to current node',
+  summary: 'Show the tasks of this node, or of the named ones',
   flags: taskListFlags,
   notSimulated: 'no-resolve',
   argumentCount: [0, Infinity],
@@ -125,7 +125,7 @@ Engine Version:\t\t${dockerVersion}
 const inspect: DockerCommand = {
   names: ['node inspect'],
   usage: '[OPTIONS] self|NODE [NODE...]',
-  summary: 'Display detailed information on one or more nodes',
+  summary: 'Print all details of nodes',
   flags: inspectFlags,
   argumentCount: [1, Infinity],
   run(context) {
@@ -141,9 +141,9 @@ const update: DockerCommand = {
   usage: '[OPTIONS] NODE',
   summary: 'Update a node',
   flags: {
-    'availability=string': 'Availability of the node ("active", "pause", "drain")',
-    'label-add=list': 'Add or update a node label ("key=value")',
-    'label-rm=list': 'Remove a node label if exists',
+    'availability=string': 'active takes tasks, pause takes no new ones, and drain moves them away',
+    'label-add=list': 'Set a label, as KEY=value',
+    'label-rm=list': 'Delete the label with this key',
   },
   notSimulated: 'role',
   argumentCount: [1, 1],
@@ -169,8 +169,8 @@ const update: DockerCommand = {
 const remove: DockerCommand = {
   names: ['node rm', 'node remove'],
   usage: '[OPTIONS] NODE [NODE...]',
-  summary: 'Remove one or more nodes from the swarm',
-  flags: { 'f,force': 'Force remove a node from the swarm' },
+  summary: "Delete nodes from the swarm's list",
+  flags: { 'f,force': 'Delete the node even if it is not down' },
   argumentCount: [1, Infinity],
   run: (context) =>
     forEachArgument(context, (name) => {

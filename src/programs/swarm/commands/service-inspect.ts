@@ -118,7 +118,7 @@ function serviceText({ id, spec, update }: Service, now: number): string {
 export const serviceInspect: DockerCommand = {
   names: ['service inspect'],
   usage: '[OPTIONS] SERVICE [SERVICE...]',
-  summary: 'Display detailed information on one or more services',
+  summary: 'Print all details of services',
   flags: inspectFlags,
   argumentCount: [1, Infinity],
   run(context) {

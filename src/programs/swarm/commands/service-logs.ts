@@ -61,13 +61,13 @@ function* printLogs(
 export const serviceLogs: DockerCommand = {
   names: ['service logs'],
   usage: '[OPTIONS] SERVICE|TASK',
-  summary: 'Fetch the logs of a service or task',
+  summary: "Print the output of a service's tasks, or of one task",
   flags: {
     'f,follow': 'Follow log output',
-    'no-trunc': 'Do not truncate output',
-    raw: 'Do not neatly format logs',
+    'no-trunc': 'Print values in full',
+    raw: 'Print the lines without their source',
     'since=string': 'Show logs since a timestamp or a relative time such as 42m',
-    'n,tail=string': 'Number of lines to show from the end of the logs (default "all")',
+    'n,tail=string': 'Print only this many of the last lines (default "all")',
     't,timestamps': 'Show timestamps',
   },
   notSimulated: 'details no-resolve no-task-ids',

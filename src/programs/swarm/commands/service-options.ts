@@ -15,7 +15,7 @@ import { defaultUpdateConfig } from '../orchestrator.ts';
 import type { PublishedPort, ServiceSpec, TaskTemplate, UpdateConfig } from '../store.ts';
 
 export const detachFlag: FlagDefinitions = {
-  'd,detach': 'Exit immediately instead of waiting for the service to converge',
+  'd,detach': 'Return before the tasks are running',
 };
 
 export const quietFlag: FlagDefinitions = { 'q,quiet': 'Suppress progress output' };
@@ -24,31 +24,31 @@ const sharedFlags: FlagDefinitions = {
   ...detachFlag,
   ...quietFlag,
   'replicas=uint': 'Number of tasks',
-  'update-delay=duration': 'Delay between updates (ns|us|ms|s|m|h)',
-  'update-failure-action=string': 'Action on update failure ("pause", "continue", "rollback")',
-  'update-parallelism=uint':
-    'Maximum number of tasks updated simultaneously (0 to update all at once)',
+  'update-delay=duration': 'The pause between the steps of an update, such as 10s',
+  'update-failure-action=string': 'What a failed update does: pause, continue or rollback',
+  'update-parallelism=uint': 'How many tasks each step of an update replaces (0 means all)',
 };
 
 export const createFlags: FlagDefinitions = {
   ...sharedFlags,
   'constraint=list': 'Placement constraints',
   'e,env=list': 'Set environment variables',
-  'env-file=list': 'Read in a file of environment variables',
-  'mode=string': 'Service mode ("replicated", "global") (default "replicated")',
+  'env-file=list': 'A file with one NAME=value variable on each line',
+  'mode=string':
+    'replicated runs a number of tasks, global one on each node (default "replicated")',
   'name=string': 'Service name',
-  'p,publish=port': 'Publish a port as a node port',
+  'p,publish=port': 'Open a port on every node, as NODE_PORT:CONTAINER_PORT',
 };
 
 export const updateFlags: FlagDefinitions = {
   ...sharedFlags,
-  'env-add=list': 'Add or update an environment variable',
-  'env-rm=list': 'Remove an environment variable',
-  force: 'Force update even if no changes require it',
+  'env-add=list': 'Set a variable, as NAME=value',
+  'env-rm=list': 'Delete the variable with this name',
+  force: 'Replace the tasks even if nothing has changed',
   'image=string': 'Service image tag',
-  'publish-add=port': 'Add or update a published port',
-  'publish-rm=port': 'Remove a published port by its target port',
-  rollback: 'Rollback to previous specification',
+  'publish-add=port': 'Open a port on every node, as NODE_PORT:CONTAINER_PORT',
+  'publish-rm=port': 'Stop publishing this port of the containers',
+  rollback: 'Undo the last update',
 };
 
 const otherSharedFlags = `cap-add cap-drop credential-spec endpoint-mode entrypoint health-cmd

@@ -41,7 +41,7 @@ import {
 const create: DockerCommand = {
   names: ['service create'],
   usage: '[OPTIONS] IMAGE [COMMAND] [ARG...]',
-  summary: 'Create a new service',
+  summary: 'Keep containers of an image running in the swarm',
   flags: createFlags,
   notSimulated: otherCreateFlags,
   argumentCount: [1, Infinity],
@@ -86,7 +86,7 @@ const update = (): DockerCommand => ({
 const rollback: DockerCommand = {
   names: ['service rollback'],
   usage: '[OPTIONS] SERVICE',
-  summary: "Revert changes to a service's configuration",
+  summary: "Undo a service's last update",
   flags: { ...detachFlag, ...quietFlag },
   argumentCount: [1, 1],
   run: (context) => changeService(context, true),
@@ -109,7 +109,7 @@ function scaleService({ engine, process }: CommandContext, name: string, count: 
 const scale: DockerCommand = {
   names: ['service scale'],
   usage: 'SERVICE=REPLICAS [SERVICE=REPLICAS...]',
-  summary: 'Scale one or multiple replicated services',
+  summary: 'Set how many tasks services run',
   flags: detachFlag,
   argumentCount: [1, Infinity],
   *run(context) {
@@ -136,7 +136,7 @@ const scale: DockerCommand = {
 const remove: DockerCommand = {
   names: ['service rm', 'service remove'],
   usage: 'SERVICE [SERVICE...]',
-  summary: 'Remove one or more services',
+  summary: 'Delete services and their tasks',
   argumentCount: [1, Infinity],
   run: (context) =>
     forEachArgument(context, (name) => {
@@ -193,7 +193,7 @@ const list: DockerCommand = {
 const ps: DockerCommand = {
   names: ['service ps'],
   usage: '[OPTIONS] SERVICE [SERVICE...]',
-  summary: 'List the tasks of one or more services',
+  summary: 'Show where the tasks of services run',
   flags: taskListFlags,
   notSimulated: 'no-resolve',
   argumentCount: [1, Infinity],

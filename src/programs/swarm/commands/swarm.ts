@@ -18,7 +18,8 @@ const joinTimeoutMs = 20_000;
 const startMs = 300;
 
 const advertiseFlag = {
-  'advertise-addr=string': 'Advertised address (format: "<ip|interface>[:port]")',
+  'advertise-addr=string':
+    'Where other nodes reach this one: an IP or interface, with an optional :PORT',
 };
 
 const tokenOf = ({ caDigest, workerSecret }: Store): string =>
@@ -122,8 +123,8 @@ function* requestJoin({ process, args: [address = ''] }: CommandContext, request
 const join: DockerCommand = {
   names: ['swarm join'],
   usage: '[OPTIONS] HOST:PORT',
-  summary: 'Join a swarm as a node',
-  flags: { ...advertiseFlag, 'token=string': 'Token for entry into the swarm' },
+  summary: 'Add this machine to a swarm',
+  flags: { ...advertiseFlag, 'token=string': 'The token from "docker swarm join-token"' },
   notSimulated: 'availability data-path-addr listen-addr',
   argumentCount: [1, 1],
   *run(context): Coroutine {
@@ -167,7 +168,7 @@ const leave: DockerCommand = {
   names: ['swarm leave'],
   usage: '[OPTIONS]',
   summary: 'Leave the swarm',
-  flags: { 'f,force': 'Force this node to leave the swarm, ignoring warnings' },
+  flags: { 'f,force': 'Leave even if this node is a manager' },
   argumentCount: [0, 0],
   run({ process, engine, flags }) {
     const runner = runnerOf(engine);

@@ -18,15 +18,15 @@ import { nodeOf, type Store, type Task, type TaskTemplate } from '../store.ts';
 
 export const listFlags = {
   ...listFormatFlag,
-  'f,filter=filter': 'Filter output based on conditions provided',
+  'f,filter=filter': 'Show only what matches KEY=value',
   'q,quiet': 'Only display IDs',
 };
 
-export const taskListFlags = { ...listFlags, 'no-trunc': 'Do not truncate output' };
+export const taskListFlags = { ...listFlags, 'no-trunc': 'Print values in full' };
 
 export const inspectFlags = {
-  'f,format=string': "Format output using a custom template or 'json'",
-  pretty: 'Print the information in a human friendly format',
+  'f,format=string': "How to print: a Go template or 'json'",
+  pretty: 'Print a summary instead of JSON',
 };
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
