@@ -2,9 +2,12 @@
  * Field errors, with the API server's messages. Follows apimachinery
  * pkg/util/validation/field/errors.go.
  */
-import { goQuote, showValue, type FieldErrorValue } from '../lib/go/text.ts';
+import { goQuote, showValue, type FieldErrorValue, isGoText } from '../lib/go/text.ts';
 import type { Json } from '../lib/json.ts';
 import { type Difference, releaseHas } from '../lib/kubernetes/differences.ts';
+import { compactJson, orderedJson } from '../lib/go/json.ts';
+import { baseRelease } from '../lib/kubernetes/releases.ts';
+import { reword } from './rewordings.ts';
 
 export type FieldErrorType =
   | 'FieldValueRequired'
@@ -24,6 +27,8 @@ export interface FieldError {
   readonly field: string;
   /** The message without the path, e.g. `Invalid value: "Bad_Name": a lowercase RFC 1123 …`. */
   readonly message: string;
+  /** Returns a release's message, if it differs between releases. `message` is the oldest. */
+  readonly messageIn?: (release: string) => string;
   /** Only releases with this difference report the error. */
   readonly since?: Difference;
   /** Only releases without this difference report the error. */
@@ -45,13 +50,37 @@ export const until = (difference: Difference, error: FieldError, feature?: strin
   ...(feature === undefined ? {} : { feature }),
 });
 
-/** Returns the errors that a release reports. */
+/** Returns the errors that a release reports, in its words. */
 export const errorsIn = (release: string, errors: readonly FieldError[]): FieldError[] =>
-  errors.filter(
-    (error) =>
-      (error.since === undefined || releaseHas(release, error.since)) &&
-      (error.until === undefined || !releaseHas(release, error.until)),
-  );
+  errors
+    .filter(
+      (error) =>
+        (error.since === undefined || releaseHas(release, error.since)) &&
+        (error.until === undefined || !releaseHas(release, error.until)),
+    )
+    .map(({ messageIn, ...error }) => ({
+      ...error,
+      message: reword(messageIn?.(release) ?? error.message, release),
+    }));
+
+/** Returns the message of an error that shows a value. */
+function showing(
+  head: string,
+  value: FieldErrorValue,
+  detail = '',
+): Pick<FieldError, 'message' | 'messageIn'> {
+  const message = withDetail(`${head}: ${showValue(value)}`, detail);
+  if (value !== undefined && typeof value !== 'object') return { message };
+  const messageIn = (release: string): string => {
+    if (!releaseHas(release, 'jsonInErrors')) return message;
+    const shown =
+      value && isGoText(value)
+        ? orderedJson(value.toJson ? value.toJson(release) : value.goText)
+        : compactJson(value ?? null);
+    return withDetail(`${head}: ${shown}`, detail);
+  };
+  return { message, messageIn };
+}
 
 /** A validation function. `previous` is set only for updates. */
 export type Validate<T> = (next: T, previous: T | undefined) => readonly FieldError[];
@@ -69,28 +98,28 @@ export const required = (field: string, detail = ''): FieldError => ({
 export const invalid = (field: string, value: FieldErrorValue, detail: string): FieldError => ({
   type: 'FieldValueInvalid',
   field,
-  message: withDetail(`Invalid value: ${showValue(value)}`, detail),
+  ...showing('Invalid value', value, detail),
 });
 
 /** Returns the error for a value of the wrong type. */
 export const typeInvalid = (field: string, value: FieldErrorValue, detail: string): FieldError => ({
   type: 'FieldValueTypeInvalid',
   field,
-  message: withDetail(`Invalid value: ${showValue(value)}`, detail),
+  ...showing('Invalid value', value, detail),
 });
 
 /** Returns the error for a repeated value that must be unique. */
-export const duplicate = (field: string, value: FieldErrorValue): FieldError => ({
+export const duplicate = (field: string, value: FieldErrorValue, detail = ''): FieldError => ({
   type: 'FieldValueDuplicate',
   field,
-  message: `Duplicate value: ${showValue(value)}`,
+  ...showing('Duplicate value', value, detail),
 });
 
 /** Returns the error for a reference to something that does not exist. */
 export const notFoundValue = (field: string, value: FieldErrorValue): FieldError => ({
   type: 'FieldValueNotFound',
   field,
-  message: `Not found: ${showValue(value)}`,
+  ...showing('Not found', value),
 });
 
 /**
@@ -104,8 +133,7 @@ export function notSupported(
 ): FieldError {
   const detail =
     supported.length === 0 ? '' : `supported values: ${supported.map(goQuote).join(', ')}`;
-  const message = withDetail(`Unsupported value: ${showValue(value)}`, detail);
-  return { type: 'FieldValueNotSupported', field, message };
+  return { type: 'FieldValueNotSupported', field, ...showing('Unsupported value', value, detail) };
 }
 
 /** Returns the error for a well-formed value that is not allowed in this situation. */
@@ -113,6 +141,16 @@ export const forbidden = (field: string, detail: string): FieldError => ({
   type: 'FieldValueForbidden',
   field,
   message: withDetail('Forbidden', detail),
+});
+
+/** Returns the error for a forbidden update, followed by the diff that the release prints. */
+export const forbiddenChange = (
+  field: string,
+  detail: string,
+  diff: (release: string) => string,
+): FieldError => ({
+  ...forbidden(field, `${detail}\n${diff(baseRelease)}`),
+  messageIn: (release) => `Forbidden: ${detail}\n${diff(release)}`,
 });
 
 /** Returns the error for a value with too many bytes. A negative `maxBytes` omits the limit. */

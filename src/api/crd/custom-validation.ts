@@ -58,13 +58,12 @@ const blocking: ReadonlySet<string> = new Set([
   'FieldValueTypeInvalid',
 ]);
 
-const notChecked: FieldError = {
-  type: 'FieldValueInvalid',
-  field: '<nil>',
-  message:
-    'Invalid value: "null": some validation rules were not checked because the object was invalid; ' +
+const notChecked: FieldError = invalid(
+  '<nil>',
+  null,
+  'some validation rules were not checked because the object was invalid; ' +
     'correct the existing errors to complete validation',
-};
+);
 
 function typeErrors({ kind, apiVersion }: ApiObject, gvk: Gvk): readonly FieldError[] {
   const version = `${gvk.group}/${gvk.version}`;

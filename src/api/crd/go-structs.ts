@@ -2,9 +2,10 @@
  * Formats parts of a definition like Go's `%#v`, for error messages
  * (pkg/apis/apiextensions/types.go).
  */
-import { type FieldErrorValue, goQuote, goText } from '../../lib/go/text.ts';
+import { type FieldErrorValue, goQuote } from '../../lib/go/text.ts';
 import type { CustomResourceDefinitionVersion } from '../types.gen.ts';
 import type { ValidationRule } from './json-schema.ts';
+import { goValue } from '../go/syntax.ts';
 
 const pkg = 'apiextensions.';
 
@@ -14,25 +15,30 @@ const pointer = (type: string, value: unknown): string =>
 
 /** Formats strings as `[]string{"v1"}`. */
 export const shownStrings = (values: readonly string[]): FieldErrorValue =>
-  goText(values.length === 0 ? '[]string{}' : `[]string{${values.map(goQuote).join(', ')}}`);
+  goValue('[]string', values);
 
-export const shownRule = (rule: ValidationRule): FieldErrorValue =>
-  goText(
+export const shownRule = (rule: ValidationRule): FieldErrorValue => ({
+  ...goValue(`${pkg}ValidationRule`, rule),
+  goText:
     `${pkg}ValidationRule{Rule:${goQuote(rule.rule)}, Message:${goQuote(rule.message ?? '')}, ` +
-      `MessageExpression:${goQuote(rule.messageExpression ?? '')}, ` +
-      `Reason:${pointer(`${pkg}FieldValueErrorReason`, rule.reason)}, ` +
-      `FieldPath:${goQuote(rule.fieldPath ?? '')}, ` +
-      `OptionalOldSelf:${pointer('bool', rule.optionalOldSelf)}}`,
-  );
+    `MessageExpression:${goQuote(rule.messageExpression ?? '')}, ` +
+    `Reason:${pointer(`${pkg}FieldValueErrorReason`, rule.reason)}, ` +
+    `FieldPath:${goQuote(rule.fieldPath ?? '')}, ` +
+    `OptionalOldSelf:${pointer('bool', rule.optionalOldSelf)}}`,
+});
 
 export const shownVersions = (
   versions: readonly CustomResourceDefinitionVersion[],
-): FieldErrorValue =>
-  goText(
+): FieldErrorValue => ({
+  ...goValue(
+    `[]${pkg}CustomResourceDefinitionVersion`,
+    versions.length === 0 ? undefined : versions.map((version) => ({ ...version, schema: null })),
+  ),
+  goText:
     versions.length === 0
       ? `[]${pkg}CustomResourceDefinitionVersion(nil)`
       : `[]${pkg}CustomResourceDefinitionVersion{${versions.map(shownVersion).join(', ')}}`,
-  );
+});
 
 const shownVersion = (version: CustomResourceDefinitionVersion): string =>
   `${pkg}CustomResourceDefinitionVersion{Name:${goQuote(version.name)}, ` +

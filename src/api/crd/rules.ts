@@ -10,6 +10,8 @@ import { type FieldError, at, child, invalid } from '../field.ts';
 import { type Json, isObject } from '../../lib/json.ts';
 import { readFieldPath } from './field-path.ts';
 import { type JsonSchema, type ValidationRule, mapValueSchema } from './json-schema.ts';
+import { showValue } from '../../lib/go/text.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 /** A compiled rule, or its compile errors. */
 export interface CompiledRule {
@@ -156,7 +158,7 @@ function runOwn(
     const isOptional = rule.rule.optionalOldSelf === true;
     if (rule.usesOldSelf && oldSelf === null && !isOptional) continue;
     const old = isOptional ? (oldSelf === null ? Optional.none() : Optional.of(oldSelf)) : oldSelf;
-    const error = runRule(tree, rule, { self, oldSelf: old }, path);
+    const error = runRule(tree, rule, { self, oldSelf: old }, { path, value });
     // Ratcheting: an unchanged value may stay invalid.
     if (error !== undefined && (rule.usesOldSelf || !isSame)) errors.push(error);
   }
@@ -170,7 +172,7 @@ function runRule(
   { schema }: RuleTree,
   { rule, program, message, problem, path: below }: CompiledRule,
   variables: Readonly<Record<string, unknown>>,
-  path: string,
+  { path, value }: { readonly path: string; readonly value: Json },
 ): FieldError | undefined {
   const where = path === '' ? '<nil>' : path;
   const type = schema.type ?? '';
@@ -186,7 +188,15 @@ function runRule(
   }
   if (outcome.value === true) return undefined;
   const place = below === '' ? where : path === '' ? below : `${path}.${below}`;
-  return failure(place, type, messageOf(rule, message, variables), rule.reason);
+  const detail = messageOf(rule, message, variables);
+  const error = failure(place, `: "${type}"`, detail, rule.reason);
+  const shown = typeof value === 'object' ? '' : `: ${showValue(value)}`;
+  const withValue = failure(place, shown, detail, rule.reason);
+  return {
+    ...error,
+    messageIn: (release) =>
+      (releaseHas(release, 'ruleErrorsShowValue') ? withValue : error).message,
+  };
 }
 
 function messageOf(
@@ -200,15 +210,15 @@ function messageOf(
 }
 
 /** Returns the error of the type that the rule's `reason` selects. */
-function failure(field: string, type: string, detail: string, reason?: string): FieldError {
+function failure(field: string, shown: string, detail: string, reason?: string): FieldError {
   switch (reason) {
     case 'FieldValueForbidden':
       return { type: 'FieldValueForbidden', field, message: `Forbidden: ${detail}` };
     case 'FieldValueRequired':
       return { type: 'FieldValueRequired', field, message: `Required value: ${detail}` };
     case 'FieldValueDuplicate':
-      return { type: 'FieldValueDuplicate', field, message: `Duplicate value: "${type}"` };
+      return { type: 'FieldValueDuplicate', field, message: `Duplicate value${shown}` };
     default:
-      return invalid(field, type, detail);
+      return { type: 'FieldValueInvalid', field, message: `Invalid value${shown}: ${detail}` };
   }
 }

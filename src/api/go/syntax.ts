@@ -6,18 +6,21 @@ import { goQuantity } from '../kinds/go-quantity.ts';
 import { fnv32a } from '../names.ts';
 import type { Json } from '../../lib/json.ts';
 import { fieldsOf } from './diff/types.ts';
-import { goQuote, type GoText, goText } from '../../lib/go/text.ts';
+import { goQuote, type GoText } from '../../lib/go/text.ts';
 import { type NamedValue, typeName, type GoValue, valueOf } from './value.ts';
+import { marshal } from './marshal.ts';
 
 /**
  * Formats part of an object for a field error.
  * @param type a Go type in the notation of `structs.ts`.
  */
-export const goValue = (type: string, part: unknown): GoText =>
-  goText(valueSyntax(valueOf(type, part as Json | undefined, fieldsOf)));
+export const goValue = (type: string, part: unknown): GoText => ({
+  goText: valueSyntax(valueOf(type, part as Json | undefined, fieldsOf)),
+  toJson: (release) => marshal(type, part as Json | undefined, release),
+});
 
 /** Formats a value with the server's internal types: `core.PodTemplateSpec{ObjectMeta:v1.Obj…`. */
-export function valueSyntax(value: GoValue): string {
+function valueSyntax(value: GoValue): string {
   const type = typeName(value.type, 'core');
   switch (value.is) {
     case 'plain':

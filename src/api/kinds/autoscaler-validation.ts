@@ -1,7 +1,7 @@
 /**
  * Follows pkg/apis/autoscaling/validation/validation.go.
  */
-import { at, child, forbidden, invalid, required } from '../field.ts';
+import { at, child, forbidden, invalid, required, since } from '../field.ts';
 import { nameIsDnsSubdomain, nameIsPathSegment } from '../names.ts';
 import { parseQuantity } from '../quantity.ts';
 import type {
@@ -31,6 +31,7 @@ export const validateAutoscaler = validateMetadata<HorizontalPodAutoscaler>(
       );
     }
     checkReference(errors, target, 'spec.scaleTargetRef');
+    checkTargetGroup(errors, target);
     const { metrics = [], behavior } = spec;
     metrics.forEach((metric, index) => checkMetric(errors, metric, at('spec.metrics', index)));
     if (
@@ -62,6 +63,19 @@ function checkReference(
         nameIsPathSegment(value, false),
       );
   }
+}
+
+function checkTargetGroup(
+  errors: Errors,
+  { apiVersion = '', kind }: { apiVersion?: string; kind: string },
+): void {
+  const reject = (detail: string) =>
+    errors.push(
+      since('scaleTargetNeedsGroup', invalid('spec.scaleTargetRef.apiVersion', apiVersion, detail)),
+    );
+  if (apiVersion.split('/').length > 2) reject(`unexpected GroupVersion string: ${apiVersion}`);
+  else if (apiVersion.indexOf('/') <= 0 && kind !== 'ReplicationController')
+    reject('apiVersion must specify API group');
 }
 
 function checkScaling(errors: Errors, rules: HPAScalingRules, path: string): void {

@@ -2,9 +2,9 @@
  * Follows pkg/apis/certificates/validation/validation.go. The contents of the request (ASN.1,
  * signature) and of the certificate are not checked.
  */
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../field.ts';
-import { goQuote, goText } from '../../lib/go/text.ts';
+import { goQuote, type GoText } from '../../lib/go/text.ts';
 import type { WriteContext } from '../kind.ts';
 import { isDnsLabel, isDnsSubdomain } from '../names.ts';
 import type { CertificateSigningRequest as Request } from '../types.gen.ts';
@@ -79,12 +79,13 @@ function specProblems({ spec }: Request): Errors {
   return errors;
 }
 
-const goBytes = (text: string) =>
-  goText(
+const goBytes = (text: string): GoText => ({
+  goText:
     text === ''
       ? '[]byte(nil)'
       : `[]byte{${Array.from(bytesOf(text), (byte) => `0x${byte.toString(16)}`).join(', ')}}`,
-  );
+  toJson: () => encodeBase64(text) || null,
+});
 
 function signerProblems(name: string): Errors {
   const field = 'spec.signerName';

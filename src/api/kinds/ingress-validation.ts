@@ -4,7 +4,6 @@
 import { at, child, forbidden, invalid, required } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
 import {
-  isDns1035Label,
   isDnsSubdomain,
   isPortName,
   isPortNumber,
@@ -28,6 +27,7 @@ import {
   isIp,
 } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
+import { checkServiceName } from './service-validation.ts';
 
 export const validateIngress = validateMetadata<Ingress>(
   { namespaced: true, name: nameIsDnsSubdomain },
@@ -137,7 +137,7 @@ function checkBackend(errors: Errors, { service, resource }: IngressBackend, pat
   else {
     const namePath = child(path, 'service.name');
     if (checkRequired(errors, namePath, service.name)) {
-      checkRule(errors, namePath, service.name, isDns1035Label);
+      checkServiceName(errors, namePath, service.name);
     }
     const { name = '', number = 0 } = service.port ?? {};
     const portPath = child(path, 'service.port');

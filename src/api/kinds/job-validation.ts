@@ -4,9 +4,8 @@
 import { isDeepEqual } from '../equal.ts';
 import { child, invalid, notSupported, required } from '../field.ts';
 import { parseCron } from '../cron.ts';
-import { podTemplateSyntax } from '../go/diff/pod-spec.ts';
+import { goPodTemplate } from '../go/diff/pod-spec.ts';
 import { goValue } from '../go/syntax.ts';
-import { goStringMap, goText } from '../../lib/go/text.ts';
 import { isDnsLabel, nameIsDnsSubdomain } from '../names.ts';
 import { timeZone } from '../time-zones.ts';
 import type { CronJob, Job, JobSpec, PodSpec } from '../types.gen.ts';
@@ -51,7 +50,7 @@ function checkGeneratedSelector(errors: Errors, { metadata, spec }: Job): void {
     errors.push(
       invalid(
         `spec.template.metadata.labels[${key}]`,
-        goText(goStringMap(labels)),
+        goValue('map[string]string', labels),
         `must be '${generated[key]}'`,
       ),
     );
@@ -155,7 +154,7 @@ function checkUpdate(errors: Errors, next: JobSpec, previous: Job): void {
     ? isSameExceptScheduling(next.template.spec!, before.template.spec!)
     : isDeepEqual(next.template, before.template);
   if (!isKept) {
-    const shown = goText(podTemplateSyntax(next.template));
+    const shown = goPodTemplate(next.template);
     errors.push(invalid('spec.template', shown, immutableMessage));
   }
   const immutableFields = [

@@ -1,13 +1,14 @@
 /**
  * Follows pkg/apis/core/validation/validation.go (ValidateNode, ValidateNodeUpdate).
  */
-import { at, child, forbidden, invalid, type FieldError } from '../field.ts';
+import { at, child, forbidden, invalid, type FieldError, duplicate } from '../field.ts';
 import { isLabelValue, isQualifiedName, nameIsDnsSubdomain } from '../names.ts';
 import type { Node, Taint } from '../types.gen.ts';
 import { checkRule, cidrMessage, type Errors, isCidr } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 import { checkTaintEffect } from './pod/validate-scheduling.ts';
 import { checkQuantity } from './pod/validate-resources.ts';
+import { goValue } from '../go/syntax.ts';
 
 export const validateNode = validateMetadata<Node>(
   { namespaced: false, name: nameIsDnsSubdomain },
@@ -45,14 +46,8 @@ function checkTaints(errors: Errors, taints: readonly Taint[], path: string): vo
   }
 }
 
-/** Upstream appends a sentence to this duplicate error, after the taint in Go syntax. */
-const duplicateTaint = (field: string, { key, value = '', effect }: Taint): FieldError => ({
-  type: 'FieldValueDuplicate',
-  field,
-  message:
-    `Duplicate value: core.Taint{Key:"${key}", Value:"${value}", Effect:"${effect}", ` +
-    'TimeAdded:<nil>}: taints must be unique by key and effect pair',
-});
+const duplicateTaint = (field: string, taint: Taint): FieldError =>
+  duplicate(field, goValue('Taint', taint), 'taints must be unique by key and effect pair');
 
 type Spec = Node['spec'];
 

@@ -31,7 +31,7 @@ it.each([
   ['8Gi', 8589934592, 0, '', 'BinarySI'],
   ['1k', 1, 3, '1k', 'DecimalSI'],
 ])('formats %s in Go syntax', (text, value, scale, kept, format) => {
-  expect(goQuantity(text)).toEqual({ goText: quantity(value, scale, kept, format) });
+  expect(goQuantity(text).goText).toBe(quantity(value, scale, kept, format));
 });
 
 describe('ResourceQuota validation', () => {

@@ -3,7 +3,6 @@
  */
 import { isDeepEqual } from '../equal.ts';
 import { at, child, invalid, notSupported, required } from '../field.ts';
-import { goQuote, goText } from '../../lib/go/text.ts';
 import { isDnsSubdomain, nameIsPathSegment } from '../names.ts';
 import type {
   ClusterRole,
@@ -17,6 +16,7 @@ import type {
 import { checkRule, type Errors } from './checks.ts';
 import { checkLabelSelector } from './label-selector.ts';
 import { validateMetadata } from './metadata.ts';
+import { goValue } from '../go/syntax.ts';
 
 /** The API group of roles, and of User and Group subjects. */
 export const rbacGroup = 'rbac.authorization.k8s.io';
@@ -130,10 +130,7 @@ function checkBinding(next: Binding, previous: Binding | undefined, isNamespaced
   return errors;
 }
 
-const goRoleRef = ({ apiGroup, kind, name }: RoleRef) =>
-  goText(
-    `rbac.RoleRef{APIGroup:${goQuote(apiGroup)}, Kind:${goQuote(kind)}, Name:${goQuote(name)}}`,
-  );
+const goRoleRef = (reference: RoleRef) => goValue('rbac.RoleRef', reference);
 
 function checkSubject(
   errors: Errors,

@@ -3,7 +3,6 @@
  * pkg/apis/core/validation/validation.go (ValidateReplicationController).
  */
 import { invalid, required } from '../field.ts';
-import { goStringMap, goText } from '../../lib/go/text.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import { matchesPairs } from '../selectors.ts';
 import type { ReplicationController } from '../types.gen.ts';
@@ -18,6 +17,7 @@ import {
   checkSharedDisks,
 } from './pod/validate-template.ts';
 import { checkCounts } from './replicas-validation.ts';
+import { goValue } from '../go/syntax.ts';
 
 /** The selector and the labels default to the template's labels. */
 export function controllerDefaults(object: ReplicationController): ReplicationController {
@@ -57,7 +57,7 @@ export const validateController = validateMetadata<ReplicationController>(
       errors.push(
         invalid(
           'spec.template.metadata.labels',
-          goText(goStringMap(labels)),
+          goValue('map[string]string', labels),
           '`selector` does not match template `labels`',
         ),
       );

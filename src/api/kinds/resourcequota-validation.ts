@@ -1,6 +1,6 @@
 /** Follows pkg/apis/core/validation/validation.go (ValidateResourceQuota and related functions). */
 import { at, invalid, required } from '../field.ts';
-import { type GoText, goQuote, goText } from '../../lib/go/text.ts';
+import { type GoText } from '../../lib/go/text.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import { parseQuantity, quantityProblem } from '../quantity.ts';
 import type { ResourceQuota, ScopedResourceSelectorRequirement } from '../types.gen.ts';
@@ -8,6 +8,7 @@ import { type Errors, negativeMessage } from './checks.ts';
 import { goQuantity } from './go-quantity.ts';
 import { validateMetadata } from './metadata.ts';
 import { checkQuotaName, isQuotaName, isIntegerResource } from './resource-names.ts';
+import { goValue } from '../go/syntax.ts';
 
 type Spec = NonNullable<ResourceQuota['spec']>;
 type List = Readonly<Record<string, string>>;
@@ -43,9 +44,7 @@ export const validateQuota = validateMetadata<ResourceQuota>(
 const setText = (values: readonly string[] = []): string => [...new Set(values)].sort().join(',');
 
 const goScopes = (values: readonly string[] | undefined): GoText =>
-  values === undefined
-    ? goText('[]core.ResourceQuotaScope(nil)')
-    : goText(`[]core.ResourceQuotaScope{${values.map(goQuote).join(', ')}}`);
+  goValue('[]ResourceQuotaScope', values);
 
 function checkAmounts(errors: Errors, path: string, list: List = {}): void {
   for (const name of Object.keys(list).sort()) {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fieldErrorText } from '../field.ts';
+import { fieldErrorText, errorsIn } from '../field.ts';
 import { freeze } from '../freeze.ts';
 import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../object.ts';
@@ -36,9 +36,10 @@ function kindOf(apiVersion: string, kind: string): Kind {
 }
 
 const errorsOf = (next: ApiObject, previous?: ApiObject, subresource: '' | 'status' = '') =>
-  (kindOf(next.apiVersion, next.kind).validate?.(next, previous, subresource) ?? []).map(
-    fieldErrorText,
-  );
+  errorsIn(
+    baseRelease,
+    kindOf(next.apiVersion, next.kind).validate?.(next, previous, subresource) ?? [],
+  ).map(fieldErrorText);
 
 const nginx = { name: 'nginx', image: 'nginx:1.14.2' };
 const labels = { app: 'nginx' };

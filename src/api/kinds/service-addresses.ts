@@ -4,7 +4,6 @@
  * validateServicePort).
  */
 import { at, child, duplicate, forbidden, invalid, notSupported, required } from '../field.ts';
-import { goText } from '../../lib/go/text.ts';
 import { isDnsLabel, isPortNumber, isQualifiedName } from '../names.ts';
 import type { ServicePort, ServiceSpec } from '../types.gen.ts';
 import {
@@ -17,6 +16,7 @@ import {
   protocols,
   type Errors,
 } from './checks.ts';
+import { goValue } from '../go/syntax.ts';
 
 export function checkKubeletPort(errors: Errors, { ports = [] }: ServiceSpec): void {
   for (const [index, { port }] of ports.entries()) {
@@ -132,16 +132,7 @@ export function checkNodePorts(errors: Errors, { type, ports = [] }: ServiceSpec
   for (const [index, { port, protocol }] of ports.entries()) {
     const key = `${protocol}/${port}`;
     if (pairs.has(key)) {
-      errors.push(
-        duplicate(
-          at('spec.ports', index),
-          goText(
-            'core.ServicePort{Name:"", ' +
-              `Protocol:"${protocol}", AppProtocol:(*string)(nil), Port:${port}, ` +
-              'TargetPort:intstr.IntOrString{Type:0, IntVal:0, StrVal:""}, NodePort:0}',
-          ),
-        ),
-      );
+      errors.push(duplicate(at('spec.ports', index), goValue('ServicePort', { protocol, port })));
     }
     pairs.add(key);
   }

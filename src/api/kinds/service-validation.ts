@@ -2,11 +2,10 @@
  * Follows pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate).
  */
 import { isDeepEqual } from '../equal.ts';
-import { at, forbidden, invalid, required } from '../field.ts';
-import { goText } from '../../lib/go/text.ts';
-import { isDnsSubdomain, isQualifiedName, nameIsDns1035Label } from '../names.ts';
+import { at, forbidden, invalid, required, since, until } from '../field.ts';
+import { isDnsSubdomain, isQualifiedName, nameIsDns1035Label, nameIsDnsLabel } from '../names.ts';
 import type { Service, ServiceSpec } from '../types.gen.ts';
-import { validateImmutable, validateLabels } from '../validation/object-meta.ts';
+import { validateLabels } from '../validation/object-meta.ts';
 import {
   checkAmong,
   checkOneOf,
@@ -18,7 +17,7 @@ import {
   isIp,
 } from './checks.ts';
 import { checkNonSpecialIp } from './ip-validation.ts';
-import { validateMetadata } from './metadata.ts';
+import { validateMetadata, type ValidateKind } from './metadata.ts';
 import {
   checkAddresses,
   checkKubeletPort,
@@ -26,11 +25,36 @@ import {
   checkPorts,
 } from './service-addresses.ts';
 import { isExternallyAccessible } from './service-defaults.ts';
+import { goValue } from '../go/syntax.ts';
 
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
 
-export const validateService = validateMetadata<Service>(
-  { namespaced: true, name: nameIsDns1035Label },
+export const validateService: ValidateKind<Service> = (next, previous, subresource) => {
+  const errors: Errors = [];
+  for (const field of previous === undefined ? (['generateName', 'name'] as const) : []) {
+    const name = next.metadata[field];
+    if (name) checkServiceName(errors, `metadata.${field}`, name, field === 'generateName');
+  }
+  return [...errors, ...validateExceptName(next, previous, subresource)];
+};
+
+/** Validates a Service's name, or a reference to it. */
+export function checkServiceName(
+  errors: Errors,
+  path: string,
+  name: string,
+  isPrefix = false,
+): void {
+  const relaxed = nameIsDnsLabel(name, isPrefix);
+  const feature = relaxed.length === 0 ? 'a Service name that starts with a digit' : undefined;
+  for (const message of nameIsDns1035Label(name, isPrefix))
+    errors.push(until('relaxedServiceNames', invalid(path, name, message), feature));
+  for (const message of relaxed)
+    errors.push(since('relaxedServiceNames', invalid(path, name, message)));
+}
+
+const validateExceptName = validateMetadata<Service>(
+  { namespaced: true, name: () => [] },
   (next, previous, subresource) => {
     const errors: Errors = [];
     if (subresource === 'status') return errors;
@@ -49,7 +73,7 @@ function checkUpdate(errors: Errors, next: ServiceSpec, previous: ServiceSpec): 
   if (next.type !== 'ExternalName' && previous.type !== 'ExternalName') {
     const [before, after] = [previous.clusterIPs ?? [], next.clusterIPs ?? []];
     if (before[0] !== undefined && after[0] !== before[0]) {
-      const shown = after.length === 0 ? goText('[]string(nil)') : after;
+      const shown = after.length === 0 ? goValue('[]string', undefined) : after;
       if (after.length > 0 || !isHeadless(previous)) {
         errors.push(invalid('spec.clusterIPs[0]', shown, 'may not change once set'));
       }
@@ -65,14 +89,7 @@ function checkUpdate(errors: Errors, next: ServiceSpec, previous: ServiceSpec): 
     !isDeepEqual(next.loadBalancerClass, previous.loadBalancerClass)
   ) {
     errors.push(
-      ...validateImmutable(
-        next.loadBalancerClass,
-        previous.loadBalancerClass,
-        'spec.loadBalancerClass',
-      ).map((error) => ({
-        ...error,
-        message: error.message.replace('field is immutable', 'may not change once set'),
-      })),
+      invalid('spec.loadBalancerClass', next.loadBalancerClass, 'may not change once set'),
     );
   }
 }
@@ -192,5 +209,6 @@ function checkTraffic(errors: Errors, spec: ServiceSpec): void {
   }
   if (internal !== undefined) {
     checkAmong(errors, 'spec.internalTrafficPolicy', internal, ['Cluster', 'Local']);
-  } else if (type !== 'ExternalName') errors.push(required('spec.internalTrafficPolicy'));
+  } else if (type === 'ClusterIP' || type === 'NodePort' || type === 'LoadBalancer')
+    errors.push(required('spec.internalTrafficPolicy'));
 }

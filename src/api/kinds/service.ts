@@ -5,6 +5,7 @@ import { serviceDefaults } from './service-defaults.ts';
 import { prepareService } from './service-strategy.ts';
 import { validateService } from './service-validation.ts';
 import { storedVerbs } from './strategy.ts';
+import { serviceWarnings } from './service-warnings.ts';
 
 export const service = defineKind<Service>({
   group: '',
@@ -21,15 +22,7 @@ export const service = defineKind<Service>({
   defaults: serviceDefaults,
   prepare: prepareService,
   validate: validateService,
-  warnings: ({ spec }) => {
-    if (spec.type === 'ExternalName')
-      return spec.externalIPs
-        ? ['spec.externalIPs is ignored when spec.type is "ExternalName"']
-        : [];
-    return spec.externalName
-      ? ['spec.externalName is ignored when spec.type is not "ExternalName"']
-      : [];
-  },
+  warnings: serviceWarnings,
   selectableFields: ({ spec }) => ({
     'spec.clusterIP': spec?.clusterIP ?? '',
     'spec.type': spec?.type ?? '',

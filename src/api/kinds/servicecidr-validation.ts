@@ -1,11 +1,11 @@
 /** Validates ServiceCIDRs and IPAddresses. Follows pkg/apis/networking/validation/validation.go. */
 import { isDeepEqual } from '../equal.ts';
 import { type FieldError, at, child, invalid, required } from '../field.ts';
-import { goText } from '../../lib/go/text.ts';
 import { isDnsSubdomain, nameIsDnsSubdomain } from '../names.ts';
 import type { IPAddress, ServiceCIDR } from '../types.gen.ts';
 import { isCidr, isIp } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
+import { goValue } from '../go/syntax.ts';
 
 const path = 'spec.cidrs';
 const immutable = 'field is immutable';
@@ -13,11 +13,7 @@ const cidrMessage = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::
 const dualMessage =
   'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64';
 
-const goStrings = (texts: readonly string[]): string =>
-  `[]string{${texts.map((text) => JSON.stringify(text)).join(', ')}}`;
-
-const goSpec = (cidrs: readonly string[]) =>
-  goText(`networking.ServiceCIDRSpec{CIDRs:${goStrings(cidrs)}}`);
+const goSpec = (cidrs: readonly string[]) => goValue('networking.ServiceCIDRSpec', { cidrs });
 
 function checkCidrs(cidrs: readonly string[]): readonly FieldError[] {
   if (cidrs.length === 0) return [required(path, 'at least one CIDR required')];
@@ -52,14 +48,7 @@ function segment(name: string): readonly string[] {
 }
 
 const goReference = (parent: IPAddress['spec']['parentRef'] | undefined) =>
-  goText(
-    parent === undefined
-      ? '(*networking.ParentReference)(nil)'
-      : `networking.ParentReference{Group:${JSON.stringify(parent.group ?? '')}, ` +
-          `Resource:${JSON.stringify(parent.resource)}, ` +
-          `Namespace:${JSON.stringify(parent.namespace ?? '')}, ` +
-          `Name:${JSON.stringify(parent.name)}}`,
-  );
+  goValue(`${parent === undefined ? '*' : ''}networking.ParentReference`, parent);
 
 function checkParent(parent: IPAddress['spec']['parentRef'] | undefined): readonly FieldError[] {
   const field = 'spec.parentRef';

@@ -2,9 +2,8 @@
  * Follows pkg/apis/apps/validation/validation.go (ValidateStatefulSet…).
  */
 import { isDeepEqual } from '../equal.ts';
-import { forbidden, invalid, required } from '../field.ts';
+import { forbidden, invalid, required, since } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
-import { goText } from '../../lib/go/text.ts';
 import { isDnsLabel, nameIsDnsLabel } from '../names.ts';
 import type { StatefulSet, StatefulSetSpec } from '../types.gen.ts';
 import { checkAmong, checkNotNegative, checkRule, type Errors } from './checks.ts';
@@ -14,8 +13,10 @@ import {
   checkSelects,
   checkTemplateMetadata,
   checkWorkloadSelector,
+  checkPodTemplate,
 } from './pod/validate-template.ts';
 import { checkCollisions, checkCounts } from './replicas-validation.ts';
+import { checkClaimSpec } from './claim-spec-validation.ts';
 
 const parts = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'];
 
@@ -53,9 +54,29 @@ function checkSpec(errors: Errors, spec: StatefulSetSpec): void {
   if (spec.serviceName) checkRule(errors, 'spec.serviceName', spec.serviceName, isDnsLabel);
   checkWorkloadSelector(errors, spec.selector, 'spec.selector', 'statefulset');
   checkSelects(errors, spec.selector, spec.template, 'spec.template');
-  // Like upstream, skip the Pod spec: it lacks the volumes from the claim templates.
   checkTemplateMetadata(errors, spec.template, 'spec.template');
+  checkTemplates(errors, spec);
   checkRunningTemplate(errors, spec.template, 'spec.template', 'StatefulSet');
+}
+
+/** Validates the claim templates, and the Pod spec with a volume for each of them. */
+function checkTemplates(
+  errors: Errors,
+  { template, volumeClaimTemplates = [] }: StatefulSetSpec,
+): void {
+  const found: Errors = [];
+  for (const [index, claim] of volumeClaimTemplates.entries())
+    checkClaimSpec(found, claim.spec ?? {}, `spec.volumeClaimTemplates[${index}].spec`);
+  const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));
+  const volumes = [
+    ...[...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
+    ...(template.spec?.volumes ?? []).filter(({ name }) => !names.has(name)),
+  ];
+  // The controller sets each Pod's hostname and subdomain.
+  const spec = { containers: [], ...template.spec, volumes, hostname: '', subdomain: '' };
+  checkPodTemplate(found, { spec }, 'spec.template');
+  for (const error of found)
+    errors.push(since(error.since ?? 'statefulSetValidatesTemplates', error));
 }
 
 function checkStrategy(errors: Errors, { updateStrategy = {} }: StatefulSetSpec): void {
@@ -67,11 +88,12 @@ function checkStrategy(errors: Errors, { updateStrategy = {} }: StatefulSetSpec)
       errors.push(
         invalid(
           `${path}.rollingUpdate`,
-          // The struct in Go syntax. MaxUnavailable is nil because its feature gate is off.
-          goText(
-            `apps.RollingUpdateStatefulSetStrategy{Partition:${rollingUpdate.partition ?? 0}, ` +
+          {
+            ...goValue('apps.RollingUpdateStatefulSetStrategy', rollingUpdate),
+            goText:
+              `apps.RollingUpdateStatefulSetStrategy{Partition:${rollingUpdate.partition ?? 0}, ` +
               'MaxUnavailable:(*intstr.IntOrString)(nil)}',
-          ),
+          },
           "only allowed for updateStrategy 'RollingUpdate'",
         ),
       );

@@ -4,7 +4,16 @@
  */
 import { claimSpecDiff, volumeSourceDiff } from '../go/diff/pod-spec.ts';
 import { isDeepEqual } from '../equal.ts';
-import { at, child, duplicate, forbidden, invalid, notSupported, required } from '../field.ts';
+import {
+  at,
+  child,
+  duplicate,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  forbiddenChange,
+} from '../field.ts';
 import { goValue } from '../go/syntax.ts';
 import { isQualifiedName, nameIsDnsSubdomain } from '../names.ts';
 import { compareQuantities, parseQuantity, quantityValue } from '../quantity.ts';
@@ -119,7 +128,9 @@ function checkVolumeChange(
   if (sources.some((name) => !isDeepEqual(next[name], before[name]))) {
     const path = 'spec.persistentvolumesource';
     errors.push(
-      forbidden(path, `${path} is immutable after creation\n${volumeSourceDiff(before, next)}`),
+      forbiddenChange(path, `${path} is immutable after creation`, (release) =>
+        volumeSourceDiff(before, next, release),
+      ),
     );
   }
   errors.push(...validateImmutable(next.volumeMode, before.volumeMode, 'volumeMode'));
@@ -166,11 +177,16 @@ function checkClaimChange(
   const isBound = previous.status?.phase === 'Bound';
   if (!isDeepEqual(munged, before) || (!isBound && grown !== size)) {
     errors.push(
-      forbidden(
+      forbiddenChange(
         'spec',
         'spec is immutable after creation except ' +
-          'resources.requests and volumeAttributesClassName for bound claims\n' +
-          claimSpecDiff(before, isBound ? munged : { ...munged, resources: spec.resources }),
+          'resources.requests and volumeAttributesClassName for bound claims',
+        (release) =>
+          claimSpecDiff(
+            before,
+            isBound ? munged : { ...munged, resources: spec.resources },
+            release,
+          ),
       ),
     );
   }

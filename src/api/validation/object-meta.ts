@@ -114,7 +114,10 @@ function shownField(
   return value ?? (name === 'deletionGracePeriodSeconds' ? null : '');
 }
 
-const goTime = (time: string): FieldErrorValue => goText(goTimeText(time));
+const goTime = (time: string): FieldErrorValue => ({
+  ...goText(goTimeText(time)),
+  toJson: () => time,
+});
 
 /** Returns a "field is immutable" error if the two values differ. */
 export const validateImmutable = (

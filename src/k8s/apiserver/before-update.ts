@@ -14,7 +14,7 @@ import type { StoredEntry } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 import { admitWrite } from './write-stages.ts';
 import { type UpdateResult } from './updating.ts';
-import { rejectInvalid } from './validation.ts';
+import { validateWrite } from './validation.ts';
 import { warnOfNewAttributes } from './no-effect-warnings.ts';
 
 /** Kinds whose updates need a resourceVersion (AllowUnconditionalUpdate is false upstream). */
@@ -79,11 +79,7 @@ function* validateUpdate(
   const facts = writeContext(context);
   const prepared =
     kind.prepare === undefined ? allocated : kind.prepare(allocated, previous, subresource, facts);
-  rejectInvalid(context, kind, [prepared, previous], (next, old) =>
-    kind.validate?.(next, old, subresource, facts),
-  );
-  if (kind.warnings !== undefined && subresource === '' && isSpecChanged(prepared, previous))
-    context.warnings.push(...kind.warnings(prepared, previous, facts.release));
+  validateWrite(context, kind, { next: prepared, previous }, facts);
   warnOfNewAttributes(context, prepared, previous);
   return prepared;
 }
@@ -137,7 +133,3 @@ function withServerMetadata(next: ObjectMeta, previous: ObjectMeta): ObjectMeta 
   }
   return kept as unknown as ObjectMeta;
 }
-
-/** Whether the spec changed. A label change should not repeat the warnings about a template. */
-const isSpecChanged = ({ metadata: { generation } }: ApiObject, previous: ApiObject): boolean =>
-  generation === undefined || generation !== previous.metadata.generation;

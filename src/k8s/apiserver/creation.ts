@@ -18,7 +18,7 @@ import { managedWrite, putEntry, readerOf } from './storage.ts';
 import { type StoredEntry, withoutRevision } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
 import { admitWrite } from './write-stages.ts';
-import { rejectInvalid } from './validation.ts';
+import { validateWrite } from './validation.ts';
 
 /** How many generated names are tried before the client gets a conflict (upstream, since 1.32). */
 const nameTries = 8;
@@ -78,9 +78,7 @@ function* validateNew(
       : admitted;
   const facts = writeContext(context);
   const prepared = kind.prepare?.(allocated, undefined, '', facts) ?? allocated;
-  rejectInvalid(context, kind, [prepared], (next) => kind.validate?.(next, undefined, '', facts));
-  if (kind.warnings !== undefined)
-    context.warnings.push(...kind.warnings(prepared, undefined, facts.release));
+  validateWrite(context, kind, { next: prepared }, facts);
   warnOfNoEffect(context, prepared);
   return prepared;
 }

@@ -15,6 +15,7 @@ import { deleteIpAddress, hasAddress, createIpAddress, serviceRanges } from './i
 import { Ipv4Range } from './ipv4-range.ts';
 import type { Resource } from './resource.ts';
 import { normalizeAddresses, withFamilies } from './service-families.ts';
+import { rejectInvalid } from './validation.ts';
 
 /**
  * The number of low ports that are reserved for explicit requests (portallocator:
@@ -68,8 +69,7 @@ export class ServiceAddresses {
     const before = previous as Service | undefined;
     const plain = normalizeAddresses(service.spec as ServiceSpec, before);
     const { spec: withFamily, errors } = withFamilies(plain, before?.spec);
-    if (errors.length > 0)
-      throw new StatusError(invalidObject(resource.kind, next.metadata.name, errors));
+    rejectInvalid(context, resource.kind, next.metadata.name, errors);
     const key = `${service.metadata.namespace}/${service.metadata.name}`;
     const allocation: Allocation = { context, service, key, isDryRun };
     const addressed = yield* this.withIp(allocation, withFamily, before);

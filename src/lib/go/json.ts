@@ -10,8 +10,14 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 /** Encodes a string as a JSON literal. */
-export const goJsonString = (text: string): string =>
-  JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (char) => escapes[char] ?? char);
+export const goJsonString = (text: string): string => orderedJson(text);
+
+/** Encodes with the keys in their given order, as Go does for a struct. */
+export const orderedJson = (value: Json, indent = ''): string =>
+  JSON.stringify(value, null, indent).replace(
+    /[<>&\u2028\u2029]/g,
+    (char) => escapes[char] ?? char,
+  );
 
 export const keysOf = (object: JsonObject): readonly string[] =>
   Object.keys(object)

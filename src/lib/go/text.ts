@@ -88,6 +88,8 @@ export const goTimeText = (time: string): string =>
 /** Text that is put into a message without quoting, such as the `%#v` of a struct. */
 export interface GoText {
   readonly goText: string;
+  /** Returns the same value as a release marshals it. Without this, it is a string. */
+  readonly toJson?: (release: string) => Json;
 }
 export const goText = (text: string): GoText => ({ goText: text });
 
@@ -109,5 +111,5 @@ export function showValue(value: FieldErrorValue): string {
   return JSON.stringify(value);
 }
 
-const isGoText = (value: FieldErrorValue & object): value is GoText =>
+export const isGoText = (value: FieldErrorValue & object): value is GoText =>
   typeof (value as JsonObject | GoText)['goText'] === 'string';

@@ -52,6 +52,28 @@ export const differences = {
   VolumeLimitScaling: '1.37',
 
   // The API server
+  /** Validation errors show values as JSON, and changes as a unified diff. */
+  jsonInErrors: '1.34',
+  /** Validation errors no longer repeat the field's name. */
+  terseValidationErrors: '1.34',
+  /** A StatefulSet's Pod spec and claim templates are validated. */
+  statefulSetValidatesTemplates: '1.34',
+  /** The `apiVersion` of a HorizontalPodAutoscaler's target is validated. */
+  scaleTargetNeedsGroup: '1.34',
+  /** Fields that a headless Service ignores cause warnings. */
+  headlessServiceWarnings: '1.34',
+  /** Errors say "label key" for "qualified name", and count its length in bytes. */
+  labelKeyErrors: '1.35',
+  /** A custom resource's failed CEL rule shows the value instead of its type. */
+  ruleErrorsShowValue: '1.35',
+  /** `trafficDistribution: PreferClose` causes a deprecation warning. */
+  preferCloseWarning: '1.35',
+  /** A Service's `externalIPs` cause a deprecation warning. */
+  externalIpsWarning: '1.36',
+  /** Addresses such as `010.0.0.5` and `10.0.0.5/24` are invalid. */
+  strictAddresses: '1.36',
+  /** A Service's name may start with a digit. */
+  relaxedServiceNames: '1.36',
 
   // The scheduler, the controllers, the kubelet and kube-proxy
   /** FailedScheduling says `untolerated taint(s)`, without the key. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { podSpecDiff } from './pod-spec.ts';
+import { baseRelease } from '../../../lib/kubernetes/releases.ts';
 
 /** Part of a stored Pod. The expected texts below come from real clusters. */
 const volume = {
@@ -65,7 +66,7 @@ describe('podSpecDiff', () => {
   it('shows the changed part of a long string', () => {
     const before = spec({}, { nodeName: 'ip-10-66-122-24.ap-southeast-1.compute.internal' });
     const after = spec({}, { nodeName: 'ip-10-66-148-166.ap-southeast-1.compute.internal' });
-    expect(podSpecDiff(before, after)).toBe(`  core.PodSpec{
+    expect(podSpecDiff(before, after, baseRelease)).toBe(`  core.PodSpec{
   \t... // 9 identical fields
   \tServiceAccountName:           "default",
   \tAutomountServiceAccountToken: nil,
@@ -84,7 +85,7 @@ describe('podSpecDiff', () => {
 
   it('shows an added list', () => {
     const after = spec({}, { imagePullSecrets: [{ name: 'ashuimgsec' }] });
-    expect(podSpecDiff(spec(), after)).toBe(`  core.PodSpec{
+    expect(podSpecDiff(spec(), after, baseRelease)).toBe(`  core.PodSpec{
   \t... // 11 identical fields
   \tNodeName:         "n",
   \tSecurityContext:  &{},
@@ -162,7 +163,7 @@ describe('podSpecDiff', () => {
   \t\t\t... // 14 identical fields`,
     ],
   ])('%s', (_, before, after, text) => {
-    expect(podSpecDiff(spec(before), spec(after))).toBe(around(text));
+    expect(podSpecDiff(spec(before), spec(after), baseRelease)).toBe(around(text));
   });
 
   it.each<[string, object, object, string]>([
@@ -194,7 +195,7 @@ describe('podSpecDiff', () => {
         .join('') + '  \t\t\t\tClaims: nil,',
     ],
   ])('%s', (_, before, after, text) => {
-    expect(podSpecDiff(spec({ resources: before }), spec({ resources: after }))).toBe(
+    expect(podSpecDiff(spec({ resources: before }), spec({ resources: after }), baseRelease)).toBe(
       around(`  \t\t\t... // 6 identical fields
   \t\t\tEnvFrom: nil,
   \t\t\tEnv:     nil,
@@ -208,7 +209,7 @@ ${text}
   });
 
   it('shows host namespace fields inside the security context', () => {
-    const text = podSpecDiff(spec(), spec({}, { hostNetwork: true }));
+    const text = podSpecDiff(spec(), spec({}, { hostNetwork: true }), baseRelease);
     expect(text).toContain(
       '\tSecurityContext: &core.PodSecurityContext{\n- \t\tHostNetwork: false,\n+ \t\tHostNetwork: true,\n',
     );

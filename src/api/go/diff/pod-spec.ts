@@ -1,9 +1,14 @@
 /** Formats the difference between two specs as the API server does in its errors. */
 import type { Json, JsonObject } from '../../../lib/json.ts';
-import { valueSyntax } from '../syntax.ts';
+import { goValue } from '../syntax.ts';
 import { diff } from './report.ts';
 import { valueOf } from '../value.ts';
 import { fieldsOf } from './types.ts';
+import { type GoText } from '../../../lib/go/text.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { orderedJson } from '../../../lib/go/json.ts';
+import { marshal } from '../marshal.ts';
+import { difflibDiff } from './difflib.ts';
 
 const hostNamespaceFields = [
   'hostNetwork',
@@ -27,30 +32,21 @@ function toInternal(spec: object): Json {
   return { ...object, securityContext: securityContext as JsonObject };
 }
 
-/** Returns the diff of two PodSpecs. It starts with `core.PodSpec{` and ends with a newline. */
-export const podSpecDiff = (before: object, after: object): string =>
-  diff(
-    valueOf('PodSpec', toInternal(before), fieldsOf),
-    valueOf('PodSpec', toInternal(after), fieldsOf),
-  );
+/** Returns a function that compares two values of a type, in the format of a release. */
+const diffOf =
+  (type: string, convert = (value: object) => value as Json) =>
+  (before: object, after: object, release: string): string => {
+    const [old, next] = [convert(before), convert(after)];
+    if (!releaseHas(release, 'jsonInErrors'))
+      return diff(valueOf(type, old, fieldsOf), valueOf(type, next, fieldsOf));
+    const textOf = (value: Json) => orderedJson(marshal(type, value, release), ' ');
+    return difflibDiff(textOf(old), textOf(next));
+  };
 
-/** Formats a Pod template as in an "immutable" error: `core.PodTemplateSpec{…`. */
-export function podTemplateSyntax(template: { readonly spec?: object }): string {
-  const { spec = {} } = template;
-  const object = { ...template, spec: toInternal(spec) } as JsonObject;
-  return valueSyntax(valueOf('PodTemplateSpec', object, fieldsOf));
-}
+export const podSpecDiff = diffOf('PodSpec', toInternal);
+export const claimSpecDiff = diffOf('PersistentVolumeClaimSpec');
+export const volumeSourceDiff = diffOf('PersistentVolumeSource');
 
-/** Returns the diff of two PersistentVolumeClaim specs. */
-export const claimSpecDiff = (before: object, after: object): string =>
-  diff(
-    valueOf('PersistentVolumeClaimSpec', before as JsonObject),
-    valueOf('PersistentVolumeClaimSpec', after as JsonObject),
-  );
-
-/** Returns the diff of two PersistentVolumes' sources. */
-export const volumeSourceDiff = (before: object, after: object): string =>
-  diff(
-    valueOf('PersistentVolumeSource', before as JsonObject, fieldsOf),
-    valueOf('PersistentVolumeSource', after as JsonObject, fieldsOf),
-  );
+/** Formats a Pod template for an "immutable" error. */
+export const goPodTemplate = (template: { readonly spec?: object }): GoText =>
+  goValue('PodTemplateSpec', { ...template, spec: toInternal(template.spec ?? {}) });

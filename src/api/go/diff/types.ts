@@ -22,6 +22,22 @@ batch.SuccessPolicyRule: SucceededIndexes *string, SucceededCount *int32
 batch.PodFailurePolicy: Rules []batch.PodFailurePolicyRule
 batch.PodFailurePolicyRule: Action, OnExitCodes *batch.PodFailurePolicyOnExitCodesRequirement, OnPodConditions []batch.PodFailurePolicyOnPodConditionsPattern
 batch.PodFailurePolicyOnPodConditionsPattern: Type, Status
+rbac.RoleRef: APIGroup, Kind, Name
+ServicePort: Name, Protocol, AppProtocol *string, Port int32, TargetPort intstr.IntOrString, NodePort int32
+Taint: Key, Value, Effect, TimeAdded *v1.Time
+networking.ServiceCIDRSpec: CIDRs=cidrs []string
+networking.ParentReference: Group, Resource, Namespace, Name
+authorization.NonResourceAttributes: Path, Verb
+apiextensions.ValidationRule: Rule, Message, MessageExpression, Reason *string, FieldPath, OptionalOldSelf *bool
+apiextensions.CustomResourceDefinitionVersion: Name, Served bool, Storage bool, Deprecated bool, DeprecationWarning *string, Schema *string, Subresources *string, AdditionalPrinterColumns []string, SelectableFields []string
+`;
+
+/** The structs behind pointers, which Go's syntax shows only as an address. */
+const pointerTargets = `
+apps.RollingUpdateDeployment: MaxUnavailable intstr.IntOrString, MaxSurge intstr.IntOrString
+apps.RollingUpdateDaemonSet: MaxUnavailable intstr.IntOrString, MaxSurge intstr.IntOrString
+apps.RollingUpdateStatefulSetStrategy: Partition int32, MaxUnavailable *intstr.IntOrString
+batch.PodFailurePolicyOnExitCodesRequirement: ContainerName *string, Operator, Values []int32
 `;
 
 let table: ReturnType<typeof parseStructs> | undefined;
@@ -30,3 +46,16 @@ export const fieldsOf: FieldsOf = (type) => {
   table ??= parseStructs(structs);
   return table.get(type) ?? clientFieldsOf(type);
 };
+
+let targets: typeof table;
+
+/** Returns a struct's fields in a release. Those that it added come last, as upstream's do. */
+export function marshalledFieldsOf(type: string, release: string): ReturnType<FieldsOf> {
+  table ??= parseStructs(structs);
+  targets ??= parseStructs(pointerTargets);
+  const internal = table.get(type) ?? targets.get(type);
+  const versioned = clientFieldsOf(type, release);
+  if (internal === undefined) return versioned;
+  const oldest = new Set(clientFieldsOf(type)?.map(({ name }) => name));
+  return [...internal, ...(versioned ?? []).filter(({ name }) => !oldest.has(name))];
+}

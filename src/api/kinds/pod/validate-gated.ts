@@ -6,7 +6,6 @@
 import { isDeepEqual } from '../../equal.ts';
 import { at, invalid } from '../../field.ts';
 import { goValue } from '../../go/syntax.ts';
-import { goStringMap, goText } from '../../../lib/go/text.ts';
 import { matchesPairs } from '../../selectors.ts';
 import type { PodSpec } from '../../types.gen.ts';
 import type { Errors } from '../checks.ts';
@@ -18,7 +17,7 @@ export function checkNarrowed(errors: Errors, next: PodSpec, before: PodSpec): P
     errors.push(
       invalid(
         'spec.nodeSelector',
-        goText(goStringMap(next.nodeSelector)),
+        goValue('map[string]string', next.nodeSelector),
         'only additions to spec.nodeSelector are allowed (no mutations or deletions)',
       ),
     );

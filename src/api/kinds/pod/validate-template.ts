@@ -3,13 +3,14 @@
  * (ValidatePodTemplateSpec) and pkg/apis/apps/validation (ValidatePodTemplateSpecForReplicaSet).
  */
 import { at, child, forbidden, invalid, notSupported, required } from '../../field.ts';
-import { goQuote, goStringMap, goStrings, goText } from '../../../lib/go/text.ts';
+import { type GoText } from '../../../lib/go/text.ts';
 import { validateLabelSelector } from '../../selectors.ts';
 import type { LabelSelector, PodTemplateSpec } from '../../types.gen.ts';
 import { validateAnnotations, validateLabels } from '../../validation/object-meta.ts';
 import type { Errors } from '../checks.ts';
 import { checkLabelSelector, isEmptySelector, selectsLabels } from '../label-selector.ts';
 import { checkPodSpec } from './validate-spec.ts';
+import { goValue } from '../../go/syntax.ts';
 
 /** Validates a template's labels and annotations. StatefulSets skip the template's Pod spec. */
 export function checkTemplateMetadata(
@@ -46,7 +47,9 @@ export function checkSelects(
 ): void {
   const labels = template.metadata?.labels;
   if (selector !== undefined && selectsLabels(selector, labels)) return;
-  errors.push(invalid(child(path, 'metadata.labels'), goText(goStringMap(labels)), mismatch));
+  errors.push(
+    invalid(child(path, 'metadata.labels'), goValue('map[string]string', labels), mismatch),
+  );
 }
 
 /** Requires a valid, non-empty selector. */
@@ -66,20 +69,9 @@ export function checkWorkloadSelector(
   }
 }
 
-/** `%#v` of a selector. */
-export function goLabelSelector({ matchLabels, matchExpressions }: LabelSelector) {
-  const type = 'v1.LabelSelectorRequirement';
-  const expressions = matchExpressions?.map(
-    ({ key, operator, values }) =>
-      `${type}{Key:${goQuote(key)}, Operator:${goQuote(operator)}, ` +
-      `Values:${values === undefined ? '[]string(nil)' : goStrings(values)}}`,
-  );
-  const list =
-    expressions === undefined ? `[]${type}(nil)` : `[]${type}{${expressions.join(', ')}}`;
-  return goText(
-    `v1.LabelSelector{MatchLabels:${goStringMap(matchLabels)}, MatchExpressions:${list}}`,
-  );
-}
+/** Formats a selector for a field error. */
+export const goLabelSelector = (selector: LabelSelector): GoText =>
+  goValue('v1.LabelSelector', selector);
 
 /** Validates the template of a long-running workload. `owner` is the kind's name in the error. */
 export function checkRunningTemplate(

@@ -3,7 +3,15 @@
  * (ValidatePodCreate, ValidatePodUpdate, ValidatePodStatusUpdate).
  */
 import { isDeepEqual } from '../../equal.ts';
-import { at, child, forbidden, invalid, required, type FieldError } from '../../field.ts';
+import {
+  at,
+  child,
+  forbidden,
+  invalid,
+  required,
+  type FieldError,
+  forbiddenChange,
+} from '../../field.ts';
 import { podSpecDiff } from '../../go/diff/pod-spec.ts';
 import type { WriteContext } from '../../kind.ts';
 import { nameIsDnsSubdomain, rangeMessage } from '../../names.ts';
@@ -93,7 +101,9 @@ function checkUpdate(errors: Errors, next: Pod, previous: Pod): void {
   const wanted = withMutableFieldsReset(placed, previous.spec);
   if (isDeepEqual(wanted, previous.spec)) return;
   const text = `pod updates may not change fields other than ${updatable}`;
-  errors.push(forbidden('spec', `${text}\n${podSpecDiff(previous.spec, wanted)}`));
+  errors.push(
+    forbiddenChange('spec', text, (release) => podSpecDiff(previous.spec, wanted, release)),
+  );
 }
 
 /** Follows ValidatePodResize. */

@@ -1,13 +1,13 @@
 /** SubjectAccessReview and its variants. Follows pkg/registry/authorization. */
 import { type JsonObject, isObject } from '../../../lib/json.ts';
-import { type FieldError, invalid } from '../../../api/field.ts';
-import { goQuote, goText } from '../../../lib/go/text.ts';
+import { type FieldError, invalid, errorsIn } from '../../../api/field.ts';
 import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../../api/status.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type AccessAttributes, decideAccess, allowReason } from '../authorization.ts';
 import { type RequestContext, type User, jsonResponse } from '../request-context.ts';
 import { parseBody } from '../read-body.ts';
+import { goValue } from '../../../api/go/syntax.ts';
 
 interface Spec {
   readonly resourceAttributes?: {
@@ -49,7 +49,13 @@ function review(context: RequestContext, kind: string, userOf: (spec: Spec) => U
   const spec = (data['spec'] ?? {}) as Spec;
   const errors = problemsOf(kind, spec, context.route.namespace);
   if (errors.length > 0) {
-    throw new StatusError(invalidObject({ group: 'authorization.k8s.io', kind }, '', errors));
+    throw new StatusError(
+      invalidObject(
+        { group: 'authorization.k8s.io', kind },
+        '',
+        errorsIn(context.server.release, errors),
+      ),
+    );
   }
   const asked = { ...context, user: userOf(spec) };
   const verdict = decideAccess(asked, attemptedOf(spec));
@@ -92,7 +98,7 @@ function problemsOf(kind: string, spec: Spec, namespace: string): readonly Field
 }
 
 const attributesText = ({ path = '', verb = '' }: { path?: string; verb?: string }) =>
-  goText(`authorization.NonResourceAttributes{Path:${goQuote(path)}, Verb:${goQuote(verb)}}`);
+  goValue('authorization.NonResourceAttributes', { path, verb });
 
 function attemptedOf({ resourceAttributes, nonResourceAttributes }: Spec): AccessAttributes {
   const {
