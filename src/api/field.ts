@@ -4,7 +4,12 @@
  */
 import { goQuote, showValue, type FieldErrorValue, isGoText } from '../lib/go/text.ts';
 import type { Json } from '../lib/json.ts';
-import { type Difference, releaseHas } from '../lib/kubernetes/differences.ts';
+import {
+  type Difference,
+  releaseHas,
+  type ReleaseRange,
+  isInRange,
+} from '../lib/kubernetes/differences.ts';
 import { compactJson, orderedJson } from '../lib/go/json.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
 import { reword } from './rewordings.ts';
@@ -22,17 +27,13 @@ export type FieldErrorType =
   | 'InternalError';
 
 /** A validation error. `field` is a path such as `spec.containers[0].image`. */
-export interface FieldError {
+export interface FieldError extends ReleaseRange {
   readonly type: FieldErrorType;
   readonly field: string;
   /** The message without the path, e.g. `Invalid value: "Bad_Name": a lowercase RFC 1123 …`. */
   readonly message: string;
   /** Returns a release's message, if it differs between releases. `message` is the oldest. */
   readonly messageIn?: (release: string) => string;
-  /** Only releases with this difference report the error. */
-  readonly since?: Difference;
-  /** Only releases without this difference report the error. */
-  readonly until?: Difference;
   /** What `until` allows, for the note that names its release. */
   readonly feature?: string;
 }
@@ -53,11 +54,7 @@ export const until = (difference: Difference, error: FieldError, feature?: strin
 /** Returns the errors that a release reports, in its words. */
 export const errorsIn = (release: string, errors: readonly FieldError[]): FieldError[] =>
   errors
-    .filter(
-      (error) =>
-        (error.since === undefined || releaseHas(release, error.since)) &&
-        (error.until === undefined || !releaseHas(release, error.until)),
-    )
+    .filter((error) => isInRange(release, error))
     .map(({ messageIn, ...error }) => ({
       ...error,
       message: reword(messageIn?.(release) ?? error.message, release),

@@ -8,6 +8,7 @@ import type { FieldError } from './field.ts';
 import type { ApiObject } from './object.ts';
 import type { JsonObject } from '../lib/json.ts';
 import type { Schema } from './schema.ts';
+import type { ReleaseRange } from '../lib/kubernetes/differences.ts';
 
 /** A cell of a Table: what `kubectl get` prints. */
 export type Cell = string | number | boolean | null;
@@ -16,13 +17,15 @@ export type Cell = string | number | boolean | null;
 export interface ColumnContext {
   /** Simulated time in milliseconds since the epoch. Ages are relative to it. */
   readonly nowMs: number;
+  /** All objects of the table. */
+  readonly listed?: readonly ApiObject[];
 }
 
 /**
  * A printer column. Follows pkg/printers/internalversion/printers.go. Tests compare names, types,
  * formats, priorities and descriptions with a recording of a real API server.
  */
-export interface Column<T> {
+export interface Column<T> extends ReleaseRange {
   readonly name: string;
   readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'date';
   readonly format?: string;

@@ -6,6 +6,7 @@ import type { JsonObject } from '../lib/json.ts';
 import { openApiIndex, openApiV3, type Descriptions } from './open-api.ts';
 import { buildTable } from './table.ts';
 import type { Deployment } from './types.gen.ts';
+import { baseRelease } from '../lib/kubernetes/releases.ts';
 
 const deployment: Kind = defineKind<Deployment>({
   group: 'apps',
@@ -171,7 +172,11 @@ describe('Tables', () => {
   } as ApiObject;
   it('have a cell for each column and include metadata', () => {
     expect(
-      buildTable(deployment, [object], { nowMs: 5, metadata: { resourceVersion: '7' } }),
+      buildTable(deployment, [object], {
+        release: baseRelease,
+        nowMs: 5,
+        metadata: { resourceVersion: '7' },
+      }),
     ).toEqual({
       kind: 'Table',
       apiVersion: 'meta.k8s.io/v1',
@@ -197,6 +202,7 @@ describe('Tables', () => {
     ['Object', object],
   ] as const)('with includeObject=%s', (includeObject, expected) => {
     const { rows } = buildTable(deployment, [object], {
+      release: baseRelease,
       nowMs: 5,
       includeObject,
       withoutColumns: true,

@@ -5,6 +5,7 @@
 import type { Cell, ColumnContext, Kind } from './kind.ts';
 import type { ApiObject, ObjectMeta } from './object.ts';
 import type { JsonObject } from '../lib/json.ts';
+import { isInRange } from '../lib/kubernetes/differences.ts';
 
 export interface TableColumn {
   readonly name: string;
@@ -31,6 +32,8 @@ export interface Table {
 export type IncludeObject = 'None' | 'Metadata' | 'Object';
 
 export interface TableOptions extends ColumnContext {
+  /** The API server's release. */
+  readonly release: string;
   readonly includeObject?: IncludeObject;
   /** The list's metadata: resourceVersion, continue, remainingItemCount. */
   readonly metadata?: JsonObject;
@@ -38,9 +41,13 @@ export interface TableOptions extends ColumnContext {
   readonly withoutColumns?: boolean;
 }
 
-/** Returns a kind's columnDefinitions. */
-export const tableColumns = (kind: Kind): readonly TableColumn[] =>
-  kind.columns.map(({ name, type, format = '', description, priority }) => ({
+type Columns = Kind['columns'];
+
+export const columnsIn = (release: string, { columns }: Kind): Columns =>
+  columns.filter((column) => isInRange(release, column));
+
+const tableColumns = (columns: Columns): readonly TableColumn[] =>
+  columns.map(({ name, type, format = '', description, priority }) => ({
     name,
     type,
     format,
@@ -55,22 +62,24 @@ export function buildTable(
   options: TableOptions,
 ): Table {
   const { includeObject = 'Metadata', metadata = {}, withoutColumns = false } = options;
+  const columns = columnsIn(options.release, kind);
+  const context = { nowMs: options.nowMs, listed: objects };
   return {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
     metadata,
-    columnDefinitions: withoutColumns ? [] : tableColumns(kind),
-    rows: objects.map((object) => buildRow(kind, object, options, includeObject)),
+    columnDefinitions: withoutColumns ? [] : tableColumns(columns),
+    rows: objects.map((object) => buildRow(columns, object, context, includeObject)),
   };
 }
 
 function buildRow(
-  kind: Kind,
+  columns: Columns,
   object: ApiObject,
   context: ColumnContext,
   include: IncludeObject,
 ): TableRow {
-  const cells = kind.columns.map(({ cell }) => cell(object, context));
+  const cells = columns.map(({ cell }) => cell(object, context));
   if (include === 'None') return { cells };
   const whole = object as unknown as JsonObject;
   return { cells, object: include === 'Object' ? whole : partialObject(object.metadata) };

@@ -15,6 +15,7 @@ import { Inbox, type Process } from '../../src/host/index.ts';
 import type { ApiRequest, ApiResponse } from '../../src/k8s/client/wire.ts';
 import { ApiClientRig as ClientRig } from '../../src/k8s/client/testing.ts';
 import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
+import { baseRelease } from '../../src/lib/kubernetes/releases.ts';
 
 const kubeconfig = `apiVersion: v1
 kind: Config
@@ -121,7 +122,14 @@ export class KubectlRig {
     const metadata = { resourceVersion: String(this.rig.server.revision) };
     if (isTable) {
       const includeObject = query?.['includeObject'] === 'Object' ? 'Object' : 'Metadata';
-      return ok(buildTable(kind, objects, { nowMs: this.rig.site.clock, metadata, includeObject }));
+      return ok(
+        buildTable(kind, objects, {
+          release: baseRelease,
+          nowMs: this.rig.site.clock,
+          metadata,
+          includeObject,
+        }),
+      );
     }
     if (name !== undefined) return ok(objects[0]);
     const items = objects.map(({ apiVersion: _, kind: __, ...rest }) => rest);

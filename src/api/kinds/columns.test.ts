@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { apiVersionOf, type Kind } from '../kind.ts';
 import { kindByGvk, kinds } from './index.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
+import { columnsIn } from '../table.ts';
 
 interface RecordedColumn {
   readonly name: string;
@@ -44,13 +46,15 @@ const keyOf = (kind: Kind) => `${apiVersionOf(kind)}/${kind.plural}`;
 describe.each(
   kinds.filter((kind) => recorded[keyOf(kind)]).map((kind) => [keyOf(kind), kind] as const),
 )('%s', (key, kind) => {
-  const ours = kind.columns.map(({ name, type, format, priority, description }) => ({
-    name,
-    type,
-    format: format ?? '',
-    priority,
-    description,
-  }));
+  const ours = columnsIn(baseRelease, kind).map(
+    ({ name, type, format, priority, description }) => ({
+      name,
+      type,
+      format: format ?? '',
+      priority,
+      description,
+    }),
+  );
   const theirs = recorded[key] ?? [];
 
   test('columns match those of a real server', () => {
@@ -80,7 +84,7 @@ test.each(resources.filter(({ gv, kind }) => kindByGvk(gv, kind)))(
 
 test('every column has a description', () => {
   const undescribed = kinds.flatMap((kind) =>
-    kind.columns
+    columnsIn(baseRelease, kind)
       .filter(({ description }) => description === '')
       .map(({ name }) => `${kind.kind}: ${name}`),
   );

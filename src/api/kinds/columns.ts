@@ -6,6 +6,7 @@ import { parseTime } from '../../kernel/calendar.ts';
 import { humanDuration } from '../duration.ts';
 import type { Cell, Column, ColumnContext } from '../kind.ts';
 import type { ApiObject } from '../object.ts';
+import type { Difference } from '../../lib/kubernetes/differences.ts';
 import { ParseError } from '../../lib/parse-error.ts';
 import {
   formatLabels as formatPairs,
@@ -48,6 +49,16 @@ export const wide = <T>(name: string, cell: CellOf<T>): PlainColumn<T> => ({
   ...text(name, cell),
   priority: 1,
 });
+
+/** Returns a column together with the one that replaces it in the releases with a difference. */
+export const changedBy = <T>(
+  difference: Difference,
+  column: PlainColumn<T>,
+  cell: CellOf<T>,
+): PlainColumn<T>[] => [
+  { ...column, until: difference },
+  { ...column, since: difference, cell },
+];
 
 /** The first column of nearly every kind. */
 export const nameColumn: PlainColumn<ApiObject> = {

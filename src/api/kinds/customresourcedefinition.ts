@@ -1,7 +1,14 @@
 import { validateDefinition } from '../crd/definition-validation.ts';
 import { defineKind } from '../kind.ts';
 import type { CustomResourceDefinition } from '../types.gen.ts';
-import { creationTimeColumn, describeColumns, nameColumn } from './columns.ts';
+import {
+  creationTimeColumn,
+  describeColumns,
+  nameColumn,
+  type PlainColumn,
+  text,
+  wide,
+} from './columns.ts';
 import { definitionDefaults } from './customresourcedefinition-defaults.ts';
 import { storedVerbs, isSpecChanged, prepareSpecAndStatus } from './strategy.ts';
 
@@ -32,6 +39,23 @@ function prepareDefinition(
   return { ...prepared, status: { ...prepared.status, storedVersions: [...stored, storage] } };
 }
 
+type DefinitionColumn = PlainColumn<CustomResourceDefinition>;
+
+const added = (column: DefinitionColumn): DefinitionColumn => ({
+  ...column,
+  since: 'definitionColumns',
+});
+
+const servedVersions = ({ spec }: CustomResourceDefinition): string =>
+  spec.versions
+    .filter(({ served }) => served)
+    .map(({ name, storage }) => (storage ? `${name}(storage)` : name))
+    .sort()
+    .join(',');
+
+const isEstablished = ({ status }: CustomResourceDefinition): boolean =>
+  status?.conditions?.find(({ type }) => type === 'Established')?.status === 'True';
+
 export const customResourceDefinition = defineKind<CustomResourceDefinition>({
   group: 'apiextensions.k8s.io',
   version: 'v1',
@@ -49,6 +73,15 @@ export const customResourceDefinition = defineKind<CustomResourceDefinition>({
   validate: validateDefinition,
   columns: describeColumns<CustomResourceDefinition>(
     'customresourcedefinitions.apiextensions.k8s.io',
-    [nameColumn, creationTimeColumn],
+    [
+      nameColumn,
+      added(text('Scope', ({ spec }) => spec.scope)),
+      added(text('Versions', servedVersions)),
+      creationTimeColumn,
+      added(wide('Group', ({ spec }) => spec.group)),
+      added(wide('Kind', ({ spec }) => spec.names.kind)),
+      added(wide('ShortNames', ({ spec }) => spec.names.shortNames?.join(',') ?? '')),
+      added({ ...wide('Established', isEstablished), type: 'boolean' }),
+    ],
   ),
 });

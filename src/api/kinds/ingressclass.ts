@@ -1,6 +1,6 @@
 import { defineKind } from '../kind.ts';
 import type { IngressClass } from '../types.gen.ts';
-import { ageColumn, describeColumns, nameColumn, text } from './columns.ts';
+import { ageColumn, describeColumns, nameColumn, text, changedBy } from './columns.ts';
 import { validateIngressClass } from './ingress-validation.ts';
 import { fillAbsent, mapField } from './path-copy.ts';
 import { prepareWithGeneration, storedVerbs } from './strategy.ts';
@@ -24,7 +24,11 @@ export const ingressClass = defineKind<IngressClass>({
   prepare: prepareWithGeneration<IngressClass>(({ spec }) => spec),
   validate: validateIngressClass,
   columns: describeColumns<IngressClass>('ingressclasses.networking.k8s.io', [
-    nameColumn,
+    ...changedBy('ingressClassShowsDefault', nameColumn, ({ metadata: { name, annotations } }) =>
+      annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true'
+        ? `${name} (default)`
+        : name,
+    ),
     text('Controller', ({ spec }) => spec?.controller ?? ''),
     text('Parameters', ({ spec }) => {
       const parameters = spec?.parameters;

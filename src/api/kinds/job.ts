@@ -16,7 +16,7 @@ import { storedVerbs } from './strategy.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import { humanDuration } from '../duration.ts';
 
-/** Follows pkg/printers/internalversion/printers.go (printJob) as of 1.33. */
+/** Follows pkg/printers/internalversion/printers.go (printJob). */
 function jobStatus({ metadata, status }: Job): string {
   const is = (type: string) =>
     status?.conditions?.find((condition) => condition.type === type)?.status === 'True';

@@ -1,6 +1,6 @@
 import { defineKind } from '../kind.ts';
 import type { Node, NodeSpec } from '../types.gen.ts';
-import { ageColumn, describeColumns, nameColumn, text, wide } from './columns.ts';
+import { ageColumn, describeColumns, nameColumn, text, wide, changedBy } from './columns.ts';
 import { validateNode } from './node-validation.ts';
 import { fillAbsent, mapField, withField } from './path-copy.ts';
 import { canonicalResources } from './resource-list.ts';
@@ -42,7 +42,10 @@ export const node = defineKind<Node>({
     wide('Internal-IP', (object) => nodeAddress(object, 'InternalIP') ?? '<none>'),
     wide('External-IP', (object) => nodeAddress(object, 'ExternalIP') ?? '<none>'),
     wide('OS-Image', ({ status }) => status?.nodeInfo?.osImage || '<unknown>'),
-    wide('Kernel-Version', ({ status }) => status?.nodeInfo?.kernelVersion || '<unknown>'),
+    ...changedBy('kernelShowsArchitecture', wide('Kernel-Version', kernelVersion), (object) => {
+      const architecture = object.status?.nodeInfo?.architecture;
+      return kernelVersion(object) + (architecture ? ` (${architecture})` : '');
+    }),
     wide(
       'Container-Runtime',
       ({ status }) => status?.nodeInfo?.containerRuntimeVersion || '<unknown>',
@@ -68,6 +71,10 @@ function statusDefaults(status: Status): Status {
   );
   const { capacity } = canonical;
   return capacity === undefined ? canonical : fillAbsent(canonical, { allocatable: capacity });
+}
+
+function kernelVersion({ status }: Node): string {
+  return status?.nodeInfo?.kernelVersion || '<unknown>';
 }
 
 function statusText({ spec, status }: Node): string {

@@ -25,7 +25,10 @@ export const serviceAccount = defineKind<ServiceAccount>({
   validate: validateMetadata({ namespaced: true, name: nameIsDnsSubdomain }),
   columns: describeColumns<ServiceAccount>('serviceaccounts', [
     nameColumn,
-    text('Secrets', ({ secrets }) => secrets?.length ?? 0),
+    {
+      ...text<ServiceAccount>('Secrets', ({ secrets }) => secrets?.length ?? 0),
+      until: 'noSecretsColumn',
+    },
     ageColumn,
   ]),
 });

@@ -1,6 +1,6 @@
 import { defineKind } from '../kind.ts';
 import type { StorageClass } from '../types.gen.ts';
-import { ageColumn, describeColumns, nameColumn, text } from './columns.ts';
+import { ageColumn, describeColumns, nameColumn, text, changedBy } from './columns.ts';
 import { fillAbsent } from './path-copy.ts';
 import { validateStorageClass } from './storage-validation.ts';
 import { storedVerbs } from './strategy.ts';
@@ -21,10 +21,17 @@ export const storageClass = defineKind<StorageClass>({
     fillAbsent(object, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
   validate: validateStorageClass,
   columns: describeColumns<StorageClass>('storageclasses.storage.k8s.io', [
-    {
-      ...nameColumn,
-      cell: ({ metadata }) => metadata.name + (isDefault(metadata) ? ' (default)' : ''),
-    },
+    ...changedBy<StorageClass>(
+      'oneDefaultStorageClass',
+      {
+        ...nameColumn,
+        cell: ({ metadata }) => metadata.name + (isDefault(metadata) ? ' (default)' : ''),
+      },
+      ({ metadata }, { listed = [] }) =>
+        isDefault(metadata) && !listed.some((other) => overrides(other.metadata, metadata))
+          ? `${metadata.name} (default)`
+          : metadata.name,
+    ),
     text('Provisioner', ({ provisioner }) => provisioner),
     text('ReclaimPolicy', ({ reclaimPolicy }) => reclaimPolicy ?? 'Delete'),
     text('VolumeBindingMode', ({ volumeBindingMode }) => volumeBindingMode ?? 'Immediate'),
@@ -36,3 +43,10 @@ export const storageClass = defineKind<StorageClass>({
 const isDefault = ({ annotations = {} }: StorageClass['metadata']): boolean =>
   annotations['storageclass.kubernetes.io/is-default-class'] === 'true' ||
   annotations['storageclass.beta.kubernetes.io/is-default-class'] === 'true';
+
+/** Whether new claims get the class `a` instead of the default `b`: the newer, or else the first by name. */
+const overrides = (a: StorageClass['metadata'], b: StorageClass['metadata']): boolean =>
+  isDefault(a) &&
+  (a.creationTimestamp === b.creationTimestamp
+    ? a.name < b.name
+    : a.creationTimestamp > b.creationTimestamp);

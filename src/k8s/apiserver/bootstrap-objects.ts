@@ -2,12 +2,12 @@
 import type { JsonObject } from '../../lib/json.ts';
 import { Ipv4Range } from './ipv4-range.ts';
 import type { ServerOptions } from './options.ts';
-import roles from './bootstrap-roles.json' with { type: 'json' };
+import { defaultRoles } from './default-roles.ts';
 
 const namespaces = ['kube-system', 'kube-public', 'kube-node-lease', 'default'];
 
 /** Returns the objects that the server creates if they are missing, but does not update. */
-export function bootstrapObjects(options: ServerOptions): readonly JsonObject[] {
+export function bootstrapObjects(options: ServerOptions, release: string): readonly JsonObject[] {
   const isRbac = options.authorizationModes.includes('RBAC');
   return [
     ...namespaces.map((name): JsonObject => ({
@@ -18,7 +18,7 @@ export function bootstrapObjects(options: ServerOptions): readonly JsonObject[] 
     serviceCidr(options),
     kubernetesService(options),
     ...priorityClasses,
-    ...(isRbac ? (roles as unknown as readonly JsonObject[]) : []),
+    ...(isRbac ? defaultRoles(release) : []),
   ];
 }
 

@@ -8,7 +8,7 @@ import { isDeepEqual } from '../../api/equal.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { StatusError } from '../../api/status.ts';
-import type { APIService, FlowSchema, ServiceCIDR } from '../../api/types.gen.ts';
+import type { APIService, ClusterRole, FlowSchema, ServiceCIDR } from '../../api/types.gen.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine, TimerHandle, CoroutineRunner } from '../../kernel/index.ts';
 import type { Reason } from '../client/reason.ts';
@@ -37,6 +37,7 @@ import { createObject } from './creation.ts';
 import { deleteObject } from './deletion.ts';
 import { readEntry } from './storage.ts';
 import { updateObject } from './updating.ts';
+import { withAddedRules } from './default-roles.ts';
 
 /** The interval at which the objects are reconciled. */
 const resyncMs = 60_000;
@@ -58,7 +59,7 @@ export class Bootstrap {
   private readonly server: Server;
   private readonly address: number;
   private readonly fixedObjects: readonly JsonObject[];
-  private readonly flowObjects = flowObjects();
+  private readonly flowObjects: readonly JsonObject[];
   /** The resource of the latest object. Objects of one kind come in a row. */
   private lastResource: Resource | undefined;
   private timer: TimerHandle;
@@ -69,7 +70,8 @@ export class Bootstrap {
 
   constructor(server: Server) {
     this.server = server;
-    this.fixedObjects = bootstrapObjects(server.options);
+    this.fixedObjects = bootstrapObjects(server.options, server.release);
+    this.flowObjects = flowObjects(server.release);
     this.address = server.site.register(this);
     this.timer = server.site.after(0, this.address, { type: 'begin' });
   }
@@ -120,6 +122,7 @@ export class Bootstrap {
 
   private *run(): Coroutine {
     for (const object of this.fixedObjects) yield* this.ensure(object, false);
+    if (!this.isDone) yield* this.upgradeRoles();
     for (const object of systemConfigMaps(this.server.process)) yield* this.ensure(object, false);
     yield* this.syncEndpoints();
     yield* this.markServiceCidrReady();
@@ -127,6 +130,15 @@ export class Bootstrap {
     yield* this.syncFlowSchemaStatus();
     yield* this.syncApiServices();
     yield* this.syncAggregatedStatus();
+  }
+
+  /** Adds this release's rules to the default roles that an earlier one created. */
+  private *upgradeRoles(): Coroutine {
+    const roles = this.server.registry.named('clusterroles.rbac.authorization.k8s.io');
+    for (const { object } of roles?.cache.range(roles.prefix, roles.prefixEnd) ?? []) {
+      const wanted = withAddedRules(object as ClusterRole, this.server.release);
+      if (wanted !== object) yield* this.ensure(wanted as unknown as JsonObject, true);
+    }
   }
 
   /** Updates the Dangling condition of each FlowSchema. */

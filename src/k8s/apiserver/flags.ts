@@ -1,5 +1,5 @@
 /**
- * The flags of kube-apiserver (cmd/kube-apiserver/app/options of 1.33).
+ * The flags of kube-apiserver (cmd/kube-apiserver/app/options).
  *
  * Simplified (API server): The API server uses only the first of `--etcd-servers`. The files of the
  * front proxy must exist, but aggregated APIs do not check them.

@@ -5,6 +5,7 @@
  */
 import type { JsonObject } from '../../lib/json.ts';
 import type { FlowSchema } from '../../api/types.gen.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 const apiVersion = 'flowcontrol.apiserver.k8s.io/v1';
 
@@ -118,8 +119,22 @@ const probes = {
   nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/healthz', '/readyz', '/livez'] }],
 };
 
+const endpointsLockSchemas = (): JsonObject[] => [
+  schema(
+    'endpoint-controller',
+    'workload-high',
+    150,
+    'ByUser',
+    [manager, account('endpoint-controller'), account('endpointslicemirroring-controller')],
+    { resourceRules: [resources(leasing, '', ['endpoints'])] },
+  ),
+  schema('workload-leader-election', 'leader-election', 200, 'ByUser', [account('*')], {
+    resourceRules: [resources(leasing, '', ['endpoints', 'configmaps']), leases],
+  }),
+];
+
 /** Returns all default objects, priority levels first. */
-export const flowObjects = (): readonly JsonObject[] => [
+export const flowObjects = (release: string): readonly JsonObject[] => [
   exempt,
   ...levels.trim().split('\n').map(level),
   schema('exempt', 'exempt', 1, '', [group('system:masters')]),
@@ -132,17 +147,7 @@ export const flowObjects = (): readonly JsonObject[] => [
     [manager, scheduler, account('*')],
     { resourceRules: [leases] },
   ),
-  schema(
-    'endpoint-controller',
-    'workload-high',
-    150,
-    'ByUser',
-    [manager, account('endpoint-controller'), account('endpointslicemirroring-controller')],
-    { resourceRules: [resources(leasing, '', ['endpoints'])] },
-  ),
-  schema('workload-leader-election', 'leader-election', 200, 'ByUser', [account('*')], {
-    resourceRules: [resources(leasing, '', ['endpoints', 'configmaps']), leases],
-  }),
+  ...(releaseHas(release, 'fewerFlowSchemas') ? [] : endpointsLockSchemas()),
   schema('system-node-high', 'node-high', 400, 'ByUser', nodes, {
     resourceRules: [
       resources(['*'], '', ['nodes', 'nodes/status'], true),

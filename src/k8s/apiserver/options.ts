@@ -6,6 +6,8 @@ import { defaultTokenKey } from '../client/service-account-token.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { Encryption } from './encryption.ts';
 import type { EtcdAddress } from './etcd-client.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../client/release.ts';
 
 export interface ServerOptions {
   readonly kinds: readonly Kind[];
@@ -51,7 +53,7 @@ export interface ServerOptions {
   readonly requestTimeoutMs: number;
   readonly minRequestTimeoutMs: number;
   readonly eventTtlSeconds: number;
-  /** The WatchList feature gate, which is off in 1.33 (apiserver pkg/features/kube_features.go). */
+  /** The WatchList feature gate (apiserver pkg/features/kube_features.go). */
   readonly hasWatchList: boolean;
   readonly encryption?: Encryption;
 }
@@ -60,9 +62,10 @@ export interface ServerOptions {
 export function readOptions(
   kinds: readonly Kind[],
   flags: ReadonlyMap<string, string>,
-  { net, files }: Process,
+  process: Process,
   nodePorts: readonly [number, number],
 ): ServerOptions {
+  const { net, files } = process;
   const text = (name: string, otherwise: string) => flags.get(name) ?? otherwise;
   const keysAt = (name: string) =>
     text(name, '')
@@ -107,6 +110,8 @@ export function readOptions(
     requestTimeoutMs: parseGoDuration(text('request-timeout', '')) || 60_000,
     minRequestTimeoutMs: (Number(text('min-request-timeout', '')) || 1_800) * 1_000,
     eventTtlSeconds: Math.ceil((parseGoDuration(text('event-ttl', '')) || 3_600_000) / 1_000),
-    hasWatchList: /(?:^|,)WatchList=true(?:,|$)/.test(text('feature-gates', '')),
+    hasWatchList: releaseHas(releaseOf(process), 'watchListByDefault')
+      ? !/(?:^|,)WatchList=false(?:,|$)/.test(text('feature-gates', ''))
+      : /(?:^|,)WatchList=true(?:,|$)/.test(text('feature-gates', '')),
   };
 }

@@ -132,7 +132,13 @@ export function tableOf(
   const table = buildTable(
     store.kind,
     entries.map((entry) => objectForClient(context, store, entry)),
-    { nowMs: context.server.site.clock, includeObject: include, metadata, withoutColumns },
+    {
+      nowMs: context.server.site.clock,
+      release: context.server.release,
+      includeObject: include,
+      metadata,
+      withoutColumns,
+    },
   );
   if (!resource.isAlias || include !== 'Object') return table as unknown as Json;
   const rows = table.rows.map(({ cells }, at) => ({

@@ -36,7 +36,7 @@ export const authorizationModes: SettingsDeclaration = {
   notSimulated: 'bool ABAC Webhook',
 };
 
-/** The APIs that 1.33 serves by default stay enabled, and all others disabled. */
+/** The APIs that a release serves by default stay enabled, and all others disabled. */
 export const runtimeConfig: SettingsDeclaration = {
   program,
   kind: 'flag',

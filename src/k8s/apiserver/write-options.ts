@@ -44,7 +44,7 @@ export function writeOptions(context: RequestContext, kind: string): WriteOption
   };
 }
 
-/** `kubectl/v1.33.1 (linux/amd64)` → `kubectl`. */
+/** `kubectl/VERSION (linux/amd64)` → `kubectl`. */
 function userAgentName(context: RequestContext): string {
   const agent = header(context, 'user-agent');
   const slash = agent.indexOf('/');

@@ -43,15 +43,6 @@ const hex = (code: number, digits: number): string => code.toString(16).padStart
 export const goStrings = (values: readonly string[]): string =>
   `[]string{${values.map(goQuote).join(', ')}}`;
 
-/** `%#v` of a `map[string]string`: `map[string]string{"a":"b"}`, keys in order. */
-export function goStringMap(map: Readonly<Record<string, string>> | undefined): string {
-  if (map === undefined) return 'map[string]string(nil)';
-  const entries = Object.keys(map)
-    .sort()
-    .map((key) => `${goQuote(key)}:${goQuote(map[key] ?? '')}`);
-  return `map[string]string{${entries.join(', ')}}`;
-}
-
 /** `%v` of decoded JSON: `map[a:1 b:[x y]]`, `<nil>`, keys in order. */
 export function goPlain(value: Json | undefined): string {
   if (value === null || value === undefined) return '<nil>';

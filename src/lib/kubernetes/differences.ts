@@ -74,6 +74,26 @@ export const differences = {
   strictAddresses: '1.36',
   /** A Service's name may start with a digit. */
   relaxedServiceNames: '1.36',
+  /** A watch can start with the current objects (`sendInitialEvents`). */
+  watchListByDefault: '1.34',
+  /** The FlowSchemas for leader election by Endpoints are gone. */
+  fewerFlowSchemas: '1.34',
+  /** `get serviceaccounts` has no SECRETS column. */
+  noSecretsColumn: '1.35',
+  /** `get nodes -o wide` adds the architecture to the kernel's version. */
+  kernelShowsArchitecture: '1.36',
+  /** `get ingressclasses` marks the default class. */
+  ingressClassShowsDefault: '1.36',
+  /** `get storageclasses` marks only the newest of several default classes. */
+  oneDefaultStorageClass: '1.37',
+  /** `get crds` shows the scope and the versions. */
+  definitionColumns: '1.37',
+  /** The default roles cover ResourceClaims and VolumeAttributesClasses. */
+  resourceClaimRoles: '1.34',
+  /** The controller for device taints has a default role. */
+  deviceTaintRoles: '1.36',
+  /** The default roles cover Pod certificates, trust bundles, migrations and unused claims. */
+  podCertificateRoles: '1.37',
 
   // The scheduler, the controllers, the kubelet and kube-proxy
   /** FailedScheduling says `untolerated taint(s)`, without the key. */
@@ -277,6 +297,16 @@ export type Difference = keyof typeof differences;
 /** Whether a release has a difference. A component asks with its own release. */
 export const releaseHas = (release: string, difference: Difference): boolean =>
   minorNumberOf(release) >= minorNumberOf(differences[difference]);
+
+/** Limits something to the releases that have the difference `since`, and lack `until`. */
+export interface ReleaseRange {
+  readonly since?: Difference;
+  readonly until?: Difference;
+}
+
+export const isInRange = (release: string, { since, until }: ReleaseRange): boolean =>
+  (since === undefined || releaseHas(release, since)) &&
+  (until === undefined || !releaseHas(release, until));
 
 /** Returns Kubarium's note for something that a component, such as "this kubectl", is too old for. */
 export const addedInNote = (

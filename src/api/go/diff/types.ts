@@ -1,6 +1,6 @@
 /**
  * The API server's internal structs, where they differ from the versioned ones. Diffs are printed
- * in these types. Follows pkg/apis/core/types.go of 1.33.
+ * in these types. Follows pkg/apis/core/types.go of the oldest release.
  */
 import { type FieldsOf, fieldsOf as clientFieldsOf, parseStructs } from '../structs.ts';
 

@@ -1,6 +1,6 @@
 /**
  * READY, STATUS and RESTARTS of a Pod's row.
- * Follows pkg/printers/internalversion/printers.go (printPod) as of 1.33.
+ * Follows pkg/printers/internalversion/printers.go (printPod).
  */
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { ContainerStatus, Pod } from '../../types.gen.ts';

@@ -52,7 +52,7 @@ export function loopbackContext(
     request: {
       method: 'PUT',
       path: '',
-      headers: { 'user-agent': 'kube-apiserver/v1.33.1' },
+      headers: { 'user-agent': `kube-apiserver/${server.release}` },
       because,
     },
     route: {

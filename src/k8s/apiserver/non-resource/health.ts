@@ -23,7 +23,7 @@ const log: Check = { name: 'log', isPassing: () => true };
 const etcd: Check = { name: 'etcd', isPassing: ({ hasEtcd }) => hasEtcd };
 const etcdReadiness: Check = { ...etcd, name: 'etcd-readiness' };
 const informerSync: Check = { name: 'informer-sync', isPassing: ({ isReady }) => isReady };
-/** The post-start hooks of 1.33 in order, including those of parts that are not simulated. */
+/** The post-start hooks in order, including those of parts that are not simulated. */
 const hooks: readonly Check[] = [
   'start-apiserver-admission-initializer',
   'generic-apiserver-start-informers',

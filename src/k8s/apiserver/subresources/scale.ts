@@ -132,6 +132,7 @@ function presentScale(context: RequestContext, scale: JsonObject): Json {
   if (form === 'metadata') return partialObject(metadata);
   return buildTable(scaleKind, [object], {
     nowMs: context.server.site.clock,
+    release: context.server.release,
     includeObject: (param(context, 'includeObject') || 'Metadata') as IncludeObject,
     metadata: { resourceVersion: metadata.resourceVersion },
   }) as unknown as Json;

@@ -9,7 +9,7 @@ import {
   tooManyRequests,
   tooOldResourceVersion,
 } from '../../../api/status.ts';
-import { partialObject } from '../../../api/table.ts';
+import { partialObject, columnsIn } from '../../../api/table.ts';
 import type { ApiResponse, WatchEvent } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type RequestContext, jsonResponse, param } from '../request-context.ts';
@@ -139,7 +139,9 @@ class WatchSession {
     const empty = tableOf(this.context, this.resource, [], { resourceVersion }, !this.takeFirst());
     return {
       ...(empty as JsonObject),
-      rows: [{ cells: this.resource.kind.columns.map(() => ''), object }],
+      rows: [
+        { cells: columnsIn(this.context.server.release, this.resource.kind).map(() => ''), object },
+      ],
     };
   }
 

@@ -16,6 +16,7 @@ import {
   plural,
   type PodLike,
   quoted,
+  unlessInUserNamespace,
 } from './check.ts';
 
 const finding = (reason: string, detail: string): PodSecurityViolation => ({ reason, detail });
@@ -103,6 +104,29 @@ function hostPorts(pod: PodLike): PodSecurityViolation | undefined {
   );
 }
 
+function probeHosts(pod: PodLike): PodSecurityViolation | undefined {
+  const hosts: string[] = [];
+  const names = containersWhere(pod, (_, container) => {
+    const { livenessProbe, readinessProbe, startupProbe, lifecycle } = container;
+    const own = [
+      livenessProbe,
+      readinessProbe,
+      startupProbe,
+      lifecycle?.postStart,
+      lifecycle?.preStop,
+    ].flatMap((handler) => handler?.httpGet?.host || handler?.tcpSocket?.host || []);
+    hosts.push(...own);
+    return own.length > 0;
+  });
+  if (names.length === 0) return undefined;
+  const [reason, all] = ['probe or lifecycle host', distinct(hosts)];
+  return finding(
+    reason,
+    `${containersText(distinct(names))} ${plural('uses', 'use', names.length)} ` +
+      `${plural(reason, `${reason}s`, all.length)} ${quoted(all)}`,
+  );
+}
+
 function privileged(pod: PodLike): PodSecurityViolation | undefined {
   const names = containersWhere(pod, (context) => context.privileged === true);
   if (names.length === 0) return undefined;
@@ -112,7 +136,7 @@ function privileged(pod: PodLike): PodSecurityViolation | undefined {
   );
 }
 
-function procMount(pod: PodLike): PodSecurityViolation | undefined {
+export function procMount(pod: PodLike): PodSecurityViolation | undefined {
   const kinds: string[] = [];
   const names = containersWhere(pod, ({ procMount: kind = 'Default' }) => {
     if (kind !== 'Default') kinds.push(kind);
@@ -197,6 +221,8 @@ const sysctlsSince: Readonly<Record<string, number>> = {
   'net.ipv4.tcp_keepalive_probes': 29,
   'net.ipv4.tcp_rmem': 32,
   'net.ipv4.tcp_wmem': 32,
+  'net.ipv4.tcp_slow_start_after_idle': 37,
+  'net.ipv4.tcp_notsent_lowat': 37,
 };
 
 function sysctls({ spec }: PodLike, minor: number): PodSecurityViolation | undefined {
@@ -224,8 +250,9 @@ export const baselineChecks: Readonly<Record<string, readonly PodSecurityCheck[]
   hostNamespaces: [{ since: 0, find: hostNamespaces }],
   hostPathVolumes: [{ since: 0, find: hostPathVolumes }],
   hostPorts: [{ since: 0, find: hostPorts }],
+  hostProbesAndHostLifecycle: [{ since: 34, find: probeHosts }],
   privileged: [{ since: 0, find: privileged }],
-  procMount: [{ since: 0, find: procMount }],
+  procMount: [{ since: 0, find: unlessInUserNamespace(procMount) }],
   seLinuxOptions: [{ since: 0, find: seLinuxOptions }],
   seccompProfile_baseline: [
     { since: 0, until: 19, find: seccompAnnotations },

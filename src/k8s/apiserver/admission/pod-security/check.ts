@@ -89,3 +89,9 @@ export function badSetters(
 /** Whether it is a Windows Pod, which is exempt from the Linux-only checks since 1.25. */
 export const isWindows = ({ spec }: PodLike, minor: number): boolean =>
   minor >= 25 && spec.os?.name === 'windows';
+
+/** Exempts Pods in a user namespace from a check, in the versions of the standards that do so. */
+export const unlessInUserNamespace =
+  (find: PodSecurityCheck['find']): PodSecurityCheck['find'] =>
+  (pod, minor) =>
+    minor >= 35 && pod.spec.hostUsers === false ? undefined : find(pod, minor);

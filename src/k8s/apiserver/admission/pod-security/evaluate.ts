@@ -6,17 +6,16 @@ import { baselineChecks } from './baseline.ts';
 import type { PodSecurityCheck, PodSecurityViolation, PodLike } from './check.ts';
 import type { LevelVersion } from './policy.ts';
 import { restrictedChecks } from './restricted.ts';
-
-/** The last minor version that changed a check. */
-const lastMinor = 32;
+import { minorNumberOf } from '../../../../lib/kubernetes/releases.ts';
 
 /** Returns the violations in order. The list is empty if the Pod is allowed. */
 export function evaluatePod(
   pod: PodLike,
   { level, minor: asked }: LevelVersion,
+  release: string,
 ): readonly PodSecurityViolation[] {
   if (level === 'privileged') return [];
-  const minor = Math.min(asked, lastMinor);
+  const minor = Math.min(asked, minorNumberOf(release));
   const applies = ({ since, until = Infinity }: PodSecurityCheck) =>
     since <= minor && minor < until;
   const restricted = level === 'restricted' ? restrictedChecks.filter(applies) : [];

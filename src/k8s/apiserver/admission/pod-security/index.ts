@@ -78,7 +78,7 @@ function checkPod(attributes: AdmissionAttributes, pod: Pod): void {
   const previous = attributes.previous as Pod | undefined;
   if (previous !== undefined && !isSignificant(pod, previous)) return;
   const subject: PodLike = { annotations: pod.metadata.annotations ?? {}, spec: pod.spec };
-  const findings = evaluatePod(subject, enforce);
+  const findings = evaluatePod(subject, enforce, attributes.context.server.release);
   if (findings.length > 0) {
     forbid(attributes, `violates PodSecurity "${levelText(enforce)}": ${detailsText(findings)}`);
   }
@@ -123,7 +123,7 @@ function warnAboutViolations(
   subject: PodLike,
   level: LevelVersion,
 ): void {
-  const findings = evaluatePod(subject, level);
+  const findings = evaluatePod(subject, level, context.server.release);
   if (findings.length === 0) return;
   warn(context, `would violate PodSecurity "${levelText(level)}": ${detailsText(findings)}`);
 }
@@ -192,7 +192,11 @@ function podWarnings(server: Server, namespace: string, level: LevelVersion): re
   const pods = withDistinctOwnersFirst(objectsOf<Pod>(server, 'pods', namespace));
   const namesByReason = new Map<string, string[]>();
   for (const { metadata, spec } of pods.slice(0, podsMax)) {
-    const findings = evaluatePod({ annotations: metadata.annotations ?? {}, spec }, level);
+    const findings = evaluatePod(
+      { annotations: metadata.annotations ?? {}, spec },
+      level,
+      server.release,
+    );
     if (findings.length === 0) continue;
     const reason = reasonsText(findings);
     namesByReason.set(reason, [...(namesByReason.get(reason) ?? []), metadata.name]);

@@ -1,12 +1,9 @@
 /**
  * The checks that the restricted level adds to the baseline. Follows pod-security-admission
  * policy/check_*.go.
- *
- * Simplified (Pod security): The `restricted` level is not relaxed for Pods in user namespaces. A
- * real 1.33 cluster needs a feature gate for that.
  */
 import type { Volume } from '../../../../api/types.gen.ts';
-import { badSeccomp } from './baseline.ts';
+import { badSeccomp, procMount } from './baseline.ts';
 import {
   badSetters,
   type PodSecurityCheck,
@@ -18,6 +15,7 @@ import {
   plural,
   type PodLike,
   quoted,
+  unlessInUserNamespace,
 } from './check.ts';
 
 function allowPrivilegeEscalation(pod: PodLike, minor: number): PodSecurityViolation | undefined {
@@ -139,8 +137,9 @@ export interface RestrictedCheck extends PodSecurityCheck {
 export const restrictedChecks: readonly RestrictedCheck[] = [
   { since: 8, find: allowPrivilegeEscalation },
   { since: 22, find: capabilities, overrides: 'capabilities_baseline' },
+  { since: 35, find: procMount, overrides: 'procMount' },
   { since: 0, find: restrictedVolumes, overrides: 'hostPathVolumes' },
-  { since: 0, find: runAsNonRoot },
-  { since: 23, find: runAsUser },
+  { since: 0, find: unlessInUserNamespace(runAsNonRoot) },
+  { since: 23, find: unlessInUserNamespace(runAsUser) },
   { since: 19, find: seccompProfile, overrides: 'seccompProfile_baseline' },
 ];
