@@ -11,7 +11,7 @@ import {
   tooMany,
   type FieldError,
 } from './field.ts';
-import { goQuote, goStringMap, goText } from '../lib/go/text.ts';
+import { goQuote, goText } from '../lib/go/text.ts';
 import {
   alreadyExists,
   deniedRequestText,
@@ -33,6 +33,7 @@ import {
   unsupportedMediaType,
   type Status,
 } from './status.ts';
+import { goValue } from './go/syntax.ts';
 
 const pods = { group: '', plural: 'pods' };
 const deployments = { group: 'apps', plural: 'deployments' };
@@ -203,6 +204,8 @@ it.each([
 });
 
 it('Go prints maps with sorted keys', () => {
-  expect(goStringMap({ b: '2', a: '1' })).toBe('map[string]string{"a":"1", "b":"2"}');
-  expect(goStringMap(undefined)).toBe('map[string]string(nil)');
+  expect(goValue('map[string]string', { b: '2', a: '1' }).goText).toBe(
+    'map[string]string{"a":"1", "b":"2"}',
+  );
+  expect(goValue('map[string]string', undefined).goText).toBe('map[string]string(nil)');
 });

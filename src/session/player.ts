@@ -1,6 +1,7 @@
 /**
  * A scripted user of a fresh cluster: types commands, waits for the prompt, and reads the output.
  */
+import type { Descriptions } from '../api/open-api.ts';
 import type { VisitRequest } from '../programs/browser/browser.ts';
 import { type PageResponse, visitOf, type VisitRecord } from '../programs/browser/record.ts';
 import type { TraceSink } from '../kernel/index.ts';
@@ -23,6 +24,8 @@ export interface PlayerOptions {
   readonly epoch: number;
   /** Also receives the trace. */
   readonly sink?: TraceSink;
+  /** Returns the texts of `kubectl explain`. */
+  readonly descriptions?: () => Descriptions | undefined;
 }
 
 /** Drives one cluster through its terminals. */
@@ -34,13 +37,14 @@ export class Player {
   private readonly prompts = new Map<string, boolean>();
   private lastVisit: VisitRecord | undefined;
 
-  constructor({ world: name, seed, epoch, sink }: PlayerOptions) {
+  constructor({ world: name, seed, epoch, sink, descriptions = () => undefined }: PlayerOptions) {
     const definition = worldByName(name);
     if (definition === undefined) throw new Error(`unknown world ${name}`);
     this.world = new World({
       definition,
       seed,
       epoch,
+      descriptions,
       logsTransitions: false,
       sink: (entry) => {
         const { type, terminal, text } = entry.record as unknown as Record<string, string>;

@@ -58,13 +58,10 @@ export const cronJobDefaults = (object: CronJob): CronJob =>
       successfulJobsHistoryLimit: 3,
       failedJobsHistoryLimit: 1,
     });
-    return mapField(next, 'jobTemplate', (template) => {
-      const metadata = { creationTimestamp: null, ...template.metadata };
-      const isSame = template.metadata !== undefined && 'creationTimestamp' in template.metadata;
-      const whole = isSame ? template : { ...template, metadata };
-      // Only the Pod template is defaulted here. The Job is defaulted when it is created.
-      return mapField(whole, 'spec', (job) => mapField(job, 'template', podTemplateDefaults));
-    });
+    // Only the Pod template is defaulted here. The Job is defaulted when it is created.
+    return mapField(next, 'jobTemplate', (template) =>
+      mapField(template, 'spec', (job) => mapField(job, 'template', podTemplateDefaults)),
+    );
   });
 
 const prepare = prepareSpecAndStatus<Job>({ freshStatus: () => ({}), isChanged: isSpecChanged });

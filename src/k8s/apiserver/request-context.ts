@@ -26,6 +26,7 @@ import type { RequestEvent } from './request-chart.ts';
 import type { RequestProgress } from './request-report.ts';
 import type { EntryReader } from './stored.ts';
 import { strconvError } from '../../lib/go/strconv.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 /** An authenticated user (authentication.k8s.io UserInfo). */
 export interface User {
@@ -233,3 +234,7 @@ export function statusResponse(context: RequestContext | undefined, status: Stat
   if (seconds === undefined) return response;
   return { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } };
 }
+
+/** Returns the metadata of an object that was never stored. */
+export const emptyMetadata = ({ server }: RequestContext): JsonObject =>
+  releaseHas(server.release, 'generatedOmitsTimestamp') ? {} : { creationTimestamp: null };

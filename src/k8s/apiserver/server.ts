@@ -43,7 +43,7 @@ import { logServing, logStart } from './start-log.ts';
 import { etcdFileProblem, startProblem } from './start-up.ts';
 import { ResourceRegistry, type Resource } from './resource.ts';
 import { ServiceAddresses } from './service-addresses.ts';
-import { EntryReader } from './stored.ts';
+import { type EntryReader, readerFor } from './stored.ts';
 import { failedHandshake } from './tls.ts';
 import { rejectPlainHttp } from '../client/tls-port.ts';
 import { releaseOf } from '../client/release.ts';
@@ -130,7 +130,7 @@ class ApiServer implements Daemon, Server {
   readonly audit: AuditLog | undefined;
   readonly registry: ResourceRegistry;
   readonly etcd: EtcdClient;
-  readonly reader = new EntryReader();
+  readonly reader: EntryReader;
   readonly addresses: ServiceAddresses;
   readonly eventLeases: EventLeases;
   readonly bootstrap: Bootstrap;
@@ -158,6 +158,7 @@ class ApiServer implements Daemon, Server {
     this.address = process.site.register(this);
     this.charts = requestCharts(process.site);
     this.release = releaseOf(process);
+    this.reader = readerFor(this.release);
     this.options = options;
     this.registry = new ResourceRegistry(options.kinds, this.release);
     this.addresses = new ServiceAddresses(options.serviceRange, options.nodePorts);

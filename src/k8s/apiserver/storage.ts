@@ -19,6 +19,7 @@ import {
   atRevision,
 } from './stored.ts';
 import type { WriteOptions } from './write-options.ts';
+import { baseRelease } from '../../lib/kubernetes/releases.ts';
 
 /** Deletes an object from etcd. Returns false if it has changed since `entry`. */
 export function* removeEntry(
@@ -71,7 +72,9 @@ function* putOperation(
 ): Coroutine<Operation> {
   const { custom } = resource.kind;
   const cipher = cipherOf(context, resource);
-  const value = cipher === undefined ? plain : { ...plain, cipher };
+  const { release } = context.server;
+  const marked = release === baseRelease ? plain : { ...plain, release };
+  const value = cipher === undefined ? marked : { ...marked, cipher };
   if (custom !== undefined) {
     return { op: 'put', key, value: asStored(value, custom.storageVersion) };
   }

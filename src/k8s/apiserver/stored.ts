@@ -4,9 +4,15 @@
  * upstream, the stored object has no resourceVersion, which is the key's etcd revision.
  */
 import type { ApiObject, ObjectMeta } from '../../api/object.ts';
+import type { JsonObject } from '../../lib/json.ts';
 import { withField } from '../../lib/copy.ts';
 import type { KeyValue } from '../etcd/index.ts';
 import { FieldHistory } from './field-history.ts';
+import { baseRelease, minorOf } from '../../lib/kubernetes/releases.ts';
+import { kindByGvk } from '../../api/kinds/index.ts';
+import { schemaOf } from '../../api/schema.ts';
+import { decode } from '../../api/decode.ts';
+import { freeze } from '../../api/freeze.ts';
 
 /** The value of an etcd key. */
 export interface StoredValue {
@@ -16,6 +22,8 @@ export interface StoredValue {
   readonly history: FieldHistory | undefined;
   /** The encryption prefix, if it is encrypted. etcd then shows only this prefix. */
   readonly cipher?: string;
+  /** The release of the API server that wrote it, unless that is the base release. */
+  readonly release?: string;
 }
 
 /** A stored object as clients see it, with what is needed to update it. */
@@ -27,6 +35,9 @@ export interface StoredEntry {
   readonly cipher?: string;
 }
 
+/** Converts a stored object, given the release that wrote it, to the form that is served. */
+type Convert = (object: ApiObject, release: string) => ApiObject;
+
 const cacheSize = 1024;
 
 /**
@@ -35,10 +46,9 @@ const cacheSize = 1024;
  */
 export class EntryReader {
   private readonly cache: (StoredEntry | undefined)[] = [];
-  private readonly convert: ((object: ApiObject) => ApiObject) | undefined;
+  private readonly convert: Convert;
 
-  /** @param convert transforms each object that is read, for custom resources. */
-  constructor(convert?: (object: ApiObject) => ApiObject) {
+  constructor(convert: Convert) {
     this.convert = convert;
   }
 
@@ -48,11 +58,11 @@ export class EntryReader {
     if (known !== undefined && known.modRevision === kv.modRevision && known.key === kv.key) {
       return known;
     }
-    const { object, history, cipher } = kv.value as StoredValue;
+    const { object, history, cipher, release = baseRelease } = kv.value as StoredValue;
     const { key, modRevision } = kv;
     const plain: StoredEntry = {
       key,
-      object: atRevision(this.convert === undefined ? object : this.convert(object), modRevision),
+      object: atRevision(this.convert(object, release), modRevision),
       modRevision,
       history: FieldHistory.revive(history),
     };
@@ -61,6 +71,21 @@ export class EntryReader {
     return entry;
   }
 }
+
+/**
+ * Returns the reader of built-in kinds. It decodes and defaults what another minor release stored.
+ * Otherwise the first update after an upgrade would seem to change a template.
+ */
+export const readerFor = (release: string): EntryReader =>
+  new EntryReader((object, writer) => {
+    if (writer === release || minorOf(writer) === minorOf(release)) return object;
+    const kind = kindByGvk(object.apiVersion, object.kind);
+    if (kind === undefined) return object;
+    const schema = schemaOf(kind.schema, release);
+    const decoded = decode(schema, object as unknown as JsonObject, 'Ignore')
+      .object as unknown as ApiObject;
+    return freeze(kind.defaults?.(decoded, release) ?? decoded);
+  });
 
 /** Converts a custom resource to its storage version. */
 export const asStored = (stored: StoredValue, apiVersion: string): StoredValue =>

@@ -158,7 +158,7 @@ export const differences = {
   deleteNamesNamespace: '1.34',
   /** `delete -i` asks `(y/N)`. */
   deletePromptDefaultsToNo: '1.34',
-  /** Objects that kubectl generates have no `creationTimestamp: null`. */
+  /** Objects that kubectl or the API server generates have no `creationTimestamp: null`. */
   generatedOmitsTimestamp: '1.34',
   /** kubectl writes a kubeconfig without `preferences: {}`. */
   configOmitsPreferences: '1.34',

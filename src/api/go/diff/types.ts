@@ -2,7 +2,7 @@
  * The API server's internal structs, where they differ from the versioned ones. Diffs are printed
  * in these types. Follows pkg/apis/core/types.go of the oldest release.
  */
-import { type FieldsOf, fieldsOf as clientFieldsOf, parseStructs } from '../structs.ts';
+import { type FieldsOf, fieldsOf as clientFieldsOf, parseStructs, structsIn } from '../structs.ts';
 
 const structs = `
 PodSpec: Volumes []Volume, InitContainers []Container, Containers []Container, EphemeralContainers []EphemeralContainer, RestartPolicy, TerminationGracePeriodSeconds *int64, ActiveDeadlineSeconds *int64, DNSPolicy, NodeSelector map[string]string, ServiceAccountName, AutomountServiceAccountToken *bool, NodeName, SecurityContext *PodSecurityContext, ImagePullSecrets []LocalObjectReference, Hostname, Subdomain, SetHostnameAsFQDN *bool, Affinity *Affinity, SchedulerName, Tolerations []Toleration, HostAliases []HostAlias, PriorityClassName, Priority *int32, PreemptionPolicy *PreemptionPolicy, DNSConfig *PodDNSConfig, ReadinessGates []PodReadinessGate, RuntimeClassName *string, Overhead ResourceList, EnableServiceLinks *bool, TopologySpreadConstraints []TopologySpreadConstraint, OS *PodOS, SchedulingGates []PodSchedulingGate, ResourceClaims []PodResourceClaim, Resources *ResourceRequirements
@@ -54,7 +54,7 @@ export function marshalledFieldsOf(type: string, release: string): ReturnType<Fi
   table ??= parseStructs(structs);
   targets ??= parseStructs(pointerTargets);
   const internal = table.get(type) ?? targets.get(type);
-  const versioned = clientFieldsOf(type, release);
+  const versioned = structsIn(release)(type);
   if (internal === undefined) return versioned;
   const oldest = new Set(clientFieldsOf(type)?.map(({ name }) => name));
   return [...internal, ...(versioned ?? []).filter(({ name }) => !oldest.has(name))];

@@ -64,12 +64,6 @@ function hostNetworkDefaults(spec: PodSpec): PodSpec {
   return mapField(next, 'initContainers', (list) => mapItems(list, hostPortDefaults));
 }
 
-/** A template's metadata is written with a null creation time (until 1.34). */
 export function podTemplateDefaults(template: PodTemplateSpec): PodTemplateSpec {
-  const next =
-    template.metadata !== undefined && 'creationTimestamp' in template.metadata
-      ? template
-      : { ...template, metadata: { creationTimestamp: null, ...template.metadata } };
-  const { spec } = next;
-  return withField(next as PodTemplateSpec, 'spec', podSpecDefaults(spec ?? { containers: [] }));
+  return withField(template, 'spec', podSpecDefaults(template.spec ?? { containers: [] }));
 }

@@ -59,6 +59,5 @@ function projectedDefaults(source: Projected): Projected {
 }
 
 function claimTemplateDefaults(template: PersistentVolumeClaimTemplate) {
-  const metadata = { creationTimestamp: null, ...template.metadata };
-  return { ...template, metadata, spec: claimSpecDefaults(template.spec) } as typeof template;
+  return { ...template, spec: claimSpecDefaults(template.spec) };
 }

@@ -7,7 +7,7 @@ import { compareVersions } from '../../../api/crd/versions.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { aggregatedApiResources, aggregatedVersions, backendUnavailable } from '../aggregation.ts';
-import { type RequestContext, header } from '../request-context.ts';
+import { type RequestContext, header, emptyMetadata } from '../request-context.ts';
 import { base64Letters } from '../../../lib/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
 import { groupOrder, subresourceInfo, virtualResources } from './discovery-data.ts';
@@ -199,7 +199,7 @@ function aggregatedVersion(context: RequestContext): 'v2' | 'v2beta1' | undefine
 function aggregated(context: RequestContext, root: string, version: 'v2' | 'v2beta1'): ApiResponse {
   const list = root === 'api' ? [{ name: '', versions: ['v1'] }] : groupVersions(context);
   const items = list.map(({ name, versions }) => ({
-    metadata: name === '' ? { creationTimestamp: null } : { name, creationTimestamp: null },
+    metadata: name === '' ? emptyMetadata(context) : { name, ...emptyMetadata(context) },
     versions: versions.map((one) => ({
       version: one,
       resources: aggregatedResources(resourcesOf(context, name, one)),

@@ -12,7 +12,7 @@ import {
 import { partialObject, columnsIn } from '../../../api/table.ts';
 import type { ApiResponse, WatchEvent } from '../../client/wire.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type RequestContext, jsonResponse, param } from '../request-context.ts';
+import { type RequestContext, jsonResponse, param, emptyMetadata } from '../request-context.ts';
 import { isTrue } from '../paths.ts';
 import { formOf, objectForClient, tableOf } from '../present.ts';
 import type { Resource } from '../resource.ts';
@@ -119,7 +119,7 @@ class WatchSession {
       apiVersion,
       metadata: {
         resourceVersion: String(revision),
-        creationTimestamp: null,
+        ...emptyMetadata(this.context),
         ...(isInitialEnd ? { annotations: { [initialEventsEnd]: 'true' } } : {}),
       },
     };

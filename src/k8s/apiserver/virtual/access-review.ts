@@ -5,7 +5,7 @@ import { StatusError, badRequest, invalidObject, methodNotAllowed } from '../../
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type AccessAttributes, decideAccess, allowReason } from '../authorization.ts';
-import { type RequestContext, type User, jsonResponse } from '../request-context.ts';
+import { type RequestContext, type User, jsonResponse, emptyMetadata } from '../request-context.ts';
 import { parseBody } from '../read-body.ts';
 import { goValue } from '../../../api/go/syntax.ts';
 
@@ -63,7 +63,7 @@ function review(context: RequestContext, kind: string, userOf: (spec: Spec) => U
   return jsonResponse(context, 201, {
     kind,
     apiVersion: 'authorization.k8s.io/v1',
-    metadata: { creationTimestamp: null },
+    metadata: emptyMetadata(context),
     spec: spec as JsonObject,
     status: { allowed: verdict === true, ...(reason === '' ? {} : { reason }) },
   });

@@ -7,7 +7,7 @@ import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.t
 import type { PolicyRule } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, jsonResponse } from '../request-context.ts';
+import { type RequestContext, jsonResponse, emptyMetadata } from '../request-context.ts';
 import { rulesOf } from '../rbac.ts';
 import { parseBody } from '../read-body.ts';
 
@@ -31,7 +31,7 @@ export function* selfSubjectRulesReview(context: RequestContext): Coroutine<ApiR
   return jsonResponse(context, 201, {
     kind: 'SelfSubjectRulesReview',
     apiVersion: 'authorization.k8s.io/v1',
-    metadata: { creationTimestamp: null },
+    metadata: emptyMetadata(context),
     spec: {},
     status: {
       resourceRules: rules.filter(hasResources).map(resourceRule),

@@ -4,7 +4,7 @@ import { StatusError, badRequest, methodNotAllowed } from '../../../api/status.t
 import { formatTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { type RequestContext, type User, jsonResponse } from '../request-context.ts';
+import { type RequestContext, type User, jsonResponse, emptyMetadata } from '../request-context.ts';
 import { parseBody } from '../read-body.ts';
 import { authenticateToken } from '../tokens.ts';
 
@@ -30,7 +30,7 @@ export function* tokenReview(context: RequestContext): Coroutine<ApiResponse> {
   return jsonResponse(context, 201, {
     kind: 'TokenReview',
     apiVersion: 'authentication.k8s.io/v1',
-    metadata: { creationTimestamp: null },
+    metadata: emptyMetadata(context),
     spec: { token },
     status:
       user === undefined

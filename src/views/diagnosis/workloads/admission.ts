@@ -12,6 +12,7 @@ import type { CoreEvent, Examination } from '../examination.ts';
 import { listAll } from '../objects.ts';
 import { described, originOf, quote } from './objects.ts';
 import { missingObject } from './references.ts';
+import { serverRelease } from '../../server-release.ts';
 
 /** The text of a refusal, the kind that causes it, and other kinds whose change may end it. */
 const policies: readonly (readonly [RegExp, string, ...string[]])[] = [
@@ -37,6 +38,7 @@ export function checkAdmission(
       evaluatePod(
         { spec: template.spec, annotations: template.metadata?.annotations ?? {} },
         enforce,
+        serverRelease(cluster.of<Pod>('Pod').values()),
       ),
     ),
   );

@@ -2,10 +2,10 @@
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { kindByGvk } from '../../../api/kinds/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import type { ConfigMap, Ingress, IngressBackend, Pod, Secret } from '../../../api/types.gen.ts';
+import type { ConfigMap, Ingress, IngressBackend, Secret } from '../../../api/types.gen.ts';
 import type { Table } from './tables.ts';
-import { baseRelease, findRelease } from '../../../lib/kubernetes/releases.ts';
 import { columnsIn } from '../../../api/table.ts';
+import { serverRelease } from '../../server-release.ts';
 
 /** @param objects all objects of the cluster, for listing a Namespace's contents. */
 export function objectTables(
@@ -17,14 +17,6 @@ export function objectTables(
   const held = contentTables[object.kind]?.(object as never, all);
   const tables = [rowOf(object, clock, serverRelease(all)), ...(held === undefined ? [] : [held])];
   return tables.filter(({ rows }) => rows.length > 0);
-}
-
-/** Returns the release in the image of the API server's Pod. */
-function serverRelease(objects: readonly ApiObject[]): string {
-  const pod = objects.find(
-    ({ kind, metadata }) => kind === 'Pod' && metadata.labels?.['component'] === 'kube-apiserver',
-  ) as Pod | undefined;
-  return findRelease(pod?.spec.containers[0]?.image?.split(':').at(-1) ?? '') ?? baseRelease;
 }
 
 /** Returns the `kubectl get` row without the name, which the inspector's title shows. */

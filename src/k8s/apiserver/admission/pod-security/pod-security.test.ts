@@ -8,6 +8,7 @@ import type { ApiResponse } from '../../../client/wire.ts';
 import { startRig } from '../../testing.ts';
 import { detailsText, evaluatePod } from './evaluate.ts';
 import { levelText, policyOf } from './policy.ts';
+import { baseRelease } from '../../../../lib/kubernetes/releases.ts';
 
 const add = (name: string, add: string[], drop?: string[]) => ({
   name,
@@ -125,7 +126,9 @@ describe('evaluates a Pod against', () => {
   ])('%s %j', (level, spec, annotations, words) => {
     const [name, version] = level.split(':') as ['baseline' | 'restricted', string];
     const minor = version === 'latest' ? Infinity : Number(version.slice(3));
-    const text = detailsText(evaluatePod({ spec, annotations } as never, { level: name, minor }));
+    const text = detailsText(
+      evaluatePod({ spec, annotations } as never, { level: name, minor }, baseRelease),
+    );
     if (typeof words === 'string') expect(text).toBe(words);
     else expect(text).toMatch(words);
   });
