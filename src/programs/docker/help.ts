@@ -71,9 +71,9 @@ export function groupHelp(
 ): string {
   const rows = subcommandsOf(commands, group);
   const path = `${flavor} ${group}`.trimEnd();
-  const more = `\nRun '${path} COMMAND --help' for more information on a command.\n`;
+  const more = `\nRun '${path} COMMAND --help' to read about one command.\n`;
   if (flavor === 'podman') {
-    const summary = groupSummaries[group] ?? 'Manage pods, containers and images';
+    const summary = groupSummaries[group] ?? 'Build images and run containers, without a daemon';
     return heading(flavor, `${path} [command]`, summary) + section('Available Commands', rows);
   }
   if (group !== '')
@@ -82,7 +82,7 @@ export function groupHelp(
   const groups = rows.filter(([name]) => Object.hasOwn(groupSummaries, name));
   const others = rows.filter((row) => !common.includes(row) && !groups.includes(row));
   return (
-    heading(flavor, 'docker [OPTIONS] COMMAND', 'A self-sufficient runtime for containers') +
+    heading(flavor, 'docker [OPTIONS] COMMAND', 'Build images and run containers') +
     section('Common Commands', common) +
     section('Management Commands', groups) +
     section('Commands', others) +

@@ -40,7 +40,9 @@ const all = getCommand(
   {
     use: 'all',
     short: "print a release's values, hooks, manifest and notes",
-    flags: { template: stringFlag('go template for formatting the output, eg: {{.Release.Name}}') },
+    flags: {
+      template: stringFlag('a Go template that chooses what to print, eg: {{.Release.Name}}'),
+    },
   },
   (helm, release, { template }) => {
     if (template === '') printRelease(helm, release, { isVerbose: true, showsChart: true });

@@ -40,7 +40,7 @@ function* runInstall(
 export const install = command(
   {
     use: 'install [NAME] [CHART]',
-    short: 'install a chart',
+    short: 'create a release from a chart',
     long: `Renders a chart, creates its objects, and records them as revision 1 of a release.
 
 ${chartAndValues}
@@ -68,7 +68,7 @@ ${chartAndValues}
 export const upgrade = command(
   {
     use: 'upgrade [RELEASE] [CHART]',
-    short: 'upgrade a release',
+    short: 'give a release new values or another chart version',
     long: `Creates the next revision of a release, from a chart and values.
 
 ${chartAndValues}

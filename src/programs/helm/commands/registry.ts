@@ -17,7 +17,7 @@ const { 'insecure-skip-tls-verify': insecure, ...loginFlags } = pushFlags;
 export const push = command(
   {
     use: 'push [chart] [remote]',
-    short: 'push a chart to remote',
+    short: 'upload a packaged chart to an OCI registry',
     args: [2, Infinity],
     flags: pushFlags,
   },
@@ -48,7 +48,7 @@ function storeLogin(helm: HelmContext, host: string, auth?: string): void {
 const login = command(
   {
     use: 'login [host]',
-    short: 'login to a registry',
+    short: 'store your credentials for a registry',
     args: [1, Infinity],
     flags: {
       ...loginFlags,
@@ -77,7 +77,11 @@ const login = command(
 );
 
 const logout = command(
-  { use: 'logout [host]', short: 'logout from a registry', args: [1, Infinity] },
+  {
+    use: 'logout [host]',
+    short: 'delete your stored credentials for a registry',
+    args: [1, Infinity],
+  },
   (helm, [host = '']) => {
     storeLogin(helm, host);
     helm.warn(`Removing login credentials for ${host}`);
@@ -85,6 +89,6 @@ const logout = command(
 );
 
 export const registry = commandGroup(
-  { use: 'registry', short: 'login to or logout from a registry' },
+  { use: 'registry', short: 'manage your credentials for OCI registries' },
   [login, logout],
 );

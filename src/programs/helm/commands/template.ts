@@ -45,7 +45,7 @@ type Document = readonly [path: string, content: string];
 export const template = command(
   {
     use: 'template [NAME] [CHART]',
-    short: 'locally render templates',
+    short: "print a chart's manifests without installing them",
     long: `Renders a chart's templates and prints the manifests, without installing them.
 
 No cluster is asked: lookup finds nothing, and the objects are not validated.

@@ -19,7 +19,7 @@ certificate-renewal boolean: Renew the certificates of the upgraded components (
 cleanup-tmp-dir boolean: Also delete the contents of /etc/kubernetes/tmp
 client-name: User name, used as the common name (CN) of the client certificate
 component-configs list: Also print these kinds: KubeProxyConfiguration, KubeletConfiguration
-config: Path to a kubeadm configuration file
+config: YAML file with the settings for kubeadm
 context-lines,c int: Number of context lines around each change (default 3)
 control-plane boolean: Join as an additional control plane node
 control-plane-endpoint: Stable DNS name or IP address that all control plane nodes share
@@ -35,7 +35,7 @@ feature-gates: kubeadm's feature gates, as NAME=true|false,...
 force,f boolean: Do not ask for confirmation
 groups list: Extra groups that the token authenticates as
 ignore-preflight-errors list: Preflight checks whose errors become warnings, or "all"
-image-repository: Registry to pull control plane images from (default "registry.k8s.io")
+image-repository: Registry that has the control plane's images (default "registry.k8s.io")
 kubeconfig: Kubeconfig for connecting to the cluster (default "/etc/kubernetes/admin.conf")
 kubeconfig-dir: Directory to write kubeconfig files to (default "/etc/kubernetes")
 kubernetes-version: Kubernetes version of the control plane (default "stable-1")
@@ -64,7 +64,7 @@ ttl duration: Time until the token expires; 0 means never (default 24h0m0s)
 upload-certs boolean: Upload the control plane's certificates to the kubeadm-certs Secret for two hours
 usages list: Allowed uses of the token (default [signing,authentication])
 v,v int: Log verbosity level
-validity-period duration: Validity period of the client certificate (default 8760h0m0s)
+validity-period duration: Lifetime of the client certificate (default 8760h0m0s)
 vmodule: Log verbosity for single source files, as PATTERN=N,...
 yes,y boolean: Do not ask for confirmation`;
 

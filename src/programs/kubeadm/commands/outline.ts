@@ -26,7 +26,7 @@ certs: Check and renew the cluster's certificates
   certificate-key: Generate a key for --upload-certs
   check-expiration: Show when certificates expire
     -- ${printing} cert-dir config kubeconfig
-  generate-csr: Generate keys and certificate signing requests for an external CA
+  generate-csr: Write private keys, and CSRs for an external CA
     -- cert-dir config kubeconfig-dir
   renew: Renew certificates
     -- cert-dir config kubeconfig
@@ -114,7 +114,7 @@ init: Set up the first control plane node
       -- config cri-socket dry-run image-repository node-name patches
     wait-control-plane: Wait until the control plane is healthy
       -- config dry-run
-    upload-config: Upload the kubeadm and kubelet configuration to ConfigMaps
+    upload-config: Store the settings of kubeadm and the kubelet in ConfigMaps
       -- config cri-socket dry-run kubeconfig
       all: Run all upload-config phases
       kubeadm: Upload the ClusterConfiguration to the kubeadm-config ConfigMap
@@ -186,9 +186,9 @@ token: Manage bootstrap tokens
   -- dry-run kubeconfig
   create [token]: Create a bootstrap token on the server
     -- certificate-key config description groups print-join-command ttl usages
-  delete [token-value]: Delete bootstrap tokens on the server
+  delete [token-value]: Revoke bootstrap tokens
   generate: Print a random token without creating it on the server
-  list: List bootstrap tokens on the server
+  list: Show the cluster's bootstrap tokens
     -- ${printing}
 upgrade: Upgrade the cluster to a newer version
   -- config kubeconfig
@@ -201,7 +201,7 @@ upgrade: Upgrade the cluster to a newer version
         -- ${unstable} force ignore-preflight-errors yes
       control-plane: Write the control plane's static Pod manifests
         -- certificate-renewal etcd-upgrade patches
-      upload-config: Upload the kubeadm and kubelet configuration to ConfigMaps
+      upload-config: Store the settings of kubeadm and the kubelet in ConfigMaps
         all: Run all upload-config phases
         kubeadm: Upload the ClusterConfiguration to the kubeadm-config ConfigMap
         kubelet: Upload the KubeletConfiguration to the kubelet-config ConfigMap
