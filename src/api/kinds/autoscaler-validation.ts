@@ -1,7 +1,7 @@
 /**
  * Follows pkg/apis/autoscaling/validation/validation.go.
  */
-import { at, child, forbidden, invalid, required, since } from '../field.ts';
+import { at, child, forbidden, invalid, required, since, until } from '../field.ts';
 import { nameIsDnsSubdomain, nameIsPathSegment } from '../names.ts';
 import { parseQuantity } from '../quantity.ts';
 import type {
@@ -10,7 +10,14 @@ import type {
   MetricSpec,
   MetricTarget,
 } from '../types.gen.ts';
-import { checkAmong, checkAtMost, checkRule, type Errors, notPositiveMessage } from './checks.ts';
+import {
+  checkAmong,
+  checkAtMost,
+  checkRule,
+  type Errors,
+  notPositiveMessage,
+  negativeMessage,
+} from './checks.ts';
 import { goQuantity } from './go-quantity.ts';
 import { validateMetadata } from './metadata.ts';
 
@@ -20,9 +27,7 @@ export const validateAutoscaler = validateMetadata<HorizontalPodAutoscaler>(
     const errors: Errors = [];
     if (subresource === 'status') return errors;
     const { minReplicas, maxReplicas, scaleTargetRef: target } = spec;
-    if (minReplicas !== undefined && minReplicas < 1) {
-      errors.push(invalid('spec.minReplicas', minReplicas, 'must be greater than or equal to 1'));
-    }
+    checkMinReplicas(errors, minReplicas);
     if (maxReplicas < 1)
       errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than 0'));
     if (minReplicas !== undefined && maxReplicas < minReplicas) {
@@ -50,6 +55,16 @@ export const validateAutoscaler = validateMetadata<HorizontalPodAutoscaler>(
     return errors;
   },
 );
+
+function checkMinReplicas(errors: Errors, count = 1): void {
+  const below = (least: number) =>
+    invalid('spec.minReplicas', count, `must be greater than or equal to ${least}`);
+  if (count < 1)
+    errors.push(
+      until('autoscalerScalesToZero', below(1), count === 0 ? 'minReplicas: 0' : undefined),
+    );
+  if (count < 0) errors.push(since('autoscalerScalesToZero', below(0)));
+}
 
 function checkReference(
   errors: Errors,
@@ -94,6 +109,8 @@ function checkScaling(errors: Errors, rules: HPAScalingRules, path: string): voi
     }
     checkAtMost(errors, child(where, 'periodSeconds'), policy.periodSeconds, 1800);
   }
+  if (rules.tolerance !== undefined && parseQuantity(rules.tolerance).nanos < 0n)
+    errors.push(invalid(child(path, 'tolerance'), rules.tolerance, negativeMessage));
 }
 
 function checkMetric(errors: Errors, metric: MetricSpec, path: string): void {

@@ -2,7 +2,7 @@
  * Follows pkg/apis/batch/validation/validation.go.
  */
 import { isDeepEqual } from '../equal.ts';
-import { child, invalid, notSupported, required } from '../field.ts';
+import { child, invalid, notSupported, required, until } from '../field.ts';
 import { parseCron } from '../cron.ts';
 import { goPodTemplate } from '../go/diff/pod-spec.ts';
 import { goValue } from '../go/syntax.ts';
@@ -155,7 +155,19 @@ function checkUpdate(errors: Errors, next: JobSpec, previous: Job): void {
     : isDeepEqual(next.template, before.template);
   if (!isKept) {
     const shown = goPodTemplate(next.template);
-    errors.push(invalid('spec.template', shown, immutableMessage));
+    const error = invalid('spec.template', shown, immutableMessage);
+    const isResized =
+      isSchedulingMutable &&
+      !previous.status?.active &&
+      isSameExceptScheduling(
+        withoutResources(next.template.spec!),
+        withoutResources(before.template.spec!),
+      );
+    errors.push(
+      isResized
+        ? until('mutableSuspendedJobs', error, "changing a suspended Job's resources")
+        : error,
+    );
   }
   const immutableFields = [
     ['completionMode', 'string'],
@@ -170,6 +182,12 @@ function checkUpdate(errors: Errors, next: JobSpec, previous: Job): void {
     errors.push(invalid(`spec.${name}`, shown, immutableMessage));
   }
 }
+
+const withoutResources = (spec: PodSpec): PodSpec => ({
+  ...spec,
+  containers: spec.containers.map((one) => ({ ...one, resources: {} })),
+  initContainers: (spec.initContainers ?? []).map((one) => ({ ...one, resources: {} })),
+});
 
 function isSameExceptScheduling(next: PodSpec, before: PodSpec): boolean {
   const { tolerations, schedulingGates } = before;

@@ -2,7 +2,7 @@
  * Follows pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate).
  */
 import { isDeepEqual } from '../equal.ts';
-import { at, forbidden, invalid, required, since, until } from '../field.ts';
+import { at, forbidden, invalid, required, since, until, notSupported } from '../field.ts';
 import { isDnsSubdomain, isQualifiedName, nameIsDns1035Label, nameIsDnsLabel } from '../names.ts';
 import type { Service, ServiceSpec } from '../types.gen.ts';
 import { validateLabels } from '../validation/object-meta.ts';
@@ -113,7 +113,22 @@ function checkSpec(errors: Errors, spec: ServiceSpec): void {
   checkNodePorts(errors, spec);
   checkBalancer(errors, spec);
   checkTraffic(errors, spec);
-  checkAmong(errors, 'spec.trafficDistribution', spec.trafficDistribution, ['PreferClose']);
+  checkDistribution(errors, spec.trafficDistribution);
+}
+
+function checkDistribution(errors: Errors, value: string | undefined): void {
+  if (value === undefined || value === 'PreferClose') return;
+  const path = 'spec.trafficDistribution';
+  const values = ['PreferClose', 'PreferSameZone', 'PreferSameNode'];
+  const isKnown = values.includes(value);
+  errors.push(
+    until(
+      'preferSameTraffic',
+      notSupported(path, value, ['PreferClose']),
+      isKnown ? value : undefined,
+    ),
+  );
+  if (!isKnown) errors.push(since('preferSameTraffic', notSupported(path, value, values)));
 }
 
 function checkType(errors: Errors, spec: ServiceSpec): void {

@@ -15,7 +15,13 @@ import {
   checkWorkloadSelector,
   checkPodTemplate,
 } from './pod/validate-template.ts';
-import { checkCollisions, checkCounts } from './replicas-validation.ts';
+import {
+  checkCollisions,
+  checkCounts,
+  amountValue,
+  checkAmount,
+  checkAtMost100Percent,
+} from './replicas-validation.ts';
 import { checkClaimSpec } from './claim-spec-validation.ts';
 
 const parts = ['readyReplicas', 'currentReplicas', 'updatedReplicas', 'availableReplicas'];
@@ -100,6 +106,11 @@ function checkStrategy(errors: Errors, { updateStrategy = {} }: StatefulSetSpec)
     }
   } else if (type === 'RollingUpdate') {
     checkNotNegative(errors, `${path}.rollingUpdate.partition`, rollingUpdate?.partition);
+    checkMaxUnavailable(
+      errors,
+      `${path}.rollingUpdate.maxUnavailable`,
+      rollingUpdate?.maxUnavailable,
+    );
   } else {
     errors.push(
       invalid(
@@ -109,6 +120,17 @@ function checkStrategy(errors: Errors, { updateStrategy = {} }: StatefulSetSpec)
       ),
     );
   }
+}
+
+function checkMaxUnavailable(
+  errors: Errors,
+  path: string,
+  amount: number | string | undefined,
+): void {
+  if (amount === undefined) return;
+  checkAmount(errors, path, amount);
+  if (amountValue(amount) === 0) errors.push(invalid(path, amount, 'cannot be 0'));
+  checkAtMost100Percent(errors, path, amount);
 }
 
 const mutableFields = [

@@ -3,19 +3,13 @@
  * component-helpers resource (PodRequests, PodLimits).
  */
 import { computeQos } from '../kinds/pod/qos.ts';
-import { isPodFinished, isSidecar } from '../kinds/pod/queries.ts';
+import { hasPodResources, isPodFinished } from '../kinds/pod/queries.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import { type Quantity, quantityOf } from '../quantity.ts';
 import type { Container, Pod, PodAffinityTerm } from '../types.gen.ts';
+import { podTotals } from '../kinds/pod/resource-totals.ts';
 import type { Evaluator, ScopeRequirement } from './evaluator.ts';
-import {
-  type Resources,
-  type ResourceTexts,
-  addResources,
-  maxResources,
-  noResources,
-  readResources,
-} from './resource-lists.ts';
+import { type Resources, readResources } from './resource-lists.ts';
 
 const compute = ['cpu', 'memory', 'ephemeral-storage'];
 const names = new Set([
@@ -52,6 +46,7 @@ const isExtended = (name: string): boolean =>
   name.startsWith('requests.') && name.includes('/') && !name.includes('kubernetes.io/');
 
 function missing(bounded: readonly string[], { spec }: Pod): string | undefined {
+  if (hasPodResources(spec)) return undefined;
   const wanted = requiredPerContainer.filter((name) => bounded.includes(name));
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
   const parts = wanted.flatMap((name) => {
@@ -71,7 +66,7 @@ const amountsOf = ({ resources }: Container): Resources =>
 function usage(pod: Pod, nowMs: number): Resources {
   const count = { 'count/pods': quantityOf(1) };
   if (!isCharged(pod, nowMs)) return count;
-  return { ...count, ...charged(total(pod, 'requests'), total(pod, 'limits')) };
+  return { ...count, ...charged(podTotals(pod.spec, 'requests'), podTotals(pod.spec, 'limits')) };
 }
 
 /** Whether the Pod uses quota. Finished Pods and Pods past their deletion grace period do not. */
@@ -97,38 +92,6 @@ function charged(requests: Resources, limits: Resources): Resources {
     if (amount !== undefined) result[`limits.${name}`] = amount;
   }
   return result;
-}
-
-/** Returns overhead plus the sum of containers and sidecars, or the largest init container. */
-function total({ spec }: Pod, side: 'requests' | 'limits'): Resources {
-  let sum = noResources;
-  for (const each of spec?.containers ?? []) sum = addResources(sum, listOf(each, side));
-  let sidecars = noResources;
-  let peak = noResources;
-  for (const each of spec?.initContainers ?? []) {
-    const own = listOf(each, side);
-    peak = maxResources(peak, addResources(sidecars, own));
-    if (!isSidecar(each)) continue;
-    sum = addResources(sum, own);
-    sidecars = addResources(sidecars, own);
-  }
-  return addOverhead(maxResources(sum, peak), spec?.overhead, side);
-}
-
-const listOf = ({ resources }: Container, side: 'requests' | 'limits'): Resources =>
-  readResources(resources?.[side]);
-
-/** Adds overhead to every request, but only to limits that are set. */
-function addOverhead(
-  sum: Resources,
-  overhead: ResourceTexts | undefined,
-  side: 'requests' | 'limits',
-): Resources {
-  if (overhead === undefined) return sum;
-  const extra = readResources(overhead);
-  if (side === 'requests') return addResources(sum, extra);
-  const limited = Object.entries(extra).filter(([name]) => (sum[name]?.nanos ?? 0n) !== 0n);
-  return addResources(sum, Object.fromEntries(limited));
 }
 
 function isInScope({ scopeName, operator, values = [] }: ScopeRequirement, pod: Pod): boolean {

@@ -82,6 +82,8 @@ export interface ContainerConfig {
   readonly isStdinOnce: boolean;
   /** The kernel kills the container if it uses more memory than this. */
   readonly memoryLimitBytes: number | undefined;
+  /** If the containers of the sandbox together use more, the kernel kills the largest. */
+  readonly podMemoryLimitBytes?: number;
   /** The OOM score adjustment: 1000 is killed first when memory runs out, and -1000 never. */
   readonly oomScoreAdjust?: number;
   /** The CPU limit, in thousandths of a core. */

@@ -3,7 +3,7 @@
  * report.
  *
  * Simplified (Pods): A CPU limit caps the usage that is reported for a container, but does not slow
- * its program down.
+ * its program down. A Pod-level CPU limit caps each container separately.
  */
 import type { Process } from '../process.ts';
 import type { ContainerConfig } from './config.ts';

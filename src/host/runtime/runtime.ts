@@ -391,9 +391,11 @@ export class ContainerRuntime {
     // User input may have produced NaN or a negative number, which would corrupt the total.
     if (container === undefined || !(bytes >= 0)) return;
     recordMemory(container, process, bytes);
-    const { memoryLimitBytes = Infinity } = container.config;
+    const { memoryLimitBytes = Infinity, podMemoryLimitBytes } = container.config;
     if (container.memoryBytes > memoryLimitBytes) return container.killOutOfMemory();
-    this.freeMemory();
+    if (podMemoryLimitBytes !== undefined)
+      this.freeMemory(this.containersOf(container.sandbox.id), podMemoryLimitBytes);
+    this.freeMemory([...this.containers.values()], this.machine.description.memoryBytes);
     for (const listener of this.memoryListeners) listener();
   }
 
@@ -404,9 +406,8 @@ export class ContainerRuntime {
   }
 
   /** The OOM killer: while memory is overcommitted, kills the container with the highest score. */
-  private freeMemory(): void {
-    const { memoryBytes } = this.machine.description;
-    const running = [...this.containers.values()].filter(({ state }) => state === 'running');
+  private freeMemory(containers: readonly Container[], memoryBytes: number): void {
+    const running = containers.filter(({ state }) => state === 'running');
     let used = running.reduce((sum, container) => sum + container.memoryBytes, 0);
     if (used <= memoryBytes) return;
     const badness = ({ memoryBytes: own, config }: Container) =>

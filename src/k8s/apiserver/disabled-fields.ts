@@ -10,6 +10,8 @@ import type { RequestContext } from './request-context.ts';
 import { minors } from '../../lib/kubernetes/releases.ts';
 import { definitionOf } from '../../api/schema.ts';
 import type { FieldError } from '../../api/field.ts';
+import { addedInNote, differences, releaseHas } from '../../lib/kubernetes/differences.ts';
+import { isSidecar } from '../../api/kinds/pod/queries.ts';
 
 type Path = readonly (string | number)[];
 type Parent = Readonly<Record<string | number, unknown>>;
@@ -76,7 +78,43 @@ export function dropDisabledFields(
   // Last, because it shortens lists that the other paths point into.
   for (const path of podSpecs)
     rest = replaceAt(rest, path, withoutImageVolumes(valueAt(rest, path) as PodSpec));
+  const { release } = server;
+  if (
+    releaseHas(release, 'dropsContainerRestartPolicy') &&
+    !releaseHas(release, 'ContainerRestartRules')
+  ) {
+    for (const path of restartPolicyPaths(object)) {
+      if (valueAt(previous, path) !== undefined) continue;
+      const note = addedInNote(
+        "a container's restartPolicy",
+        differences.ContainerRestartRules,
+        'this API server',
+        release,
+      );
+      notes.push(`${note}, so the field was dropped`);
+      rest = replaceAt(rest, path, undefined);
+    }
+  }
   return rest as ApiObject;
+}
+
+/** Returns the paths of the containers' restart policies in a Pod or a workload, except for sidecars. */
+function restartPolicyPaths(object: ApiObject): Path[] {
+  if (!/^(apps\/|batch\/)?v1$/.test(object.apiVersion)) return [];
+  const places: Readonly<Record<string, string>> = {
+    Pod: 'spec',
+    PodTemplate: 'template.spec',
+    CronJob: 'spec.jobTemplate.spec.template.spec',
+  };
+  const path = (places[object.kind] ?? 'spec.template.spec').split('.');
+  const spec = valueAt(object, path) as PodSpec | undefined;
+  return (['containers', 'initContainers'] as const).flatMap((list) =>
+    (spec?.[list] ?? []).flatMap((one, index) =>
+      one.restartPolicy === undefined || (list === 'initContainers' && isSidecar(one))
+        ? []
+        : [[...path, list, index, 'restartPolicy']],
+    ),
+  );
 }
 
 const valueAt = (value: unknown, path: Path): unknown =>

@@ -6,6 +6,7 @@
  * stored with a warning. They have no effect, and most of their values are not validated.
  */
 import type { ApiObject } from '../../api/object.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import type { RequestContext } from './request-context.ts';
 
 interface Spec {
@@ -13,11 +14,12 @@ interface Spec {
   readonly conversion?: { readonly strategy?: string };
   readonly updateStrategy?: { readonly rollingUpdate?: { readonly maxSurge?: number | string } };
   readonly persistentVolumeReclaimPolicy?: string;
+  readonly minReplicas?: number;
   readonly trafficDistribution?: string;
 }
 
 /** Returns the feature that an object needs and that is not simulated, if there is one. */
-function missingFeatureOf(object: ApiObject): string | false {
+function missingFeatureOf(object: ApiObject, release: string): string | false {
   const spec = (object as { spec?: Spec }).spec ?? {};
   if (spec.volumeAttributesClassName) return 'volumeAttributesClassName';
   switch (object.kind) {
@@ -51,19 +53,30 @@ function missingFeatureOf(object: ApiObject): string | false {
         parseInt(String(spec.updateStrategy?.rollingUpdate?.maxSurge)) > 0 &&
         "a DaemonSet's maxSurge"
       );
+    case 'HorizontalPodAutoscaler':
+      return spec.minReplicas === 0 && 'the Object and External metrics that scaling to zero needs';
     case 'PersistentVolume':
       return spec.persistentVolumeReclaimPolicy === 'Recycle' && 'the reclaim policy Recycle';
     case 'Service':
-      return spec.trafficDistribution !== undefined && 'trafficDistribution';
+      return (
+        spec.trafficDistribution !== undefined &&
+        !releaseHas(release, 'preferSameTraffic') &&
+        'trafficDistribution'
+      );
     default:
       return false;
   }
 }
 
-export function warnOfNoEffect({ user, warnings, route }: RequestContext, object: ApiObject): void {
+export function warnOfNoEffect(
+  { user, warnings, route, server }: RequestContext,
+  object: ApiObject,
+): void {
   const isComponent = /^system:(apiserver|node:)/.test(user.name);
   const feature =
-    !isComponent && route.resource?.kind.custom === undefined && missingFeatureOf(object);
+    !isComponent &&
+    route.resource?.kind.custom === undefined &&
+    missingFeatureOf(object, server.release);
   if (feature) warnings.push(`Kubarium does not simulate ${feature}, so this has no effect here.`);
 }
 

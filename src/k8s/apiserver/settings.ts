@@ -21,10 +21,10 @@ bool DefaultTolerationSeconds DenyServiceExternalIPs LimitRanger MutatingAdmissi
 bool NamespaceAutoProvision NamespaceLifecycle NodeRestriction PersistentVolumeClaimResize
 bool PodNodeSelector PodSecurity Priority ResourceQuota RuntimeClass ServiceAccount
 bool StorageObjectInUseProtection TaintNodesByCondition ValidatingAdmissionPolicy
-bool ValidatingAdmissionWebhook`,
+bool PodResizeValidator PodTopologyLabels ValidatingAdmissionWebhook`,
   notSimulated: `bool AlwaysDeny ClusterTrustBundleAttest EventRateLimit ExtendedResourceToleration
 bool ImagePolicyWebhook LimitPodHardAntiAffinityTopology MutatingAdmissionPolicy NamespaceExists
-bool OwnerReferencesPermissionEnforcement PodTolerationRestriction PodTopologyLabels`,
+bool OwnerReferencesPermissionEnforcement PodTolerationRestriction`,
 };
 
 export const authorizationModes: SettingsDeclaration = {

@@ -9,7 +9,9 @@ import type { ServerOptions } from './options.ts';
 export function logStart(process: Process, options: ServerOptions): void {
   const info = (place: string, text: string) => klog(process, 'I', place, text);
   const loaded = (kind: string, step: 'admit' | 'validate') => {
-    const names = chainOf(options).flatMap((plugin) => (plugin[step] ? plugin.name : []));
+    const names = chainOf(options, releaseOf(process)).flatMap((plugin) =>
+      plugin[step] ? plugin.name : [],
+    );
     return `Loaded ${names.length} ${kind} admission controller(s) successfully in the following order: ${names.join()}.`;
   };
   info('options.go:249', `external host was not specified, using ${options.advertiseAddress}`);

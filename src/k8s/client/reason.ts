@@ -110,6 +110,8 @@ export interface ReasonArguments {
   '{} is {}': [name: string, phase: string];
   '{} is the default class': [storageClass: string];
   '{} is to be protected': [name: string];
+  'a Pod uses {}': [claim: string];
+  'no Pod uses {}': [claim: string];
   'nobody uses {} any more': [name: string];
   'the claim of {} has another volume': [volume: string];
   'the claim of {} is gone, and its policy is Delete': [volume: string];

@@ -1,5 +1,5 @@
 /**
- * The flags of kube-controller-manager (cmd/kube-controller-manager/app/options of 1.33).
+ * The flags of kube-controller-manager (cmd/kube-controller-manager/app/options).
  *
  * Simplified (Authentication and authorization): The controller manager and the scheduler serve only
  * health checks. The files with which they would authenticate other requests only have to exist.

@@ -23,7 +23,7 @@ export interface ProxyConfig {
   readonly qps: number;
   readonly burst: number;
   readonly nodeName: string;
-  /** The configured mode. Every mode runs as `iptables`. */
+  /** The configured mode, or `''`. Every mode runs as `iptables`. */
   readonly mode: string;
   readonly clusterCidr: string | undefined;
   readonly isMasqueradingAll: boolean;
@@ -47,7 +47,7 @@ export function readConfig(process: Process, flags: FieldValues): ProxyConfig | 
   if (problem !== undefined) return `failed validate: ${problem}`;
   const client = clientOf(process, values.get('clientConnection.kubeconfig'));
   if (typeof client === 'string') return client;
-  const mode = values.get('mode') || 'iptables';
+  const mode = values.get('mode') ?? '';
   const isOn = (path: string) => parseBool(values.get(path) ?? '');
   return {
     client,

@@ -1,4 +1,4 @@
-/** The flags of kube-proxy (cmd/kube-proxy/app/options.go of 1.33). */
+/** The flags of kube-proxy (cmd/kube-proxy/app/options.go). */
 import { componentFlags } from '../client/command-line.ts';
 
 export const proxyFlags = componentFlags('kube-proxy', {

@@ -17,13 +17,17 @@ import { goTime } from '../../host/go-time.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { serveHttp } from '../../host/net/serve-http.ts';
 import { stackOf } from '../../host/net/stack.ts';
-import { ApiClient, InformerFactory, releaseOf } from '../client/index.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { userAgentOf } from '../../lib/kubernetes/builds.ts';
+import type { ApiObject } from '../../api/object.ts';
+import { ApiClient, InformerFactory, releaseOf, resources } from '../client/index.ts';
 import { klog } from '../client/klog.ts';
 import { commandFailed, isFlags, parseStartupFlags } from '../client/start-up.ts';
 import { type ProxyConfig, readConfig } from './config.ts';
 import { proxyFlags } from './flags.ts';
 import { Proxier } from './proxier.ts';
 import { ServiceHealth } from './service-health.ts';
+import { warnOfMode } from './mode-warning.ts';
 
 export { proxiedPorts } from './service-ports.ts';
 export { buildProxyRules } from './rules.ts';
@@ -45,13 +49,21 @@ function runProxy(process: Process, config: ProxyConfig): Daemon {
   const client = new ApiClient(process, {
     server,
     credential,
-    userAgent: 'kube-proxy/v1.33.1 (linux/amd64) kubernetes/8adc0f0',
+    userAgent: userAgentOf('kube-proxy', releaseOf(process)),
     qps: config.qps,
     burst: config.burst,
   });
   const informers = new InformerFactory(client);
+  // The Proxier waits for the informers that exist when it is created.
+  if (releaseHas(releaseOf(process), 'preferSameTraffic')) {
+    const setNode = (node: ApiObject) => proxier.setNode(node);
+    informers
+      .select(resources.Node, { fieldSelector: `metadata.name=${config.nodeName}` })
+      .on({ added: setNode, updated: setNode });
+  }
   const proxier = new Proxier(stackOf(process), informers, config, new ServiceHealth(process));
-  if (config.mode !== 'iptables') {
+  warnOfMode(client, config);
+  if (config.mode !== '' && config.mode !== 'iptables') {
     process.printError(
       `Kubarium uses the iptables Proxier instead of ${config.mode}. ` +
         'Services work as usual, and iptables-save on a node shows their rules.\n',

@@ -9,6 +9,7 @@ import type { NetStack } from '../../host/net/stack.ts';
 import type { IptablesRule, TableName } from '../../host/net/rule.ts';
 import { Actor } from '../../kernel/index.ts';
 import type { EndpointSlice, Service } from '../../api/types.gen.ts';
+import type { ApiObject } from '../../api/object.ts';
 import type { InformerFactory } from '../client/index.ts';
 import { isServiceChain } from './chain-names.ts';
 import type { ServiceHealth } from './service-health.ts';
@@ -34,6 +35,7 @@ export class Proxier {
   private readonly written = new Map<string, readonly IptablesRule[]>();
   private ports: readonly ProxiedPort[] = [];
   private syncs = 0;
+  private zone: string | undefined;
 
   constructor(
     stack: NetStack,
@@ -68,12 +70,25 @@ export class Proxier {
     return this.syncs > 0;
   }
 
+  /** Takes the zone from this node's labels. */
+  setNode({ metadata }: ApiObject): void {
+    const zone = metadata.labels?.['topology.kubernetes.io/zone'];
+    if (zone === this.zone) return;
+    this.zone = zone;
+    this.actor.send({ type: 'changed' });
+  }
+
   stop(): void {
     this.actor.stop();
   }
 
   private syncProxyRules(): void {
-    const ports = proxiedPorts(this.services.list(), this.slices.list(), this.options.nodeName);
+    const ports = proxiedPorts(
+      this.services.list(),
+      this.slices.list(),
+      this.options.nodeName,
+      this.zone,
+    );
     const rules = buildProxyRules(ports, { ...this.options, nodePortIps: this.nodePortIps() });
     this.restore(rules);
     this.deleteStaleFlows(ports);

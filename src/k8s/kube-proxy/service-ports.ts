@@ -2,9 +2,6 @@
  * kube-proxy's view of Services and EndpointSlices: one entry per Service port, with the endpoints
  * that this node may use. Upstream: pkg/proxy/servicechangetracker.go, endpointslicecache.go,
  * topology.go.
- *
- * Simplified (Services): kube-proxy ignores topology hints, so it does not prefer endpoints in the
- * same zone.
  */
 import { keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Service, ServicePort } from '../../api/types.gen.ts';
@@ -38,6 +35,16 @@ export interface ProxiedEndpoint {
   readonly isReady: boolean;
   readonly isServing: boolean;
   readonly isTerminating: boolean;
+  /** Whether its hints name this node. Undefined if it has no hints for nodes. */
+  readonly isForNode: boolean | undefined;
+  /** Likewise for this node's zone. */
+  readonly isForZone: boolean | undefined;
+}
+
+/** The node that kube-proxy runs on. */
+interface OwnNode {
+  readonly nodeName: string;
+  readonly zone: string | undefined;
 }
 
 /** All ports of all Services that have a cluster IP, in the order of their names. */
@@ -45,6 +52,7 @@ export function proxiedPorts(
   services: readonly Service[],
   slices: readonly EndpointSlice[],
   nodeName: string,
+  zone?: string,
 ): readonly ProxiedPort[] {
   const byService = new Map<string, EndpointSlice[]>();
   for (const slice of slices) {
@@ -60,7 +68,9 @@ export function proxiedPorts(
     .flatMap((service) =>
       (service.spec?.ports ?? [])
         .filter(({ protocol }) => protocol !== 'SCTP')
-        .map((port) => proxiedPort(service, port, byService.get(keyOf(service)) ?? [], nodeName)),
+        .map((port) =>
+          proxiedPort(service, port, byService.get(keyOf(service)) ?? [], { nodeName, zone }),
+        ),
     )
     .sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
 }
@@ -80,7 +90,7 @@ function proxiedPort(
   service: Service,
   port: ServicePort,
   slices: readonly EndpointSlice[],
-  nodeName: string,
+  node: OwnNode,
 ): ProxiedPort {
   const spec = service.spec as NonNullable<Service['spec']>;
   const sticky = spec.sessionAffinity === 'ClientIP';
@@ -102,7 +112,7 @@ function proxiedPort(
     stickySeconds: sticky
       ? (spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800)
       : undefined,
-    endpoints: endpointsOf(port.name ?? '', slices, nodeName),
+    endpoints: endpointsOf(port.name ?? '', slices, node),
   };
 }
 
@@ -110,13 +120,13 @@ function proxiedPort(
 function endpointsOf(
   name: string,
   slices: readonly EndpointSlice[],
-  nodeName: string,
+  { nodeName, zone }: OwnNode,
 ): readonly ProxiedEndpoint[] {
   const found = new Map<string, ProxiedEndpoint>();
   for (const { endpoints, ports } of slices) {
     const number = ports?.find((port) => (port.name ?? '') === name)?.port;
     if (number === undefined) continue;
-    for (const { addresses, conditions, nodeName: at } of endpoints) {
+    for (const { addresses, conditions, hints, nodeName: at } of endpoints) {
       const [ip] = addresses;
       if (ip === undefined) continue;
       const address = `${ip}:${number}`;
@@ -128,6 +138,8 @@ function endpointsOf(
         isLocal: at === nodeName,
         isServing: conditions?.serving ?? isReady,
         isTerminating: conditions?.terminating ?? false,
+        isForNode: hints?.forNodes?.some((hint) => hint.name === nodeName),
+        isForZone: hints?.forZones?.some((hint) => hint.name === zone),
       });
     }
   }
@@ -155,10 +167,20 @@ export function categorizeEndpoints(port: ProxiedPort): EndpointCategories {
     return ready.length > 0 ? ready : all.filter((e) => e.isServing && e.isTerminating);
   };
   const anywhere = best(endpoints);
-  const cluster = usesCluster ? anywhere : [];
+  const cluster = usesCluster ? closest(anywhere) : [];
   const local = usesLocal ? best(endpoints.filter(({ isLocal }) => isLocal)) : [];
   const both = new Map([...cluster, ...local].map((endpoint) => [endpoint.address, endpoint]));
   return { cluster, local, reachable: [...both.values()], hasAny: anywhere.length > 0 };
+}
+
+/** Prefers the endpoints for this node, then those for its zone, if all endpoints have such hints. */
+function closest(endpoints: readonly ProxiedEndpoint[]): readonly ProxiedEndpoint[] {
+  for (const hint of ['isForNode', 'isForZone'] as const) {
+    if (endpoints.some((one) => one[hint] === undefined || !one.isReady)) continue;
+    const close = endpoints.filter((one) => one[hint]);
+    if (close.length > 0) return close;
+  }
+  return endpoints;
 }
 
 export const isExternallyAccessible = (port: ProxiedPort): boolean =>

@@ -1,4 +1,4 @@
-/** The fields of KubeProxyConfiguration (k8s.io/kube-proxy/config/v1alpha1 of 1.33). */
+/** The fields of KubeProxyConfiguration (k8s.io/kube-proxy/config/v1alpha1). */
 import type { SettingsDeclaration } from '../../lib/settings.ts';
 
 export const proxySettings: SettingsDeclaration = {

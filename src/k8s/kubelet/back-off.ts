@@ -11,6 +11,11 @@ interface Entry {
 
 export class BackOff {
   private readonly entries = new Map<string, Entry>();
+  private readonly maxDelay: number;
+
+  constructor(maxDelay: number = timing.maxContainerBackOff) {
+    this.maxDelay = maxDelay;
+  }
 
   /** Returns the current delay, or 0. */
   get(key: string): number {
@@ -26,8 +31,8 @@ export class BackOff {
     const delay =
       entry === undefined || eventAt - entry.updatedAt > timing.backOffReset
         ? timing.backOffPeriod
-        : Math.min(entry.delay * 2, timing.maxContainerBackOff);
-    this.entries.set(key, { delay, updatedAt: now });
+        : entry.delay * 2;
+    this.entries.set(key, { delay: Math.min(delay, this.maxDelay), updatedAt: now });
   }
 
   /** Whether the delay, counted from `eventAt` (a container's exit), is still running. */

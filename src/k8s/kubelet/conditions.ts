@@ -3,11 +3,12 @@
  * Upstream: pkg/kubelet/status/generate.go and status_manager.go (updateLastTransitionTime).
  */
 import { formatTime } from '../../kernel/calendar.ts';
-import { isSidecar } from '../../api/kinds/pod/queries.ts';
+import { isSidecar, observedGenerationOf } from '../../api/kinds/pod/queries.ts';
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
 import type { PendingResize } from './resize.ts';
 
 export interface ConditionInputs {
+  readonly release: string;
   readonly phase: string;
   readonly statuses: readonly ContainerStatus[];
   readonly initStatuses: readonly ContainerStatus[];
@@ -39,16 +40,23 @@ export function podConditions(
   const containersReady = containersReadyCondition(pod, inputs);
   const ready =
     containersReady.status === 'True' ? readinessGatesCondition(pod, others) : containersReady;
+  const observed = observedGenerationOf(pod, inputs.release);
   const make = (type: string, value: ConditionValue): PodCondition => {
     const before = old?.conditions?.find((condition) => condition.type === type);
     const isSame = before?.status === value.status;
-    if (isSame && before?.reason === value.reason && before?.message === value.message) {
+    if (
+      isSame &&
+      before?.reason === value.reason &&
+      before?.message === value.message &&
+      before?.observedGeneration === observed.observedGeneration
+    ) {
       return before as PodCondition;
     }
     return {
       lastProbeTime: null as never,
       lastTransitionTime: isSame ? (before?.lastTransitionTime ?? '') : formatTime(inputs.now),
       ...(value.message === undefined ? {} : { message: value.message }),
+      ...observed,
       ...(value.reason === undefined ? {} : { reason: value.reason }),
       status: value.status,
       type,
@@ -59,7 +67,12 @@ export function podConditions(
     ...others,
     ...(pendingResize === undefined
       ? []
-      : [make('PodResizePending', { status: 'True', ...pendingResize })]),
+      : [
+          make(pendingResize.reason === 'Error' ? 'PodResizeInProgress' : 'PodResizePending', {
+            status: 'True',
+            ...pendingResize,
+          }),
+        ]),
     make('PodReadyToStartContainers', { status: inputs.hasNetwork ? 'True' : 'False' }),
     make('Initialized', initializedCondition(pod, inputs)),
     make('Ready', ready),
@@ -70,6 +83,7 @@ export function podConditions(
 
 const owned = new Set([
   'PodResizePending',
+  'PodResizeInProgress',
   'PodReadyToStartContainers',
   'Initialized',
   'Ready',

@@ -5,6 +5,7 @@
 import { isQualifiedName } from '../../api/name-rules.ts';
 import { formatGoDuration, parseGoDuration } from '../../lib/go/duration.ts';
 import { goQuote } from '../../lib/go/text.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import type { ConfigValues } from './config-file.ts';
 import { isTaintEffect } from './config-flags.ts';
 import type { NodeTaint } from './config.ts';
@@ -15,16 +16,16 @@ const fieldsWithoutRules =
   /^(apiVersion|kind|auth|cgroupDriver|cluster|containerRuntime|healthzBind|rotate|staticPodPath|logging\.options)/;
 
 /** Returns an error message if the configuration is invalid. */
-export function configProblem(values: ConfigValues): string | undefined {
+export function configProblem(values: ConfigValues, release: string): string | undefined {
   const isUsual = ([path, value]: [string, unknown]) =>
     fieldsWithoutRules.test(path) ||
     (value === '0s' && path !== 'cpuCFSQuotaPeriod') ||
     (value === 0 && path.startsWith('logging.')) ||
     (value === 10_248 && path === 'healthzPort');
-  return [...values].every(isUsual) ? undefined : validate(values);
+  return [...values].every(isUsual) ? undefined : validate(values, release);
 }
 
-function validate(values: ConfigValues): string | undefined {
+function validate(values: ConfigValues, release: string): string | undefined {
   const text = (path: string) => (values.get(path) ?? '') as string;
   const format = text('logging.format');
   if (!/^(text|json|)$/.test(format))
@@ -32,7 +33,7 @@ function validate(values: ConfigValues): string | undefined {
   const problems = [
     ...rangeProblems(values),
     ...choiceProblems(values),
-    ...combinationProblems(values),
+    ...combinationProblems(values, release),
     ...enforcementProblems(values),
   ].map((problem) => `invalid configuration: ${problem}`);
   for (const taint of (values.get('registerWithTaints') ?? []) as Partial<NodeTaint>[]) {
@@ -117,7 +118,7 @@ function* choiceProblems(values: ConfigValues): Generator<string> {
   }
 }
 
-function* combinationProblems(values: ConfigValues): Generator<string> {
+function* combinationProblems(values: ConfigValues, release: string): Generator<string> {
   const number = (path: string, fallback: number) => (values.get(path) ?? fallback) as number;
   const ms = (path: string) => parseGoDuration((values.get(path) ?? '0s') as string) ?? 0;
   const low = number('imageGCLowThresholdPercent', 80);
@@ -142,12 +143,21 @@ function* combinationProblems(values: ConfigValues): Generator<string> {
   const [critical, whole] = [ms('shutdownGracePeriodCriticalPods'), ms('shutdownGracePeriod')];
   if (critical > whole)
     yield `shutdownGracePeriodCriticalPods {${formatGoDuration(critical)}} must be <= shutdownGracePeriod {${formatGoDuration(whole)}}`;
-  if (
-    values.has('crashLoopBackOff.maxContainerRestartPeriod') &&
-    values.get('featureGates.KubeletCrashLoopBackOffMax') !== true
-  )
-    yield 'FeatureGate KubeletCrashLoopBackOffMax not enabled, CrashLoopBackOff.MaxContainerRestartPeriod must not be set';
+  yield* backOffProblems(values, release);
   if (number('containerLogMaxFiles', 5) < 2) yield 'containerLogMaxFiles must be greater than 1';
+}
+
+function* backOffProblems(values: ConfigValues, release: string): Generator<string> {
+  const period = values.get('crashLoopBackOff.maxContainerRestartPeriod') as string | undefined;
+  if (period === undefined) return;
+  const ms = parseGoDuration(period) ?? 0;
+  if (!(
+    values.get('featureGates.KubeletCrashLoopBackOffMax') ??
+    releaseHas(release, 'crashLoopBackOffMax')
+  ))
+    yield 'FeatureGate KubeletCrashLoopBackOffMax not enabled, CrashLoopBackOff.MaxContainerRestartPeriod must not be set';
+  else if (ms < 1_000 || ms > 300_000)
+    yield `CrashLoopBackOff.MaxContainerRestartPeriod (got: ${ms / 1000} seconds) must be set between 1s and 300s`;
 }
 
 function* enforcementProblems(values: ConfigValues): Generator<string> {

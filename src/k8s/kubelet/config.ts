@@ -33,6 +33,7 @@ export interface KubeletConfig {
   readonly imageGcHighPercent: number;
   readonly imageGcLowPercent: number;
   readonly imageMinimumGcAgeMs: number;
+  readonly maxRestartBackOffMs?: number;
   readonly maxParallelImagePulls: number;
   readonly allowedUnsafeSysctls: readonly string[];
   /** Whether a container without a seccomp profile gets RuntimeDefault. */

@@ -3,7 +3,7 @@
  * Upstream: pkg/kubelet/kubelet_pods.go (GenerateRunContainerOptions, makeMounts, ensureHostsFile),
  * pkg/kubelet/network/dns/dns.go, pkg/kubelet/kuberuntime/kuberuntime_container.go.
  */
-import { amountOf } from '../../api/kinds/pod/queries.ts';
+import { amountOf, allContainersOf, podRequests } from '../../api/kinds/pod/queries.ts';
 import { qosOf } from '../../api/kinds/pod/qos.ts';
 import type { Container, Pod, VolumeMount } from '../../api/types.gen.ts';
 import type { ContainerConfig, ContainerMount } from '../../host/runtime/index.ts';
@@ -19,9 +19,9 @@ import { limitsOf } from './resize.ts';
 /** The container label in which the kubelet stores the termination message policy. */
 export const terminationMessagePolicy = 'io.kubernetes.container.terminationMessagePolicy';
 
-/** Returns `spec.hostname`, or the Pod's name truncated to a valid host name. */
+/** Returns the spec's host name, or the Pod's name truncated to a valid host name. */
 const hostnameOf = ({ metadata, spec }: Pod): string =>
-  spec?.hostname ?? metadata.name.slice(0, 63).replace(/[.-]+$/, '');
+  spec?.hostnameOverride ?? spec?.hostname ?? metadata.name.slice(0, 63).replace(/[.-]+$/, '');
 
 /** Returns the name that `hostname` prints in the Pod. */
 export function kernelHostnameOf(pod: Pod, { nodeName, clusterDomain }: KubeletConfig): string {
@@ -113,7 +113,7 @@ export function containerConfig(
     hasTty: tty ?? false,
     hasStdin: stdin ?? false,
     isStdinOnce: stdinOnce ?? false,
-    ...limitsOf(container),
+    ...limitsOf(container, pod.spec),
     labels:
       container.terminationMessagePolicy === 'FallbackToLogsOnError'
         ? { [terminationMessagePolicy]: container.terminationMessagePolicy }
@@ -129,8 +129,16 @@ export function oomScoreOf(pod: Pod, { resources }: Container, capacity: number)
   const qos = qosOf(pod);
   if (qos === 'Guaranteed' || (pod.spec?.priority ?? 0) >= nodeCritical) return -997;
   if (qos === 'BestEffort') return 1_000;
-  const asked = amountOf('memory', resources?.requests?.['memory'] ?? '0');
+  const asked = amountOf('memory', resources?.requests?.['memory'] ?? '0') + spareMemoryShare(pod);
   return Math.min(999, Math.max(3, 1_000 - Math.floor((1_000 * asked) / capacity)));
+}
+
+/** Returns each container's share of the Pod-level memory request that no container requests. */
+function spareMemoryShare(pod: Pod): number {
+  const { resources, ...spec } = pod.spec;
+  if (resources === undefined) return 0;
+  const spare = (podRequests(pod)['memory'] ?? 0) - (podRequests({ ...pod, spec })['memory'] ?? 0);
+  return spare / allContainersOf(spec).length;
 }
 
 /** The priority of system-node-critical. */
@@ -212,6 +220,10 @@ function mountOf(
   const below = subPathOf(mount, env);
   const from = below === undefined || below === '' ? volume.path : `${volume.path}/${below}`;
   if (below !== undefined && volume.files.stat(from) === undefined) {
+    if (volume.isImage)
+      throw new ContainerConfigError(
+        `failed to ensure image subpath "${below}": no such file or directory`,
+      );
     // A new subPath directory belongs to root, and has the mode of the volume's directory.
     const root = volume.files.stat(volume.path);
     volume.files.makeDirectory(from);
@@ -278,7 +290,7 @@ function hostsFile(pod: Pod, ip: string, domain: string): string {
   const { spec, metadata } = pod;
   const name = hostnameOf(pod);
   const names =
-    spec?.subdomain === undefined
+    spec?.subdomain === undefined || spec.hostnameOverride !== undefined
       ? name
       : `${name}.${spec.subdomain}.${metadata.namespace ?? 'default'}.svc.${domain}\t${name}`;
   return (

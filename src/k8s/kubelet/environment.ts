@@ -14,10 +14,13 @@ import type {
   ResourceFieldSelector,
   Secret,
   Service,
+  FileKeySelector,
 } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import { normalizePath } from '../../host/index.ts';
 import { expandVariables } from './expansion.ts';
+import { envFileValue } from './env-file.ts';
 
 /** The inputs of a container's environment, besides the Pod. */
 export interface EnvironmentInputs {
@@ -28,6 +31,8 @@ export interface EnvironmentInputs {
   readonly services: Readonly<Record<string, string>>;
   /** The node's allocatable resources, the default for missing limits. CPU is in millicores. */
   readonly allocatable: Readonly<Record<string, number>>;
+  /** Reads a file of the node. */
+  readFile?(path: string): string | undefined;
   configMap(namespace: string, name: string): Coroutine<ConfigMap | string>;
   secret(namespace: string, name: string): Coroutine<Secret | string>;
 }
@@ -85,12 +90,27 @@ function* valueOf(
   inputs: EnvironmentInputs,
 ): Coroutine<string | undefined> {
   if (valueFrom === undefined) return expandVariables(value ?? '', (name) => env[name]);
-  const { fieldRef, resourceFieldRef } = valueFrom;
+  const { fieldRef, resourceFieldRef, fileKeyRef } = valueFrom;
+  if (fileKeyRef !== undefined) return fileKeyOf(pod, fileKeyRef, inputs);
   if (fieldRef !== undefined) return fieldOf(pod, fieldRef.fieldPath, inputs);
   if (resourceFieldRef !== undefined) {
     return resourceOf(pod, container, resourceFieldRef, inputs.allocatable);
   }
   return yield* keyOf(pod.metadata.namespace ?? 'default', valueFrom, inputs);
+}
+
+function fileKeyOf(
+  { metadata }: Pod,
+  { volumeName, path, key, optional }: FileKeySelector,
+  inputs: EnvironmentInputs,
+): string | undefined {
+  const file = `/var/lib/kubelet/pods/${metadata.uid}/volumes/kubernetes.io~empty-dir/${volumeName}${normalizePath(`/${path}`)}`;
+  const text = inputs.readFile?.(file);
+  const value = text === undefined ? undefined : envFileValue(text, key);
+  if (value === undefined) throw new ContainerConfigError("couldn't parse env file");
+  if (value === '' && !optional)
+    throw new ContainerConfigError(`environment variable key "${key}" not found in file "${file}"`);
+  return value || undefined;
 }
 
 function* keyOf(
@@ -189,7 +209,7 @@ export function resourceOf(
         ) ?? own);
   const [side = '', name = ''] = splitOnce(resource);
   const list = container.resources?.[side as 'limits' | 'requests'];
-  const text = list?.[name];
+  const text = list?.[name] ?? (side === 'limits' ? pod.spec.resources?.limits?.[name] : undefined);
   const amount =
     text === undefined ? (side === 'limits' ? (allocatable[name] ?? 0) : 0) : amountOf(name, text);
   const unit = divisor === undefined || divisor === '0' || divisor === '' ? '1' : divisor;

@@ -12,6 +12,7 @@ import { lookUpHost } from './host-lookup.ts';
 import { waitFor } from './task.ts';
 import { fromTls, overTls, plainHttpResponseError } from '../client/tls-port.ts';
 import { grpcPreface, isServing } from '../../host/net/grpc.ts';
+import { minorOf } from '../../lib/kubernetes/releases.ts';
 
 export interface ExecResult {
   readonly code: number;
@@ -92,6 +93,7 @@ interface PreparedGet {
   readonly host: string;
   readonly port: number;
   readonly purpose: string;
+  readonly release: string;
   readonly url: string;
   readonly note: string;
   readonly payload: unknown;
@@ -105,22 +107,29 @@ function prepareGet(
   host: string,
   port: number,
   purpose: string,
+  release: string,
 ): PreparedGet {
   const known = preparedGets.get(action);
-  if (known?.host === host && known.port === port && known.purpose === purpose) return known;
+  if (
+    known?.host === host &&
+    known.port === port &&
+    known.purpose === purpose &&
+    known.release === release
+  )
+    return known;
   const { path = '/', httpHeaders = [], scheme = 'HTTP' } = action;
   const at = path.startsWith('/') ? path : `/${path}`;
   const url = `${scheme.toLowerCase()}://${host}:${port}${at}`;
   const headers: Record<string, string> = {
     host: `${host}:${port}`,
-    'user-agent': `kube-${purpose}/1.33`,
+    'user-agent': `kube-${purpose}/${minorOf(release)}`,
     accept: '*/*',
     connection: 'close',
   };
   for (const { name, value } of httpHeaders) headers[name.toLowerCase()] = value;
   const request = httpRequest('GET', at, headers);
   const payload = scheme === 'HTTPS' ? overTls(request) : request;
-  const prepared = { host, port, purpose, url, note: `GET ${at}`, payload };
+  const prepared = { host, port, purpose, release, url, note: `GET ${at}`, payload };
   preparedGets.set(action, prepared);
   return prepared;
 }
@@ -134,7 +143,11 @@ export function* httpGet(
   timeoutMs: number,
   purpose: string,
 ): Coroutine<HttpResult> {
-  const { url, note, payload: request } = prepareGet(action, host, port, purpose);
+  const {
+    url,
+    note,
+    payload: request,
+  } = prepareGet(action, host, port, purpose, kubelet.config.version);
   const failed = (error: string): HttpResult => ({
     status: 0,
     body: '',

@@ -13,6 +13,7 @@ import type { Container as ContainerSpec, Node, Pod } from '../../api/types.gen.
 import type { Machine, Process } from '../../host/index.ts';
 import { type Container, type ContainerRuntime, runtimeOf } from '../../host/runtime/index.ts';
 import { assert, type Coroutine } from '../../kernel/index.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import type { Credential } from '../client/wire.ts';
 import { ApiClient } from '../client/api-client.ts';
 import { type EventDraft, EventRecorder } from '../client/event-recorder.ts';
@@ -37,7 +38,7 @@ import { NodeStatusReporter } from './node-status-reporter.ts';
 import { allocatableOf } from './node-resources.ts';
 import { hostIpOf, type NodeStatusInputs, nodeLabels } from './node-status.ts';
 import { ObjectReader } from './object-reader.ts';
-import { type PendingResize, resizeProblem } from './resize.ts';
+import { type PendingResize, resizeProblem, memoryUsageProblem } from './resize.ts';
 import { type Eviction, PodWorker } from './pod-worker.ts';
 import { reportPodSettings } from './pod-settings.ts';
 import { type ProbeFailure, ProbeManager } from './prober.ts';
@@ -56,7 +57,7 @@ export class Kubelet {
   readonly runtime: ContainerRuntime;
   readonly timers: DaemonTimers;
   readonly images: ImageManager;
-  readonly restartBackOff = new BackOff();
+  readonly restartBackOff: BackOff;
   readonly probes: ProbeManager;
   readonly disk: PodDisk;
   readonly statuses: StatusManager;
@@ -90,6 +91,7 @@ export class Kubelet {
     this.runtime = runtime;
     this.timers = new DaemonTimers(process);
     this.images = new ImageManager(runtime, config.maxParallelImagePulls, config.version);
+    this.restartBackOff = new BackOff(config.maxRestartBackOffMs);
     this.health = new RuntimeHealth(this);
     this.evictions = new EvictionManager(this);
     this.probes = new ProbeManager(this);
@@ -246,6 +248,7 @@ export class Kubelet {
       podIp,
       services: this.services?.variablesFor(pod) ?? {},
       allocatable: allocatableOf(this),
+      readFile: (path) => this.machine.files.read(path),
       configMap: (namespace, name) => this.reader.configMap(namespace, name),
       secret: (namespace, name) => this.reader.secret(namespace, name),
     };
@@ -430,11 +433,13 @@ export class Kubelet {
       (worker) =>
         worker.uid !== pod.metadata.uid && worker.eviction === undefined && !worker.isFinished,
     );
-    return resizeProblem(
+    const problem = resizeProblem(
       pod,
       others.map((worker) => worker.pod),
       allocatableOf(this),
     );
+    if (!releaseHas(this.config.version, 'resizeLowersMemory')) return problem;
+    return problem ?? memoryUsageProblem(pod, this.runtime.recordsOf(pod.metadata.uid).containers);
   }
 
   /** Returns a stand-in for the Node before it is registered. */

@@ -6,7 +6,7 @@
  * Simplified (Pods): A sidecar (an init container with `restartPolicy: Always`) is not restarted
  * when you change its image.
  */
-import { isSidecar, restartPolicyOf } from '../../api/kinds/pod/queries.ts';
+import { isSidecar, restartPolicyOf, restartsAfter } from '../../api/kinds/pod/queries.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
 import type { Container, PodRecords, Sandbox } from '../../host/runtime/index.ts';
 import { resizeNeedsRestart } from './resize.ts';
@@ -112,19 +112,24 @@ export function shouldRestart(pod: Pod, spec: ContainerSpec, last: Container | u
   if (pod.metadata.deletionTimestamp !== undefined) return false;
   if (last === undefined || last.state === 'created') return true;
   if (last.state === 'running') return false;
-  const policy = restartPolicyOf(spec, pod.spec ?? { containers: [] });
-  if (policy === 'Never') return false;
-  return policy === 'Always' || last.end?.exitCode !== 0;
+  return restartsAfterRun(pod, spec, last);
 }
+
+/** A run that has not ended yet counts as killed. */
+const restartsAfterRun = (pod: Pod, spec: ContainerSpec, run: Container): boolean =>
+  restartsAfter(spec, pod.spec, run.end?.exitCode ?? 137);
 
 function newSandboxActions(pod: Pod, view: PodView): PodActions {
   const { containers = [], initContainers = [], restartPolicy } = pod.spec ?? {};
   const attempt = view.sandbox === undefined ? 0 : view.sandbox.config.attempt + 1;
   const base = { ...noActions, killsPod: true, attempt };
-  if (restartPolicy === 'Never' && attempt !== 0 && view.containers.length > 0) return base;
-  const starts = containers.filter(
-    ({ name }) => restartPolicy !== 'OnFailure' || view.find(name)?.end?.exitCode !== 0,
-  );
+  const runsOnce =
+    restartPolicy === 'Never' && containers.every((one) => one.restartPolicy === undefined);
+  if (runsOnce && attempt !== 0 && view.containers.length > 0) return base;
+  const starts = containers.filter((spec) => {
+    const last = view.find(spec.name);
+    return last === undefined || restartsAfterRun(pod, spec, last);
+  });
   if (starts.length === 0) return base;
   const [first] = initContainers;
   return first === undefined
@@ -150,7 +155,9 @@ function initActions(pod: Pod, view: PodView, probes: ProbeResults): InitActions
     const last = view.find(spec.name);
     if (isSidecar(spec)) {
       if (last?.state === 'running') {
-        const failed = probes.failedProbe(last.id);
+        const failed = resizeNeedsRestart(last, spec, pod.spec)
+          ? 'resize'
+          : probes.failedProbe(last.id);
         if (failed !== undefined) kills.push(killFor(last, failed, true));
         if (!probes.isStarted(last) && !hasInitialized) return result(false);
         continue;
@@ -162,7 +169,7 @@ function initActions(pod: Pod, view: PodView, probes: ProbeResults): InitActions
     if (hasInitialized) continue;
     if (last?.state === 'exited' && last.end?.exitCode === 0) continue;
     if (last?.state === 'running') return result(false);
-    if (last?.state === 'exited' && pod.spec?.restartPolicy === 'Never') {
+    if (last?.state === 'exited' && !restartsAfterRun(pod, spec, last)) {
       return { isDone: false, actions: { ...noActions, killsPod: true } };
     }
     initStarts.push(spec);
@@ -186,14 +193,14 @@ function containerActions(
       if (shouldRestart(pod, spec, last)) starts.push(spec);
       continue;
     }
-    const isResized = resizeNeedsRestart(last, spec);
+    const isResized = resizeNeedsRestart(last, spec, pod.spec);
     const isChanged = last.config.image !== spec.image || isResized;
     const failed = !isChanged ? probes.failedProbe(last.id) : isResized ? 'resize' : 'definition';
     if (failed === undefined) {
       kept += 1;
       continue;
     }
-    const restarts = isChanged || pod.spec?.restartPolicy !== 'Never';
+    const restarts = isChanged || restartPolicyOf(spec, pod.spec) !== 'Never';
     if (restarts) starts.push(spec);
     kills.push(killFor(last, failed, restarts));
   }

@@ -69,14 +69,15 @@ text volumes.name volumes.configMap volumes.downwardAPI volumes.emptyDir.medium=
 text volumes.emptyDir.sizeLimit volumes.ephemeral volumes.hostPath volumes.persistentVolumeClaim
 text volumes.projected.defaultMode volumes.projected.sources.configMap
 text volumes.projected.sources.downwardAPI volumes.projected.sources.secret
-text volumes.projected.sources.serviceAccountToken volumes.secret`,
-  notSimulated: `text resourceClaims resources securityContext.seLinuxChangePolicy
+text volumes.projected.sources.serviceAccountToken volumes.secret volumes.image
+text containers.restartPolicyRules hostnameOverride resources`,
+  notSimulated: `text resourceClaims securityContext.seLinuxChangePolicy
 text securityContext.seLinuxOptions securityContext.seccompProfile.localhostProfile
 text containers.securityContext.seLinuxOptions containers.volumeDevices
 text containers.securityContext.seccompProfile.localhostProfile
 text volumes.awsElasticBlockStore volumes.azureDisk volumes.azureFile volumes.cephfs volumes.cinder
 text volumes.csi volumes.fc volumes.flexVolume volumes.flocker volumes.gcePersistentDisk
-text volumes.gitRepo volumes.glusterfs volumes.image volumes.iscsi volumes.nfs
+text volumes.gitRepo volumes.glusterfs volumes.iscsi volumes.nfs
 text volumes.photonPersistentDisk volumes.portworxVolume volumes.quobyte volumes.rbd volumes.scaleIO
 text volumes.projected.sources.clusterTrustBundle volumes.projected.sources.podCertificate
 text volumes.storageos volumes.vsphereVolume`,

@@ -27,6 +27,9 @@ import {
 import type { Task } from './task.ts';
 import { PodView } from './pod-actions.ts';
 import { isUpdatable, type MountedVolume } from './volumes.ts';
+import { withoutNewerFields } from './newer-fields.ts';
+import { recordResize } from './resize-events.ts';
+import { mustRestartAll, removeAllContainers } from './restart-all.ts';
 
 /** The final reason and message of a Pod that was rejected or evicted. */
 export interface Eviction {
@@ -62,6 +65,8 @@ export class PodWorker {
   /** The desired Pod from its source. `pod` has the resources that are actually allocated. */
   private desired: Pod;
   private pendingResize: PendingResize | undefined;
+  /** Whether the next sync completes a resize. */
+  private isResizing = false;
   private readonly actor: Actor<typeof podWorkerMachine>;
   private readonly work: PodSyncState;
   private task: Task | undefined;
@@ -72,8 +77,11 @@ export class PodWorker {
 
   constructor(kubelet: WorkerContext, pod: Pod, isStatic: boolean, eviction: Eviction | undefined) {
     this.kubelet = kubelet;
-    this.pod = pod;
-    this.desired = pod;
+    const known = withoutNewerFields(pod, kubelet.config.version);
+    for (const note of known.notes)
+      kubelet.recordEvent(pod, events.warning('KubeletTooOld', `kubarium: ${note}`));
+    this.pod = known.pod;
+    this.desired = known.pod;
     this.isStatic = isStatic;
     this.eviction = eviction;
     const self = () => this.pod;
@@ -85,6 +93,7 @@ export class PodWorker {
       attempts: new Map(),
       tasks: [],
       volumes: undefined,
+      imageVolumes: new Map(),
       hasLiveVolumes: (pod.spec?.volumes ?? []).some(isUpdatable),
     };
     const { namespace = '', name } = pod.metadata;
@@ -136,7 +145,7 @@ export class PodWorker {
   /** Accepts a new version of the Pod from its source. */
   setPod(pod: Pod, isChanged: boolean): void {
     const before = this.pod.metadata.deletionGracePeriodSeconds;
-    this.desired = pod;
+    this.desired = withoutNewerFields(pod, this.kubelet.config.version).pod;
     this.allocate();
     if (pod.metadata.deletionTimestamp !== undefined) {
       const grace = pod.metadata.deletionGracePeriodSeconds ?? 30;
@@ -152,10 +161,16 @@ export class PodWorker {
   /** Applies a requested CPU or memory resize once the node has room for it. */
   private allocate(): void {
     const { kubelet, pod, desired } = this;
-    this.pendingResize = hasResourceChange(desired, pod)
-      ? kubelet.resizeProblemOf(desired)
-      : undefined;
-    this.pod = this.pendingResize === undefined ? desired : withResourcesOf(desired, pod);
+    const isResize = hasResourceChange(desired, pod);
+    const problem = isResize ? kubelet.resizeProblemOf(desired) : undefined;
+    if (problem === undefined && isResize) {
+      this.isResizing = true;
+      recordResize(kubelet, desired, 'Started');
+    } else if (problem !== undefined && problem.message !== this.pendingResize?.message) {
+      recordResize(kubelet, desired, problem.reason, problem.message);
+    }
+    this.pendingResize = problem;
+    this.pod = problem === undefined ? desired : withResourcesOf(desired, pod);
   }
 
   /**
@@ -199,6 +214,7 @@ export class PodWorker {
     const { kubelet, pod, work } = this;
     const view = new PodView(kubelet.runtime.recordsOf(this.uid));
     const generated = generatePodStatus(pod, view, kubelet.statuses.get(this.uid) ?? pod.status, {
+      release: kubelet.config.version,
       hostIp: hostIpOf(kubelet),
       now: kubelet.machine.site.clock,
       isTerminating: this.isTerminating,
@@ -308,9 +324,17 @@ export class PodWorker {
     }
     if (this.isStatic) kubelet.mirrors.ensure(this);
     if (!(yield* this.mount())) return { again: this.nextMountDelay() };
+    if (mustRestartAll(kubelet, pod)) {
+      kubelet.probes.remove(this.uid, kubelet.runtime.recordsOf(this.uid).containers);
+      yield* removeAllContainers(kubelet, work);
+      this.reportStatus(['all containers have stopped']);
+      return { again: 1_000 };
+    }
     kubelet.probes.update(pod, kubelet.runtime.recordsOf(this.uid).containers);
     const isSuccess = yield* syncContainers(kubelet, work);
     work.tasks.length = 0;
+    if (this.isResizing) recordResize(kubelet, this.pod, 'Completed');
+    this.isResizing = false;
     if (!isSuccess) {
       this.logFailures();
       return { again: random.jitter(timing.backOffPeriod, 0.5) };

@@ -2,36 +2,47 @@
  * In-place resizing: changes the requests and limits of running containers. Upstream:
  * pkg/kubelet/allocation, kuberuntime_manager.go (computePodResizeAction).
  *
- * Simplified (Pods): An in-place resize that fits on the node is applied at once.
+ * Simplified (Pods): An in-place resize that fits on the node is applied at once. While a new
+ * memory limit is below the usage, the whole resize waits, and is tried again every minute.
  */
-import { amountOf, isPodActive, podRequests } from '../../api/kinds/pod/queries.ts';
+import {
+  amountOf,
+  isPodActive,
+  podRequests,
+  allContainersOf,
+  podLimits,
+} from '../../api/kinds/pod/queries.ts';
 import { isDeepEqual } from '../../api/equal.ts';
-import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
+import type { Container as ContainerSpec, Pod, PodSpec } from '../../api/types.gen.ts';
 import type { Container, ContainerConfig } from '../../host/runtime/index.ts';
+import { aggregate } from './request-error.ts';
 
 /** Why a resize has not been applied. */
 export interface PendingResize {
-  readonly reason: 'Deferred' | 'Infeasible';
+  readonly reason: 'Deferred' | 'Infeasible' | 'Error';
   readonly message: string;
 }
 
-const resourcesIn = ({ spec }: Pod) => (spec?.containers ?? []).map(({ resources }) => resources);
+const resourcesIn = ({ spec }: Pod) =>
+  [spec, ...allContainersOf(spec)].map(({ resources }) => resources);
 
 export const hasResourceChange = (next: Pod, before: Pod): boolean =>
   next.spec !== before.spec && !isDeepEqual(resourcesIn(next), resourcesIn(before));
 
+function keepResources<T extends Pick<ContainerSpec, 'resources'>>(next: T, old: T | undefined): T {
+  const { resources: _, ...rest } = next;
+  return (old?.resources === undefined ? rest : { ...rest, resources: old.resources }) as T;
+}
+
 /** The new spec with the old resources. */
-export const withResourcesOf = (next: Pod, before: Pod): Pod => ({
-  ...next,
-  spec: {
-    ...next.spec,
-    containers: next.spec.containers.map((container, i) => {
-      const { resources: _, ...rest } = container;
-      const old = before.spec.containers[i]?.resources;
-      return old === undefined ? rest : { ...rest, resources: old };
-    }),
-  },
-});
+export function withResourcesOf(next: Pod, { spec: old }: Pod): Pod {
+  let spec = keepResources(next.spec, old);
+  for (const list of ['containers', 'initContainers'] as const) {
+    const kept = spec[list]?.map((container, i) => keepResources(container, old[list]?.[i]));
+    if (kept !== undefined) spec = { ...spec, [list]: kept };
+  }
+  return { ...next, spec };
+}
 
 /**
  * Returns why the resize does not fit, or undefined.
@@ -61,19 +72,65 @@ export function resizeProblem(
   return undefined;
 }
 
-export function limitsOf({
-  resources,
-}: ContainerSpec): Pick<ContainerConfig, 'memoryLimitBytes' | 'cpuLimitMillis'> {
-  const { memory, cpu } = resources?.limits ?? {};
+/** Returns the error for a resize that would set a memory limit below the current usage. */
+export function memoryUsageProblem(
+  pod: Pod,
+  containers: readonly Container[],
+): PendingResize | undefined {
+  const { spec } = pod;
+  const problems: string[] = [];
+  const check = (what: string, limit: number | undefined, used: number) => {
+    if (limit !== undefined && used >= limit)
+      problems.push(
+        `attempting to set ${what} memory limit (${limit}) below current usage (${Math.round(used)})`,
+      );
+  };
+  const specs = allContainersOf(spec);
+  // A container that restarts for the resize frees its memory first.
+  const kept = specs.flatMap((one) => {
+    const run = containers.find(
+      ({ state, config }) => state === 'running' && config.name === one.name,
+    );
+    return run === undefined || resizeNeedsRestart(run, one, spec)
+      ? []
+      : { ...one, used: run.memoryBytes };
+  });
+  if (specs.every((one) => limitsOf(one, spec).memoryLimitBytes !== undefined))
+    check(
+      'pod',
+      podLimits(pod)['memory'],
+      kept.reduce((sum, { used }) => sum + used, 0),
+    );
+  for (const one of kept) check(`container "${one.name}"`, memoryLimitOf(one), one.used);
+  if (problems.length === 0) return undefined;
+  return { reason: 'Error', message: `cannot decrease memory limits: ${aggregate(problems)}` };
+}
+
+/** A limit of zero is no limit. */
+const memoryLimitOf = ({ resources }: Pick<ContainerSpec, 'resources'>): number | undefined =>
+  amountOf('memory', resources?.limits?.['memory'] ?? '0') || undefined;
+
+/** Returns a container's limits. One that it does not set is the Pod's. */
+export function limitsOf(
+  { resources }: ContainerSpec,
+  pod: PodSpec,
+): Pick<ContainerConfig, 'memoryLimitBytes' | 'podMemoryLimitBytes' | 'cpuLimitMillis'> {
+  const { memory, cpu } = { ...pod.resources?.limits, ...resources?.limits };
+  const podMemoryLimitBytes = pod.resources && memoryLimitOf(pod);
   return {
     memoryLimitBytes: memory === undefined ? undefined : amountOf('memory', memory),
+    ...(podMemoryLimitBytes === undefined ? {} : { podMemoryLimitBytes }),
     ...(cpu === undefined ? {} : { cpuLimitMillis: amountOf('cpu', cpu) }),
   };
 }
 
 /** Whether the container's resize policy requires a restart for a limit that has changed. */
-export function resizeNeedsRestart({ config }: Container, spec: ContainerSpec): boolean {
-  const limits = limitsOf(spec);
+export function resizeNeedsRestart(
+  { config }: Container,
+  spec: ContainerSpec,
+  pod: PodSpec,
+): boolean {
+  const limits = limitsOf(spec, pod);
   const isChanged = {
     cpu: config.cpuLimitMillis !== limits.cpuLimitMillis,
     memory: config.memoryLimitBytes !== limits.memoryLimitBytes,

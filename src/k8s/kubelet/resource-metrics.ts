@@ -113,7 +113,9 @@ const labelsOf = ({ metadata }: Pod, container: string): string =>
 
 function limitOf({ spec }: Pod, container: string): number | undefined {
   const all = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
-  const limit = all.find(({ name }) => name === container)?.resources?.limits?.['cpu'];
+  const limit =
+    all.find(({ name }) => name === container)?.resources?.limits?.['cpu'] ??
+    spec?.resources?.limits?.['cpu'];
   return limit === undefined ? undefined : amountOf('cpu', limit);
 }
 

@@ -23,7 +23,7 @@ text ${signals('evictionMinimumReclaim')}
 bool authentication.anonymous.enabled authentication.webhook.enabled enableDebuggingHandlers
 bool failSwapOn mergeDefaultEvictionSettings protectKernelDefaults rotateCertificates seccompDefault
 bool failCgroupV1 serializeImagePulls serverTLSBootstrap enableServer=true registerNode=true
-bool featureGates.RotateKubeletServerCertificate
+bool featureGates.KubeletCrashLoopBackOffMax featureGates.RotateKubeletServerCertificate
 int evictionMaxPodGracePeriod healthzPort imageGCHighThresholdPercent imageGCLowThresholdPercent
 int maxParallelImagePulls maxPods podsPerCore port readOnlyPort logging.verbosity=0|1|2
 list allowedUnsafeSysctls clusterDNS registerWithTaints enforceNodeAllocatable=["pods"]
@@ -31,7 +31,7 @@ duration evictionPressureTransitionPeriod imageMinimumGCAge nodeStatusReportFreq
 duration nodeStatusUpdateFrequency authentication.webhook.cacheTTL=0s|2m0s
 duration authorization.webhook.cacheAuthorizedTTL=0s|5m0s cpuManagerReconcilePeriod=0s|10s
 duration authorization.webhook.cacheUnauthorizedTTL=0s|30s fileCheckFrequency=0s|20s
-duration crashLoopBackOff.maxContainerRestartPeriod=5m0s httpCheckFrequency=0s|20s
+duration crashLoopBackOff.maxContainerRestartPeriod httpCheckFrequency=0s|20s
 duration imageMaximumGCAge=0s runtimeRequestTimeout=0s|2m0s shutdownGracePeriod=0s
 duration shutdownGracePeriodCriticalPods=0s streamingConnectionIdleTimeout=0s|4h0m0s
 duration syncFrequency=0s|1m0s volumeStatsAggPeriod=0s|1m0s`,

@@ -1,5 +1,5 @@
 /** How the kubelet runs a stand-in, which knows its ports and its role only from the Pod's spec. */
-import { isSidecar } from '../../api/kinds/pod/queries.ts';
+import { isSidecar, restartPolicyOf } from '../../api/kinds/pod/queries.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
 import {
   type Container,
@@ -39,7 +39,7 @@ function probedPorts(spec: ContainerSpec): readonly number[] {
 function completes({ metadata, spec: podSpec }: Pod, spec: ContainerSpec): boolean {
   const isIn = (list: readonly ContainerSpec[] = []) => list.some(({ name }) => name === spec.name);
   if (isIn(podSpec.initContainers)) return !isSidecar(spec);
-  if (!isIn(podSpec.containers) || (podSpec.restartPolicy ?? 'Always') === 'Always') return false;
+  if (!isIn(podSpec.containers) || restartPolicyOf(spec, podSpec) === 'Always') return false;
   const isInJob = metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
   return isInJob || (spec.ports ?? []).length + probedPorts(spec).length === 0;
 }

@@ -98,7 +98,9 @@ function readValues(process: Process, flags: Flags): ConfigValues | StartError {
   const inFiles = new Map(values);
   const malformed = applyFlags(flags, values);
   if (malformed !== undefined) return { error: `failed to parse kubelet flag: ${malformed}` };
-  const error = configProblem(values) ?? cgroupVersionProblem(process, values.get('failCgroupV1'));
+  const error =
+    configProblem(values, releaseOf(process)) ??
+    cgroupVersionProblem(process, values.get('failCgroupV1'));
   if (error !== undefined) return { error };
   // The entries of a map flag are reported one by one, as the file's are.
   const fields = [...values]
@@ -205,6 +207,7 @@ function fieldsOf(values: ConfigValues, cpus: number): Partial<KubeletConfig> {
     pressureTransitionMs: ms('evictionPressureTransitionPeriod'),
     imageGcHighPercent: number('imageGCHighThresholdPercent'),
     imageGcLowPercent: number('imageGCLowThresholdPercent'),
+    maxRestartBackOffMs: ms('crashLoopBackOff.maxContainerRestartPeriod'),
     imageMinimumGcAgeMs: ms('imageMinimumGCAge'),
     maxParallelImagePulls: number('maxParallelImagePulls') ?? (isParallel ? Infinity : 1),
     allowedUnsafeSysctls: values.get('allowedUnsafeSysctls'),

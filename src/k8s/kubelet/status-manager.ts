@@ -278,9 +278,10 @@ function conditionPatch(
   from: PodStatus['conditions'] = [],
   to: PodStatus['conditions'] = [],
 ): readonly object[] {
-  // This is the only condition that the kubelet removes. It must not delete others' conditions.
-  const type = 'PodResizePending';
-  const isGone = from.some((one) => one.type === type) && !to.some((one) => one.type === type);
+  // The kubelet removes only the conditions of a resize. It must not delete others' conditions.
+  const gone = from.filter(
+    ({ type }) => type.startsWith('PodResize') && !to.some((one) => one.type === type),
+  );
   const changed = to.map((condition) => {
     const before = from.find(({ type }) => type === condition.type);
     if (before === undefined || before === condition) return condition;
@@ -290,5 +291,5 @@ function conditionPatch(
       ...(before.message !== undefined && condition.message === undefined ? { message: null } : {}),
     };
   });
-  return isGone ? [{ $patch: 'delete', type }, ...changed] : changed;
+  return [...gone.map(({ type }) => ({ $patch: 'delete', type })), ...changed];
 }

@@ -6,7 +6,13 @@
  * Simplified (Pods): A Pod has one IPv4 address. There is no IPv6 or dual-stack networking.
  */
 import { formatTime } from '../../kernel/calendar.ts';
-import { isSidecar } from '../../api/kinds/pod/queries.ts';
+import {
+  isSidecar,
+  allContainersOf,
+  observedGenerationOf,
+  restartPolicyOf,
+  restartsAfter,
+} from '../../api/kinds/pod/queries.ts';
 import { computeQos } from '../../api/kinds/pod/qos.ts';
 import type {
   Container as ContainerSpec,
@@ -15,8 +21,12 @@ import type {
   ContainerStatus,
   Pod,
   PodStatus,
+  PodSpec,
 } from '../../api/types.gen.ts';
 import { type Container, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { podTotals } from '../../api/kinds/pod/resource-totals.ts';
+import { writeResources } from '../../api/quota/resource-lists.ts';
 import { podConditions } from './conditions.ts';
 import { terminationMessagePolicy } from './container-config.ts';
 import { type PodView, ephemeralContainersOf, shouldRestart } from './pod-actions.ts';
@@ -29,8 +39,15 @@ export interface StartFailure {
   readonly message: string;
 }
 
+/** The state of a container that the rule RestartAllContainers has removed. */
+export const restartingAll: StartFailure = {
+  message: 'The container is removed because RestartAllContainers in place',
+  reason: 'RestartingAllContainers',
+};
+
 /** The inputs of the status, besides the Pod and its containers. */
 export interface PodStatusInputs {
+  readonly release: string;
   readonly hostIp: string;
   /** ms since 1970. */
   readonly now: number;
@@ -75,11 +92,13 @@ export function generatePodStatus(
       initStatuses,
       hasNetwork: !view.needsSandbox,
       now: facts.now,
+      release: facts.release,
       pendingResize: facts.pendingResize,
     }),
     ...(hasInit ? { initContainerStatuses: initStatuses } : {}),
     containerStatuses: statuses,
     ...(added.length === 0 ? {} : { ephemeralContainerStatuses: added.map(ephemeralStatus) }),
+    ...observedSpecOf(pod, facts.release),
     hostIP: facts.hostIp,
     hostIPs: [{ ip: facts.hostIp }],
     phase,
@@ -89,6 +108,26 @@ export function generatePodStatus(
     ...(message === undefined ? {} : { message }),
     startTime: old?.startTime ?? formatTime(facts.now),
   };
+}
+
+const totalsBySpec = new WeakMap<PodSpec, PodStatus>();
+
+/** Returns the status fields that say which spec is in effect: its generation and its resources. */
+export function observedSpecOf(pod: Pod, release: string): PodStatus {
+  const generation = observedGenerationOf(pod, release);
+  if (!releaseHas(release, 'InPlacePodLevelResourcesVerticalScaling')) return generation;
+  let totals = totalsBySpec.get(pod.spec);
+  if (totals === undefined) {
+    const [requests, limits] = (['requests', 'limits'] as const)
+      .map((side) => writeResources(podTotals(pod.spec, side)))
+      .map((list) => (Object.keys(list).length === 0 ? undefined : list));
+    totals = {
+      ...(requests && { allocatedResources: requests }),
+      resources: { ...(limits && { limits }), ...(requests && { requests }) },
+    };
+    totalsBySpec.set(pod.spec, totals);
+  }
+  return { ...generation, ...totals };
 }
 
 /** Ephemeral containers are never ready and have no `started` field. */
@@ -126,7 +165,7 @@ export function phaseOf(
       status.state?.terminated ??
       (status.state?.waiting === undefined ? undefined : status.lastState?.terminated);
     if (ended === undefined) pendingInit += 1;
-    else if (ended.exitCode !== 0) failedInit += 1;
+    else if (ended.exitCode !== 0 && !willRestart(spec, status)) failedInit += 1;
   });
   let running = 0;
   let waiting = 0;
@@ -140,15 +179,24 @@ export function phaseOf(
     } else if (lastState?.terminated !== undefined) stopped += 1;
     else waiting += 1;
   }
-  const restartPolicy = spec?.restartPolicy ?? 'Always';
-  if (failedInit > 0 && restartPolicy === 'Never') return 'Failed';
+  if (failedInit > 0) return 'Failed';
   if (pendingInit > 0 || waiting > 0) return 'Pending';
   if (running > 0) return 'Running';
   if (stopped === 0) return 'Pending';
-  if (isTerminating) return stopped === succeeded ? 'Succeeded' : 'Failed';
-  if (restartPolicy === 'Always') return 'Running';
-  if (stopped === succeeded) return 'Succeeded';
-  return restartPolicy === 'Never' ? 'Failed' : 'Running';
+  if (!isTerminating && statuses.some((status) => willRestart(spec, status))) return 'Running';
+  return stopped === succeeded ? 'Succeeded' : 'Failed';
+}
+
+/** Whether a container that has stopped will run again. */
+function willRestart(spec: PodSpec, { name, state, lastState }: ContainerStatus): boolean {
+  const container = allContainersOf(spec).find((one) => one.name === name) ?? { name };
+  if (state?.terminated) return restartsAfter(container, spec, state.terminated.exitCode);
+  const { reason, exitCode = 0 } = lastState?.terminated ?? {};
+  return (
+    reason === restartingAll.reason ||
+    restartPolicyOf(container, spec) !== 'Never' ||
+    restartsAfter(container, spec, exitCode)
+  );
 }
 
 interface ContainerStatusInputs {
@@ -209,14 +257,17 @@ function missingContainerStatus(
   { spec, facts, hasInit }: ContainerStatusInputs,
   old: ContainerStatus | undefined,
 ): ContainerStatus {
-  if (old?.state?.terminated !== undefined) return old;
   const failure = facts.failureOf(spec.name);
+  const isRemoved = failure === restartingAll && old?.containerID !== undefined;
+  if (old?.state?.terminated !== undefined && !isRemoved) return old;
   const wasRunning = old?.state?.running !== undefined;
-  const lost = wasRunning && old?.lastState?.terminated === undefined;
+  const lost = isRemoved || (wasRunning && old?.lastState?.terminated === undefined);
   return {
     image: spec.image ?? '',
     imageID: '',
-    lastState: lost ? { terminated: lostState } : (old?.lastState ?? {}),
+    lastState: lost
+      ? { terminated: { ...lostState, ...(isRemoved && restartingAll) } }
+      : (old?.lastState ?? {}),
     name: spec.name,
     ready: false,
     restartCount: (old?.restartCount ?? 0) + (lost ? 1 : 0),

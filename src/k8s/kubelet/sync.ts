@@ -56,6 +56,8 @@ import {
 import type { MountedVolume, PodDisk } from './volumes.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 import { qosOf } from '../../api/kinds/pod/qos.ts';
+import { allContainersOf } from '../../api/kinds/pod/queries.ts';
+import { pullImageVolumes } from './image-volumes.ts';
 
 /** The parts of the kubelet that a sync uses. */
 export interface SyncContext extends PodContext {
@@ -79,6 +81,7 @@ export interface PodSyncState {
   /** Coroutines that run alongside the sync and are cancelled with it. */
   readonly tasks: Task[];
   volumes: ReadonlyMap<string, MountedVolume> | undefined;
+  readonly imageVolumes: Map<string, MountedVolume>;
   /** Whether the content of a mounted volume may change. */
   hasLiveVolumes: boolean;
   pullSecrets?: readonly Secret[];
@@ -101,9 +104,10 @@ export function* syncContainers(kubelet: SyncContext, work: PodSyncState): Corou
     purgeInitContainers(runtime, pod);
   } else {
     for (const kill of actions.kills) yield* killForReason(kubelet, work, kill);
-    for (const spec of pod.spec?.containers ?? []) {
+    for (const spec of allContainersOf(pod.spec)) {
       const running = view.find(spec.name);
-      if (running?.state === 'running') running.config = { ...running.config, ...limitsOf(spec) };
+      if (running?.state === 'running')
+        running.config = { ...running.config, ...limitsOf(spec, pod.spec) };
     }
   }
   const { imagePullSecrets = [] } = pod.spec ?? {};
@@ -237,7 +241,9 @@ function* createAndStart(
   record: (draft: EventDraft) => void,
 ): Coroutine<StartFailure | undefined> {
   const { pod } = work;
-  const unpulled = yield* kubelet.images.ensureImageExists(pod, spec, record, work.pullSecrets);
+  const unpulled =
+    (yield* pullImageVolumes(kubelet, work, spec)) ??
+    (yield* kubelet.images.ensureImageExists(pod, spec, record, work.pullSecrets));
   if (unpulled !== undefined) {
     record(events.startError(unpulled.reason));
     return unpulled;
@@ -290,7 +296,7 @@ function* configure(
       kubelet.environmentInputs(pod, sandbox.net?.ip ?? ''),
       secretNames,
     );
-    const volumes = work.volumes ?? new Map<string, MountedVolume>();
+    const volumes = new Map([...(work.volumes ?? []), ...work.imageVolumes]);
     const { memoryBytes } = kubelet.machine.description;
     const oomScoreAdjust = oomScoreOf(pod, spec, memoryBytes);
     const config = {
@@ -472,7 +478,7 @@ function* readPullSecrets(
 /** Mounts all volumes. Records an Event for each failure and then returns false. */
 export function* mountVolumes(kubelet: SyncContext, work: PodSyncState): Coroutine<boolean> {
   const { pod } = work;
-  const volumes = pod.spec?.volumes ?? [];
+  const volumes = (pod.spec?.volumes ?? []).filter(({ image }) => image === undefined);
   const inputs = kubelet.environmentInputs(pod, pod.status?.podIP ?? '');
   const mounted = new Map<string, MountedVolume>();
   for (const volume of volumes) {

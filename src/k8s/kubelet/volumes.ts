@@ -40,6 +40,7 @@ export interface MountedVolume {
   readonly isReadOnly: boolean;
   /** The size limit in bytes, if the volume is kept in memory. */
   readonly memoryBytes?: number;
+  readonly isImage?: boolean;
 }
 
 type Payload = Record<string, string>;

@@ -1,4 +1,4 @@
-/** The flags of kube-scheduler (cmd/kube-scheduler/app/options of 1.33). */
+/** The flags of kube-scheduler (cmd/kube-scheduler/app/options). */
 import { componentFlags } from '../client/command-line.ts';
 import { electionFlags, servingFlags } from '../client/flag-groups.ts';
 

@@ -44,9 +44,10 @@ function makePodInfo(pod: Pod): PodInfo {
   const requests = podRequests(pod);
   const { affinity, priority } = pod.spec;
   let [cpu, memory] = [0, 0];
+  const own = pod.spec.resources?.requests;
   for (const { resources } of pod.spec.containers) {
-    if (resources?.requests?.['cpu'] === undefined) cpu += assumedMilliCpu;
-    if (resources?.requests?.['memory'] === undefined) memory += assumedMemory;
+    if ((own?.['cpu'] ?? resources?.requests?.['cpu']) === undefined) cpu += assumedMilliCpu;
+    if ((own?.['memory'] ?? resources?.requests?.['memory']) === undefined) memory += assumedMemory;
   }
   const antiAffinity =
     affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];

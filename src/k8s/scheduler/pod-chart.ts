@@ -4,7 +4,7 @@
  *
  * Simplified (Scheduling): An unschedulable Pod is retried after any change of a kind that could
  * help it. The real scheduler looks at the changed object first (QueueingHints). A Pod always waits
- * out its back-off; since 1.33, a real scheduler that has nothing else to do ends it early.
+ * out its back-off; a real scheduler that has nothing else to do ends it early.
  */
 import { assign, emit, setup } from 'xstate';
 import { Chart } from '../../kernel/index.ts';

@@ -323,3 +323,14 @@ it("keeps a node's totals correct as Pods are added and removed", () => {
   expect(cache.node('a')).toMatchObject({ milliCpu: 900, assumedMilliCpu: 900 });
   expect([...(cache.node('a')?.groups.values() ?? [])].map(({ count }) => count)).toEqual([2]);
 });
+
+it.each([
+  ['v1.35.0', 87],
+  ['v1.36.0', 68],
+])('on %s, a Pod that unbalances an empty node scores %i', (release, score) => {
+  const cache = new SchedulerCache();
+  for (const name of ['a', 'b']) cache.putNode(node(name));
+  const view = new FixedView([], 0, release);
+  const { columns } = schedulePod(podInfo(pod('p')), cache.snapshot, view, 0, () => 1);
+  expect(columns.find(({ plugin }) => plugin.includes('Balanced'))?.scores).toEqual([score, score]);
+});

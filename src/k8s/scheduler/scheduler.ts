@@ -2,7 +2,7 @@
  * The scheduling loop: updates the cache and the queue from informers, chooses nodes, binds Pods
  * and reports failures. Upstream: pkg/scheduler/schedule_one.go, eventhandlers.go.
  */
-import { isPodFinished } from '../../api/kinds/pod/queries.ts';
+import { isPodFinished, observedGenerationOf } from '../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { Node, Pod, PodCondition } from '../../api/types.gen.ts';
@@ -305,7 +305,7 @@ export class Scheduler {
       snapshot.nodes.length,
       rejected,
       result?.eviction === undefined ? result?.message : undefined,
-      releaseOf(this.process),
+      this.view.release,
     );
     const { pod } = info;
     const nominated = nominationOf(pod, result);
@@ -336,6 +336,7 @@ export class Scheduler {
       message,
       lastProbeTime: null,
       lastTransitionTime,
+      ...observedGenerationOf(pod, this.view.release),
     } as unknown as PodCondition;
     const status = {
       ...conditionPatch(pod, condition),

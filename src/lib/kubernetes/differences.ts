@@ -106,6 +106,52 @@ export const differences = {
   eventsOmitContainerName: '1.35',
   /** The Pulled Event of a present image ends in `and can be accessed by the pod`. */
   imageAccessInEvent: '1.35',
+  /** NodeResourcesBalancedAllocation scores how a Pod changes the balance, from 50 to 100. */
+  balanceScoresChange: '1.36',
+  /** Binding a Pod clears its `nominatedNodeName`. */
+  bindingClearsNomination: '1.35',
+  /** A Pod gets the zone and region labels of its node. */
+  podTopologyLabels: '1.35',
+  /** `kubectl describe node` counts Pod-level resources. */
+  describeNodeCountsPodResources: '1.36',
+  /** An empty `spec.resources` no longer makes a Pod BestEffort. */
+  emptyPodResourcesIgnored: '1.37',
+  /** A resize may lower a memory limit without a restart, though not below the usage. */
+  resizeLowersMemory: '1.34',
+  /** A sidecar can be resized. Upstream has this earlier, but stored sessions do not. */
+  sidecarResize: '1.34',
+  /** Other init containers can be resized too. */
+  initContainerResize: '1.36',
+  /** The kubelet records ResizeCompleted. */
+  resizeCompletedEvent: '1.34',
+  /** The kubelet also records that a resize starts, waits or fails. */
+  resizeProgressEvents: '1.35',
+  /** The API server rejects a resize that is larger than the node. */
+  resizeAdmission: '1.36',
+  /** A restart rule may have the action RestartAllContainers. */
+  restartAllContainers: '1.36',
+  /** The kubelet's `crashLoopBackOff.maxContainerRestartPeriod` needs no feature gate. */
+  crashLoopBackOffMax: '1.35',
+  /** An image volume needs its reference in a template too, not only in a Pod. */
+  templateImageReference: '1.37',
+  /** A suspended Job loses its start time, and its containers' resources may change. */
+  mutableSuspendedJobs: '1.36',
+  /** A bound PersistentVolumeClaim has the condition Unused. */
+  unusedClaimCondition: '1.37',
+  /** An autoscaler reports memory in Ki or Mi. */
+  autoscalerBinaryMemory: '1.34',
+  /** An autoscaler may have `minReplicas: 0`, and reports the condition ScaledToZero. */
+  autoscalerScalesToZero: '1.37',
+  /** A new or changed autoscaler is reconciled at once. */
+  autoscalerSyncsAtOnce: '1.37',
+  /** `trafficDistribution` may be PreferSameZone or PreferSameNode, and is simulated. */
+  preferSameTraffic: '1.34',
+  /** kube-proxy warns that the mode `ipvs` is deprecated. */
+  proxyDeprecatesIpvs: '1.35',
+  /** kube-proxy says when `ipvs` ends, and warns if no mode is set. */
+  proxyAnnouncesModeChanges: '1.37',
+  /** The API server drops a container's `restartPolicy` while its gate is off, and does not reject it. */
+  dropsContainerRestartPolicy: '1.34',
 
   // kubectl's commands and flags
   /** `autoscale` has `--cpu` and `--memory`, and `--cpu-percent` is deprecated. */

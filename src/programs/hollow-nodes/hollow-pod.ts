@@ -10,7 +10,7 @@ import { isDeepEqual } from '../../api/equal.ts';
 import { isPodFinished } from '../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Node, Pod, PodStatus } from '../../api/types.gen.ts';
-import { type ApiRequest, isOk, objectPath, resources } from '../../k8s/client/index.ts';
+import { type ApiRequest, isOk, objectPath, resources, releaseOf } from '../../k8s/client/index.ts';
 import { admissionProblem, sysctlProblem } from '../../k8s/kubelet/admission.ts';
 import { events } from '../../k8s/kubelet/events.ts';
 import type { Json } from '../../lib/json.ts';
@@ -118,6 +118,7 @@ export class HollowPod {
     const { machine, site } = process;
     const hostBootedAt = site.clock - (site.now - machine.bootedAt);
     return {
+      release: releaseOf(process),
       now: site.clock,
       poweredOffAt: Math.max(power.poweredOffAt(this.node.name), hostBootedAt - containerMs),
       hostIp: machine.description.ip,

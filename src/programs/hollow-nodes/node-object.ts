@@ -2,7 +2,7 @@
 import type { Lease, Node, NodeCondition, NodeStatus } from '../../api/types.gen.ts';
 import { freeze } from '../../api/freeze.ts';
 import { type HollowNodeDescription, hollowNodeKey, zoneLabel } from '../../host/fleet.ts';
-import { kubernetesVersion } from '../../k8s/client/index.ts';
+import { releaseOf } from '../../k8s/client/index.ts';
 import { ttlAnnotation, ttlFor } from '../../k8s/controllers/ttl.ts';
 import { formatMicroTime, formatTime } from '../../kernel/calendar.ts';
 import type { HollowContext } from './context.ts';
@@ -29,7 +29,7 @@ const constantStatus = freeze({
     containerRuntimeVersion: 'hollow://none',
     kernelVersion: 'none',
     kubeProxyVersion: '',
-    kubeletVersion: kubernetesVersion,
+    kubeletVersion: '',
     machineID: '',
     operatingSystem: 'linux',
     osImage: 'none (hollow node)',
@@ -69,6 +69,7 @@ export function newNode(
     ],
     conditions: newConditions(process.site.clock),
     ...constantStatus,
+    nodeInfo: { ...constantStatus.nodeInfo, kubeletVersion: releaseOf(process) },
   };
   const ttl = ttlFor(1 + fleet.realWorkers.length + fleet.hollowNodes);
   return {

@@ -6,7 +6,7 @@
  * restart policy Never or OnFailure, containers succeed after 5 seconds. The Pod's `status.message`
  * says so. Such a Pod has no logs and no metrics, and receives no traffic.
  */
-import { isSidecar } from '../../api/kinds/pod/queries.ts';
+import { isSidecar, restartsAfter } from '../../api/kinds/pod/queries.ts';
 import type { Container, ContainerStatus, Pod, PodStatus } from '../../api/types.gen.ts';
 import { hexIdFrom } from '../../host/machine-id.ts';
 import { type Image, imageIdOf, referenceOf } from '../../host/runtime/index.ts';
@@ -14,11 +14,12 @@ import type { EventDraft } from '../../k8s/client/index.ts';
 import { podConditions } from '../../k8s/kubelet/conditions.ts';
 import { events } from '../../k8s/kubelet/events.ts';
 import { ephemeralContainersOf } from '../../k8s/kubelet/pod-actions.ts';
-import { phaseOf, type StartFailure } from '../../k8s/kubelet/status.ts';
+import { phaseOf, type StartFailure, observedSpecOf } from '../../k8s/kubelet/status.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 
 /** The facts and services of the Pod's node. Times are in ms since 1970. */
 export interface StatusInputs {
+  readonly release: string;
   readonly now: number;
   /** Containers that started before this time were lost with the node's power. */
   readonly poweredOffAt: number;
@@ -73,15 +74,15 @@ class StatusBuilder {
 
   build(): StatusStep {
     const { pod, old, inputs } = this;
-    const { containers, restartPolicy = 'Always', hostNetwork } = pod.spec;
+    const { containers, hostNetwork } = pod.spec;
     const isOverdue = this.hasElapsed(this.ageMs, (pod.spec.activeDeadlineSeconds ?? NaN) * 1000);
     this.isStopping = isOverdue || pod.metadata.deletionTimestamp !== undefined;
     let initStatuses = this.initStatuses();
     const isInitialized = initStatuses.every(({ containerID }) => containerID !== undefined);
-    const lifetime = restartPolicy === 'Always' ? 'serves' : 'completes';
+    const serves = (spec: Container): boolean => restartsAfter(spec, pod.spec, 0);
     const statuses = containers.map((spec, i) =>
       isInitialized
-        ? this.advance(spec, old.containerStatuses?.[i], lifetime)
+        ? this.advance(spec, old.containerStatuses?.[i], serves(spec) ? 'serves' : 'completes')
         : waiting(spec, { reason: 'PodInitializing' }),
     );
     let phase = phaseOf(pod, statuses, initStatuses, this.isStopping);
@@ -96,14 +97,22 @@ class StatusBuilder {
     });
     const keptIp = this.hasLostContainers && !this.isStopping ? undefined : old.podIP;
     const ip = hostNetwork ? inputs.hostIp : (keptIp ?? inputs.allocateIp());
-    const facts = { phase, statuses, initStatuses, hasNetwork: !this.isStopping, now: inputs.now };
+    const facts = {
+      phase,
+      statuses,
+      initStatuses,
+      hasNetwork: !this.isStopping,
+      now: inputs.now,
+      release: inputs.release,
+    };
     const status: PodStatus = {
       ...old,
       conditions: podConditions(pod, old, facts),
       containerStatuses: statuses,
+      ...observedSpecOf(pod, inputs.release),
       hostIP: inputs.hostIp,
       hostIPs: [{ ip: inputs.hostIp }],
-      message: lifetime === 'serves' ? note : completionNote,
+      message: containers.some(serves) ? note : completionNote,
       phase,
       podIP: ip,
       podIPs: [{ ip }],
@@ -141,7 +150,7 @@ class StatusBuilder {
     if (startedAt <= this.inputs.poweredOffAt) {
       this.hasLostContainers = true;
       const lost = this.end(old, 255);
-      const isFinal = this.isStopping || this.pod.spec.restartPolicy === 'Never';
+      const isFinal = this.isStopping || !restartsAfter(spec, this.pod.spec, 255);
       return isFinal ? lost : this.start(spec, lost, lifetime);
     }
     if (this.isStopping) return this.end(old, lifetime === 'serves' ? 0 : 143);

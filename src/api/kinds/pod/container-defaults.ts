@@ -75,13 +75,11 @@ const portsDefaults = (ports: readonly ContainerPort[]): readonly ContainerPort[
 const envDefaults = (env: readonly EnvVar[]): readonly EnvVar[] =>
   mapItems(env, (variable) => {
     if (variable.valueFrom === undefined) return variable;
-    return mapField(variable, 'valueFrom', (from) =>
-      mapField(
-        mapField(from, 'fieldRef', (ref) => fill(ref, { apiVersion: 'v1' })),
-        'resourceFieldRef',
-        (ref) => fill(ref, { divisor: '0' }),
-      ),
-    );
+    return mapField(variable, 'valueFrom', (from) => {
+      let next = mapField(from, 'fieldRef', (ref) => fill(ref, { apiVersion: 'v1' }));
+      next = mapField(next, 'resourceFieldRef', (ref) => fill(ref, { divisor: '0' }));
+      return mapField(next, 'fileKeyRef', (ref) => fillAbsent(ref, { optional: false }));
+    });
   });
 
 const probeValues: Partial<Probe> = {

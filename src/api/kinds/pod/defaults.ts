@@ -4,9 +4,10 @@
  */
 import type { Container, Pod, PodSpec, PodTemplateSpec } from '../../types.gen.ts';
 import { fill, fillAbsent, mapField, mapItems, withField } from '../path-copy.ts';
-import { canonicalResources } from '../resource-list.ts';
+import { canonicalResources, canonicalRequirements } from '../resource-list.ts';
 import { containerDefaults, hostPortDefaults, requestsFromLimits } from './container-defaults.ts';
 import { volumeDefaults } from './volume-defaults.ts';
+import { podRequestDefaults } from './pod-resources.ts';
 
 export function podDefaults(pod: Pod): Pod {
   const { spec } = pod;
@@ -16,6 +17,7 @@ export function podDefaults(pod: Pod): Pod {
   if (next.initContainers !== undefined) {
     next = mapField(next, 'initContainers', (list) => mapItems(list, requestsFromLimits));
   }
+  if (next.resources !== undefined) next = podRequestDefaults(next);
   return withField(pod, 'spec', fillAbsent(next, podOnlyValues));
 }
 
@@ -43,6 +45,7 @@ export function podSpecDefaults(spec: PodSpec): PodSpec {
   if (next.volumes !== undefined) {
     next = mapField(next, 'volumes', (volumes) => mapItems(volumes, volumeDefaults));
   }
+  if (next.resources !== undefined) next = mapField(next, 'resources', canonicalRequirements);
   if (next.overhead !== undefined) next = mapField(next, 'overhead', canonicalResources);
   return next.hostNetwork === true ? hostNetworkDefaults(next) : next;
 }

@@ -1,9 +1,12 @@
 /**
- * A Pod's quality of service class, from its containers' CPU and memory requests and limits.
+ * A Pod's quality of service class, from its CPU and memory requests and limits.
  * Follows pkg/apis/core/v1/helper/qos/qos.go.
  */
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { latestRelease } from '../../../lib/kubernetes/releases.ts';
 import { compareQuantities, addQuantities, parseQuantity, type Quantity } from '../../quantity.ts';
 import type { Container, Pod } from '../../types.gen.ts';
+import { hasPodResources } from './queries.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
@@ -13,9 +16,14 @@ const qosResources = ['cpu', 'memory'] as const;
 export const qosOf = (pod: Pod): QosClass =>
   (pod.status?.qosClass as QosClass | undefined) ?? computeQos(pod);
 
-/** Computes the class from the spec. */
-export function computeQos({ spec }: Pod): QosClass {
-  const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
+/** Computes the class from the Pod-level resources, or else from those of the containers. */
+export function computeQos({ spec }: Pod, release = latestRelease): QosClass {
+  const isPodLevel =
+    !!spec?.resources &&
+    (hasPodResources(spec) || !releaseHas(release, 'emptyPodResourcesIgnored'));
+  const containers: readonly Pick<Container, 'resources'>[] = isPodLevel
+    ? [spec]
+    : [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])];
   if (containers.every(hasNoResources)) return 'BestEffort';
   const requests: Record<string, Quantity> = {};
   const limits: Record<string, Quantity> = {};
@@ -30,7 +38,7 @@ export function computeQos({ spec }: Pod): QosClass {
   return isGuaranteed && sameAmounts(requests, limits) ? 'Guaranteed' : 'Burstable';
 }
 
-const hasNoResources = ({ resources }: Container): boolean =>
+const hasNoResources = ({ resources }: Pick<Container, 'resources'>): boolean =>
   resources?.requests === undefined && resources?.limits === undefined;
 
 /** Adds the amount to `total` if it is positive. Returns whether it was added. */

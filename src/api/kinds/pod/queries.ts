@@ -4,6 +4,7 @@
  * (PodRequests).
  */
 import { parseTime } from '../../../kernel/calendar.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { quantityMillis, quantityValue } from '../../quantity.ts';
 import type { Container, Pod, PodCondition, PodSpec } from '../../types.gen.ts';
 
@@ -31,6 +32,15 @@ export function podCondition(pod: Pod, type: string): PodCondition | undefined {
   return undefined;
 }
 
+/** Returns the `observedGeneration` that a component adds to a Pod's status or to a condition. */
+export const observedGenerationOf = (
+  { metadata: { generation } }: Pod,
+  release: string,
+): Pick<PodCondition, 'observedGeneration'> =>
+  generation && releaseHas(release, 'PodObservedGenerationTracking')
+    ? { observedGeneration: generation }
+    : {};
+
 export const isPodReady = (pod: Pod): boolean => podCondition(pod, 'Ready')?.status === 'True';
 
 export const isPodScheduled = (pod: Pod): boolean => !!pod.spec?.nodeName;
@@ -47,9 +57,35 @@ export function isPodAvailable(pod: Pod, minReadySeconds: number, nowMs: number)
 /** Whether an init container keeps running next to the regular containers. */
 export const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
 
-/** Returns a sidecar's own restart policy, or else the Pod's. */
+/** Returns a container's own restart policy, or else the Pod's. */
 export const restartPolicyOf = (container: Container, spec: PodSpec): string =>
   container.restartPolicy ?? spec.restartPolicy ?? 'Always';
+
+/** Returns the action of the first restart rule that matches an exit code. */
+export const ruleActionOf = (
+  { restartPolicyRules }: Container,
+  exitCode: number,
+): string | undefined =>
+  restartPolicyRules?.find(
+    ({ exitCodes }) =>
+      (exitCodes?.values ?? []).includes(exitCode) === (exitCodes?.operator === 'In'),
+  )?.action;
+
+/** Whether a container's rules or its restart policy restart it after this exit code. */
+export function restartsAfter(container: Container, spec: PodSpec, exitCode: number): boolean {
+  if (ruleActionOf(container, exitCode) !== undefined) return true;
+  const policy = restartPolicyOf(container, spec);
+  return policy === 'Always' || (policy !== 'Never' && exitCode !== 0);
+}
+
+/** Returns the init containers, then the regular ones. */
+export const allContainersOf = ({ initContainers, containers }: PodSpec): readonly Container[] =>
+  initContainers === undefined ? containers : [...initContainers, ...containers];
+
+/** Whether a Pod has a request or a limit of its own, besides those of its containers. */
+export const hasPodResources = (spec: PodSpec | undefined): boolean =>
+  !!spec?.resources &&
+  Object.keys({ ...spec.resources.requests, ...spec.resources.limits }).length > 0;
 
 /** Amounts by resource name: CPU in millicores, everything else in whole units such as bytes. */
 export type Amounts = Readonly<Record<string, number>>;
@@ -57,7 +93,7 @@ export type Amounts = Readonly<Record<string, number>>;
 /**
  * Returns the resources that the scheduler reserves for a Pod: overhead plus the larger of the sum
  * over containers and sidecars, and the peak of any init container together with the sidecars
- * started before it.
+ * started before it. A Pod-level request replaces that of the containers.
  */
 export const podRequests = (pod: Pod): Amounts => podAmounts(pod, 'requests');
 
@@ -79,6 +115,8 @@ function podAmounts({ spec }: Pod, side: 'requests' | 'limits'): Amounts {
     raise(peak, need);
   }
   raise(total, peak);
+  const own = spec?.resources?.[side];
+  for (const name in own) total[name] = amountOf(name, own[name] ?? '0');
   addOverhead(total, spec, side);
   return total;
 }

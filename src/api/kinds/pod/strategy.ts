@@ -1,4 +1,5 @@
 /** Prepares a Pod for a write. Follows pkg/registry/core/pod/strategy.go. */
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { isDeepEqual } from '../../equal.ts';
 import type { WriteContext } from '../../kind.ts';
 import type { Pod, PodStatus } from '../../types.gen.ts';
@@ -12,13 +13,14 @@ export function preparePod(
   subresource: '' | 'status',
   context?: WriteContext,
 ): Pod {
-  if (previous === undefined) return withGeneration({ ...next, status: freshStatus(next) }, 1);
+  if (previous === undefined)
+    return withGeneration({ ...next, status: freshStatus(next, context?.release) }, 1);
   if (subresource === 'status') return prepareStatus(next, previous);
   const wanted =
     context?.subresource === 'ephemeralcontainers'
       ? onlyEphemeral(next, previous)
       : context?.subresource === 'resize'
-        ? onlyResources(next, previous)
+        ? onlyResources(next, previous, context.release)
         : next;
   const kept = withField(wanted, 'status', previous.status as PodStatus);
   const generation = previous.metadata.generation ?? 0;
@@ -38,23 +40,26 @@ function onlyEphemeral({ metadata, spec }: Pod, previous: Pod): Pod {
   };
 }
 
-/** A write to `resize` changes only the resources of containers. */
-function onlyResources({ metadata, spec }: Pod, previous: Pod): Pod {
+/** A write to `resize` changes only resources. */
+function onlyResources({ metadata, spec }: Pod, previous: Pod, release: string): Pod {
   const { resourceVersion, managedFields } = metadata;
   const kept = { ...previous.metadata, resourceVersion, managedFields };
-  const containers = previous.spec.containers.map((container) => {
-    const next = spec?.containers.find(({ name }) => name === container.name);
-    return next === undefined ? container : copyField(container, 'resources', next.resources);
-  });
-  return {
-    ...previous,
-    metadata: kept as Pod['metadata'],
-    spec: copyField(previous.spec!, 'containers', containers),
-  };
+  let resized = previous.spec;
+  for (const list of ['containers', 'initContainers'] as const) {
+    if (list === 'initContainers' && !releaseHas(release, 'sidecarResize')) continue;
+    const containers = previous.spec[list]?.map((container) => {
+      const next = spec?.[list]?.find(({ name }) => name === container.name);
+      return next === undefined ? container : copyField(container, 'resources', next.resources);
+    });
+    resized = copyField(resized, list, containers);
+  }
+  if (releaseHas(release, 'InPlacePodLevelResourcesVerticalScaling'))
+    resized = copyField(resized, 'resources', spec?.resources);
+  return { ...previous, metadata: kept as Pod['metadata'], spec: resized };
 }
 
-function freshStatus(pod: Pod): PodStatus {
-  const status: PodStatus = { phase: 'Pending', qosClass: computeQos(pod) };
+function freshStatus(pod: Pod, release: string | undefined): PodStatus {
+  const status: PodStatus = { phase: 'Pending', qosClass: computeQos(pod, release) };
   if ((pod.spec?.schedulingGates ?? []).length === 0) return status;
   return { ...status, conditions: [gated] };
 }

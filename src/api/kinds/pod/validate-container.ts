@@ -2,7 +2,16 @@
  * Validates a container. Follows pkg/apis/core/validation/validation.go (validateContainerCommon
  * and its callees).
  */
-import { at, child, duplicate, invalid, notSupported, required } from '../../field.ts';
+import {
+  at,
+  child,
+  duplicate,
+  invalid,
+  notSupported,
+  required,
+  since,
+  until,
+} from '../../field.ts';
 import { goText } from '../../../lib/go/text.ts';
 import {
   isConfigMapKey,
@@ -33,6 +42,7 @@ import { checkDevices, checkMounts } from './validate-mounts.ts';
 import { checkResources } from './validate-resources.ts';
 import { checkSecurityContext } from './validate-security.ts';
 import type { VolumeTable } from './validate-volume.ts';
+import { checkFileKeyRef } from './validate-env-files.ts';
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const messagePolicies = ['File', 'FallbackToLogsOnError'];
@@ -116,24 +126,22 @@ function checkEnv(errors: Errors, env: readonly EnvVar[] | undefined, path: stri
 }
 
 function checkEnvSource(errors: Errors, { value }: EnvVar, from: EnvVarSource, path: string): void {
-  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef } = from;
+  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef } = from;
   if (fieldRef) checkFieldRef(errors, fieldRef, envFieldPaths, child(path, 'fieldRef'));
   if (resourceFieldRef) {
     checkResourceFieldRef(errors, resourceFieldRef, child(path, 'resourceFieldRef'), false);
   }
   if (configMapKeyRef) checkKeyRef(errors, configMapKeyRef, child(path, 'configMapKeyRef'));
   if (secretKeyRef) checkKeyRef(errors, secretKeyRef, child(path, 'secretKeyRef'));
-  const sources = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef].filter(
+  if (fileKeyRef) checkFileKeyRef(errors, fileKeyRef, child(path, 'fileKeyRef'));
+  const sources = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef].filter(
     Boolean,
   ).length;
   if (sources === 0) {
+    const start = 'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`';
     errors.push(
-      invalid(
-        path,
-        '',
-        'must specify one of: `fieldRef`, `resourceFieldRef`, ' +
-          '`configMapKeyRef` or `secretKeyRef`',
-      ),
+      until('EnvFiles', invalid(path, '', `${start} or \`secretKeyRef\``)),
+      since('EnvFiles', invalid(path, '', `${start}, \`secretKeyRef\` or \`fileKeyRef\``)),
     );
   } else if (value) {
     errors.push(invalid(path, '', 'may not be specified when `value` is not empty'));

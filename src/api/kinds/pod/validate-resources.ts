@@ -20,16 +20,23 @@ export function checkResources(
   errors: Errors,
   resources: ResourceRequirements | undefined,
   path: string,
+  checkName = checkContainerName,
 ): void {
   if (resources === undefined) return;
   const { limits, requests } = resources;
   if (limits === undefined && requests === undefined) return;
   const limitsPath = child(path, 'limits');
   for (const name of sortedNames(limits)) {
-    checkResource(errors, name, limits?.[name] ?? '0', at(limitsPath, name));
+    checkResource(errors, name, limits?.[name] ?? '0', at(limitsPath, name), checkName);
   }
   for (const name of sortedNames(requests)) {
-    checkResource(errors, name, requests?.[name] ?? '0', at(child(path, 'requests'), name));
+    checkResource(
+      errors,
+      name,
+      requests?.[name] ?? '0',
+      at(child(path, 'requests'), name),
+      checkName,
+    );
     checkAgainstLimit(errors, name, resources, path);
   }
   const all = { ...limits, ...requests };
@@ -46,8 +53,14 @@ function sortedNames(list: List | undefined): readonly string[] {
   return names.length > 1 ? names.sort() : names;
 }
 
-function checkResource(errors: Errors, name: string, text: string, path: string): void {
-  if (name !== 'cpu' && name !== 'memory') checkContainerName(errors, path, name);
+function checkResource(
+  errors: Errors,
+  name: string,
+  text: string,
+  path: string,
+  checkName: typeof checkContainerName,
+): void {
+  if (name !== 'cpu' && name !== 'memory') checkName(errors, path, name);
   checkQuantity(errors, name, text, path);
   if (name.startsWith('hugepages-')) checkWholePages(errors, name, text, path);
 }

@@ -2,7 +2,7 @@
  * Validates the spec of a Pod or Pod template. Follows pkg/apis/core/validation/validation.go
  * (ValidatePodSpec).
  */
-import { at, child, duplicate, forbidden, invalid, required } from '../../field.ts';
+import { at, child, duplicate, forbidden, invalid, required, tooLong } from '../../field.ts';
 import { isDnsLabel, isDnsSubdomain, isQualifiedName, rangeMessage } from '../../names.ts';
 import type { Container, PodSpec } from '../../types.gen.ts';
 import { validateLabels } from '../../validation/object-meta.ts';
@@ -23,6 +23,9 @@ import { checkResources } from './validate-resources.ts';
 import { checkAffinity, checkSpread, checkTolerations } from './validate-scheduling.ts';
 import { checkPodSecurityContext } from './validate-security.ts';
 import { checkVolumes, type VolumeTable } from './validate-volume.ts';
+import { checkPodResources } from './pod-resources.ts';
+import { checkRestartPolicy } from './validate-restart.ts';
+import { checkEnvFileVolumes } from './validate-env-files.ts';
 
 const dnsPolicies = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 
@@ -31,6 +34,7 @@ export function checkPodSpec(errors: Errors, spec: PodSpec, path: string): void 
   checkContainers(errors, spec, volumes, child(path, 'containers'));
   checkInitContainers(errors, spec, volumes, child(path, 'initContainers'));
   checkEphemeralContainers(errors, spec, volumes, child(path, 'ephemeralContainers'));
+  checkPodResources(errors, spec, child(path, 'resources'));
   checkOneOf(errors, child(path, 'restartPolicy'), spec.restartPolicy, [
     'Always',
     'OnFailure',
@@ -47,9 +51,11 @@ export function checkPodSpec(errors: Errors, spec: PodSpec, path: string): void 
   checkGates(errors, spec, path);
   checkSpread(errors, spec.topologySpreadConstraints, child(path, 'topologySpreadConstraints'));
   checkNames(errors, spec, path);
+  checkHostnameOverride(errors, spec, child(path, 'hostnameOverride'));
   checkShared(errors, spec.tolerations, child(path, 'tolerations'), checkTolerations);
   checkHostAliases(errors, spec, path);
   checkPriorityAndRuntime(errors, spec, path);
+  checkEnvFileVolumes(errors, spec, path);
 }
 
 function checkContainers(
@@ -79,11 +85,7 @@ function checkContainers(
         ),
       );
     }
-    if (container.restartPolicy !== undefined) {
-      errors.push(
-        forbidden(child(itemPath, 'restartPolicy'), 'may not be set for non-init containers'),
-      );
-    }
+    checkRestartPolicy(errors, container, itemPath, false);
   }
   checkHostPorts(errors, containers, path);
 }
@@ -119,11 +121,11 @@ function checkInitContainers(
     if (names.has(container.name)) errors.push(duplicate(child(itemPath, 'name'), container.name));
     else if (container.name) names.add(container.name);
     checkHostPorts(errors, [container], path);
+    checkRestartPolicy(errors, container, itemPath, true);
     if (container.restartPolicy === 'Always') {
       checkHooks(errors, container, itemPath, grace);
       continue;
     }
-    checkAmong(errors, child(itemPath, 'restartPolicy'), container.restartPolicy, ['Always']);
     for (const name of hooks) {
       if (container[name] === undefined) continue;
       errors.push(
@@ -184,6 +186,15 @@ function checkNames(errors: Errors, spec: PodSpec, path: string): void {
   }
   if (spec.hostname) checkRule(errors, child(path, 'hostname'), spec.hostname, isDnsLabel);
   if (spec.subdomain) checkRule(errors, child(path, 'subdomain'), spec.subdomain, isDnsLabel);
+}
+
+function checkHostnameOverride(errors: Errors, spec: PodSpec, path: string): void {
+  const name = spec.hostnameOverride;
+  if (name === undefined) return;
+  for (const field of ['setHostnameAsFQDN', 'hostNetwork'] as const)
+    if (spec[field]) errors.push(forbidden(path, `may not be specified when ${field} is true`));
+  if (name.length > 64) errors.push(tooLong(path, 64));
+  checkRule(errors, path, name, isDnsSubdomain);
 }
 
 function checkHostAliases(errors: Errors, spec: PodSpec, path: string): void {

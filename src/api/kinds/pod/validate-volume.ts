@@ -2,10 +2,19 @@
  * Validates a Pod's volumes. Follows pkg/apis/core/validation/validation.go (ValidateVolumes,
  * validateVolumeSource).
  */
-import { at, child, duplicate, forbidden, invalid, notSupported, required } from '../../field.ts';
+import {
+  at,
+  child,
+  duplicate,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  since,
+} from '../../field.ts';
 import { isDnsLabel, isDnsSubdomain } from '../../names.ts';
-import type { EmptyDirVolumeSource, Volume } from '../../types.gen.ts';
-import { checkRequired, checkRule, checkShared, type Errors } from '../checks.ts';
+import type { EmptyDirVolumeSource, Volume, ImageVolumeSource } from '../../types.gen.ts';
+import { checkRequired, checkRule, checkShared, type Errors, checkAmong } from '../checks.ts';
 import { checkClaimSpec } from '../claim-spec-validation.ts';
 import { checkDownwardFile, checkItems, checkMode, checkNoBacksteps } from './validate-files.ts';
 import { checkProjected } from './validate-projected.ts';
@@ -76,8 +85,20 @@ const sources: readonly (readonly [SourceName, SourceCheck])[] = [
   ['scaleIO', requires('gateway', 'system', 'volumeName')],
   ['csi', checkCsiDriver],
   ['ephemeral', checkEphemeral as SourceCheck],
-  ['image', () => undefined],
+  ['image', checkImage],
 ];
+
+function checkImage(
+  errors: Errors,
+  { reference, pullPolicy }: ImageVolumeSource,
+  path: string,
+): void {
+  if (!reference) {
+    const error = required(child(path, 'reference'));
+    errors.push(path.includes('template.') ? since('templateImageReference', error) : error);
+  }
+  checkAmong(errors, child(path, 'pullPolicy'), pullPolicy, ['Always', 'IfNotPresent', 'Never']);
+}
 
 function requires(...names: readonly string[]): SourceCheck {
   return (errors, source: Readonly<Record<string, unknown>>, path) => {

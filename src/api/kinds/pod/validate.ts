@@ -19,8 +19,8 @@ import type { Container, ContainerStatus, Pod, PodSpec } from '../../types.gen.t
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/object-meta.ts';
 import type { Errors } from '../checks.ts';
 import { checkFinalizerNames } from '../metadata.ts';
-import { amountOf } from './queries.ts';
-import { computeQos, qosOf } from './qos.ts';
+import { allContainersOf, restartsAfter } from './queries.ts';
+import { checkResizedResources } from './validate-resize.ts';
 import { checkNarrowed } from './validate-gated.ts';
 import { checkPodSpec } from './validate-spec.ts';
 import { checkTolerations } from './validate-scheduling.ts';
@@ -40,7 +40,8 @@ export function validatePodObject(
   else if (subresource === 'status') checkStatusUpdate(errors, next, previous);
   else if (context?.subresource === 'ephemeralcontainers') {
     checkEphemeralUpdate(errors, next, previous);
-  } else if (context?.subresource === 'resize') checkResize(errors, next, previous);
+  } else if (context?.subresource === 'resize')
+    checkResize(errors, next, previous, context.release);
   else checkUpdate(errors, next, previous);
   return errors.length === 0 ? none : errors;
 }
@@ -107,43 +108,14 @@ function checkUpdate(errors: Errors, next: Pod, previous: Pod): void {
 }
 
 /** Follows ValidatePodResize. */
-function checkResize(errors: Errors, next: Pod, previous: Pod): void {
+function checkResize(errors: Errors, next: Pod, previous: Pod, release: string): void {
   errors.push(...validateObjectMetaUpdate(next.metadata, previous.metadata));
   if (previous.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) {
     errors.push(forbidden('', 'static pods cannot be resized'));
     return;
   }
   checkMetadataAndSpec(errors, next);
-  for (const [index, { resources, resizePolicy = [] }] of next.spec.containers.entries()) {
-    const old = previous.spec.containers[index]?.resources;
-    const path = child(at('spec.containers', index), 'resources');
-    for (const list of ['requests', 'limits'] as const) {
-      const isGone = Object.keys(old?.[list] ?? {}).some(
-        (name) => resources?.[list]?.[name] === undefined,
-      );
-      if (isGone) errors.push(forbidden(child(path, list), `resource ${list} cannot be removed`));
-    }
-    const [now, before] = [resources?.limits?.['memory'], old?.limits?.['memory']];
-    const restarts = resizePolicy.some(
-      (one) => one.resourceName === 'memory' && one.restartPolicy === 'RestartContainer',
-    );
-    if (
-      now === undefined ||
-      before === undefined ||
-      restarts ||
-      amountOf('memory', now) >= amountOf('memory', before)
-    )
-      continue;
-    errors.push(
-      forbidden(
-        child(path, 'limits'),
-        'memory limits cannot be decreased unless resizePolicy is RestartContainer',
-      ),
-    );
-  }
-  const qos = qosOf(previous);
-  if (computeQos(next) !== qos)
-    errors.push(invalid('spec', qos, 'Pod QOS Class may not change as a result of resizing'));
+  checkResizedResources(errors, next, previous, release);
 }
 
 /** Ephemeral containers can only be added. Follows ValidatePodEphemeralContainersUpdate. */
@@ -271,11 +243,10 @@ const withImages = (next: PodSpec, previous: PodSpec): Partial<PodSpec> => ({
 
 function checkStatusUpdate(errors: Errors, next: Pod, previous: Pod): void {
   errors.push(...validateObjectMetaUpdate(next.metadata, previous.metadata));
-  const policy = previous.spec.restartPolicy ?? 'Always';
   const lists = ['containerStatuses', 'initContainerStatuses'] as const;
   for (const list of lists) {
     const [after = [], before = []] = [next.status?.[list], previous.status?.[list]];
-    checkTransitions(errors, after, before, policy, child('status', list));
+    checkTransitions(errors, after, before, previous.spec, child('status', list));
   }
 }
 
@@ -284,13 +255,17 @@ function checkTransitions(
   errors: Errors,
   after: readonly ContainerStatus[],
   before: readonly ContainerStatus[],
-  policy: string,
+  spec: PodSpec,
   path: string,
 ): void {
-  if (policy === 'Always' || after === before) return;
+  if ((spec.restartPolicy ?? 'Always') === 'Always' || after === before) return;
+  const containers = allContainersOf(spec);
+  const rules = containers.flatMap(({ restartPolicyRules = [] }) => restartPolicyRules);
+  if (rules.some(({ action }) => action === 'RestartAllContainers')) return;
   for (const [index, old] of before.entries()) {
     const finished = old.state?.terminated;
-    if (!finished || (finished.exitCode !== 0 && policy === 'OnFailure')) continue;
+    const container = containers.find(({ name }) => name === old.name) ?? { name: old.name };
+    if (!finished || restartsAfter(container, spec, finished.exitCode)) continue;
     const now = after.find(({ name }) => name === old.name);
     if (now === undefined || now.state?.terminated) continue;
     errors.push(

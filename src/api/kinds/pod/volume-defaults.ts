@@ -7,6 +7,7 @@ import { fill, fillAbsent, mapField, mapItems } from '../path-copy.ts';
 import { claimSpecDefaults } from './claim-defaults.ts';
 import { canonicalQuantity } from '../resource-list.ts';
 import { sourceDefaults } from '../source-defaults.ts';
+import { imagePullPolicyOf } from './container-defaults.ts';
 
 /** JSON shows this mode in decimal, as 420. */
 const fileMode = { defaultMode: 0o644 };
@@ -24,6 +25,9 @@ export function volumeDefaults(volume: Volume): Volume {
   next = mapField(next, 'emptyDir', (source) => mapField(source, 'sizeLimit', canonicalQuantity));
   next = mapField(next, 'ephemeral', (source) =>
     mapField(source, 'volumeClaimTemplate', claimTemplateDefaults),
+  );
+  next = mapField(next, 'image', (source) =>
+    fill(source, { pullPolicy: imagePullPolicyOf(source.reference ?? '') }),
   );
   return sourceDefaults(next);
 }

@@ -296,7 +296,10 @@ export const messages: NarrationSentences = {
     if (Number(attempt) > 0) {
       return {
         what: say`${who(activity)} restarted the container ${code(container)} of ${what(activity)}`,
-        why: say`its restartPolicy is ${code(policy)}`,
+        why:
+          policy === 'rule'
+            ? say`an exit code matched ${code('restartPolicyRules')}`
+            : say`its restartPolicy is ${code(policy)}`,
       };
     }
     return activity.count > 1

@@ -260,7 +260,10 @@ export const messages: NarrationSentences = {
     if (Number(attempt) > 0) {
       return {
         what: say`${who(activity)}重启了 ${what(activity)} 的容器 ${code(container)}`,
-        why: say`它的 restartPolicy 是 ${code(policy)}`,
+        why:
+          policy === 'rule'
+            ? say`退出码符合 ${code('restartPolicyRules')} 中的规则`
+            : say`它的 restartPolicy 是 ${code(policy)}`,
       };
     }
     return activity.count > 1

@@ -1,6 +1,7 @@
 /** The admission chain, in upstream's order (pkg/kubeapiserver/options/plugins.go). */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { checkEscalation } from '../escalation.ts';
 import type { ServerOptions } from '../options.ts';
 import type { AdmissionCall } from '../request-report.ts';
@@ -29,13 +30,12 @@ import { storageObjectInUseProtection } from './storage-object-in-use-protection
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import { validatingAdmissionPolicy } from './validating-admission-policy.ts';
 import { mutatingWebhooks, validatingWebhooks } from './webhooks/index.ts';
+import { podTopologyLabels } from './pod-topology-labels.ts';
+import { podResizeValidator } from './pod-resize.ts';
 
 export type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 
-/**
- * The default plugins of 1.33, plus some optional ones. Omitted: ClusterTrustBundleAttest (its kind is
- * alpha and not served) and PodTopologyLabels (its feature gate is off).
- */
+/** The default plugins that are simulated, plus some optional ones. */
 const plugins: readonly AdmissionPlugin[] = [
   alwaysPullImages,
   namespaceLifecycle,
@@ -56,6 +56,8 @@ const plugins: readonly AdmissionPlugin[] = [
   certificateSubjectRestriction,
   defaultIngressClass,
   denyServiceExternalIps,
+  podTopologyLabels,
+  podResizeValidator,
   mutatingWebhooks,
   validatingAdmissionPolicy,
   validatingWebhooks,
@@ -69,13 +71,15 @@ export const autoProvision = 'NamespaceAutoProvision';
 const chains = new WeakMap<ServerOptions, readonly AdmissionPlugin[]>();
 
 /** Returns the plugins that this server's flags enable. */
-export function chainOf(options: ServerOptions): readonly AdmissionPlugin[] {
+export function chainOf(options: ServerOptions, release: string): readonly AdmissionPlugin[] {
   let chain = chains.get(options);
   if (chain === undefined) {
     const { disabledPlugins, enabledPlugins } = options;
     chain = plugins.filter(
-      ({ name, isOffByDefault: isOff }) =>
-        !disabledPlugins.has(name) && (!isOff || enabledPlugins.has(name)),
+      ({ name, isOffByDefault: isOff, since }) =>
+        (since === undefined || releaseHas(release, since)) &&
+        !disabledPlugins.has(name) &&
+        (!isOff || enabledPlugins.has(name)),
     );
     chains.set(options, chain);
   }
@@ -93,7 +97,7 @@ function candidatesFor(attributes: AdmissionAttributes): readonly AdmissionPlugi
   if (known === undefined) candidates.set(resource, (known = new Map()));
   let chain = known.get(key);
   if (chain === undefined) {
-    chain = chainOf(context.server.options).filter(
+    chain = chainOf(context.server.options, context.server.release).filter(
       (one) => one.isDynamic ?? one.handles(attributes),
     );
     known.set(key, chain);

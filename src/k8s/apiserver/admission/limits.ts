@@ -112,10 +112,13 @@ function limitRequestRatioConstraint({
 
 /**
  * Returns a Pod's totals: the sum over its containers, if all set the resource, or the largest init
- * container.
+ * container. Pod-level amounts replace these.
  */
 export function podRequestsAndLimits(spec: PodSpec | undefined): RequestsAndLimits {
-  return { requests: sumOf(spec, 'requests'), limits: sumOf(spec, 'limits') };
+  return {
+    requests: { ...sumOf(spec, 'requests'), ...spec?.resources?.requests },
+    limits: { ...sumOf(spec, 'limits'), ...spec?.resources?.limits },
+  };
 }
 
 function sumOf(spec: PodSpec | undefined, side: 'requests' | 'limits'): Amounts {

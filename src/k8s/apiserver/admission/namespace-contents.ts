@@ -1,5 +1,6 @@
 /** Lets admission plugins list the cached objects of a kind in one namespace. */
 import type { ApiObject } from '../../../api/object.ts';
+import type { Node } from '../../../api/types.gen.ts';
 import { prefixEnd } from '../../etcd/index.ts';
 import type { Server } from '../request-context.ts';
 import type { StoredEntry } from '../stored.ts';
@@ -21,6 +22,11 @@ export function entriesOf(
   if (namespace === '') return found.cache.range(found.prefix, found.prefixEnd);
   const scope = found.scope(namespace);
   return found.cache.range(scope, prefixEnd(scope));
+}
+
+export function nodeNamed(server: Server, name = ''): Node | undefined {
+  const nodes = server.registry.named('nodes');
+  return nodes?.cache.get(nodes.key('', name))?.object as Node | undefined;
 }
 
 export const objectsOf = <T extends ApiObject>(

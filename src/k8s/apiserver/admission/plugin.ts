@@ -4,6 +4,7 @@
  */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import type { Difference } from '../../../lib/kubernetes/differences.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import type { WriteOptions } from '../write-options.ts';
@@ -27,6 +28,8 @@ export interface AdmissionPlugin {
   readonly name: string;
   /** Whether the plugin runs only if `--enable-admission-plugins` names it. */
   readonly isOffByDefault?: boolean;
+  /** The difference that added the plugin. */
+  readonly since?: Difference;
   /** Whether `handles` also depends on the user or on the cluster's objects. */
   readonly isDynamic?: boolean;
   /**

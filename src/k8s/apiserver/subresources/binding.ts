@@ -9,12 +9,15 @@ import { required } from '../../../api/field.ts';
 import { StatusError, badRequest, conflict, invalidObject } from '../../../api/status.ts';
 import type { Pod, PodCondition } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, jsonResponse } from '../request-context.ts';
 import { parseBody } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { writeOptions } from '../write-options.ts';
 import { updateObject } from '../updating.ts';
+import { chainOf } from '../admission/index.ts';
+import { podTopologyLabels, withTopologyLabels } from '../admission/pod-topology-labels.ts';
 
 /** Handles a POST to `pods/NAME/binding`, or to `bindings` with the Pod's name in the body. */
 export function* createBinding(context: RequestContext): Coroutine<ApiResponse> {
@@ -105,9 +108,15 @@ function assignNode(context: RequestContext, pod: Pod, node: string): Pod {
     lastTransitionTime: formatTime(context.server.site.clock),
   } as unknown as PodCondition;
   const others = (status?.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
-  return {
+  const { options, release } = context.server;
+  const { nominatedNodeName: _, ...cleared } = status ?? {};
+  const kept = releaseHas(release, 'bindingClearsNomination') ? cleared : status;
+  const bound = {
     ...pod,
     spec: { ...spec, nodeName: node },
-    status: { ...status, conditions: [...others, scheduled] },
+    status: { ...kept, conditions: [...others, scheduled] },
   } as Pod;
+  return chainOf(options, release).includes(podTopologyLabels)
+    ? withTopologyLabels(context.server, bound)
+    : bound;
 }

@@ -1,4 +1,4 @@
-/** The Deployment controller's Events. Upstream: pkg/controller/deployment/sync.go (1.33). */
+/** The Deployment controller's Events. Upstream: pkg/controller/deployment/sync.go. */
 import type { Deployment } from '../../../api/types.gen.ts';
 import type { ObjectEvent, WriteFailure } from '../../client/index.ts';
 

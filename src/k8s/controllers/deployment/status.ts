@@ -76,6 +76,9 @@ function calculateStatus(
     readyReplicas: sum(all, ({ status }) => status?.readyReplicas),
     availableReplicas: available,
     unavailableReplicas: Math.max(0, sum(all, ({ spec }) => spec.replicas) - available),
+    ...(all.some(({ status }) => status?.terminatingReplicas !== undefined) && {
+      terminatingReplicas: sum(all, ({ status }) => status?.terminatingReplicas),
+    }),
     ...(collisionCount === undefined ? {} : { collisionCount }),
     conditions: withCondition(conditions, condition),
   };
@@ -273,10 +276,12 @@ export function reportStatus(plan: DeploymentPlan, status: DeploymentStatus): Ap
   ];
 }
 
-/** Omits zeros and empty lists, as omitempty does. */
+/** Omits zeros and empty lists, as omitempty does. `terminatingReplicas` is a pointer. */
 const nonZero = (status: object): DeploymentStatus =>
   Object.fromEntries(
     Object.entries(status).filter(
-      ([, value]) => value !== 0 && !(Array.isArray(value) && value.length === 0),
+      ([name, value]) =>
+        (value !== 0 || name === 'terminatingReplicas') &&
+        !(Array.isArray(value) && value.length === 0),
     ),
   );

@@ -3,7 +3,8 @@
  * per slice. Endpoints stay in their slice, so that few slices are written. Upstream:
  * pkg/controller/endpointslice, staging k8s.io/endpointslice/reconciler.go.
  *
- * Simplified (Services): EndpointSlices have only IPv4 addresses, and no topology hints.
+ * Simplified (Services): EndpointSlices have only IPv4 addresses. Their hints follow
+ * `trafficDistribution`, except on the oldest release, and not the `topology-mode` annotation.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';

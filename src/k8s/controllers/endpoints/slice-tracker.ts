@@ -5,6 +5,7 @@
 import { isDeepEqual } from '../../../api/equal.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '../../../api/types.gen.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import type { ReconcileView } from '../../client/index.ts';
 import type { ChangeReader } from '../../client/store.ts';
 import { backendOf, type ResolvedPort, selects, type ServiceBackend } from './backends.ts';
@@ -115,7 +116,7 @@ export class SliceTracker {
     const backend = pod?.metadata.uid === uid ? backendOf(this.service, pod) : undefined;
     const member = backend && {
       key,
-      endpoint: endpointOf(backend, this.view),
+      endpoint: this.withHints(endpointOf(backend, this.view)),
       ports: backend.ports,
       portsId: JSON.stringify(backend.ports),
       slice: undefined,
@@ -130,6 +131,21 @@ export class SliceTracker {
     if (member === undefined) return;
     this.members.set(uid, member);
     this.open.add(member);
+  }
+
+  /** Adds the hints with which kube-proxy follows the Service's `trafficDistribution`. */
+  private withHints(endpoint: Endpoint): Endpoint {
+    const { trafficDistribution } = this.service.spec;
+    if (!trafficDistribution || !releaseHas(this.view.release, 'preferSameTraffic'))
+      return endpoint;
+    const { zone, nodeName, conditions } = endpoint;
+    const hints = {
+      ...(nodeName && trafficDistribution === 'PreferSameNode'
+        ? { forNodes: [{ name: nodeName }] }
+        : {}),
+      ...(zone ? { forZones: [{ name: zone }] } : {}),
+    };
+    return conditions?.ready && Object.keys(hints).length > 0 ? { ...endpoint, hints } : endpoint;
   }
 
   /** Groups the open members, in the order of the cache. */

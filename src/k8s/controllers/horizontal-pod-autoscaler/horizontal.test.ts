@@ -99,6 +99,23 @@ describe('the replica calculation', () => {
     expect(getResourceReplicas(half, 1, pods, usage, nowMs)).toBe(why),
   );
 
+  it('uses the tolerance of the direction', () => {
+    const replicas = (behavior: object) =>
+      getResourceReplicas({ ...half, behavior }, 1, [pod('a')], used(['a', 54]), nowMs);
+    expect(replicas({ scaleUp: { tolerance: '50m' } })).toMatchObject({ replicas: 2 });
+    expect(replicas({ scaleDown: { tolerance: '50m' } })).toMatchObject({ replicas: 1 });
+  });
+
+  it('prefers a Pod-level request', () => {
+    const large = {
+      ...pod('a'),
+      spec: { ...pod('a').spec, resources: { requests: { cpu: '1' } } },
+    };
+    expect(getResourceReplicas(half, 1, [large], used(['a', 100]), nowMs)).toMatchObject({
+      utilization: 10,
+    });
+  });
+
   it('supports an average value per Pod as the target', () => {
     const question = { resource: 'cpu', average: 100 };
     expect(getResourceReplicas(question, 1, [pod('a')], used(['a', 250]), nowMs)).toEqual({
@@ -189,7 +206,14 @@ describe('metrics', () => {
     type: 'Resource',
     resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } },
   };
-  const facts = { current: 1, pods: [pod('a')], usage: used(['a', 100]), nowMs };
+  const facts = {
+    release: 'v1.33.1',
+    behavior: undefined,
+    current: 1,
+    pods: [pod('a')],
+    usage: used(['a', 100]),
+    nowMs,
+  };
 
   it('uses the metric that asks for the most replicas', () => {
     const memory = {
@@ -205,6 +229,19 @@ describe('metrics', () => {
       type: 'Resource',
       resource: { name: 'cpu', current: { averageUtilization: 100, averageValue: '100m' } },
     });
+  });
+
+  it.each([
+    ['v1.33.1', '2048'],
+    ['v1.34.0', '2Ki'],
+  ])('formats memory on %s as %s', (release, text) => {
+    const resource = { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } };
+    const usage = new Map([['a', { at: nowMs, windowMs: 0, containers: { c: { memory: 2048 } } }]]);
+    const { statuses } = computeReplicasForMetrics(
+      autoscaler({ metrics: [{ type: 'Resource', resource }] }),
+      { ...facts, usage, release },
+    );
+    expect(statuses[0]?.resource?.current.averageValue).toBe(text);
   });
 
   it('reports the full error if no metric is available', () => {

@@ -12,6 +12,7 @@ import type {
   HorizontalPodAutoscalerStatus,
 } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import {
   type ApiResponse,
   type ControllerContext,
@@ -23,6 +24,7 @@ import {
   resources,
   type ServedResource,
   type Reason,
+  releaseOf,
 } from '../../client/index.ts';
 import type { ControllerManagerOptions, StartController } from '../options.ts';
 import { type ScalingHistory, normalizeDesiredReplicas } from './limits.ts';
@@ -58,7 +60,8 @@ class HorizontalController {
   }
 
   start(): void {
-    const { informers } = this.context;
+    const { informers, client } = this.context;
+    const syncsAtOnce = releaseHas(releaseOf(client.process), 'autoscalerSyncsAtOnce');
     informers.of('Pod');
     informers.of('HorizontalPodAutoscaler').on({
       added: (autoscaler) => {
@@ -70,6 +73,11 @@ class HorizontalController {
           defaultWindowMs: this.options.downscaleStabilizationMs,
         });
         this.requeue(key);
+        if (syncsAtOnce && informers.hasSynced) this.reconcile(autoscaler);
+      },
+      updated: (autoscaler, old) => {
+        if (syncsAtOnce && informers.hasSynced && !isDeepEqual(autoscaler.spec, old.spec))
+          this.reconcile(autoscaler);
       },
     });
   }
@@ -82,12 +90,16 @@ class HorizontalController {
       return;
     }
     this.requeue(key);
+    this.reconcile(autoscaler);
+  }
+
+  private reconcile(autoscaler: Autoscaler): void {
     new AutoscalerSync(
       this.context,
       this.options.served,
       this.recorder,
       autoscaler,
-      this.histories.get(key) as ScalingHistory,
+      this.histories.get(keyOf(autoscaler)) as ScalingHistory,
     ).run();
   }
 
@@ -163,7 +175,7 @@ class AutoscalerSync {
     const current = scale.spec?.replicas ?? 0;
     const { minReplicas = 1, maxReplicas } = spec;
     const counts = { currentReplicas: scale.status?.replicas ?? current };
-    if (current === 0 && minReplicas !== 0) {
+    if (current === 0) {
       this.setCondition(
         'ScalingActive',
         'False',
@@ -210,6 +222,8 @@ class AutoscalerSync {
         pods,
         usage,
         nowMs: this.nowMs,
+        release: releaseOf(client.process),
+        behavior: spec.behavior,
       });
       this.onReplicasComputed(path, scale, computed);
     });
@@ -286,6 +300,13 @@ class AutoscalerSync {
         `the HPA controller was able to update the target scale to ${replicas}`,
       );
       this.recordEvent('Normal', 'SuccessfulRescale', `New size: ${replicas}; reason: ${reason}`);
+      if (releaseHas(releaseOf(this.context.client.process), 'autoscalerScalesToZero'))
+        this.setCondition(
+          'ScaledToZero',
+          'False',
+          'NotScaledToZero',
+          'the HPA controller did not scale the workload to zero',
+        );
       this.memory.changes.push({ at: this.nowMs, by: replicas - (scale.spec?.replicas ?? 0) });
       this.memory.changes.splice(0, Math.max(0, this.memory.changes.length - 100));
       this.updateStatus({

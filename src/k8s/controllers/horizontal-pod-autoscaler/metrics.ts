@@ -3,7 +3,7 @@
  * pkg/controller/podautoscaler/horizontal.go (computeReplicasForMetrics…).
  *
  * Simplified (Metrics and autoscaling): There is no custom or external metrics API, so a
- * HorizontalPodAutoscaler reports an error for such metrics.
+ * HorizontalPodAutoscaler reports an error for such metrics, and never scales to zero.
  */
 import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import type {
@@ -12,6 +12,8 @@ import type {
   MetricStatus,
   Pod,
 } from '../../../api/types.gen.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { formatQuantity, quantityOf } from '../../../api/quantity.ts';
 import { type ResourceTarget, getResourceReplicas, type UsageByPod } from './replicas.ts';
 
 export interface ReplicaProposal {
@@ -31,6 +33,8 @@ export interface MetricInputs {
   /** The Pods' usage, or an error message. */
   readonly usage: UsageByPod | string;
   readonly nowMs: number;
+  readonly release: string;
+  readonly behavior: ResourceTarget['behavior'];
 }
 
 export function computeReplicasForMetrics(
@@ -103,12 +107,19 @@ function custom(type: string, what: string, noun: string): MetricResult {
   return { reason: `FailedGet${type}Metric`, problem, inFull };
 }
 
+function formatAverage(resource: string, amount: number, release: string): string {
+  if (resource === 'cpu') return `${amount}m`;
+  if (!releaseHas(release, 'autoscalerBinaryMemory')) return String(amount);
+  return formatQuantity({ ...quantityOf(amount), format: 'BinarySI' });
+}
+
 function resourceMetric(metric: MetricSpec, inputs: MetricInputs): MetricResult {
   const source = metric.containerResource ?? metric.resource;
   const container = metric.containerResource?.container;
   const { name = '', target } = source ?? {};
   const query: ResourceTarget = {
     resource: name,
+    behavior: inputs.behavior,
     ...(container === undefined ? {} : { container }),
     ...(target?.averageValue === undefined
       ? { utilization: target?.averageUtilization ?? 0 }
@@ -134,8 +145,7 @@ function resourceMetric(metric: MetricSpec, inputs: MetricInputs): MetricResult 
       : `${name} resource`;
   const current = {
     ...(answer.utilization === undefined ? {} : { averageUtilization: answer.utilization }),
-    averageValue:
-      name === 'cpu' ? `${Math.ceil(answer.average)}m` : String(Math.ceil(answer.average)),
+    averageValue: formatAverage(name, Math.ceil(answer.average), inputs.release),
   };
   const status =
     container === undefined

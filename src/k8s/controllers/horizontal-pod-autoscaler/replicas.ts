@@ -2,9 +2,10 @@
  * Calculates a replica count from usage. For unready Pods and Pods without metrics it assumes the
  * usage that changes the count least. Upstream: pkg/controller/podautoscaler/replica_calculator.go.
  */
-import { amountOf, podCondition } from '../../../api/kinds/pod/queries.ts';
-import type { Pod } from '../../../api/types.gen.ts';
+import { amountOf, podCondition, podRequests } from '../../../api/kinds/pod/queries.ts';
+import type { Pod, HorizontalPodAutoscalerBehavior } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
+import { quantityMillis } from '../../../api/quantity.ts';
 
 /** A Pod's usage from the metrics API: CPU in millicores, memory in bytes. */
 export interface PodUsage {
@@ -23,6 +24,7 @@ export interface ResourceTarget {
   readonly utilization?: number;
   /** The target as an average per Pod, in millicores or bytes. */
   readonly average?: number;
+  readonly behavior?: HorizontalPodAutoscalerBehavior | undefined;
 }
 
 export interface ReplicaCalculation {
@@ -33,7 +35,7 @@ export interface ReplicaCalculation {
   readonly average: number;
 }
 
-const tolerance = 0.1;
+const defaultTolerance = '100m';
 const cpuInitializationMs = 300_000;
 const initialReadinessMs = 30_000;
 
@@ -91,6 +93,13 @@ function ratioOf(
   return { ratio: utilization / target, utilization };
 }
 
+/** Whether the ratio of the usage to the target is too close to 1 for scaling. */
+function isTolerated({ behavior }: ResourceTarget, ratio: number): boolean {
+  const { tolerance = defaultTolerance } =
+    (ratio > 1 ? behavior?.scaleUp : behavior?.scaleDown) ?? {};
+  return Math.abs(1 - ratio) <= quantityMillis(tolerance) / 1000;
+}
+
 function adjustForMissingPods(
   goal: ResourceTarget,
   current: number,
@@ -101,7 +110,7 @@ function adjustForMissingPods(
   const { ready, unready, missing } = groups;
   const countsUnready = unready.length > 0 && ratio > 1;
   if (!countsUnready && missing.length === 0) {
-    return Math.abs(1 - ratio) <= tolerance ? current : Math.ceil(ratio * ready);
+    return isTolerated(goal, ratio) ? current : Math.ceil(ratio * ready);
   }
   const guessed = new Map(groups.used);
   for (const name of missing) {
@@ -117,7 +126,7 @@ function adjustForMissingPods(
   if (countsUnready) for (const name of unready) guessed.set(name, 0);
   const next = ratioOf(goal, guessed, requests).ratio;
   const turned = (ratio < 1 && next > 1) || (ratio > 1 && next < 1);
-  if (Math.abs(1 - next) <= tolerance || turned) return current;
+  if (isTolerated(goal, next) || turned) return current;
   const replicas = Math.ceil(next * guessed.size);
   return (next < 1 && replicas > current) || (next > 1 && replicas < current) ? current : replicas;
 }
@@ -182,7 +191,15 @@ function requestsOf(
   pods: readonly Pod[],
 ): Map<string, number> | string {
   const requests = new Map<string, number>();
-  for (const { metadata, spec } of pods) {
+  for (const pod of pods) {
+    const { metadata, spec } = pod;
+    if (container === undefined && spec.resources?.requests !== undefined) {
+      const total = podRequests(pod)[resource];
+      if (total === undefined)
+        return `missing pod-level request for ${resource} in Pod ${metadata.name}`;
+      requests.set(metadata.name, total);
+      continue;
+    }
     let sum = 0;
     for (const { name, resources } of spec.containers) {
       if (container !== undefined && container !== name) continue;

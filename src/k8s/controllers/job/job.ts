@@ -91,7 +91,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
     candidates,
     selectorMatches(job.spec.selector),
   );
-  const context = newJobSyncContext(job, owned, view.nowMs);
+  const context = newJobSyncContext(job, owned, view);
   const managed = managePods(context);
   const verdict = context.verdict ?? finishIfComplete(context, managed);
   const tracked = trackJobStatus(context, managed, verdict);

@@ -5,6 +5,7 @@
 import { isPodActive, isPodFinished, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import type { Job, JobCondition, Pod } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
+import type { ReconcileView } from '../../client/index.ts';
 import { findCondition } from '../condition.ts';
 import {
   containsIndex,
@@ -47,10 +48,15 @@ export interface JobSyncContext {
   /** The last failed Pod of each index that will be retried. It holds the index's failure count. */
   readonly lastFailed: ReadonlyMap<number, Pod>;
   readonly nowMs: number;
+  readonly release: string;
   readonly verdict: JobFinish | undefined;
 }
 
-export function newJobSyncContext(job: Job, pods: readonly Pod[], nowMs: number): JobSyncContext {
+export function newJobSyncContext(
+  job: Job,
+  pods: readonly Pod[],
+  { nowMs, release }: ReconcileView,
+): JobSyncContext {
   const active = pods.filter(isPodActive);
   const succeededUncounted = new Set(job.status?.uncountedTerminatedPods?.succeeded);
   const failedUncounted = new Set(job.status?.uncountedTerminatedPods?.failed);
@@ -76,6 +82,7 @@ export function newJobSyncContext(job: Job, pods: readonly Pod[], nowMs: number)
     pods,
     active,
     nowMs,
+    release,
     knownIndexes,
     succeededIndexes,
     failedIndexes,

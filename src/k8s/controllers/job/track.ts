@@ -5,6 +5,7 @@
  */
 import type { Job, JobCondition, JobStatus, Pod } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { findCondition } from '../condition.ts';
 import { formatIntervals, countIndexes } from './intervals.ts';
 import {
@@ -94,7 +95,10 @@ function counts(context: JobSyncContext, managed: ManageJobResult, known: Counts
     ...(known.failed === 0 ? {} : { failed: known.failed }),
     ...(hasLimitPerIndex(job) ? { failedIndexes: formatIntervals(context.failedIndexes) } : {}),
     ready,
-    ...(job.spec.suspend && startTime === undefined ? {} : { startTime: started }),
+    ...(job.spec.suspend &&
+    (startTime === undefined || releaseHas(context.release, 'mutableSuspendedJobs'))
+      ? {}
+      : { startTime: started }),
     ...(succeeded === 0 ? {} : { succeeded }),
     terminating: context.terminating + managed.deleted.length,
   };

@@ -4,7 +4,10 @@
  * pkg/controller/volume/pvprotection.
  */
 import { type ApiObject, keyOf } from '../../../api/object.ts';
-import type { Pod } from '../../../api/types.gen.ts';
+import type { Pod, PersistentVolumeClaim } from '../../../api/types.gen.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { isPodFinished } from '../../../api/kinds/pod/queries.ts';
+import { formatTime } from '../../../kernel/calendar.ts';
 import {
   defineController,
   enqueueSelf,
@@ -12,6 +15,7 @@ import {
   nothingToDo,
   type ReconcileView,
 } from '../../client/index.ts';
+import { findCondition, withoutCondition } from '../condition.ts';
 
 export const claimFinalizer = 'kubernetes.io/pvc-protection';
 export const volumeFinalizer = 'kubernetes.io/pv-protection';
@@ -42,9 +46,41 @@ export const claimProtection = defineController({
         .of('Pod')
         .byIndex('byClaim', key)
         .some(({ spec }) => !!spec.nodeName);
-    return protect('PersistentVolumeClaim', claim, claimFinalizer, isUsed);
+    const result = protect('PersistentVolumeClaim', claim, claimFinalizer, isUsed);
+    return result === nothingToDo && releaseHas(view.release, 'unusedClaimCondition')
+      ? reportUse(view, claim)
+      : result;
   },
 });
+
+/** Keeps a bound claim's condition Unused up to date. A Pod that has finished does not count. */
+function reportUse(view: ReconcileView, claim: PersistentVolumeClaim): ReconcileResult {
+  const { metadata, status } = claim;
+  if (status?.phase !== 'Bound' || metadata.deletionTimestamp !== undefined) return nothingToDo;
+  const key = keyOf(claim);
+  const isUnused = view.of('Pod').byIndex('byClaim', key).every(isPodFinished);
+  const condition = {
+    type: 'Unused',
+    status: isUnused ? 'True' : 'False',
+    reason: isUnused ? 'NoPodsUsingPVC' : 'PodUsingPVC',
+    message: `${isUnused ? 'No pods are' : 'A pod is'} currently referencing this PVC`,
+    lastTransitionTime: formatTime(view.nowMs),
+  };
+  if (findCondition(status.conditions, 'Unused')?.status === condition.status) return nothingToDo;
+  const conditions = [...withoutCondition(status.conditions, 'Unused'), condition];
+  return {
+    writes: [
+      {
+        verb: 'update',
+        kind: 'PersistentVolumeClaim',
+        key,
+        subresource: 'status',
+        body: { ...claim, status: { ...status, conditions } },
+        because: isUnused ? ['no Pod uses {}', metadata.name] : ['a Pod uses {}', metadata.name],
+      },
+    ],
+  };
+}
 
 export const volumeProtection = defineController({
   name: 'pv-protection-controller',

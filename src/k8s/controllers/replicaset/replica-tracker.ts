@@ -2,7 +2,7 @@
  * Counts the Pods of a large ReplicaSet that are as they should be, so that a change of one Pod
  * does not cost a pass over all of them.
  */
-import { isPodActive } from '../../../api/kinds/pod/queries.ts';
+import { isPodActive, isPodFinished } from '../../../api/kinds/pod/queries.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { ReconcileView } from '../../client/index.ts';
@@ -42,8 +42,8 @@ export class ReplicaTracker {
     for (const key of open) {
       const pod = view.get('Pod', key);
       settled.delete(key);
-      if (pod === undefined || !isControlledBy(pod, set) || !isPodActive(pod)) open.delete(key);
-      else if (this.isSettled(pod)) {
+      if (pod === undefined || !isControlledBy(pod, set) || isPodFinished(pod)) open.delete(key);
+      else if (isPodActive(pod) && this.isSettled(pod)) {
         open.delete(key);
         settled.add(key);
       }

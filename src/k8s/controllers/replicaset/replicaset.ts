@@ -4,7 +4,12 @@
  * the older name for the same thing. Upstream: pkg/controller/replicaset (replica_set.go,
  * replica_set_utils.go).
  */
-import { isPodActive, isPodAvailable, isPodReady } from '../../../api/kinds/pod/queries.ts';
+import {
+  isPodActive,
+  isPodAvailable,
+  isPodReady,
+  isPodFinished,
+} from '../../../api/kinds/pod/queries.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import type {
@@ -15,6 +20,7 @@ import type {
   ReplicaSetStatus,
 } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import {
   type Controller,
   enqueueOwner,
@@ -114,7 +120,15 @@ function reconcile(view: ReconcileView, kind: SetKind, key: string): ReconcileRe
             claim(view.ownedBy(set, 'Pod')).owned,
             Math.min(-missing, burstReplicas),
           );
-  const status = calculateStatus(set, owned, settled, view.nowMs);
+  const status = {
+    ...calculateStatus(set, owned, settled, view.nowMs),
+    ...(kind === 'ReplicaSet' &&
+      releaseHas(view.release, 'DeploymentReplicaSetTerminatingReplicas') && {
+        terminatingReplicas: pods.filter(
+          (pod) => isTerminating(pod) && !isPodFinished(pod) && matches(pod.metadata.labels),
+        ).length,
+      }),
+  };
   const wait = untilAvailable(set, owned, status, view.nowMs);
   return {
     writes: [...writes, ...changes],
@@ -262,7 +276,9 @@ function failureCondition(
   });
 }
 
-/** Omits zeros, as omitempty does. */
+/** Omits zeros, as omitempty does. `terminatingReplicas` is a pointer, so its zero stays. */
 function nonZero(status: object): object {
-  return Object.fromEntries(Object.entries(status).filter(([, value]) => value !== 0));
+  return Object.fromEntries(
+    Object.entries(status).filter(([name, value]) => value !== 0 || name === 'terminatingReplicas'),
+  );
 }

@@ -1,14 +1,13 @@
 /**
  * Plans the next step of a StatefulSet: one Pod at a time and in order or, with Parallel, all at
  * once. Upstream: pkg/controller/statefulset/stateful_set_control.go (updateStatefulSet).
- *
- * Simplified (StatefulSets): `maxUnavailable` is ignored, so a rolling update replaces one Pod at a
- * time. A real 1.33 cluster needs a feature gate for it.
  */
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, PodTemplateSpec, StatefulSet } from '../../../api/types.gen.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import type { ObjectEvent, ReconcileView, ApiWrite, Reason } from '../../client/index.ts';
+import { resolveIntOrPercent } from '../int-or-percent.ts';
 import {
   ordinalOf,
   podNameOf,
@@ -169,23 +168,54 @@ class StatefulSetSync {
     return true;
   }
 
-  /** Deletes the outdated Pod with the highest ordinal. It is recreated from the new template. */
+  /** Deletes outdated Pods, highest ordinal first. They are recreated from the new template. */
   private rollingUpdate(): void {
-    const { set, revisions } = this;
-    if (set.spec.updateStrategy?.type === 'OnDelete') return;
-    const from = set.spec.updateStrategy?.rollingUpdate?.partition ?? 0;
-    for (const { pod } of this.replicas.slice(from).toReversed()) {
-      if (pod !== undefined && revisionOf(pod) !== revisions.update && !isPodTerminating(pod)) {
-        const because: Reason = [
-          '{} is of an old template of {}',
-          pod.metadata.name,
-          set.metadata.name,
-        ];
-        this.writes.push(deleteStatefulPod(set, pod, because));
-        return;
-      }
+    const { type, rollingUpdate } = this.set.spec.updateStrategy ?? {};
+    if (type === 'OnDelete') return;
+    const targets = this.replicas
+      .slice(rollingUpdate?.partition ?? 0)
+      .toReversed()
+      .map(({ pod }) => pod);
+    if (releaseHas(this.view.release, 'MaxUnavailableStatefulSet'))
+      return this.replaceUpTo(rollingUpdate?.maxUnavailable, targets);
+    for (const pod of targets) {
+      if (pod !== undefined && this.isOutdated(pod)) return this.replace(pod);
       if (!isHealthy(pod)) return;
     }
+  }
+
+  /** Replaces as many Pods as `maxUnavailable` allows. One that is already unavailable is free. */
+  private replaceUpTo(
+    maxUnavailable: number | string | undefined,
+    targets: readonly (Pod | undefined)[],
+  ): void {
+    const most = Math.max(
+      1,
+      resolveIntOrPercent(maxUnavailable, this.set.spec.replicas ?? 1, Math.floor),
+    );
+    let unavailable = this.replicas.filter(({ pod }) => !pod || !this.isAvailable(pod)).length;
+    for (const pod of targets) {
+      if (pod === undefined || !this.isOutdated(pod)) continue;
+      if (this.isAvailable(pod)) {
+        if (unavailable >= most) continue;
+        unavailable += 1;
+      }
+      this.replace(pod);
+    }
+  }
+
+  private isOutdated(pod: Pod): boolean {
+    return revisionOf(pod) !== this.revisions.update && !isPodTerminating(pod);
+  }
+
+  private replace(pod: Pod): void {
+    const { set } = this;
+    const because: Reason = [
+      '{} is of an old template of {}',
+      pod.metadata.name,
+      set.metadata.name,
+    ];
+    this.writes.push(deleteStatefulPod(set, pod, because));
   }
 }
 

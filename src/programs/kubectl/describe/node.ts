@@ -2,16 +2,17 @@
 import {
   type Quantity,
   addQuantities,
-  compareQuantities,
   formatQuantity,
   parseQuantity,
   quantityMillis,
   quantityOf,
   quantityValue,
 } from '../../../api/quantity.ts';
-import { isSidecar } from '../../../api/kinds/pod/queries.ts';
-import type { Container, Lease, Node, Pod } from '../../../api/types.gen.ts';
+import type { Lease, Node, Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
+import { podTotals } from '../../../api/kinds/pod/resource-totals.ts';
+import { releaseOf } from '../../../k8s/client/index.ts';
 import { ServerError } from '../errors.ts';
 import { itemsOf } from '../targets.ts';
 import type { Describer, DescribeTarget } from './describer.ts';
@@ -37,7 +38,7 @@ export const describeNode: Describer = function* (w, subject) {
   if (spec?.podCIDRs?.length) w.field(0, 'PodCIDRs', spec.podCIDRs.join(','));
   if (spec?.providerID) w.field(0, 'ProviderID', spec.providerID);
   if (pods === undefined) w.write(0, 'Pods:\tnot authorized\n');
-  else writePods(w, node, pods);
+  else writePods(w, node, pods, releaseOf(subject.context.process));
   writeEvents(w, events);
 };
 
@@ -133,7 +134,12 @@ function writeStatus(w: DescribeWriter, { status }: Node): void {
 type Amounts = Readonly<Record<string, Quantity>>;
 const zero = quantityOf(0);
 
-function writePods(w: DescribeWriter, { status }: Node, pods: readonly Pod[]): void {
+function writePods(
+  w: DescribeWriter,
+  { status }: Node,
+  pods: readonly Pod[],
+  release: string,
+): void {
   const has = status?.allocatable ?? status?.capacity ?? {};
   w.write(0, `Non-terminated Pods:\t(${pods.length} in total)\n`);
   w.write(1, 'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge\n');
@@ -141,7 +147,10 @@ function writePods(w: DescribeWriter, { status }: Node, pods: readonly Pod[]): v
   const requested: Amounts[] = [];
   const limited: Amounts[] = [];
   for (const pod of pods) {
-    const [requests, limits] = [amountsOf(pod, 'requests'), amountsOf(pod, 'limits')];
+    const spec = releaseHas(release, 'describeNodeCountsPodResources')
+      ? pod.spec
+      : { ...pod.spec, resources: {} };
+    const [requests, limits] = [podTotals(spec, 'requests'), podTotals(spec, 'limits')];
     requested.push(requests);
     limited.push(limits);
     const cells = (['cpu', 'memory'] as const).flatMap((name) =>
@@ -200,35 +209,4 @@ function sumOf(list: readonly Amounts[]): Amounts {
     }
   }
   return sum;
-}
-
-/** Returns a Pod's total requests or limits (component-helpers resource.PodRequestsAndLimits). */
-function amountsOf({ spec }: Pod, list: 'requests' | 'limits'): Amounts {
-  const own = ({ resources }: Container): Amounts =>
-    Object.fromEntries(
-      Object.entries(resources?.[list] ?? {}).map(([name, text]) => [name, parseQuantity(text)]),
-    );
-  const all = sumOf((spec?.containers ?? []).map(own));
-  let sidecars: Amounts = {};
-  let initial: Amounts = {};
-  for (const container of spec?.initContainers ?? []) {
-    if (isSidecar(container)) sidecars = sumOf([sidecars, own(container)]);
-    const running = isSidecar(container) ? sidecars : sumOf([sidecars, own(container)]);
-    initial = larger(initial, running);
-  }
-  const overhead = Object.fromEntries(
-    Object.entries(spec?.overhead ?? {})
-      .filter(([name]) => list === 'requests' || all[name] !== undefined)
-      .map(([name, text]) => [name, parseQuantity(text)]),
-  );
-  return sumOf([larger(sumOf([all, sidecars]), initial), overhead]);
-}
-
-function larger(a: Amounts, b: Amounts): Amounts {
-  const result: Record<string, Quantity> = { ...a };
-  for (const [name, amount] of Object.entries(b)) {
-    const old = result[name];
-    if (old === undefined || compareQuantities(old, amount) < 0) result[name] = amount;
-  }
-  return result;
 }

@@ -28,8 +28,9 @@ export async function examineAutoscaler(
   // A Pod may have requests that its template lacks, from its limits or from a LimitRange.
   const isCurrent = (pod: Pod): boolean =>
     workloadOf(pod, examination) === target && !isOutdated(pod, examination);
-  const containers = examination.once(activePods).find(isCurrent)?.spec.containers ?? [];
+  const { containers = [], resources } = examination.once(activePods).find(isCurrent)?.spec ?? {};
   for (const source of sources.filter((one) => one.target.type === 'Utilization')) {
+    if (!('container' in source) && resources?.requests?.[source.name] !== undefined) continue;
     const lacking = containers.find(
       (one) =>
         !('container' in source && source.container !== one.name) &&

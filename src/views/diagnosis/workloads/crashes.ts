@@ -1,5 +1,5 @@
 /** Finds why a container has exited. */
-import { restartPolicyOf } from '../../../api/kinds/pod/queries.ts';
+import { restartPolicyOf, restartsAfter } from '../../../api/kinds/pod/queries.ts';
 import type { ContainerStateTerminated } from '../../../api/types.gen.ts';
 import { normalizeReference } from '../../../host/runtime/reference.ts';
 import { objectCacheTtlMs } from '../../../k8s/kubelet/object-reader.ts';
@@ -56,7 +56,8 @@ function lastExit(
   const shouldRun =
     policy === 'Always' && (pod.spec.containers.includes(spec) || spec.restartPolicy === 'Always');
   if (exit.exitCode === 0 && !shouldRun) return undefined;
-  if (policy === 'Never') return exit;
+  if (exit.reason === 'RestartingAllContainers') return undefined;
+  if (!restartsAfter(spec, pod.spec, exit.exitCode)) return exit;
   if (!state?.running) return restartCount > 0 ? exit : undefined;
   // A crash loop goes on until a run lasts longer than the one before.
   const ms = durationOf(exit);
@@ -74,7 +75,7 @@ function mayRecover(
   line: string,
   examination: Examination,
 ): boolean {
-  if (restartPolicyOf(spec, pod.spec) === 'Never') return false;
+  if (!restartsAfter(spec, pod.spec, exit.exitCode)) return false;
   const { finishedAt } = exit;
   const settings = settingsOf(pod, examination).map(({ object }) => object);
   // A restart may get old settings from the kubelet's cache. A new Pod reads them at once.
@@ -104,7 +105,7 @@ export async function checkExit(
   const line = decisiveLine(lines) || message.replace(/.*container (process|init): /, '');
   if (mayRecover(container, exit, line, examination)) return [];
   const values = { container: spec.name, ...originOf(pod, examination) };
-  const limit = spec.resources?.limits?.['memory'];
+  const limit = spec.resources?.limits?.['memory'] ?? pod.spec.resources?.limits?.['memory'];
   if (reason === 'OOMKilled')
     return described(pod, { is: 'memoryLimitExceeded', ...values, limit: limit ?? '' });
   const executable = /exec: "(.*)": (executable file not found|stat )/.exec(message)?.[1];

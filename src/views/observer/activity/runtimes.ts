@@ -1,5 +1,9 @@
 /** Narrates what kubelets do through the container runtime: sandboxes, pulls and containers. */
-import { isPodTerminating, restartPolicyOf } from '../../../api/kinds/pod/queries.ts';
+import {
+  isPodTerminating,
+  restartPolicyOf,
+  allContainersOf,
+} from '../../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type {
@@ -72,9 +76,11 @@ export class RuntimeActivities {
     pod: Pod,
   ): ActivityDraft | undefined {
     const { machine, name, state, attempt, exitCode = 0 } = record;
-    const { initContainers = [], containers = [] } = pod.spec ?? {};
-    const container = [...initContainers, ...containers].find((each) => each.name === name);
-    const policy = container === undefined ? '' : restartPolicyOf(container, pod.spec!);
+    const containers = allContainersOf(pod.spec);
+    const container = containers.find((each) => each.name === name);
+    const own = container === undefined ? '' : restartPolicyOf(container, pod.spec!);
+    const policy =
+      own === 'Never' && containers.some((each) => each.restartPolicyRules) ? 'rule' : own;
     const options = { things: [narratedObjectOf(pod)] };
     const facts = { container: name, attempt, policy };
     const by = kubeletOf(machine);
