@@ -25,7 +25,6 @@ import {
   globalFlags as minikubeFlags,
   subcommands,
 } from '../../programs/minikube/commands.ts';
-import { latestRelease } from '../../lib/kubernetes/releases.ts';
 
 export interface ToolFlag {
   /** The names without dashes, the long one first. */
