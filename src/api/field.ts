@@ -34,7 +34,7 @@ export interface FieldError extends ReleaseRange {
   readonly message: string;
   /** Returns a release's message, if it differs between releases. `message` is the oldest. */
   readonly messageIn?: (release: string) => string;
-  /** What `until` allows, for the note that names its release. */
+  /** The feature that `until` allows, for the note that names its release. */
   readonly feature?: string;
 }
 

@@ -6,7 +6,7 @@ const underscoredLabel = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
 const rewordings: readonly (readonly [Difference, RegExp, string])[] = [
   [
     'terseValidationErrors',
-    /^(Required value): (?:cannot be empty|(?:kind|name) is required)$/,
+    /^(Required value): (?:cannot be empty|(?:kind|name|service \w+) is required)$/,
     '$1',
   ],
   ['terseValidationErrors', /: (?:kind|name|uid) (must not be empty)$/, ': $1'],

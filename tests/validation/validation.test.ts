@@ -1,14 +1,15 @@
 /**
  * Valid objects (`objects.txt`) with one field changed, and kube-apiserver 1.33.4's response to a
  * dry run of each (`answers.txt`: `$ METHOD OBJECT FIELD VALUE`, where null removes the field).
+ * `answers-1.34.txt` has the responses of 1.34.3 where they differ, and some more cases.
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { ApiObject } from '../../src/api/object.ts';
 import type { Json, JsonObject } from '../../src/lib/json.ts';
 import type { Status } from '../../src/api/status.ts';
-import { startRig } from '../../src/k8s/apiserver/testing.ts';
+import { type Rig, startRig } from '../../src/k8s/apiserver/testing.ts';
 
 const read = (name: string) => readFileSync(path.join(import.meta.dirname, name), 'utf8');
 
@@ -22,10 +23,6 @@ const objects = new Map(
     }),
 );
 
-const options = { apiserverArgs: ['--allow-privileged=true'] };
-const [empty, filled] = [startRig(options), startRig(options)];
-for (const { url, object } of objects.values()) filled.create(url, object);
-
 function changed(object: ApiObject, field: string, value: Json): JsonObject {
   const copy = JSON.parse(JSON.stringify(object)) as Record<string, unknown>;
   const steps = field.split('.');
@@ -36,7 +33,7 @@ function changed(object: ApiObject, field: string, value: Json): JsonObject {
   return copy as JsonObject;
 }
 
-function answerTo(line: string): string {
+function answerTo(line: string, empty: Rig, filled: Rig): string {
   const [, method, name = '', field = '', text = ''] = /^(\S+) (\S+) (\S+) (.*)/.exec(line) ?? [];
   const { url, object } = objects.get(name)!;
   const [own, value, query] = [
@@ -63,11 +60,22 @@ function answerTo(line: string): string {
     .trimEnd();
 }
 
-const cases = read('answers.txt')
-  .split(/^\$ /m)
-  .slice(1)
-  .map((block) => block.trimEnd().split(/\n(.*)/s, 2));
+const casesOf = (file: string) =>
+  read(file)
+    .split(/^\$ /m)
+    .slice(1)
+    .map((block) => block.trimEnd().split(/\n(.*)/s, 2) as [string, string]);
 
-test.each(cases)("%s gets the real API server's response", (line, answer) =>
-  expect(answerTo(line)).toBe(answer),
-);
+describe.each([
+  ['v1.33.1', ['answers.txt']],
+  ['v1.34.3', ['answers.txt', 'answers-1.34.txt']],
+])('%s', (release, files) => {
+  const options = { release, apiserverArgs: ['--allow-privileged=true'] };
+  const [empty, filled] = [startRig(options), startRig(options)];
+  for (const { url, object } of objects.values()) filled.create(url, object);
+
+  test.each([...new Map(files.flatMap(casesOf))])(
+    "%s gets the real API server's response",
+    (line, answer) => expect(answerTo(line, empty, filled)).toBe(answer),
+  );
+});

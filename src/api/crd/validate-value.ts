@@ -211,7 +211,8 @@ function checkObject(
     addError(walk, tooMany(fieldAt(walk, path), keys.length, maxProperties));
   }
   const old = isObject(previous) ? previous : undefined;
-  for (const key of keys) {
+  // Upstream's order is random, and most often this one.
+  for (const key of keys.sort()) {
     const where = path === '' ? key : `${path}.${key}`;
     const field = propertySchema(schema, key);
     if (field !== undefined) check(walk, field, object[key] as Json, where, old?.[key]);

@@ -4,7 +4,7 @@
  */
 import { at, child, duplicate, invalid, required } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
-import { goQuote, goText } from '../../lib/go/text.ts';
+import { goQuote } from '../../lib/go/text.ts';
 import { isQualifiedName } from '../names.ts';
 import type {
   JobSpec,
@@ -77,7 +77,7 @@ function checkFailureRule(
   const message = onExitCodes
     ? 'specifying both OnExitCodes and OnPodConditions is not supported'
     : 'specifying one of OnExitCodes and OnPodConditions is required';
-  errors.push(invalid(path, goText(message), ''));
+  errors.push({ type: 'FieldValueInvalid', field: path, message: `Invalid value: ${message}` });
 }
 
 function checkExitCodes(

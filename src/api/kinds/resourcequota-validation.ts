@@ -1,5 +1,5 @@
 /** Follows pkg/apis/core/validation/validation.go (ValidateResourceQuota and related functions). */
-import { at, invalid, required } from '../field.ts';
+import { at, invalid, required, type FieldError, until } from '../field.ts';
 import { type GoText } from '../../lib/go/text.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import { parseQuantity, quantityProblem } from '../quantity.ts';
@@ -66,11 +66,17 @@ function isScopeValidFor(scope: string, name: string): boolean {
   return name === 'pods' || (scope !== 'BestEffort' && compute.includes(name));
 }
 
+function checkScopeName(errors: Errors, scope: string, unsupported: FieldError): void {
+  if (scope === 'VolumeAttributesClass')
+    errors.push(until('attributesClassScope', unsupported, `the scope ${scope}`));
+  else if (!scopes.includes(scope)) errors.push(unsupported);
+}
+
 function checkScopes(errors: Errors, { scopes: given = [], hard = {} }: Spec): void {
   const path = 'spec.scopes';
   const shown = goScopes(given);
   for (const scope of given) {
-    if (!scopes.includes(scope)) errors.push(invalid(path, shown, 'unsupported scope'));
+    checkScopeName(errors, scope, invalid(path, shown, 'unsupported scope'));
     for (const name of Object.keys(hard).sort()) {
       if (isScopeValidFor(scope, name)) continue;
       errors.push(invalid(path, shown, 'unsupported scope applied to resource'));
@@ -98,9 +104,7 @@ function checkSelector(errors: Errors, { scopeSelector, hard = {}, scopes: own }
   const expressions = scopeSelector.matchExpressions ?? [];
   for (const expression of expressions) {
     const { scopeName } = expression;
-    if (!scopes.includes(scopeName)) {
-      errors.push(invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
-    }
+    checkScopeName(errors, scopeName, invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
     for (const name of Object.keys(hard).sort()) {
       if (isScopeValidFor(scopeName, name)) continue;
       errors.push(invalid(path, scopeSelector as never, 'unsupported scope applied to resource'));

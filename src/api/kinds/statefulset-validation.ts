@@ -6,7 +6,7 @@ import { forbidden, invalid, required, since } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
 import { isDnsLabel, nameIsDnsLabel } from '../names.ts';
 import type { StatefulSet, StatefulSetSpec } from '../types.gen.ts';
-import { checkAmong, checkNotNegative, checkRule, type Errors } from './checks.ts';
+import { checkAmong, checkNotNegative, checkRule, type Errors, checkRequired } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 import {
   checkRunningTemplate,
@@ -37,7 +37,8 @@ export const validateStatefulSet = validateMetadata<StatefulSet>(
     }
     if (previous !== undefined && next.spec === previous.spec) return errors;
     checkSpec(errors, next.spec);
-    if (previous !== undefined) checkUpdate(errors, next.spec, previous.spec);
+    if (previous === undefined) checkClaimTemplates(errors, next.spec);
+    else checkUpdate(errors, next.spec, previous.spec);
     return errors;
   },
 );
@@ -61,18 +62,34 @@ function checkSpec(errors: Errors, spec: StatefulSetSpec): void {
   checkWorkloadSelector(errors, spec.selector, 'spec.selector', 'statefulset');
   checkSelects(errors, spec.selector, spec.template, 'spec.template');
   checkTemplateMetadata(errors, spec.template, 'spec.template');
-  checkTemplates(errors, spec);
+  checkPodSpecWithClaims(errors, spec);
   checkRunningTemplate(errors, spec.template, 'spec.template', 'StatefulSet');
 }
 
-/** Validates the claim templates, and the Pod spec with a volume for each of them. */
-function checkTemplates(
+function checkClaimTemplates(errors: Errors, { volumeClaimTemplates = [] }: StatefulSetSpec): void {
+  const found: Errors = [];
+  for (const [index, { spec = {} }] of volumeClaimTemplates.entries()) {
+    const path = `spec.volumeClaimTemplates[${index}].spec`;
+    checkClaimSpec(found, spec, path);
+    for (const field of ['dataSource', 'dataSourceRef'] as const) {
+      const source = spec[field];
+      if (source === undefined) continue;
+      checkRequired(found, `${path}.${field}.name`, source.name);
+      checkRequired(found, `${path}.${field}.kind`, source.kind);
+      if (source.apiGroup || source.kind === 'PersistentVolumeClaim') continue;
+      const detail = "must be 'PersistentVolumeClaim' when referencing the default apiGroup";
+      found.push(invalid(`${path}.${field}`, source.kind, detail));
+    }
+  }
+  for (const error of found) errors.push(since('statefulSetValidatesTemplates', error));
+}
+
+/** Validates the Pod spec, with a volume for each claim template. */
+function checkPodSpecWithClaims(
   errors: Errors,
   { template, volumeClaimTemplates = [] }: StatefulSetSpec,
 ): void {
   const found: Errors = [];
-  for (const [index, claim] of volumeClaimTemplates.entries())
-    checkClaimSpec(found, claim.spec ?? {}, `spec.volumeClaimTemplates[${index}].spec`);
   const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));
   const volumes = [
     ...[...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),

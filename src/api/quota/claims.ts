@@ -1,14 +1,12 @@
 /**
  * The quota usage of PersistentVolumeClaims, in total and by storage class. Follows
  * pkg/quota/v1/evaluator/core/persistent_volume_claims.go.
- *
- * Simplified (Quotas and limits): A ResourceQuota cannot have the scope VolumeAttributesClass. A
- * real 1.33 cluster needs a feature gate for it.
  */
 import { type Quantity, compareQuantities, parseQuantity, quantityOf } from '../quantity.ts';
 import type { PersistentVolumeClaim } from '../types.gen.ts';
 import type { Evaluator } from './evaluator.ts';
 import { storageClassOf } from '../storage.ts';
+import { isOfClass } from './pods.ts';
 
 const count = 'count/persistentvolumeclaims';
 const plain = ['persistentvolumeclaims', 'requests.storage'];
@@ -24,7 +22,13 @@ export const claimEvaluator: Evaluator = {
         plain.includes(name) ||
         plain.some((each) => name.endsWith(`${byClass}${each}`)),
     ),
-  isInScope: () => false,
+  isInScope: ({ scopeName, operator, values = [] }, object) =>
+    scopeName === 'VolumeAttributesClass' &&
+    isOfClass(
+      (object as PersistentVolumeClaim).spec?.volumeAttributesClassName ?? '',
+      operator,
+      values,
+    ),
   usage(object) {
     const claim = object as PersistentVolumeClaim;
     const storageClass = storageClassOf(claim);

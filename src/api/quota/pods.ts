@@ -105,7 +105,7 @@ function isInScope({ scopeName, operator, values = [] }: ScopeRequirement, pod: 
     case 'NotBestEffort':
       return computeQos(pod) !== 'BestEffort';
     case 'PriorityClass':
-      return isOfPriority(pod.spec?.priorityClassName ?? '', operator, values);
+      return isOfClass(pod.spec?.priorityClassName ?? '', operator, values);
     case 'CrossNamespacePodAffinity':
       return hasCrossNamespaceAffinity(pod);
     default:
@@ -115,7 +115,8 @@ function isInScope({ scopeName, operator, values = [] }: ScopeRequirement, pod: 
 
 const hasDeadline = ({ spec }: Pod): boolean => (spec?.activeDeadlineSeconds ?? -1) >= 0;
 
-function isOfPriority(name: string, operator: string, values: readonly string[]): boolean {
+/** Whether the name of an object's class, which may be empty, meets a scope's requirement. */
+export function isOfClass(name: string, operator: string, values: readonly string[]): boolean {
   switch (operator) {
     case 'In':
       return name !== '' && values.includes(name);

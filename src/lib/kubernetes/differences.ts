@@ -94,6 +94,8 @@ export const differences = {
   deviceTaintRoles: '1.36',
   /** The default roles cover Pod certificates, trust bundles, migrations and unused claims. */
   podCertificateRoles: '1.37',
+  /** A ResourceQuota can have the scope VolumeAttributesClass. */
+  attributesClassScope: '1.34',
 
   // The scheduler, the controllers, the kubelet and kube-proxy
   /** FailedScheduling says `untolerated taint(s)`, without the key. */

@@ -55,6 +55,13 @@ export function marshalledFieldsOf(type: string, release: string): ReturnType<Fi
   targets ??= parseStructs(pointerTargets);
   const internal = table.get(type) ?? targets.get(type);
   const versioned = structsIn(release)(type);
+  if (type === 'VolumeSource') {
+    // The internal struct differs only in the place of one field.
+    const moved = versioned?.filter(({ name }) => name === 'Quobyte') ?? [];
+    return versioned
+      ?.filter((field) => !moved.includes(field))
+      .flatMap((field) => (field.name === 'RBD' ? [field, ...moved] : field));
+  }
   if (internal === undefined) return versioned;
   const oldest = new Set(clientFieldsOf(type)?.map(({ name }) => name));
   return [...internal, ...(versioned ?? []).filter(({ name }) => !oldest.has(name))];

@@ -12,7 +12,7 @@ import { checkLabelSelector, isEmptySelector, selectsLabels } from '../label-sel
 import { checkPodSpec } from './validate-spec.ts';
 import { goValue } from '../../go/syntax.ts';
 
-/** Validates a template's labels and annotations. StatefulSets skip the template's Pod spec. */
+/** Validates a template's labels and annotations. */
 export function checkTemplateMetadata(
   errors: Errors,
   { metadata }: PodTemplateSpec,
