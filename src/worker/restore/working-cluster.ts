@@ -48,7 +48,7 @@ export function* buildWorkingCluster(
   given: BuildContext,
 ): Sliced<WorkingCluster | undefined> {
   const written = given.lesson.world;
-  const isShwritten = shown !== undefined;
+  const isShown = shown !== undefined;
   const isOld = isOutdated(timeline.world, written);
   const world = isOld && !isShown ? written.name : timeline.world;
   const lesson = withEarlierValues(given.lesson, written, releaseOfWorld(world));
@@ -77,7 +77,13 @@ export function* buildWorkingCluster(
       const player = newPlayer();
       const played = yield* playSteps(player, index, solution, waits, context);
       if (played < index || !(yield* player.prepare(step))) break;
-      const { files, copies } = keepFiles(own, homeFilesOf(player.engine), use);
+      const working = homeFilesOf(player.engine);
+      // A file that differs only by its earlier image tags has none of the learner's work.
+      const earlier = withEarlierValues(working, written, releaseOfWorld(timeline.world));
+      const changed = own.filter(
+        ({ path, text }) => !earlier.some((file) => file.path === path && file.text === text),
+      );
+      const { files, copies } = keepFiles(changed, working, use);
       if (files.length > 0) yield* player.enter({ type: 'files', files });
       if (resize !== undefined) yield* player.enter(resize.input);
       yield* player.wait(reportMs);

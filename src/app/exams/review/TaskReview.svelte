@@ -9,6 +9,7 @@
     type TaskName,
     type TaskScore,
     taskStep,
+    withEarlierValues,
   } from '../../../worker/for-lessons.ts';
   import type { SessionFile } from '../../../worker/protocol.ts';
   import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
@@ -36,14 +37,19 @@
   import SolutionSteps from './SolutionSteps.svelte';
   import TaskHabits from './TaskHabits.svelte';
   import { visit } from './visit.svelte.ts';
+  import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
   const name = $derived(parseTaskName(id) as TaskName);
   let exam = $state.raw<Exam | undefined>();
-  let task = $state.raw<Task | undefined>();
+  let written = $state.raw<Task | undefined>();
+  const release = $derived(world.playback.world && releaseOfWorld(world.playback.world));
+  const task = $derived(
+    written && withEarlierValues(written, written.module.lesson.world, release),
+  );
   // The task is open, so it has been loaded.
-  $effect(() => void loadTask(id).then((loaded) => (task = loaded)));
+  $effect(() => void loadTask(id).then((loaded) => (written = loaded)));
   /** Undefined if the task is practised without an attempt at its exam. */
   let result = $state.raw<ExamFile | undefined>();
   $effect(() => void findExam(name));

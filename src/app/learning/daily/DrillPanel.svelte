@@ -36,8 +36,9 @@
   let scroller = $state<ScrollingText>();
 
   const words = $derived(dailyMessages.current);
-  const { task, score, attempt, isReady, isRight, isChecking, problem } = $derived(drill);
-  const texts = $derived(lesson.forSession(task?.module.words[i18n.lessonLanguage]));
+  const task = $derived(lesson.forSession(drill.task));
+  const { score, attempt, isReady, isRight, isChecking, problem } = $derived(drill);
+  const texts = $derived(task?.module.words[i18n.lessonLanguage]);
   const step = $derived(texts?.steps[taskStep]);
   const attempts = $derived(reviews.round?.attempts ?? []);
   const taught = $derived(
