@@ -51,6 +51,8 @@ export class Machine {
   programs: ReadonlyMap<string, Program> = new Map();
   /** The world's release of Kubernetes. A program has it, unless its package or image names another. */
   kubernetesRelease = baseRelease;
+  /** Returns Kubarium's note, as a line, if a URL names a version that is not simulated. */
+  downloadNote: (url: string) => string | undefined = () => undefined;
   /** Returns the content at a URL on the simulated internet. */
   web: (url: string, choices?: Site['choices']) => string | undefined = () => undefined;
   /**

@@ -280,7 +280,7 @@ jq: status=2 letters=CLMRSacefhjnrs arg argfile argjson args ascii-output color-
   raw-input raw-output rawfile run-tests seq slurp slurpfile sort-keys stream tab unbuffered version
 killall: hint=usage busybox=GS letters=IVZegilnoqrsuvwy context exact ignore-case interactive list
   ns older-than process-group quiet regexp signal user verbose version wait younger-than
-less: hint=none busybox= letters=#?ABDEFGIJKLMNOPQRSTUVWXabcdefghijkmnopqrstuwxyz HILITE-SEARCH
+less,pager: hint=none busybox= letters=#?ABDEFGIJKLMNOPQRSTUVWXabcdefghijkmnopqrstuwxyz HILITE-SEARCH
   HILITE-UNREAD IGNORE-CASE LINE-NUMBERS LOG-FILE LONG-PROMPT QUIET QUIT-AT-EOF RAW-CONTROL-CHARS
   SEARCH-SKIP-SCREEN SILENT UNDERLINE-SPECIAL auto-buffers buffers chop-long-lines clear-screen
   color dumb file-size follow-name force hilite-search hilite-unread ignore-case incsearch

@@ -8,7 +8,12 @@
 import type { Files } from './files.ts';
 
 /** The unit search path. Earlier folders take precedence. */
-const unitFolders = ['/etc/systemd/system', '/run/systemd/system', '/usr/lib/systemd/system'];
+const unitFolders = [
+  '/etc/systemd/system',
+  '/run/systemd/system',
+  '/usr/local/lib/systemd/system',
+  '/usr/lib/systemd/system',
+];
 const wantsFolder = '/etc/systemd/system/multi-user.target.wants';
 
 /** Where packages put their units. */

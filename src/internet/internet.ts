@@ -17,7 +17,6 @@ import { stackOf } from '../host/net/stack.ts';
 import { publishedOf } from '../host/runtime/published.ts';
 import type { ClientMessage } from '../k8s/client/wire.ts';
 import { serveGit } from './git-server.ts';
-import { webPage } from './web.ts';
 
 /**
  * The round trip to the router, the round trip to a public server, and a page's generation time.
@@ -77,8 +76,8 @@ function dnsAnswer({ id, name, recordType }: DnsQuery): DnsAnswer {
   };
 }
 
-function page(url: string, host: string, path: string): HttpResponse {
-  const text = webPage(url);
+function page(from: Machine, url: string, host: string, path: string): HttpResponse {
+  const text = from.web(url);
   const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
   if (text !== undefined) return httpResponse(200, text, plain);
   if (path === '/')
@@ -101,7 +100,7 @@ function webResponse(
     const host = payload.headers['host'] ?? '';
     const response = store
       ? serveGit(store, payload)
-      : page(`${scheme}://${host}${payload.path}`, host, payload.path);
+      : page(from, `${scheme}://${host}${payload.path}`, host, payload.path);
     return { payload: response, note: `${response.status} ${response.reason}` };
   }
   const message = payload as ClientMessage | undefined;
@@ -117,7 +116,7 @@ function webResponse(
     headers: given,
   } = store
     ? serveGit(store, httpRequest('GET', whole))
-    : page(`${scheme}://${host}${whole}`, host, path);
+    : page(from, `${scheme}://${host}${whole}`, host, path);
   const response = { status, body, headers: given };
   return { payload: { type: 'response', id: message.id, response }, note: `${status} ${reason}` };
 }

@@ -4,19 +4,18 @@
  * (tests/world/record-documentation.mjs), and rendered on request.
  */
 import type { JsonObject } from '../lib/json.ts';
-import { hexDigest } from '../lib/sha256.ts';
 import { executable } from '../host/index.ts';
 import type { Choices } from '../kernel/choices.ts';
-import { bytesOf } from '../kernel/bytes.ts';
 import { yamlText } from '../lib/yaml/print.ts';
 import { flannelObjects } from '../k8s/flannel/manifest.ts';
 import documentation from './documentation.json' with { type: 'json' };
-import { versions } from '../k8s/client/component-versions.ts';
 import { chartRegistryFile, chartRepositoryFile, helmDownload } from './charts/index.ts';
 import { moreExamples } from './more-examples.ts';
 import { repositoryFile } from './repositories/index.ts';
 import { addons } from '../addons/index.ts';
 import { programAddons } from '../programs/index.ts';
+import { baseRelease } from '../lib/kubernetes/releases.ts';
+import { downloadedFile } from './downloads.ts';
 
 const examples = documentation as unknown as Readonly<
   Record<string, readonly JsonObject[] | undefined>
@@ -57,18 +56,12 @@ const isFlannel =
 const isYq =
   /^https:\/\/github\.com\/mikefarah\/yq\/releases\/(latest\/download|download\/v4[\d.]+)\/yq_linux_amd64$/;
 
-/** Returns a file from dl.k8s.io: the newest version, a binary, or its checksum. */
-function download(url: string): string | undefined {
-  const path = /^https:\/\/dl\.k8s\.io\/(?:release\/)?(.+)$/.exec(url)?.[1];
-  if (/^stable(-1(\.33)?)?\.txt$/.test(path ?? '')) return versions.kubernetes;
-  const [, file, ending] =
-    /^v[\d.]+\/bin\/linux\/amd64\/(kubectl|kubeadm|kubelet)(\.sha256)?$/.exec(path ?? '') ?? [];
-  if (file === undefined) return undefined;
-  return ending === undefined ? executable(file) : hexDigest([...bytesOf(executable(file))]);
-}
-
 /** Returns the content at a URL, or undefined if there is none. */
-export function webPage(url: string, choices?: Choices): string | undefined {
+export function webPage(
+  url: string,
+  choices?: Choices,
+  worldRelease = baseRelease,
+): string | undefined {
   if (/^http:\/\/info\.cern\.ch\/?$/.test(url)) return firstSite;
   if (/^https?:\/\/www\.cloudflare\.com\/cdn-cgi\/trace$/.test(url)) return cloudflareTrace;
   // A course's init container fetches this for images/nodejs-course.ts.
@@ -87,7 +80,7 @@ export function webPage(url: string, choices?: Choices): string | undefined {
   if (isYq.test(url)) return executable('yq');
   const packaged = repositoryFile(url);
   if (packaged !== undefined) return packaged;
-  const downloaded = download(url);
+  const downloaded = downloadedFile(url, worldRelease);
   if (downloaded !== undefined) return downloaded;
   for (const addon of [...addons, ...programAddons]) {
     const manifest = addon.manifestAt(url, choices);

@@ -6,7 +6,7 @@ import { Cni } from '../host/net/cni.ts';
 import { type Fabric, installNetwork } from '../host/net/index.ts';
 import { runc } from '../host/runtime/containerd/oci-runtime.ts';
 import { ctr } from '../programs/ctr/index.ts';
-import { earlierContainerd } from '../host/runtime/containerd/releases.ts';
+import { earlierContainerd, laterContainerd } from '../host/runtime/containerd/releases.ts';
 import {
   containerd,
   ContainerRuntime,
@@ -72,6 +72,7 @@ import { hollowNodesUnit } from '../programs/hollow-nodes/index.ts';
 import { addons } from '../addons/index.ts';
 import { installSystemFiles } from '../host/system-files.ts';
 import { releases } from '../lib/kubernetes/releases.ts';
+import { downloadNote } from '../internet/downloads.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -88,8 +89,8 @@ const userPrograms: readonly Program[] = [
 ];
 const named = (programs: readonly Program[]) =>
   programs.map((program) => [programKey(program.name, program.release), program] as const);
-const atEveryRelease = (programs: readonly Program[]): readonly Program[] =>
-  releases.flatMap((release) => programs.map((program) => ({ ...program, release })));
+const atReleases = (programs: readonly Program[], all = releases): readonly Program[] =>
+  all.flatMap((release) => programs.map((program) => ({ ...program, release })));
 const inPath = userPrograms.map(({ name }) => name);
 const onLaptop = [...inPath, ...laptopPrograms.map(({ name }) => name)];
 /** All programs by name, including those that only containers can install. */
@@ -107,14 +108,14 @@ const byName = new Map(
   ]),
 );
 /** The programs on the laptop, which can download another release of kubectl or kubeadm. */
-const byNameOnLaptop = new Map([...byName, ...named(atEveryRelease(versionedPrograms))]);
+const byNameOnLaptop = new Map([...byName, ...named(atReleases(versionedPrograms))]);
 /** The programs on nodes, which also have the kubelet, kubeadm and a container runtime. */
 export const byNameOnNodes = new Map([
   ...byNameOnLaptop,
   ...named([...serverPrograms, kubeletProgram(), containerd, runc, sshd, ...unitPrograms]),
   ...named([...redHatCommands, ...rpmTools()]),
-  ...named([containerd, ctr].map((program) => ({ ...program, release: earlierContainerd }))),
-  ...named(atEveryRelease([kubeletProgram()])),
+  ...named(atReleases([containerd, ctr], [earlierContainerd, laterContainerd])),
+  ...named(atReleases([kubeletProgram()])),
 ]);
 
 const imagePrograms: ImagePrograms = {
@@ -201,7 +202,8 @@ function install(
   const machine = new Machine(shard.site(name), { ...description, disk });
   if (description.cluster) machine.site.choices = shard.choices.within(description.cluster);
   installUsageFiles(machine);
-  machine.web = webPage;
+  machine.web = (url, choices) => webPage(url, choices, definition.release);
+  machine.downloadNote = downloadNote;
   machine.kubernetesRelease = definition.release;
   machine.fleet = definition.fleet;
   machine.reach = (host) => reachFrom(machine, host);

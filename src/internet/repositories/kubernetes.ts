@@ -3,7 +3,8 @@
  *
  * Simplified (Packages): Installing kubeadm and the kubelet also installs cri-tools and conntrack,
  * which today's real packages leave out. The deb package of the oldest release starts the kubelet;
- * the real ones only enable it.
+ * the real ones only enable it. After an upgrade to a later release you restart the kubelet yourself,
+ * although a real Ubuntu's needrestart may do so.
  */
 import { cniPackage } from '../../host/net/cni.ts';
 import { executable } from '../../host/index.ts';

@@ -4,12 +4,14 @@
  */
 import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
 import { parseSettingList, type SettingsDeclaration, settingType } from '../../lib/settings.ts';
+import { type VersionedSettings } from '../../lib/kubernetes/release-settings.ts';
+import { controlPlaneFlagChanges } from '../../lib/kubernetes/component-changes.ts';
 
 /** Declares a component's flags, together with those that every Kubernetes component accepts. */
 export function componentFlags(
   program: string,
   own: Pick<SettingsDeclaration, 'simulated' | 'notSimulated'>,
-): SettingsDeclaration {
+): VersionedSettings {
   return {
     program,
     kind: 'flag',
@@ -21,6 +23,7 @@ text feature-gates logging-format=text`,
 bool log-json-split-stream log-text-split-stream
 duration log-flush-frequency
 text vmodule log-json-info-buffer-size log-text-info-buffer-size`,
+    changes: controlPlaneFlagChanges[program] ?? [],
   };
 }
 

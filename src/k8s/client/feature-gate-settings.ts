@@ -1,8 +1,9 @@
-/** The feature gates of Kubernetes 1.33 that are not locked, each with its default. */
-import type { SettingsDeclaration } from '../../lib/settings.ts';
+/** The feature gates of the oldest release that are not locked, each with its default. */
+import { type VersionedSettings } from '../../lib/kubernetes/release-settings.ts';
+import { featureGateChanges } from '../../lib/kubernetes/component-changes.ts';
 
 /** The simulation follows the defaults. Only WatchList can be changed. */
-export const featureGates: SettingsDeclaration = {
+export const featureGates: VersionedSettings = {
   program: 'Kubernetes components',
   kind: 'feature gate',
   simulated: `bool APIResponseCompression=true APIServerIdentity=true APIServerTracing=true
@@ -65,4 +66,5 @@ bool VolumeAttributesClass=false WatchCacheInitializationPostStartHook=false Wat
 bool WatchListClient=false WinDSR=true WinOverlay=true WindowsCPUAndMemoryAffinity=false
 bool WindowsGracefulNodeShutdown=false WindowsHostNetwork=false`,
   notSimulated: '',
+  changes: featureGateChanges,
 };

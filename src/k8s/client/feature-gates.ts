@@ -2,7 +2,9 @@
 import type { Process } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { describeNotSimulated, settingType } from '../../lib/settings.ts';
+import { settingsAt } from '../../lib/kubernetes/release-settings.ts';
 import { featureGates } from './feature-gate-settings.ts';
+import { releaseOf } from './release.ts';
 
 /** The gates that are locked to their default. `!` marks a gate that is locked to false. */
 const lockedGates = `!AllowServiceLBStatusOnNonLB AnyVolumeDataSource BtreeWatchCache CPUManagerPolicyOptions
@@ -34,24 +36,24 @@ const pairsOf = (list: string): string[][] =>
 export function reportFeatureGates(process: Process, list: string): void {
   reportNotSimulated(
     process,
-    { ...featureGates, program: process.program.name },
+    { ...settingsAt(featureGates, releaseOf(process)), program: process.program.name },
     pairsOf(list).map(([name = '', value = '']) => [name, String(/^[1tT]/.test(value))] as const),
   );
 }
 
 /** Whether a gate has the value that it has by default. A locked gate can have no other. */
-export const isDefaultGate = (name: string, value: unknown): boolean =>
-  describeNotSimulated(featureGates, [[name, String(value)]]).length === 0;
+export const isDefaultGate = (name: string, value: unknown, release: string): boolean =>
+  describeNotSimulated(settingsAt(featureGates, release), [[name, String(value)]]).length === 0;
 
 /** Validates `Name=true,Other=false`. Returns an error message, or undefined. */
-export function gatesProblem(list: string): string | undefined {
+export function gatesProblem(list: string, release: string): string | undefined {
   for (const [name = '', value] of pairsOf(list)) {
     if (value === undefined) return `missing bool value for ${name}`;
     const isOn = /^(1|t|T|true|True|TRUE)$/.test(value);
     if (!isOn && !/^(0|f|F|false|False|FALSE)$/.test(value))
       return `invalid value of ${name}=${value}, err: strconv.ParseBool: parsing "${value}": invalid syntax`;
     const fixed = lockedGates.split(/\s+/).find((one) => one.replace('!', '') === name);
-    if (fixed === undefined && settingType(featureGates, name) === undefined)
+    if (fixed === undefined && settingType(settingsAt(featureGates, release), name) === undefined)
       return `unrecognized feature gate: ${name}`;
     if (fixed?.startsWith('!') === isOn)
       return `cannot set feature gate ${name} to ${isOn}, feature is locked to ${!isOn}`;

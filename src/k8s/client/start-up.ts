@@ -6,11 +6,17 @@ import { goQuote } from '../../lib/go/text.ts';
 import type { Daemon, Files, Process } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { type SettingsDeclaration, parseSettingList } from '../../lib/settings.ts';
+import {
+  type VersionedSettings,
+  settingsAt,
+  settingNote,
+} from '../../lib/kubernetes/release-settings.ts';
 import { parseCommandLine } from './command-line.ts';
 import { klog } from './klog.ts';
 import { releaseOf } from './release.ts';
 import { gatesProblem, reportFeatureGates } from './feature-gates.ts';
 import { commonFlagProblem } from './flag-validation.ts';
+import { featureGates } from './feature-gate-settings.ts';
 
 /** Returns a daemon that only exits with this code. */
 export function exitingDaemon(process: Process, code = 1): Daemon {
@@ -21,6 +27,8 @@ export function exitingDaemon(process: Process, code = 1): Daemon {
 /** Logs klog's "command failed" line and returns a daemon that exits. */
 export function commandFailed(process: Process, problem: string): Daemon {
   klog(process, 'E', 'run.go:72', `"command failed" err=${goQuote(problem)}`);
+  const note = settingNote(featureGates, releaseOf(process), problem);
+  if (note !== '') process.printError(note);
   return exitingDaemon(process);
 }
 
@@ -31,14 +39,16 @@ export function commandFailed(process: Process, problem: string): Daemon {
  */
 export function parseStartupFlags(
   process: Process,
-  declaration: SettingsDeclaration,
+  versioned: VersionedSettings,
   showsUsage: boolean,
 ): ReadonlyMap<string, string> | Daemon {
+  const release = releaseOf(process);
+  const declaration = settingsAt(versioned, release);
   const flags = parseCommandLine(process.args, declaration);
   const { name } = process.program;
   if (typeof flags !== 'string') {
     const gates = flags.get('feature-gates');
-    const problem = (gates ? gatesProblem(gates) : undefined) ?? commonFlagProblem(flags);
+    const problem = (gates ? gatesProblem(gates, release) : undefined) ?? commonFlagProblem(flags);
     if (problem !== undefined) return commandFailed(process, problem);
     if (flags.get('version') === undefined) {
       reportNotSimulated(process, declaration, flags);
@@ -54,7 +64,7 @@ export function parseStartupFlags(
     return exitingDaemon(process);
   }
   if (showsUsage) process.printError(usage(declaration));
-  process.printError(`Error: ${flags}\n`);
+  process.printError(`Error: ${flags}\n${settingNote(versioned, release, flags)}`);
   return exitingDaemon(process);
 }
 

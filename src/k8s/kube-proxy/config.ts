@@ -14,6 +14,7 @@ import { inClusterConfig } from '../client/in-cluster.ts';
 import { type ClientConfig, clientConfig, parseKubeconfig } from '../client/index.ts';
 import { klog } from '../client/klog.ts';
 import { readYaml } from '../client/read-yaml.ts';
+import { releaseOf } from '../client/release.ts';
 import { fieldOfFlag } from './flags.ts';
 import { proxySettings } from './settings.ts';
 import { decodingProblem, splitList, validationProblem } from './validation.ts';
@@ -78,7 +79,9 @@ function readFile(process: Process, path: string): FieldValues | string {
   const config = decode(text);
   if (typeof config === 'string') return `failed to decode: ${config}`;
   const fields = listConfigFields(proxySettings, config);
-  const problem = fields.map(decodingProblem).find((one) => one !== undefined);
+  const problem = fields
+    .map((field) => decodingProblem(field, releaseOf(process)))
+    .find((one) => one !== undefined);
   if (problem !== undefined) return problem;
   const unknown = fields.filter(({ type }) => type === undefined);
   if (unknown.length > 0) {

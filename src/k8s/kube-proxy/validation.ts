@@ -9,7 +9,7 @@ import { type ConfigField, hasWrongType } from '../../lib/settings.ts';
 import { gatesProblem } from '../client/feature-gates.ts';
 
 /** Returns the error for a field that cannot be decoded. */
-export function decodingProblem(field: ConfigField): string | undefined {
+export function decodingProblem(field: ConfigField, release: string): string | undefined {
   const { path, value, type } = field;
   // Durations and quantities below `logging` may be numbers or strings.
   if (hasWrongType(field) && !path.startsWith('logging.')) return wrongTypeMessage(field);
@@ -17,7 +17,9 @@ export function decodingProblem(field: ConfigField): string | undefined {
     return `failed to decode: ${goDurationProblem(String(value))}`;
   if (path !== 'featureGates') return undefined;
   const gates = Object.entries(value as object).map(([name, isOn]) => `${name}=${String(isOn)}`);
-  return gates.length === 0 ? undefined : gatesProblem(gates.join(','))?.replace(/^.*flag: /, '');
+  return gates.length === 0
+    ? undefined
+    : gatesProblem(gates.join(','), release)?.replace(/^.*flag: /, '');
 }
 
 function wrongTypeMessage({ path, value, type = '' }: ConfigField): string {

@@ -67,7 +67,7 @@ export function readKubeletConfig(process: Process): KubeletStart {
     return { error: isCommand ? flags : `failed to parse kubelet flag: ${flags}` };
   }
   const gates = flags.get('feature-gates');
-  const wrong = gates === undefined ? undefined : gatesProblem(gates);
+  const wrong = gates === undefined ? undefined : gatesProblem(gates, releaseOf(process));
   if (wrong !== undefined)
     return { error: `failed to set feature gates from initial flags-based config: ${wrong}` };
   const labelText = flags.get('node-labels');
@@ -90,7 +90,7 @@ function readValues(process: Process, flags: Flags): ConfigValues | StartError {
   const unmerged = directory ? mergeDropIns(process, directory, values) : undefined;
   if (unmerged !== undefined) return { error: `failed to merge kubelet configs: ${unmerged}` };
   const gates = entriesOf(values, 'featureGates').map((pair) => pair.join('='));
-  const wrongGate = gates.length === 0 ? undefined : gatesProblem(gates.join());
+  const wrongGate = gates.length === 0 ? undefined : gatesProblem(gates.join(), releaseOf(process));
   if (wrongGate !== undefined) {
     const merging = 'failed to merge global and in-flight KubeletConfiguration';
     return { error: `${merging} while setting defaults, error: ${wrongGate}`, isPanic: true };
@@ -110,7 +110,8 @@ function readValues(process: Process, flags: Flags): ConfigValues | StartError {
     )
     .filter(
       ([name, value]) =>
-        !name.startsWith('featureGates.') || !isDefaultGate(name.replace(/^\w+\./, ''), value),
+        !name.startsWith('featureGates.') ||
+        !isDefaultGate(name.replace(/^\w+\./, ''), value, releaseOf(process)),
     )
     .map(([name, value]) => ({ path: name, value, type: undefined }));
   reportNotSimulated(process, kubeletSettings, settingsOfFields(fields));

@@ -55,3 +55,38 @@ export function buildInfo(program: string, release: string): BuildInfo {
 /** Returns client-go's default user agent: `kubelet/v1.34.3 (linux/amd64) kubernetes/df11db1`. */
 export const userAgentOf = (program: string, release: string): string =>
   `${program}/${release} (linux/amd64) kubernetes/${buildOf(program, release)[0].slice(0, 7)}`;
+
+export interface MinikubeBuild {
+  readonly version: string;
+  readonly commit: string;
+  readonly baseImage: string;
+}
+
+/** The minikube of the worlds at each minor release. */
+export const minikubeBuilds: Readonly<Record<Minor, MinikubeBuild>> = {
+  '1.33': {
+    version: 'v1.36.0',
+    commit: 'f8f52f5de11fc6ad8244afac475e1d0f96841df1',
+    baseImage: 'v0.0.47',
+  },
+  '1.34': {
+    version: 'v1.37.0',
+    commit: '65318f4cfff9c12cc87ec9eb8f4cdd57b25047f3',
+    baseImage: 'v0.0.48',
+  },
+  '1.35': {
+    version: 'v1.38.1',
+    commit: 'c93a4cb9311efc66b90d33ea03f75f2c4120e9b0',
+    baseImage: 'v0.0.50',
+  },
+  '1.36': {
+    version: 'v1.39.0',
+    commit: '7a9f6a841470a207de8cf4bafcccee0969d8ba10',
+    baseImage: 'v0.0.51',
+  },
+  '1.37': {
+    version: 'v1.39.0',
+    commit: '7a9f6a841470a207de8cf4bafcccee0969d8ba10',
+    baseImage: 'v0.0.51',
+  },
+};

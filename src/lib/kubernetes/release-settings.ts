@@ -1,11 +1,11 @@
 /** Declarations of flags, fields and feature gates that differ between releases of Kubernetes. */
 import { type SettingsDeclaration, settingType, parseSettingList } from '../settings.ts';
-import { type Difference, releaseHas, addedInNote } from './differences.ts';
-import { minors, minorNumberOf } from './releases.ts';
+import { type Difference, addedInNote, differences } from './differences.ts';
+import { minors, minorNumberOf, type Minor } from './releases.ts';
 
 /** What a release changed. A setting that is declared again replaces its earlier declaration. */
 export interface SettingsChange {
-  readonly since: Difference;
+  readonly since: Difference | Minor;
   readonly simulated?: string;
   readonly notSimulated?: string;
   /** Names, separated by white space. `storage-*` stands for all names that start so. */
@@ -42,7 +42,8 @@ const applied = new WeakMap<SettingsChange, SettingsDeclaration>();
 export function settingsAt(settings: VersionedSettings, release: string): SettingsDeclaration {
   let result: SettingsDeclaration = settings;
   for (const change of settings.changes ?? []) {
-    if (!releaseHas(release, change.since)) break;
+    const since = differences[change.since as Difference] ?? change.since;
+    if (minorNumberOf(release) < minorNumberOf(since)) break;
     result = applied.get(change) ?? applyChange(result, change);
     applied.set(change, result);
   }

@@ -102,8 +102,9 @@ function prepare(process: Process): { run: Run; call: KubeadmCall } | undefined 
   const [, run] =
     Object.entries(handlers).find(([name]) => path.startsWith(`kubeadm ${name}`)) ?? [];
   if (run === undefined || isGroup(command)) {
-    process.print(`${helpOf(command, release)}\n`);
-    throw new KubeadmError('error: subcommand is required');
+    const hasPrefix = releaseHas(release, 'kubeadmErrorPrefix');
+    process.print(`${helpOf(command, release)}${hasPrefix ? '' : '\n'}`);
+    throw new KubeadmError(`${hasPrefix ? '\n' : ''}error: subcommand is required`);
   }
   const call = new KubeadmCall(process, words);
   reportFlags(call);

@@ -2,6 +2,9 @@
 import type { Process } from '../../host/index.ts';
 import { isStdoutTerminal } from '../../host/terminal.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
+import { type MinikubeBuild, minikubeBuilds } from '../../lib/kubernetes/builds.ts';
+import { minorOf } from '../../lib/kubernetes/releases.ts';
+import { releaseOf } from '../../k8s/client/release.ts';
 
 /** Each style's emoji, and the prefix that replaces it if the output is not a terminal. */
 const styles = {
@@ -49,6 +52,7 @@ const exitCodes = {
   GUEST_STATUS: 80,
   HOST_KUBECONFIG_UPDATE: 38,
   HOST_KUBECTL_PROXY: 30,
+  K8S_DOWNGRADE_UNSUPPORTED: 106,
   MK_ADDON_DISABLE: 10,
   MK_ADDON_ENABLE: 10,
   MK_USAGE: 14,
@@ -80,6 +84,10 @@ export class MinikubeCall {
 
   constructor(process: Process) {
     this.process = process;
+  }
+
+  get build(): MinikubeBuild {
+    return minikubeBuilds[minorOf(releaseOf(this.process))];
   }
 
   value(flag: string): string | undefined {

@@ -14,7 +14,7 @@ import {
 import type { Coroutine } from '../../kernel/index.ts';
 import { configObject, withAbsolutePaths } from '../kubectl/kubeconfig-file.ts';
 import { type MinikubeCall, MinikubeExitError } from './call.ts';
-import { apiPort, minikubeVersion, nodeIp } from './constants.ts';
+import { apiPort, nodeIp } from './constants.ts';
 import { hasMachine, power } from './driver.ts';
 import {
   exitWithTip,
@@ -24,7 +24,10 @@ import {
   requireProfile,
 } from './profile.ts';
 
-const client = { userAgent: `minikube/${minikubeVersion}`, timeoutMs: 5_000 };
+const clientOf = (call: MinikubeCall) => ({
+  userAgent: `minikube/${call.build.version}`,
+  timeoutMs: 5_000,
+});
 
 export class Cluster {
   /** The addresses of the nodes. Node ports are reached at the first. */
@@ -56,7 +59,7 @@ export class Cluster {
 function ownClientOptions(call: MinikubeCall): ClientOptions {
   const read = (path: string) => call.process.files.read(path) ?? '';
   return {
-    ...client,
+    ...clientOf(call),
     server: { ip: nodeIp, port: apiPort },
     credential: certificateCredential(read(`${profileFolder(call)}/client.crt`)),
     trust: verifyOptionsFor(read(`${minikubeHome(call)}/ca.crt`), nodeIp),
@@ -77,7 +80,7 @@ function* existingCluster(call: MinikubeCall): Coroutine<Cluster> {
   const { process } = call;
   const text = JSON.stringify(configObject(process, withAbsolutePaths(readKubeconfig(call))));
   const config = clientConfig(parseKubeconfig(text, (path) => process.files.read(path)));
-  const cluster = config && new Cluster(call, { ...config, ...client });
+  const cluster = config && new Cluster(call, { ...config, ...clientOf(call) });
   const nodes = cluster && (yield* cluster.list<Node>('/api/v1/nodes'));
   if (cluster === undefined || !nodes?.length) throw otherWorldError(call);
   cluster.nodeIps = nodes.flatMap(

@@ -5,7 +5,7 @@ import { runChildProgram } from '../kubectl/external.ts';
 import { disableAddon, enableAddon, listAddons } from './addons.ts';
 import type { MinikubeCall } from './call.ts';
 import { runningCluster } from './cluster.ts';
-import { minikubeCommit, minikubeVersion, nodeIp, profileName } from './constants.ts';
+import { nodeIp, profileName } from './constants.ts';
 import { openDashboard } from './dashboard.ts';
 import { listImages, loadImages, pullImages, removeImages } from './image.ts';
 import { deleteCluster, listProfiles, printIp, printProfile, status, stop } from './lifecycle.ts';
@@ -13,6 +13,7 @@ import { addContext, keyPath, readKubeconfig } from './profile.ts';
 import { listServices, openService } from './service.ts';
 import { start } from './start.ts';
 import { tunnel } from './tunnel.ts';
+import { matchingKubectl } from './version.ts';
 
 /** A subcommand. Its flags are declared as in `lib/getopt.ts`, with the long name first. */
 export interface Subcommand extends Partial<OptionSpec> {
@@ -34,7 +35,7 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
   start: {
     summary: 'Create a cluster, or start a stopped one',
     simulated:
-      'addons= container-runtime,c=containerd driver,d=docker keep-context kubernetes-version=v1.33.1|1.33.1|stable|latest ' +
+      'addons= container-runtime,c=containerd driver,d=docker keep-context kubernetes-version= ' +
       'namespace= nodes,n=1 vm-driver=docker cni=auto|bridge',
     noEffect: 'interactive',
     noted: 'cpus= disk-size= image-mirror-country= memory= registry-mirror= wait= wait-timeout=',
@@ -163,7 +164,7 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
       );
       const hasCluster = readKubeconfig(call).clusters.some(({ name }) => name === profileName);
       const cluster = hasCluster && !isLocal ? [`--cluster=${profileName}`] : [];
-      return runProgram(call, ['/usr/bin/kubectl', ...cluster, ...call.operands]);
+      return runProgram(call, [matchingKubectl(call), ...cluster, ...call.operands]);
     },
   },
   ip: {
@@ -178,8 +179,8 @@ export const subcommands = (): Readonly<Record<string, Subcommand>> => ({
     notSimulated: 'components o output',
     worksAnywhere: true,
     *run(call) {
-      const long = `minikube version: ${minikubeVersion}\ncommit: ${minikubeCommit}`;
-      call.process.print(`${call.isSet('short') ? minikubeVersion : long}\n`);
+      const long = `minikube version: ${call.build.version}\ncommit: ${call.build.commit}`;
+      call.process.print(`${call.isSet('short') ? call.build.version : long}\n`);
       return 0;
     },
   },

@@ -1,6 +1,4 @@
-/** The names, addresses and paths of minikube 1.36.0 with its default profile. */
-export const minikubeVersion = 'v1.36.0';
-export const minikubeCommit = 'f8f52f5de11fc6ad8244afac475e1d0f96841df1';
+/** The names, addresses and paths of minikube with its default profile. */
 
 /** The name of the profile, the machine, the Node and the kubeconfig's entries. */
 export const profileName = 'minikube';

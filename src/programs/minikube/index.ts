@@ -1,4 +1,4 @@
-/** `minikube` 1.36.0, which runs a cluster on one local machine. Upstream: github.com/kubernetes/minikube. */
+/** `minikube`, which runs a cluster on one local machine. Upstream: github.com/kubernetes/minikube. */
 import type { Program } from '../../host/index.ts';
 import { MinikubeCall, MinikubeExitError } from './call.ts';
 import { otherWorldError } from './cluster.ts';

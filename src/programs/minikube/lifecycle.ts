@@ -1,6 +1,5 @@
 /** `minikube status`, `stop`, `delete`, `ip` and `profile`. */
 import { sleep } from '../../host/index.ts';
-import { kubernetesVersion } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { TemplateError, TemplateRunner, parseTemplate } from '../../lib/go-template/index.ts';
 import type { JsonObject } from '../../lib/json.ts';
@@ -17,6 +16,7 @@ import {
   removeContext,
   requireProfile,
   serverUrl,
+  clusterRelease,
 } from './profile.ts';
 import { formatTable } from './table.ts';
 
@@ -144,7 +144,7 @@ export function* listProfiles(call: MinikubeCall): Coroutine<number> {
     Runtime: 'containerd',
     IP: nodeIp,
     Port: String(apiPort),
-    Version: kubernetesVersion,
+    Version: clusterRelease(call),
     Status: APIServer === 'Running' ? 'OK' : 'Stopped',
     Nodes: '1',
     'Active Profile': '*',

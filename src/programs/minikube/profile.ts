@@ -2,11 +2,12 @@
 import { civilTime, formatTime, monthNames, weekdayNames } from '../../kernel/calendar.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json.ts';
-import { kubernetesVersion } from '../../k8s/client/index.ts';
 import { saveConfig } from '../kubectl/kubeconfig-file.ts';
 import { homeOf, type Kubeconfig, loadConfig, type NamedEntry } from '../kubectl/kubeconfig.ts';
+import { findRelease } from '../../lib/kubernetes/releases.ts';
+import { releaseOf } from '../../k8s/client/release.ts';
 import { type MinikubeCall, MinikubeExitError } from './call.ts';
-import { apiPort, machineKey, minikubeVersion, nodeIp, profileName } from './constants.ts';
+import { apiPort, machineKey, nodeIp, profileName } from './constants.ts';
 
 /** Whether each add-on is enabled, by name. */
 export type AddonStates = Readonly<Record<string, boolean>>;
@@ -32,15 +33,26 @@ export function readProfile(call: MinikubeCall): AddonStates | undefined {
   }
 }
 
+/** Returns the release of Kubernetes in the profile, or else minikube's default. */
+export function clusterRelease(call: MinikubeCall): string {
+  const text = call.process.files.read(`${profileFolder(call)}/config.json`) ?? '';
+  const [, version = ''] = /"KubernetesVersion":\s*"([^"]*)"/.exec(text) ?? [];
+  return findRelease(version) ?? releaseOf(call.process);
+}
+
 /** Writes the profile, and the key with which minikube logs in to its machine. */
-export function writeProfile(call: MinikubeCall, addons: AddonStates): void {
+export function writeProfile(
+  call: MinikubeCall,
+  addons: AddonStates,
+  release = clusterRelease(call),
+): void {
   const { files } = call.process;
   const profile = {
     Name: profileName,
     Memory: 4096,
     CPUs: 2,
     Driver: 'docker',
-    KubernetesConfig: { KubernetesVersion: kubernetesVersion, ContainerRuntime: 'containerd' },
+    KubernetesConfig: { KubernetesVersion: release, ContainerRuntime: 'containerd' },
     Nodes: [{ Name: '', IP: nodeIp, Port: apiPort, ControlPlane: true, Worker: true }],
     Addons: addons,
   };
@@ -92,7 +104,7 @@ export function addContext(call: MinikubeCall, makesCurrent: boolean): void {
   const extension = {
     'last-update': formatRfc1123(call.process.site.clock),
     provider: 'minikube.sigs.k8s.io',
-    version: minikubeVersion,
+    version: call.build.version,
   };
   const add = (entries: readonly NamedEntry[], value: JsonObject) => [
     ...withoutProfile(entries),

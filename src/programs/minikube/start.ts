@@ -5,22 +5,13 @@
 import type { Node } from '../../api/types.gen.ts';
 import { sleep } from '../../host/index.ts';
 import { containerdRelease } from '../../host/runtime/containerd/releases.ts';
-import { kubernetesVersion } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import { releaseOf } from '../../k8s/client/release.ts';
 import { applyAddons, checkAddon, defaultAddons } from './addons.ts';
 import type { MinikubeCall } from './call.ts';
 import { Cluster } from './cluster.ts';
-import {
-  apiPort,
-  minikubeCommit,
-  minikubeVersion,
-  nodeIp,
-  nodeKubeconfig,
-  podCidr,
-  profileName,
-  serviceCidr,
-} from './constants.ts';
+import { apiPort, nodeIp, nodeKubeconfig, podCidr, profileName, serviceCidr } from './constants.ts';
 import { type ChildOptions, describeFailure, earlierRuns, power, runOnNode } from './driver.ts';
 import {
   addContext,
@@ -29,12 +20,14 @@ import {
   readKubeconfig,
   readProfile,
   writeProfile,
+  clusterRelease,
 } from './profile.ts';
+import { installScript, upgradeSteps, wantedRelease } from './version.ts';
 
 const kubeadmConfigPath = '/var/tmp/minikube/kubeadm.yaml';
 
 /** Unlike kubeadm's default, it leaves the control plane node without a taint. */
-const kubeadmConfig = `apiVersion: kubeadm.k8s.io/v1beta4
+const kubeadmConfig = (release: string): string => `apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
 localAPIEndpoint:
   advertiseAddress: ${nodeIp}
@@ -53,7 +46,7 @@ clusterName: mk
 etcd:
   local:
     dataDir: /var/lib/minikube/etcd
-kubernetesVersion: ${kubernetesVersion}
+kubernetesVersion: ${release}
 networking:
   podSubnet: ${podCidr}
   serviceSubnet: ${serviceCidr}
@@ -76,22 +69,26 @@ const bridgeConfig = (): string =>
 export function* start(call: MinikubeCall): Coroutine<number> {
   const wanted = (call.flags.get('addons') ?? []).flatMap((list) => list.split(','));
   for (const name of wanted) checkAddon(call, name);
-  call.say('happy', `minikube ${minikubeVersion} on Ubuntu 24.04`);
+  call.say('happy', `minikube ${call.build.version} on Ubuntu 24.04`);
   // minikube locks the machine while it starts it.
   while (earlierRuns(call, 'start').length > 0) yield* sleep(500);
   const known = readProfile(call);
+  const installed = clusterRelease(call);
+  const release = wantedRelease(call);
   announceDriver(call, known !== undefined);
   readKubeconfig(call);
   const addons = { ...defaultAddons, ...known };
   for (const name of wanted) addons[name] = true;
-  writeProfile(call, addons);
+  writeProfile(call, addons, known ? installed : release);
   yield* startMachine(call, known !== undefined);
-  call.say(
-    'containerd',
-    `Preparing Kubernetes ${kubernetesVersion} on containerd ${containerdRelease} ...`,
-  );
+  call.say('containerd', `Preparing Kubernetes ${release} on containerd ${containerdRelease} ...`);
   const check = yield* runOnNode(call, `ls ${nodeKubeconfig} /etc/kubernetes/admin.conf`);
-  if (check.code !== 0) yield* createCluster(call);
+  if (check.code !== 0) {
+    if (release !== installed) writeProfile(call, addons, release);
+    if (release !== installed || release !== releaseOf(call.process))
+      yield* run(call, installScript(release));
+    yield* createCluster(call, release);
+  }
   yield* run(call, 'systemctl start containerd kubelet');
   yield* copyCredentials(call);
   const keepsContext = call.isSet('keep-context');
@@ -101,6 +98,10 @@ export function* start(call: MinikubeCall): Coroutine<number> {
   yield* waitFor(call, 'wait for healthy API server', () => cluster.isHealthy());
   yield* applyAddons(call, addons);
   yield* waitFor(call, 'waiting for node to be ready', () => isNodeReady(cluster));
+  for (const step of upgradeSteps(clusterRelease(call), release)) {
+    yield* upgradeCluster(call, step);
+    writeProfile(call, addons, step);
+  }
   const namespace = call.value('namespace') ?? 'default';
   if (keepsContext)
     call.say('kubectl', `To connect to this cluster, use:  --context=${profileName}`);
@@ -129,7 +130,7 @@ function announceDriver(call: MinikubeCall, hasProfile: boolean): void {
 function* startMachine(call: MinikubeCall, hasProfile: boolean): Coroutine {
   const name = `"${profileName}"`;
   call.say('thumbsUp', `Starting ${name} primary control-plane node in ${name} cluster`);
-  call.say('pulling', 'Pulling base image v0.0.47 ...');
+  call.say('pulling', `Pulling base image ${call.build.baseImage} ...`);
   if (!hasProfile) call.say('fire', 'Creating docker container (CPUs=2, Memory=4096MB) ...');
   else if (yield* power(call, 'status'))
     call.say('running', `Updating the running docker ${name} container ...`);
@@ -178,7 +179,7 @@ const steps = {
   '[bootstrap-token]': 'Configuring RBAC rules ...',
 };
 
-function* createCluster(call: MinikubeCall): Coroutine {
+function* createCluster(call: MinikubeCall, release: string): Coroutine {
   // An interrupted start may have left a part of a cluster.
   const reset =
     'pkill kubeadm || true; kubeadm reset --force; rm -rf /var/lib/minikube/certs /var/lib/minikube/etcd';
@@ -186,7 +187,7 @@ function* createCluster(call: MinikubeCall): Coroutine {
     call,
     `systemctl start containerd; if [ -e ${kubeadmConfigPath} ]; then ${reset}; fi; ` +
       `mkdir -p /var/tmp/minikube /var/lib/minikube; systemctl enable kubelet; cat > ${kubeadmConfigPath}`,
-    { input: kubeadmConfig },
+    { input: kubeadmConfig(release) },
   );
   const pending = new Map(Object.entries(steps));
   const onOutput = (text: string) => {
@@ -197,10 +198,10 @@ function* createCluster(call: MinikubeCall): Coroutine {
   yield* run(call, `kubeadm init --config ${kubeadmConfigPath}`, { onOutput });
   call.say('cni', 'Configuring bridge CNI (Container Networking Interface) ...');
   const labels = Object.entries({
-    commit: minikubeCommit,
+    commit: call.build.commit,
     name: profileName,
     primary: 'true',
-    version: minikubeVersion,
+    version: call.build.version,
   }).map(([key, value]) => `minikube.k8s.io/${key}=${value}`);
   const commands = [
     'cat > /etc/cni/net.d/1-k8s.conflist',
@@ -211,6 +212,17 @@ function* createCluster(call: MinikubeCall): Coroutine {
     `cp /etc/kubernetes/admin.conf ${nodeKubeconfig}`,
   ];
   yield* run(call, commands.join('; '), { input: `${bridgeConfig()}\n` });
+}
+
+function* upgradeCluster(call: MinikubeCall, release: string): Coroutine {
+  call.say('subStep', `Upgrading the control plane to ${release} ...`);
+  const commands = [
+    `cat > ${kubeadmConfigPath}`,
+    installScript(release),
+    `kubeadm upgrade apply --yes ${release}`,
+    'systemctl restart kubelet',
+  ];
+  yield* run(call, commands.join('; '), { input: kubeadmConfig(release) });
 }
 
 /** Has the cluster's CA sign a certificate for the user, and saves it with its key and the CA's. */

@@ -1,5 +1,6 @@
 /**
- * `less` and `more`. They print their whole text and exit, so a script never waits for a key. On a
+ * `less` (also called `pager`) and `more`.
+ * They print their whole text and exit, so a script never waits for a key. On a
  * terminal they also report the text, and the page pages it.
  *
  * Simplified (Other commands): `less` shows several files as one text. The commands after it do not
@@ -41,7 +42,7 @@ function* pageInput(process: Process): Coroutine<number> {
 }
 
 function* pageFile(process: Process, path: string, hasHeading: boolean): Coroutine<number> {
-  const isLess = process.program.name === 'less';
+  const isLess = process.program.name !== 'more';
   const entry = process.files.stat(normalizePath(path, process.cwd));
   if (entry?.type === 'file') {
     const text = yield* readOperand(process, path);
@@ -66,7 +67,7 @@ function keysOf(word: string): string {
 }
 
 function* page(process: Process, { operands, given, values }: ParsedArgs): Coroutine<number> {
-  const isLess = process.program.name === 'less';
+  const isLess = process.program.name !== 'more';
   const paths = operands.filter((word) => !word.startsWith('+'));
   if (paths.length === 0 && !process.stdin.isClosed && isStdinTerminal(process)) {
     process.printError(
@@ -97,5 +98,6 @@ const options = {
 
 export const pagers: readonly Program[] = [
   command('less', { simulated: `${options.simulated} p,pattern=`, noEffect: 'M,m n q,Q' }, page),
+  command('pager', options, page),
   command('more', options, page),
 ];

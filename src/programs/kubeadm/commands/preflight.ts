@@ -11,7 +11,7 @@ import {
   runtimeOf,
 } from '../../../host/runtime/index.ts';
 import { systemdOf } from '../../../host/systemd.ts';
-import { kubernetesVersion, releaseOf } from '../../../k8s/client/index.ts';
+import { releaseOf } from '../../../k8s/client/index.ts';
 import { runtimeEndpointProblem } from '../../../k8s/kubelet/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { findProgram } from '../../../shell/find-program.ts';

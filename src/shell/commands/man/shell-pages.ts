@@ -129,7 +129,7 @@ join FILE1 FILE2 :: join the lines of two sorted files on a common field
 jq [OPTION]... FILTER [FILE]... :: select and change JSON
   jq -r '.items[].metadata.name'   print each name, without quotes
   jq '.items | length'             count the items
-less,more [OPTION]... [+G | +LINE | +/PATTERN] [FILE]... :: read text one screen at a time
+less,more,pager [OPTION]... [+G | +LINE | +/PATTERN] [FILE]... :: read text one screen at a time
   q            quit
   Space, b     next screen, previous screen
   /PATTERN     search; n goes to the next match

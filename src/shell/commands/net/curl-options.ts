@@ -63,7 +63,8 @@ export const curlSpec: OptionSpec = {
     data,d= data-binary= data-raw= data-urlencode=
     dump-header,D= fail,f fail-with-body get,G globoff,g head,I header,H= help,h include,i insecure,k
     json= key= location,L
-    max-redirs= max-time,m= no-progress-meter output,o= referer,e= remote-name,O request,X= resolve= retry=
+    max-redirs= max-time,m= no-progress-meter output,o= referer,e= remote-name,O
+    remote-name-all request,X= resolve= retry=
     retry-all-errors retry-connrefused retry-delay= retry-max-time= show-error,S silent,s url= user,u=
     user-agent,A= verbose,v write-out,w=`,
   noEffect: `disable,q http1.1 ipv4,4 keepalive-time= no-buffer,N no-keepalive noproxy=
@@ -207,7 +208,7 @@ function optionsOf(process: Process, values: ReadonlyMap<string, readonly string
     maxTimeMs: ms('max-time'),
     output: undefined,
     outputs: values.get('output') ?? [],
-    isRemoteName: values.has('remote-name'),
+    isRemoteName: values.has('remote-name') || values.has('remote-name-all'),
     writeOut: last('write-out'),
     addresses: new Map(
       (values.get('resolve') ?? []).map((one) => {

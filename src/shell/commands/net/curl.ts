@@ -21,6 +21,7 @@ import { type Handshake, requestTo, responseOf } from './http-messages.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { fileSink } from '../../streams.ts';
 import { readOptions } from '../../../host/options.ts';
+import { printDownloadNote } from './outside.ts';
 
 interface Transfer {
   readonly response: HttpResponse;
@@ -70,6 +71,7 @@ function* transferAll(
       const output = name === undefined ? undefined : expandFileName(name, expanded);
       const suffix = query === undefined ? '' : `${url.includes('?') ? '&' : '?'}${query}`;
       status = yield* transfer(connections, process, url + suffix, { ...options, output });
+      printDownloadNote(process, url);
       // Time must pass, or Ctrl+C could not stop a long range of URLs that fail at once.
       if (values.length > 0 && process.site.now === startedAt) yield* sleep(1);
     }

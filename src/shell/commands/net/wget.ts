@@ -15,6 +15,7 @@ import { parseHeaderOptions } from './header-options.ts';
 import { parseUrl, type WebAddress } from './url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
+import { printDownloadNote } from './outside.ts';
 
 const reasons: Readonly<Record<string, string>> = {
   refused: 'Connection refused',
@@ -53,8 +54,10 @@ export const wget: Program = command(
       return 1;
     }
     let status = 0;
-    for (const url of words.operands)
+    for (const url of words.operands) {
       status = (yield* (isGnu(process) ? gnuWget : download)(process, url, words)) || status;
+      printDownloadNote(process, url);
+    }
     return status;
   },
 );

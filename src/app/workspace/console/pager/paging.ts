@@ -37,7 +37,7 @@ interface Run {
 const STREAM_MS = 1500;
 const START_MS = 5000;
 
-const PAGER_COMMAND = /(?:^|[|;&]|\bsudo|--|\bssh -t \S+)\s*(?:less|more|man)(?:\s|$)/;
+const PAGER_COMMAND = /(?:^|[|;&]|\bsudo|--|\bssh -t \S+)\s*(?:less|more|pager|man)(?:\s|$)/;
 // oxlint-disable-next-line no-control-regex
 const KEY = /^(?:\x1b(?:\[[\d;]*[A-Z~]|O[A-Z]|[^])?|[^])/u;
 

@@ -153,13 +153,21 @@ export function* unpackAndConfigure(
 
 /** Returns the output of triggers, and of needrestart for services whose programs were replaced. */
 function postInstallOutput(process: Process, changes: readonly PackageChange[]): string {
-  const units = changes.flatMap(({ old, offer }) => (old ? archiveOf(process, offer).units : []));
+  const replaced = changes.flatMap(({ old, offer }) => (old ? archiveOf(process, offer) : []));
+  const section = (title: string, isDeferred: boolean): string[] => {
+    const names = replaced
+      .filter(({ isOnlyEnabled = false }) => isOnlyEnabled === isDeferred)
+      .flatMap(({ units }) => units.map((unit) => `${unit}.service`));
+    return names.length === 0 ? [] : [`${title}\n systemctl restart ${names.join(' ')}`];
+  };
+  const services = [
+    ...section('Restarting services...', false),
+    ...section('Service restarts being deferred:', true),
+  ];
   return (
     'Processing triggers for man-db (2.12.0-4build2) ...\n' +
     'Scanning processes...\nScanning linux images...\n\nRunning kernel seems to be up-to-date.\n\n' +
-    (units.length === 0
-      ? 'No services need to be restarted.'
-      : `Restarting services...\n systemctl restart ${units.map((unit) => `${unit}.service`).join(' ')}`) +
+    (services.join('\n\n') || 'No services need to be restarted.') +
     '\n\nNo containers need to be restarted.\n\nNo user sessions are running outdated binaries.\n\n' +
     'No VM guests are running outdated hypervisor (qemu) binaries on this host.\n'
   );
