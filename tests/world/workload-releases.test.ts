@@ -249,6 +249,38 @@ const cases: readonly (readonly [Difference, readonly string[], string | RegExp]
     ],
     /x-0.*Running.*\nx-1.*Terminating.*\nx-2.*Terminating/,
   ],
+  ['statefulSetEventsCapitalized', [workload('StatefulSet', ''), events], 'Create Pod x-0'],
+  [
+    'onDeleteCompletesRevision',
+    [
+      workload('StatefulSet', 'updateStrategy: {type: OnDelete}'),
+      'kubectl set env sts x A=b; kubectl delete pod x-0 --now; sleep 5',
+      get('sts', '{.status.currentRevision} {.status.updateRevision}'),
+    ],
+    /<(\S+) \1>/,
+  ],
+  [
+    'kubeletRestartKeepsReadiness',
+    [
+      pod(
+        'nodeName: worker-1',
+        box(
+          'c',
+          'touch /a; sleep 999',
+          'startupProbe: {exec: {command: [rm, /a]}, periodSeconds: 2}',
+        ),
+      ),
+      'ssh worker-1 systemctl restart kubelet; sleep 5; kubectl get pod x',
+    ],
+    '1/1',
+  ],
+  [
+    'imageGcNamesUsage',
+    [
+      'ssh worker-2 "fallocate -l 34G /big; sleep 310; rm /big"; sleep 320; kubectl events -n default',
+    ],
+    'Insufficient free disk space',
+  ],
   [
     'mutableSuspendedJobs',
     [

@@ -9,7 +9,7 @@
 export type IsEnabled = (name: string, isOnRequest?: boolean) => boolean;
 
 /**
- * All controllers of 1.33, without the suffix `-controller`. After a colon: the name before 1.28.
+ * The known controllers, without the suffix `-controller`. After a colon: the older name.
  */
 const knownControllers = `bootstrap-signer certificatesigningrequest-approving:csrapproving
   certificatesigningrequest-cleaner:csrcleaner certificatesigningrequest-signing:csrsigning

@@ -3,6 +3,7 @@
  * fuller than imageGCHighThresholdPercent. Upstream: pkg/kubelet/images/image_gc_manager.go.
  */
 import { diskCapacityOf, diskUsageOf, type Image } from '../../host/runtime/index.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
@@ -98,9 +99,13 @@ export class ImageGcManager {
       );
       const freed = this.freeSpace(bytes);
       if (freed < bytes) {
-        problem =
-          `Failed to garbage collect required amount of images. Attempted to free ${bytes} bytes, ` +
-          `but only found ${freed} bytes eligible to free.`;
+        const capacity = `${(diskCapacityOf(machine) / 2 ** 30).toFixed(1)} GiB`;
+        problem = releaseHas(config.version, 'imageGcNamesUsage')
+          ? `Insufficient free disk space on the node's image filesystem (${this.percentOf(used)}% of ${capacity} used). ` +
+            `Failed to free sufficient space by deleting unused images (freed ${freed} bytes). ` +
+            'Investigate disk usage, as it could be used by active images, logs, volumes, or other data.'
+          : `Failed to garbage collect required amount of images. Attempted to free ${bytes} bytes, ` +
+            `but only found ${freed} bytes eligible to free.`;
         kubelet.recordNodeEvent(events.warning('FreeDiskSpaceFailed', problem));
         if (this.hasFailed) kubelet.recordNodeEvent(events.warning('ImageGCFailed', problem));
       }

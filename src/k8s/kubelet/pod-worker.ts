@@ -108,6 +108,7 @@ export class PodWorker {
 
   /** Starts the worker. Call it once, after the worker is registered under its Pod's UID. */
   start(): void {
+    this.kubelet.probes.inherit(this.pod);
     const isOver = this.pod.metadata.deletionTimestamp !== undefined || this.eviction !== undefined;
     if (isOver) this.terminate();
     else this.actor.send({ type: 'begin' });

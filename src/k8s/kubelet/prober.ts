@@ -8,6 +8,8 @@
 import type { Container as ContainerSpec, Pod, Probe } from '../../api/types.gen.ts';
 import type { Container } from '../../host/runtime/index.ts';
 import { Actor, type Coroutine } from '../../kernel/index.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { isPodReady } from '../../api/kinds/pod/queries.ts';
 import type { PodContext } from './context.ts';
 import { events, fieldPathOf } from './events.ts';
 import { expandAll } from './expansion.ts';
@@ -231,8 +233,23 @@ export class ProbeManager {
   /** The time of each Pod's first sync, by UID, in ms since 1970. */
   private readonly since = new Map<string, number>();
 
+  /** Whether each container that an earlier kubelet reported as started was ready, by its id. */
+  private readonly inherited = new Map<string, boolean>();
+
   constructor(kubelet: ProbeContext) {
     this.kubelet = kubelet;
+  }
+
+  /** Takes over the results in a Pod's status, after a restart of the kubelet. */
+  inherit(pod: Pod): void {
+    if (!releaseHas(this.kubelet.config.version, 'kubeletRestartKeepsReadiness')) return;
+    const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
+    for (const { containerID = '', started, ready } of [
+      ...initContainerStatuses,
+      ...containerStatuses,
+    ])
+      if (started)
+        this.inherited.set(containerID.replace('containerd://', ''), ready && isPodReady(pod));
   }
 
   /** Starts the probes of running containers and stops those of exited ones. */
@@ -282,14 +299,17 @@ export class ProbeManager {
   isStarted(container: Container): boolean {
     if (container.state !== 'running') return false;
     const spec = this.kubelet.specOf(container);
-    if (spec?.startupProbe === undefined) return true;
+    if (spec?.startupProbe === undefined || this.inherited.has(container.id)) return true;
     return this.probers.get(container.id)?.get('Startup')?.verdict === 'success';
   }
 
   isReady(container: Container): boolean {
     const spec = this.kubelet.specOf(container);
     if (spec?.readinessProbe === undefined) return true;
-    return this.probers.get(container.id)?.get('Readiness')?.verdict === 'success';
+    const verdict = this.probers.get(container.id)?.get('Readiness')?.verdict ?? 'unknown';
+    return verdict === 'unknown'
+      ? this.inherited.get(container.id) === true
+      : verdict === 'success';
   }
 
   private startProbers(
@@ -313,8 +333,9 @@ export class ProbeManager {
         }),
       );
     };
-    start('Startup', spec.startupProbe);
-    if (spec.startupProbe !== undefined && probers.get('Startup')?.verdict !== 'success') return;
+    const startup = this.inherited.has(container.id) ? undefined : spec.startupProbe;
+    start('Startup', startup);
+    if (startup !== undefined && probers.get('Startup')?.verdict !== 'success') return;
     start('Liveness', spec.livenessProbe);
     start('Readiness', spec.readinessProbe);
   }
@@ -342,6 +363,7 @@ export class ProbeManager {
   private drop(id: string): void {
     for (const prober of this.probers.get(id)?.values() ?? []) prober.stop();
     this.probers.delete(id);
+    this.inherited.delete(id);
   }
 }
 

@@ -154,6 +154,14 @@ export const differences = {
   proxyAnnouncesModeChanges: '1.37',
   /** The API server drops a container's `restartPolicy` while its gate is off, and does not reject it. */
   dropsContainerRestartPolicy: '1.34',
+  /** A restarted kubelet keeps containers started and ready until a probe fails. */
+  kubeletRestartKeepsReadiness: '1.35',
+  /** FreeDiskSpaceFailed says how full the disk is. */
+  imageGcNamesUsage: '1.35',
+  /** A StatefulSet's Events start with a capital: `Create Pod`. */
+  statefulSetEventsCapitalized: '1.35',
+  /** A StatefulSet with OnDelete updates its `currentRevision` too. */
+  onDeleteCompletesRevision: '1.37',
 
   // kubectl's commands and flags
   /** `autoscale` has `--cpu` and `--memory`, and `--cpu-percent` is deprecated. */

@@ -98,7 +98,7 @@ class StatefulSetSync {
     if (phase === 'Failed' || phase === 'Succeeded') return this.recreate(pod, phase);
     if (this.isMonotonic && !this.isAvailable(pod)) return false;
     const fixed = withIdentity(pod, ordinal);
-    if (fixed !== undefined) this.writes.push(updateStatefulPod(set, fixed));
+    if (fixed !== undefined) this.writes.push(updateStatefulPod(this.view, set, fixed));
     this.writes.push(...updateClaimOwners(view, set, pod, false));
     return true;
   }
@@ -125,7 +125,7 @@ class StatefulSetSync {
           `${isFailed ? 'failed' : 'terminated'} Pod ${pod.metadata.name}`,
       },
     });
-    this.writes.push(deleteStatefulPod(set, pod, ['{} has ended', pod.metadata.name]));
+    this.writes.push(deleteStatefulPod(this.view, set, pod, ['{} has ended', pod.metadata.name]));
     return false;
   }
 
@@ -162,7 +162,9 @@ class StatefulSetSync {
       }
       if (this.isMonotonic && !this.isAvailable(pod) && pod !== firstUnhealthy) return false;
       const wanted = set.spec.replicas ?? 1;
-      this.writes.push(deleteStatefulPod(set, pod, ['{} wants {} replicas', keyOf(set), wanted]));
+      this.writes.push(
+        deleteStatefulPod(this.view, set, pod, ['{} wants {} replicas', keyOf(set), wanted]),
+      );
       if (this.isMonotonic) return false;
     }
     return true;
@@ -215,7 +217,7 @@ class StatefulSetSync {
       pod.metadata.name,
       set.metadata.name,
     ];
-    this.writes.push(deleteStatefulPod(set, pod, because));
+    this.writes.push(deleteStatefulPod(this.view, set, pod, because));
   }
 }
 

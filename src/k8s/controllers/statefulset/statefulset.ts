@@ -10,6 +10,7 @@ import { isDeepEqual } from '../../../api/equal.ts';
 import { isPodAvailable, isPodReady, isPodTerminating } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet, StatefulSetStatus } from '../../../api/types.gen.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import {
   enqueueOwner,
   defineController,
@@ -74,7 +75,7 @@ function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const step = isTerminating(set)
     ? { writes: [], events: [] }
     : planStatefulSet(view, set, owned, revisions);
-  const status = calculateStatus(set, owned, revisions, view.nowMs);
+  const status = calculateStatus(set, owned, revisions, view);
   const wait = (set.spec.minReadySeconds ?? 0) * 1000;
   const isWaiting = wait > 0 && status.readyReplicas !== status.availableReplicas;
   return {
@@ -119,7 +120,7 @@ function calculateStatus(
   set: StatefulSet,
   pods: readonly Pod[],
   { current, update }: Revisions,
-  nowMs: number,
+  { nowMs, release }: ReconcileView,
 ): StatefulSetStatus {
   let [ready, available, ofCurrent, ofUpdate] = [0, 0, 0, 0];
   for (const pod of pods) {
@@ -133,7 +134,8 @@ function calculateStatus(
   }
   const wanted = set.spec.replicas ?? 1;
   const isDone =
-    set.spec.updateStrategy?.type !== 'OnDelete' &&
+    (set.spec.updateStrategy?.type !== 'OnDelete' ||
+      releaseHas(release, 'onDeleteCompletesRevision')) &&
     [ofUpdate, ready, pods.length].every((count) => count === wanted);
   return {
     availableReplicas: available,

@@ -4,6 +4,7 @@
  */
 import { keyOf } from '../../../api/object.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
+import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import type {
   ObjectEvent,
   ReconcileView,
@@ -17,34 +18,36 @@ type Verb = 'create' | 'update' | 'delete';
 
 const title = (verb: Verb): string => `${verb.charAt(0).toUpperCase()}${verb.slice(1)}`;
 
-const succeeded = (about: StatefulSet, verb: Verb, message: string): ObjectEvent => ({
-  about,
-  draft: { type: 'Normal', reason: `Successful${title(verb)}`, message },
-});
-const failed = (
+/** Returns the Event about a write. Its message is the verb and `rest`. */
+const eventOf = (
+  { release }: ReconcileView,
   about: StatefulSet,
   verb: Verb,
-  what: string,
-  { message }: WriteFailure,
+  rest: string,
+  failure?: WriteFailure,
 ): ObjectEvent => ({
   about,
   draft: {
-    type: 'Warning',
-    reason: `Failed${title(verb)}`,
-    message: `${verb} ${what} failed error: ${message}`,
+    type: failure ? 'Warning' : 'Normal',
+    reason: `${failure ? 'Failed' : 'Successful'}${title(verb)}`,
+    message:
+      `${releaseHas(release, 'statefulSetEventsCapitalized') ? title(verb) : verb} ${rest}` +
+      (failure ? ` failed error: ${failure.message}` : ''),
   },
 });
 
 /** Returns the Event callbacks for a write of a Pod. A conflict (409) is not reported. */
 function eventCallbacks(
+  view: ReconcileView,
   set: StatefulSet,
   verb: Verb,
   podName: string,
 ): Pick<ApiWrite, 'done' | 'failed'> {
   const what = `Pod ${podName} in StatefulSet ${set.metadata.name}`;
   return {
-    done: () => succeeded(set, verb, `${verb} ${what} successful`),
-    failed: (failure) => (failure.code === 409 ? undefined : failed(set, verb, what, failure)),
+    done: () => eventOf(view, set, verb, `${what} successful`),
+    failed: (failure) =>
+      failure.code === 409 ? undefined : eventOf(view, set, verb, what, failure),
   };
 }
 
@@ -61,7 +64,7 @@ export function createStatefulPod(
     (claim) => view.get('PersistentVolumeClaim', `${namespace}/${claim.name}`) === undefined,
   );
   return [
-    ...missing.map((claim) => createClaim(set, name, claim)),
+    ...missing.map((claim) => createClaim(view, set, name, claim)),
     {
       verb: 'create',
       kind: 'Pod',
@@ -69,12 +72,17 @@ export function createStatefulPod(
       body,
       ...(isBatched ? { isBatched } : {}),
       because: ['{} wants {} replicas', set.metadata.name, set.spec.replicas ?? 1],
-      ...eventCallbacks(set, 'create', name),
+      ...eventCallbacks(view, set, 'create', name),
     },
   ];
 }
 
-const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim): ApiWrite => ({
+const createClaim = (
+  view: ReconcileView,
+  set: StatefulSet,
+  podName: string,
+  { name, body }: PodClaim,
+): ApiWrite => ({
   verb: 'create',
   kind: 'PersistentVolumeClaim',
   key: `${set.metadata.namespace}/${name}`,
@@ -82,13 +90,15 @@ const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim
   accepts: [409],
   because: ['{} claims a volume', podName],
   done: () =>
-    succeeded(
+    eventOf(
+      view,
       set,
       'create',
-      `create Claim ${name} Pod ${podName} in StatefulSet ${set.metadata.name} success`,
+      `Claim ${name} Pod ${podName} in StatefulSet ${set.metadata.name} success`,
     ),
   failed: (failure) =>
-    failed(
+    eventOf(
+      view,
       set,
       'create',
       `Claim ${name} for Pod ${podName} in StatefulSet ${set.metadata.name}`,
@@ -96,20 +106,25 @@ const createClaim = (set: StatefulSet, podName: string, { name, body }: PodClaim
     ),
 });
 
-export const deleteStatefulPod = (set: StatefulSet, pod: Pod, because: Reason): ApiWrite => ({
+export const deleteStatefulPod = (
+  view: ReconcileView,
+  set: StatefulSet,
+  pod: Pod,
+  because: Reason,
+): ApiWrite => ({
   verb: 'delete',
   kind: 'Pod',
   key: keyOf(pod),
   accepts: [404],
   because,
-  ...eventCallbacks(set, 'delete', pod.metadata.name),
+  ...eventCallbacks(view, set, 'delete', pod.metadata.name),
 });
 
-export const updateStatefulPod = (set: StatefulSet, pod: Pod): ApiWrite => ({
+export const updateStatefulPod = (view: ReconcileView, set: StatefulSet, pod: Pod): ApiWrite => ({
   verb: 'update',
   kind: 'Pod',
   key: keyOf(pod),
   body: pod,
   because: ['{} lost its identity', pod.metadata.name],
-  ...eventCallbacks(set, 'update', pod.metadata.name),
+  ...eventCallbacks(view, set, 'update', pod.metadata.name),
 });
