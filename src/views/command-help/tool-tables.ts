@@ -15,7 +15,10 @@ import {
   type Command as KubeadmCommand,
   commandTree,
 } from '../../programs/kubeadm/commands/command-tree.ts';
-import { flagsNamed, globalFlags as kubeadmFlags } from '../../programs/kubeadm/commands/flags.ts';
+import {
+  flagsNamed,
+  globalFlagsOf as kubeadmFlagsOf,
+} from '../../programs/kubeadm/commands/flags.ts';
 import type { Command as KubectlCommand } from '../../programs/kubectl/command.ts';
 import { commandsOf as kubectlCommandsOf } from '../../programs/kubectl/find-command.ts';
 import { globalFlags as kubectlFlags } from '../../programs/kubectl/help/flags.ts';
@@ -105,7 +108,7 @@ const fromHelm = (command: HelmCommand): ToolCommand => ({
 
 const fromKubeadm = ({ name, flags, below, argument }: KubeadmCommand): ToolCommand => ({
   names: [name],
-  flags: fromTable(flagsNamed([...flags, ...kubeadmFlags])),
+  flags: fromTable(flagsNamed([...flags, ...kubeadmFlagsOf(latestRelease)])),
   children: below.map(fromKubeadm),
   usage: argument,
 });
