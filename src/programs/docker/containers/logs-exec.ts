@@ -37,10 +37,10 @@ const logs: DockerCommand = {
   summary: "Print a container's output",
   flags: {
     'f,follow': 'Follow log output',
-    'since=string': 'Show logs since a timestamp or a relative time such as 42m',
+    'since=string': 'Start at this time, or this long ago, such as 10m',
     'n,tail=string': 'Print only this many of the last lines (default "all")',
     't,timestamps': 'Show timestamps',
-    'until=string': 'Show logs before a timestamp or a relative time such as 42m',
+    'until=string': 'Stop at this time, or this long ago, such as 10m',
   },
   notSimulated: 'details color l,latest names',
   argumentCount: [1, 1],

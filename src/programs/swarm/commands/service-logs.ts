@@ -66,7 +66,7 @@ export const serviceLogs: DockerCommand = {
     'f,follow': 'Follow log output',
     'no-trunc': 'Print values in full',
     raw: 'Print the lines without their source',
-    'since=string': 'Show logs since a timestamp or a relative time such as 42m',
+    'since=string': 'Start at this time, or this long ago, such as 10m',
     'n,tail=string': 'Print only this many of the last lines (default "all")',
     't,timestamps': 'Show timestamps',
   },
