@@ -43,6 +43,7 @@ const sections: Readonly<Record<string, readonly string[]>> = {
   kubectl: [
     'kubectl exec, attach and cp',
     'kubectl port-forward and proxy',
+    'kubectl --help',
     'kubectl --record',
     'kubectl top',
     'kubeconfig files',

@@ -68,6 +68,7 @@ function examplesIn(page: string): string[][] {
 
 it.each(minors)('kubectl %s parses all its examples without a warning', (minor) => {
   const rig = kubectlOf(newestOf(minor));
+  rig.file('/root/team.kuberc', 'apiVersion: kubectl.config.k8s.io/v1beta1\nkind: Preference\n');
   const examples = helpPages((line) => rig.run(line).out).flatMap(([, page]) => examplesIn(page));
   expect(examples.length).toBeGreaterThan(300);
   for (const words of examples) {

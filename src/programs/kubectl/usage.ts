@@ -1,4 +1,9 @@
-/** `--help`: formats a command's help texts. Follows kubectl pkg/util/templates. */
+/**
+ * `--help`: formats a command's help texts. Follows kubectl pkg/util/templates.
+ *
+ * Simplified (kubectl --help): The commands, flags, defaults and layout are the real ones. The
+ * descriptions and examples are Kubarium's own, so you will read other examples in an exam.
+ */
 import type { Command, Help } from './command.ts';
 import { groups } from './help/groups.ts';
 import { globalFlags } from './help/flags.ts';

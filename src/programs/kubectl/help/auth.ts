@@ -65,6 +65,7 @@ export const authHelp = {
       short: 'Add the RBAC rules and subjects of a manifest to the cluster',
       details: [
         'Missing roles, bindings and their namespaces are created. Unlike apply, this keeps the other rules and subjects that they already have, unless you use the --remove-extra flags.',
+        'Each Role and RoleBinding needs metadata.namespace in the manifest.',
       ],
       examples: [['Grant at least what a file describes', 'kubectl auth reconcile -f rbac.yaml']],
       usage: 'kubectl auth reconcile -f FILENAME [options]',

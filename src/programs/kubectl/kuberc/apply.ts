@@ -3,7 +3,7 @@ import type { Process } from '../../../host/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { type FlagTable, parseFlags } from '../../../lib/flags.ts';
 import { bareMessage, cmdError } from '../errors.ts';
-import { commandsOf, findCommand } from '../find-command.ts';
+import { findCommand } from '../find-command.ts';
 import { globalFlags } from '../help/flags.ts';
 import { acceptedFlags, differencesOf } from '../release.ts';
 import {
@@ -85,7 +85,7 @@ interface CommandLine {
 /** Finds a built-in command, or returns undefined. */
 function lookUp(process: Process, words: Words): CommandLine | undefined {
   const has = differencesOf(process);
-  const found = attempt(() => findCommand(words, commandsOf(has)));
+  const found = attempt(() => findCommand(words, has));
   if (found instanceof CommandError || found.command === undefined) return undefined;
   return { ...found, table: acceptedFlags({ ...globalFlags, ...found.command.help.flags }, has) };
 }
