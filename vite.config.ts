@@ -3,6 +3,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { currentCommit } from './build/commit.ts';
 import { CSP, csp } from './build/csp.ts';
+import { descriptions } from './build/descriptions.mjs';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
 import { licences } from './build/licences.ts';
@@ -30,10 +31,18 @@ export default defineConfig({
   base: './',
   define: { RELEASE_COMMIT: JSON.stringify(currentCommit()) },
   resolve: { alias: [monacoAlias, prettierAlias] },
-  plugins: [svelte(), lessons(), csp(), visit.page, credits.main, offline('src/app/sw.js')],
+  plugins: [
+    svelte(),
+    lessons(),
+    descriptions(),
+    csp(),
+    visit.page,
+    credits.main,
+    offline('src/app/sw.js'),
+  ],
   worker: {
     format: 'es',
-    plugins: () => [visit.worker, credits.worker],
+    plugins: () => [descriptions(), visit.worker, credits.worker],
     rolldownOptions: { checks },
   },
   // The scanner follows neither `import()` in markup nor workers: list the files, or the

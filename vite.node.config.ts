@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { build, defineConfig, type Plugin } from 'vite';
 import { currentCommit } from './build/commit.ts';
+import { descriptions } from './build/descriptions.mjs';
 import { licences } from './build/licences.ts';
 
 /**
@@ -11,7 +12,7 @@ import { licences } from './build/licences.ts';
 function simulationHash(): string {
   const hash = createHash('sha256').update(readFileSync('package-lock.json'));
   const names = readdirSync('src', { recursive: true, encoding: 'utf8' }).toSorted();
-  const isSource = /^(?!(app|scene)\b).*(?<!\.test)\.(ts|json)$/;
+  const isSource = /^(?!(app|scene)\b).*(?<!\.test)\.(ts|json|yaml)$/;
   for (const name of names.filter((each) => isSource.test(each))) {
     hash.update(name).update(readFileSync(`src/${name}`));
   }
@@ -27,6 +28,7 @@ const snapshotScript = (): Plugin => ({
     await build({
       configFile: false,
       publicDir: false,
+      plugins: [descriptions()],
       logLevel: 'warn',
       ssr: { noExternal: true },
       build: {
@@ -52,7 +54,7 @@ const snapshotScript = (): Plugin => ({
 
 /** Builds the command line and its threads into dist-node/. bin/kubarium.js runs this. */
 export default defineConfig({
-  plugins: [licences().main, snapshotScript()],
+  plugins: [descriptions(), licences().main, snapshotScript()],
   define: {
     SIMULATION_HASH: JSON.stringify(simulationHash()),
     RELEASE_COMMIT: JSON.stringify(currentCommit()),

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { descriptions } from './build/descriptions.mjs';
 import { lessons } from './build/lessons.ts';
 
 /** The files of `npm run test:full`. They play whole clusters for long, or need a build. */
@@ -36,7 +37,7 @@ const inNode = (
   include: string[],
   exclude: string[] = [],
 ): TestProjectInlineConfiguration => ({
-  plugins: [lessons()],
+  plugins: [lessons(), descriptions()],
   test: {
     name,
     // Nothing is timed: this only ends what hangs, on the slowest computer.

@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
+import { describingPackages, descriptionsId } from './descriptions.mjs';
 
 const fileName = 'licences.txt';
 
@@ -35,6 +36,7 @@ export function licences(): { readonly main: Plugin; readonly worker: Plugin } {
     name: 'licences',
     renderChunk(_code, { moduleIds }) {
       for (const id of moduleIds) addPackageOf(id);
+      if (moduleIds.includes(`\0${descriptionsId}`)) describingPackages.forEach(addPackageOf);
     },
   };
   const main: Plugin = {

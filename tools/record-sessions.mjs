@@ -12,6 +12,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { createServer } from 'vite';
+import { descriptions } from '../build/descriptions.mjs';
 import { fail, root } from './set-up.mjs';
 
 const { values, positionals } = parseArgs({
@@ -40,7 +41,7 @@ const ofCheckout = {
 const server = await createServer({
   root,
   configFile: false,
-  plugins: [ofCheckout],
+  plugins: [ofCheckout, descriptions()],
   appType: 'custom',
   server: { middlewareMode: true, ws: false, watch: null },
   optimizeDeps: { noDiscovery: true },

@@ -28,8 +28,20 @@ async function stripTypes(source, url) {
   }
 }
 
+const descriptionsId = 'virtual:descriptions';
+
+/** Node's `resolve` hook. */
+export const resolve = (specifier, context, nextResolve) =>
+  specifier === descriptionsId
+    ? { url: specifier, shortCircuit: true }
+    : nextResolve(specifier, context);
+
 /** Node's `load` hook. */
 export async function load(url, context, nextLoad) {
+  if (url === descriptionsId) {
+    const { descriptionsModule } = await import('../build/descriptions.mjs');
+    return { format: 'module', source: descriptionsModule(), shortCircuit: true };
+  }
   if (!url.startsWith('file:') || !url.endsWith('.ts')) return nextLoad(url, context);
   const source = await stripTypes(readFileSync(new URL(url), 'utf8'), url);
   return { format: 'module', source, shortCircuit: true };

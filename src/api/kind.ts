@@ -23,7 +23,7 @@ export interface ColumnContext {
 
 /**
  * A printer column. Follows pkg/printers/internalversion/printers.go. Tests compare names, types,
- * formats, priorities and descriptions with a recording of a real API server.
+ * formats and priorities with a recording of a real API server.
  */
 export interface Column<T> extends ReleaseRange {
   readonly name: string;
@@ -56,8 +56,8 @@ export type Subresource =
 export interface CustomParts {
   /** The definition's own schema, for server-side apply. */
   readonly schema: Schema;
-  /** The kind's component in OpenAPI documents. */
-  readonly openApi: () => JsonObject;
+  /** The kind's component in OpenAPI documents. `texts` describe apiVersion, kind and metadata. */
+  readonly openApi: (texts?: Readonly<Record<string, string>>) => JsonObject;
   /** The apiVersion that objects have in etcd, whichever version the client wrote. */
   readonly storageVersion: string;
   readonly listKind: string;

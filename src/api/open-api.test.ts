@@ -1,12 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { defineKind, type Kind } from './kind.ts';
 import type { ApiObject } from './object.ts';
 import type { JsonObject } from '../lib/json.ts';
-import { openApiIndex, openApiV3, type Descriptions } from './open-api.ts';
+import { openApiIndex, openApiV3 } from './open-api.ts';
 import { buildTable } from './table.ts';
 import type { Deployment } from './types.gen.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
+import { descriptions as readDescriptions } from '../cli/descriptions.ts';
 
 const deployment: Kind = defineKind<Deployment>({
   group: 'apps',
@@ -38,9 +38,7 @@ const deployment: Kind = defineKind<Deployment>({
     },
   ],
 });
-const descriptions = JSON.parse(
-  readFileSync(new URL('schema/descriptions.json', import.meta.url), 'utf8'),
-) as Descriptions;
+const descriptions = readDescriptions();
 
 describe('the document of apps/v1', () => {
   const document = openApiV3([deployment], { descriptions });

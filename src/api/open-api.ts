@@ -16,15 +16,12 @@ import {
 } from './open-api-paths.ts';
 import { longName, schemaOf, shortName, type Schema } from './schema.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
+import { type Descriptions, describeField } from './schema/descriptions.ts';
 
-/**
- * Definition (short name) → field → description. The field `''` describes the definition itself.
- */
-export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
+export type { Descriptions };
 
 export interface OpenApiOptions {
   readonly release?: string;
-  /** `schema/descriptions.json`, if it is loaded. */
   readonly descriptions?: Descriptions;
   /** Returns the schema of a kind that a CustomResourceDefinition defines. */
   readonly schemaOfKind?: (kind: Kind) => Schema;
@@ -113,7 +110,8 @@ class SchemaWriter {
     const { group, version } = kind;
     const name = componentOf(kind);
     this.addDefinition(name, schema);
-    if (kind.custom !== undefined) this.schemas[name] = kind.custom.openApi();
+    if (kind.custom !== undefined)
+      this.schemas[name] = kind.custom.openApi(this.descriptions['core.v1.Pod']);
     const gvk = (kindName: string): JsonObject[] => [{ group, version, kind: kindName }];
     this.schemas[name] = {
       ...this.schemas[name],
@@ -123,9 +121,7 @@ class SchemaWriter {
     this.addDefinition(`${meta}.DeleteOptions`, schemaOf('meta.v1.DeleteOptions', this.release));
     this.schemas[`${meta}.Patch`] = {
       type: 'object',
-      description:
-        'Patch is provided to give a concrete name and type to the Kubernetes PATCH ' +
-        'request body.',
+      description: 'The body of a PATCH request.',
     };
     this.schemas[`${name}List`] = {
       type: 'object',
@@ -145,15 +141,15 @@ class SchemaWriter {
     const definition = schema.definition?.();
     if (definition === undefined) return;
     this.schemas[name] = {}; // Definitions may refer to themselves.
-    const prose = this.descriptions[definition.name] ?? {};
+    const prose = (key: string) => describeField(this.descriptions, definition, key, this.release);
     const properties: Record<string, JsonObject> = {};
     const required: string[] = [];
     for (const [key, field] of definition.fields) {
-      properties[key] = this.property(field, prose[key]);
+      properties[key] = this.property(field, prose(key));
       if (field.required === true) required.push(key);
     }
     this.schemas[name] = {
-      ...described(prose['']),
+      ...described(prose('')),
       type: 'object',
       properties: sortKeys(properties),
       ...(required.length === 0 ? {} : { required: required.sort() }),

@@ -11,8 +11,14 @@ import type { HomeFile } from '../lib/file-import.ts';
 import { explainLastCommand } from '../views/command-help/explain.ts';
 import { queryDiagram } from '../views/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../views/diagrams/types.ts';
-import { completeAt, filesAt, homeFilesOf, readFileAt } from '../views/queries/console-queries.ts';
-import { editorSchema } from '../views/queries/editor-schema.ts';
+import {
+  releaseAt,
+  completeAt,
+  filesAt,
+  homeFilesOf,
+  readFileAt,
+} from '../views/queries/console-queries.ts';
+import { changedEditorSchema, type EditorSchema } from '../views/queries/editor-schema.ts';
 import { findYamlProblems } from '../views/yaml/find-problems.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
 import { inspect } from '../views/queries/inspect.ts';
@@ -312,12 +318,16 @@ export class SessionDirector implements Director {
     return readFileAt(await this.loadedEngine(), path);
   }
 
-  async schema(): Promise<unknown> {
-    return editorSchema(this.environment.descriptions());
+  async schema(knownRelease?: string): Promise<EditorSchema | undefined> {
+    return changedEditorSchema(
+      this.environment.descriptions(),
+      releaseAt(await this.loadedEngine()),
+      knownRelease,
+    );
   }
 
   async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {
-    return findYamlProblems(text, mayBePatch);
+    return findYamlProblems(text, mayBePatch, this.host.engine && releaseAt(this.host.engine));
   }
 
   async export(isQuick = false): Promise<SessionFile> {

@@ -4,8 +4,7 @@
  */
 import './builtins.ts';
 import { expose, transfer, wrap } from 'comlink';
-import type { Descriptions } from '../api/open-api.ts';
-import descriptionsJson from '../api/schema/descriptions.json';
+import { descriptions } from 'virtual:descriptions';
 import { SessionDirector } from './director.ts';
 import { inputMonitor } from './engine.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
@@ -17,8 +16,6 @@ import { ShardHost } from './shards/shard-host.ts';
 
 /** The name of a worker that runs a shard. */
 const shardName = 'shard';
-
-const descriptions = (): Descriptions => descriptionsJson as Descriptions;
 
 /** Yields through a MessageChannel, because a timer would wait 4 ms or more. */
 const channel = new MessageChannel();

@@ -55,6 +55,7 @@ export type {
   SessionRecord,
   TimedMove,
 } from '../session/session-file.ts';
+import type { EditorSchema } from '../views/queries/editor-schema.ts';
 export type { Fault, Input, TimedInput } from '../world/inputs/input.ts';
 /** A proxy for a director behind a WebSocket. */
 export { remoteDirector } from './director-calls.ts';
@@ -230,8 +231,8 @@ export interface Director {
   homeFiles(): Promise<readonly HomeFile[]>;
   readFile(path: string): Promise<string | undefined>;
   diff(manifest: string): Promise<DiffView>;
-  /** JSON Schema of all kinds of this world, for the editor. */
-  schema(): Promise<unknown>;
+  /** The editor's JSON Schema for the cluster's release. Undefined if that is `knownRelease`. */
+  schema(knownRelease?: string): Promise<EditorSchema | undefined>;
   /** The causes of the errors in a YAML text. A patch may leave out required fields. */
   yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]>;
   /** @param isQuick whether to leave the session's record as it is, and answer at once. */

@@ -1,6 +1,7 @@
 /**
  * Parses the recorded transcripts and normalises random names, times and addresses for comparison.
  */
+import { digestDescriptions } from '../explain-digests.ts';
 
 export interface Transcript {
   readonly command: string;
@@ -76,7 +77,7 @@ const deprecation =
 
 /** Returns the normalised lines, in an order that does not depend on random names. */
 export function comparable(output: string, command: string, isRecorded: boolean): string[] {
-  let text = output;
+  let text = digestDescriptions(output);
   if (isRecorded) for (const [from, to] of recordedAsOurs) text = text.replace(from, to);
   for (const [from, to] of normalisations) text = text.replace(from, to);
   const lines = text.split('\n').filter((line) => !kubeletLine.test(line) && line !== deprecation);

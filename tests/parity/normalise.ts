@@ -1,4 +1,5 @@
 import { helpFacts } from '../kubectl/help-facts.mjs';
+import { digestDescriptions } from '../explain-digests.ts';
 import type { CommandOutput } from './worlds.ts';
 
 const alphabet = '[bcdfghjklmnpqrstvwxz2456789]';
@@ -9,7 +10,7 @@ const alphabet = '[bcdfghjklmnpqrstvwxz2456789]';
  */
 export function normaliseOutput(text: string): string {
   return (
-    text
+    digestDescriptions(text)
       .replaceAll(/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, '<uid>')
       .replaceAll(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, '<time>')
       .replaceAll(/\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d \+0000/g, '<time>')

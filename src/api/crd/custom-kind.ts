@@ -113,7 +113,7 @@ function partsOf(
   const established = status?.conditions?.find(({ type }) => type === 'Established');
   return {
     schema: schemaFromOpenApi(schema as unknown as JsonObject, gvk),
-    openApi: () => openApiOf(schema, gvk),
+    openApi: (texts) => openApiOf(schema, gvk, texts),
     storageVersion: `${gvk.group}/${storage}`,
     listKind: status?.acceptedNames?.listKind ?? `${gvk.kind}List`,
     establishedAt: established?.lastTransitionTime ?? '',

@@ -5,18 +5,6 @@
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { JsonSchema } from './json-schema.ts';
 
-const apiVersionText =
-  'APIVersion defines the versioned schema of this representation of an object. Servers should ' +
-  'convert recognized schemas to the latest internal value, and may reject unrecognized values. ' +
-  'More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources';
-const kindText =
-  'Kind is a string value representing the REST resource this object represents. Servers may ' +
-  'infer this from the endpoint the client submits requests to. Cannot be updated. In CamelCase. ' +
-  'More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds';
-const metadataText =
-  "Standard object's metadata. More info: " +
-  'https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata';
-
 const metaRef = '#/components/schemas/io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
 
 interface Gvk {
@@ -25,15 +13,19 @@ interface Gvk {
   readonly kind: string;
 }
 
-/** Returns a kind's OpenAPI component. */
-export function openApiOf(schema: JsonSchema, { group, version, kind }: Gvk): JsonObject {
+/** Returns a kind's OpenAPI component. `texts` describe the standard fields. */
+export function openApiOf(
+  schema: JsonSchema,
+  { group, version, kind }: Gvk,
+  texts: Readonly<Record<string, string>> = {},
+): JsonObject {
   const base = schema as unknown as JsonObject;
   const own = (base['properties'] ?? {}) as JsonObject;
   const properties: Record<string, Json> = {
     ...own,
-    apiVersion: { type: 'string', description: apiVersionText },
-    kind: { type: 'string', description: kindText },
-    metadata: { allOf: [{ $ref: metaRef }], description: metadataText },
+    apiVersion: { type: 'string', description: texts['apiVersion'] ?? '' },
+    kind: { type: 'string', description: texts['kind'] ?? '' },
+    metadata: { allOf: [{ $ref: metaRef }], description: texts['metadata'] ?? '' },
   };
   return {
     ...base,

@@ -1,396 +1,147 @@
-/**
- * The `description` of each printer column in a Table's columnDefinitions, by resource and column
- * name. The texts come from a recorded API server, plus columns added since. Name and Age have the
- * same description for every kind.
- */
-export const nameDescription =
-  'Name must be unique within a namespace. Is required when creating resources, although some resources may allow a client to request the generation of an appropriate name automatically. Name is primarily intended for creation idempotence and configuration definition. Cannot be updated. More info: http://kubernetes.io/docs/user-guide/identifiers#names';
-export const ageDescription =
-  'CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata';
+/** The `description` of each printer column in a Table's columnDefinitions. */
+export const nameDescription = "The object's name.";
+export const ageDescription = 'When the object was created.';
 
-/** `plural.group` -> column name -> description. */
-export const columnDescriptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  componentstatuses: {
-    Status: 'Status of the component conditions',
-    Message: 'Message of the component conditions',
-    Error: 'Error of the component conditions',
-  },
-  configmaps: {
-    Data: "Data contains the configuration data. Each key must consist of alphanumeric characters, '-', '_' or '.'. Values with non-UTF-8 byte sequences must use the BinaryData field. The keys stored in Data must not overlap with the keys in the BinaryData field, this is enforced during validation process.",
-  },
-  endpoints: {
-    Endpoints:
-      'The set of all endpoints is the union of all subsets. Addresses are placed into subsets according to the IPs they share. A single address with multiple ports, some of which are ready and some of which are not (because they come from different containers) will result in the address being displayed in different subsets for the different ports. No address will appear in both Addresses and NotReadyAddresses in the same subset. Sets of addresses and ports that comprise a service.',
-  },
-  events: {
-    'Last Seen': 'The time at which the most recent occurrence of this event was recorded.',
-    Type: 'Type of this event (Normal, Warning), new types could be added in the future',
-    Reason:
-      "This should be a short, machine understandable string that gives the reason for the transition into the object's current status.",
-    Object: 'The object that this event is about.',
-    Subobject:
-      'If referring to a piece of an object instead of an entire object, this string should contain a valid JSON/Go field access statement, such as desiredState.manifest.containers[2]. For example, if the object reference is to a container within a pod, this would take on a value like: "spec.containers{name}" (where "name" refers to the name of the container that triggered the event) or if no container name is specified "spec.containers[2]" (container with index 2 in this pod). This syntax is chosen only to have some well-defined way of referencing a part of an object.',
-    Source: 'The component reporting this event. Should be a short machine understandable string.',
-    Message: 'A human-readable description of the status of this operation.',
-    'First Seen':
-      'The time at which the event was first recorded. (Time of server receipt is in TypeMeta.)',
-    Count: 'The number of times this event has occurred.',
-  },
-  limitranges: {
-    'Created At':
-      'CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata',
-  },
-  namespaces: {
-    Status: 'The status of the namespace',
-  },
-  nodes: {
-    Status: 'The status of the node',
-    Roles: 'The roles of the node',
-    Version: 'Kubelet Version reported by the node.',
-    'Internal-IP':
-      'List of addresses reachable to the node. Queried from cloud provider, if available. More info: https://kubernetes.io/docs/concepts/nodes/node/#addresses Note: This field is declared as mergeable, but the merge key is not sufficiently unique, which can cause data corruption when it is merged. Callers should instead use a full-replacement patch. See http://pr.k8s.io/79391 for an example.',
-    'External-IP':
-      'List of addresses reachable to the node. Queried from cloud provider, if available. More info: https://kubernetes.io/docs/concepts/nodes/node/#addresses Note: This field is declared as mergeable, but the merge key is not sufficiently unique, which can cause data corruption when it is merged. Callers should instead use a full-replacement patch. See http://pr.k8s.io/79391 for an example.',
-    'OS-Image':
-      'OS Image reported by the node from /etc/os-release (e.g. Debian GNU/Linux 7 (wheezy)).',
-    'Kernel-Version':
-      "Kernel Version reported by the node from 'uname -r' (e.g. 3.16.0-0.bpo.4-amd64).",
-    'Container-Runtime':
-      'ContainerRuntime Version reported by the node through runtime remote API (e.g. containerd://1.4.2).',
-  },
-  persistentvolumeclaims: {
-    Status: 'phase represents the current phase of PersistentVolumeClaim.',
-    Volume: 'volumeName is the binding reference to the PersistentVolume backing this claim.',
-    Capacity: 'capacity represents the actual resources of the underlying volume.',
-    'Access Modes':
-      'accessModes contains the actual access modes the volume backing the PVC has. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#access-modes-1',
-    StorageClass: 'StorageClass of the pvc',
-    VolumeMode:
-      'volumeMode defines what type of volume is required by the claim. Value of Filesystem is implied when not included in claim spec.',
-    VolumeAttributesClass: 'VolumeAttributesClass of the pvc',
-  },
-  persistentvolumes: {
-    Capacity:
-      "capacity is the description of the persistent volume's resources and capacity. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#capacity",
-    'Access Modes':
-      'accessModes contains all ways the volume can be mounted. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#access-modes',
-    'Reclaim Policy':
-      'persistentVolumeReclaimPolicy defines what happens to a persistent volume when released from its claim. Valid options are Retain (default for manually created PersistentVolumes), Delete (default for dynamically provisioned PersistentVolumes), and Recycle (deprecated). Recycle must be supported by the volume plugin underlying this PersistentVolume. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#reclaiming',
-    Status:
-      'phase indicates if a volume is available, bound to a claim, or released by a claim. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#phase',
-    Claim:
-      'claimRef is part of a bi-directional binding between PersistentVolume and PersistentVolumeClaim. Expected to be non-nil when bound. claim.VolumeName is the authoritative bind between PV and PVC. More info: https://kubernetes.io/docs/concepts/storage/persistent-volumes#binding',
-    StorageClass: 'StorageClass of the pv',
-    Reason:
-      'reason is a brief CamelCase string that describes any failure and is meant for machine parsing and tidy display in the CLI.',
-    VolumeMode:
-      'volumeMode defines if a volume is intended to be used with a formatted filesystem or to remain in raw block state. Value of Filesystem is implied when not included in spec.',
-    VolumeAttributesClass: 'VolumeAttributesClass of the pv',
-  },
-  pods: {
-    Ready: 'The aggregate readiness state of this pod for accepting traffic.',
-    Status: 'The aggregate status of the containers in this pod.',
-    Restarts:
-      'The number of times the containers in this pod have been restarted and when the last container in this pod has restarted.',
-    IP: 'IP address allocated to the pod. Routable at least within the cluster. Empty if not yet allocated.',
-    Node: 'NodeName is a request to schedule this pod onto a specific node. If it is non-empty, the scheduler simply schedules this pod onto that node, assuming that it fits resource requirements.',
-    'Nominated Node':
-      'nominatedNodeName is set only when this pod preempts other pods on the node, but it cannot be scheduled right away as preemption victims receive their graceful termination periods. This field does not guarantee that the pod will be scheduled on this node. Scheduler may decide to place the pod elsewhere if other nodes become available sooner. Scheduler may also decide to give the resources on this node to a higher priority pod that is created after preemption. As a result, this field may be different than PodSpec.nodeName when the pod is scheduled.',
-    'Readiness Gates':
-      'If specified, all readiness gates will be evaluated for pod readiness. A pod is ready when all its containers are ready AND all conditions specified in the readiness gates have status equal to "True" More info: https://git.k8s.io/enhancements/keps/sig-network/580-pod-readiness-gates',
-  },
-  podtemplates: {
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-    'Pod Labels': 'The labels for the pod template.',
-  },
-  replicationcontrollers: {
-    Desired:
-      'Replicas is the number of desired replicas. This is a pointer to distinguish between explicit zero and unspecified. Defaults to 1. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#what-is-a-replicationcontroller',
-    Current:
-      'Replicas is the most recently oberved number of replicas. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#what-is-a-replicationcontroller',
-    Ready: 'The number of ready replicas for this replication controller.',
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-    Selector:
-      'Selector is a label query over pods that should match the Replicas count. If Selector is empty, it is defaulted to the labels present on the Pod template. Label keys and values that must match in order to be controlled by this replication controller, if empty defaulted to labels on Pod template. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors',
-  },
-  resourcequotas: {
-    Request: 'Request represents a minimum amount of cpu/memory that a container may consume.',
-    Limit:
-      'Limits control the maximum amount of cpu/memory that a container may use independent of contention on the node.',
-  },
-  secrets: {
-    Type: 'Used to facilitate programmatic handling of secret data. More info: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types',
-    Data: "Data contains the secret data. Each key must consist of alphanumeric characters, '-', '_' or '.'. The serialized form of the secret data is a base64 encoded string, representing the arbitrary (possibly non-string) data value here. Described in https://tools.ietf.org/html/rfc4648#section-4",
-  },
-  serviceaccounts: {
-    Secrets:
-      'Secrets is a list of the secrets in the same namespace that pods running using this ServiceAccount are allowed to use. Pods are only limited to this list if this service account has a "kubernetes.io/enforce-mountable-secrets" annotation set to "true". This field should not be used to find auto-generated service account token secrets for use outside of pods. Instead, tokens can be requested directly using the TokenRequest API, or service account token secrets can be manually created. More info: https://kubernetes.io/docs/concepts/configuration/secret',
-  },
-  services: {
-    Type: 'type determines how the Service is exposed. Defaults to ClusterIP. Valid options are ExternalName, ClusterIP, NodePort, and LoadBalancer. "ClusterIP" allocates a cluster-internal IP address for load-balancing to endpoints. Endpoints are determined by the selector or if that is not specified, by manual construction of an Endpoints object or EndpointSlice objects. If clusterIP is "None", no virtual IP is allocated and the endpoints are published as a set of endpoints rather than a virtual IP. "NodePort" builds on ClusterIP and allocates a port on every node which routes to the same endpoints as the clusterIP. "LoadBalancer" builds on NodePort and creates an external load-balancer (if supported in the current cloud) which routes to the same endpoints as the clusterIP. "ExternalName" aliases this service to the specified externalName. Several other fields do not apply to ExternalName services. More info: https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types',
-    'Cluster-IP':
-      'clusterIP is the IP address of the service and is usually assigned randomly. If an address is specified manually, is in-range (as per system configuration), and is not in use, it will be allocated to the service; otherwise creation of the service will fail. This field may not be changed through updates unless the type field is also being changed to ExternalName (which requires this field to be blank) or the type field is being changed from ExternalName (in which case this field may optionally be specified, as describe above).  Valid values are "None", empty string (""), or a valid IP address. Setting this to "None" makes a "headless service" (no virtual IP), which is useful when direct endpoint connections are preferred and proxying is not required.  Only applies to types ClusterIP, NodePort, and LoadBalancer. If this field is specified when creating a Service of type ExternalName, creation will fail. This field will be wiped when updating a Service to type ExternalName. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies',
-    'External-IP':
-      'externalIPs is a list of IP addresses for which nodes in the cluster will also accept traffic for this service.  These IPs are not managed by Kubernetes.  The user is responsible for ensuring that traffic arrives at a node with this IP.  A common example is external load-balancers that are not part of the Kubernetes system.',
-    'Port(s)':
-      'The list of ports that are exposed by this service. More info: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies',
-    Selector:
-      'Route service traffic to pods with label keys and values matching this selector. If empty or not present, the service is assumed to have an external process managing its endpoints, which Kubernetes will not modify. Only applies to types ClusterIP, NodePort, and LoadBalancer. Ignored if type is ExternalName. More info: https://kubernetes.io/docs/concepts/services-networking/service/',
-  },
-  'apiservices.apiregistration.k8s.io': {
-    Service: 'The reference to the service that hosts this API endpoint.',
-    Available: 'Whether this service is available.',
-  },
-  'controllerrevisions.apps': {
-    Controller: 'Controller of the object',
-    Revision: 'Revision indicates the revision of the state represented by Data.',
-  },
-  'daemonsets.apps': {
-    Desired:
-      'The total number of nodes that should be running the daemon pod (including nodes correctly running the daemon pod). More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/',
-    Current:
-      'The number of nodes that are running at least 1 daemon pod and are supposed to run the daemon pod. More info: https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/',
-    Ready:
-      'The number of nodes that should be running the daemon pod and have one or more of the daemon pod running and ready.',
-    'Up-to-date': 'The total number of nodes that are running updated daemon pod',
-    Available:
-      'The number of nodes that should be running the daemon pod and have one or more of the daemon pod running and available (ready for at least spec.minReadySeconds)',
-    'Node Selector':
-      "NodeSelector is a selector which must be true for the pod to fit on a node. Selector which must match a node's labels for the pod to be scheduled on that node. More info: https://kubernetes.io/docs/concepts/configuration/assign-pod-node/",
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-    Selector:
-      'A label query over pods that are managed by the daemon set. Must match in order to be controlled. If empty, defaulted to labels on Pod template. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors',
-  },
-  'deployments.apps': {
-    Ready: 'Number of the pod with ready state',
-    'Up-to-date':
-      'Total number of non-terminated pods targeted by this deployment that have the desired template spec.',
-    Available:
-      'Total number of available pods (ready for at least minReadySeconds) targeted by this deployment.',
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-    Selector:
-      'Label selector for pods. Existing ReplicaSets whose pods are selected by this will be the ones affected by this deployment.',
-  },
-  'replicasets.apps': {
-    Desired:
-      'Replicas is the number of desired replicas. This is a pointer to distinguish between explicit zero and unspecified. Defaults to 1. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller/#what-is-a-replicationcontroller',
-    Current:
-      'Replicas is the most recently oberved number of replicas. More info: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller/#what-is-a-replicationcontroller',
-    Ready: 'The number of ready replicas for this replica set.',
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-    Selector:
-      'Selector is a label query over pods that should match the replica count. If the selector is empty, it is defaulted to the labels present on the pod template. Label keys and values that must match in order to be controlled by this replica set. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors',
-  },
-  'statefulsets.apps': {
-    Ready: 'Number of the pod with ready state',
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-  },
-  'events.events.k8s.io': {
-    'Last Seen': 'The time at which the most recent occurrence of this event was recorded.',
-    Type: 'Type of this event (Normal, Warning), new types could be added in the future',
-    Reason:
-      "This should be a short, machine understandable string that gives the reason for the transition into the object's current status.",
-    Object: 'The object that this event is about.',
-    Subobject:
-      'If referring to a piece of an object instead of an entire object, this string should contain a valid JSON/Go field access statement, such as desiredState.manifest.containers[2]. For example, if the object reference is to a container within a pod, this would take on a value like: "spec.containers{name}" (where "name" refers to the name of the container that triggered the event) or if no container name is specified "spec.containers[2]" (container with index 2 in this pod). This syntax is chosen only to have some well-defined way of referencing a part of an object.',
-    Source: 'The component reporting this event. Should be a short machine understandable string.',
-    Message: 'A human-readable description of the status of this operation.',
-    'First Seen':
-      'The time at which the event was first recorded. (Time of server receipt is in TypeMeta.)',
-    Count: 'The number of times this event has occurred.',
-  },
-  'horizontalpodautoscalers.autoscaling': {
-    Reference:
-      'scaleTargetRef points to the target resource to scale, and is used to the pods for which metrics should be collected, as well as to actually change the replica count.',
-    Targets:
-      'metrics contains the specifications for which to use to calculate the desired replica count (the maximum replica count across all metrics will be used).  The desired replica count is calculated multiplying the ratio between the target value and the current value by the current number of pods.  Ergo, metrics used must decrease as the pod count is increased, and vice-versa.  See the individual metric source types for more information about how each type of metric must respond.',
-    MinPods:
-      'minReplicas is the lower limit for the number of replicas to which the autoscaler can scale down.  It defaults to 1 pod.  minReplicas is allowed to be 0 if the alpha feature gate HPAScaleToZero is enabled and at least one Object or External metric is configured.  Scaling is active as long as at least one metric value is available.',
-    MaxPods:
-      'maxReplicas is the upper limit for the number of replicas to which the autoscaler can scale up. It cannot be less that minReplicas.',
-    Replicas:
-      'currentReplicas is current number of replicas of pods managed by this autoscaler, as last seen by the autoscaler.',
-  },
-  'cronjobs.batch': {
-    Schedule: 'The schedule in Cron format, see https://en.wikipedia.org/wiki/Cron.',
-    Suspend:
-      'This flag tells the controller to suspend subsequent executions, it does not apply to already started executions.  Defaults to false.',
-    Active: 'A list of pointers to currently running jobs.',
-    'Last Schedule': 'Information when was the last time the job was successfully scheduled.',
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-    Selector:
-      'A label query over pods that should match the pod count. Normally, the system sets this field for you. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors',
-    Timezone:
-      'The time zone name for the given schedule, see https://en.wikipedia.org/wiki/List_of_tz_database_time_zones. If not specified, this will default to the time zone of the kube-controller-manager process. The set of valid time zone names and the time zone offset is loaded from the system-wide time zone database by the API server during CronJob validation and the controller manager during execution. If no system-wide time zone database can be found a bundled version of the database is used instead. If the time zone name becomes invalid during the lifetime of a CronJob or due to a change in host configuration, the controller will stop creating new new Jobs and will create a system event with the reason UnknownTimeZone. More information can be found in https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones',
-  },
-  'jobs.batch': {
-    Completions: 'The number of pods which reached phase Succeeded.',
-    Duration: 'Time required to complete the job.',
-    Containers: 'Names of each container in the template.',
-    Images: 'Images referenced by each container in the template.',
-    Selector:
-      'A label query over pods that should match the pod count. Normally, the system sets this field for you. More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors',
-    Status: 'Status of the job.',
-  },
-  'certificatesigningrequests.certificates.k8s.io': {
-    SignerName:
-      'Requested signer for the request. It is a qualified name in the form: `scope-hostname.io/name`. If empty, it will be defaulted:\n 1. If it\'s a kubelet client certificate, it is assigned\n    "kubernetes.io/kube-apiserver-client-kubelet".\n 2. If it\'s a kubelet serving certificate, it is assigned\n    "kubernetes.io/kubelet-serving".\n 3. Otherwise, it is assigned "kubernetes.io/legacy-unknown".\nDistribution of trust for signers happens out of band. You can select on this field using `spec.signerName`.',
-    Requestor: 'Base64-encoded PKCS#10 CSR data',
-    RequestedDuration:
-      'expirationSeconds is the requested duration of validity of the issued certificate. The certificate signer may issue a certificate with a different validity duration so a client must check the delta between the notBefore and and notAfter fields in the issued certificate to determine the actual duration.\n\nThe v1.22+ in-tree implementations of the well-known Kubernetes signers will honor this field as long as the requested duration is not greater than the maximum duration they will honor per the --cluster-signing-duration CLI flag to the Kubernetes controller manager.\n\nCertificate signers may not honor this field for various reasons:\n\n  1. Old signer that is unaware of the field (such as the in-tree\n     implementations prior to v1.22)\n  2. Signer whose configured maximum is shorter than the requested duration\n  3. Signer whose configured minimum is longer than the requested duration\n\nThe minimum valid value for expirationSeconds is 600, i.e. 10 minutes.',
-    Condition: 'Conditions applied to the request, such as approval or denial.',
-  },
-  'ingressclasses.networking.k8s.io': {
-    Controller: 'Controller that is responsible for handling this class',
-    Parameters: 'A reference to a resource with additional parameters',
-  },
-  'ingresses.networking.k8s.io': {
-    Class: 'The name of the IngressClass resource that should be used for additional configuration',
-    Hosts: 'Hosts that incoming requests are matched against before the ingress rule',
-    Address: 'Address is a list containing ingress points for the load-balancer',
-    Ports: 'Ports of TLS configurations that open',
-  },
-  'networkpolicies.networking.k8s.io': {
-    'Pod-Selector':
-      'Selects the pods to which this NetworkPolicy object applies.  The array of ingress rules is applied to any pods selected by this field. Multiple network policies can select the same set of pods.  In this case, the ingress rules for each are combined additively. This field is NOT optional and follows standard label selector semantics. An empty podSelector matches all pods in this namespace.',
-  },
-  'poddisruptionbudgets.policy': {
-    'Min Available': 'The minimum number of pods that must be available.',
-    'Max Unavailable': 'The maximum number of pods that may be unavailable.',
-    'Allowed Disruptions': 'Calculated number of pods that may be disrupted at this time.',
-  },
-  'clusterrolebindings.rbac.authorization.k8s.io': {
-    Role: 'RoleRef can only reference a ClusterRole in the global namespace. If the RoleRef cannot be resolved, the Authorizer must return an error.',
-    Users: 'Users in the clusterRoleBinding',
-    Groups: 'Groups in the clusterRoleBinding',
-    ServiceAccounts: 'ServiceAccounts in the clusterRoleBinding',
-  },
-  'clusterroles.rbac.authorization.k8s.io': {
-    'Created At':
-      'CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata',
-  },
-  'rolebindings.rbac.authorization.k8s.io': {
-    Role: 'RoleRef can reference a Role in the current namespace or a ClusterRole in the global namespace. If the RoleRef cannot be resolved, the Authorizer must return an error.',
-    Users: 'Users in the roleBinding',
-    Groups: 'Groups in the roleBinding',
-    ServiceAccounts: 'ServiceAccounts in the roleBinding',
-  },
-  'roles.rbac.authorization.k8s.io': {
-    'Created At':
-      'CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata',
-  },
-  'csidrivers.storage.k8s.io': {
-    AttachRequired:
-      'attachRequired indicates this CSI volume driver requires an attach operation (because it implements the CSI ControllerPublishVolume() method), and that the Kubernetes attach detach controller should call the attach volume interface which checks the volumeattachment status and waits until the volume is attached before proceeding to mounting. The CSI external-attacher coordinates with CSI volume driver and updates the volumeattachment status when the attach operation is complete. If the CSIDriverRegistry feature gate is enabled and the value is specified to false, the attach operation will be skipped. Otherwise the attach operation will be called.\n\nThis field is immutable.',
-    PodInfoOnMount:
-      'If set to true, podInfoOnMount indicates this CSI volume driver requires additional pod information (like podName, podUID, etc.) during mount operations. If set to false, pod information will not be passed on mount. Default is false. The CSI driver specifies podInfoOnMount as part of driver deployment. If true, Kubelet will pass pod information as VolumeContext in the CSI NodePublishVolume() calls. The CSI driver is responsible for parsing and validating the information passed in as VolumeContext. The following VolumeConext will be passed if podInfoOnMount is set to true. This list might grow, but the prefix will be used. "csi.storage.k8s.io/pod.name": pod.Name "csi.storage.k8s.io/pod.namespace": pod.Namespace "csi.storage.k8s.io/pod.uid": string(pod.UID) "csi.storage.k8s.io/ephemeral": "true" if the volume is an ephemeral inline volume\n                                defined by a CSIVolumeSource, otherwise "false"\n\n"csi.storage.k8s.io/ephemeral" is a new feature in Kubernetes 1.16. It is only required for drivers which support both the "Persistent" and "Ephemeral" VolumeLifecycleMode. Other drivers can leave pod info disabled and/or ignore this field. As Kubernetes 1.15 doesn\'t support this field, drivers can only support one mode when deployed on such a cluster and the deployment determines which mode that is, for example via a command line parameter of the driver.\n\nThis field is immutable.',
-    StorageCapacity:
-      'If set to true, storageCapacity indicates that the CSI volume driver wants pod scheduling to consider the storage capacity that the driver deployment will report by creating CSIStorageCapacity objects with capacity information.\n\nThe check can be enabled immediately when deploying a driver. In that case, provisioning new volumes with late binding will pause until the driver deployment has published some suitable CSIStorageCapacity object.\n\nAlternatively, the driver can be deployed with the field unset or false and it can be flipped later when storage capacity information has been published.\n\nThis field was immutable in Kubernetes <= 1.22 and now is mutable.',
-    TokenRequests:
-      'TokenRequests indicates the CSI driver needs pods\' service account tokens it is mounting volume for to do necessary authentication. Kubelet will pass the tokens in VolumeContext in the CSI NodePublishVolume calls. The CSI driver should parse and validate the following VolumeContext: "csi.storage.k8s.io/serviceAccount.tokens": {\n  "<audience>": {\n    "token": <token>,\n    "expirationTimestamp": <expiration timestamp in RFC3339>,\n  },\n  ...\n}\n\nNote: Audience in each TokenRequest should be different and at most one token is empty string. To receive a new token after expiry, RequiresRepublish can be used to trigger NodePublishVolume periodically.',
-    RequiresRepublish:
-      'RequiresRepublish indicates the CSI driver wants `NodePublishVolume` being periodically called to reflect any possible change in the mounted volume. This field defaults to false.\n\nNote: After a successful initial NodePublishVolume call, subsequent calls to NodePublishVolume should only update the contents of the volume. New mount points will not be seen by a running container.',
-    Modes:
-      'volumeLifecycleModes defines what kind of volumes this CSI volume driver supports. The default if the list is empty is "Persistent", which is the usage defined by the CSI specification and implemented in Kubernetes via the usual PV/PVC mechanism. The other mode is "Ephemeral". In this mode, volumes are defined inline inside the pod spec with CSIVolumeSource and their lifecycle is tied to the lifecycle of that pod. A driver has to be aware of this because it is only going to get a NodePublishVolume call for such a volume. For more information about implementing this mode, see https://kubernetes-csi.github.io/docs/ephemeral-local-volumes.html A driver can support one or more of these modes and more modes may be added in the future. This field is beta.\n\nThis field is immutable.',
-  },
-  'csinodes.storage.k8s.io': {
-    Drivers: 'Drivers indicates the number of CSI drivers registered on the node',
-  },
-  'csistoragecapacities.storage.k8s.io': {
-    'Created At':
-      'CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata',
-  },
-  'storageclasses.storage.k8s.io': {
-    Provisioner: 'Provisioner indicates the type of the provisioner.',
-    ReclaimPolicy:
-      'Dynamically provisioned PersistentVolumes of this storage class are created with this reclaimPolicy. Defaults to Delete.',
-    VolumeBindingMode:
-      'VolumeBindingMode indicates how PersistentVolumeClaims should be provisioned and bound.  When unset, VolumeBindingImmediate is used. This field is only honored by servers that enable the VolumeScheduling feature.',
-    AllowVolumeExpansion:
-      'AllowVolumeExpansion shows whether the storage class allow volume expand',
-  },
-  'volumeattachments.storage.k8s.io': {
-    Attacher:
-      'Attacher indicates the name of the volume driver that MUST handle this request. This is the name returned by GetPluginName().',
-    PV: 'Name of the persistent volume to attach.',
-    Node: 'The node that the volume should be attached to.',
-    Attached:
-      'Indicates the volume is successfully attached. This field must only be set by the entity completing the attach operation, i.e. the external-attacher.',
-  },
-  'mutatingwebhookconfigurations.admissionregistration.k8s.io': {
-    Webhooks: 'Webhooks indicates the number of webhooks registered in this configuration',
-  },
-  'validatingwebhookconfigurations.admissionregistration.k8s.io': {
-    Webhooks: 'Webhooks indicates the number of webhooks registered in this configuration',
-  },
-  'customresourcedefinitions.apiextensions.k8s.io': {
-    'Created At':
-      'CreationTimestamp is a timestamp representing the server time when this object was created. It is not guaranteed to be set in happens-before order across separate operations. Clients may not set this value. It is represented in RFC3339 form and is in UTC.\n\nPopulated by the system. Read-only. Null for lists. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata',
-  },
-  'priorityclasses.scheduling.k8s.io': {
-    Value:
-      'The value of this priority class. This is the actual priority that pods receive when they have the name of this class in their pod spec.',
-    'Global-Default':
-      'globalDefault specifies whether this PriorityClass should be considered as the default priority for pods that do not have any priority class. Only one PriorityClass can be marked as `globalDefault`. However, if more than one PriorityClasses exists with their `globalDefault` field set to true, the smallest value of such global default PriorityClasses will be used as the default priority.',
-    PreemptionPolicy:
-      'preemptionPolicy is the Policy for preempting pods with lower priority. One of Never, PreemptLowerPriority. Defaults to PreemptLowerPriority if unset.',
-  },
-  'leases.coordination.k8s.io': {
-    Holder: 'holderIdentity contains the identity of the holder of a current lease.',
-  },
-  'runtimeclasses.node.k8s.io': {
-    Handler: '',
-  },
-  'endpointslices.discovery.k8s.io': {
-    AddressType:
-      'addressType specifies the type of address carried by this EndpointSlice. All addresses in this slice must be the same type. This field is immutable after creation. The following address types are currently supported: * IPv4: Represents an IPv4 Address. * IPv6: Represents an IPv6 Address. * FQDN: Represents a Fully Qualified Domain Name.',
-    Ports:
-      'ports specifies the list of network ports exposed by each endpoint in this slice. Each port must have a unique name. When ports is empty, it indicates that there are no defined ports. When a port is defined with a nil port value, it indicates "all ports". Each slice may include a maximum of 100 ports.',
-    Endpoints:
-      'endpoints is a list of unique endpoints in this slice. Each slice may include a maximum of 1000 endpoints.',
-  },
-  'flowschemas.flowcontrol.apiserver.k8s.io': {
-    PriorityLevel:
-      '`name` is the name of the priority level configuration being referenced Required.',
-    MatchingPrecedence:
-      '`matchingPrecedence` is used to choose among the FlowSchemas that match a given request. The chosen FlowSchema is among those with the numerically lowest (which we take to be logically highest) MatchingPrecedence.  Each MatchingPrecedence value must be ranged in [1,10000]. Note that if the precedence is not specified, it will be set to 1000 as default.',
-    DistinguisherMethod:
-      '`distinguisherMethod` defines how to compute the flow distinguisher for requests that match this schema. `nil` specifies that the distinguisher is disabled and thus will always be the empty string.',
-    MissingPL: 'references a broken or non-existent PriorityLevelConfiguration',
-  },
-  'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io': {
-    Type: '`type` indicates whether this priority level is subject to limitation on request execution.  A value of `"Exempt"` means that requests of this priority level are not subject to a limit (and thus are never queued) and do not detract from the capacity made available to other priority levels.  A value of `"Limited"` means that (a) requests of this priority level _are_ subject to limits and (b) some of the server\'s limited capacity is made available exclusively to this priority level. Required.',
-    Queues:
-      '`queues` is the number of queues for this priority level. The queues exist independently at each apiserver. The value must be positive.  Setting it to 1 effectively precludes shufflesharding and thus makes the distinguisher method of associated flow schemas irrelevant.  This field has a default value of 64.',
-    HandSize:
-      "`handSize` is a small positive number that configures the shuffle sharding of requests into queues.  When enqueuing a request at this priority level the request's flow identifier (a string pair) is hashed and the hash value is used to shuffle the list of queues and deal a hand of the size specified here.  The request is put into one of the shortest queues in that hand. `handSize` must be no larger than `queues`, and should be significantly smaller (so that a few heavy flows do not saturate most of the queues).  See the user-facing documentation for more extensive guidance on setting this field.  This field has a default value of 8.",
-    QueueLengthLimit:
-      '`queueLengthLimit` is the maximum number of requests allowed to be waiting in a given queue of this priority level at a time; excess requests are rejected.  This value must be positive.  If not specified, it will be defaulted to 50.',
-    NominalConcurrencyShares:
-      '`nominalConcurrencyShares` (NCS) contributes to the computation of the NominalConcurrencyLimit (NominalCL) of this level. This is the number of execution seats available at this priority level. This is used both for requests dispatched from this priority level as well as requests dispatched from other priority levels borrowing seats from this level. The server\'s concurrency limit (ServerCL) is divided among the Limited priority levels in proportion to their NCS values:\n\nNominalCL(i)  = ceil( ServerCL * NCS(i) / sum_ncs ) sum_ncs = sum[priority level k] NCS(k)\n\nBigger numbers mean a larger nominal concurrency limit, at the expense of every other priority level.\n\nIf not specified, this field defaults to a value of 30.\n\nSetting this field to zero supports the construction of a "jail" for this priority level that is used to hold some request(s)',
-  },
-  'servicecidrs.networking.k8s.io': {
-    CIDRs:
-      'CIDRs defines the IP blocks in CIDR notation (e.g. "192.168.0.0/24" or "2001:db8::/64") from which to assign service cluster IPs. Max of two CIDRs is allowed, one of each IP family. This field is immutable.',
-  },
-  'ipaddresses.networking.k8s.io': {
-    ParentRef:
-      'ParentRef references the resource that an IPAddress is attached to. An IPAddress must reference a parent object.',
-  },
-  'validatingadmissionpolicies.admissionregistration.k8s.io': {
-    Validations:
-      'Validations indicates the number of validation rules defined in this configuration',
-    ParamKind: 'ParamKind specifies the kind of resources used to parameterize this policy',
-  },
-  'validatingadmissionpolicybindings.admissionregistration.k8s.io': {
-    PolicyName: 'PolicyName indicates the policy definition which the policy binding binded to',
-    ParamRef: 'ParamRef indicates the param resource which sets the configration param',
-  },
+/** By `PLURAL COLUMN`, or else by the column's name alone. */
+const descriptions: Readonly<Record<string, string>> = {
+  Name: nameDescription,
+  Age: ageDescription,
+  'Created At': ageDescription,
+  'Access Modes': 'How the volume can be mounted.',
+  Active: 'How many Jobs are running.',
+  Address: 'The addresses of the load balancer.',
+  AddressType: 'IPv4, IPv6 or FQDN.',
+  'Allowed Disruptions': 'How many Pods can be evicted now.',
+  AllowVolumeExpansion: 'Whether a claim can grow.',
+  Attached: 'Whether the volume is attached.',
+  Attacher: 'The driver that attaches the volume.',
+  AttachRequired: 'Whether a volume is attached before it is mounted.',
+  Available: 'How many Pods have been ready for minReadySeconds.',
+  Capacity: 'The size of the storage.',
+  CIDRs: 'The ranges for the cluster IPs of Services.',
+  Claim: 'The claim that the volume is bound to.',
+  Class: 'The IngressClass.',
+  'Cluster-IP': "The Service's address inside the cluster.",
+  Completions: 'How many Pods have succeeded, and how many must.',
+  Condition: 'Whether the request is approved and issued.',
+  'Container-Runtime': 'The container runtime and its version.',
+  Containers: "The template's containers.",
+  Controller: 'The controller that manages it.',
+  Count: 'How often it happened.',
+  Current: 'How many Pods exist.',
+  Data: 'How many keys it has.',
+  Desired: 'How many Pods should exist.',
+  DistinguisherMethod: 'How requests are divided into flows.',
+  Driver: 'The driver that publishes the devices.',
+  DriverName: 'The CSI driver.',
+  Drivers: 'How many CSI drivers the node has.',
+  Duration: 'How long the Job has run.',
+  Effect: "The taint's effect.",
+  Endpoints: 'The addresses of the backends.',
+  Error: 'The error of the health check.',
+  'External-IP': 'The address for clients outside the cluster.',
+  'First Seen': 'When it first happened.',
+  'Global-Default': 'Whether Pods without a class get this one.',
+  Group: 'The API group.',
+  Groups: 'The groups that get the role.',
+  Handler: "The runtime's configuration that runs the Pods.",
+  HandSize: 'How many queues a flow can use.',
+  Holder: 'Who holds the Lease.',
+  Hosts: 'The host names in the rules.',
+  Images: "The template's images.",
+  'Internal-IP': "The node's address inside the cluster.",
+  IP: "The Pod's address.",
+  'Kernel-Version': "The version of the node's kernel.",
+  Key: "The taint's key.",
+  Kind: 'The kind of the custom objects.',
+  'Last Schedule': 'When a Job was last started.',
+  'Last Seen': 'When it last happened.',
+  Limit: 'The used and the allowed limits.',
+  MatchingPrecedence: 'Of the schemas that match, the lowest number wins.',
+  'Max Unavailable': 'How many Pods may be down.',
+  MaxPods: 'The most replicas.',
+  Message: 'Details for people to read.',
+  'Min Available': 'How many Pods must stay up.',
+  MinPods: 'The fewest replicas.',
+  MissingPL: 'Whether its priority level is missing.',
+  Modes: 'Whether volumes are persistent or ephemeral.',
+  Mutations: 'How many mutations it has.',
+  Node: 'The node that it is on.',
+  'Node Selector': 'The labels that a node must have.',
+  NodeName: "The Pod's node.",
+  NominalConcurrencyShares: "Its share of the API server's concurrent requests.",
+  'Nominated Node': 'The node where Pods were preempted for this one.',
+  Object: 'What the Event is about.',
+  'OS-Image': "The node's operating system.",
+  Parameters: "The object with the controller's settings.",
+  ParamKind: "The kind of the policy's parameters.",
+  ParamRef: "The object with the policy's parameters.",
+  ParentRef: 'The object that has the address.',
+  'Pod Labels': "The template's labels.",
+  'Pod-Selector': 'The labels of the Pods that it applies to.',
+  PodInfoOnMount: 'Whether the driver learns which Pod mounts a volume.',
+  PodName: 'The Pod that needs the certificate.',
+  PolicyName: 'The policy that it binds.',
+  Pool: 'The pool of the devices.',
+  'Port(s)': "The Service's ports and node ports.",
+  Ports: 'The ports that receive traffic.',
+  PreemptionPolicy: 'Whether its Pods preempt others.',
+  PriorityLevel: 'The priority level of matching requests.',
+  Provisioner: 'The program that creates the volumes.',
+  PV: 'The PersistentVolume.',
+  QueueLengthLimit: 'How many requests can wait in one queue.',
+  Queues: 'How many queues it has.',
+  'Readiness Gates': 'How many extra conditions for readiness are true.',
+  Ready: 'How many Pods are ready.',
+  Reason: 'The cause, in one word.',
+  'Reclaim Policy': 'What happens to the volume after its claim is deleted.',
+  ReclaimPolicy: 'What happens to a volume after its claim is deleted.',
+  Reference: 'The workload that it scales.',
+  Replicas: 'How many replicas the workload has.',
+  Request: 'The used and the allowed requests and counts.',
+  RequestedDuration: 'How long the certificate should be valid.',
+  Requestor: 'The user who created the request.',
+  RequiresRepublish: 'Whether mounted volumes are refreshed regularly.',
+  Resource: 'The resource that is migrated.',
+  Restarts: 'How often the containers restarted, and when they last did.',
+  Revision: "The revision's number.",
+  Role: 'The role that it grants.',
+  Roles: "The roles in the node's labels.",
+  Schedule: "When Jobs start, in cron's syntax.",
+  Secrets: 'How many Secrets it lists.',
+  Selector: 'The labels of its Pods.',
+  Service: 'The Service that serves the API, or Local.',
+  ServiceAccountName: "The Pod's ServiceAccount.",
+  ServiceAccounts: 'The ServiceAccounts that get the role.',
+  SignerName: 'The signer of the certificates.',
+  Source: 'The component that reported it.',
+  State: 'How far the request has been handled.',
+  Status: "A summary of the object's state.",
+  StorageCapacity: 'Whether the scheduler checks for free storage.',
+  StorageClass: 'The name of the StorageClass.',
+  Subobject: 'The part of the object, such as a container.',
+  Suspend: 'Whether new Jobs are paused.',
+  Targets: "Each metric's current value and its target.",
+  TimeAdded: 'When the taint was added.',
+  Timezone: 'The time zone of the schedule.',
+  TokenRequests: 'The audiences of the tokens that the driver gets.',
+  Type: "The object's type.",
+  UnverifiedUserAnnotations: "The Pod's extra information for the signer.",
+  'Up-to-date': 'How many Pods have the current template.',
+  Users: 'The users who get the role.',
+  Validations: 'How many rules it has.',
+  Value: 'The priority of its Pods.',
+  Version: 'The version of the kubelet.',
+  Volume: 'The PersistentVolume that the claim is bound to.',
+  VolumeAttributesClass: 'The name of the VolumeAttributesClass.',
+  VolumeBindingMode: 'Whether a claim waits for its first Pod.',
+  VolumeMode: 'Filesystem or Block.',
+  Webhooks: 'How many webhooks it has.',
+  'apiservices Available': 'Whether the API responds.',
+  'devicetaintrules Value': "The taint's value.",
+  'pods Ready': 'How many containers are ready.',
 };
+
+/** @param resource `plural.group`. */
+export const describeColumn = (resource: string, name: string): string =>
+  descriptions[`${resource.split('.')[0]} ${name}`] ?? descriptions[name] ?? '';

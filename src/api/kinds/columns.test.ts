@@ -10,7 +10,6 @@ interface RecordedColumn {
   readonly type: string;
   readonly format: string;
   readonly priority: number;
-  readonly description: string;
 }
 
 const read = <T>(name: string): T => JSON.parse(readFileSync(`tests/golden/${name}`, 'utf8')) as T;
@@ -46,15 +45,12 @@ const keyOf = (kind: Kind) => `${apiVersionOf(kind)}/${kind.plural}`;
 describe.each(
   kinds.filter((kind) => recorded[keyOf(kind)]).map((kind) => [keyOf(kind), kind] as const),
 )('%s', (key, kind) => {
-  const ours = columnsIn(baseRelease, kind).map(
-    ({ name, type, format, priority, description }) => ({
-      name,
-      type,
-      format: format ?? '',
-      priority,
-      description,
-    }),
-  );
+  const ours = columnsIn(baseRelease, kind).map(({ name, type, format, priority }) => ({
+    name,
+    type,
+    format: format ?? '',
+    priority,
+  }));
   const theirs = recorded[key] ?? [];
 
   test('columns match those of a real server', () => {
@@ -88,8 +84,7 @@ test('every column has a description', () => {
       .filter(({ description }) => description === '')
       .map(({ name }) => `${kind.kind}: ${name}`),
   );
-  // RuntimeClass's Handler has no description upstream either.
-  expect(undescribed.filter((one) => one !== 'RuntimeClass: Handler')).toEqual([]);
+  expect(undescribed).toEqual([]);
 });
 
 test('kinds are in the order of kubectl api-resources', () => {

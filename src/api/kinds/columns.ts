@@ -14,7 +14,7 @@ import {
   toSelector,
   type LabelSelectorObject,
 } from '../selectors.ts';
-import { ageDescription, columnDescriptions, nameDescription } from './column-descriptions.ts';
+import { describeColumn } from './column-descriptions.ts';
 
 /** A column without its description, which `describeColumns` adds. */
 export type PlainColumn<T> = Omit<Column<T>, 'description'>;
@@ -81,25 +81,15 @@ export const creationTimeColumn: PlainColumn<ApiObject> = {
   cell: ({ metadata }) => metadata.creationTimestamp,
 };
 
-/** Adds upstream's description to each column. `resource` is `plural.group`. */
+/** Adds a description to each column. `resource` is `plural.group`. */
 export function describeColumns<T extends ApiObject>(
   resource: string,
   columns: readonly PlainColumn<T>[],
 ): readonly Column<T>[] {
-  // A lazy getter, because there are many columns and few descriptions are ever read.
   return columns.map((column) => ({
     ...column,
-    get description() {
-      return describe(columnDescriptions[resource] ?? {}, column.name);
-    },
+    description: describeColumn(resource, column.name),
   }));
-}
-
-function describe(texts: Readonly<Record<string, string>>, name: string): string {
-  const own = texts[name];
-  if (own !== undefined) return own;
-  if (name === 'Name') return nameDescription;
-  return name === 'Age' || name === 'Created At' ? ageDescription : '';
 }
 
 /** Formats the time since an RFC 3339 timestamp as a short age. */

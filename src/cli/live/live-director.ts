@@ -16,6 +16,7 @@ import type { DiagramRequest, DiagramView } from '../../views/diagrams/types.ts'
 import { inspect } from '../../views/queries/inspect.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import {
+  releaseAt,
   completeAt,
   filesAt,
   homeFilesOf,
@@ -25,7 +26,7 @@ import { diffOf } from '../../worker/manifest-diff.ts';
 import { Breakpoints } from '../../worker/playback/breakpoints.ts';
 import { SentViews } from '../../worker/playback/sent-views.ts';
 import { SessionDirector } from '../../worker/director.ts';
-import { editorSchema } from '../../views/queries/editor-schema.ts';
+import { changedEditorSchema, type EditorSchema } from '../../views/queries/editor-schema.ts';
 import { descriptions } from '../descriptions.ts';
 import type { DirectorEnvironment } from '../../worker/director-environment.ts';
 import type {
@@ -205,7 +206,7 @@ export class LiveDirector implements Director {
   }
 
   async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {
-    return findYamlProblems(text, mayBePatch);
+    return findYamlProblems(text, mayBePatch, releaseAt(this.live.world.engine));
   }
 
   async files(): Promise<readonly string[]> {
@@ -225,8 +226,8 @@ export class LiveDirector implements Director {
     return diffOf(this.session(), now, manifest);
   }
 
-  async schema(): Promise<unknown> {
-    return editorSchema(descriptions());
+  async schema(knownRelease?: string): Promise<EditorSchema | undefined> {
+    return changedEditorSchema(descriptions(), releaseAt(this.live.world.engine), knownRelease);
   }
 
   async export(): Promise<SessionFile> {

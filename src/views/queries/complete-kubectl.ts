@@ -12,6 +12,8 @@ import {
 } from '../../programs/kubectl/completion-names.ts';
 import { differencesOf } from '../../programs/kubectl/release.ts';
 import { releaseOfProgram } from '../program-release.ts';
+import { kindsIn } from '../../api/schema/availability.ts';
+import { serverReleaseOf } from './server-release.ts';
 
 /** Completes the last of the words after `kubectl`. Returns `paths` if a file name is expected. */
 export function completeKubectl(
@@ -23,7 +25,8 @@ export function completeKubectl(
   const coroutine = completionCandidates(
     shell,
     words,
-    (context) => namesAmong([...objects], () => context.namespace, word),
+    (context) =>
+      namesAmong([...objects], () => context.namespace, word, shell.machine.kubernetesRelease),
     differencesOf(shell, releaseOfProgram(shell, 'kubectl')),
   );
   // All names are available locally, so the coroutine finishes without yielding.
@@ -41,7 +44,9 @@ function namesAmong(
   objects: readonly ApiObject[],
   namespace: () => string,
   word: string,
+  worldRelease: string,
 ): NameSource {
+  const release = serverReleaseOf(objects) ?? worldRelease;
   const namesOf = (kind: Kind | undefined): string[] =>
     objects
       .filter((object) => {
@@ -55,7 +60,7 @@ function namesAmong(
       .flatMap((pod) => containersOf(pod as Pod));
   return {
     *types() {
-      return typeNames(word.slice(word.lastIndexOf(',') + 1));
+      return typeNames(word.slice(word.lastIndexOf(',') + 1), release);
     },
     *names(type) {
       return namesOf(kindOf(type));
@@ -68,7 +73,8 @@ function namesAmong(
       if (flag !== undefined) return flagValues[flag];
       if (!/^(?:explain|wait|set )/.test(path)) return undefined;
       const [type] = args;
-      if (type === undefined) return word.includes('/') ? pairs(word, namesOf) : typeNames(word);
+      if (type === undefined)
+        return word.includes('/') ? pairs(word, namesOf) : typeNames(word, release);
       return path === 'wait' ? namesOf(kindOf(type)) : [];
     },
   };
@@ -85,8 +91,8 @@ function pairs(word: string, namesOf: (kind: Kind | undefined) => string[]): str
 }
 
 /** Returns the plural resource names, and the typed word if it is a short name. */
-function typeNames(word: string): string[] {
-  const served = kinds.filter(({ verbs }) => verbs.includes('get'));
+function typeNames(word: string, release: string): string[] {
+  const served = kindsIn(release, kinds).filter(({ verbs }) => verbs.includes('get'));
   const short = word === '' ? [] : served.flatMap(({ shortNames }) => shortNames);
   return [...new Set(served.map(({ plural }) => plural)), ...short.filter((each) => each === word)];
 }

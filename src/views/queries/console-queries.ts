@@ -7,6 +7,8 @@ import { machineOfTerminal, namesObjects } from './complete.ts';
 import { observerOfContext } from './current-context.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { Completion } from '../../lib/tab-completion.ts';
+import { latestRelease } from '../../lib/kubernetes/releases.ts';
+import { serverReleaseOf } from './server-release.ts';
 
 export async function completeAt(
   world: ObservedWorld | undefined,
@@ -26,6 +28,13 @@ export async function completeAt(
   const details = await world.queryMachine(machine, request);
   return details?.completion ?? { from: cursor, candidates: [] };
 }
+
+/** Returns the release of the current context's API server, or else that of the world. */
+export const releaseAt = (world: ObservedWorld | undefined): string =>
+  world === undefined
+    ? latestRelease
+    : (serverReleaseOf(observerOfContext(world, undefined).objects.values()) ??
+      world.definition.release);
 
 /** Returns the files below the home directory that the editor offers. Hidden folders are left out. */
 export const filesAt = (world: ObservedWorld | undefined): readonly string[] =>

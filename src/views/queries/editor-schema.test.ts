@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../lib/json.ts';
-import descriptions from '../../api/schema/descriptions.json';
+import { descriptions } from '../../cli/descriptions.ts';
 import { editorSchema } from './editor-schema.ts';
 
-const schema = editorSchema(descriptions);
+const schema = editorSchema(descriptions(), 'v1.33.1');
 
 /** Validates a value against the subset of JSON Schema that the editor uses. Returns the errors. */
 function problems(value: Json, rule: JsonObject, at = ''): string[] {

@@ -5,20 +5,32 @@
 import { apiVersionOf, type Kind } from '../../api/kind.ts';
 import { kinds } from '../../api/kinds/index.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
-import type { Descriptions } from '../../api/open-api.ts';
 import { type Schema, schemaOf } from '../../api/schema.ts';
+import { type Descriptions, describeField } from '../../api/schema/descriptions.ts';
+import { kindsIn } from '../../api/schema/availability.ts';
 
 /** Fields that the server writes. A manifest may contain them; they are not validated. */
 const serverFields = new Set(['status', 'managedFields']);
 
-/** Returns a draft 7 schema for monaco-yaml: exactly one of the kinds, with no unknown fields. */
-export const editorSchema = (descriptions: Descriptions): JsonObject =>
-  schemaOfKinds(kinds, descriptions);
+export interface EditorSchema {
+  readonly release: string;
+  readonly schema: unknown;
+}
 
-/** Returns the schema for the given kinds and descriptions. */
-export function schemaOfKinds(served: readonly Kind[], descriptions: Descriptions): JsonObject {
-  const writer = new SchemaWriter(descriptions);
-  const roots = served.filter(isStored).map((kind) => writer.root(kind));
+/** Returns a release's schema, unless the editor has it already. */
+export const changedEditorSchema = (
+  descriptions: Descriptions,
+  release: string,
+  knownRelease: string | undefined,
+): EditorSchema | undefined =>
+  release === knownRelease ? undefined : { release, schema: editorSchema(descriptions, release) };
+
+/** Returns a draft 7 schema for monaco-yaml: exactly one of the kinds, with no unknown fields. */
+export function editorSchema(descriptions: Descriptions, release: string): JsonObject {
+  const writer = new SchemaWriter(descriptions, release);
+  const roots = kindsIn(release, kinds)
+    .filter(isStored)
+    .map((kind) => writer.root(kind));
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     oneOf: [...roots.map(reference), listOf(roots)],
@@ -62,15 +74,17 @@ const scalars: Readonly<Partial<Record<Schema['type'], JsonObject>>> = {
 class SchemaWriter {
   readonly definitions: Record<string, Json> = {};
   private readonly descriptions: Descriptions;
+  private readonly release: string;
 
-  constructor(descriptions: Descriptions) {
+  constructor(descriptions: Descriptions, release: string) {
+    this.release = release;
     this.descriptions = descriptions;
   }
 
   /** Adds the definition for exactly this version and kind. Returns its name. */
   root(kind: Kind): string {
     const name = `${apiVersionOf(kind).replace('/', '.')}.${kind.kind}`;
-    const body = this.body(schemaOf(kind.schema));
+    const body = this.body(schemaOf(kind.schema, this.release));
     const properties: JsonObject = {
       ...(body['properties'] as JsonObject),
       apiVersion: { type: 'string', const: apiVersionOf(kind) },
@@ -84,17 +98,22 @@ class SchemaWriter {
   private body(schema: Schema): JsonObject {
     const definition = schema.definition?.();
     if (definition === undefined) return { type: 'object' };
-    const prose = this.descriptions[definition.name] ?? {};
+    const prose = (key: string) => describeField(this.descriptions, definition, key, this.release);
     const properties: Record<string, Json> = {};
     const required: string[] = [];
     for (const [key, field] of definition.fields) {
       const type = serverFields.has(key) ? {} : this.type(field);
-      properties[key] = { ...type, ...extras(field), ...described(prose[key]) };
+      properties[key] = {
+        ...type,
+        ...extras(field),
+        ...described(prose(key)),
+        ...(field.isDisabled && { doNotSuggest: true }),
+      };
       if (field.required === true) required.push(key);
     }
     return {
       type: 'object',
-      ...described(prose['']),
+      ...described(prose('')),
       properties,
       additionalProperties: false,
       ...(required.length === 0 ? {} : { required }),

@@ -1,4 +1,4 @@
-/** Names the causes of the errors in a YAML text. It depends on nothing but the text. */
+/** Names the causes of the errors in a YAML text. It depends on nothing but its arguments. */
 import type { Schema } from '../../api/schema.ts';
 import { findCharacterProblems, toAscii } from './characters.ts';
 import {
@@ -13,6 +13,7 @@ import { applyEdits } from './lines.ts';
 import { locateProblems } from './locate.ts';
 import type { LineEdit, YamlProblem } from './problem.ts';
 import { findPastedLines, findPunctuationProblems, findTabs } from './punctuation.ts';
+import { checkRelease } from './release-check.ts';
 
 const SEPARATOR = /^---[ \t]*(#.*)?$/;
 const TEMPLATE_ACTION = /^[^#"']*\{\{-? *([.$/]|(else|end)\b|\w+ +[.$"(\w])/;
@@ -28,14 +29,23 @@ const SYNTAX_COST = 1e6;
  * Returns the problems of a text, in the order of their lines. For each document it returns only the
  * most basic kind of problem, since others may be its consequences.
  * @param mayBePatch whether the text may leave out required fields.
+ * @param release the cluster's release. Without it, the fields of every release are valid.
  */
-export function findYamlProblems(text: string, mayBePatch = false): YamlProblem[] {
+export function findYamlProblems(
+  text: string,
+  mayBePatch = false,
+  release?: string,
+): YamlProblem[] {
   const lines = text.replace(/^\ufeff/, '').split(/\r?\n/);
   const problems: YamlProblem[] = [];
   let start = 0;
   for (let end = 0; end <= lines.length && problems.length < MAX_PROBLEMS; end++) {
     if (end < lines.length && !SEPARATOR.test(lines[end] ?? '')) continue;
-    const found = problemsInDocument(lines.slice(start, end), mayBePatch);
+    const document = lines.slice(start, end);
+    const parsed = parse(document);
+    const found =
+      ifAny(problemsInDocument(document, parsed, mayBePatch)) ??
+      releaseProblems(document, parsed, release);
     for (const problem of found.slice(0, MAX_PROBLEMS)) problems.push(movedDown(problem, start));
     start = end + 1;
   }
@@ -51,8 +61,20 @@ const movedDown = ({ line, cause, fix }: YamlProblem, by: number): YamlProblem =
 const ifAny = <Item>(items: Item[]): Item[] | undefined => (items.length > 0 ? items : undefined);
 const isPresent = ({ cause }: Violation): boolean => cause.key !== 'missingField';
 
-function problemsInDocument(lines: readonly string[], mayBePatch: boolean): YamlProblem[] {
-  const parsed = parse(lines);
+function releaseProblems(
+  lines: readonly string[],
+  { value }: ParsedDocument,
+  release: string | undefined,
+): YamlProblem[] {
+  const violations = release === undefined ? [] : checkRelease(value, release);
+  return violations.length === 0 ? [] : locateProblems(lines, violations.slice(0, MAX_PROBLEMS));
+}
+
+function problemsInDocument(
+  lines: readonly string[],
+  parsed: ParsedDocument,
+  mayBePatch: boolean,
+): YamlProblem[] {
   const { error } = parsed;
   if (error?.detail.startsWith('control characters')) {
     const line = lines.findIndex((text) => /(?!\t)\p{Cc}/u.test(text)) + 1;

@@ -42,6 +42,9 @@ export interface YamlCauses {
   envItem: object;
   blockText: { field: string; wanted: number };
   unknownField: { field: string; path: string };
+  tooNew: { found: string; added: string; release: string };
+  removedField: { field: string; last: string; release: string };
+  featureGate: { field: string; gate: string };
   unknownKind: { found: string };
   apiVersion: { kind: string; found: string; wanted: string };
   unknownValue: { field: string; found: string; values: readonly string[] };

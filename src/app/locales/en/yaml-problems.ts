@@ -77,6 +77,12 @@ export const messages: { [Key in keyof YamlCauses]: (cause: YamlCauses[Key]) => 
     `The text of \`${field}\` must be indented more than its name. Indent its lines by ${spaces(wanted)}.`,
   unknownField: ({ field, path }) =>
     `\`${field}\` is not a field at this level. \`kubectl explain ${path}\` lists the fields.`,
+  tooNew: ({ found, added, release }) =>
+    `\`${found}\` needs Kubernetes ${added} or later. This cluster runs ${release}.`,
+  removedField: ({ field, last, release }) =>
+    `\`${field}\` was removed after Kubernetes ${last}. This cluster runs ${release}.`,
+  featureGate: ({ field, gate }) =>
+    `\`${field}\` needs the feature gate \`${gate}\`, which is off in this cluster.`,
   unknownKind: ({ found }) =>
     `\`${found}\` is not a built-in kind. \`kubectl api-resources\` lists each kind with its \`apiVersion\`.`,
   apiVersion: ({ kind, found, wanted }) =>

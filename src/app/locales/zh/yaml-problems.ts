@@ -67,6 +67,11 @@ export const messages: typeof english = {
     `\`${field}\` 的多行文本要比字段名缩进得更深。请把这些行缩进 ${wanted} 个空格。`,
   unknownField: ({ field, path }) =>
     `这一层没有 \`${field}\` 字段。用 \`kubectl explain ${path}\` 可以查看有哪些字段。`,
+  tooNew: ({ found, added, release }) =>
+    `\`${found}\` 从 Kubernetes ${added} 起才能使用，而这个集群的版本是 ${release}。`,
+  removedField: ({ field, last, release }) =>
+    `\`${field}\` 在 Kubernetes ${last} 之后已被移除，而这个集群的版本是 ${release}。`,
+  featureGate: ({ field, gate }) => `\`${field}\` 依赖特性门控 \`${gate}\`，这个集群没有启用它。`,
   unknownKind: ({ found }) =>
     `\`${found}\` 不是内置的资源类别。用 \`kubectl api-resources\` 可以查看所有类别及其 \`apiVersion\`。`,
   apiVersion: ({ kind, found, wanted }) =>

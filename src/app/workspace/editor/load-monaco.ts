@@ -9,11 +9,17 @@ export async function loadMonaco(): Promise<typeof import('./monaco.ts')> {
   // Monaco's menus use the language pack that is loaded before it.
   const packs = import.meta.glob('../../locales/*/monaco.ts');
   await packs[`../../locales/${settings.language}/monaco.ts`]?.();
-  const [module, schema] = await Promise.all([
+  const [module, first] = await Promise.all([
     import('./monaco.ts'),
     world.director?.schema(),
     world.opened,
   ]);
-  module.configure(schema);
+  let release = first?.release;
+  module.configure(first?.schema, async () => {
+    // If the simulation does not respond, the editor keeps its schema.
+    const changed = await world.director?.schema(release).catch(() => undefined);
+    release = changed?.release ?? release;
+    return changed?.schema;
+  });
   return (loaded = module);
 }

@@ -40,8 +40,11 @@ const bridged = {
 
 let languageServer: MonacoYaml | undefined;
 
-/** Sets the schema. Only the first call counts, since every world has the same kinds. */
-export function configure(schema: unknown): void {
+/**
+ * Starts the language server. Only the first call counts.
+ * @param changedSchema returns the schema after a change of release. An editor asks when it gets the focus.
+ */
+export function configure(schema: unknown, changedSchema: () => Promise<unknown>): void {
   if (languageServer !== undefined) return;
   // Tab accepts the first suggestion even if none is selected.
   monaco.editor.addKeybindingRule({
@@ -54,15 +57,22 @@ export function configure(schema: unknown): void {
     isKubernetes: true,
     enableSchemaRequest: false,
     format: { enable: false },
-    schemas: [
-      {
-        uri: 'inmemory://schemas/kubernetes.json',
-        fileMatch: ['*.manifest.yaml'],
-        schema: schema as never,
-      },
-    ],
+    schemas: schemaSettings(schema),
   });
+  const refresh = async (): Promise<void> => {
+    const changed = await changedSchema();
+    if (changed !== undefined) await languageServer?.update({ schemas: schemaSettings(changed) });
+  };
+  monaco.editor.onDidCreateEditor((editor) => editor.onDidFocusEditorText(() => void refresh()));
 }
+
+const schemaSettings = (schema: unknown) => [
+  {
+    uri: 'inmemory://schemas/kubernetes.json',
+    fileMatch: ['*.manifest.yaml'],
+    schema: schema as never,
+  },
+];
 
 /** An error in a manifest, with its position. */
 export interface Diagnostic {

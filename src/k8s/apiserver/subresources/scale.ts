@@ -144,11 +144,11 @@ const scaleKind = {
     { ...nameColumn, description: nameDescription },
     {
       ...integer('Desired', ({ spec }: Scale) => spec?.replicas ?? 0),
-      description: 'replicas is the desired number of instances for the scaled object.',
+      description: 'How many replicas should exist.',
     },
     {
       ...integer('Available', ({ status }: Scale) => status?.replicas ?? 0),
-      description: 'replicas is the actual number of observed instances of the scaled object.',
+      description: 'How many replicas exist.',
     },
     { ...ageColumn, description: ageDescription },
   ],
