@@ -118,7 +118,7 @@ describe('discovery', () => {
     expect(get.parameters.find(({ name }: { name: string }) => name === 'watch')).toMatchObject({
       in: 'query',
       type: 'boolean',
-      description: expect.stringMatching(/^Watch for changes/),
+      description: expect.stringMatching(/^Streams each change/),
     });
     expect(post.parameters[0]).toEqual({
       name: 'body',

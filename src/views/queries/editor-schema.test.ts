@@ -147,3 +147,11 @@ describe('the editor’s schema', () => {
     expect(JSON.stringify(schema).length).toBeLessThan(1_000_000);
   });
 });
+
+it('has only the kinds and fields of its release', () => {
+  const newer = JSON.stringify(editorSchema({}, 'v1.34.3'));
+  for (const name of ['"DeviceClass"', '"fileKeyRef"']) {
+    expect(JSON.stringify(schema)).not.toContain(name);
+    expect(newer).toContain(name);
+  }
+});

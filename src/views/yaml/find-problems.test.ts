@@ -159,3 +159,13 @@ describe('findYamlProblems', () => {
     ]);
   });
 });
+
+it.each([
+  ['hostnameOverride: a', 'v1.34.3', [{ line: 8, cause: { key: 'tooNew', added: '1.35' } }]],
+  ['hostnameOverride: a', 'v1.35.0', []],
+  ['schedulingGroup: {}', 'v1.37.0', [{ cause: { key: 'featureGate', gate: 'GenericWorkload' } }]],
+  ['workloadRef: {name: a, podGroup: a}', 'v1.36.0', [{ cause: { key: 'removedField' } }]],
+])('checks %s against the release %s', (field, release, problems) => {
+  const text = pod.replace('spec:\n', `spec:\n  ${field}\n`);
+  expect(findYamlProblems(text, false, release)).toMatchObject(problems);
+});
