@@ -214,11 +214,11 @@ test("a lesson does not change the user's own cluster, and the user can return t
 test('a new step opens at its task, also with a diagnosis', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openLesson(page, 'helm');
-  await run(page, 'helm repo add bitnami https://charts.bitnami.com/bitnami');
-  await run(page, 'helm install web bitnami/nginx');
+  await run(page, 'helm repo add podinfo https://stefanprodan.github.io/podinfo');
+  await run(page, 'helm install web podinfo/podinfo');
   const note = inPanel(page, '.lesson-note.cause').filter({ hasText: 'lonely' });
   await run(page, 'kubectl create service clusterip lonely --tcp=80; sleep 20');
-  await inPanel(page, '.goals input').fill('1.29.0');
+  await inPanel(page, '.goals input').fill('6.14.1');
   await page.keyboard.press('Enter');
   await finishStep(page);
   await atStep(page, 1);

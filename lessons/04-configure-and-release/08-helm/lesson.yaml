@@ -8,89 +8,113 @@ teaches: [helm.install, helm.values, helm.upgrade, helm.rollback]
 curriculum: {CKAD: [application-deployment], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [D2.3, A4.6]
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
-setup:
-  files: [values.yaml]
 names:
+  # Sessions of the earlier editions have the charts nginx and apache.
   catalog: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "catalog-apache")'
+  site: 'deployments.filter(d, d.metadata.name in ["web-podinfo", "web-nginx"])'
+  greeting: '"web-nginx" in cm ? cm["web-nginx"].data["index.html"] : envOf(site)["PODINFO_UI_MESSAGE"]'
+  shop: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "catalog-podinfo")'
 pane: application
 steps:
   - id: install-a-chart
     goals:
-      - {id: web-runs, cel: 'deploy["web-nginx"].status.readyReplicas > 0'}
-      - id: nginx-version
-        answer: {type: text, cel: 'answer.trim() == deploy["web-nginx"].metadata.labels["app.kubernetes.io/version"]'}
+      - {id: podinfo-runs, cel: 'deploy["web-podinfo"].status.readyReplicas > 0'}
+      - id: chart-version
+        answer: {type: text, cel: 'deploy["web-podinfo"].metadata.labels["helm.sh/chart"] in [answer.trim(), "podinfo-" + answer.trim()]'}
     hints:
       - {id: two-versions}
     wait: 20s
+    earlierGoals:
+      1:
+        - {id: web-runs, cel: 'deploy["web-nginx"].status.readyReplicas > 0'}
+        - id: nginx-version
+          answer: {type: text, cel: 'answer.trim() == deploy["web-nginx"].metadata.labels["app.kubernetes.io/version"]'}
   - id: set-values
+    setup:
+      files: [values.yaml]
+      run: &repository ['helm repo add podinfo https://stefanprodan.github.io/podinfo --force-update']
     open: values.yaml
     goals:
-      - id: three-pods
-        cel: 'files["values.yaml"].contains("replicaCount") && deploy["web-nginx"].spec.replicas == 3 && deploy["web-nginx"].status.readyReplicas == 3'
-      - {id: says-welcome, cel: 'cm["web-nginx"].data["index.html"].contains("Welcome")'}
+      - id: three-replicas
+        cel: 'files["values.yaml"].contains("replicaCount") && isReady(site, 3)'
+      - {id: greets-welcome, cel: 'greeting.contains("Welcome")'}
     hints:
       - {id: look-at-the-top}
-      - {id: unknown-key, when: '"web-nginx" in cm && !files["values.yaml"].contains("replicaCount")'}
+      - {id: unknown-key, when: 'size(secrets) > size(start.secrets) && !files["values.yaml"].matches("(^|\\n)replicaCount")'}
     wait: 30s
+    earlierGoals:
+      1:
+        - id: three-pods
+          cel: 'files["values.yaml"].contains("replicaCount") && deploy["web-nginx"].spec.replicas == 3 && deploy["web-nginx"].status.readyReplicas == 3'
+        - {id: says-welcome, cel: 'cm["web-nginx"].data["index.html"].contains("Welcome")'}
   - id: set-one-value
+    setup:
+      run: *repository
     predict:
       id: how-many-pods
-      done: 'cm["web-nginx"].data["index.html"].contains("Sale")'
+      done: 'greeting.contains("Sale")'
       after: 1s
       options:
-        three: 'deploy["web-nginx"].spec.replicas == 3'
-        one: 'deploy["web-nginx"].spec.replicas == 1'
-        none: 'deploy["web-nginx"].spec.replicas == 0'
+        three: 'site.spec.replicas == 3'
+        one: 'site.spec.replicas == 1'
+        none: 'site.spec.replicas == 0'
       answer: one
     goals:
-      - {id: says-sale, cel: 'cm["web-nginx"].data["index.html"].contains("Sale")', holdFor: 3s}
+      - {id: greets-sale, cel: 'greeting.contains("Sale")', holdFor: 3s}
     hints:
       - {id: run-the-upgrade}
     wait: 10s
+    earlierGoals:
+      1:
+        - {id: says-sale, cel: 'cm["web-nginx"].data["index.html"].contains("Sale")', holdFor: 3s}
   - id: roll-back
     goals:
       - id: rolled-back
-        cel: 'cm["web-nginx"].data["index.html"].contains("Welcome") && deploy["web-nginx"].spec.replicas == 3 && deploy["web-nginx"].status.readyReplicas == 3'
+        cel: 'greeting.contains("Welcome") && site.spec.replicas == 3 && site.status.readyReplicas == 3'
       - id: current-revision
         needs: [rolled-back]
         answer: {type: number, cel: 'secrets.exists(s, s.metadata.labels["name"] == "web" && s.metadata.labels["status"] == "deployed" && int(s.metadata.labels["version"]) == answer)'}
     hints:
       - {id: read-the-history}
-      - {id: scaled-by-hand, when: 'deploy["web-nginx"].spec.replicas != start.deploy["web-nginx"].spec.replicas && size(secrets) == size(start.secrets)'}
-      - {id: too-far-back, when: '!("web-nginx" in cm)'}
+      - {id: scaled-by-hand, when: 'site.spec.replicas != start.site.spec.replicas && size(secrets) == size(start.secrets)'}
+      - {id: too-far-back, when: '!("web-nginx" in cm) && !("PODINFO_UI_MESSAGE" in envOf(site))'}
     wait: 30s
+    earlierGoals:
+      1:
+        - id: rolled-back
+          cel: 'cm["web-nginx"].data["index.html"].contains("Welcome") && deploy["web-nginx"].spec.replicas == 3 && deploy["web-nginx"].status.readyReplicas == 3'
+        - current-revision
   - id: your-turn
     pane: nodes
     setup:
       run:
-        - 'helm repo add bitnami https://charts.bitnami.com/bitnami --force-update'
-        - 'helm install demo bitnami/node -n playground --create-namespace'
-        - 'helm install catalog bitnami/apache -n shop --create-namespace --version 10.9.1 --set replicaCount=2,service.type=NodePort,message=Closed --wait'
+        - 'helm install demo oci://ghcr.io/stefanprodan/charts/podinfo -n playground --create-namespace'
+        - 'helm install catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --create-namespace --version 6.11.2 --set replicaCount=2,service.type=NodePort,ui.message=Closed --wait'
     goals:
-      - id: apache-upgraded
+      - id: catalog-upgraded
         cel: >-
-          catalog.metadata.labels["helm.sh/chart"] == "apache-11.2.14" && containerOf(catalog).image.endsWith(":2.4.62") && isReady(catalog)
-          && catalog.metadata.uid == start.catalog.metadata.uid
-      - id: says-open
-        cel: 'podSpecOf(catalog).volumes.exists(v, allConfigmaps.byName("shop", v.configMap.name).data["index.html"].trim() == "<h1>Open</h1>")'
+          shop.metadata.labels["helm.sh/chart"] == "podinfo-6.13.0" && containerOf(shop).image.endsWith(":6.13.0") && isReady(shop)
+          && shop.metadata.uid == start.shop.metadata.uid
+      - {id: greets-open, cel: 'envOf(shop)["PODINFO_UI_MESSAGE"] == "Open"'}
       - id: settings-kept
         # A change with kubectl after the upgrade is not in the release's values.
         cel: >-
-          catalog.spec.replicas == 2 && changes(start.allServices.byName("shop", "catalog-apache"), ["metadata", "**.nodePort"]) == []
-          && [writes.filter(w, w.namespace == "shop" && w.name.contains("catalog-apache") || w.name.contains(".catalog."))].all(own,
-          size(own) == 0 || !own[size(own) - 1].reason.matches("^kubectl.* (scale|patch|edit) "))
+          shop.spec.replicas == 2 && changes(start.allServices.byName("shop", "catalog-podinfo"), ["metadata", "**.nodePort"]) == []
+          && [writes.filter(w, w.namespace == "shop" && w.name.contains("catalog-podinfo") || w.name.contains(".catalog."))].all(own,
+          size(own) == 0 || !own[size(own) - 1].reason.matches("^kubectl.* (scale|patch|edit|set) "))
       - id: demo-removed
         cel: >-
-          !allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")
+          !allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-podinfo")
           && writes.exists(w, w.name.startsWith("sh.helm.release.v1.demo.") && !w.reason.startsWith("kubectl"))
     hints:
       - {id: find-them}
       - {id: keep-the-values}
-      - {id: values-lost, when: 'catalog.spec.replicas == 1'}
-      - {id: too-new, when: 'catalog.metadata.labels["helm.sh/chart"] == "apache-11.3.2"'}
-      - {id: wrong-namespace, when: '"catalog-apache" in deploy'}
+      - {id: values-lost, when: 'shop.spec.replicas == 1'}
+      - {id: old-image, when: 'shop.metadata.labels["helm.sh/chart"] == "podinfo-6.13.0" && !containerOf(shop).image.endsWith(":6.13.0")'}
+      - {id: too-new, when: 'shop.metadata.labels["helm.sh/chart"].startsWith("podinfo-6.14.")'}
+      - {id: wrong-namespace, when: '"catalog-podinfo" in deploy'}
       - id: deleted-by-hand
-        when: 'allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")'
+        when: 'allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name.startsWith("demo-"))'
     wait: 40s
     earlierGoals:
       1:
@@ -102,20 +126,37 @@ steps:
           cel: 'catalog.spec.replicas == 2 && allServices.exists(s, s.metadata.namespace == "shop" && s.spec.type == "NodePort")'
         - id: demo-removed
           cel: '!allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")'
+      2:
+        - id: apache-upgraded
+          cel: >-
+            catalog.metadata.labels["helm.sh/chart"] == "apache-11.2.14" && containerOf(catalog).image.endsWith(":2.4.62") && isReady(catalog)
+            && catalog.metadata.uid == start.catalog.metadata.uid
+        - id: says-open
+          cel: 'podSpecOf(catalog).volumes.exists(v, allConfigmaps.byName("shop", v.configMap.name).data["index.html"].trim() == "<h1>Open</h1>")'
+        - id: settings-kept
+          # A change with kubectl after the upgrade is not in the release's values.
+          cel: >-
+            catalog.spec.replicas == 2 && changes(start.allServices.byName("shop", "catalog-apache"), ["metadata", "**.nodePort"]) == []
+            && [writes.filter(w, w.namespace == "shop" && w.name.contains("catalog-apache") || w.name.contains(".catalog."))].all(own,
+            size(own) == 0 || !own[size(own) - 1].reason.matches("^kubectl.* (scale|patch|edit) "))
+        - id: demo-removed
+          cel: >-
+            !allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")
+            && writes.exists(w, w.name.startsWith("sh.helm.release.v1.demo.") && !w.reason.startsWith("kubectl"))
 solutions:
   reuse-values:
     install-a-chart: &first
-      - 'helm repo add bitnami https://charts.bitnami.com/bitnami; helm install web bitnami/nginx'
-      - {answer: nginx-version, type: 1.29.0}
+      - 'helm repo add podinfo https://stefanprodan.github.io/podinfo; helm install web podinfo/podinfo'
+      - {answer: chart-version, type: 6.14.1}
     set-values: &second
-      - {write: values.yaml, text: "message: Welcome\nreplicaCount: 3\n"}
-      - 'helm upgrade web bitnami/nginx -f values.yaml'
-    set-one-value: &third ['helm upgrade web bitnami/nginx --set message=Sale']
+      - {write: values.yaml, text: "ui:\n  message: Welcome\nreplicaCount: 3\n"}
+      - 'helm upgrade web podinfo/podinfo -f values.yaml'
+    set-one-value: &third ['helm upgrade web podinfo/podinfo --set ui.message=Sale']
     roll-back:
       - 'helm rollback web 2 --wait'
       - {answer: current-revision, type: 4}
     your-turn:
-      - 'helm upgrade catalog bitnami/apache -n shop --version 11.2.14 --reuse-values --set message=Open'
+      - 'helm upgrade catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --version 6.13.0 --reset-then-reuse-values --set ui.message=Open'
       - 'helm uninstall demo -n playground'
   with-a-values-file:
     install-a-chart: *first
@@ -126,35 +167,40 @@ solutions:
       - {answer: current-revision, type: 4}
     your-turn:
       - 'helm get values catalog -n shop -o yaml | sed s/Closed/Open/ > catalog.yaml'
-      - 'helm upgrade catalog bitnami/apache -n shop --version 11.2.14 -f catalog.yaml'
+      - 'helm upgrade catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --version 6.13.0 -f catalog.yaml'
       - 'helm uninstall demo -n playground'
 rejects:
   unknown-key:
     set-values:
-      run: ["echo 'replicas: 3' >> values.yaml; helm upgrade web bitnami/nginx -f values.yaml"]
-      fails: [three-pods]
+      run: ["echo 'replicas: 3' >> values.yaml; helm upgrade web podinfo/podinfo -f values.yaml"]
+      fails: [three-replicas]
       hint: unknown-key
   scaled-by-hand:
-    roll-back: {run: ['kubectl scale deployment web-nginx --replicas=3'], fails: [rolled-back, current-revision], hint: scaled-by-hand}
+    roll-back: {run: ['kubectl scale deployment web-podinfo --replicas=3'], fails: [rolled-back, current-revision], hint: scaled-by-hand}
   too-far-back:
     roll-back: {run: ['helm rollback web 1'], fails: [rolled-back, current-revision], hint: too-far-back}
   values-lost:
     your-turn:
-      run: ['helm upgrade catalog bitnami/apache -n shop --version 11.2.14 --set message=Open']
+      run: ['helm upgrade catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --version 6.13.0 --set ui.message=Open']
       fails: [settings-kept, demo-removed]
       hint: values-lost
+  old-image:
+    your-turn:
+      run: ['helm upgrade catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --version 6.13.0 --reuse-values --set ui.message=Open']
+      fails: [catalog-upgraded, demo-removed]
+      hint: old-image
   too-new:
     your-turn:
-      run: ['helm upgrade catalog bitnami/apache -n shop --reuse-values --set message=Open']
-      fails: [apache-upgraded, demo-removed]
+      run: ['helm upgrade catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --reset-then-reuse-values --set ui.message=Open']
+      fails: [catalog-upgraded, demo-removed]
       hint: too-new
   wrong-namespace:
     your-turn:
-      run: ['helm install catalog bitnami/apache --version 11.2.14 --set message=Open']
-      fails: [apache-upgraded, says-open, demo-removed]
+      run: ['helm install catalog oci://ghcr.io/stefanprodan/charts/podinfo --version 6.13.0 --set ui.message=Open']
+      fails: [catalog-upgraded, greets-open, demo-removed]
       hint: wrong-namespace
   deleted-by-hand:
     your-turn:
-      run: ['kubectl delete deployment demo-node -n playground']
-      fails: [apache-upgraded, says-open, demo-removed]
+      run: ['kubectl delete deployment demo-podinfo -n playground']
+      fails: [catalog-upgraded, greets-open, demo-removed]
       hint: deleted-by-hand

@@ -1,2 +1,3 @@
 # Your values for the release web. The chart's defaults apply to all others.
-message: Welcome
+ui:
+  message: Welcome

@@ -1,12 +1,14 @@
 minutes: 1
 lesson: helm
+version: 1.37
+earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   message: [Welcome, Hello, Open]
 run:
-  - helm repo add bitnami https://charts.bitnami.com/bitnami
-  - helm install __app__ bitnami/nginx --set message=__message__,service.type=ClusterIP
-  - helm upgrade __app__ bitnami/nginx --set message=Closed,service.type=ClusterIP
+  - helm repo add podinfo https://stefanprodan.github.io/podinfo
+  - helm install __app__ podinfo/podinfo --set ui.message=__message__,replicaCount=2
+  - helm upgrade __app__ podinfo/podinfo --set ui.message=Closed,replicaCount=2
 title:
   en: Roll back a Helm release
   zh: 回滚 Helm Release
@@ -18,7 +20,7 @@ goals:
   - id: values
     points: 1
     run: 'helm status __app__ | grep -q ''STATUS: deployed'' && helm get values __app__ -o yaml'
-    prints: '^message: __message__\nservice:\n +type: ClusterIP$'
+    prints: '^replicaCount: 2\nui:\n +message: __message__$'
     en: The release `__app__` is deployed with exactly the values of its first revision
     zh: Release `__app__` 已部署，配置值与第一个修订版本完全相同
 explanation:
@@ -30,7 +32,7 @@ solutions:
     - helm rollback __app__ 1
   upgrade:
     - helm get values __app__ --revision 1 -o yaml > values.yaml
-    - helm upgrade __app__ bitnami/nginx -f values.yaml
+    - helm upgrade __app__ podinfo/podinfo -f values.yaml
 wrong:
   same-revision:
     points: 0
@@ -39,7 +41,7 @@ wrong:
   one-value:
     points: 0
     run:
-      - helm upgrade __app__ bitnami/nginx --set message=__message__
+      - helm upgrade __app__ podinfo/podinfo --set ui.message=__message__
 undo:
   - helm rollback __app__ 2
 earlierGoals:
@@ -50,3 +52,10 @@ earlierGoals:
       prints: 'message: __message__'
       en: 'The release `__app__` has the value `message: __message__` again'
       zh: 'Release `__app__` 的配置值恢复为 `message: __message__`'
+  2:
+    - id: values
+      points: 1
+      run: 'helm status __app__ | grep -q ''STATUS: deployed'' && helm get values __app__ -o yaml'
+      prints: '^message: __message__\nservice:\n +type: ClusterIP$'
+      en: The release `__app__` is deployed with exactly the values of its first revision
+      zh: Release `__app__` 已部署，配置值与第一个修订版本完全相同

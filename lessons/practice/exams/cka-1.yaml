@@ -12,7 +12,7 @@ tasks:
   - mount-a-prepared-directory
   - bring-back-a-worker
   - return-to-a-known-release
-  - install-a-pinned-chart
+  - install-a-chart-version
   - allow-one-client
   - find-the-heaviest-pods
   - upgrade-the-control-plane-node

@@ -9,7 +9,7 @@ pass: 66
 conditions: true
 version: 1.37
 tasks:
-  - render-a-chart
+  - render-an-oci-chart
   - collect-evidence-of-restarts
   - configmap-as-variable-and-file
   - create-a-cluster

@@ -14,7 +14,7 @@ tasks:
   - choose-role-for-application
   - build-and-save-image
   - connect-under-existing-policies
-  - maintain-three-helm-releases
+  - maintain-helm-releases
   - configmap-as-variable-and-file
   - collect-evidence-of-restarts
   - stream-log-file-with-sidecar

@@ -21,6 +21,8 @@ const releases: readonly (readonly [string, readonly number[], nginx: string, ce
     ['1.12', [0, 1, 2, 3, 4, 5, 6, 7, 8], '1.25.5', 'v1.6.4'],
     ['1.13', [0, 1, 2, 3, 4, 5], '1.27.1', 'v1.6.5'],
     ['1.14', [0, 1], '1.27.1', 'v1.6.5'],
+    ['1.14', [2, 3, 4, 5], '1.27.1', 'v1.6.9'],
+    ['1.15', [0, 1], '1.27.1', 'v1.6.9'],
   ];
 
 export interface IngressRelease {
