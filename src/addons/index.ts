@@ -8,6 +8,7 @@ import { metallbAddon } from './metallb/index.ts';
 import { metricsServerAddon } from './metrics-server/index.ts';
 import { networkPoliciesAddon } from './network-policies/index.ts';
 import { storageProvisionerAddon } from './storage-provisioner/index.ts';
+import { traefikAddon } from './traefik/index.ts';
 
 export const addons: readonly Addon[] = [
   metricsServerAddon,
@@ -18,4 +19,5 @@ export const addons: readonly Addon[] = [
   networkPoliciesAddon,
   storageProvisionerAddon,
   metallbAddon,
+  traefikAddon,
 ];

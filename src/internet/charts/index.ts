@@ -18,6 +18,7 @@ import type { ChartSource } from './chart-source.ts';
 import { headlampChart } from './headlamp.ts';
 import { podinfoChart } from './podinfo.ts';
 import { redisChart } from './redis.ts';
+import { traefikChart } from './traefik.ts';
 import { webServerCharts } from './web-servers.ts';
 
 /** The time of all files, in seconds since 1970. */
@@ -40,6 +41,9 @@ function chartsAt(repository: string): readonly ChartSource[] {
       return [headlampChart()];
     case 'oci://ghcr.io/nginx/charts':
       return [gatewayFabricChart()];
+    case 'https://traefik.github.io/charts':
+    case 'oci://ghcr.io/traefik/helm':
+      return [traefikChart()];
     default:
       return [];
   }

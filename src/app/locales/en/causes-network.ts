@@ -33,7 +33,7 @@ export const messages: CauseTexts<NetworkCauses> = {
     `kube-proxy is not running on \`${node}\`, so this node has no forwarding rules for new Services.`,
 
   noIngressController: ({ isMinikube }, at) =>
-    `${the(at)} has no effect, because no Ingress controller is running. ${isMinikube ? 'Install one with `minikube addons enable ingress`' : 'Install one, such as ingress-nginx'}.`,
+    `${the(at)} has no effect, because no Ingress controller is running. ${isMinikube ? 'Install one with `minikube addons enable ingress`' : 'Install one, such as Traefik'}.`,
   ingressClassNotServed: ({ wanted, found }, at) =>
     `${the(at)} ${wanted ? `has the class \`${wanted}\`, which no controller serves` : 'has no class, so the controller ignores it'}. ${found ? `Set \`ingressClassName\` to a class that is served: \`${found}\`` : 'The controller’s IngressClass is missing'}.`,
   routeTargetMissing: ({ kind, wanted, found, namespace, elsewhere }, at) =>

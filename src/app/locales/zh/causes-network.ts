@@ -33,7 +33,7 @@ export const messages: CauseTexts<NetworkCauses> = {
     `\`${node}\` 上没有运行 kube-proxy，所以这个节点没有新 Service 的转发规则。`,
 
   noIngressController: ({ isMinikube }, at) =>
-    `集群中没有运行 Ingress 控制器，所以 ${the(at)} 不起作用。${isMinikube ? '可以用 `minikube addons enable ingress` 安装' : '请先安装一个，例如 ingress-nginx'}。`,
+    `集群中没有运行 Ingress 控制器，所以 ${the(at)} 不起作用。${isMinikube ? '可以用 `minikube addons enable ingress` 安装' : '请先安装一个，例如 Traefik'}。`,
   ingressClassNotServed: ({ wanted, found }, at) =>
     `${the(at)} ${wanted ? `指定的类是 \`${wanted}\`，但没有控制器处理这个类` : '没有指定类，所以控制器忽略了它'}。${found ? `请把 \`ingressClassName\` 设为可用的类：\`${found}\`` : '控制器的 IngressClass 不存在'}。`,
   routeTargetMissing: ({ kind, wanted, found, namespace, elsewhere }, at) =>

@@ -1,9 +1,12 @@
 /** The rule for Ingresses. */
 import { findBackendPort } from '../../../addons/ingress-nginx/routes.ts';
+import { isOwnIngress } from '../../../addons/traefik/routers.ts';
 import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import type {
   Ingress,
+  IngressClass,
   IngressServiceBackend,
+  Pod,
   Service,
   ServicePort,
 } from '../../../api/types.gen.ts';
@@ -23,6 +26,9 @@ import {
 import { checkBackends, unknownBackendPort } from './service.ts';
 
 export const ingressImage = /ingress-nginx[/-]controller|nginx-ingress-controller/;
+
+const traefikImage = /(^|\/)traefik:/;
+const controllerImage = new RegExp(`${ingressImage.source}|${traefikImage.source}`);
 
 /** Where a rule sends its requests. */
 export interface Backend {
@@ -81,11 +87,15 @@ export async function checkIngressClass(
 ): Promise<Findings> {
   const { cluster } = examination;
   const { metadata, spec } = ingress;
+  const serves = (pod: Pod, one: Ingress): boolean =>
+    hasImage(pod, traefikImage)
+      ? isOwnIngress(one, (name) => cluster.find<IngressClass>('IngressClass', name))
+      : isServedBy(pod, one, cluster);
   const running = examination
     .once(activePods)
-    .filter((pod) => hasImage(pod, ingressImage) && isPodReady(pod));
-  if (running.some((pod) => isServedBy(pod, ingress, cluster))) return [];
-  const controllers = sourcesWithImage(examination, ingressImage);
+    .filter((pod) => hasImage(pod, controllerImage) && isPodReady(pod));
+  if (running.some((pod) => serves(pod, ingress))) return [];
+  const controllers = sourcesWithImage(examination, controllerImage);
   if (controllers.length === 0)
     return [
       {
@@ -93,7 +103,7 @@ export async function checkIngressClass(
         command: 'kubectl get ingressclasses,deployments -A',
       },
     ];
-  const own = controllers.filter(({ pod }) => isServedBy(pod, ingress, cluster));
+  const own = controllers.filter(({ pod }) => serves(pod, ingress));
   if (own.length > 0)
     return followFirst(
       own.map(({ owner }) => owner),
@@ -102,9 +112,7 @@ export async function checkIngressClass(
   const served = listAll(examination, 'IngressClass')
     .map(nameOf)
     .filter((ingressClassName) =>
-      controllers.some(({ pod }) =>
-        isServedBy(pod, { ...ingress, spec: { ingressClassName } }, cluster),
-      ),
+      controllers.some(({ pod }) => serves(pod, { ...ingress, spec: { ingressClassName } })),
     );
   // A controller's manifest creates its IngressClass last.
   if (served.length === 0 && running.length === 0) return [];

@@ -1,0 +1,109 @@
+/** Traefik's entry points: they end TLS, choose a router, and forward to its servers in turn. */
+import type { Connection, Process } from '../../host/index.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  httpResponse,
+  isHttpRequest,
+  isHttpResponse,
+} from '../../host/net/http.ts';
+import { listenOrExit, pathOf } from '../../images/http-server.ts';
+import { matchesHost } from '../../images/nginx/server.ts';
+import { fromTlsRequest, toTlsResponse } from '../../k8s/client/tls-port.ts';
+import type { Certificate } from '../../lib/x509/certificate.ts';
+import { type VerifyOptions, handshakeProblem } from '../../lib/x509/verify.ts';
+import { type Router, matches } from './routers.ts';
+
+type Reply = (response: HttpResponse) => void;
+
+const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
+
+export class TraefikProxy {
+  /** The highest priority first. */
+  routers: readonly Router[] = [];
+  certificates: readonly Certificate[] = [];
+  private readonly process: Process;
+  private readonly isStrict: boolean;
+  private readonly turns = new WeakMap<Router, number>();
+
+  constructor(process: Process, isStrict: boolean) {
+    this.process = process;
+    this.isStrict = isStrict;
+  }
+
+  listen(entryPoint: string, address: string): void {
+    listenOrExit(this.process, address, () => ({
+      received: (payload, from) => this.receive(entryPoint, payload, from),
+    }));
+  }
+
+  private receive(entryPoint: string, payload: unknown, from: Connection): void {
+    const tls = fromTlsRequest(payload);
+    const request = tls?.request ?? payload;
+    const reply: Reply = (response) => {
+      if (from.isOpen)
+        from.send(
+          tls ? toTlsResponse(tls.id, response) : response,
+          `${response.status} ${response.reason}`,
+        );
+    };
+    if (!isHttpRequest(request)) return reply(httpResponse(400, '400 Bad Request', plain));
+    const problem = tls?.trust && this.verify(tls.trust);
+    if (problem) return reply(httpResponse(0, problem));
+    const [path, host = ''] = [pathOf(request), request.headers['host']];
+    if (entryPoint === 'traefik' && path === '/ping') return reply(httpResponse(200, 'OK', plain));
+    const name = host.toLowerCase().replace(/:\d+$/, '');
+    const router = this.routers.find(
+      (one) => one.entryPoints.includes(entryPoint) && matches(one, name, path, this.isStrict),
+    );
+    if (router === undefined || (entryPoint === 'websecure') !== (tls !== undefined))
+      return reply(httpResponse(404, '404 page not found\n', plain));
+    const headers = {
+      ...request.headers,
+      'x-forwarded-for': from.remote.ip,
+      'x-forwarded-host': host,
+      'x-forwarded-proto': tls ? 'https' : 'http',
+      'x-real-ip': from.remote.ip,
+    };
+    this.forward(router, { ...request, headers }, reply);
+  }
+
+  /** Returns the error of a client that verifies the certificate. The default one is self-signed. */
+  private verify(trust: VerifyOptions): string | undefined {
+    const found = this.certificates.find(({ names, commonName }) =>
+      (names ?? [commonName]).some((name) => matchesHost(name, trust.host)),
+    );
+    return found
+      ? handshakeProblem({ ...found, names: [trust.host] }, trust, this.process.site)
+      : 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+  }
+
+  private forward(router: Router, request: HttpRequest, reply: Reply): void {
+    const turn = this.turns.get(router) ?? 0;
+    this.turns.set(router, turn + 1);
+    const server = router.servers[turn % router.servers.length];
+    if (server === undefined) return reply(httpResponse(503, 'no available server\n', plain));
+    let isAnswered = false;
+    this.process.net.connect(
+      this.process,
+      server,
+      {
+        opened: (open) => open.send(request, `${request.method} ${request.path}`),
+        received: (payload, open) => {
+          isAnswered = true;
+          open.close();
+          reply(isHttpResponse(payload) ? payload : httpResponse(500, 'Internal Server Error'));
+        },
+        closed: (reason) => {
+          if (isAnswered) return;
+          reply(
+            reason === 'timeout'
+              ? httpResponse(504, 'Gateway Timeout')
+              : httpResponse(502, 'Bad Gateway'),
+          );
+        },
+      },
+      { timeoutMs: 30_000 },
+    );
+  }
+}

@@ -1,0 +1,22 @@
+/** Traefik's flags, in lower case, and its annotations. */
+import type { SettingsDeclaration } from '../../lib/settings.ts';
+
+export const ingressProvider = 'providers.kubernetesingress';
+
+export const traefikFlags: SettingsDeclaration = {
+  program: 'traefik',
+  kind: 'flag',
+  simulated: `text entrypoints.traefik.address entrypoints.web.address entrypoints.websecure.address
+text ${ingressProvider}.ingressendpoint.publishedservice
+bool ${ingressProvider} ${ingressProvider}.strictprefixmatching
+bool ${ingressProvider}.allowemptyservices=true entrypoints.websecure.http.tls=true ping=true`,
+  notSimulated: 'text *',
+};
+
+export const traefikAnnotations: SettingsDeclaration = {
+  program: 'traefik',
+  kind: 'annotation',
+  prefix: 'traefik.ingress.kubernetes.io/',
+  simulated: 'list router.entrypoints\nint router.priority\nbool router.tls',
+  notSimulated: 'text router.*',
+};
