@@ -9,9 +9,9 @@ run:
   - kubectl create deployment shop --image=hashicorp/http-echo -- /http-echo -text="Welcome to the shop"
   - kubectl expose deployment shop --port=80 --target-port=5678
   - echo 192.168.56.11 shop.example.com | sudo tee -a /etc/hosts
-  - kubectl apply -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.3.0/standard-install.yaml
-  - kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.2.2/deploy/crds.yaml
-  - kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.2.2/deploy/nodeport/deploy.yaml
+  - kubectl apply --server-side -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.5.1/standard-install.yaml
+  - kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.6.7/deploy/crds.yaml
+  - kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.6.7/deploy/nodeport/deploy.yaml
   - >-
     kubectl patch nginxproxy nginx-gateway-proxy-config -n nginx-gateway --type=merge
     -p '{"spec":{"kubernetes":{"service":{"externalTrafficPolicy":"Cluster","nodePorts":[{"listenerPort":80,"port":30080}]}}}}'

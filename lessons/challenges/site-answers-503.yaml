@@ -33,7 +33,7 @@ apply:
                 pathType: Prefix
                 backend: {service: {name: shop, port: {name: http}}}
 run:
-  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/baremetal/deploy.yaml
+  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml
   - >-
     kubectl patch service ingress-nginx-controller -n ingress-nginx -p '{"spec":{"ports":[{"port":80,"nodePort":30080}]}}'
   - echo 192.168.56.11 shop.example.com | sudo tee -a /etc/hosts

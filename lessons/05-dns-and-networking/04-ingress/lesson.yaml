@@ -130,7 +130,7 @@ steps:
 solutions:
   with-manifests:
     install-a-controller: &install
-      - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/baremetal/deploy.yaml'
+      - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml'
       - 'kubectl rollout status -n ingress-nginx deployment/ingress-nginx-controller'
     first-rule: &first-rule [{wait: 2s}, 'kubectl apply -f shop.yaml', 'curl shop.example.com:{http}']
     class-and-path: &paths

@@ -146,9 +146,9 @@ steps:
 solutions:
   with-manifests:
     install: &install
-      - 'kubectl apply -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.3.0/standard-install.yaml'
-      - 'kubectl apply --server-side -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.2.2/deploy/crds.yaml'
-      - 'kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.2.2/deploy/nodeport/deploy.yaml'
+      - 'kubectl apply --server-side -f https://github.com/kubernetes-sigs/gateway-api/releases/download/v1.5.1/standard-install.yaml'
+      - 'kubectl apply --server-side -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.6.7/deploy/crds.yaml'
+      - 'kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.6.7/deploy/nodeport/deploy.yaml'
     first-route: &first-route
       - {write: shop.yaml, from: solutions/paths.yaml}
       - 'kubectl apply -f gateway.yaml -f shop.yaml'
@@ -188,7 +188,7 @@ solutions:
 rejects:
   no-kinds:
     install:
-      run: ['kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.2.2/deploy/nodeport/deploy.yaml']
+      run: ['kubectl apply -f https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.6.7/deploy/nodeport/deploy.yaml']
       fails: [class-is-accepted]
       hint: kinds-are-missing
   only-the-blog:

@@ -8,7 +8,7 @@ world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
 setup:
   apply: [client.yaml]
   run:
-    - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/baremetal/deploy.yaml'
+    - 'kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml'
     - >-
       kubectl patch service ingress-nginx-controller -n ingress-nginx -p '{"spec":{"ports":[{"port":80,"nodePort":30080}]}}'
     - 'kubectl create deployment shop --image=hashicorp/http-echo --replicas=2 -- /http-echo -text="Welcome to the shop"'

@@ -22,7 +22,7 @@ apply:
     metadata: { name: backend, namespace: __ns__ }
     spec: { selector: { app: backend }, ports: [{ name: http, port: 8080, targetPort: 5678 }] }
 run:
-  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/baremetal/deploy.yaml
+  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml
   - >-
     kubectl -n ingress-nginx patch service ingress-nginx-controller -p '{"spec":{"ports":[{"port":443,"nodePort":30443}]}}'
   - >-

@@ -11,7 +11,7 @@ vary:
 apply:
   - { kind: Namespace, metadata: { name: __ns__ } }
 run:
-  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/baremetal/deploy.yaml
+  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml
   - kubectl -n ingress-nginx patch service ingress-nginx-controller -p '{"spec":{"ports":[{"port":80,"nodePort":30080}]}}'
   - kubectl -n __ns__ create deployment __app__ --image=hashicorp/http-echo -- /http-echo -text=__app__-api
   - kubectl -n __ns__ expose deployment __app__ --port=__port__ --target-port=5678

@@ -30,7 +30,7 @@ apply:
           http:
             paths: [{ path: /, pathType: Exact, backend: { service: { name: site, port: { number: 80 } } } }]
 run:
-  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.13.3/deploy/static/provider/baremetal/deploy.yaml
+  - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml
   - kubectl -n ingress-nginx patch service ingress-nginx-controller -p '{"spec":{"ports":[{"port":80,"nodePort":30080}]}}'
   - ssh control-plane 'echo 192.168.56.11 __site__.example.com __second__.example.com >> /etc/hosts'
   - kubectl -n ingress-nginx rollout status deployment ingress-nginx-controller
