@@ -8,6 +8,7 @@ teaches: [helm.install, helm.values, helm.upgrade, helm.rollback]
 curriculum: {CKAD: [application-deployment], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [D2.3, A4.6]
 world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+setup: {}
 names:
   # Sessions of the earlier editions have the charts nginx and apache.
   catalog: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "catalog-apache")'
