@@ -10,7 +10,7 @@ import type {
   Service,
   ServicePort,
 } from '../../../api/types.gen.ts';
-import { isServedBy } from '../../../trace/ingress-controller.ts';
+import { type IngressSource, isServedBy } from '../../../trace/ingress-controller.ts';
 import type { Finding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst, listOf, missingTarget, via } from '../findings.ts';
@@ -28,7 +28,13 @@ import { checkBackends, unknownBackendPort } from './service.ts';
 export const ingressImage = /ingress-nginx[/-]controller|nginx-ingress-controller/;
 
 const traefikImage = /(^|\/)traefik:/;
-const controllerImage = new RegExp(`${ingressImage.source}|${traefikImage.source}`);
+export const controllerImage = new RegExp(`${ingressImage.source}|${traefikImage.source}`);
+
+/** Whether a Pod of ingress-nginx or Traefik serves an Ingress. */
+export const serves = (pod: Pod, ingress: Ingress, cluster: IngressSource): boolean =>
+  hasImage(pod, traefikImage)
+    ? isOwnIngress(ingress, (name) => cluster.find<IngressClass>('IngressClass', name))
+    : isServedBy(pod, ingress, cluster);
 
 /** Where a rule sends its requests. */
 export interface Backend {
@@ -87,14 +93,10 @@ export async function checkIngressClass(
 ): Promise<Findings> {
   const { cluster } = examination;
   const { metadata, spec } = ingress;
-  const serves = (pod: Pod, one: Ingress): boolean =>
-    hasImage(pod, traefikImage)
-      ? isOwnIngress(one, (name) => cluster.find<IngressClass>('IngressClass', name))
-      : isServedBy(pod, one, cluster);
   const running = examination
     .once(activePods)
     .filter((pod) => hasImage(pod, controllerImage) && isPodReady(pod));
-  if (running.some((pod) => serves(pod, ingress))) return [];
+  if (running.some((pod) => serves(pod, ingress, cluster))) return [];
   const controllers = sourcesWithImage(examination, controllerImage);
   if (controllers.length === 0)
     return [
@@ -103,7 +105,7 @@ export async function checkIngressClass(
         command: 'kubectl get ingressclasses,deployments -A',
       },
     ];
-  const own = controllers.filter(({ pod }) => serves(pod, ingress));
+  const own = controllers.filter(({ pod }) => serves(pod, ingress, cluster));
   if (own.length > 0)
     return followFirst(
       own.map(({ owner }) => owner),
@@ -112,7 +114,9 @@ export async function checkIngressClass(
   const served = listAll(examination, 'IngressClass')
     .map(nameOf)
     .filter((ingressClassName) =>
-      controllers.some(({ pod }) => serves(pod, { ...ingress, spec: { ingressClassName } })),
+      controllers.some(({ pod }) =>
+        serves(pod, { ...ingress, spec: { ingressClassName } }, cluster),
+      ),
     );
   // A controller's manifest creates its IngressClass last.
   if (served.length === 0 && running.length === 0) return [];

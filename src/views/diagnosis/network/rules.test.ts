@@ -255,6 +255,13 @@ describe('Ingresses', () => {
       /other +tls/,
       ingress(),
     ],
+    [
+      'ingressClassNotServed',
+      { wanted: 'traefik' },
+      ingress('ingressClassName: traefik,'),
+      /traefik.*nginx/s,
+      'helm install traefik oci://ghcr.io/traefik/helm/traefik --set service.spec.type=NodePort --wait',
+    ],
   ]);
 });
 

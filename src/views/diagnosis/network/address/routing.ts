@@ -15,8 +15,10 @@ import { allGateways, checkParents, gatewayObjects, resolveRouteBackend } from '
 import {
   type Backend,
   checkIngressClass,
+  controllerImage,
   ingressImage,
   resolveIngressBackend,
+  serves,
 } from '../ingress.ts';
 import { activePods, hasImage, listAll, nameOf } from '../../objects.ts';
 import { addressAt, failsAt, firstOf, type Request } from './request.ts';
@@ -56,10 +58,9 @@ export function proxyOf(owner: ApiObject, examination: Examination): Pod | undef
   const pods = examination.once(activePods);
   if (owner.kind !== 'Ingress')
     return pods.find(({ metadata }) => metadata.labels?.[gatewayLabel] === gateway);
-  const controllers = pods.filter((pod) => hasImage(pod, ingressImage));
+  const controllers = pods.filter((pod) => hasImage(pod, controllerImage));
   return (
-    controllers.find((pod) => isServedBy(pod, owner as Ingress, examination.cluster)) ??
-    controllers[0]
+    controllers.find((pod) => serves(pod, owner as Ingress, examination.cluster)) ?? controllers[0]
   );
 }
 
