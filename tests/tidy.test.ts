@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { differences } from '../src/lib/kubernetes/differences.ts';
 import { type Import, findCycles, importsOf } from './import-graph.ts';
 
 /** The folders of the simulation, lowest first. They must be deterministic. */
@@ -316,6 +317,38 @@ describe('names', () => {
       [...textOf(file).matchAll(unnamed)].map(([, start]) => `${file}: ${start}`),
     );
     expect(found).toEqual([]);
+  });
+});
+
+describe('releases of Kubernetes', () => {
+  const codeOf = (file: string) =>
+    textOf(file).replaceAll(/^\s*(\/\*[^]*?\*\/|\/\/.*)|<style[^]*<\/style>/gm, '');
+
+  it('only lib/kubernetes has version literals', () => {
+    const allowed = [
+      // Messages that upstream hard-codes.
+      /deprecated in v1\.\d+\+|to be removed in v1\.\d+/g,
+      // The versions of other things.
+      /(busybox\S*?[ :-]|c-ares |tar (2:)?|CKA v|KubeClientVersion: 'v|line-height: )1\.\d+/gi,
+    ];
+    const found = sources
+      .filter((file) => !isWithin(file, 'lib/kubernetes') && file !== 'images/busybox.ts')
+      .filter((file) => /\.3[3-9]/.test(textOf(file)))
+      .flatMap((file) => {
+        const code = allowed.reduce((text, pattern) => text.replaceAll(pattern, ''), codeOf(file));
+        return (code.match(/(?<![\d.])1\\?\.3[3-9]\b.*/g) ?? []).map((rest) => `${file}: ${rest}`);
+      });
+    expect(found).toEqual([]);
+  });
+
+  it('every difference is used', () => {
+    const names = Object.keys(differences);
+    const code = sources.filter((file) => !isWithin(file, 'lib/kubernetes')).map(textOf);
+    const data = filesUnder('src')
+      .filter((file) => file.endsWith('.json'))
+      .map((file) => read(`src/${file}`));
+    const all = [...code, ...data].join('\n');
+    expect(names.filter((name) => !new RegExp(`${name}['":]`).test(all))).toEqual([]);
   });
 });
 

@@ -7,7 +7,7 @@ import { kubeControllerManager } from '../k8s/controllers/kube-controller-manage
 import { cniPluginFiles, flanneld, installCniPlugin, installConf } from '../k8s/flannel/index.ts';
 import { kubeProxy } from '../k8s/kube-proxy/index.ts';
 import { kubeScheduler } from '../k8s/scheduler/kube-scheduler.ts';
-import { versions } from '../k8s/client/component-versions.ts';
+import { versions } from '../k8s/flannel/versions.ts';
 import { type Component, componentImage } from '../images/component-image.ts';
 import { componentsOf } from '../lib/kubernetes/releases.ts';
 

@@ -180,7 +180,8 @@ let last: WorldDefinition | undefined;
 
 /**
  * Returns a world by name. `nodes-N` has N workers, and `NAME@VERSION` selects a release. The
- * definition's own name has the exact release, which is what a session stores. The last definition is cached, so that replays also reuse its disks (disks.ts).
+ * definition's own name has the exact release, which is what a session stores. The last
+ * definition is cached, so that replays also reuse its disks (disks.ts).
  */
 export function worldByName(name: string): WorldDefinition | undefined {
   if (last?.name === name) return last;

@@ -14,7 +14,7 @@ import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { kubeadmPackage, kubeletPackage } from './node-packages.ts';
 import type { Package, Repository } from './package.ts';
 
-/** Returns the packages of one release, such as `1.33.1`. */
+/** Returns the packages of one release, given without its `v`. */
 function releasePackages(release: string, ending: string, isRpm: boolean): readonly Package[] {
   const version = release + ending;
   const own = `v${release}`;
@@ -66,7 +66,7 @@ function dependencyPackages(criTools: string, cni: string, isRpm: boolean): read
 
 const absent = (one: Package): Package => ({ ...one, isAbsent: true });
 
-/** @param minor such as `1.33`. The packages of releases that are not simulated have only names. */
+/** Returns a minor release's repository. If it is not simulated, its packages have only names. */
 export function kubernetesPackages(minor: string, isRpm: boolean): Repository {
   const ours = releases.filter((release) => release.startsWith(`v${minor}.`));
   const ending = isRpm ? '-150500.1.1' : '-1.1';

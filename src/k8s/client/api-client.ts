@@ -24,7 +24,7 @@ export interface ClientOptions {
   /** A function if the credential is renewed during the client's lifetime. */
   readonly credential?: Credential | (() => Credential | undefined) | undefined;
   readonly trust?: VerifyOptions | undefined;
-  /** `kubelet/v1.33.1 (linux/amd64) kubernetes/8adc0f0`. */
+  /** The User-Agent header, usually from `userAgentOf`. */
   readonly userAgent: string;
   /** The rate limit, in requests per second, and its burst. Unlimited if absent. */
   readonly qps?: number;

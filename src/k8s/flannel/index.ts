@@ -11,7 +11,7 @@ import {
 } from '../../host/index.ts';
 import { executable } from '../../host/executable.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
-import { versions } from '../client/component-versions.ts';
+import { versions } from './versions.ts';
 import { inClusterConfig } from '../client/in-cluster.ts';
 import { klog } from '../client/klog.ts';
 import { parseFlannelFlags } from './command-line.ts';

@@ -7,7 +7,7 @@ import {
   hostPath,
   serviceAccount,
 } from '../../api/object-builders.ts';
-import { versions } from '../client/component-versions.ts';
+import { versions } from './versions.ts';
 
 const flannelMeta = { 'k8s-app': 'flannel' };
 const flannelLabels = { tier: 'node', app: 'flannel' };

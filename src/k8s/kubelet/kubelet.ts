@@ -20,6 +20,7 @@ import { type EventDraft, EventRecorder } from '../client/event-recorder.ts';
 import { type Informer, InformerFactory } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { resources } from '../client/resources.ts';
+import { userAgentOf } from '../../lib/kubernetes/builds.ts';
 import { admissionProblem, sysctlProblem } from './admission.ts';
 import { type DaemonTimerEvent, DaemonTimers } from './daemon-timers.ts';
 import { BackOff } from './back-off.ts';
@@ -96,7 +97,7 @@ export class Kubelet {
     this.evictions = new EvictionManager(this);
     this.probes = new ProbeManager(this);
     if (config.server !== undefined) {
-      const userAgent = `kubelet/${config.version} (linux/amd64) kubernetes/8adc0f0`;
+      const userAgent = userAgentOf('kubelet', config.version);
       const { server, trust } = config;
       const credential = () => this.credential ?? config.credential;
       this.client = new ApiClient(process, {

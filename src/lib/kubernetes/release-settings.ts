@@ -3,7 +3,7 @@ import { type SettingsDeclaration, settingType, parseSettingList } from '../sett
 import { type Difference, addedInNote, differences } from './differences.ts';
 import { minors, minorNumberOf, type Minor } from './releases.ts';
 
-/** What a release changed. A setting that is declared again replaces its earlier declaration. */
+/** The changes of one release. A setting that is declared again replaces its earlier declaration. */
 export interface SettingsChange {
   readonly since: Difference | Minor;
   readonly simulated?: string;

@@ -106,10 +106,13 @@ const fromHelm = (command: HelmCommand): ToolCommand => ({
   usage: command.run && command.use.split(' ').slice(1).join(' '),
 });
 
-const fromKubeadm = ({ name, flags, below, argument }: KubeadmCommand): ToolCommand => ({
+const fromKubeadm = (
+  { name, flags, below, argument }: KubeadmCommand,
+  release: string,
+): ToolCommand => ({
   names: [name],
-  flags: fromTable(flagsNamed([...flags, ...kubeadmFlagsOf(latestRelease)])),
-  children: below.map(fromKubeadm),
+  flags: fromTable(flagsNamed([...flags, ...kubeadmFlagsOf(release)])),
+  children: below.map((child) => fromKubeadm(child, release)),
   usage: argument,
 });
 
@@ -157,7 +160,7 @@ function systemctlTable(): ToolCommand {
 const builders = new Map<string, (release: string) => ToolCommand>([
   ['kubectl', kubectlTable],
   ['helm', () => fromHelm(rootCommand)],
-  ['kubeadm', () => fromKubeadm(commandTree(latestRelease))],
+  ['kubeadm', (release) => fromKubeadm(commandTree(release), release)],
   ['docker', () => engineTable('docker')],
   ['podman', () => engineTable('podman')],
   ['minikube', minikubeTable],

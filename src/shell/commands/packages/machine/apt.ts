@@ -24,7 +24,7 @@ const isPreinstalled = (process: Process, offer: PackageOffer): boolean =>
   offer.url === '' &&
   Object.keys(archiveOf(process, offer).files).every((path) => process.files.stat(path));
 
-/** @param asked `kubelet`, `kubelet=1.33.1-1.1`, `kubelet=1.33.*`. */
+/** @param asked `NAME` or `NAME=VERSION`. The version may have wildcards. */
 function* install(job: AptJob, asked: readonly string[]): Coroutine<number> {
   const { process, installed, words } = job;
   const isReinstall = words.has('reinstall') || words.operands[0] === 'reinstall';

@@ -7,7 +7,7 @@ export class DnfError extends Error {}
 
 export const dnfWidth = 80;
 
-/** `kubelet-1.33.1-150500.1.1.x86_64`. */
+/** Returns `NAME-VERSION.x86_64`. */
 export const fullName = ({ name, version }: PackageOffer): string => `${name}-${version}.x86_64`;
 
 /** Returns the name without the epoch, as file names and rpm have it. */

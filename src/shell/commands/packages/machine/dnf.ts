@@ -23,7 +23,7 @@ import { rpm } from './rpm.ts';
 import { claimRoot } from '../../../../host/privileges.ts';
 
 /**
- * Returns the packages that match a spec (`kubelet`, `kube*`, `kubelet-1.33.1-*`), oldest first.
+ * Returns the packages that match a spec (`kubelet`, `kube*`, `kubelet-VERSION-*`), oldest first.
  */
 function matchSpec<T extends PackageOffer>(among: Iterable<T>, word: string): readonly T[] {
   const names = (one: PackageOffer) =>
