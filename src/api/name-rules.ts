@@ -231,7 +231,7 @@ const envNameShape: Rule = regexRule(
 
 export const isEnvName: Rule = (value) => join(envNameShape(value), pathProblems(value));
 
-/** The rule for container env names since 1.32 (RelaxedEnvironmentVariableValidation). */
+/** The rule for container env names (RelaxedEnvironmentVariableValidation). */
 export const isRelaxedEnvName: Rule = (value) => {
   if (value === '') return ['environment variable name must be non-empty'];
   return /^[ -<>-~]+$/.test(value)

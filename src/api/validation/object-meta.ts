@@ -18,6 +18,7 @@ import { isLabelValue, isQualifiedName, nameIsDnsLabel, type NameRule } from '..
 import type { ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../object.ts';
 import type { Json } from '../../lib/json.ts';
 import { byteLength } from '../../kernel/bytes.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 export interface MetaRules {
   readonly namespaced: boolean;
@@ -161,7 +162,13 @@ export function validateLabels(labels: Labels | undefined, path: string): readon
   for (const key of Object.keys(labels).sort()) {
     const value = labels[key] ?? '';
     addInvalid(errors, isQualifiedName(key), path, key);
-    addInvalid(errors, isLabelValue(value), path, value);
+    for (const detail of isLabelValue(value)) {
+      const error = invalid(path, value, detail);
+      const inBytes = error.message.replace(/characters$/, 'bytes');
+      const messageIn = (release: string) =>
+        releaseHas(release, 'labelKeyErrors') ? inBytes : error.message;
+      errors.push({ ...error, messageIn });
+    }
   }
   return errors;
 }

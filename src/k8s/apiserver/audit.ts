@@ -14,6 +14,7 @@ import { formatMicroTime } from '../../kernel/calendar.ts';
 import { readConfigFile } from '../client/config-file.ts';
 import type { RequestContext } from './request-context.ts';
 import { auditPolicy } from './settings.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 interface Rule {
   readonly level: 'None' | 'Metadata' | 'Request' | 'RequestResponse';
@@ -196,7 +197,8 @@ function matchesRule(rule: Rule, context: RequestContext): boolean {
     subresource === '' ? ['*', plural] : ['*', `${plural}/${subresource}`, `*/${subresource}`];
   return resources.some(
     (one) =>
-      (one.group ?? '') === route.group &&
+      ((one.group ?? '') === route.group ||
+        (one.group === '*' && releaseHas(context.server.release, 'auditGroupWildcard'))) &&
       ((one.resources ?? []).length === 0 ||
         (isAmong(one.resourceNames, route.name) &&
           one.resources?.some((name) => names.includes(name) || name === `${plural}/*`) === true)),

@@ -5,6 +5,7 @@ import type { RequestContext } from './request-context.ts';
 import { type AuthorizerDecision, authorizeNode } from './node-authorizer.ts';
 import { firstValue } from './paths.ts';
 import { isAllowedByRbac, missingRoles, reasonOfRbac } from './rbac.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 
 /** The action to authorize: authorization.k8s.io ResourceAttributes, or a non-resource path. */
 export interface AccessAttributes {
@@ -97,6 +98,15 @@ export const isAllowed = (context: RequestContext, attempted: AccessAttributes):
 /** Throws Forbidden with upstream's message unless the request is allowed. */
 export function authorize(context: RequestContext): void {
   const attempted = accessAttributesOf(context);
+  requireAccess(context, attempted);
+  const isStream = attempted.verb === 'get' && streams.has(attempted.subresource);
+  if (isStream && releaseHas(context.server.release, 'streamsNeedCreate'))
+    requireAccess(context, { ...attempted, verb: 'create' });
+}
+
+const streams = new Set(['attach', 'exec', 'portforward']);
+
+function requireAccess(context: RequestContext, attempted: AccessAttributes): void {
   const verdict = decideAccess(context, attempted);
   if (verdict === true) return;
   const { group, resource, name, namespace, path, verb, subresource } = attempted;

@@ -18,6 +18,8 @@ import {
   authorizationModes,
   runtimeConfig,
 } from './settings.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { releaseOf } from '../client/release.ts';
 
 type Flags = ReadonlyMap<string, string>;
 /** The options that a file sets, or an error message. */
@@ -49,7 +51,9 @@ function readAuthorization({ files }: Process, path: string): FileOptions {
 function readAuthentication(process: Process, path: string, flags: Flags): FileOptions {
   const file = readConfigFile(process.files.read(path) ?? '', {
     kind: 'AuthenticationConfiguration',
-    apiVersion: /^apiserver\.config\.k8s\.io\/v1(alpha1|beta1)$/,
+    apiVersion: releaseHas(releaseOf(process), 'stableAuthenticationConfig')
+      ? /^apiserver\.config\.k8s\.io\/v1(alpha1|beta1)?$/
+      : /^apiserver\.config\.k8s\.io\/v1(alpha1|beta1)$/,
     scheme: 'pkg/kubeapiserver/options/authentication.go:852',
   });
   if (typeof file === 'string') return file;

@@ -20,7 +20,7 @@ import type { WriteOptions } from './write-options.ts';
 import { admitWrite } from './write-stages.ts';
 import { validateWrite } from './validation.ts';
 
-/** How many generated names are tried before the client gets a conflict (upstream, since 1.32). */
+/** How many generated names are tried before the client gets a conflict. */
 const nameTries = 8;
 
 /** Creates an object and returns the stored entry. */

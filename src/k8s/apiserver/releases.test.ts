@@ -114,6 +114,24 @@ const watchList: Probe = (rig) => {
   return `status ${watch.response?.status}`;
 };
 
+const execAsReader: Probe = (rig) => {
+  const metadata = { name: 'reader' };
+  rig.create(roles, { metadata, rules: [{ verbs: ['get'], apiGroups: [''], resources: ['*'] }] });
+  rig.create('/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
+    metadata,
+    roleRef: { kind: 'ClusterRole', name: 'reader' },
+    subjects: [{ kind: 'User', name: 'jo' }],
+  });
+  rig.run(100);
+  return textOf(
+    rig.request({
+      method: 'GET',
+      path: `${core}/pods/a/exec`,
+      headers: { 'impersonate-user': 'jo' },
+    }),
+  );
+};
+
 test.each<[Minor, 'adds' | 'drops', string, Probe]>([
   [
     '1.34',
@@ -165,6 +183,8 @@ test.each<[Minor, 'adds' | 'drops', string, Probe]>([
   ],
   ['1.35', 'drops', 'runAsNonRoot != true', restrictedPod({ hostUsers: false })],
   ['1.35', 'drops', 'Name,Secrets,Age', table(`${core}/serviceaccounts`)],
+  ['1.35', 'adds', 'no more than 63 bytes', service({ selector: { a: 'b'.repeat(64) } })],
+  ['1.35', 'adds', 'cannot create resource "pods/exec"', execAsReader],
   ['1.35', 'adds', 'a valid label key must', service({ selector: { 'a/b/c': 'd' } })],
   ['1.35', 'adds', '"PreferClose" is deprecated', service({ trafficDistribution: 'PreferClose' })],
   ['1.35', 'adds', 'Invalid value: 9: failed rule', breakRule],
@@ -228,6 +248,37 @@ test.each<[Minor, 'adds' | 'drops', string, Probe]>([
   const [before, after] = rigs.slice(index - 1, index + 1).map(probe);
   expect(change === 'adds' ? after : before).toContain(text);
   expect(change === 'adds' ? before : after).not.toContain(text);
+});
+
+test.each([
+  ['1.33', false],
+  ['1.34', true],
+] as const)('%s starts with a v1 AuthenticationConfiguration: %s', (minor, starts) => {
+  const rig = startRig({
+    release: newestOf(minor),
+    isCold: true,
+    apiserverArgs: ['--authentication-config=/config'],
+    files: {
+      '/config': 'apiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration',
+    },
+  });
+  rig.run(5_000);
+  expect(rig.writes.length > 0).toBe(starts);
+});
+
+test.each([
+  ['1.35', false],
+  ['1.36', true],
+] as const)('%s audits every group for "*": %s', (minor, audits) => {
+  const rules = [{ level: 'Metadata', resources: [{ group: '*' }] }];
+  const rig = startRig({
+    release: newestOf(minor),
+    apiserverArgs: ['--audit-policy-file=/policy', '--audit-log-path=/log'],
+    files: { '/policy': JSON.stringify({ apiVersion: 'audit.k8s.io/v1', kind: 'Policy', rules }) },
+  });
+  rig.get(`${apps}/deployments`);
+  rig.run(5_000);
+  expect((rig.machine.files.read('/log') ?? '').includes('deployments')).toBe(audits);
 });
 
 describe('after an upgrade', () => {

@@ -62,7 +62,7 @@ export const differences = {
   scaleTargetNeedsGroup: '1.34',
   /** Fields that a headless Service ignores cause warnings. */
   headlessServiceWarnings: '1.34',
-  /** Errors say "label key" for "qualified name", and count its length in bytes. */
+  /** Errors say "label key" for "qualified name", and count a label's length in bytes. */
   labelKeyErrors: '1.35',
   /** A custom resource's failed CEL rule shows the value instead of its type. */
   ruleErrorsShowValue: '1.35',
@@ -96,6 +96,12 @@ export const differences = {
   podCertificateRoles: '1.37',
   /** A ResourceQuota can have the scope VolumeAttributesClass. */
   attributesClassScope: '1.34',
+  /** An AuthenticationConfiguration can have the version `v1`. */
+  stableAuthenticationConfig: '1.34',
+  /** exec, attach and port-forward need the verb `create`, also over WebSockets. */
+  streamsNeedCreate: '1.35',
+  /** A rule of an audit Policy can have `group: "*"`. */
+  auditGroupWildcard: '1.36',
 
   // The scheduler, the controllers, the kubelet and kube-proxy
   /** FailedScheduling says `untolerated taint(s)`, without the key. */
