@@ -348,7 +348,7 @@ describe('releases of Kubernetes', () => {
       .filter((file) => file.endsWith('.json'))
       .map((file) => read(`src/${file}`));
     const all = [...code, ...data].join('\n');
-    expect(names.filter((name) => !new RegExp(`${name}['":]`).test(all))).toEqual([]);
+    expect(names.filter((name) => !new RegExp(`${name}['":,]`).test(all))).toEqual([]);
   });
 });
 

@@ -15,7 +15,7 @@ import {
 } from '../phases/mark-control-plane.ts';
 import { proxyObjects } from '../phases/proxy.ts';
 import { uploadedConfig } from '../phases/upload-config.ts';
-import { loadKubeconfig } from './call.ts';
+import { loadKubeconfig, type KubeadmCall } from './call.ts';
 import { createAll, annotateCriSocket, patchNode } from './create.ts';
 import type { InitContext } from './init-context.ts';
 import { patchedAddonObject } from './patches.ts';

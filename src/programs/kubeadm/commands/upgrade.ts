@@ -179,7 +179,7 @@ function* bootstrapToken({ call, config }: UpgradeContext): Coroutine {
 
 /** Returns a patch with the fields of an add-on's container that differ between releases. */
 function containerPatch(call: KubeadmCall, workload: JsonObject): JsonObject {
-  const containers = (workload as unknown as Deployment).spec.template.spec.containers.map(
+  const containers = (workload as unknown as Deployment).spec.template.spec?.containers.map(
     ({ name, image, ports, livenessProbe, readinessProbe }) => ({
       name,
       image,

@@ -52,8 +52,7 @@ export function serverOf(
   machine: ControlPlaneMachine,
   { isLocal }: Pick<KubeconfigSpec, 'isLocal'>,
 ): string {
-  const { controlPlaneEndpoint: _, ...alone } = cluster;
-  return serverUrlOf(isLocal ? alone : cluster, machine);
+  return serverUrlOf(isLocal ? {} : cluster, machine);
 }
 
 /** Returns the text of a kubeconfig. `authority` is the CA's certificate. */
