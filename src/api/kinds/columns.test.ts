@@ -80,7 +80,7 @@ test.each(resources.filter(({ gv, kind }) => kindByGvk(gv, kind)))(
 
 test('every column has a description', () => {
   const undescribed = kinds.flatMap((kind) =>
-    columnsIn(baseRelease, kind)
+    kind.columns
       .filter(({ description }) => description === '')
       .map(({ name }) => `${kind.kind}: ${name}`),
   );
