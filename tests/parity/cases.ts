@@ -18,6 +18,8 @@ export interface ParityCase {
   readonly name: string;
   /** The version of the real kubectl to compare with. Default 1.33. */
   readonly kubectl?: string;
+  /** The world that both use. Default `three-nodes`. */
+  readonly world?: string;
   /** Files in the folder that commands run in. */
   readonly files?: Readonly<Record<string, string>>;
   /** A script that brings a new cluster into this state. */

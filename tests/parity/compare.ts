@@ -4,7 +4,7 @@
  */
 import type { CommandLine, ParityCase } from './cases.ts';
 import { formatOutput } from './normalise.ts';
-import { BridgedWorld, ConsoleWorld } from './worlds.ts';
+import { BridgedWorld, ConsoleWorld, type CommandOutput } from './worlds.ts';
 
 export interface Comparison {
   readonly line: string;
@@ -30,6 +30,14 @@ function setUp(world: ConsoleWorld, state: ParityCase): void {
   world.run(state.settleMs);
 }
 
+/** Formats our output. On a later release it omits Kubarium's notes, which follow the real text. */
+const formatOurs = ({ world }: ParityCase, output: CommandOutput): string =>
+  formatOutput(
+    world === undefined
+      ? output
+      : { ...output, stderr: output.stderr.replaceAll(/^kubarium: .*\n/gm, '') },
+  );
+
 const isReading = /^kubectl (get|describe|logs|events|top)/;
 
 /** Runs the real kubectl and ours, each on its own cluster with the same setup. */
@@ -37,8 +45,8 @@ export async function compareLive(
   state: ParityCase,
   binary: string,
 ): Promise<readonly Comparison[]> {
-  const real = await BridgedWorld.start(binary);
-  const ours = new ConsoleWorld();
+  const real = await BridgedWorld.start(binary, state.world);
+  const ours = new ConsoleWorld(state.world);
   setUp(real, state);
   setUp(ours, state);
   const compared: Comparison[] = [];
@@ -47,7 +55,7 @@ export async function compareLive(
     ours.world.runUntil(at);
     const { line, speed, mostMs } = each;
     const printed = formatOutput(await real.real(line, speed, mostMs * speed));
-    return { line, at, real: printed, ours: formatOutput(ours.script(line, mostMs * speed)) };
+    return { line, at, real: printed, ours: formatOurs(state, ours.script(line, mostMs * speed)) };
   };
   for (const line of state.commands) {
     const each = withTiming(line);
@@ -63,20 +71,22 @@ export async function compareLive(
 }
 
 /** Compares with a recording, which needs no real kubectl. */
-export function compareRecorded(state: ParityCase, record: string): readonly Comparison[] {
-  const ours = new ConsoleWorld();
+export function compareRecorded(
+  state: ParityCase,
+  record: string,
+  base: string,
+): readonly Comparison[] {
+  const ours = new ConsoleWorld(state.world);
   setUp(ours, state);
-  const recorded = readRecord(record);
-  let next = 0;
+  const nextRecorded = readerOf(record);
+  const nextOfBase = readerOf(base);
   return state.commands.map((line) => {
     const each = withTiming(line);
-    // A command can occur several times, so each recorded output is used once.
-    const found = recorded.findIndex((one, i) => i >= next && one.line === each.line);
-    if (found >= 0) next = found + 1;
-    const { at, text } = recorded[found] ?? missing;
+    const { at, text } = nextRecorded(each.line);
+    const before = nextOfBase(each.line).text;
     if (at > ours.world.now) ours.world.runUntil(at);
-    const printed = formatOutput(ours.script(each.line, each.mostMs * each.speed));
-    return { line: each.line, at, real: text, ours: printed };
+    const printed = formatOurs(state, ours.script(each.line, each.mostMs * each.speed));
+    return { line: each.line, at, real: text === unchanged ? before : text, ours: printed };
   });
 }
 
@@ -88,9 +98,33 @@ interface RecordedCommand {
 
 const missing: RecordedCommand = { line: '', at: 0, text: 'not recorded: run with REWRITE=1\n' };
 
-export const writeRecord = (version: string, compared: readonly Comparison[]): string =>
-  `# What kubectl ${version} printed. Rewrite: REWRITE=1 npx vitest run tests/parity\n` +
-  compared.map(({ line, at, real }) => `@ ${at}\n$ ${line}\n${real}`).join('');
+/** Stands for an output that is the same as in the base release's recording. */
+const unchanged = '[unchanged]\n';
+
+/** @param base the base release's recording of the same case, or ''. */
+export function writeRecord(
+  version: string,
+  compared: readonly Comparison[],
+  base: string,
+): string {
+  const nextOfBase = readerOf(base);
+  const entries = compared.map(
+    ({ line, at, real }) =>
+      `@ ${at}\n$ ${line}\n${real === nextOfBase(line).text ? unchanged : real}`,
+  );
+  return `# What kubectl ${version} printed. Rewrite: REWRITE=1 npx vitest run tests/parity\n${entries.join('')}`;
+}
+
+/** Returns a function that finds a command's next output, since a command can occur several times. */
+function readerOf(record: string): (line: string) => RecordedCommand {
+  const recorded = readRecord(record);
+  let next = 0;
+  return (line) => {
+    const found = recorded.findIndex((one, i) => i >= next && one.line === line);
+    if (found >= 0) next = found + 1;
+    return recorded[found] ?? missing;
+  };
+}
 
 function readRecord(record: string): readonly RecordedCommand[] {
   const parts = record.split(/^@ (\d+)\n\$ (.*)\n/m).slice(1);

@@ -42,8 +42,8 @@ export class ConsoleWorld {
   readonly world: World;
   protected readonly scripts: ScriptRunner;
 
-  constructor(answer: ApiResponder = () => undefined) {
-    const definition = worldByName('three-nodes');
+  constructor(name = 'three-nodes', answer: ApiResponder = () => undefined) {
+    const definition = worldByName(name);
     if (definition === undefined) throw new Error('no world');
     const sink = (entry: TraceEntry) => this.scripts.handleEntry(entry);
     this.world = new World({ definition, seed: 1, epoch, sink, answer, descriptions });
@@ -145,8 +145,8 @@ export class BridgedWorld extends ConsoleWorld {
   /** A file with one byte for each kubectl start that has not been given simulated time yet. */
   private readonly starts = path.join(this.folder, '.starts');
 
-  private constructor(binary: string) {
-    super((client, message) => this.paced.answer(client, message));
+  private constructor(binary: string, name?: string) {
+    super(name, (client, message) => this.paced.answer(client, message));
     this.paced = new PacedWorld(this.world, 0);
     this.listening = new IdleDetector(this.paced);
     this.bridge = createBridge(this.listening);
@@ -158,8 +158,8 @@ export class BridgedWorld extends ConsoleWorld {
     chmodSync(wrapper, 0o755);
   }
 
-  static async start(binary: string): Promise<BridgedWorld> {
-    const made = new BridgedWorld(binary);
+  static async start(binary: string, name?: string): Promise<BridgedWorld> {
+    const made = new BridgedWorld(binary, name);
     const { bridge, folder } = made;
     await new Promise<void>((resolve) => bridge.listen(0, '127.0.0.1', resolve));
     const { port } = bridge.address() as AddressInfo;
@@ -203,6 +203,9 @@ export class BridgedWorld extends ConsoleWorld {
       env: {
         PATH: `${folder}:/usr/bin:/bin`,
         HOME: folder,
+        // kubectl starts faster without the garbage collector.
+        GOGC: 'off',
+        GOMAXPROCS: '1',
         KUBECONFIG: path.join(folder, 'config'),
       },
       stdio: ['ignore', 'pipe', 'pipe'],
