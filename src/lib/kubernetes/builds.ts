@@ -90,3 +90,6 @@ export const minikubeBuilds: Readonly<Record<Minor, MinikubeBuild>> = {
     baseImage: 'v0.0.51',
   },
 };
+
+/** The line of kubectl's helpers.go that its first warning about `--dry-run` names. */
+export const dryRunWarningLines: Readonly<Record<Minor, number>> = { '1.33': 703, '1.34': 731, '1.35': 719, '1.36': 719, '1.37': 714 };

@@ -16,6 +16,8 @@ import { kyamlText } from './kyaml.ts';
 import { jsonPath, jsonPathAsJson } from './json-path.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { differencesOf, formatNote, formatsOf } from '../release.ts';
+import { dryRunWarningLines } from '../../../lib/kubernetes/builds.ts';
+import { minorOf } from '../../../lib/kubernetes/releases.ts';
 
 /** Formats an object or a list. */
 export type Printer = (object: JsonObject) => string;
@@ -197,7 +199,7 @@ export function dryRunStrategy(context: Context, value: string): DryRun {
     case 'unchanged':
       warnOnce(
         context,
-        'helpers.go:703',
+        0,
         '--dry-run is deprecated and can be replaced with --dry-run=client.',
       );
       return 'client';
@@ -209,7 +211,7 @@ export function dryRunStrategy(context: Context, value: string): DryRun {
     case '1':
       warnOnce(
         context,
-        'helpers.go:717',
+        14,
         `--dry-run=${value} is deprecated (boolean value) and can be ` +
           'replaced with --dry-run=client.',
       );
@@ -222,7 +224,7 @@ export function dryRunStrategy(context: Context, value: string): DryRun {
     case '0':
       warnOnce(
         context,
-        'helpers.go:720',
+        17,
         `--dry-run=${value} is deprecated (boolean value) and can be ` +
           'replaced with --dry-run=none.',
       );
@@ -233,8 +235,9 @@ export function dryRunStrategy(context: Context, value: string): DryRun {
 }
 
 /** Logs a warning only once, because commands read the flag several times. */
-function warnOnce(context: Context, place: string, text: string): void {
-  context.logOnce('W', place, text);
+function warnOnce(context: Context, lineOffset: number, text: string): void {
+const line = dryRunWarningLines[minorOf(context.release)] + lineOffset;
+  context.logOnce('W', `helpers.go:${line}`, text);
 }
 
 const suffixes: Readonly<Record<DryRun, string>> = {
