@@ -246,6 +246,8 @@ export const differences = {
   describeLowersAcronyms: '1.35',
   /** A kuberc file may have a policy for credential plugins. */
   kubercPluginPolicy: '1.35',
+  /** The variable `KUBERC` names the kuberc file. Before, only `KUBERC=off` has an effect. */
+  kubercVariable: '1.35',
   /** `scale` reports a missing object as other commands do. */
   scaleReportsNotFound: '1.35',
   /** `apply --dry-run=client` merges the file with the live object. */

@@ -4,6 +4,9 @@
  *
  * Simplified (kubeconfig files): kubectl refuses credential plugins (`exec`, `auth-provider`), `proxy-url`
  * and a server URL with a path in a kubeconfig. It does not read `HTTPS_PROXY`.
+ *
+ * Simplified (kubectl exec, attach and cp): Ctrl-P Ctrl-Q does not detach from a container, and
+ * `--detach-keys` is refused.
  */
 import type { CommandError } from '../../lib/command-error.ts';
 import { describeNotSimulated, type SettingsDeclaration } from '../../lib/settings.ts';

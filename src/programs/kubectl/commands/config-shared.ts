@@ -6,6 +6,7 @@ import type { CommandError } from '../../../lib/command-error.ts';
 import { type Kubeconfig, loadConfig, shownPath } from '../kubeconfig.ts';
 import { defaultFile } from '../kubeconfig-file.ts';
 import { helpText } from '../usage.ts';
+import { differencesOf } from '../release.ts';
 
 /** Loads the merged config, allowing missing files. */
 export const loadLenient = ({ process, flags }: Context): Kubeconfig =>
@@ -17,7 +18,7 @@ export const defaultFileName = ({ process, flags: { kubeconfig } }: Context): st
 
 /** Prints a subcommand's help. Some answer wrong arguments with only this, and exit with 0. */
 export const printHelp = (context: Context, help: Help): void =>
-  context.print(helpText({ help }, `kubectl config ${help.name}`));
+  context.print(helpText({ help }, `kubectl config ${help.name}`, differencesOf(context.process)));
 
 /** Prints the help, and returns an error about the arguments. */
 export function helpError(

@@ -14,10 +14,8 @@ import {
   readKuberc,
 } from './file.ts';
 
-type Words = readonly string[];
-
 /** Returns kubectl's arguments with an alias expanded, or with the command's default flags. */
-export function applyKuberc(process: Process, words: Words): Words {
+export function applyKuberc(process: Process, words: readonly string[]): readonly string[] {
   if (words.length === 0 || !differencesOf(process)('kubercFile')) return words;
   try {
     const preference = loadPreference(process, words);
@@ -36,7 +34,7 @@ export function applyKuberc(process: Process, words: Words): Words {
 }
 
 /** Returns the value of `--kuberc`, which is needed before the flags can be parsed. */
-function explicitPath(words: Words): string {
+function explicitPath(words: readonly string[]): string {
   const at = words.findIndex((word) => word === '--' || /^--kuberc(=|$)/.test(word));
   const word = words[at] ?? '--';
   if (word === '--') return '';
@@ -46,7 +44,7 @@ function explicitPath(words: Words): string {
 }
 
 /** Reads the preferences. A problem with the default file is only a warning. */
-function loadPreference(process: Process, words: Words): Preference | undefined {
+function loadPreference(process: Process, words: readonly string[]): Preference | undefined {
   const file = readKuberc(process, explicitPath(words));
   if (file?.text === undefined) {
     if (!file?.isExplicit) return undefined;
@@ -79,11 +77,11 @@ interface CommandLine {
   /** `kubectl rollout status`. */
   readonly path: string;
   readonly table: FlagTable;
-  readonly rest: Words;
+  readonly rest: readonly string[];
 }
 
 /** Finds a built-in command, or returns undefined. */
-function lookUp(process: Process, words: Words): CommandLine | undefined {
+function lookUp(process: Process, words: readonly string[]): CommandLine | undefined {
   const has = differencesOf(process);
   const found = attempt(() => findCommand(words, has));
   if (found instanceof CommandError || found.command === undefined) return undefined;
@@ -99,14 +97,14 @@ function attempt<T>(action: () => T): T | CommandError {
   }
 }
 
-const wordsOf = (text: string): Words => text.trim().split(/\s+/);
+const wordsOf = (text: string): readonly string[] => text.trim().split(/\s+/);
 
 /** Returns the line with its default flags, or undefined if it gets none. */
 function applyDefaults(
   process: Process,
   line: CommandLine,
   defaults: readonly CommandDefaults[],
-): Words | undefined {
+): readonly string[] | undefined {
   const flags = defaults.flatMap((entry) => {
     const path = lookUp(process, wordsOf(entry.command))?.path;
     if (path === undefined)
@@ -118,7 +116,7 @@ function applyDefaults(
   return flags.length === 0 ? undefined : [...wordsOf(line.path).slice(1), ...flags, ...line.rest];
 }
 
-function expandAlias(process: Process, alias: Alias, rest: Words): Words {
+function expandAlias(process: Process, alias: Alias, rest: readonly string[]): readonly string[] {
   const { name, command, prependArgs = [], appendArgs = [] } = alias;
   const line = lookUp(process, wordsOf(command));
   if (line === undefined)
@@ -130,7 +128,10 @@ function expandAlias(process: Process, alias: Alias, rest: Words): Words {
 }
 
 /** Returns an entry's options as flags, apart from those that the line sets itself. */
-function missingFlags({ path, table, rest }: CommandLine, entry: CommandDefaults | Alias): Words {
+function missingFlags(
+  { path, table, rest }: CommandLine,
+  entry: CommandDefaults | Alias,
+): readonly string[] {
   const typed = attempt(() => parseFlags(rest, table, path));
   const isAlias = 'name' in entry;
   // The real kubectl prints its own name in place of the alias.

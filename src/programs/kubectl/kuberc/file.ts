@@ -51,7 +51,7 @@ export function readKuberc(process: Process, flag: string): KubercFile | undefin
       'kuberc error disabling kuberc via KUBERC=off and passing kuberc flag are mutually exclusive',
     );
   }
-  const named = flag || variable;
+  const named = flag || (differencesOf(process)('kubercVariable') ? variable : '');
   const path = named || `${homeOf(process)}/.kube/kuberc`;
   return {
     path,

@@ -7,6 +7,9 @@ import { digitsAt } from '../../../lib/long-integers.ts';
 export const kyamlText = (value: Json, isTyped = false): string =>
   `---\n${render(value, '', isTyped)}\n`;
 
+/** The fields of generated objects that are maps in Go, so their keys are sorted. */
+const mapFields = new Set(['annotations', 'data', 'hard', 'labels', 'matchLabels', 'selector']);
+
 function render(value: Json, outer: string, isTyped: boolean): string {
   const inner = `${outer}  `;
   if (typeof value === 'string') return stringText(value, inner);
@@ -19,7 +22,7 @@ function render(value: Json, outer: string, isTyped: boolean): string {
       : keysOf(value);
     const fields = keys.map(
       (key) =>
-        `${keyText(key)}: ${digitsAt(value, key) ?? render(value[key] ?? null, inner, isTyped)}`,
+        `${keyText(key)}: ${digitsAt(value, key) ?? render(value[key] ?? null, inner, isTyped && !mapFields.has(key))}`,
     );
     return `{${block(fields)}}`;
   }
