@@ -70,6 +70,7 @@ const rows: readonly Row[] = [
   ['describeLowersAcronyms', 'k describe flowschema probes', /Resource UR Ls/, /Resource Ur Ls/],
   ['scaleReportsNotFound', 'k scale deploy x --replicas=1', /^error: no objects/, /^Error from server \(NotFound/],
   ['kyamlOutput', 'k get svc db -o kyaml', /allowed formats.*\nkubarium: .*1\.35/, /^---\n\{\n {2}apiVersion: "v1",/],
+  ['kubercVariable', 'KUBERC=nosuch k get svc db', /^NAME/, /open nosuch: no such file/],
   ['kubercPluginPolicy', 'k get svc db -o name --kuberc=policy', /unknown field/, /^service\/db\n$/],
   ['setContextShorthand', 'k config set-context x -n a; k config get-contexts x', /unknown shorthand/, /x +a\n/],
   ['impersonatesUserExtra', 'k auth whoami --as=a --as-user-extra=t=1 --as-user-extra=t=2', /unknown flag/, /Extra: t +\[1 2\]/],

@@ -9,3 +9,25 @@ export const knownDifferences: ReadonlyMap<string, string> = new Map([
     'the real kubectl prints its warnings in random map order',
   ],
 ]);
+
+/** The same for kubectl 1.34 alone, which was recorded with conda-forge's build of 1.34.3. */
+export const knownDifferencesOf134: ReadonlyMap<string, string> = new Map([
+  [
+    `kubectl get cm b -o go-template='{{eq 1 "a"}}'`,
+    'that build uses Go 1.25, whose error names the types; the official one uses Go 1.24',
+  ],
+  ...[
+    'kubectl get cm a --match-server-version',
+    'kubectl version -o json --client',
+    'kubectl version -o yaml',
+    'kubectl version -o json',
+  ].map((line) => [line, 'that build has other build information than the official one'] as const),
+  [
+    'kubectl drain worker-1 --dry-run=client --ignore-daemonsets --force',
+    'the real kubectl prints its warnings in random map order',
+  ],
+  [
+    'kubectl wait pod/solo --for=delete --timeout=1s',
+    'the real kubectl may log that its watch lasted less than a second',
+  ],
+]);

@@ -9,7 +9,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { type ParityCase, states } from './cases.ts';
 import { type Comparison, compareLive, compareRecorded, writeRecord } from './compare.ts';
-import { knownDifferences } from './known-differences.ts';
+import { knownDifferences, knownDifferencesOf134 } from './known-differences.ts';
 import { isRewriting } from '../rewriting.ts';
 import { shardOf } from '../shards.ts';
 import { findKubectl } from './worlds.ts';
@@ -42,6 +42,9 @@ async function compare(state: ParityCase): Promise<readonly Comparison[]> {
   return compared;
 }
 
+const isKnown = ({ kubectl }: ParityCase, line: string): boolean =>
+  knownDifferences.has(line) || (kubectl === '1.34' && knownDifferencesOf134.has(line));
+
 function report(state: ParityCase, compared: readonly Comparison[]): void {
   const different = compared.filter(({ real, ours }) => real !== ours);
   console.log(`parity ${state.name}: ${compared.length - different.length}/${compared.length}`);
@@ -63,7 +66,7 @@ export function testParity(testFile: string): void {
       const compared = await compare(state);
       report(state, compared);
       for (const { line, real, ours } of compared) {
-        if (real !== ours && knownDifferences.has(line)) continue;
+        if (real !== ours && isKnown(state, line)) continue;
         expect(`$ ${line}\n${ours}`).toBe(`$ ${line}\n${real}`);
       }
     });

@@ -80,17 +80,17 @@ KUBECTL_KYAML=true KUBE_EDITOR='sed -i s/PreferClose/PreferSameZone/' kubectl ed
 kubectl replace --force -f odd.yaml
 kubectl get deploy --kuberc rc
 kubectl --kuberc=rc get deploy -owide
-KUBERC=rc kubectl getn default
-KUBERC=rc kubectl getn default --no-headers=false
-KUBERC=rc kubectl runx a --dry-run=client -o yaml
-KUBERC=rc kubectl create ns a
-echo n | KUBERC=rc kubectl delete deploy web
-KUBERC=rc kubectl describe deploy
-KUBERC=rc kubectl logs a
-KUBERC=rc kubectl lost
-KUBERC=rc kubectl wrong
-KUBERC=rc kubectl version --client | tail -1
-KUBERC=rc KUBECTL_KUBERC=false kubectl get deploy
+kubectl getn default --kuberc=rc
+kubectl getn default --no-headers=false --kuberc=rc
+kubectl runx a --dry-run=client -o yaml --kuberc=rc
+kubectl create ns a --kuberc=rc
+echo n | kubectl delete deploy web --kuberc=rc
+kubectl describe deploy --kuberc=rc
+kubectl logs a --kuberc=rc
+kubectl lost --kuberc=rc
+kubectl wrong --kuberc=rc
+kubectl version --client --kuberc=rc | tail -1
+KUBERC=rc kubectl get deploy
 KUBERC=off kubectl get deploy --kuberc=rc
 kubectl get deploy --kuberc
 kubectl get deploy --kuberc=nosuch
@@ -104,6 +104,7 @@ kubectl get deploy --kuberc=rc-type
 cp rc-type ~/.kube/kuberc; kubectl get deploy
 cp rc ~/.kube/kuberc; kubectl get deploy
 KUBERC=off kubectl get deploy
+KUBECTL_KUBERC=false kubectl get deploy
 kubectl kuberc view
 `),
 };
