@@ -103,8 +103,8 @@ hints:
     look: kubectl get events --sort-by=.lastTimestamp
   - en: >-
       A liveness probe is a check that the kubelet repeats. After several failures in a row, it restarts the
-      container. Read `delay`, `period` and `#failure` in the line `Liveness`.
-    zh: 存活探针是 kubelet 定期执行的检查，连续失败几次，容器就会被重启。看看 `Liveness` 一行里的 `delay`、`period` 和 `#failure`。
+      container. Read `delay`, `period` and `failureThreshold` in the line `Liveness`.
+    zh: 存活探针是 kubelet 定期执行的检查，连续失败几次，容器就会被重启。看看 `Liveness` 一行里的 `delay`、`period` 和 `failureThreshold`。
     look: kubectl describe pods -l app=web --show-events
   - en: >-
       The probe gives up after about 15 seconds, and the program needs 60. Add `initialDelaySeconds: 90` under

@@ -173,6 +173,7 @@ solutions:
       - {write: shop.yaml, from: solutions/shop.yaml}
       - 'kubectl apply -f shop.yaml'
       - 'kubectl rollout status deployment shop'
+      - {wait: 2s}  # kube-proxy may still route to the last old Pod.
       - {visit: 'http://worker-1:30081'}
   without-undo:
     another-colour: ['kubectl set image deployment/web page=gcr.io/kuar-demo/kuard-amd64:purple']

@@ -88,7 +88,8 @@ steps:
               "plugins": [{"type": "calico"}]
             }
       run:
-        - 'ssh worker-1 "sed -i s,containerd/containerd.sock,crio/crio.sock, /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet"; sleep 57'
+        # In a stored session on 1.33, the socket is a flag.
+        - 'ssh worker-1 "sed -i s,containerd/containerd.sock,crio/crio.sock, /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet"; sleep 57'
         - 'kubectl delete deployment shop --ignore-not-found; kubectl create deployment shop --image=nginx:1.30 --replicas=2; sleep 3'
     goals:
       - id: nodes-ready
@@ -117,7 +118,7 @@ solutions:
     your-turn:
       - >-
         ssh worker-2 rm /etc/cni/net.d/10-calico.conflist &&
-        ssh worker-1 "sed -i s,crio/crio.sock,containerd/containerd.sock, /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet"
+        ssh worker-1 "sed -i s,crio/crio.sock,containerd/containerd.sock, /var/lib/kubelet/config.yaml; systemctl restart kubelet"
   other-ways:
     stop-the-runtime: [{do: stop-unit, machine: worker-1, unit: containerd}]
     remove-the-plugin: ['ssh worker-1 mv /opt/cni/bin/flannel /root; kubectl scale deploy/web --replicas 4']
@@ -126,7 +127,7 @@ solutions:
     your-turn:
       - >-
         ssh worker-2 mv /etc/cni/net.d/10-calico.conflist /root;
-        ssh worker-2 cat /var/lib/kubelet/kubeadm-flags.env | ssh worker-1 tee /var/lib/kubelet/kubeadm-flags.env
+        ssh worker-2 cat /var/lib/kubelet/config.yaml | ssh worker-1 tee /var/lib/kubelet/config.yaml
 rejects:
   stopped-the-kubelet:
     stop-the-runtime:
