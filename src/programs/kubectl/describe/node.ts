@@ -3,7 +3,6 @@ import {
   type Quantity,
   addQuantities,
   formatQuantity,
-  parseQuantity,
   quantityMillis,
   quantityOf,
   quantityValue,
