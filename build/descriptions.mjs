@@ -24,7 +24,7 @@ export const describingPackages = [...modelPackages, clientPackage];
 
 /** Returns the doc comments of a declaration file by field. The type's own comment is at `''`. */
 function commentsOf(source) {
-  const pattern = /\/\*\*\n((?: *\*(?: .*)?\n)+) *\*\/\n *(?:export|["']([^"']+)["']\??:)/g;
+  const pattern = /\/\*\*\n((?: *\*(?: .*)?\n)+) *\*\/\n {0,4}(?:export|["']([^"']+)["']\??:)/g;
   const comments = [...source.matchAll(pattern)].map(([, text, field = '']) => [
     field.replace(/^_/, ''),
     text.replace(/^ *\* ?/gm, '').slice(0, -1),
@@ -66,6 +66,12 @@ function readClient(definition) {
   );
 }
 
+const standardTexts = {
+  metadata: 'The name, labels and other metadata.',
+  spec: 'The desired state.',
+  status: 'The observed state.',
+};
+
 const wordsOf = (text) => text.replace(/\W|_/g, '');
 
 /** Adds the client's texts for new fields, and for those whose wording has changed. */
@@ -102,10 +108,7 @@ export function readDescriptions() {
     // A later field without a text gets the first sentence about its type.
     for (const [field, type] of Object.entries(fields)) {
       if (!type.startsWith('@') || field in (Object.values(history)[0][name] ?? {})) continue;
-      all[name][field] ??=
-        field === 'metadata'
-          ? all['core.v1.Pod'].metadata
-          : all[type.slice(1)]['']?.split(/(?<=\.)\s/)[0];
+      all[name][field] ??= standardTexts[field] ?? all[type.slice(1)]['']?.split(/(?<=\.)\s/)[0];
     }
   }
   return all;
