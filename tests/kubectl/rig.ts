@@ -3,7 +3,7 @@
  * Tables and Status errors from the kind definitions. It has no controllers.
  */
 import { storedVerbs } from '../../src/api/kinds/strategy.ts';
-import { kinds } from '../../src/api/kinds/index.ts';
+import { kinds as allKinds } from '../../src/api/kinds/index.ts';
 import { notFound } from '../../src/api/status.ts';
 import { buildTable } from '../../src/api/table.ts';
 import { matches, parseSelector } from '../../src/api/selectors.ts';
@@ -16,6 +16,9 @@ import type { ApiRequest, ApiResponse } from '../../src/k8s/client/wire.ts';
 import { ApiClientRig as ClientRig } from '../../src/k8s/client/testing.ts';
 import { kubectl } from '../../src/programs/kubectl/kubectl.ts';
 import { baseRelease } from '../../src/lib/kubernetes/releases.ts';
+import { kindsIn } from '../../src/api/schema/availability.ts';
+
+const kinds = kindsIn(baseRelease, allKinds);
 
 const kubeconfig = `apiVersion: v1
 kind: Config

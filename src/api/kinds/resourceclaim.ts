@@ -1,5 +1,5 @@
 import { defineKind } from '../kind.ts';
-import type { ResourceClaim } from '../types.gen.ts';
+import type { ResourceResourceClaim as ResourceClaim } from '../types.gen.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import { ageColumn, describeColumns, nameColumn, text } from './columns.ts';
 import { validateMetadata } from './metadata.ts';

@@ -1,7 +1,7 @@
 /**
  * Looks up the descriptions of types and fields, which build/descriptions.mjs collects.
  *
- * Simplified (The API): `kubectl explain` and the editor have each release's own fields, but the
+ * Simplified (API server): `kubectl explain` and the editor have each release's own fields, but the
  * descriptions of the two oldest releases. Later fields have shorter descriptions.
  */
 import { minorOf, minors } from '../../lib/kubernetes/releases.ts';

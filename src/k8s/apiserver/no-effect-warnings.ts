@@ -1,7 +1,7 @@
 /**
  * Warns a user who creates an object that the API server stores, but that nothing here acts on.
  *
- * Simplified (The API): The kinds of dynamic resource allocation, VolumeAttributesClasses, mutating
+ * Simplified (API server): The kinds of dynamic resource allocation, VolumeAttributesClasses, mutating
  * admission policies, ClusterTrustBundles, PodCertificateRequests and StorageVersionMigrations are
  * stored with a warning. They have no effect, and most of their values are not validated.
  */
