@@ -63,7 +63,8 @@ function firstWord(words: readonly string[], command: Command | undefined): numb
 }
 
 /** The commands to suggest for words that other tools use (cobra's SuggestFor). */
-const synonyms: Readonly<Record<string, string>> = {
+const earlierSynonyms: Readonly<Record<string, string>> = { list: 'get', ps: 'get', rm: 'delete' };
+const synonyms: typeof earlierSynonyms = {
   inspect: 'describe',
   list: 'get',
   ls: 'get',
@@ -80,7 +81,7 @@ function unknownCommand(
   const suggestions = suggestionsFor(
     word,
     known.map(({ help }) => help.name),
-    has?.('suggestsForDockerCommands') ? synonyms[word.toLowerCase()] : undefined,
+    (has?.('suggestsForDockerCommands') ? synonyms : earlierSynonyms)[word.toLowerCase()],
   );
   return new CommandError(
     `error: unknown command ${JSON.stringify(word)} for "kubectl"${suggestions}`,
