@@ -56,7 +56,7 @@ hints:
     look: kubectl get replicasets
   - en: Read the ReplicaSet's `Events`. A quota limits how much one namespace may use, for example how many Pods.
     zh: 看看 ReplicaSet 的 `Events`。其中的 quota 是配额，用来限制一个命名空间能用多少资源，例如多少个 Pod。
-    look: kubectl describe replicasets
+    look: kubectl describe replicasets --show-events
   - en: >-
       The ResourceQuota `team` allows two Pods. Under `spec.hard`, raise `pods` to 5. The ReplicaSet retries less
       often after each failure. If nothing happens, delete one Pod, and it retries at once.
@@ -66,12 +66,12 @@ mended:
   en: >-
     A **ResourceQuota** allowed only two Pods in the namespace, so the API server refused to create the third.
 
-    A Pod that was never created has no log and no events. Look for `FailedCreate` in `kubectl describe replicaset`.
+    A Pod that was never created has no log and no events. Look for `FailedCreate` in `kubectl describe replicaset NAME`.
 
     Read more: [Resource Quotas](https://kubernetes.io/docs/concepts/policy/resource-quotas/)
   zh: |-
     **ResourceQuota**（资源配额）只允许这个命名空间有两个 Pod，所以 API 服务器拒绝创建第三个。
-    没有创建出来的 Pod 既没有日志，也没有事件。请在 `kubectl describe replicaset` 的输出里找 `FailedCreate`。
+    没有创建出来的 Pod 既没有日志，也没有事件。请在 `kubectl describe replicaset NAME` 的输出里找 `FailedCreate`。
     延伸阅读：[资源配额](https://kubernetes.io/zh-cn/docs/concepts/policy/resource-quotas/)
 earlierGoals:
   1:
