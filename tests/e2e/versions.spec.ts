@@ -4,7 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
 import { latestRelease, minorOf } from '../../src/lib/kubernetes/releases.ts';
-import { pressNext } from './lesson-panel.ts';
+import { askForHints, finishStep, guess, inPanel } from './lesson-panel.ts';
 import {
   collectErrors,
   consoleText,
@@ -42,23 +42,45 @@ test('the menu and the address choose a version, and each keeps its session', as
   await expect.poll(() => consoleText(page)).toContain('remember');
 });
 
+/** Returns a finished lesson's session as it was when its second step began. */
+function untilSecondStep(file: string): SessionFile {
+  const { record: _, lesson, ...whole } = JSON.parse(readFileSync(file, 'utf8')) as SessionFile;
+  const { id = '', moves = [] } = lesson ?? {};
+  const until = moves.filter(({ move }) => move.do === 'begin')[1]?.at ?? 0;
+  const kept = moves.filter(({ at, move }) => at < until || (at === until && move.do === 'begin'));
+  const inputs = whole.inputs.filter(({ at }) => at < until);
+  return { ...whole, until, inputs, lesson: { id, moves: kept } };
+}
+
 test('a lesson that was left on 1.33 continues on its new version', async ({ page }) => {
   test.slow();
   const errors = collectErrors(page);
-  const session = JSON.parse(
-    readFileSync('tests/sessions/cd656bc/your-first-pod.midway.json', 'utf8'),
-  );
+  const id = 'one-too-many';
+  const session = untilSecondStep(`tests/sessions/cd656bc/finished/${id}.json`);
   const stores = {
     drafts: { keys: [], values: [] },
-    sessions: { keys: ['lesson/your-first-pod'], values: [{ savedAt: 1, session }] },
+    sessions: { keys: [`lesson/${id}`], values: [{ savedAt: 1, session }] },
   };
   await restoreStorage(page, { databases: { kubarium: { version: 1, stores } }, local: {} });
-  await openLesson(page, 'your-first-pod');
+  await openLesson(page, id);
   await expect(page.locator('.version-note')).toContainText('You started on Kubernetes 1.33.');
-  await pressNext(page);
+  await expect(inPanel(page, '.task')).toContainText('nginx=nginx:1.28');
+  await guess(page);
+  await askForHints(page);
+  await click(page, 'Show me');
+  await expect(page.locator('.version-note')).toHaveCount(0);
+  await expect(page.locator('.reader')).toContainText('nginx=nginx:1.28');
+  await expectWorld(page, 'three-nodes');
+  await inPanel(page, '.foot button').last().click();
+  await expect(page.locator('.version-note')).toBeVisible();
+  await run(page, 'kubectl set image replicaset/day nginx=nginx:1.28');
+  await finishStep(page);
+
   await click(page, `Continue on Kubernetes ${minorOf(latestRelease)}`);
   await click(page, 'Start');
   await expect(page.locator('.notice')).toContainText('You continue at this step');
+  await expect(inPanel(page, '.task')).toContainText('nginx:1.31');
+  expect(await page.evaluate('kubarium.world.director.files()')).not.toContain('my-files/day.yaml');
   await reloadHeld(page);
   await expectWorld(page, newestWorld);
   await expect(page.locator('.reader li.solved')).toHaveCount(2);
@@ -81,16 +103,17 @@ test('the review of a task of 1.33 plays the solution on the new version', async
   await expectWorld(page, 'three-nodes');
 });
 
-test('an exam that was started on 1.33 opens its next task there', async ({ page }) => {
+test('an exam that was started on 1.33 opens its upgrade task there', async ({ page }) => {
   const now = Date.now();
   const attempt = {
-    ...{ version: 1, exam: 'ckad-1', seed: 1, isPractice: false, startedAt: now },
-    ...{ current: 0, flagged: [], opened: [], answers: {}, owner: '', isOpen: false },
+    ...{ version: 1, exam: 'cka-1', seed: 1, isPractice: false, startedAt: now },
+    ...{ current: 9, flagged: [], opened: [], answers: {}, owner: '', isOpen: false },
     clock: { usedMs: 0, seenAt: now, isPaused: false },
   };
-  const local = { 'kubarium.exam.ckad-1': JSON.stringify(attempt) };
+  const local = { 'kubarium.exam.cka-1': JSON.stringify(attempt) };
   await restoreStorage(page, { databases: {}, local });
-  await page.goto('./?lang=en#attempt=ckad-1');
+  await page.goto('./?lang=en#attempt=cka-1');
   await expect.poll(() => page.evaluate('kubarium.world.lesson?.step')).toBe('task');
-  await expectWorld(page, 'three-nodes');
+  await expectWorld(page, 'three-nodes@1.33.0');
+  await expect(page.getByText('The cluster runs Kubernetes')).toContainText(/v1.33.0.*v1.33.1/);
 });
