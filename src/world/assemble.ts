@@ -71,7 +71,7 @@ import { HollowPower } from '../host/hollow-power.ts';
 import { hollowNodesUnit } from '../programs/hollow-nodes/index.ts';
 import { addons } from '../addons/index.ts';
 import { installSystemFiles } from '../host/system-files.ts';
-import { releases } from '../lib/kubernetes/releases.ts';
+import { baseRelease, minorOf, releases } from '../lib/kubernetes/releases.ts';
 import { downloadNote } from '../internet/downloads.ts';
 
 /** The programs that every machine has. */
@@ -204,7 +204,8 @@ function install(
   installUsageFiles(machine);
   machine.web = (url, choices) => webPage(url, choices, definition.release);
   machine.downloadNote = downloadNote;
-  machine.kubernetesRelease = definition.release;
+  machine.kubernetesRelease =
+    description.role === 'workstation' ? laptopRelease(definition) : definition.release;
   machine.fleet = definition.fleet;
   machine.reach = (host) => reachFrom(machine, host);
   machine.programs = description.role === 'workstation' ? byNameOnLaptop : store.programs;
@@ -228,6 +229,10 @@ function install(
   if (startsWithoutCluster(definition) && !isMinikube) traceInventory(machine);
   return machine;
 }
+
+/** In stored sessions, the laptop beside a cluster at an earlier patch has the base release. */
+const laptopRelease = ({ setup, release }: WorldDefinition): string =>
+  setup === 'kubeadm' && minorOf(release) === minorOf(baseRelease) ? baseRelease : release;
 
 function installLoadBalancer(machine: Machine): void {
   installSystemFiles(machine);
