@@ -94,7 +94,7 @@ steps:
       answer: five
     goals:
       - id: blue-again
-        cel: 'wanted.contains("blue") && serving == 5 && pods.all(p, has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.contains("blue"))'
+        cel: 'wanted.contains("blue") && deploy["web"].spec.replicas == 5 && serving == 5 && pods.all(p, has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.contains("blue"))'
       - {id: never-fewer, always: 'serving >= 3'}
     hints:
       - {id: numbered}
@@ -103,6 +103,11 @@ steps:
       - {id: one-before, when: 'wanted.contains("gren")'}
       - {id: forgot-it-all, when: '!("web" in deploy) || deploy["web"].metadata.uid != start.deploy["web"].metadata.uid'}
     wait: 60s
+    earlierGoals:
+      1:
+        - id: blue-again
+          cel: 'wanted.contains("blue") && serving == 5 && pods.all(p, has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.contains("blue"))'
+        - never-fewer
   - id: tidy-up
     predict:
       id: how-much-history

@@ -25,6 +25,7 @@ names:
   drained: '{"nodes": nodes.filter(n, n.spec.unschedulable && podsOf(deploy["web"]).all(p, p.spec.nodeName != n.metadata.name)).map(n, n.metadata.name)}'
 steps:
   - id: upgrade-kubeadm
+    reveal: [kubelet]
     goals:
       - {id: new-kubeadm, cel: 'packages.matches("Package: kubeadm\n(.+\n)*Version: 1.37.4")'}
     hints:
@@ -33,6 +34,7 @@ steps:
       - {id: still-held, when: 'typed.exists(t, t.matches("install.* kubeadm")) && !typed.exists(t, t.matches("unhold|change-held"))'}
     wait: 5s
   - id: upgrade-the-control-plane
+    reveal: [kubelet]
     predict:
       id: node-versions
       done: 'machines["control-plane"].kubeadm.outcome == "done" && machines["control-plane"].files["/etc/kubernetes/manifests/kube-scheduler.yaml"].contains("v1.37.4")'
@@ -50,6 +52,7 @@ steps:
       - {id: takes-a-minute}
     wait: 5s
   - id: upgrade-the-kubelet
+    reveal: [kubelet]
     goals:
       - id: drained
         eventually: 'no["control-plane"].spec.unschedulable && packages.matches("Package: kubelet\n(.+\n)*Version: 1.37.4")'
@@ -91,6 +94,10 @@ steps:
     hints:
       - {id: the-order}
       - {id: version-not-found}
+      - id: old-repository
+        when: >-
+          typed.exists(t, t.matches("worker-1.*install.* kubeadm") && !t.contains("sources.list")) && machines["worker-1"].files["/etc/apt/sources.list.d/kubernetes.list"].contains("v1.36")
+          || typed.exists(t, t.matches("worker-2.*install.* kubeadm") && !t.contains("sources.list")) && machines["worker-2"].files["/etc/apt/sources.list.d/kubernetes.list"].contains("v1.36")
       - {id: both-cordoned, when: 'no["worker-1"].spec.unschedulable && no["worker-2"].spec.unschedulable'}
     wait: 10s
     earlierGoals:
@@ -123,7 +130,7 @@ solutions:
     upgrade-kubeadm: ['ssh control-plane "sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list; apt-get update; apt-get install -y --allow-change-held-packages kubeadm"']
     upgrade-the-control-plane: ['ssh control-plane kubeadm upgrade apply 1.37.4 --yes']
     upgrade-the-kubelet:
-      - 'kubectl drain control-plane --ignore-daemonsets; ssh control-plane apt-get install -y --allow-change-held-packages kubelet; kubectl uncordon control-plane'
+      - 'kubectl drain control-plane --ignore-daemonsets; ssh control-plane "apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet"; kubectl uncordon control-plane'
     disruption-budget:
       - 'kubectl create pdb web --selector=app=web --max-unavailable=1; kubectl drain worker-1 --ignore-daemonsets'
     your-turn:
@@ -144,7 +151,7 @@ rejects:
       hint: still-held
   forgot-to-uncordon:
     upgrade-the-kubelet:
-      run: ['kubectl cordon control-plane; ssh control-plane apt-get install -y --allow-change-held-packages kubelet; sleep 3', 'kubectl get nodes']
+      run: ['kubectl cordon control-plane; ssh control-plane "apt-get install -y --allow-change-held-packages kubelet; systemctl restart kubelet"; sleep 3', 'kubectl get nodes']
       fails: [new-kubelet]
       hint: still-cordoned
   drained-without-a-budget:
@@ -152,6 +159,11 @@ rejects:
       run: ['kubectl drain worker-1 --ignore-daemonsets']
       fails: [has-budget, three-stay-ready]
       hint: too-few-were-ready
+  kept-a-workers-repository:
+    your-turn:
+      run: ['ssh worker-1 "apt-get update; apt-get install -y kubeadm=1.37.4-1.1"']
+      fails: [kubeadm-ran, worker-1-drained, worker-2-drained, all-upgraded]
+      hint: old-repository
   drained-both:
     your-turn:
       run: ['kubectl drain worker-2 --ignore-daemonsets --timeout=10s']
