@@ -268,7 +268,7 @@ const problems: {
   misspeltValue: ({ typed, meant }) =>
     `The chart's default values have no \`${typed}\`, and Helm does not report unknown keys. Did you mean \`${meant}\`?`,
   droppedValues: ({ keys }) =>
-    `This upgrade reset ${codes(keys)} to the chart's defaults. With \`--set\`, Helm keeps the previous revision's values only if you ask, as with \`--reuse-values\`.`,
+    `This upgrade reset ${codes(keys)} to the chart's defaults. With \`--set\`, Helm keeps the previous revision's values only if you ask, as with \`--reset-then-reuse-values\`.`,
   noRepository: ({ name }) =>
     `Helm knows no repository${name && ` \`${name}\``}. Add ${name ? 'it' : 'one'} first with \`helm repo add\`.`,
 };

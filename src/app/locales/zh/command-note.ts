@@ -245,7 +245,7 @@ const problems: typeof english.problems = {
   misspeltValue: ({ typed, meant }) =>
     `这个 Chart 的默认值里没有 \`${typed}\`，而 Helm 不会对未知的键报错。你是想写 \`${meant}\` 吗？`,
   droppedValues: ({ keys }) =>
-    `这次升级把 ${codes(keys)} 恢复成了 Chart 的默认值。使用 \`--set\` 时，要加上 \`--reuse-values\` 等参数，Helm 才会保留上一个修订版本的值。`,
+    `这次升级把 ${codes(keys)} 恢复成了 Chart 的默认值。使用 \`--set\` 时，要加上 \`--reset-then-reuse-values\` 等参数，Helm 才会保留上一个修订版本的值。`,
   noRepository: ({ name }) =>
     `Helm 里还没有${name ? ` \`${name}\` 这个` : '任何'}仓库。请先用 \`helm repo add\` 添加。`,
 };
