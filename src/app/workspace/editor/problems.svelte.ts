@@ -37,7 +37,10 @@ export class EditorProblems {
 
   /** @param shown returns the text to check, or undefined for none. */
   constructor(shown: () => CheckedText | undefined) {
-    this.#shown = shown;
+    // A check may end after its editor has closed, whose state can no longer be read.
+    let isClosed = false;
+    $effect(() => () => (isClosed = true));
+    this.#shown = () => (isClosed ? undefined : shown());
     $effect(() => {
       if (shown() === undefined) return undefined;
       const timer = setTimeout(() => void this.check(), PAUSE_MS);
