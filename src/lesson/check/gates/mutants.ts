@@ -70,7 +70,10 @@ function isNeeded({ lesson, proofs }: LessonSource, step: string, value: string)
   if (lesson.kind === 'challenge') return false;
   const setups = [lesson.setup, lesson.steps.find(({ id }) => id === step)?.setup];
   const given = setups.flatMap((setup) => [...(setup?.apply ?? []), ...(setup?.files ?? [])]);
-  if (given.some(({ text }) => text.includes(value))) return false;
+  // The tag in `nginx:1.30` does not give the number 3.
+  const isGivenBy = (text: string): boolean =>
+    (/^\d+$/.test(value) ? text.replaceAll(/:\d+\.\d+/g, '') : text).includes(value);
+  if (given.some(({ text }) => isGivenBy(text))) return false;
   return Object.values(proofs.solutions).every((solution) =>
     (solution[step] ?? []).some((action) => containsWord(formatAction(action), value)),
   );
