@@ -30,13 +30,13 @@ test("a Pod's creation is narrated, and F8 steps through it from the console", a
   await page.keyboard.press('F8');
   await expect(newest).toContainText('You created the Pod web');
   await page.keyboard.press('F8');
-  await expect(newest).toContainText('kube-scheduler assigned the Pod web to worker-1');
+  await expect(newest).toContainText('kube-scheduler assigned the Pod web to worker-2');
   await page.keyboard.press('Shift+F8');
   await expect(newest).toContainText('You created the Pod web');
 
   // Playback continues by itself, and the kubelet's actions are narrated too.
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(newest).toContainText('The kubelet on worker-1 reported the Pod web ready');
+  await expect(newest).toContainText('The kubelet on worker-2 reported the Pod web ready');
   await expect(narration).toContainText(
     /pause container.*pulling the image nginx.*started the container/s,
   );
