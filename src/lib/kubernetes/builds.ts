@@ -92,4 +92,10 @@ export const minikubeBuilds: Readonly<Record<Minor, MinikubeBuild>> = {
 };
 
 /** The line of kubectl's helpers.go that its first warning about `--dry-run` names. */
-export const dryRunWarningLines: Readonly<Record<Minor, number>> = { '1.33': 703, '1.34': 731, '1.35': 719, '1.36': 719, '1.37': 714 };
+export const dryRunWarningLines: Readonly<Record<Minor, number>> = {
+  '1.33': 703,
+  '1.34': 731,
+  '1.35': 719,
+  '1.36': 719,
+  '1.37': 714,
+};

@@ -197,11 +197,7 @@ export function dryRunStrategy(context: Context, value: string): DryRun {
     case 'server':
       return value;
     case 'unchanged':
-      warnOnce(
-        context,
-        0,
-        '--dry-run is deprecated and can be replaced with --dry-run=client.',
-      );
+      warnOnce(context, 0, '--dry-run is deprecated and can be replaced with --dry-run=client.');
       return 'client';
     case 't':
     case 'T':
@@ -236,7 +232,7 @@ export function dryRunStrategy(context: Context, value: string): DryRun {
 
 /** Logs a warning only once, because commands read the flag several times. */
 function warnOnce(context: Context, lineOffset: number, text: string): void {
-const line = dryRunWarningLines[minorOf(context.release)] + lineOffset;
+  const line = dryRunWarningLines[minorOf(context.release)] + lineOffset;
   context.logOnce('W', `helpers.go:${line}`, text);
 }
 
