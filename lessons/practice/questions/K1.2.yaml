@@ -181,18 +181,18 @@
 - id: kubelet-version-skew
   lesson: upgrade-a-cluster
   text:
-    en: All API servers of a cluster run Kubernetes 1.37. Which kubelet version is *not* supported on its nodes?
-    zh: 某集群的所有 API 服务器都运行 Kubernetes 1.37。节点上的 kubelet *不能*使用哪个版本？
+    en: All API servers of a cluster run Kubernetes v1.37. Which kubelet version is *not* supported on its nodes?
+    zh: 某集群的所有 API 服务器都运行 Kubernetes v1.37。节点上的 kubelet *不能*使用哪个版本？
   right:
-    en: "1.38"
-    zh: "1.38"
+    en: "v1.38"
+    zh: "v1.38"
   wrong:
-    - en: "1.36"
-      zh: "1.36"
-    - en: "1.35"
-      zh: "1.35"
-    - en: "1.34"
-      zh: "1.34"
+    - en: "v1.36"
+      zh: "v1.36"
+    - en: "v1.35"
+      zh: "v1.35"
+    - en: "v1.34"
+      zh: "v1.34"
   explanation:
     en: A kubelet may be up to three minor versions older than the API server, but it must not be newer. That is why you upgrade the control plane first, and the worker nodes afterwards.
     zh: kubelet 最多可以比 API 服务器低三个次要版本，但不能比它更新。因此升级时要先升级控制平面，再升级工作节点。

@@ -2,7 +2,7 @@ minutes: 5
 lesson: probes
 bullets: [D3.2, A3.4]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [games, arcade, league]
   app: [lobby, scores, matches]

@@ -2,7 +2,7 @@ minutes: 8
 lesson: network-policies
 bullets: [A5.2, A5.1]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [billing, orders, payroll, catalog]
   app: [ledger, stock, quotes]

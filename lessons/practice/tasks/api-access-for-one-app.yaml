@@ -2,7 +2,7 @@ minutes: 7
 lesson: rbac
 bullets: [D4.2, D4.7]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [dispatch, freight, customs]
   app: [syncer, watcher, notifier]

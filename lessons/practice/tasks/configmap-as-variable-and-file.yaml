@@ -2,7 +2,7 @@ minutes: 7
 lesson: configmaps
 bullets: [D4.5, A3.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [retail, outlet, market]
   app: [storefront, showroom, gallery]

@@ -2,7 +2,7 @@ minutes: 7
 lesson: network-policies
 bullets: [D5.1, A5.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [clinic, pharmacy, imaging]
   app: [scheduler, intake, referrals]

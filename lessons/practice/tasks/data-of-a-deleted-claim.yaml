@@ -2,7 +2,7 @@ minutes: 6
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [press, studio, gazette]
   app: [wiki, drafts, assets]

@@ -2,7 +2,7 @@ minutes: 7
 lesson: affinity-and-taints
 bullets: [A3.5]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [forecast, genomics, training]
   app: [solver, cruncher, sampler]

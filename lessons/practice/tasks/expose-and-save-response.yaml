@@ -2,7 +2,7 @@ minutes: 5
 lesson: nodeport-and-loadbalancer
 bullets: [D5.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [weather, climate, marine]
   app: [forecast, tides, radar]

@@ -2,7 +2,7 @@ minutes: 7
 lesson: requests-and-limits
 bullets: [D4.4, D4.3]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [analytics, research, forecast]
   cpu: [50m, 100m, 150m]

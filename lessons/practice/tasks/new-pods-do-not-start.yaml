@@ -2,7 +2,7 @@ minutes: 6
 lesson: repair-the-control-plane
 bullets: [A2.2]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [reports, invoices, tickets]
   app: [exporter, indexer, renderer]

@@ -2,7 +2,7 @@ minutes: 6
 lesson: init-containers-and-sidecars
 bullets: [D1.3, D1.4]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [campaigns, outreach, newsroom]
   app: [landing, teaser, signup]

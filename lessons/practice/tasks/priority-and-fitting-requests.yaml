@@ -2,7 +2,7 @@ minutes: 6
 lesson: how-the-scheduler-decides
 bullets: [A3.5, A3.1]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [render, forecast, genome]
   app: [solver, encoder, planner]

@@ -4,7 +4,7 @@ bullets: [A4.5, A4.4]
 world: ha
 host: control-plane-1
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   node: [{ old: control-plane-2, kept: control-plane-3 }, { old: control-plane-3, kept: control-plane-2 }]
   ns: [platform, tooling, ops]

@@ -2,7 +2,7 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [A3.1]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [newsroom, forum, gallery]
   app: [feed, editor, viewer]

@@ -2,7 +2,7 @@ minutes: 6
 lesson: autoscaling
 bullets: [A3.3]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [streaming, lookup, messaging]
   app: [resolver, gateway, broker]

@@ -2,7 +2,7 @@ minutes: 7
 lesson: coredns
 bullets: [A5.6, A5.3]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [records, archive, registry]
   set: [store, journal, index]

@@ -2,7 +2,7 @@ minutes: 6
 lesson: cri-cni-csi
 bullets: [A2.1, A4.7]
 version: 1.37
-earlierVersions: [1.33]
+earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   node: [worker-1, worker-2]
   ns: [plant, depot, harbor]
