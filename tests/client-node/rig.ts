@@ -12,7 +12,7 @@ export class ServedWorld extends ConsoleWorld {
   url = '';
 
   constructor() {
-    super((client, message) => this.paced.answer(client, message));
+    super('three-nodes', (client, message) => this.paced.answer(client, message));
   }
 
   async serve(): Promise<void> {

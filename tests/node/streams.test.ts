@@ -12,7 +12,7 @@ class Served extends ConsoleWorld {
   readonly paced: PacedWorld = new PacedWorld(this.world, 1);
   readonly bridge = createBridge(this.paced);
   constructor() {
-    super((client, message) => this.paced.answer(client, message));
+    super('three-nodes', (client, message) => this.paced.answer(client, message));
   }
 }
 

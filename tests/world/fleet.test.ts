@@ -15,7 +15,7 @@ import { parseFault } from '../../src/world/inputs/parse-fault.ts';
 const epoch = Date.UTC(2026, 0, 5);
 
 describe('the definition', () => {
-  it.each(['fleet-0', 'fleet-5001', 'fleet-1e3', 'Fleet-100', 'fleet-010', 'fleet-9@1.33.0'])(
+  it.each(['fleet-0', 'fleet-5001', 'fleet-1e3', 'Fleet-100', 'fleet-010', 'fleet-9@1.32.0'])(
     'refuses %s',
     (name) => expect(worldByName(name)).toBeUndefined(),
   );
