@@ -28,8 +28,9 @@ export async function checkImage(
   container: PodContainer,
   examination: Examination,
 ): Promise<Finding[]> {
-  const { pod, spec, status } = container;
-  const { image = '', imagePullPolicy } = spec;
+  const { pod, status } = container;
+  const message = status.state?.waiting?.message ?? '';
+  const { image = '', imagePullPolicy } = awaitedImage(container, message);
   const reference = parseReference(image);
   if (typeof reference === 'string')
     return described(pod, { is: 'imageNameInvalid', image: quote(image) });
@@ -42,7 +43,6 @@ export async function checkImage(
   const workaround = availability.answer === 'found' ? undefined : `standin ${image}`;
   if (imagePullPolicy === 'Never')
     return [{ cause: { is: 'imageNeverPulled', image, node }, command, workaround }];
-  const message = status.state?.waiting?.message ?? '';
   // The status may still be about the image that the Pod had before.
   if (!message.includes(`"${fullNameOf(reference)}"`)) return [];
   const pull = { ...container, ...availability, image, reference, node, message };
@@ -54,6 +54,21 @@ export async function checkImage(
   const hasRealFix =
     /^image(NotPushed|OnlyOnNode)$/.test(cause.is) || ('near' in cause && cause.near !== '');
   return [{ cause, command, workaround: hasRealFix ? undefined : workaround }];
+}
+
+/** Returns the image volume that the kubelet's message names, or else the container's own image. */
+function awaitedImage(
+  { pod, spec }: PodContainer,
+  message: string,
+): { readonly image?: string | undefined; readonly imagePullPolicy?: string | undefined } {
+  for (const { image } of pod.spec.volumes ?? []) {
+    const written = image?.reference ?? '';
+    const parsed = parseReference(written);
+    const names = typeof parsed === 'string' ? [written] : [written, fullNameOf(parsed)];
+    if (image && names.some((name) => message.includes(`"${name}"`)))
+      return { image: written, imagePullPolicy: image.pullPolicy };
+  }
+  return spec;
 }
 
 /** Reports the last attempt. Only the next one shows whether the connection has been fixed. */

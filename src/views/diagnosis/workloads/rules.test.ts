@@ -354,6 +354,19 @@ test('a failed one-off command may be intended, unlike one that cannot start', a
   ]);
 });
 
+test('names the image of a volume that cannot be pulled', async () => {
+  const { player, world } = observedPlayer('nodes-1@1.37');
+  const plant = web(
+    'volumeMounts: [{name: v, mountPath: /v}]',
+    'volumes: [{name: v, image: {reference: "busybox:77"}}]',
+  );
+  player.command('console', plant.replace('| k ', '| kubectl '));
+  player.advance(60_000);
+  expect(await diagnose(world)).toMatchObject([
+    { cause: { is: 'imageTagUnknown', image: 'busybox', tag: '77' } },
+  ]);
+});
+
 test('a crash with cached settings is outdated, unlike one with the new settings', async () => {
   const { player, world } = observedPlayer('nodes-1');
   const plant = web('envFrom: [{configMapRef: {name: c}}], command: [sh, -c, "exit $A"]');
