@@ -62,6 +62,8 @@ export function describe(
 ): Finding | undefined {
   if (source.missing) return source.missing;
   const { kind, file, machine, comparison, variable, field } = source;
+  // Naming dpkg's database would suggest editing it, when the goal asks for a package.
+  if (file === '/var/lib/dpkg/status') return undefined;
   if (field === 'metadata.deletionTimestamp' && relation === 'set' && wanted)
     return present({ ...source, field: undefined });
   // An object that has the wrong name is another object, and no field of it is at fault.

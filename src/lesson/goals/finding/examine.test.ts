@@ -10,7 +10,7 @@ const pod = (name, image, paths) => ({
 const variables = {
   pods: [pod('db', 'redis', []), pod('web', 'nginx:1.26', ['/a', '/b'])],
   start: { pods: [pod('db', 'redis', []), pod('web', 'nginx:1.27', ['/a', '/b'])] },
-  machines: { one: { files: { '/answer': 'no\n' } } },
+  machines: { one: { files: { '/answer': 'no\n', '/var/lib/dpkg/status': 'Package: curl\n' } } },
 };
 const image = { kind: 'Pod', name: 'web', field: 'spec.containers[].image' };
 
@@ -58,4 +58,9 @@ it.each([
   ['size(pods) > 2', { subject: { kind: 'Pod', isCount: true }, want: '2', actual: '2' }],
 ])('finds why %s is false', (expression, finding) => {
   expect(examine(expression, new PartCompiler(), (name) => variables[name])).toMatchObject(finding);
+});
+
+it("does not name dpkg's database for a missing package", () => {
+  const expression = 'machines["one"].files["/var/lib/dpkg/status"].matches("Package: kubeadm")';
+  expect(examine(expression, new PartCompiler(), (name) => variables[name])).toBeUndefined();
 });
