@@ -1,0 +1,105 @@
+/** The data of steady traffic, which the simulation, lessons and the page share. */
+
+/** The most requests a second that all visitors of a world send together. */
+export const maxVisitorRate = 100;
+export const defaultVisitorRate = 10;
+/** A visitor gives up after this many ms. */
+export const visitorTimeoutMs = 3_000;
+
+/** The Service or Ingress that visitors request. */
+export interface VisitorTarget {
+  readonly kind: 'Service' | 'Ingress';
+  readonly namespace: string;
+  readonly name: string;
+  /** One of the world's clusters. Defaults to the first. */
+  readonly cluster?: string;
+  /** Defaults to the Service's first port. */
+  readonly port?: number;
+  /** Defaults to the host of the Ingress's first rule. */
+  readonly host?: string;
+  /** Requested in turn. Defaults to `/`, or to the paths of the Ingress's rule. */
+  readonly paths?: readonly string[];
+}
+
+/** Starts a target's visitors, or replaces their settings. A rate of 0 stops them. */
+export interface VisitorsInput {
+  readonly type: 'visitors';
+  readonly to: VisitorTarget;
+  /** Requests a second. */
+  readonly rate: number;
+}
+
+/** The requests to one target, or those of one run of `hey`. */
+export interface VisitorStream {
+  readonly id: string;
+  /** Absent for `hey`. */
+  readonly to?: VisitorTarget;
+  /** Empty while the target has no address. */
+  readonly url: string;
+  /** The machine that sends the requests. */
+  readonly machine: string;
+  /** Requests a second; 0 once it has stopped. */
+  readonly rate: number;
+}
+
+/** The reason why a request got no HTTP response. */
+export type VisitorProblem =
+  | 'no-address'
+  | 'unresolved'
+  | 'refused'
+  | 'unreachable'
+  | 'reset'
+  | 'timeout'
+  | 'not-http';
+
+export interface VisitedObject {
+  readonly uid: string;
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** One connection of a request: the visitor's own, or one that a Pod opened to answer it. */
+export interface VisitorCall {
+  /** The index of the call whose Pod made this one. Absent for the visitor's own. */
+  readonly parent?: number;
+  /** The name or the address that was called, with its port. */
+  readonly address: string;
+  readonly service?: VisitedObject;
+  /** The Pod that the connection was sent to, even if it never arrived. */
+  readonly pod?: VisitedObject;
+  readonly machine?: string;
+  readonly status?: number;
+  readonly problem?: VisitorProblem;
+}
+
+/** A request that has ended. */
+export interface VisitorRequest {
+  readonly stream: string;
+  /** Counts the stream's requests from 1. */
+  readonly number: number;
+  readonly path: string;
+  readonly sentAt: number;
+  readonly endedAt: number;
+  /** Whether it got a status below 400 in time. */
+  readonly isServed: boolean;
+  readonly status?: number;
+  readonly problem?: VisitorProblem;
+  /** The image of the first Pod behind any Ingress controller that answered, such as `nginx:1.27`. */
+  readonly version?: string;
+  readonly calls: readonly VisitorCall[];
+}
+
+/** The requests that ended in one interval of a chart. */
+export interface TrafficBucket {
+  readonly from: number;
+  readonly until: number;
+  readonly served: number;
+  readonly failed: number;
+  /** The summed and the longest latency of the served requests. */
+  readonly totalMs: number;
+  readonly slowestMs: number;
+  /** The served requests by version. */
+  readonly versions: Readonly<Record<string, number>>;
+  /** The first failed request. */
+  readonly failure?: VisitorRequest;
+}
