@@ -428,7 +428,8 @@ export class Process {
 /** Clamps a delay for the kernel. User input may have made it NaN or negative. */
 const clampDelay = (ms: number): number => (Number.isNaN(ms) ? 1 : Math.max(0, ms));
 
-function firstReady(sources: readonly Source[]): SelectResult | undefined {
+/** Takes the value of the first source that has one. */
+export function firstReady(sources: readonly Source[]): SelectResult | undefined {
   const index = sources.findIndex((source) => source.isReady);
   return index < 0 ? undefined : { index, value: sources[index]?.take() };
 }

@@ -64,6 +64,7 @@ import { whoamiImage } from './whoami.ts';
 import { wordpress } from './wordpress.ts';
 import { kicbaseEchoServer } from './kicbase-echo.ts';
 import { crioArtifact } from './artifact.ts';
+import { shop } from './shop/image.ts';
 
 export { type Component, componentImage } from './component-image.ts';
 export { defineImage, type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
@@ -139,6 +140,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   hpaExampleImage,
   crash,
   slowStart,
+  shop,
   sick,
   stress,
   goStress,

@@ -2,8 +2,8 @@
  * The CPU usage of containers: a constant base set by the image, plus the work that their programs
  * report.
  *
- * Simplified (Pods): A CPU limit caps the usage that is reported for a container, but does not slow
- * its program down. A Pod-level CPU limit caps each container separately.
+ * Simplified (Pods): A CPU limit caps the usage that is reported for a container, but slows down
+ * only `kubarium/shop`. A Pod-level CPU limit caps each container separately.
  */
 import type { Process } from '../process.ts';
 import type { ContainerConfig } from './config.ts';

@@ -39,3 +39,9 @@ export function usageRecorderOf({
     keepBusy: (process, millis) => void (millis >= 0 && keepBusy(container, process, millis)),
   };
 }
+
+/** Returns the CPU limit of a process's container in thousandths of a core, if it has one. */
+export function cpuLimitOf({ machine, container: id = '' }: Process): number | undefined {
+  const container = byMachine.get(machine)?.get(id) ?? runtimeOf(machine)?.containers.get(id);
+  return container?.config.cpuLimitMillis;
+}

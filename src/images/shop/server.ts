@@ -1,0 +1,175 @@
+/** The shop's HTTP server: its start, its pages and health checks, and its shutdown. */
+import { bindTcp, listenAddress } from '../../host/bind.ts';
+import { errnoMessage } from '../../host/errno.ts';
+import { type Daemon, type Process, type Signal, sleep } from '../../host/index.ts';
+import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
+import { cpuLimitOf, usageRecorderOf } from '../../host/runtime/standalone.ts';
+import type { Connection, Listener } from '../../host/socket.ts';
+import { TaskGroup } from '../../host/task-group.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { httpConnection, pathOf, sendResponse } from '../http-server.ts';
+import { slashTime } from '../log-times.ts';
+import type { ShopSettings } from './settings.ts';
+import { type PageFailure, UpstreamClient } from './upstreams.ts';
+
+export interface ShopRelease {
+  readonly version: string;
+  /** Whether every third page fails. */
+  readonly hasBug: boolean;
+}
+
+/** The same error is logged at most once in this many ms, so that the log stays readable. */
+const repeatMs = 5_000;
+
+const textResponse = (status: number, text: string): HttpResponse =>
+  httpResponse(status, `${text}\n`, { 'Content-Type': 'text/plain; charset=utf-8' });
+
+export function exitWithError(process: Process, message: string): void {
+  process.printError(`${slashTime(process.site.clock)} fatal: ${message}\n`);
+  process.end(1);
+}
+
+export class ShopServer implements Daemon {
+  private readonly process: Process;
+  private readonly settings: ShopSettings;
+  private readonly release: ShopRelease;
+  private readonly tasks: TaskGroup;
+  private readonly upstreams: UpstreamClient;
+  /** The errors that were logged in the current period. */
+  private logged = { period: 0, errors: new Set<string>() };
+  private listener: Listener | undefined;
+  private hangsAt: number;
+  private isStopping = false;
+  private openRequests = 0;
+  private pages = 0;
+  /** The pages that use the CPU or wait for it, and the time at which the last one is done. */
+  private queued = 0;
+  private busyUntil = 0;
+
+  constructor(process: Process, settings: ShopSettings, release: ShopRelease) {
+    this.process = process;
+    this.settings = settings;
+    this.release = release;
+    this.hangsAt = process.site.now + settings.HANG_AFTER_SECONDS * 1000;
+    this.upstreams = new UpstreamClient(process, settings);
+    this.tasks = new TaskGroup(process);
+    this.tasks.start(this.startUp());
+  }
+
+  signal(signal: Signal): boolean {
+    if (signal !== 'SIGTERM' && signal !== 'SIGINT') return false;
+    this.log(`received ${signal} with ${this.openRequests} open requests`);
+    this.isStopping = true;
+    this.listener?.close();
+    if (this.settings.GRACEFUL === 'false' || this.openRequests === 0) this.stop();
+    return true;
+  }
+
+  private stop(): void {
+    this.log('stopped');
+    this.process.end(0);
+  }
+
+  private *startUp(): Coroutine {
+    const { process } = this;
+    const { NAME, START_SECONDS, MEMORY_MB, BIND, PORT } = this.settings;
+    this.log(`starting ${NAME} ${this.release.version}`);
+    yield* sleep(START_SECONDS * 1000);
+    if (MEMORY_MB > 0) {
+      this.log(`loading ${MEMORY_MB} MiB of data into memory`);
+      usageRecorderOf(process)?.useMemory(process, MEMORY_MB * 2 ** 20);
+      if (!process.isRunning) return;
+    }
+    const ip = PORT > 65_535 ? undefined : listenAddress(process, BIND);
+    if (ip === undefined) return exitWithError(process, `invalid address ${BIND}:${PORT}`);
+    const listener = bindTcp(process, { ip, port: PORT }, () =>
+      httpConnection(
+        (request, connection) => void this.tasks.start(this.serve(request, connection)),
+      ),
+    );
+    if (typeof listener === 'string') {
+      const reason = errnoMessage(listener).toLowerCase();
+      return exitWithError(process, `listen tcp ${BIND}:${PORT}: bind: ${reason}`);
+    }
+    this.listener = listener;
+    this.log(`listening on ${BIND}:${PORT}`);
+  }
+
+  private *serve(request: HttpRequest, connection: Connection): Coroutine {
+    if (this.process.site.now >= this.hangsAt) return;
+    if (this.isStopping) return connection.close();
+    this.openRequests += 1;
+    sendResponse(connection, request, yield* this.respond(request));
+    this.openRequests -= 1;
+    if (this.isStopping && this.openRequests === 0) this.stop();
+  }
+
+  private *respond(request: HttpRequest): Coroutine<HttpResponse> {
+    const { process, settings } = this;
+    const path = pathOf(request);
+    if (path === '/healthz') return textResponse(200, 'ok');
+    if (path === '/debug/hang') {
+      this.hangsAt = process.site.now;
+      return textResponse(200, 'this server answers no more requests');
+    }
+    if (path === '/readyz') {
+      const failure = yield* this.upstreams.callAll(settings.upstreams, request);
+      return failure ? this.fail(request, { ...failure, status: 503 }) : textResponse(200, 'ok');
+    }
+    const failure = this.refusalOf(request) ?? (yield* this.makePage(request));
+    if (failure !== undefined) return this.fail(request, failure);
+    const host = process.env['HOSTNAME'] ?? '';
+    return textResponse(200, `${settings.NAME} ${this.release.version} on ${host}`);
+  }
+
+  private refusalOf({ path, headers }: HttpRequest): PageFailure | undefined {
+    const { TOKEN, MAX_QUEUE } = this.settings;
+    if (/^\/(health|ready|live|status|ping|metrics|debug)/.test(path))
+      return { status: 404, message: 'not found; the health checks are /healthz and /readyz' };
+    if (TOKEN !== '' && headers['authorization'] !== `Bearer ${TOKEN}`)
+      return { status: 401, message: `wrong token from ${headers['user-agent'] ?? 'a client'}` };
+    if (this.queued > MAX_QUEUE)
+      return { status: 503, message: `overloaded: ${MAX_QUEUE} requests are waiting for the CPU` };
+    return undefined;
+  }
+
+  private *makePage(request: HttpRequest): Coroutine<PageFailure | undefined> {
+    const { WAIT_MS, DATA_DIR, upstreams } = this.settings;
+    yield* this.useCpu();
+    if (WAIT_MS > 0) yield* sleep(WAIT_MS);
+    this.pages += 1;
+    if (this.release.hasBug && this.pages % 3 === 0)
+      return { status: 500, message: 'panic: runtime error: index out of range [2] with length 2' };
+    const file = `${DATA_DIR}/pages`;
+    const error = DATA_DIR === '' ? undefined : this.process.files.write(file, `${this.pages}\n`);
+    if (error !== undefined)
+      return { status: 500, message: `open ${file}: ${errnoMessage(error).toLowerCase()}` };
+    const needed = upstreams.filter(({ prefix }) => request.path.startsWith(prefix));
+    return yield* this.upstreams.callAll(needed, request);
+  }
+
+  /** Waits for the earlier pages, and then works on one core, or on the share that the limit allows. */
+  private *useCpu(): Coroutine {
+    const { process } = this;
+    const { WORK_MS } = this.settings;
+    const cores = Math.min(1, (cpuLimitOf(process) || Infinity) / 1000);
+    this.busyUntil = Math.max(this.busyUntil, process.site.now) + WORK_MS / cores;
+    this.queued += 1;
+    yield* sleep(this.busyUntil - process.site.now);
+    this.queued -= 1;
+    usageRecorderOf(process)?.useCpu(process, WORK_MS);
+  }
+
+  private fail({ method, path }: HttpRequest, { status, message }: PageFailure): HttpResponse {
+    const period = Math.floor(this.process.site.now / repeatMs);
+    if (period !== this.logged.period) this.logged = { period, errors: new Set() };
+    const error = `error: ${method} ${path}: ${status}: ${message}`;
+    if (!this.logged.errors.has(error)) this.log(error);
+    this.logged.errors.add(error);
+    return textResponse(status, `${this.settings.NAME}: ${message}`);
+  }
+
+  private log(text: string): void {
+    this.process.print(`${slashTime(this.process.site.clock)} ${text}\n`);
+  }
+}
