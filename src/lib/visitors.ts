@@ -102,4 +102,21 @@ export interface TrafficBucket {
   readonly versions: Readonly<Record<string, number>>;
   /** The first failed request. */
   readonly failure?: VisitorRequest;
+  /** The same counts for each target, by `sourceOf`. */
+  readonly sources?: Readonly<Record<string, TrafficBucket>>;
+}
+
+/** The observer and the page keep this many of the latest requests, and of the latest failed ones. */
+export const maxListedRequests = 300;
+export const maxListedFailures = 200;
+
+/** The changes to the traffic since the last update. Each list is ordered by time. */
+export interface TrafficUpdate {
+  /** All streams. Absent when unchanged. */
+  readonly streams?: readonly VisitorStream[];
+  /** Each replaces the known buckets of its interval. */
+  readonly buckets: readonly TrafficBucket[];
+  /** The latest requests that have ended, and the latest that have failed. */
+  readonly requests: readonly VisitorRequest[];
+  readonly failures: readonly VisitorRequest[];
 }

@@ -8,6 +8,7 @@ import type { HollowNodeView, MachineView, Wait } from './machine-views.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { BackendView, NamespacedName, PortMapping, Requirement } from './reference-views.ts';
 import type { MissingFile } from '../lib/downloads.ts';
+import type { TrafficUpdate } from '../lib/visitors.ts';
 
 export type * from './queries/browser-view.ts';
 export type * from './activity.ts';
@@ -220,6 +221,8 @@ export interface ViewUpdate {
   readonly panic?: string;
   /** The laptop's web browser. Absent when unchanged. */
   readonly browser?: BrowserView;
+  /** Absent when unchanged; with `reset`, also when there has been none. */
+  readonly traffic?: TrafficUpdate;
   /** Absent when it has not changed; with `reset`, also when there is no lesson. */
   readonly lesson?: LessonView;
 }

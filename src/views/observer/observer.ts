@@ -14,6 +14,7 @@ import type { HistoryRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import { DiagramHistory } from '../diagrams/history.ts';
 import { RequestTracker } from '../diagrams/request-path/tracker.ts';
+import { TrafficObserver } from '../traffic/traffic-observer.ts';
 import type { CurrentContext, PodView, ViewUpdate } from '../views.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
 import { BrowserObserver } from './browser.ts';
@@ -85,6 +86,7 @@ export class Observer {
   private readonly inFlight = new InFlightMessages();
   private readonly ticks = new TickLog();
   readonly terminals = new Terminals();
+  readonly traffic = new TrafficObserver(new Map());
   /** The latest requests for missing files since the last update. */
   private missingFiles: readonly MissingFile[] = [];
   private readonly notSimulated = new NotSimulatedSettings();
@@ -255,6 +257,7 @@ export class Observer {
       ...this.openFiles.update(reset),
       ...this.notSimulated.update(reset),
       ...this.browser?.update(reset),
+      ...this.traffic.update(reset),
       // A replay, such as that of someone's link, leads to no offer.
       ...(reset || missingFiles.length === 0 ? {} : { missingFiles }),
       ...(panic === undefined ? {} : { panic }),

@@ -127,10 +127,15 @@ class Audience {
 
 /** Returns the whole state as one update, for a window that has just connected. */
 function fullUpdate(): UpdateMessage {
-  const { model, playback, terminalTexts, browser } = world;
+  const { model, playback, terminalTexts, browser, traffic } = world;
   const { update } = viewSnapshotOf(model, playback, terminalTexts, world.lesson);
   return {
-    update: { ...update, flights: model.flights, ...(browser && { browser }) },
+    update: {
+      ...update,
+      flights: model.flights,
+      ...(browser && { browser }),
+      ...(traffic.streams.length > 0 && { traffic }),
+    },
     playback,
   };
 }

@@ -1,0 +1,53 @@
+/** The texts of the visitors' chart and its controls. */
+import type { VisitorProblem } from '../../../lib/visitors.ts';
+
+const count = (value: number): string => value.toLocaleString('en');
+
+export const messages = {
+  visitors: 'Visitors',
+  served: (value: number) => `${count(value)} served`,
+  failed: (value: number) => `${count(value)} failed`,
+  perSecond: (rate: number) => `${rate}/s`,
+  stopped: 'stopped',
+  meanLatency: (mean: string) => `latency ${mean}`,
+  latencies: (mean: string, slowest: string) => `Latency: mean ${mean}, slowest ${slowest}`,
+  latencyAxis: 'Latency: mean, and slowest (dotted)',
+  rate: 'Requests a second',
+  summary: (from: string, until: string, served: number, failed: number) =>
+    `Requests from ${from} to ${until}: ${count(served)} served, ${count(failed)} failed`,
+  failuresAt: (value: number, time: string) =>
+    value === 1 ? `1 failed request at ${time}` : `${count(value)} failed requests from ${time}`,
+  clickFailure: 'Click to see why it failed.',
+  previousFailure: 'Previous failed request',
+  nextFailure: 'Next failed request',
+  fold: 'Hide the chart',
+  unfold: 'Show the chart',
+  details: 'Details and rate',
+  closeDetails: 'Close the details',
+  period: 'Period',
+  wholeTimeline: 'Whole timeline',
+  lastMinutes: (minutes: number) => (minutes === 1 ? 'Last minute' : `Last ${minutes} minutes`),
+  target: 'Target',
+  allTargets: 'All targets',
+  failedRequests: 'Failed requests',
+  noFailures: 'No request failed in this period.',
+  listed: (shown: number, all: number) => `${shown} of ${count(all)} listed`,
+  problems: {
+    'no-address': 'no address',
+    unresolved: 'name not found',
+    refused: 'connection refused',
+    unreachable: 'unreachable',
+    reset: 'connection reset',
+    timeout: 'timed out',
+    'not-http': 'not HTTP',
+  } satisfies Record<VisitorProblem, string>,
+  start: 'Send visitors',
+  stop: 'Stop visitors',
+  setRate: 'Set',
+  rateUnit: 'requests/s',
+  invalidRate: (limit: number) => `Enter a whole number from 1 to ${limit} requests a second.`,
+  overLimit: (limit: number, others: number) =>
+    `The limit is ${limit} requests a second for all visitors together.` +
+    (others > 0 ? ` The other visitors already send ${others}.` : ''),
+  lessonVisitors: 'The lesson controls the visitors.',
+};

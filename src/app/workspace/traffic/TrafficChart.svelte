@@ -1,0 +1,354 @@
+<script lang="ts">
+  /** Draws requests over time: served ones by version, failed ones, and the latency. */
+  import { meanMsOf, sumBuckets } from '../../../lib/traffic-buckets.ts';
+  import type { TrafficBucket, VisitorRequest } from '../../../lib/visitors.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import { marksOf, type TimeScale } from '../timeline/scale.ts';
+  import {
+    columnsOf,
+    failureMarks,
+    latencyPath,
+    linearScale,
+    peakRateOf,
+    roundUp,
+    stackedPaths,
+    versionColour,
+    versionsOf,
+    versionStretches,
+  } from './chart-layout.ts';
+  import IntervalNumbers from './IntervalNumbers.svelte';
+  import { formatLatency, outcomeLabel, versionLabel } from './labels.ts';
+  import { trafficMessages } from './messages.ts';
+
+  interface Props {
+    buckets: readonly TrafficBucket[];
+    from: number;
+    until: number;
+    /** Moments to name above the chart, such as commands, oldest first. */
+    markers?: readonly { readonly at: number; readonly label: string }[];
+    /** These three give several charts the same axes and colours. */
+    maxRate?: number | undefined;
+    maxMs?: number | undefined;
+    versions?: readonly string[] | undefined;
+    height?: number;
+    /** Leaves out the axes, and draws the latency over the bars. */
+    isCompact?: boolean;
+    /** Replaces the linear scale. It must span the chart's width. */
+    scale?: TimeScale | undefined;
+    /** The playhead. Later requests are dimmed. */
+    now?: number | undefined;
+    onFailure?: ((request: VisitorRequest) => void) | undefined;
+  }
+
+  let {
+    buckets,
+    from,
+    until,
+    markers = [],
+    maxRate,
+    maxMs,
+    versions: givenVersions,
+    height = 150,
+    isCompact = false,
+    scale: givenScale,
+    now,
+    onFailure,
+  }: Props = $props();
+
+  /** The height of a row of labels. */
+  const ROW = 16;
+  /** A pointer that is this many pixels from a failure points at it. */
+  const REACH = 14;
+  const TIP_WIDTH = 270;
+  /** The latency's axis reaches at least this far, so that jitter does not look like trouble. */
+  const MIN_LATENCY_MS = 50;
+
+  let width = $state(0);
+  let element: HTMLElement;
+  let pointerX = $state<number | undefined>();
+
+  const words = $derived(trafficMessages.current);
+  const scale = $derived(givenScale ?? linearScale({ from, until }, Math.max(1, width)));
+  const columns = $derived(columnsOf(buckets, { from, until }, scale));
+  const drawn = $derived(columns.map(({ bucket }) => bucket));
+  const total = $derived(sumBuckets(drawn));
+  const versions = $derived(givenVersions ?? versionsOf(buckets));
+  const rateLimit = $derived(roundUp(Math.max(maxRate ?? 0, peakRateOf(drawn))));
+  const latencyLimit = $derived(
+    roundUp(
+      Math.max(
+        MIN_LATENCY_MS,
+        maxMs ?? 0,
+        ...(isCompact ? drawn.map(meanMsOf) : [total.slowestMs]),
+      ),
+    ),
+  );
+
+  const top = $derived((markers.length > 0 ? ROW : 0) + (isCompact ? 0 : ROW));
+  const bottom = $derived(isCompact ? height : height - ROW);
+  const barsBottom = $derived(isCompact ? bottom : Math.round(top + 0.68 * (bottom - top - ROW)));
+  const latencyTop = $derived(isCompact ? top : barsBottom + ROW);
+  const rateY = (rate: number): number => barsBottom - (rate / rateLimit) * (barsBottom - top);
+  const latencyY = (ms: number): number =>
+    bottom - 2 - (ms / latencyLimit) * (bottom - latencyTop - 3);
+
+  const withoutVersion = ({ served, versions: counts }: TrafficBucket): number =>
+    Object.values(counts).reduce((rest, count) => rest - count, served);
+  const layers = $derived([
+    ...Object.keys(total.versions).map((version) => ({
+      colour: versionColour(versions, version),
+      countIn: (bucket: TrafficBucket) => bucket.versions[version] ?? 0,
+    })),
+    { colour: 'var(--leaving)', countIn: withoutVersion },
+  ]);
+  const paths = $derived(
+    stackedPaths(columns, [...layers.map(({ countIn }) => countIn), ({ failed }) => failed], rateY),
+  );
+  const marks = $derived(failureMarks(columns, scale));
+  const stretches = $derived(
+    versionStretches(columns).filter(
+      ({ left, right, version }) => right - left > 8 * versionLabel(version).length + 24,
+    ),
+  );
+  const flags = $derived(
+    markers
+      .filter(({ at }) => at >= from && at <= until)
+      .map(({ at, label }) => ({ x: Math.round(scale.toX(at)), label })),
+  );
+  const playhead = $derived(now === undefined ? undefined : Math.round(scale.toX(now)));
+
+  const xOf = (event: MouseEvent): number => event.clientX - element.getBoundingClientRect().left;
+
+  function failureNear(x: number): VisitorRequest | undefined {
+    const distance = ({ endedAt }: VisitorRequest): number => Math.abs(scale.toX(endedAt) - x);
+    return drawn
+      .flatMap(({ failure }) => failure ?? [])
+      .sort((a, b) => distance(a) - distance(b))[0];
+  }
+
+  /** Returns what is at a position. A mark's label stands for its first failure. */
+  function pointAt(x: number) {
+    const mark = marks.find(({ left, right }) => x >= left - REACH && x <= right + REACH);
+    const failure = mark && (x <= mark.left + REACH ? mark.first : failureNear(x));
+    const column = columns.find(({ left, right, bucket }) =>
+      failure ? bucket.failure === failure : x >= left && x <= right,
+    );
+    return { x, failure, column, flags: flags.filter((flag) => Math.abs(flag.x - x) <= REACH) };
+  }
+  const pointed = $derived(pointerX === undefined ? undefined : pointAt(pointerX));
+</script>
+
+<div
+  class="traffic-chart number"
+  class:compact={isCompact}
+  role="group"
+  aria-label={words.summary(formatClock(from), formatClock(until), total.served, total.failed)}
+  style:height="{height}px"
+  bind:this={element}
+  bind:clientWidth={width}
+  onpointerdown={(event) => (pointerX = xOf(event))}
+  onpointermove={(event) => (pointerX = xOf(event))}
+  onpointerleave={() => (pointerX = undefined)}
+>
+  <svg aria-hidden="true">
+    {#if !isCompact}
+      <path
+        class="grid"
+        d={[top, barsBottom, latencyTop, bottom].map((y) => `M0 ${y + 0.5}H${width}`).join('')}
+      />
+      <text y={top - 4}><tspan>{rateLimit}</tspan> · {words.rate}</text>
+      <text y={latencyTop - 3}>
+        <tspan>{formatLatency(latencyLimit)}</tspan> · {words.latencyAxis}
+      </text>
+      {#each marksOf(scale, until, width) as at (at)}
+        {@const x = Math.round(scale.toX(at)) + 0.5}
+        <path class="grid" d="M{x} {bottom}v{ROW - 4}" />
+        <text x={x + 3} y={height - 3}>{formatClock(at)}</text>
+      {/each}
+      <path
+        class="latency slowest"
+        d={latencyPath(columns, ({ slowestMs }) => latencyY(slowestMs))}
+      />
+    {/if}
+    {#each layers as { colour }, index (index)}
+      <path class="served" style:fill={colour} d={paths[index]} />
+    {/each}
+    <path class="failed" d={paths.at(-1)} />
+    <path class="latency" d={latencyPath(columns, (bucket) => latencyY(meanMsOf(bucket)))} />
+    {#each stretches as { left, right, version }, index (index)}
+      <text class="version" x={(left + right) >> 1} y={barsBottom - 8}>
+        {versionLabel(version)}
+      </text>
+    {/each}
+    <path class="marker" d={flags.map(({ x }) => `M${x + 0.5} ${top}V${barsBottom}`).join('')} />
+    {#if pointed?.column}
+      {@const { left, right } = pointed.column}
+      <path class="pointed-interval" d="M{left} {top}H{right}V{bottom}H{left}z" />
+    {/if}
+  </svg>
+  {#each flags as { x, label }, index (index)}
+    <span class="flag" style:left="{x}px" style:max-width="{(flags[index + 1]?.x ?? width) - x}px">
+      {label}
+    </span>
+  {/each}
+  {#if playhead !== undefined}
+    <div
+      class="future"
+      style:left="{playhead}px"
+      style:top="{top}px"
+      style:height="{bottom - top}px"
+    ></div>
+  {/if}
+  {#each marks as { left, right, count, first }, index (index)}
+    <button
+      class="failure"
+      class:later={now !== undefined && first.sentAt > now}
+      style:left="{left - REACH}px"
+      style:top="{top}px"
+      style:width="{Math.min(width, right + REACH) - left + REACH}px"
+      style:height="{barsBottom - top}px"
+      style:--reach="{REACH}px"
+      style:--shift={left > width - 24 ? '-100%' : left < 24 ? '0' : '-50%'}
+      disabled={onFailure === undefined}
+      aria-label={words.failuresAt(count, formatClock(first.endedAt))}
+      onclick={(event) => {
+        const isOnBars = event.detail > 0 && event.target === event.currentTarget;
+        onFailure?.((isOnBars && pointAt(xOf(event)).failure) || first);
+        pointerX = undefined;
+      }}
+    >
+      <b>× {count}</b>
+    </button>
+  {/each}
+  {#if pointed && (pointed.column || pointed.flags.length > 0)}
+    {@const { x, column, failure } = pointed}
+    {@const left = x + REACH + TIP_WIDTH < width ? x + REACH : Math.max(0, x - REACH - TIP_WIDTH)}
+    <div class="tip" role="tooltip" style:left="{left}px" style:width="{TIP_WIDTH}px">
+      {#if column}<IntervalNumbers bucket={column.bucket} {versions} />{/if}
+      {#each pointed.flags.slice(0, 4) as { label }, index (index)}<code>{label}</code>{/each}
+      {#if failure}
+        <div class="outcome">{formatClock(failure.endedAt, 1)} {outcomeLabel(failure)}</div>
+        {#if onFailure}<div>{words.clickFailure}</div>{/if}
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .traffic-chart {
+    position: relative;
+    min-width: 0;
+    font-size: var(--chart-type, 11px);
+    touch-action: pan-y;
+  }
+  svg {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+    contain: strict;
+    shape-rendering: crispEdges;
+  }
+  text {
+    fill: var(--quiet);
+  }
+  tspan {
+    fill: var(--ink);
+    font-weight: 600;
+  }
+  .version {
+    fill: var(--ink);
+    text-anchor: middle;
+  }
+  .grid {
+    stroke: var(--hairline);
+  }
+  .served {
+    fill-opacity: 0.38;
+  }
+  .failed {
+    fill: var(--failed);
+  }
+  .latency,
+  .marker {
+    fill: none;
+    stroke: var(--ink);
+  }
+  .slowest,
+  .marker {
+    stroke-dasharray: 2 2;
+  }
+  .pointed-interval {
+    fill: var(--ink);
+    fill-opacity: 0.15;
+  }
+  .flag {
+    position: absolute;
+    top: 0;
+    border-left: 1px solid var(--ink);
+    font-family: var(--mono);
+    line-height: 15px;
+    text-indent: 3px;
+  }
+  .flag,
+  code {
+    display: block;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .future {
+    position: absolute;
+    right: -1px;
+    border-left: 1px solid var(--accent);
+    background: color-mix(in srgb, var(--paper) 55%, transparent);
+  }
+  .failure {
+    position: absolute;
+    outline-offset: 0;
+    opacity: 1;
+  }
+  .failure::before {
+    content: '';
+    position: absolute;
+    inset: 0 auto 0 calc(var(--reach) - 1px);
+    border-left: 2px solid var(--failed);
+  }
+  .failure b {
+    position: absolute;
+    top: 0;
+    left: var(--reach);
+    padding: 0 5px;
+    transform: translateX(var(--shift));
+    border: 1px solid var(--paper);
+    border-radius: 1em;
+    background: var(--failed);
+    color: var(--paper);
+    line-height: 1.3;
+    white-space: nowrap;
+  }
+  .later b {
+    border-color: var(--failed);
+    background: var(--paper);
+    color: var(--failed);
+  }
+  .tip {
+    position: absolute;
+    top: 0;
+    padding: 6px 10px;
+    border: 1px solid var(--hairline);
+    border-radius: var(--radius);
+    background: var(--raised);
+    box-shadow: 0 6px 20px var(--shade);
+    font-size: var(--type-small);
+    pointer-events: none;
+    z-index: 20;
+  }
+  .compact .tip {
+    top: auto;
+    bottom: calc(100% + var(--s1));
+  }
+  .outcome {
+    color: var(--failed);
+    font-weight: 600;
+  }
+</style>

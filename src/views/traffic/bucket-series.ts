@@ -1,0 +1,68 @@
+/** The buckets of a whole history. Old ones are merged, and the totals stay exact. */
+import { bucketMs, bucketOf, sumBuckets } from '../../lib/traffic-buckets.ts';
+import type { TrafficBucket, VisitorRequest } from '../../lib/visitors.ts';
+
+/** Each doubling of the age doubles the buckets' length, and has at most this many of them. */
+const bucketsPerLength = 150;
+const mergeIntervalMs = 60_000;
+
+export class BucketSeries {
+  private list: TrafficBucket[] = [];
+  private readonly sent = new WeakSet<TrafficBucket>();
+  /** All buckets before this index have been sent. */
+  private firstChanged = 0;
+  private mergedAt = 0;
+
+  get buckets(): readonly TrafficBucket[] {
+    return this.list;
+  }
+
+  add(request: VisitorRequest, source: string): void {
+    const { list } = this;
+    const single = bucketOf(request);
+    const added = { ...single, sources: { [source]: single } };
+    const last = list.at(-1);
+    if (last === undefined || last.until <= added.from) list.push(added);
+    else list[list.length - 1] = merge(last, added);
+    this.firstChanged = Math.min(this.firstChanged, list.length - 1);
+    if (added.from - this.mergedAt >= mergeIntervalMs) this.mergeOld(added.from);
+  }
+
+  /** Returns the buckets that changed since the last update; with `reset`, all of them. */
+  update(reset: boolean): readonly TrafficBucket[] {
+    const { list, sent, firstChanged } = this;
+    const changed = reset ? [...list] : list.slice(firstChanged).filter((each) => !sent.has(each));
+    for (const bucket of changed) sent.add(bucket);
+    this.firstChanged = list.length;
+    return changed;
+  }
+
+  private mergeOld(now: number): void {
+    const merged: TrafficBucket[] = [];
+    for (const bucket of this.list) {
+      const last = merged.at(-1);
+      const length = lengthAtAge(now - bucket.until);
+      const start = Math.floor(bucket.from / length) * length;
+      if (last === undefined || last.from < start) merged.push(bucket);
+      else merged[merged.length - 1] = merge(last, bucket);
+    }
+    this.list = merged;
+    this.firstChanged = 0;
+    this.mergedAt = now;
+  }
+}
+
+function lengthAtAge(age: number): number {
+  let length = bucketMs;
+  while (2 * length * bucketsPerLength <= age) length *= 2;
+  return length;
+}
+
+function merge(earlier: TrafficBucket, later: TrafficBucket): TrafficBucket {
+  const sources = { ...earlier.sources };
+  for (const [source, part] of Object.entries(later.sources ?? {})) {
+    const known = sources[source];
+    sources[source] = known === undefined ? part : sumBuckets([known, part]);
+  }
+  return { ...sumBuckets([earlier, later]), sources };
+}
