@@ -7,6 +7,7 @@ import { Process, type SpawnOptions } from './process.ts';
 import type { Program } from './program.ts';
 import type { NetNamespace } from './socket.ts';
 import { MachineFiles } from './machine-files.ts';
+import { CallTracer } from './net/call-tracer.ts';
 import { Downloads } from './downloads.ts';
 
 /** A machine's name, addresses and hardware. */
@@ -47,6 +48,7 @@ export class Machine {
   /** The hardware that the operating system sees. Kernel arguments can hide CPUs and memory. */
   description: MachineDescription;
   readonly files: MachineFiles;
+  readonly calls: CallTracer;
   readonly processes = new Map<number, Process>();
   /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();
@@ -85,6 +87,7 @@ export class Machine {
   constructor(site: Site, description: MachineDescription) {
     this.site = site;
     this.hardware = description;
+    this.calls = new CallTracer(site, description.cluster);
     this.description = description;
     this.files = new MachineFiles(description.disk, () => site.clock);
     for (const path of ['/tmp', '/run', '/root', '/etc', '/mnt', '/var/log', '/proc']) {

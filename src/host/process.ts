@@ -73,6 +73,8 @@ export interface SpawnOptions {
   readonly tty?: Tty;
   /** The setup time before the program starts, such as for a login or runc's namespaces. */
   readonly setUpMs?: number;
+  /** The visitor's call that it helps to answer. Defaults to the one being received, or the parent's. */
+  readonly call?: number | undefined;
 }
 
 /** The program that replaces a process's own, and the settings that change with it. */
@@ -113,6 +115,8 @@ export class Process {
   readonly isInit: boolean;
   tty: Tty | undefined;
   readonly startedAt: number;
+  /** The visitor's call that it helps to answer, or 0. */
+  readonly call: number;
   /** Yields the exit code once the process has exited. */
   readonly exit = new Inbox<number>();
   exitCode: number | undefined;
@@ -169,6 +173,7 @@ export class Process {
     this.isInit = spawn.isInit ?? false;
     this.tty = spawn.tty ?? (spawn.stdout === undefined ? spawn.parent?.tty : undefined);
     this.startedAt = this.site.now;
+    this.call = spawn.call ?? (machine.calls.current || (spawn.parent?.call ?? 0));
     this.address = this.site.register(this);
   }
 

@@ -2,6 +2,7 @@
  * The socket API that programs use. `net/` implements it: each packet takes the path that it would
  * take in Linux, and each hop is traced.
  */
+import type { CallTarget } from './net/call-tracer.ts';
 import type { Process } from './process.ts';
 
 export interface Endpoint {
@@ -17,6 +18,8 @@ export interface Connection {
   readonly local: Endpoint;
   readonly remote: Endpoint;
   readonly isOpen: boolean;
+  /** The visitor's call that it carries at present, or 0 (see `net/call-tracer.ts`). */
+  call?: number;
   /** @param note the packet's label in the cluster view, such as `GET /api/v1/pods`. */
   send(payload: unknown, note?: string): void;
   close(): void;
@@ -44,7 +47,12 @@ export interface Datagram {
 export interface UdpSocket {
   readonly local: Endpoint;
   /** With `brief`, the datagram's hops are not traced: for a daemon's constant background traffic. */
-  send(to: Endpoint, payload: unknown, note?: string, detail?: 'brief'): void;
+  send(
+    to: Endpoint,
+    payload: unknown,
+    note?: string,
+    detail?: 'brief' | { readonly call: number },
+  ): void;
   close(): void;
 }
 
@@ -61,6 +69,12 @@ export interface ConnectOptions {
   readonly timeoutMs?: number;
   /** With `brief`, single hops are not traced. Used for control plane traffic. */
   readonly detail?: 'full' | 'brief';
+  /** The visitor's call that it helps to answer. Defaults to the one being received, or the process's. */
+  readonly parentCall?: number | undefined;
+  /** The destination as that visitor's request lists it. Defaults to the address. */
+  readonly target?: CallTarget | undefined;
+  /** A call that the caller has begun, and ends itself. */
+  readonly call?: number;
 }
 
 /** A network namespace: the host's own, or a Pod's (owned by its pause process). */

@@ -40,7 +40,8 @@ export class TaskGroup {
     const sources = request.op === 'select' ? request.sources : [];
     const ready = firstReady(sources);
     if (ready !== undefined) return ready;
-    const { site } = this.process;
+    const { site, machine } = this.process;
+    const call = machine.calls.current;
     const event = { wait: (this.lastWait += 1) };
     const ms = request.op === 'select' ? request.timeoutMs : request.ms;
     const timer = ms === undefined ? undefined : site.after(Math.max(0, ms), this.address, event);
@@ -56,7 +57,10 @@ export class TaskGroup {
       this.waits.delete(event.wait);
       if (timer !== undefined) site.cancel(timer);
       for (const source of sources) source.offReady(wake);
+      // The task goes on answering the same visitor.
+      machine.calls.current = call;
       runner.resume(result);
+      machine.calls.current = 0;
     });
     return blocked;
   }

@@ -58,6 +58,16 @@ export interface VisitedObject {
   readonly name: string;
 }
 
+/** The place where a packet was dropped or rejected. */
+export interface PacketDrop {
+  readonly machine: string;
+  /** As in the trace's `drop` records: `powered off`, `link down`, `filter FORWARD`. */
+  readonly reason: string;
+  /** The iptables chain that decided, and its rule's comment: `default/web has no endpoints`. */
+  readonly chain?: string | undefined;
+  readonly comment?: string | undefined;
+}
+
 /** One connection of a request: the visitor's own, or one that a Pod opened to answer it. */
 export interface VisitorCall {
   /** The index of the call whose Pod made this one. Absent for the visitor's own. */
@@ -68,6 +78,14 @@ export interface VisitorCall {
   /** The Pod that the connection was sent to, even if it never arrived. */
   readonly pod?: VisitedObject;
   readonly machine?: string;
+  /** The caller's machine. */
+  readonly from?: string;
+  /** Whether a program received the request. */
+  readonly hasArrived?: true;
+  /** The first line of an error response in plain text. */
+  readonly text?: string;
+  /** The first dropped packet of a call that got no response. */
+  readonly drop?: PacketDrop;
   readonly status?: number;
   readonly problem?: VisitorProblem;
 }

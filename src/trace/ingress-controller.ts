@@ -8,10 +8,13 @@ export type IngressSource = Pick<ClusterState, 'of' | 'find'>;
 export const isIngressController = ({ metadata }: Pod): boolean =>
   metadata.labels?.['app.kubernetes.io/name'] === 'ingress-nginx';
 
+export const isTraefik = ({ spec }: Pod): boolean =>
+  spec.containers.some(({ image = '' }) => /(^|[/-])traefik(:|@|$)/.test(image));
+
 export function isServedBy(
   controller: Pod,
   { metadata, spec }: Ingress,
-  cluster: IngressSource,
+  cluster: Pick<IngressSource, 'find'>,
 ): boolean {
   const args = controller.spec.containers.flatMap((container) => container.args ?? []);
   const flag = (name: string): string | undefined =>

@@ -84,6 +84,7 @@ import { arping } from '../shell/commands/net/arping.ts';
 import { dpkgReconfigure } from '../shell/commands/packages/contents.ts';
 import { microdnf } from '../shell/commands/packages/microdnf.ts';
 import { packagedNginxVersions } from '../shell/commands/packages/nginx.ts';
+import { Visitors } from './visitors/visitors.ts';
 import { originalUrl } from '../lib/mirror-urls.ts';
 
 /** The programs that every machine has. */
@@ -186,7 +187,7 @@ export function assemble(
   );
   const images = [...imagesOf(pause, imagePrograms), ...components];
   const programs = new Map([...byNameOnNodes, ...named(tools)]);
-  const store = { images, registry, servers, programs };
+  const store = { images, registry, servers, programs, etcdDisk };
   const machines = new Map<string, Machine>();
   for (const site of shard.sites.values()) {
     const machine = install(definition, site.name, shard, fabric, store, outside.answer);
@@ -200,6 +201,7 @@ interface Installable {
   /** The images that a node may start with. */
   readonly images: readonly Image[];
   readonly registry: ImageRegistry;
+  readonly etcdDisk: EtcdDisk;
   readonly servers: { readonly etcd: Program; readonly apiserver: Program };
   /** The programs on servers. etcd's tools among them are bound to this world's data. */
   readonly programs: Machine['programs'];
@@ -242,7 +244,12 @@ function install(
     port: isMinikube ? apiPort : 6443,
   };
   const port = description.ip === server.ip ? new ApiPort(machine, server, answer) : undefined;
-  new InputHandler(machine, stack.nic, port);
+  new InputHandler(
+    machine,
+    stack.nic,
+    port,
+    new Visitors(machine, definition, store.etcdDisk, inputAddress),
+  );
   new Published(machine, store.registry, inputAddress);
   if (description.role === 'load-balancer') installLoadBalancer(machine);
   if (description.role === 'hollow-host') installHollowHost(machine);

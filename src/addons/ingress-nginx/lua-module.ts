@@ -16,6 +16,7 @@ import {
   type NginxRequest,
   expandNginxVariables,
 } from '../../images/nginx/request.ts';
+import { backendService } from '../../images/nginx/proxy.ts';
 import { chooseEndpoints } from './balancer.ts';
 import { type ControllerConfig, listOf } from './config-map.ts';
 import type { Backend } from './routes.ts';
@@ -39,7 +40,15 @@ export class LuaModule implements NginxExtension {
       const Location = `https://${host}${port}${path}`;
       return defaultStatusPage(context, Number(this.config['http-redirect-code']), { Location });
     }
-    return this.backendOf(context) === undefined ? defaultStatusPage(context, 503) : undefined;
+    if (this.backendOf(context) !== undefined) return undefined;
+    const service = backendService(context);
+    if (service)
+      context.process.machine.calls.fail(
+        context.connection.call,
+        { host: service.name, service },
+        'no-address',
+      );
+    return defaultStatusPage(context, 503);
   }
 
   private setVariables({ request, port, variables, clientIp, connection }: NginxRequest): void {

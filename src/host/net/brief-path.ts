@@ -4,7 +4,7 @@
  */
 import { isAttached } from './bridge.ts';
 import { type Netfilter, translate } from './netfilter.ts';
-import { Flight } from './nic.ts';
+import { Flight, untracedFlight } from './nic.ts';
 import { type Packet, endsOf } from './packet.ts';
 import type { PacketPath, PacketPathStack } from './path.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
@@ -30,7 +30,9 @@ export function briefPath(stack: Stack, namespace: RoutedNamespace, packet: Pack
   const way = (to: BriefPath['to'], isEncapsulated = false): BriefPath => ({
     version,
     to,
-    flight: new Flight('tcp', endsOf(packet), isEncapsulated, packet.sender, true),
+    flight: packet.call
+      ? untracedFlight(isEncapsulated)
+      : new Flight('tcp', endsOf(packet), isEncapsulated, packet.sender, true),
   });
   if (!isOut) return way(undefined);
   if (isLocal || host.isLocal(packet.dst) || stack.podAt(packet.dst) !== undefined)

@@ -100,6 +100,8 @@ export class Conntrack {
       if (flow.connection === undefined) flow.isAnswered = true;
       else flow.connection.send({ type: 'reply', detail: `${flow.reply.src}:${flow.reply.sport}` });
     }
+    // The last ACK must not revive a closed flow, or steady traffic would fill the table.
+    if (packet.call && packet.kind === 'ACK') return;
     this.keep(flow, lifetimeOf(flow, packet));
   }
 

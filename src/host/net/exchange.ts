@@ -2,7 +2,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { Inbox } from '../inbox.ts';
 import { select } from '../program.ts';
 import type { Process } from '../process.ts';
-import type { CloseReason, Endpoint } from '../socket.ts';
+import type { CloseReason, ConnectOptions, Endpoint } from '../socket.ts';
 import { hollowBackendNote } from './hollow-notes.ts';
 
 /** The result of one request and response over a new connection. */
@@ -16,7 +16,7 @@ export type ExchangeResult =
       readonly ms: number;
     };
 
-export interface ExchangeOptions {
+export interface ExchangeOptions extends Pick<ConnectOptions, 'parentCall' | 'target'> {
   readonly note: string;
   readonly connectTimeoutMs?: number | undefined;
   /** The timeout for the whole exchange, including connecting. */
@@ -74,7 +74,7 @@ export function* exchange(
       received: (message) => inbox.push({ type: 'received', payload: message }),
       closed: (reason) => inbox.push({ type: 'closed', reason }),
     },
-    { detail: options.detail ?? 'full' },
+    { detail: options.detail ?? 'full', parentCall: options.parentCall, target: options.target },
   );
   let phase: 'connect' | 'answer' = 'connect';
   try {

@@ -187,7 +187,9 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     const remote = to.ip === '0.0.0.0' ? { ip: '127.0.0.1', port: to.port } : to;
     const ip = this.sourceFor(remote.ip) ?? '0.0.0.0';
     const ends = { local: { ip, port: this.ephemeralPort() }, remote };
-    const connection = new TcpConnection(this, owner, ends, options.detail === 'brief');
+    const call = options.call ?? beginChildCall(owner, remote, options);
+    const isBrief = options.detail === 'brief' || call !== 0;
+    const connection = new TcpConnection(this, owner, ends, { isBrief, call });
     this.own(owner, connection);
     connection.dial(handler, options);
     return connection;
@@ -206,8 +208,18 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
       owner,
       received,
       failed,
-      send: (to, payload, note = 'datagram', detail) =>
-        this.sendDatagram(number, to, { payload, note, isBrief: detail === 'brief' }),
+      send: (to, payload, note = 'datagram', detail) => {
+        const call =
+          typeof detail === 'object'
+            ? detail.call
+            : (datagramCalls.get(to) ?? owner.machine.calls.of(owner));
+        this.sendDatagram(number, to, {
+          payload,
+          note,
+          isBrief: detail === 'brief' || call !== 0,
+          call,
+        });
+      },
       close: () => {
         if (this.udp.get(number) === socket) this.udp.delete(number);
         this.disown(owner, socket);
@@ -312,7 +324,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     if (listener === undefined || !this.hasCapacity(listener)) return this.reset(syn);
     const local = { ip: syn.dst, port: syn.dport };
     const remote = { ip: syn.src, port: syn.sport };
-    const connection = new TcpConnection(this, listener.owner, { local, remote }, syn.isBrief);
+    const connection = new TcpConnection(this, listener.owner, { local, remote }, syn);
     this.own(listener.owner, connection);
     this.halfOpen.set(key, connection);
     connection.accept(syn, listener.accept);
@@ -348,6 +360,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
       from: packet.to,
       to: packet.from,
       isBrief: packet.isBrief,
+      call: packet.call,
     });
   }
 
@@ -358,6 +371,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
       return;
     }
     const from = { ip: packet.src, port: packet.sport };
+    if (packet.call) datagramCalls.set(from, packet.call);
     try {
       socket.received({ from, payload: packet.payload });
     } catch (problem) {
@@ -404,7 +418,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   private sendDatagram(
     port: number,
     to: Endpoint,
-    { payload, note, isBrief }: Pick<Packet, 'payload' | 'note' | 'isBrief'>,
+    { payload, note, isBrief, call }: Pick<Packet, 'payload' | 'note' | 'isBrief' | 'call'>,
   ): void {
     const src = this.sourceFor(to.ip);
     if (src === undefined) return this.udp.get(port)?.failed?.(to, 'unreachable');
@@ -419,6 +433,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
       note,
       payload,
       isBrief,
+      call,
       sender: this.udp.get(port)?.owner.program.name ?? '',
     });
   }
@@ -439,6 +454,19 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
       if (!this.udp.has(this.lastPort) && !this.listeners.has(this.lastPort)) return this.lastPort;
     }
   }
+}
+
+/** The call of each visitor's datagram, by its sender. A reply to that sender is part of the call. */
+const datagramCalls = new WeakMap<Endpoint, number>();
+
+/** Begins the call of a connection that helps to answer a visitor. Returns 0 for any other. */
+function beginChildCall(owner: Process, { ip, port }: Endpoint, options: ConnectOptions): number {
+  const { calls } = owner.machine;
+  const parent = options.parentCall ?? (options.detail === 'brief' ? 0 : calls.of(owner));
+  if (parent === 0) return 0;
+  const call = calls.begin(parent, options.target ?? { host: ip, port });
+  if (options.target !== undefined) calls.route(call, ip);
+  return call;
 }
 
 /** The most connections that a proxy relays. One that forwards to itself would never stop. */

@@ -16,7 +16,7 @@ export interface PowerResponse {
 }
 
 /** The fields of a packet that a TCP connection reads. */
-export type Segment = Pick<Packet, 'kind' | 'seq' | 'ack' | 'payload' | 'from' | 'site'>;
+export type Segment = Pick<Packet, 'kind' | 'seq' | 'ack' | 'payload' | 'from' | 'site' | 'call'>;
 
 /** A segment of a brief connection. It goes directly to the peer connection, without hops. */
 export interface BriefSegment extends Segment {

@@ -1,4 +1,5 @@
 import { type Site, wordOf } from '../../kernel/index.ts';
+import { reportDrop } from './call-tracer.ts';
 import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
 
 /** The description of packets in transit, for the trace. A connection uses one for all its packets. */
@@ -37,7 +38,16 @@ export interface PacketInFlight {
   readonly id: number;
   readonly what: string;
   readonly flight: Flight;
+  /** The visitor's call that it belongs to. Such a packet's flight is not traced. */
+  readonly call?: number;
 }
+
+const noEnds = { src: '', dst: '' };
+const [plainFlight, encapsulatedFlight] = [new Flight('', noEnds), new Flight('', noEnds, true)];
+
+/** Returns the flight of a visitor's packet, which needs no description. */
+export const untracedFlight = (isEncapsulated: boolean): Flight =>
+  isEncapsulated ? encapsulatedFlight : plainFlight;
 
 const flightWord = wordOf('flight');
 
@@ -97,9 +107,9 @@ export class Nic {
   send(to: FabricMachine, event: unknown, packet: PacketInFlight, isCut = this.isCut): boolean {
     const { site } = this;
     if (isCut || this.blocked.has(to.name)) {
-      return this.drop(packet.id, isCut ? 'link down' : `blocked ${to.name}`);
+      return this.drop(packet.id, isCut ? 'link down' : `blocked ${to.name}`, packet.call);
     }
-    if (this.isLost()) return this.drop(packet.id, 'lost');
+    if (this.isLost()) return this.drop(packet.id, 'lost', packet.call);
     const jitter = this.jitterMs > 0 ? site.random.fraction() * this.jitterMs : 0;
     const due = Math.max(
       site.now + this.fabric.latencyMs + this.extraDelayMs + jitter,
@@ -117,16 +127,17 @@ export class Nic {
   }
 
   /** Whether a packet from a machine is accepted. Traces the drop if it is not. */
-  accepts(from: FabricMachine | undefined, id: number, isCut = this.isCut): boolean {
-    if (isCut) return this.drop(id, 'link down');
+  accepts(from: FabricMachine | undefined, id: number, isCut = this.isCut, call = 0): boolean {
+    if (isCut) return this.drop(id, 'link down', call);
     if (from !== undefined && this.blocked.has(from.name)) {
-      return this.drop(id, `blocked ${from.name}`);
+      return this.drop(id, `blocked ${from.name}`, call);
     }
     return true;
   }
 
   /** Traces a packet in transit. */
-  traceFlight({ id, what, flight }: PacketInFlight, to: string, dueAt: number): void {
+  traceFlight({ id, what, flight, call }: PacketInFlight, to: string, dueAt: number): void {
+    if (call) return;
     const { site, name, nameWord } = this;
     const { protocol, src, dst, isEncapsulated, program, isBrief, words } = flight;
     const hash = site.beginRecord();
@@ -159,8 +170,9 @@ export class Nic {
   }
 
   /** Traces a dropped packet. Always returns false. */
-  drop(id: number, reason: string): false {
-    this.site.trace({ type: 'drop', id, machine: this.name, reason });
+  drop(id: number, reason: string, call = 0): false {
+    if (call !== 0) reportDrop(this.site, call, { reason });
+    else this.site.trace({ type: 'drop', id, machine: this.name, reason });
     return false;
   }
 }

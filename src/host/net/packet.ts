@@ -48,6 +48,8 @@ export interface Packet {
   readonly site: number;
   /** Hops of brief packets are not traced. */
   readonly isBrief: boolean;
+  /** The visitor's call that it belongs to, or 0. */
+  readonly call: number;
   /** The program that sent the packet, if known. Used only by observers. */
   readonly sender?: string;
   /** Hops traced so far. */
@@ -96,6 +98,7 @@ export const blankPacket = (id: number, site: number): Packet => ({
   to: 0,
   site,
   isBrief: false,
+  call: 0,
   hops: 0,
   mark: 0,
 });

@@ -1,10 +1,11 @@
 import { type Fabric, type FabricMachine, loopbackMs, nicAddress } from './fabric.ts';
 import { isAttached } from './bridge.ts';
+import { type CallTracer, reportDrop } from './call-tracer.ts';
 import type { Device, Route } from './device.ts';
 import type { FloatingAddresses } from './floating-addresses.ts';
 import type { Neighbours } from './neighbours.ts';
 import type { NetEvent } from './net-event.ts';
-import { Flight } from './nic.ts';
+import { Flight, type PacketInFlight, untracedFlight } from './nic.ts';
 import type { Netfilter, HookState } from './netfilter.ts';
 import { type HopDetail, type IcmpErrorInfo, type Packet, blankPacket, endsOf } from './packet.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
@@ -21,7 +22,7 @@ const neighbourMs = 3_000;
 
 /** The parts of the network stack that a packet passes through. */
 export interface PacketPathStack extends LinkLayer {
-  readonly machine: { readonly isOn: boolean };
+  readonly machine: { readonly isOn: boolean; readonly calls: CallTracer };
   readonly host: RoutedNamespace;
   readonly filter: Netfilter;
   readonly fabric: Fabric;
@@ -342,6 +343,7 @@ export class PacketPath {
       from: packet.from,
       to: packet.from,
       isBrief: packet.isBrief,
+      call: packet.call,
       ...answer.reply,
     };
     const event: NetEvent = { type: 'frame', hop: externalSite, packet: reply };
@@ -371,12 +373,18 @@ export class PacketPath {
     const outDevice = isRouted ? namespace.deviceFor(packet.dst) : undefined;
     const verdict = filter.filter(hook, packet, passage, outDevice);
     if (verdict === 'ACCEPT') return true;
+    const rule = {
+      chain: filter.lastDecision?.chains.at(-1),
+      comment: filter.lastDecision?.rule?.comment,
+    };
+    if (packet.call)
+      reportDrop(this.stack.site, packet.call, { reason: `filter ${hook}`, ...rule });
     this.hop(
       packet,
       `filter ${hook}`,
       passage.inDevice ?? '',
       verdict.replace('PROHIBIT', 'REJECT'),
-      { chain: filter.lastDecision?.chains.at(-1), comment: filter.lastDecision?.rule?.comment },
+      rule,
     );
     if (verdict === 'REJECT') this.reject(namespace, packet, 'port');
     else if (verdict === 'PROHIBIT') this.reject(namespace, packet, 'host');
@@ -420,6 +428,9 @@ export class PacketPath {
   private hopNat(hook: string, packet: Packet, passage: HookState): void {
     const { original, chains } = passage;
     if (packet.dst === original.dst && packet.src === original.src) return;
+    if (packet.call && packet.kind === 'SYN')
+      this.stack.machine.calls.route(packet.call, packet.dst);
+    if (packet.isBrief) return;
     const last = chains.at(-1) ?? 'conntrack';
     const way = chains.length > 0 ? ` by ${chains.join(', ')}` : '';
     const changed =
@@ -468,11 +479,12 @@ export class PacketPath {
   }
 
   private drop(packet: Packet, reason: string): void {
-    this.stack.nic.drop(packet.id, reason);
+    this.stack.nic.drop(packet.id, reason, packet.call);
   }
 
-  private flight(packet: Packet, isEncapsulated: boolean) {
-    const { id, protocol, note, sender = '', isBrief } = packet;
+  private flight(packet: Packet, isEncapsulated: boolean): PacketInFlight {
+    const { id, protocol, note, sender = '', isBrief, call } = packet;
+    if (call) return { id, what: note, flight: untracedFlight(isEncapsulated), call };
     const program = protocol === 'tcp' ? sender : '';
     const flight = new Flight(protocol, endsOf(packet), isEncapsulated, program, isBrief);
     return { id, what: note, flight };

@@ -189,7 +189,8 @@ export class NetStack {
     if (event.type === 'floating')
       return (this.floating ??= new FloatingAddresses(this)).receive(event);
     if (!this.machine.isOn) {
-      if ('packet' in event) this.nic.drop(event.packet.id, 'powered off');
+      if ('packet' in event) this.nic.drop(event.packet.id, 'powered off', event.packet.call);
+      else if (event.type === 'segment' && event.call) this.nic.drop(0, 'powered off', event.call);
       return;
     }
     switch (event.type) {
@@ -247,6 +248,7 @@ export class NetStack {
       to: peer,
       site: this.site.index,
       isBrief,
+      call: connection.call,
       sender: connection.owner.program.name,
       hops: 0,
       mark: 0,
@@ -254,18 +256,21 @@ export class NetStack {
   }
 
   private sendBrief(connection: TcpConnection, segment: OutgoingSegment): void {
-    const { namespace } = connection;
+    const { namespace, call } = connection;
     let { path } = connection;
     if (path === undefined || path.version !== this.version) {
       path = briefPath(this, namespace, this.packetOf(connection, segment));
       connection.path = path;
     }
+    // A third machine that relays a visitor's connection, as for a NodePort, may fail too.
+    if (call && path.to !== undefined && path.to.site !== connection.peerSite)
+      return this.path.output(namespace, this.packetOf(connection, segment));
     const id = this.packetId();
     const isFiltered =
       this.isStrictFor(namespace) &&
       !admitsBrief(this, namespace, this.packetOf(connection, segment), 'OUTPUT');
     if (path.to === undefined || isFiltered) {
-      this.nic.drop(id, isFiltered ? 'filter OUTPUT' : 'no route');
+      this.nic.drop(id, isFiltered ? 'filter OUTPUT' : 'no route', call);
       return;
     }
     const { kind, seq, ack, payload, note } = segment;
@@ -280,13 +285,14 @@ export class NetStack {
       from,
       site: index,
       to: connection.peer,
+      call,
     };
-    const packet: PacketInFlight = { id, what: note, flight: path.flight };
+    const packet: PacketInFlight = { id, what: note, flight: path.flight, call };
     const { netem } = namespace;
     if (netem === undefined || namespace.isLocal(connection.remote.ip))
       this.deliverBrief(event, packet, connection.peerSite);
     else if (!netem.enqueue(this.deliverBrief.bind(this, event, packet, connection.peerSite)))
-      this.nic.drop(id, 'lost');
+      this.nic.drop(id, 'lost', call);
   }
 
   /** Whether rules may match the segments of a namespace's established connections. */
@@ -307,7 +313,7 @@ export class NetStack {
   private receiveBrief(event: BriefSegment): void {
     const isLocal = event.site === this.site.index;
     const from = isLocal ? this.self : this.bySite.get(event.site);
-    if (!isLocal && !this.nic.accepts(from, 0)) return;
+    if (!isLocal && !this.nic.accepts(from, 0, this.nic.isCut, event.call)) return;
     this.neighbours.confirm(event.site);
     const connection = this.connections.get(event.to);
     if (connection !== undefined && !this.admits(connection, event)) return;
@@ -340,14 +346,20 @@ export class NetStack {
       from: event.to,
       site: this.site.index,
       to: event.from,
+      call: event.call,
     };
     const flight = new Flight('tcp', { src: this.self.ip, dst: from?.ip ?? '' });
-    this.deliverBrief(reset, { id: this.packetId(), what: 'RST', flight }, event.site);
+    this.deliverBrief(
+      reset,
+      { id: this.packetId(), what: 'RST', flight, call: event.call },
+      event.site,
+    );
   }
 
   private receiveFrame(event: NetEvent & { type: 'frame' }): void {
     const { packet } = event;
-    if (!this.nic.accepts(this.bySite.get(event.hop), packet.id)) return;
+    if (!this.nic.accepts(this.bySite.get(event.hop), packet.id, this.nic.isCut, packet.call))
+      return;
     this.neighbours.confirm(event.hop);
     this.path.fromWire(packet, event.vxlan === true ? this.bySite.get(event.hop) : undefined);
   }

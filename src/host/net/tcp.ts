@@ -9,6 +9,7 @@ import {
 } from '../../kernel/index.ts';
 import type { Process } from '../process.ts';
 import type { Connection, ConnectionHandler, ConnectOptions, Endpoint } from '../socket.ts';
+import { type CallOutcome, outcomeOf } from './call-tracer.ts';
 import type { FabricMachine } from './fabric.ts';
 import type { Segment } from './net-event.ts';
 import type { Flight } from './nic.ts';
@@ -78,6 +79,9 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   readonly local: Endpoint;
   readonly remote: Endpoint;
   readonly isBrief: boolean;
+  call: number;
+  /** Whether it reports that its call has arrived, or has yet to report the call's end. */
+  private callRole: 'server' | 'caller' | undefined;
   /** The peer's connection id and site. They are 0 and -1 until its first packet arrives. */
   peer = 0;
   peerSite = -1;
@@ -108,7 +112,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
     namespace: ConnectionNamespace,
     owner: Process,
     ends: ConnectionEndpoints,
-    isBrief: boolean,
+    { isBrief, call }: Pick<Packet, 'isBrief' | 'call'>,
   ) {
     this.namespace = namespace;
     this.owner = owner;
@@ -116,12 +120,13 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
     this.local = ends.local;
     this.remote = ends.remote;
     this.isBrief = isBrief;
-    this.timeouts = isBrief ? briefTimeouts : linuxTimeouts;
+    this.call = call;
+    this.timeouts = isBrief && !call ? briefTimeouts : linuxTimeouts;
     this.rtoFirst = this.timeouts.rtoFirst;
     this.keepAlive = this.timeouts.keepAlive;
     this.lastReceivedAt = namespace.stack.site.now;
     const { stack } = namespace;
-    if (!stack.site.logsTransitions) return;
+    if (!stack.site.logsTransitions || call) return;
     const { local, remote } = ends;
     const subject = `tcp ${local.ip}:${local.port} ↔ ${remote.ip}:${remote.port}`;
     this.log = new ChartLog(stack.site, tcpChart, subject, this.timers);
@@ -151,6 +156,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   /** Starts the connection as the client. */
   dial(handler: ConnectionHandler, options: ConnectOptions): void {
     this.handler = handler;
+    if (this.call && options.call === undefined) this.callRole = 'caller';
     this.live = tcpChart.start({ book: this, isServer: false }, this);
     if (options.timeoutMs !== undefined) {
       this.deadline = this.namespace.stack.timer(this.id, 'deadline', options.timeoutMs);
@@ -160,6 +166,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
 
   /** Starts the connection as the server, in response to a SYN. */
   accept(syn: Packet, accept: (connection: Connection) => ConnectionHandler): void {
+    if (this.call) this.callRole = 'server';
     this.peer = syn.from;
     this.peerSite = syn.site;
     this.live = tcpChart.start({ book: this, isServer: true }, this);
@@ -206,6 +213,8 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   }
 
   close(): void {
+    if (this.callRole === 'caller')
+      this.endCall({ problem: this.owner.isRunning ? 'timeout' : 'reset' });
     this.handler = undefined;
     this.step({ type: 'close' });
   }
@@ -276,12 +285,25 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
     this.received = packet.seq;
     if (packet.kind === 'FIN') return this.step({ type: 'fin' });
     this.namespace.stack.dataTap?.(this, packet.payload);
+    const { calls } = this.owner.machine;
+    if (this.callRole === 'caller') this.endCall(outcomeOf(packet.payload));
+    else if (this.callRole === 'server') {
+      this.call = packet.call;
+      calls.current = packet.call;
+      calls.arrive(packet.call, this.owner.pid);
+    }
     try {
       this.handler?.received(packet.payload, this);
     } catch (problem) {
       reportExceededLimit(this.owner, problem);
       this.close();
     }
+    calls.current = 0;
+  }
+
+  private endCall(outcome: CallOutcome): void {
+    this.callRole = undefined;
+    this.owner.machine.calls.end(this.call, outcome);
   }
 
   private acknowledge(ack: number): void {
@@ -365,6 +387,8 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
         const { handler } = this;
         this.handler = undefined;
         this.finish();
+        if (this.callRole === 'caller')
+          this.endCall({ problem: effect.reason === 'closed' ? 'reset' : effect.reason });
         handler?.closed?.(effect.reason, this);
       }
     }

@@ -1,5 +1,6 @@
 /** `proxy_pass`: src/http/modules/ngx_http_proxy_module.c and the upstream module. */
 import { isIp } from '../../host/net/address.ts';
+import type { CallTarget } from '../../host/net/call-tracer.ts';
 import { type HttpRequest, type HttpResponse, isHttpResponse } from '../../host/net/http.ts';
 import type { CloseReason, Connection, Endpoint } from '../../host/socket.ts';
 import { fromTls, overTls } from '../../k8s/client/tls-port.ts';
@@ -189,8 +190,18 @@ function sendUpstream(
       },
       closed: (reason) => end(failures[reason] ?? '', reason === 'timeout' ? 504 : 502),
     },
-    { timeoutMs: milliseconds(context, 'proxy_connect_timeout') },
+    {
+      timeoutMs: milliseconds(context, 'proxy_connect_timeout'),
+      parentCall: context.connection.call,
+      target: { host: remote.ip, port: remote.port, service: backendService(context) },
+    },
   );
+}
+
+/** Returns the Service that ingress-nginx has chosen for a request. */
+export function backendService({ variables }: NginxRequest): CallTarget['service'] {
+  const [namespace, name] = [variables.get('namespace'), variables.get('service_name')];
+  return namespace && name ? { namespace, name } : undefined;
 }
 
 const ownHeaders =

@@ -45,7 +45,10 @@ export class UpstreamClient {
     const deadline = process.site.now + settings.UPSTREAM_TIMEOUT_MS;
     const ip = yield* this.addressOf(host, deadline);
     const timeoutMs = deadline - process.site.now;
+    const target = { host, port };
+    const parentCall = process.machine.calls.current;
     if (ip === undefined) {
+      process.machine.calls.fail(parentCall, target, 'unresolved');
       const reason = timeoutMs < 1 ? 'i/o timeout' : 'no such host';
       return { status: 502, message: `dial tcp: lookup ${host}: ${reason}` };
     }
@@ -55,7 +58,13 @@ export class UpstreamClient {
       'max-forwards': String(forwards - 1),
       ...(settings.UPSTREAM_TOKEN !== '' && { authorization: `Bearer ${settings.UPSTREAM_TOKEN}` }),
     });
-    const options = { note: `GET ${path}`, timeoutMs, detail: 'brief' } as const;
+    const options = {
+      note: `GET ${path}`,
+      timeoutMs,
+      detail: 'brief',
+      parentCall,
+      target,
+    } as const;
     const result = yield* exchange(process, { ip, port }, request, options);
     if (result.type === 'failure') {
       const status = result.reason === 'late' ? 504 : 502;

@@ -108,6 +108,11 @@ export class EtcdDisk {
     if (kvs.length > 0 && data.database.membership.members.length === 1) data.isRestored = true;
   }
 
+  /** Returns the data that etcd last started with on a machine. */
+  servedOn(machine: string): StoredDatabase | undefined {
+    return this.served.get(machine);
+  }
+
   /** Opens a data directory. Returns undefined if it holds no database. */
   open(process: Process, directory: string): MemberData | undefined {
     const text = process.files.read(databasePath(directory));

@@ -14,6 +14,7 @@ import type { HistoryRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
 import { DiagramHistory } from '../diagrams/history.ts';
 import { RequestTracker } from '../diagrams/request-path/tracker.ts';
+import { VisitorLog } from '../../trace/visitor-log.ts';
 import { TrafficObserver } from '../traffic/traffic-observer.ts';
 import type { CurrentContext, PodView, ViewUpdate } from '../views.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
@@ -86,7 +87,8 @@ export class Observer {
   private readonly inFlight = new InFlightMessages();
   private readonly ticks = new TickLog();
   readonly terminals = new Terminals();
-  readonly traffic = new TrafficObserver(new Map());
+  private readonly visitorLog = new VisitorLog(this.cluster);
+  readonly traffic = new TrafficObserver(this.visitorLog.streams);
   /** The latest requests for missing files since the last update. */
   private missingFiles: readonly MissingFile[] = [];
   private readonly notSimulated = new NotSimulatedSettings();
@@ -154,6 +156,9 @@ export class Observer {
     const fields: Fields = entry.record;
     // More than half of all entries. Statechart diagrams ask the machines instead.
     if (fields['type'] === 'transition' || fields['type'] === 'state') return;
+    const request = this.visitorLog.take(entry);
+    if (request !== undefined) this.traffic.add(request);
+    if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
     this.narrator.take(entry);
     const cluster = this.definition.machines[entry.site]?.cluster;
     this.history.take(entry, this.cluster.forCluster(cluster));

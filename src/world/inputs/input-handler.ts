@@ -10,10 +10,12 @@ import type { ApiPort } from './api-port.ts';
 import { terminalName } from '../../lib/terminal-name.ts';
 import { LoginTerminals } from './login-terminals.ts';
 import { browserOf } from '../../programs/browser/browser.ts';
+import { noteInConsole } from '../../host/not-simulated.ts';
 import { homeOf } from '../../host/home.ts';
 import { ScriptRuns } from './script-runs.ts';
 import { writeHomeFiles } from './home-files.ts';
 import type { Fault, Input } from './input.ts';
+import type { VisitorEvent, Visitors } from '../visitors/visitors.ts';
 import { sendGoalRequest } from './send-goal-request.ts';
 
 /** The handler's receiver address on every site. The network card has the first. */
@@ -21,6 +23,7 @@ export const inputAddress = 2;
 
 export type ExternalEvent =
   | PublishedEvent
+  | VisitorEvent
   | { readonly type: 'boot' }
   | { readonly type: 'input'; readonly input: Input };
 
@@ -39,14 +42,16 @@ export class InputHandler {
   private readonly site: Site;
   private readonly cable: Cable;
   private readonly api: ApiPort | undefined;
+  private readonly visitors: Visitors;
   private readonly scripts: ScriptRuns;
   private readonly terminals: LoginTerminals;
 
-  constructor(machine: Machine, cable: Cable, api: ApiPort | undefined) {
+  constructor(machine: Machine, cable: Cable, api: ApiPort | undefined, visitors: Visitors) {
     this.machine = machine;
     this.site = machine.site;
     this.cable = cable;
     this.api = api;
+    this.visitors = visitors;
     this.scripts = new ScriptRuns(machine);
     this.terminals = new LoginTerminals(machine);
     const address = this.site.register(this);
@@ -60,6 +65,7 @@ export class InputHandler {
   receive(event: ExternalEvent): void {
     if (event.type === 'boot') return this.machine.switchOn();
     if (event.type === 'published') return publishedOf(this.machine)?.receive(event);
+    if (event.type === 'visitor') return this.visitors.receive(event);
     const { input } = event;
     switch (input.type) {
       case 'line':
@@ -83,6 +89,11 @@ export class InputHandler {
         return browserOf(this.machine).visit(input);
       case 'goal-request':
         return sendGoalRequest(this.machine, input);
+      case 'visitors': {
+        const problem = this.visitors.apply(input);
+        if (problem) noteInConsole(this.machine, `cannot send these visitors: ${problem}`);
+        return;
+      }
       case 'script':
         return this.scripts.start(input);
       case 'interrupt-script':

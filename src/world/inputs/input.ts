@@ -2,6 +2,8 @@
 import type { EditRequest } from '../../host/editing.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import { isObject } from '../../lib/json.ts';
+import { hasVisitorsShape } from '../../lib/visitor-input.ts';
+import type { VisitorsInput } from '../../lib/visitors.ts';
 import { type GoalRequestInput, isGoalRequest } from '../../trace/goal-request.ts';
 
 /** An external input to the world. A world, a seed and its inputs determine a history. */
@@ -66,6 +68,7 @@ export type Input =
       readonly stdin?: string;
     }
   | GoalRequestInput
+  | VisitorsInput
   /** Ctrl-C for a script. */
   | { readonly type: 'interrupt-script'; readonly run: number }
   /** A real client's message to the API server, through the bridge. */
@@ -122,6 +125,7 @@ export const isInput = (value: unknown): value is Input => isObject(value) && ha
 
 function hasShape(input: Record<string, unknown>): boolean {
   if (input['type'] === 'goal-request') return isGoalRequest(input);
+  if (input['type'] === 'visitors') return hasVisitorsShape(input);
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
@@ -154,6 +158,8 @@ export function describeInput(input: Input): string {
     case 'visit':
     case 'download':
       return input.url.slice(0, 200);
+    case 'visitors':
+      return `visitors ${input.to.kind === 'Service' ? 'svc' : 'ingress'}/${input.to.name.slice(0, 200)} ${input.rate}/s`;
     case 'fault': {
       const { do: what, ...target } = input.fault;
       return [what.replaceAll('-', ' '), ...Object.values(target).toReversed()].join(' ');
