@@ -5,10 +5,12 @@ import type { Ms } from '../kernel/index.ts';
 import { pressButton } from '../lib/html-form.ts';
 import type { VisitRequest } from '../programs/browser/browser.ts';
 import type { PageResponse } from '../programs/browser/record.ts';
-import type { World } from '../world/index.ts';
+import type { Input, World } from '../world/index.ts';
 import type { LearnerAction } from './course.ts';
-import type { LessonMove, LessonView } from './lesson.ts';
+import type { FaultAction, LessonMove, LessonView } from './lesson.ts';
 import { withNames } from './read/names.ts';
+import { parseFault } from '../world/inputs/parse-fault.ts';
+import { visitorsInput } from './lesson-visitors.ts';
 
 export type VisitAction = Extract<LearnerAction, { readonly visit: string }>;
 type AnswerAction = Extract<LearnerAction, { readonly tell: string } | { readonly quiz: string }>;
@@ -16,6 +18,11 @@ type Names = LessonView['names'];
 
 /** The time for the laptop's browser to load a page. */
 export const pageLoadMs: Ms = 1_000;
+
+export const faultInput = (action: FaultAction, names: Names = {}): Input =>
+  'visitors' in action
+    ? visitorsInput(action.visitors)
+    : { type: 'fault', fault: parseFault(withNames(action.fault, names)) };
 
 export function answerMove(action: AnswerAction, names: Names): LessonMove {
   if ('quiz' in action) return { do: 'quiz', quiz: action.quiz, answer: action.choice };

@@ -1,6 +1,6 @@
 /** Types for courses, the catalogue and the cheat sheet. */
 import type { ClickedObject } from '../session/session-file.ts';
-import type { Difficulty, Lesson, LessonKind, Topic } from './lesson.ts';
+import type { Difficulty, Lesson, LessonKind, Topic, Visitors } from './lesson.ts';
 import type { LessonWords, Recap, Span, Term } from './words.ts';
 import type { LessonLanguage } from '../lib/languages.ts';
 
@@ -39,6 +39,7 @@ export type LearnerAction =
   | { readonly command: string; readonly inVim?: VimEdit }
   /** A fault, in the syntax of `parseFault`. */
   | { readonly fault: string }
+  | { readonly visitors: Visitors }
   | { readonly waitMs: number }
   | { readonly write: string; readonly text: string }
   /** Opens an address in the laptop's browser. */
@@ -62,7 +63,7 @@ export function actionText(action: LearnerAction): string {
   if ('fault' in action) return action.fault;
   if ('write' in action) return action.text;
   if ('visit' in action) return action.visit;
-  if ('waitMs' in action || 'quiz' in action) return '';
+  if ('waitMs' in action || 'quiz' in action || 'visitors' in action) return '';
   return typeof action.answer === 'string' ? action.answer : action.answer.name;
 }
 

@@ -1,6 +1,7 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
 import type { RequestTarget } from '../trace/goal-request.ts';
 import type { LessonWorld } from './lesson-world.ts';
+import type { VisitorsInput } from '../lib/visitors.ts';
 
 export type { LessonMove } from '../session/session-file.ts';
 export type * from './progress/lesson-view.ts';
@@ -76,12 +77,18 @@ export interface Setup {
   readonly run?: readonly SetupAction[];
   /** The lesson or step begins when this is true. */
   readonly until?: Expression;
+  /** Visitors that start when the lesson or step begins. */
+  readonly visitors?: Visitors;
 }
 
-/** A shell command, a fault in the syntax of `parseFault`, or a wait. */
+/** Steady requests to a Service or an Ingress. A rate of 0 stops them. */
+export type Visitors = Omit<VisitorsInput, 'type'>;
+
+/** A shell command, a fault in the syntax of `parseFault`, a change of visitors, or a wait. */
 export type SetupAction =
   | { readonly command: string }
   | { readonly fault: string }
+  | { readonly visitors: Visitors }
   | { readonly waitMs: number };
 
 export interface Step extends Permissions {
@@ -104,6 +111,8 @@ export interface Step extends Permissions {
   readonly camera?: readonly Cue[];
   /** Faults that the step injects automatically. */
   readonly faults?: readonly ScriptedFault[];
+  /** Whether the learner may set the rate of the lesson's visitors. Defaults to `fixed`. */
+  readonly visitorRate?: 'fixed' | 'adjustable';
   readonly diagram?: StepDiagram;
   /** The main pane that opens when the step begins. Defaults to `nodes`. */
   readonly pane?: LessonPane;
@@ -296,12 +305,15 @@ export interface Cue {
 }
 
 /** A fault injected once per step: when `when` is true, or `afterMs` after the step started. */
-export interface ScriptedFault {
+export type ScriptedFault = {
   readonly when?: Expression;
   readonly afterMs?: number;
+} & FaultAction;
+
+export type FaultAction =
   /** In the syntax of `parseFault`, with the lesson's names: `power-off {home}`. */
-  readonly fault: string;
-}
+  | { readonly fault: string }
+  | { readonly visitors: Visitors };
 
 /** The cost of solving a step. */
 export interface StepCost {

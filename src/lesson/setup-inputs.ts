@@ -2,7 +2,7 @@
 import { type Ms, minute } from '../kernel/index.ts';
 import { setupRun } from './progress/progress.ts';
 import { nextInputTime } from '../session/timeline-entry.ts';
-import { parseFault } from '../world/inputs/parse-fault.ts';
+import { faultInput } from './action-inputs.ts';
 import type { TimedInput } from '../world/inputs/input.ts';
 import type { Lesson, Setup } from './lesson.ts';
 
@@ -37,7 +37,7 @@ function inputsOfSetup(setup: Setup, at: Ms, isStep: boolean): TimedInput[] {
       script.push(`sleep ${action.waitMs / 1000}`);
       waited += action.waitMs;
     } else
-      faults.push({ at: at + waited, input: { type: 'fault', fault: parseFault(action.fault) } });
+      faults.push({ at: at + waited, input: faultInput(action) });
   }
   // A step always gets a script, because its exit signals that the setup has run.
   if (script.length === 0 && !isStep) return [...files, ...faults];

@@ -139,7 +139,7 @@ export class Player {
     return this.lastVisit?.state === 'loaded' ? this.lastVisit.page : undefined;
   }
 
-  private enter(input: Input): void {
+  enter(input: Input): void {
     this.plan({ at: this.world.now, input });
     this.advance(1);
   }

@@ -47,15 +47,19 @@ export const endsInDemonstration = (all: readonly TimelineEntry[]): boolean =>
   movesOf(all).findLast(({ move }) => move.do === 'begin' || move.do === 'show')?.move.do ===
   'show';
 
-/** Returns the times at which the lesson itself changed the cluster, by faults or step setup. */
+/** Returns the times at which the lesson itself changed the cluster, by faults, visitors or step setup. */
 export function scriptedTimes(all: readonly TimelineEntry[]): ReadonlySet<Ms> {
   const moments = new Set<Ms>();
   let isSetup = false;
+  let visitorsAt: Ms | undefined;
   for (const entry of all) {
     const what = isMove(entry) ? entry.move.do : undefined;
     if (what === 'setup' || what === 'begin') isSetup = what === 'setup';
-    // Only a setup's faults come later than its move.
-    const isFault = !isMove(entry) && entry.input.type === 'fault';
+    const type = isMove(entry) ? undefined : entry.input.type;
+    if (type === 'visitors') visitorsAt = entry.at;
+    if (what === 'begin' && visitorsAt === entry.at) moments.add(entry.at);
+    // Only a setup's faults and visitors come later than its move.
+    const isFault = type === 'fault' || type === 'visitors';
     if (what === 'fault' || what === 'setup' || (isSetup && isFault)) moments.add(entry.at);
   }
   return moments;

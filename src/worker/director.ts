@@ -143,7 +143,9 @@ export class SessionDirector implements Director {
     await this.host.advancing;
     const { engine } = this.host;
     if (engine === undefined) return;
-    this.timeline.record(engine.reached, (at) => ({ at, input }));
+    const permitted = engine.lesson ? engine.lesson.permit(input) : input;
+    if (permitted === undefined) return;
+    this.timeline.record(engine.reached, (at) => ({ at, input: permitted }));
     engine.setInputs(this.timeline.current.inputs);
     this.play();
     this.player.pacer.resetAfterInput(engine.observer.narrator.newest);

@@ -82,6 +82,7 @@ async function perform(page: HeldPage, action: LearnerAction): Promise<void> {
   if ('visit' in action) return visit(page, action);
   if ('write' in action) return page.act({ type: 'file', path: action.write, text });
   if ('fault' in action) return page.act({ type: 'fault', fault: parseFault(text) });
+  if ('visitors' in action) return page.act({ type: 'visitors', ...action.visitors });
   if ('quiz' in action) return page.move({ do: 'quiz', quiz: action.quiz, answer: action.choice });
   const answer = typeof action.answer === 'string' ? text : { ...action.answer, name: text };
   return page.move({ do: 'tell', goal: action.tell, answer });

@@ -4,6 +4,7 @@ import type { PlacedAction, LessonSource, Reject } from '../read/index.ts';
 import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import type { Click } from './click.ts';
 import type { StepSnapshot } from './lesson-evaluator.ts';
+import { writtenVisitors } from '../lesson-visitors.ts';
 
 export interface Attempt {
   readonly step: string;
@@ -23,6 +24,7 @@ export const attemptKey = ({ step, actions, clicks }: Attempt): string =>
 /** Returns an action as text, without its source location. */
 export const formatAction = (action: PlacedAction): string => {
   if ('waitMs' in action) return `# ${action.waitMs} ms later`;
+  if ('visitors' in action) return `# ${JSON.stringify(writtenVisitors(action.visitors))}`;
   if ('quiz' in action) return `# ${action.quiz}: ${action.choice.join(', ')}`;
   if ('visit' in action) {
     const { visit, isTrusted, submit, fields = {} } = action;

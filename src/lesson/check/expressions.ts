@@ -24,6 +24,7 @@ import { FieldChecker } from './fields.ts';
 import { checkHollowFaults } from './hollow-faults.ts';
 import { partProblem } from './partial-objects.ts';
 import { releaseOfWorld, withoutVersion } from '../../lib/kubernetes/world-name.ts';
+import { checkVisitors } from './visitors.ts';
 
 /** Variables that are available only in some contexts, with the reason. */
 const start = ['start', 'no step has started yet'] as const;
@@ -47,7 +48,11 @@ export function checkExpressions(source: CheckedSource, problems: Problems): voi
   const at = (key: string): SourceLocation => places.get(key) as SourceLocation;
   const names = Object.keys(lesson.names);
   const machines = machinesOf(source, problems);
-  if (source.proofs) checkHollowFaults({ ...source, proofs: source.proofs }, problems);
+  const { proofs } = source;
+  if (proofs) {
+checkHollowFaults({ ...source, proofs }, problems);
+checkVisitors({ ...source, proofs }, problems);
+}
   const scope = new ExpressionChecker(lesson, machines, problems);
   const beforeSteps = [start, now, typed, ...(names.includes('requests') ? [] : [requests])];
   for (const [i, name] of names.entries()) {

@@ -16,6 +16,7 @@ import { suggestName } from '../read/index.ts';
 import { emptyRequest } from '../goals/requests.ts';
 import { kindOfVariable, resourceTypes } from '../goals/resources.ts';
 import { hideableTypes } from '../goals/scope.ts';
+import { noVisitors } from '../goals/visitors/visitor-count.ts';
 
 const exampleContainer = {
   name: '',
@@ -81,7 +82,10 @@ function scopeOf(
     Object.assign(all, objects, { clusters: named['clusters'] ?? `map<string, ${cluster}>` });
     all['machines'] =
       `map<string, ${types.like('Machine', machineValue({ isOn: true, isCableCut: false }))}>`;
+    // The counts have no value under `start`.
+    if (!('visitors' in named)) delete all['visitors'];
     all['start'] = types.register('Start', all);
+    all['visitors'] ??= types.like('Visitors', noVisitors);
     all['now'] = 'int';
     all['typed'] = 'list<string>';
     all['answer'] = 'dyn';

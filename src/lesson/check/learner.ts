@@ -4,7 +4,7 @@ import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { parseTerminalComment, terminalName } from '../../lib/terminal-name.ts';
 import type { VisitRequest } from '../../programs/browser/browser.ts';
 import { actionText } from '../course.ts';
-import type { Lesson, LessonMove, LessonView } from '../lesson.ts';
+import type { Lesson, LessonMove, LessonView, Visitors } from '../lesson.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { type PlacedAction, namesIn, withNames } from '../read/index.ts';
 import { beginMove } from '../results/editions.ts';
@@ -25,6 +25,8 @@ import {
   type VisitAction,
   visitRequest,
 } from '../action-inputs.ts';
+import type { VisitorsInput } from '../../lib/visitors.ts';
+import { inputsAtBegin, permittedVisitors, targetKey } from '../lesson-visitors.ts';
 
 /** Simulated ms between two checks of a condition. */
 const pollMs = 100;
@@ -60,7 +62,7 @@ export class Learner {
   isSystemTouched = false;
   /** The running daemons, as `worker-1 kubelet`. */
   readonly daemons = new Set<string>();
-  private readonly lesson: Lesson;
+  protected readonly lesson: Lesson;
   private readonly player: Player;
   private readonly cluster = new ClusterState();
   private readonly evaluator: LessonEvaluator;
@@ -119,6 +121,16 @@ export class Learner {
     return this.evaluator.isSolved;
   }
 
+  /** The last input for each target of visitors. */
+  get visitors(): ReadonlyMap<string, VisitorsInput> {
+    const inputs = this.player.inputs.flatMap(({ input }) => (input.type === 'visitors' ? input : []));
+    return new Map(inputs.map((input) => [targetKey(input.to), input]));
+  }
+
+  get isWaitingForVisitors(): boolean {
+    return this.evaluator.isWaitingForVisitors;
+  }
+
   get isOpen(): boolean {
     return this.view.prediction?.isOpen !== false;
   }
@@ -163,6 +175,7 @@ export class Learner {
     this.stuck = undefined;
     this.prepare(step);
     this.printed = '';
+    for (const input of inputsAtBegin(this.lesson, step)) this.player.plan({ at: this.now, input });
     this.move(beginMove(this.lesson, step));
   }
 
@@ -208,6 +221,7 @@ export class Learner {
     const { names } = this.view;
     if ('command' in action) this.type(action.command);
     else if ('fault' in action) player.fault(withNames(action.fault, names));
+    else if ('visitors' in action) this.setVisitors(action.visitors);
     else if ('write' in action) player.write(action.write, withNames(action.text, names));
     else if ('tell' in action || 'quiz' in action) this.move(answerMove(action, names));
     else if ('visit' in action) this.visit(action);
@@ -222,6 +236,11 @@ export class Learner {
       terminal === 1
         ? this.player.command(this.terminal, text, timeoutMs)
         : this.player.command(terminalName(terminal), `${text}  # stays`);
+  }
+
+  private setVisitors(visitors: Visitors): void {
+    const input = permittedVisitors(visitors, this.lesson, this.view.step);
+    if (input !== undefined) this.player.enter(input);
   }
 
   private visit(action: VisitAction): void {
@@ -338,9 +357,9 @@ export class Learner {
   /** Advances the evaluator to the current time, and enters the faults and requests that are due. */
   private catchUp(): void {
     this.evaluator.advanceTo(this.now);
-    for (const { move, fault } of this.evaluator.faults) {
+    for (const { move, input } of this.evaluator.faults) {
       this.move(move);
-      this.player.fault(fault);
+      this.player.enter(input);
     }
     const requests = this.evaluator.dueRequests(this.now);
     for (const input of requests) this.player.plan({ at: this.now + 1, input });

@@ -84,6 +84,16 @@ export class LessonEvaluator {
     return steps.some(({ id, solvedAt }) => id === step && solvedAt !== undefined);
   }
 
+  /** Whether visitors are being served, and more of that may still meet a goal. */
+  get isWaitingForVisitors(): boolean {
+    const { served, failed } = this.progress.visitors.recent;
+    if (served === 0n || failed > 0n) return false;
+    return this.view.goals.some(({ id, heldUntil, brokenAt }) => {
+      const finding = brokenAt === undefined ? this.progress.findingOf(id) : undefined;
+      return heldUntil !== undefined || (finding?.is === 'visitors' && !finding.isFinal);
+    });
+  }
+
   snapshot(at: Ms): StepSnapshot {
     const { view } = this;
     const predictions = [view.prediction, this.mirror?.view.prediction];

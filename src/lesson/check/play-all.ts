@@ -129,7 +129,9 @@ class LessonRun {
   /** Returns the learner of the first solution, if its world can be restored for the attempts. */
   private restoredLearner(): Learner | undefined {
     const { first } = this;
-    if (first === undefined || !restoreSnapshot(first.learner, first.before)) return undefined;
+    // A new recording would lack the start of the setup's visitors.
+    if (first === undefined || first.before.visitors.size > 0) return undefined;
+    if (!restoreSnapshot(first.learner, first.before)) return undefined;
     first.learner.restart();
     return first.learner;
   }

@@ -4,7 +4,7 @@ import type { Step } from '../lesson.ts';
 import { clickButton } from './click.ts';
 import { Learner } from './learner.ts';
 import { type WorldSnapshot, restoreSnapshot, takeSnapshot } from './snapshot.ts';
-import { quietMs } from './settled.ts';
+import { quietMs, visitorsQuietMs } from './settled.ts';
 import type { Recording } from './recording.ts';
 import { firstSolution, isFirstSolution, attemptKey, type Attempt } from './attempts.ts';
 import { requestRoundMs } from '../progress/step-requests.ts';
@@ -145,7 +145,8 @@ class AttemptPlayer {
     learner.act(attempt.actions);
     const limitMs = attempt.isReading ? 0 : (this.source.proofs.waits[id] ?? 0);
     const latest = learner.now + limitMs;
-    learner.settle(limitMs, minQuietMs(step));
+    learner.settle(limitMs, minQuietMs(step) + (learner.visitors.size > 0 ? visitorsQuietMs : 0));
+    learner.until(() => !learner.isWaitingForVisitors, latest - learner.now);
     let isFine = attempt.isExpected(learner.checkpoint(key));
     if (!isFine && learner.now < latest) {
       learner.wait(latest - learner.now);

@@ -11,9 +11,14 @@ import {
   clusterNamesOf,
   type WorldDefinition,
 } from '../../world/definition.ts';
+import { visitorTimeoutMs } from '../../lib/visitors.ts';
+import { recentMs } from '../goals/visitors/visitor-tracker.ts';
 
 /** How long nothing must change before the cluster counts as settled. */
 export const quietMs: Ms = 5_000;
+
+/** How long a change takes to leave the visitors' recent counts. */
+export const visitorsQuietMs: Ms = visitorTimeoutMs + recentMs;
 
 /** Kinds that are written all the time. */
 const heartbeatKinds: ReadonlySet<string> = new Set([

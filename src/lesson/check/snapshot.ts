@@ -10,7 +10,7 @@ import type { World } from '../../world/index.ts';
 import { clusterNamesOf } from '../../world/definition.ts';
 import { adminRequests } from './admin-requests.ts';
 import type { Learner } from './learner.ts';
-import { isHeartbeat } from './settled.ts';
+import { isHeartbeat, visitorsQuietMs } from './settled.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 
 /** The objects of one cluster before an attempt. */
@@ -31,6 +31,7 @@ export interface WorldSnapshot {
   readonly hardware: ReadonlyMap<string, MachineState>;
   readonly hollowNodesOff: string;
   readonly daemons: ReadonlySet<string>;
+  readonly visitors: Learner['visitors'];
 }
 
 const home = '/home/learner';
@@ -54,6 +55,7 @@ export function takeSnapshot(learner: Learner): WorldSnapshot {
     hardware: new Map(learner.state.hardware),
     hollowNodesOff: hollowNodesOffIn(learner),
     daemons: daemonsOf(learner),
+    visitors: learner.visitors,
   };
 }
 
@@ -64,8 +66,11 @@ export function restoreSnapshot(learner: Learner, before: WorldSnapshot): boolea
   if (processesOf(laptop) !== before.processes) return false;
   restoreFiles(laptop.files, before.files);
   learner.isFresh = false;
+  for (const input of learner.visitors.values()) learner.enter({ ...input, rate: 0 }, 1);
   if (!restoreMachines(learner, before)) return false;
   if (!restoreObjects(learner, before)) return false;
+  for (const input of before.visitors.values()) learner.enter(input, 1);
+  if (learner.visitors.size > 0) learner.wait(visitorsQuietMs);
   learner.openNewTerminal();
   return true;
 }

@@ -1,9 +1,10 @@
 /** Compiles a goal's expressions, and finds the kinds that it depends on. */
 import { type CompiledRule, compileRule } from './command-goal.ts';
 import { requiresVariables, variableKinds } from './container-variables.ts';
-import { callKind, lineKind } from './pseudo-kinds.ts';
+import { callKind, lineKind, visitorKind } from './pseudo-kinds.ts';
 import type { CompiledExpression, LessonScope } from './scope.ts';
 import type { AnswerRule, Goal, PartialObject, RequestTest, Traffic } from '../lesson.ts';
+import { visitorLimitsIn } from './finding/visitor-conditions.ts';
 
 export interface CompiledGoal {
   readonly id: string;
@@ -11,6 +12,8 @@ export interface CompiledGoal {
   readonly test: GoalTest;
   /** Ends the period that an `always` or `never` goal covers. */
   readonly until: CompiledExpression | undefined;
+  /** The parts of a `cel` goal that cannot become true again, such as `visitors.failed == 0`. */
+  readonly limits: readonly CompiledExpression[];
   readonly holdForMs: number;
   readonly needs: readonly string[];
   /** The kinds whose changes can affect the goal. */
@@ -32,11 +35,13 @@ export type GoalTest =
 export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
   const test = compileTest(scope, goal);
   const until = goal.until === undefined ? undefined : scope.compile(goal.until);
+  const limits = test.type === 'cel' && test.expr.kinds.has(visitorKind) ? visitorLimitsIn(test.expr.expression) : [];
   return {
     id: goal.id,
     cluster: goal.cluster,
     test,
     until,
+    limits: limits.map((limit) => scope.compile(limit)),
     holdForMs: goal.holdForMs ?? 0,
     needs: goal.needs ?? [],
     kinds: new Set([...kindsOf(test), ...(until?.kinds ?? [])]),

@@ -6,6 +6,7 @@ import type { ClickedObject } from '../../session/session-file.ts';
 import type { Goal, GoalView, Lesson, Quiz, Step } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
 import { valuesOf } from './finding/finding-values.ts';
+import { parseFault } from '../../world/inputs/parse-fault.ts';
 
 const setup = { apply: [] };
 const world = { name: 'nodes-1', seed: 1 };
@@ -220,7 +221,7 @@ describe('a step', () => {
     expect(view.cue).not.toHaveProperty('pausedAt');
     const [fault] = progress.faults;
     expect(progress.faults).toEqual([
-      { move: { do: 'fault', step: 'step', fault: 0 }, fault: `kill-pause ${web.name}` },
+      { move: { do: 'fault', step: 'step', fault: 0 }, input: { type: 'fault', fault: parseFault(`kill-pause ${web.name}`) } },
     ]);
     if (fault !== undefined) progress.move(watched.player.world.now, fault.move);
     expect(progress.faults).toEqual([]);

@@ -7,6 +7,8 @@ export const clockKind = 'clock';
 export const containerKind = 'container';
 /** The pseudo-kind for a finished request; see `in-flight-requests.ts`. */
 export const callKind = 'call';
+/** The pseudo-kind for the counts in `visitors`. */
+export const visitorKind = 'visitor';
 /** The pseudo-kind for `pages` and `writes`. */
 export const historyKind = 'history';
 /** The pseudo-kind for a write to any object but an Event or a Lease. */

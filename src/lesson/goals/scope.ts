@@ -11,6 +11,7 @@ import {
   historyKind,
   lineKind,
   machineKind,
+  visitorKind,
 } from './pseudo-kinds.ts';
 import { kindOfVariable, resourceTypes } from './resources.ts';
 
@@ -33,6 +34,7 @@ export const hideableTypes = {
   builds: 'list<dyn>',
   pages: 'list<dyn>',
   writes: 'list<dyn>',
+  visitors: 'dyn',
   clusters: 'map<string, dyn>',
 } as const;
 
@@ -148,6 +150,7 @@ export class LessonScope {
     if (variable === 'dockerContainers') return [containerKind];
     if (variable === 'requests') return [callKind];
     if (variable === 'pages' || variable === 'writes') return [historyKind];
+    if (variable === 'visitors') return [visitorKind];
     if (variable === 'now') return [clockKind];
     if (variable === 'typed') return [lineKind];
     const kind = kindOfVariable(variable);

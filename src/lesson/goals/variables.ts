@@ -17,11 +17,13 @@ import { machineKind } from './pseudo-kinds.ts';
 import { type LookUp, functionContextKey } from './scope.ts';
 import { StepHistory } from './step-history.ts';
 import { toCelObject } from './values.ts';
+import { noVisitors, type VisitorsValue } from './visitors/visitor-count.ts';
 
 type Values = Readonly<Record<string, unknown>>;
 
 export class Variables {
   history = new StepHistory();
+  visitors: VisitorsValue = noVisitors;
   private readonly cluster: ClusterState;
   /** The names of the world's clusters, the default first; empty if there is only one. */
   private readonly clusters: readonly string[];
@@ -63,6 +65,7 @@ export class Variables {
     if (name === 'dockerContainers') return this.dockerContainers();
     if (name === 'custom') return this.custom(this.objectsOf);
     if (name === 'pages' || name === 'writes') return this.history[name];
+    if (name === 'visitors') return this.visitors;
     if (name === 'builds') return this.builds;
     let value = this.cache.get(name);
     if (value === undefined) {

@@ -1,6 +1,7 @@
 /** A learner's progress at one point in history. It contains only ids; the page has the texts. */
 import type { DiagramKind, LessonPane, StepCost, Quiz } from '../lesson.ts';
 import type { RequestProblem } from '../../trace/goal-request.ts';
+import type { VisitorTarget } from '../../lib/visitors.ts';
 
 export interface LessonView {
   readonly id: string;
@@ -16,6 +17,8 @@ export interface LessonView {
   readonly deleted?: readonly DeletedObject[];
   /** Set if the step forbids some commands, so the console must check each line first. */
   readonly isRestricted?: true;
+  /** The targets of the lesson's own visitors. While there are any, the learner cannot change or add visitors. */
+  readonly visitors?: readonly VisitorTarget[];
   /** The goals of the current step. */
   readonly goals: readonly GoalView[];
   readonly prediction?: PredictionView;
@@ -60,7 +63,7 @@ export interface StepView {
 export interface GoalView {
   readonly id: string;
   readonly isMet: boolean;
-  /** When an `always` or `never` goal was violated. */
+  /** When an `always` or `never` goal was violated, or a limit on the step's visitors exceeded. */
   readonly brokenAt?: number;
   /** Set while the condition is true but must stay true until this time. */
   readonly heldUntil?: number;

@@ -14,7 +14,7 @@ import type { Finding, GoalFindings } from '../goals/finding/finding.ts';
 import { Surroundings } from '../goals/finding/surroundings.ts';
 import { EffortMeter } from './effort-meter.ts';
 import type { Lesson, LessonMove, LessonView, Permissions } from '../lesson.ts';
-import { namesIn, withNames } from '../read/names.ts';
+import { namesIn } from '../read/names.ts';
 import { RequestLog } from '../goals/requests.ts';
 import { objectsIn } from '../goals/resources.ts';
 import {
@@ -24,6 +24,7 @@ import {
   historyKind,
   lineKind,
   machineKind,
+  visitorKind,
   dependsOn,
 } from '../goals/pseudo-kinds.ts';
 import type { LookUp } from '../goals/scope.ts';
@@ -33,6 +34,11 @@ import { Variables } from '../goals/variables.ts';
 import type { GoalRequestInput } from '../../trace/goal-request.ts';
 import { requestInput } from '../../trace/goal-route.ts';
 import { DeletedObjects } from './deleted-objects.ts';
+import type { Input } from '../../world/inputs/input.ts';
+import { faultInput } from '../action-inputs.ts';
+import { actionText } from '../course.ts';
+import { VisitorTracker } from '../goals/visitors/visitor-tracker.ts';
+import { lockedTargets, permittedVisitors, scriptedVisitors } from '../lesson-visitors.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
@@ -45,6 +51,8 @@ export class Progress {
   private readonly compiled: CompiledLesson;
   private readonly variables: Variables;
   private readonly cluster: ClusterState;
+  /** Set only if an expression reads `visitors`. */
+  private readonly visitorTracker: VisitorTracker | undefined;
   private readonly openAt: Ms;
   /** The steps that have started, in order. */
   private steps: StepProgress[] = [];
@@ -71,6 +79,8 @@ export class Progress {
     this.cluster = cluster;
     this.compiled = compileLesson(lesson);
     this.variables = new Variables(cluster, this.compiled);
+    if (this.compiled.kinds.has(visitorKind)) this.visitorTracker = new VisitorTracker(cluster);
+    this.restartVisitorCounts(0);
     const { until } = this.compiled;
     this.isReady = until === undefined || until.value(this.variables.lookUp) === true;
   }
@@ -105,6 +115,16 @@ export class Progress {
 
   /** Advances time. Call it before an entry is applied, so that deadlines see the earlier state. */
   advanceTo(at: Ms): void {
+    while (this.visitorTracker !== undefined && this.visitorTracker.dueAt <= at) {
+      const { dueAt } = this.visitorTracker;
+      this.advanceSteps(dueAt);
+      this.variables.visitors = this.visitorTracker.update(dueAt);
+      this.change(dueAt, visitorKind);
+    }
+    this.advanceSteps(at);
+  }
+
+  private advanceSteps(at: Ms): void {
     const hasClock = this.compiled.kinds.has(clockKind);
     for (const step of this.steps) {
       if (hasClock && step.tick(at)) this.cachedView = undefined;
@@ -117,6 +137,7 @@ export class Progress {
     const hasCalled = this.steps.at(-1)?.handleEntry(entry) === true;
     if (this.steps.at(-1)?.followRequests(entry) === true) this.cachedView = undefined;
     if (this.compiled.kinds.has(historyKind)) this.addToHistory(entry);
+    this.countVisitors(entry);
     const watched = watchRecordOf(entry);
     if (watched?.type === 'watched-ssh') {
       this.variables.endRemoteProgram(watched.args);
@@ -144,6 +165,27 @@ export class Progress {
     // The objects of an erased machine disappear without writes.
     if (record?.type === 'power' && record.isErased)
       for (const each of this.compiled.kinds) this.change(entry.at, each);
+  }
+
+  private countVisitors(entry: TraceEntry): void {
+    if (this.visitorTracker?.handleEntry(entry) !== true) return;
+    this.variables.visitors = this.visitorTracker.update(entry.at);
+    // An expression that sees a new count must also see the write that began it.
+    const record = recordOf(entry);
+    if (record?.type === 'write') this.variables.change(record.object.kind);
+    this.change(entry.at, visitorKind);
+  }
+
+  private restartVisitorCounts(at: Ms, step?: string): void {
+    if (this.visitorTracker === undefined) return;
+    this.visitorTracker.restart(at, scriptedVisitors(this.compiled.lesson, step));
+    this.variables.visitors = this.visitorTracker.update(at);
+    this.variables.change(visitorKind);
+  }
+
+  /** The value of `visitors`. All counts are 0 if no expression reads it. */
+  get visitors(): Variables['visitors'] {
+    return this.variables.visitors;
   }
 
   private trackDeletion(record: WriteRecord): void {
@@ -190,7 +232,7 @@ export class Progress {
       case 'setup':
         this.preparing = { step: move.step, hasScriptEnded: false };
         this.setupTimes.set(move.step, at);
-        return;
+        return this.restartVisitorCounts(at, move.step);
       case 'restore':
         this.restored = { played: this.steps, moves: move.moves ?? [] };
         return this.deleted.clear();
@@ -221,6 +263,7 @@ export class Progress {
     const step = { ...newest, goals: newest.earlierGoals[(edition ?? 1) - 1] ?? newest.goals };
     const { cluster } = this;
     this.preparing = undefined;
+    this.restartVisitorCounts(at, id);
     const [defaultCluster] = this.compiled.clusters;
     const context = {
       lookUp: this.variables.begin(),
@@ -244,8 +287,8 @@ export class Progress {
     }
   }
 
-  /** The scripted faults that are due now, in the syntax of `parseFault`. */
-  get faults(): readonly { readonly move: LessonMove; readonly fault: string }[] {
+  /** The scripted faults that are due now. */
+  get faults(): readonly { readonly move: LessonMove; readonly input: Input }[] {
     const current = this.steps.at(-1);
     const due = current?.solvedAt === undefined ? (current?.scene.faults ?? []) : [];
     if (due.length === 0) return [];
@@ -253,10 +296,10 @@ export class Progress {
     const { texts } = this.variables;
     // A fault waits until all names in it have a value.
     return due
-      .filter(({ fault }) => namesIn(fault).every((name) => name in texts))
+      .filter(({ fault }) => namesIn(actionText(fault)).every((name) => name in texts))
       .map(({ number, fault }) => ({
         move: { do: 'fault', step, fault: number },
-        fault: withNames(fault, texts),
+        input: faultInput(fault, texts),
       }));
   }
 
@@ -290,6 +333,12 @@ export class Progress {
   /** Returns the command in a line that the console must refuse now, if any. */
   forbiddenCommandIn(line: string): string | undefined {
     return findForbiddenCommand(line, this.permissions);
+  }
+
+  /** Returns a learner's input as the current step accepts it, or undefined if it is refused. */
+  permit(input: Input): Input | undefined {
+    if (input.type !== 'visitors') return input;
+    return permittedVisitors(input, this.compiled.lesson, this.steps.at(-1)?.step.id);
   }
 
   private get permissions(): Permissions {
@@ -334,6 +383,7 @@ export class Progress {
     const { allow, deny } = this.permissions;
     const cue = current?.scene.cue;
     const diagram = current?.step.scene.diagram?.show;
+    const visitors = lockedTargets(this.compiled.lesson, current?.step.id);
     const faultTimes = steps.flatMap(({ scene }) => scene.faultTimes);
     return {
       id: this.compiled.lesson.id,
@@ -357,6 +407,7 @@ export class Progress {
       ...(restored && { earned }),
       ...(deleted.length > 0 && { deleted }),
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),
+      ...(visitors.length > 0 && { visitors }),
       goals: current?.goals ?? [],
       ...(prediction === undefined ? {} : { prediction }),
       ...(quiz === undefined ? {} : { quiz }),

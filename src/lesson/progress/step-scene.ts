@@ -3,7 +3,7 @@ import type { Ms } from '../../kernel/index.ts';
 import type { CompiledScene } from '../goals/compiled-scene.ts';
 import { dependsOn } from '../goals/pseudo-kinds.ts';
 import { parseSubject, type ResolvedDiagram } from '../diagram-subjects.ts';
-import type { CueView } from '../lesson.ts';
+import type { CueView, ScriptedFault } from '../lesson.ts';
 import type { CompiledExpression } from '../goals/scope.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { podsOfTarget, resolveCueTarget } from './cue-target.ts';
@@ -58,10 +58,13 @@ export class StepScene {
   }
 
   /** The faults that are due. The caller injects each as an input, and records that with a move. */
-  get faults(): readonly { readonly number: number; readonly fault: string }[] {
+  get faults(): readonly { readonly number: number; readonly fault: ScriptedFault }[] {
     return [...this.due]
       .filter((number) => !this.injectedAt.has(number))
-      .map((number) => ({ number, fault: this.scene.faults[number]?.fault.fault ?? '' }));
+      .flatMap((number) => {
+const fault = this.scene.faults[number]?.fault;
+return fault ? { number, fault } : [];
+});
   }
 
   get diagram(): ResolvedDiagram | undefined {

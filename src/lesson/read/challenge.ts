@@ -24,6 +24,7 @@ import { openText, type ReadFile } from './text.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
 import { readWorld, versionKeys } from './world-part.ts';
+import { readSetupVisitors } from './visitors-part.ts';
 
 /** The id of the only step. */
 const step = 'mend';
@@ -60,7 +61,7 @@ class ChallengeParser {
   read(id: string, whole: YamlPart): LessonSource {
     const fields = whole.fields(
       ['minutes', 'title', 'complaint', 'symptom', 'goals', 'hints', 'mended', 'repairs', 'wrong'],
-      [...syllabusKeys, ...versionKeys, 'apply', 'run', 'names', 'wait', 'waive', 'earlierGoals'],
+      [...syllabusKeys, ...versionKeys, 'apply', 'run', 'visitors', 'names', 'wait', 'waive', 'earlierGoals'],
     );
     const onlyLanguage = (this.onlyLanguage = onlyLanguageOf(fields.title));
     const at = (key: string, { place }: YamlPart): void => void this.places.set(key, place);
@@ -103,6 +104,7 @@ class ChallengeParser {
         apply: this.files(fields.apply?.items() ?? []),
         ...(fields.run === undefined ? {} : { run: readSetupRun(fields.run) }),
         until: fields.symptom.text(),
+...(fields.visitors && { visitors: readSetupVisitors(fields.visitors) }),
       },
       names: fields.names === undefined ? {} : readNames(fields.names, this.places),
       steps: [

@@ -6,6 +6,7 @@ import { resolveKindName, namespace } from '../goals/resources.ts';
 import type { SourceLocation } from './problems.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
+import { readVisitorsAction } from './visitors-part.ts';
 
 /** An action with its source location. */
 export type PlacedAction = { readonly place: SourceLocation } & LearnerAction;
@@ -86,6 +87,7 @@ function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedA
   if (part.isText()) return { place, command: part.text() };
   const fields = new Map(part.entries());
   const [what] = fields.keys();
+  if (fields.has('visitors')) return { place, visitors: readVisitorsAction(part) };
   if (what === 'wait') return { place, waitMs: part.fields(['wait']).wait.duration() };
   if (fields.has('from') && readBeside !== undefined) {
     const { write, from } = part.fields(['write', 'from']);
@@ -104,7 +106,7 @@ function readAction(part: YamlPart, readBeside: ReadBeside | undefined): PlacedA
   if (what === 'answer') return { place, ...readAnswer(part) };
   if (!fields.has('do')) {
     part.report(
-      'this is not a valid action: write a command, {do: FAULT, …}, {wait: 10s}, {write: FILE, text: …}, {visit: URL} or {answer: GOAL, type: …}',
+      'this is not a valid action: write a command, {do: FAULT, …}, {wait: 10s}, {write: FILE, text: …}, {visit: URL}, {visitors: svc/NAME} or {answer: GOAL, type: …}',
     );
     return { place, waitMs: 0 };
   }

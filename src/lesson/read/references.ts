@@ -85,8 +85,8 @@ function checkStep(
     const place = places.get(`${step}/cue/${id}`) as SourceLocation;
     for (const target of [follow, ...highlight]) checkNames(target, place, names, problems);
   }
-  for (const [i, { fault }] of faults.entries()) {
-    checkNames(fault, places.get(`${step}/fault/${i}`) as SourceLocation, names, problems);
+  for (const [i, fault] of faults.entries()) {
+    checkNames(actionText(fault), places.get(`${step}/fault/${i}`) as SourceLocation, names, problems);
   }
 }
 

@@ -71,7 +71,7 @@ function readObject(
   return { kind, name, namespace: namespace?.text() ?? 'default' };
 }
 
-function readNumber(part: YamlPart, min: number, max: number): number {
+export function readNumber(part: YamlPart, min: number, max: number): number {
   const number = part.count();
   if (number < min || number > max) part.report(`${part.name} must be from ${min} to ${max}`);
   return number;

@@ -5,6 +5,7 @@ import { diagramSubjects, parseSubject } from '../diagram-subjects.ts';
 import type { Cue, DiagramKind, ScriptedFault, StepDiagram } from '../lesson.ts';
 import { readFault } from './proofs.ts';
 import type { YamlPart } from './yaml-part.ts';
+import { readVisitorsAction } from './visitors-part.ts';
 
 /** `{cue: it-grows, when: 'size(pods) > 3', follow: deploy/web}` */
 export function readCue(part: YamlPart): Cue {
@@ -88,6 +89,6 @@ export function readScriptedFault(part: YamlPart): ScriptedFault {
   return {
     ...(when === undefined ? {} : { when: when.text() }),
     ...(after === undefined ? {} : { afterMs: after.duration() }),
-    fault: readFault(part, fields),
+    ...(fields.has('visitors') ? { visitors: readVisitorsAction(part, ['when', 'after']) } : { fault: readFault(part, fields) }),
   };
 }

@@ -1,9 +1,10 @@
-/** Parses the `setup` of a lesson or a step: files, commands, faults and waits. */
+/** Parses the `setup` of a lesson or a step: files, commands, faults, visitors and waits. */
 import type { Setup, SetupAction, StarterFile } from '../lesson.ts';
 import type { SourceLocation } from './problems.ts';
 import { readActions } from './proofs.ts';
 import type { ReadBeside } from './text.ts';
 import type { YamlPart } from './yaml-part.ts';
+import { readSetupVisitors } from './visitors-part.ts';
 
 /** @param prefix of its keys in `places`: `STEP/` for the setup of a step. */
 export function readSetup(
@@ -12,7 +13,7 @@ export function readSetup(
   readBeside: ReadBeside,
   prefix = '',
 ): Setup {
-  const { files, apply, run, until } = part.fields([], ['files', 'apply', 'run', 'until']);
+  const { files, apply, run, until, visitors } = part.fields([], ['files', 'apply', 'run', 'until', 'visitors']);
   places.set(`${prefix}setup`, part.place);
   places.set(`${prefix}until`, (until ?? part).place);
   return {
@@ -20,6 +21,7 @@ export function readSetup(
     apply: (apply?.items() ?? []).map((each) => fileBeside(each, readBeside)),
     ...(run && { run: readSetupRun(run) }),
     ...(until && { until: until.text() }),
+...(visitors && { visitors: readSetupVisitors(visitors) }),
   };
 }
 
@@ -49,7 +51,10 @@ export function readSetupRun(part: YamlPart): readonly SetupAction[] {
   for (const [i, action] of readActions(part).entries()) {
     if ('command' in action) run.push({ command: action.command });
     else if ('waitMs' in action) run.push({ waitMs: action.waitMs });
-    else if ('write' in action) {
+    else if ('visitors' in action) {
+      run.push({ visitors: action.visitors });
+      continue;
+    } else if ('write' in action) {
       parts[i]?.report('a setup cannot write files here: list them under `files` or `apply`');
     } else if (!('fault' in action)) {
       parts[i]?.report('a setup can run commands and faults, but not answers or visits');

@@ -37,6 +37,7 @@ export function readStep(
       'pane',
       'reveal',
       'diagnosis',
+      'visitorRate',
       'wait',
     ],
   );
@@ -92,6 +93,7 @@ export function readStep(
     ...(fields.diagnosis && {
       diagnosis: fields.diagnosis.oneOf(['automatic', 'on-request'] as const),
     }),
+    ...(fields.visitorRate && { visitorRate: fields.visitorRate.oneOf(['fixed', 'adjustable'] as const) }),
     ...(fields.reveal && { reveal: fields.reveal.items().map((each) => each.id()) }),
     ...(faults === undefined ? {} : { faults }),
     ...(fields.allow && { allow: fields.allow.items().map((each) => each.text()) }),

@@ -8,6 +8,7 @@ import type { Timeline } from './timeline.ts';
 import { beginMove } from '../../lesson/results/editions.ts';
 import { stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
 import { withEarlierValues } from '../../lesson/earlier-values.ts';
+import { inputsAtBegin } from '../../lesson/lesson-visitors.ts';
 
 /** The timeout for a lesson's setup, in simulated time. */
 export const lessonSetupLimit: Ms = 15 * minute;
@@ -39,9 +40,21 @@ export async function playMove(
 ): Promise<void> {
   if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, options))) return;
   const recorded = move.do === 'begin' ? beginMove(timeline.lesson, move.step) : move;
-  const moved = timeline.record(engine.reached, (at) => ({ at, move: recorded }));
+  const moved = recordMove(timeline, engine.reached, recorded);
   engine.setInputs(timeline.current.inputs);
   await advanceInSlices(engine, moved, options);
+}
+
+/** Records a move, after the visitors that start with it. Returns its time. */
+export function recordMove(timeline: Timeline, reached: Ms, move: LessonMove): Ms {
+  const { lesson } = timeline;
+  const inputs = lesson && move.do === 'begin' ? inputsAtBegin(lesson, move.step) : [];
+  const at = timeline.record(reached, (moment) => ({ at: moment, move }));
+  // Use the order of a merged saved session: at equal times, inputs come before moves.
+  const entries = timeline.current.inputs;
+  const firstMove = entries.findIndex((entry) => entry.at === at && isMove(entry));
+  entries.splice(firstMove, 0, ...inputs.map((input) => ({ at, input })));
+  return at;
 }
 
 /** Returns whether the step can begin. An interrupted setup continues with the next `begin`. */

@@ -1,5 +1,4 @@
 /** Injects a lesson's faults and its goals' requests as ordinary inputs, so that a session replays them. */
-import { parseFault } from '../../world/inputs/parse-fault.ts';
 import type { Engine } from '../engine.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -11,8 +10,7 @@ export function enterScriptedInputs(engine: Engine, timeline: Timeline): void {
   // When replaying the past, or just after an input, they are already recorded.
   const isAhead = current.until > engine.reached || (current.inputs.at(-1)?.at ?? 0) > engine.now;
   if (faults.length + requests.length === 0 || isAhead) return;
-  for (const { move, fault } of faults) {
-    const input = { type: 'fault', fault: parseFault(fault) } as const;
+  for (const { move, input } of faults) {
     timeline.record(engine.reached, (at) => ({ at, input }));
     timeline.record(engine.reached, (at) => ({ at, move }));
   }

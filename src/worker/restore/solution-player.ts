@@ -2,6 +2,7 @@
 import type { Ms } from '../../kernel/index.ts';
 import {
   answerMove,
+  faultInput,
   formRequest,
   pageLoadMs,
   type VisitAction,
@@ -23,10 +24,9 @@ import { parseTerminalComment, terminalName } from '../../lib/terminal-name.ts';
 import { type PageResponse, visitOf } from '../../programs/browser/record.ts';
 import { parseInterruption, stayingCommand } from '../../session/interruption.ts';
 import { type Input, mainTerminal } from '../../world/index.ts';
-import { parseFault } from '../../world/inputs/parse-fault.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import { type AdvanceLimits, InlineEngine } from '../engine.ts';
-import { lessonSetupLimit, pollInterval, recordStepSetup } from '../playback/lesson-setup.ts';
+import { lessonSetupLimit, pollInterval, recordMove, recordStepSetup } from '../playback/lesson-setup.ts';
 import { enterScriptedInputs } from '../playback/scripted-inputs.ts';
 import { Timeline } from '../playback/timeline.ts';
 
@@ -113,7 +113,7 @@ export class SolutionPlayer {
 
   /** Makes moves, all at the same time. */
   *move(...moves: readonly LessonMove[]): Sliced {
-    for (const move of moves) this.timeline.record(this.engine.now, (at) => ({ at, move }));
+    for (const move of moves) recordMove(this.timeline, this.engine.now, move);
     yield* this.advanceTo(this.timeline.current.until);
   }
 
@@ -134,7 +134,10 @@ export class SolutionPlayer {
     const { names } = this.view;
     const text = withNames(actionText(action), names);
     if ('command' in action) return yield* this.type(text);
-    if ('fault' in action) yield* this.enter({ type: 'fault', fault: parseFault(text) });
+    if ('fault' in action || 'visitors' in action) {
+const input = this.progress.permit(faultInput(action, names));
+if (input !== undefined) yield* this.enter(input);
+}
     else if ('write' in action) yield* this.enter({ type: 'file', path: action.write, text });
     else if ('visit' in action) yield* this.visit(action);
     else if ('waitMs' in action) yield* this.wait(action.waitMs);

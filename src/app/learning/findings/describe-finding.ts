@@ -7,6 +7,7 @@ import {
   type ResponseFinding,
   type Subject,
   type ValueFinding,
+  type VisitorsFinding,
 } from '../../../worker/for-lessons.ts';
 import type { Span } from '../../../worker/protocol.ts';
 import type { FindingMessages } from '../../locales/en/findings.ts';
@@ -49,6 +50,8 @@ export function describeFinding(finding: Finding, words: FindingMessages): strin
       return (finding.isDeleting ? words.deleting : words.present)(
         describeOwner(finding.subject, words),
       );
+    case 'visitors':
+      return describeVisitors(finding, words);
     case 'changed':
       return words.changed(code(finding.actual, MAX_LIST));
     case 'command':
@@ -62,6 +65,24 @@ export function describeFinding(finding: Finding, words: FindingMessages): strin
     case 'value':
       return describeValue(finding, words);
   }
+}
+
+function describeVisitors(finding: VisitorsFinding, { visitors: words, gap }: FindingMessages): string {
+  const { period, field, served, failed, actual, bound, versions = {}, isFinal } = finding;
+  const when = words.periods[finding.isWholeStep ? 'step' : period];
+  const need = bound ? words.needs[bound.is](bound.value) : '';
+  if (field === 'rate') return words.rate(actual, need);
+  if (served + failed === 0) return words.none(when);
+  const images = Object.entries(versions).map(([image, count]) => `${code(image)} (${count})`);
+  return [
+    failed > 0 ? words.failed(failed, served + failed, when) : words.served(served, when),
+    images.length > 0 && words.versions(images),
+    words.measures[field]?.(actual, need),
+    /^(served|total|failed)$/.test(field) && bound && bound.value > 0 && words.count(field, need),
+    isFinal && words.countsAgain[period],
+  ]
+    .filter(Boolean)
+    .join(gap);
 }
 
 const named = ({ kind = '', name }: Subject): string => (name ? `${kind} ${code(name)}` : kind);

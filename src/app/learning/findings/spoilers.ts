@@ -62,6 +62,8 @@ export function withoutSpoilers(
   disclosure: Disclosure,
   stated: string,
 ): Finding | undefined {
+  // The chart shows the same counts, so they give nothing away.
+  if (finding.is === 'visitors') return finding;
   if (disclosure === 'none') return undefined;
   if (disclosure === 'guided' && isUntriedNumber(finding, stated)) return undefined;
   if (disclosure !== 'all' && disclosure !== 'guided' && !isSlip(finding, stated)) return undefined;

@@ -16,6 +16,7 @@
   import { reveal } from './reveal.ts';
   import { messages } from './messages.ts';
   import Note from './Note.svelte';
+  import { describeVisitors } from './describe-visitors.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 
@@ -46,6 +47,7 @@
               {#each action.inVim.keys as keys, number (number)}<kbd>{keys}</kbd>{/each}
             </p>
           {/if}
+        {:else if 'visitors' in action}<p>{describeVisitors(action.visitors)}</p>
         {:else if 'fault' in action}<Fault fault={action.fault} look="over" {onact} />
         {:else if 'write' in action}
           <p class="what">{messages.current.showWrites}</p>

@@ -39,8 +39,8 @@
   const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
 
-{#snippet explanation({ found, advice, isMistake }: GoalExplanation)}
-  {#if found.length > 0}<span class="found" class:mistake={isMistake}>
+{#snippet explanation({ found, advice, isMistake, isCounting }: GoalExplanation)}
+  {#if found.length > 0}<span class="found" class:mistake={isMistake} aria-live={isCounting ? 'off' : undefined}>
       <RichText spans={found} />
     </span>{/if}
   <RichText spans={advice} />

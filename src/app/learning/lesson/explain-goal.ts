@@ -11,6 +11,8 @@ export interface GoalExplanation {
   readonly advice: readonly Span[];
   /** Whether it names something that the learner did in this step, and got wrong. */
   readonly isMistake: boolean;
+  /** Set if the numbers change each second, so that a screen reader must not announce them. */
+  readonly isCounting?: true;
 }
 
 /** The circumstances in which an author's advice may be out of date. */
@@ -64,10 +66,13 @@ export function explainGoal(
       values,
     ),
   );
+  if (brokenAt !== undefined && shown?.is === 'visitors' && !plainText(advice).includes(words.again))
+    advice.push(words.findings.gap + words.findings.visitors.restart(words.again));
   if (found.length + advice.length === 0) return undefined;
   return {
     found,
     advice,
+    ...(shown?.is === 'visitors' && brokenAt === undefined && { isCounting: true }),
     isMistake:
       shown?.isOwn === true &&
       (shown.is !== 'value' || shown.actual !== '' || shown.misplaced !== undefined),

@@ -7,6 +7,7 @@ import {
   parseFault,
   parseInterruption,
   actionText,
+  visitorsInput,
 } from '../../../worker/for-lessons.ts';
 import type { LearnerAction } from '../../../worker/protocol.ts';
 import type { Action } from '../../state/actions.ts';
@@ -70,6 +71,7 @@ export async function performAction(
     const answer = typeof action.answer === 'string' ? text : { ...action.answer, name: text };
     await world.move({ do: 'tell', goal: action.tell, answer });
   } else if ('fault' in action) act({ id: 'lesson', text, fault: parseFault(text) });
+  else if ('visitors' in action) await world.act(visitorsInput(action.visitors));
   else if (action.inVim && isWatched) {
     const command = lesson.fillNames(action.inVim.command);
     act({ id: 'lesson', text: command, command });

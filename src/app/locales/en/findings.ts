@@ -4,6 +4,8 @@ import type { AnswerFinding, Relation } from '../../../worker/for-lessons.ts';
 const plural = (kind: string): string =>
   kind === 'Endpoints' ? kind : `${kind.replace(/s$/, 'se').replace(/cy$/, 'cie')}s`;
 
+const goalNeeds = (need: string): string => need && `; the goal needs ${need}`;
+
 /** `detail` is the key of a value, or the image of a version. */
 type AnswerText = (typed: string, owner: string, detail: string) => string;
 
@@ -99,6 +101,39 @@ export const findings = {
     `${what ? `${what}: wanted` : 'Wanted'} ${wanted}, found ${found}.`,
   atTheMoment: (what: string, wanted: string, found: string) =>
     `${what || 'Found'}: ${found} at the moment. The goal needs ${wanted}.`,
+  visitors: {
+    periods: {
+      step: 'in this step',
+      recent: 'in the last 10 seconds',
+      sinceRollout: 'since the rollout began',
+      sinceDrain: 'since the drain began',
+      sinceRateChange: 'at this rate',
+    },
+    none: (when: string) => `No request has ended ${when}.`,
+    served: (count: number, when: string) =>
+      `${count === 1 ? '1 request was' : `All ${count} requests were`} served ${when}.`,
+    failed: (failed: number, total: number, when: string) =>
+      `${failed} of ${total} ${total === 1 ? 'request' : 'requests'} failed ${when}.`,
+    versions: (images: readonly string[]) => `The answers came from ${images.join(', ')}.`,
+    needs: {
+      least: (value: number) => `at least ${value}`,
+      most: (value: number) => `at most ${value}`,
+    },
+    rate: (rate: number, need: string) => `The rate of requests is ${rate} a second${goalNeeds(need)}.`,
+    count: (field: string, need: string) =>
+      `The goal needs ${need} ${field === 'total' ? 'in total' : field === 'served' ? 'to be served' : 'to fail'}.`,
+    measures: {
+      meanMs: (ms, need) => `An answer took ${ms} ms on average${goalNeeds(need)}.`,
+      slowestMs: (ms, need) => `The slowest answer took ${ms} ms${goalNeeds(need)}.`,
+      secondsWithoutFailure: (seconds, need) => `The time without a failure is ${seconds} s${goalNeeds(need)}.`,
+    } as Readonly<Record<string, (value: number, need: string) => string>>,
+    countsAgain: {
+      sinceRollout: 'The count starts again with the next rollout.',
+      sinceDrain: 'The count starts again with the next drain.',
+      sinceRateChange: 'The count starts again when the rate changes.',
+    } as Readonly<Record<string, string>>,
+    restart: (button: string) => `To try again, click “${button}”.`,
+  },
   atThatTime: (fact: string) => `At that time: ${fact.replace(/ at the moment\b/, '')}`,
   lacks: (what: string, wanted: string, found: string) =>
     `${what}: ${wanted} is missing${found && `; found ${found}`}.`,

@@ -3,6 +3,8 @@ import type { FindingMessages } from '../en/findings.ts';
 /** Puts a space before Latin text and code. */
 const spaced = (text: string): string => text.replace(/^[\w`]/, ' $&');
 
+const goalNeeds = (need: string, unit: string): string => need && `，目标要求${need} ${unit}`;
+
 export const findings: FindingMessages = {
   gap: '',
   notYet: '^(还没有|还不行|还没有?完成)。',
@@ -74,6 +76,33 @@ export const findings: FindingMessages = {
     `${what && `${what}：`}要求${spaced(wanted)}，实际为${spaced(found)}。`,
   atTheMoment: (what, wanted, found) =>
     `${what && `${what}：`}目前为${spaced(found)}，目标要求${spaced(wanted)}。`,
+  visitors: {
+    periods: {
+      step: '在这一步中',
+      recent: '最近 10 秒内',
+      sinceRollout: '本次更新开始以来',
+      sinceDrain: '本次腾空节点以来',
+      sinceRateChange: '在当前速率下',
+    },
+    none: (when) => `${when}，还没有请求结束。`,
+    served: (count, when) => `${when}，${count} 个请求全部成功。`,
+    failed: (failed, total, when) => `${when}，${total} 个请求中有 ${failed} 个失败。`,
+    versions: (images) => `响应来自 ${images.join('、')}。`,
+    needs: { least: (value) => `至少 ${value}`, most: (value) => `不超过 ${value}` },
+    rate: (rate, need) => `访客每秒发送 ${rate} 个请求${goalNeeds(need, '个')}。`,
+    count: (field, need) => `目标要求${field === 'total' ? '' : field === 'served' ? '成功的' : '失败的'}请求${need} 个。`,
+    measures: {
+      meanMs: (ms, need) => `平均响应时间为 ${ms} 毫秒${goalNeeds(need, '毫秒')}。`,
+      slowestMs: (ms, need) => `最慢的响应用了 ${ms} 毫秒${goalNeeds(need, '毫秒')}。`,
+      secondsWithoutFailure: (seconds, need) => `连续没有失败的时间为 ${seconds} 秒${goalNeeds(need, '秒')}。`,
+    },
+    countsAgain: {
+      sinceRollout: '下一次更新时会重新计数。',
+      sinceDrain: '下一次腾空节点时会重新计数。',
+      sinceRateChange: '速率改变后会重新计数。',
+    },
+    restart: (button) => `要再试一次，请点击“${button}”。`,
+  },
   atThatTime: (fact) => `当时的情况：${fact.replace('目前', '')}`,
   lacks: (what, wanted, found) => `${what}：缺少 ${wanted}${found && `，现有 ${found}`}。`,
   includes: (what, value) => `${what}：不应包含 ${value}。`,

@@ -14,6 +14,7 @@
   import type { PlayedStep } from './handout-player.svelte.ts';
   import HandoutText from './HandoutText.svelte';
   import { messages } from './messages.ts';
+  import { describeVisitors } from '../../learning/lesson/describe-visitors.ts';
 
   let {
     lesson,
@@ -48,6 +49,7 @@
   const lineOf = (action: LearnerAction): string => {
     if ('command' in action) return action.command;
     if ('fault' in action) return messages.current.byHand(action.fault);
+    if ('visitors' in action) return describeVisitors(action.visitors);
     if ('visit' in action)
       return [messages.current.visit(action.visit), action.submit ?? []].flat().join(' → ');
     if ('tell' in action)

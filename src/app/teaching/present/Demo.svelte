@@ -23,6 +23,7 @@
   import Remote from './Remote.svelte';
   import type { RemoteCommand } from './remote.ts';
   import { messages } from './messages.ts';
+  import { describeVisitors } from '../../learning/lesson/describe-visitors.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -98,6 +99,7 @@
     {#if phase === 'question'}
       {#each demo.actions as action, index (index)}
         {#if 'command' in action}<div class="typed"><CommandText command={action.command} /></div>
+        {:else if 'visitors' in action}<p>{describeVisitors(action.visitors)}</p>
         {:else if 'fault' in action}<code>{lesson.fillNames(action.fault)}</code>
         {:else if 'visit' in action}<code>{lesson.fillNames(action.visit)}</code>
         {:else if 'write' in action}<code>{action.write}</code>{/if}

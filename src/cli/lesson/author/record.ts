@@ -8,12 +8,15 @@ import { proposeGoals } from '../../../lesson/assignment/goals.ts';
 import { inTerminal } from '../../../lesson/assignment/shell-text.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
 import type { Fault, Input } from '../../../world/index.ts';
+import { writtenVisitors } from '../../../lesson/lesson-visitors.ts';
+import { mergeEntries, scriptedTimes } from '../../../session/timeline-entry.ts';
 
 /** Returns a step and its solution in the format of `lesson.yaml`. */
 export function draftStep(session: SessionFile): string {
   // In a lesson's session, skip the setup and the earlier steps.
   const stepStart = session.lesson?.moves.findLast(({ move }) => move.do === 'begin')?.at ?? 0;
-  const inputs = session.inputs.filter(({ at }) => at >= stepStart);
+  const scripted = scriptedTimes(mergeEntries(session.inputs, session.lesson?.moves));
+  const inputs = session.inputs.filter(({ at, input }) => at >= stepStart && !(input.type === 'visitors' && scripted.has(at)));
   const actions = solutionOf(inputs, listActions(session));
   const goals = proposeGoals(session, inputs[0]?.at ?? session.until)
     .filter(({ isOptional }) => !isOptional)
@@ -64,6 +67,8 @@ function actionsOf(input: Input): unknown[] {
         .map(({ path, text }) => ({ write: path, text }));
     case 'fault':
       return [faultAction(input.fault)];
+    case 'visitors':
+      return [writtenVisitors(input)];
     default:
       return [];
   }

@@ -5,6 +5,11 @@ import type { Leftovers } from '../../../lesson/check/leftovers.ts';
 import type { StepResult } from '../../../lesson/check/recording.ts';
 import { formatAction } from '../../../lesson/check/attempts.ts';
 import { loadLesson, findPlaythrough } from './playthrough.ts';
+import { type CountValue, periods, type VisitorsValue } from '../../../lesson/goals/visitors/visitor-count.ts';
+import { VisitorTracker } from '../../../lesson/goals/visitors/visitor-tracker.ts';
+import { scriptedVisitors } from '../../../lesson/lesson-visitors.ts';
+import type { Lesson } from '../../../lesson/lesson.ts';
+import { ClusterState } from '../../../trace/cluster-state.ts';
 
 /** @param asked see `findPlaythrough`. */
 export function showPlay(folder: string, id: string, asked: string | undefined): number {
@@ -20,15 +25,45 @@ export function showPlay(folder: string, id: string, asked: string | undefined):
   return 0;
 }
 
+/** Prints the step's counts, and those of each period that differs. */
+function printVisitors(visitors: VisitorsValue): void {
+  if (visitors.total === 0n) return;
+  console.log(`visitors: ${formatCount(visitors)}`);
+  for (const period of periods) {
+    if (visitors[period].total !== visitors.total)
+      console.log(`visitors.${period}: ${formatCount(visitors[period])}`);
+  }
+}
+
+const formatCount = (count: CountValue): string =>
+  [
+    ...(['served', 'failed', 'meanMs', 'slowestMs', 'secondsWithoutFailure'] as const).map((field) => `${field} ${count[field]}`),
+    ...Object.entries(count.versions).map(([image, served]) => `${served} from ${image}`),
+  ].join(', ');
+
 /** A learner that prints each action and its result. */
 class VerboseLearner extends Learner {
   /** Whether an action other than a click was done since the last summary. */
   private hasActed = false;
 
+  private readonly tracker: VisitorTracker;
+
+  constructor(lesson: Lesson, seedOffset: number) {
+    // The lesson's own tracker exists only if an expression reads the counts.
+    const cluster = new ClusterState();
+    const tracker = new VisitorTracker(cluster);
+    super(lesson, seedOffset, (entry) => {
+      cluster.apply(entry);
+      tracker.handleEntry(entry);
+    });
+    this.tracker = tracker;
+  }
+
   override begin(step: string): void {
     if (this.view.step !== undefined) this.printSummary();
     console.log(`--- ${step}`);
     super.begin(step);
+    this.tracker.restart(this.now, scriptedVisitors(this.lesson, step));
   }
 
   override do(action: PlacedAction): void {
@@ -57,6 +92,7 @@ class VerboseLearner extends Learner {
     const { isSolved, advised, outcomes, cause }: StepResult = this.checkpoint('sum');
     const { goals, prediction } = this.view;
     if (cause !== undefined) console.log(cause);
+    printVisitors(this.tracker.update(this.now));
     for (const { id, isMet } of goals) console.log(`${isMet ? '✓' : ' '} ${id}`);
     for (const hint of advised) console.log(`hint: ${hint}`);
     for (const outcome of outcomes) console.log(`${prediction?.id ?? ''}: ${outcome}`);

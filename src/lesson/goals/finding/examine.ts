@@ -30,6 +30,7 @@ import {
 } from './subject.ts';
 import { alternativesOf, callOf, conditionsOn, conjunctsOf, type Loop, loopOf } from './syntax.ts';
 import { isMap, objectIn, printValue } from './values.ts';
+import { findVisitors } from './visitor-conditions.ts';
 
 /** The fields that say which item a condition is about. */
 const identityFields = /^(kind|metadata\.name(space)?|name(space)?|pod|labels|type|key)$/;
@@ -56,6 +57,8 @@ export function examine(
 
 function find(node: ASTNode, frame: Frame, wanted: boolean): Finding | undefined {
   if (frame.valueOf(node) === wanted) return undefined;
+  const visitors = findVisitors(node, frame, wanted);
+  if (visitors) return visitors;
   switch (node.op) {
     case '!_':
       return find(node.args, frame, !wanted);
@@ -108,6 +111,11 @@ function findInBoth(
 ): Finding | undefined {
   const first = find(left, frame, wanted);
   if (first === undefined) return find(right, frame, wanted);
+  if (first.is === 'visitors' && !first.isFinal) {
+    // Waiting for more requests is pointless once a limit is exceeded.
+    const limit = find(right, frame, wanted);
+    return limit?.is === 'visitors' && limit.isFinal ? limit : first;
+  }
   if (first.is !== 'value' || !first.subject.field?.startsWith('status')) return first;
   const second = find(right, frame, wanted);
   const isSetting =
@@ -125,6 +133,7 @@ function findInEither(alternatives: readonly ASTNode[], frame: Frame): Finding |
   for (const candidate of candidates) {
     const found = find(candidate, frame, true);
     if (found?.is === 'value' && candidates.length > 1) return { ...found, isAlternative: true };
+    if (found?.is === 'visitors') return { ...found, isFinal: false };
     if (found) return found;
   }
   return undefined;

@@ -26,6 +26,8 @@ export function valuesOf({ actual, want }: Values, finding: Finding | undefined)
       return { actual, want: finding.subject.name ?? finding.subject.kind ?? want };
     case 'present':
       return { actual: finding.subject.name ?? actual, want };
+    case 'visitors':
+      return { actual: `${finding.actual}`, want: `${finding.bound?.value ?? want}` };
     case 'changed':
       return { actual: finding.actual, want };
     default:

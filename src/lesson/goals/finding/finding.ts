@@ -1,5 +1,6 @@
 /** The one fact because of which a goal is missed, as data. The scores of exams store it. */
 import type { ComparisonName } from '../functions/access/names.ts';
+import type { Period } from '../visitors/visitor-count.ts';
 
 export type Finding = (
   | AbsentFinding
@@ -7,6 +8,7 @@ export type Finding = (
   | PermissionFinding
   | ResponseFinding
   | AnswerFinding
+  | VisitorsFinding
   /** The object or file exists, but must not. */
   | { readonly is: 'present'; readonly subject: Subject; readonly isDeleting?: boolean }
   /** `actual` lists the fields and objects that had to stay as they were. */
@@ -49,6 +51,25 @@ export interface ValueFinding {
   readonly isRollingOut?: true;
   /** For a count that is too low: why the nearest item is not counted. */
   readonly nearest?: Finding | undefined;
+}
+
+/** The requests of visitors in the period that a goal reads. */
+export interface VisitorsFinding {
+  readonly is: 'visitors';
+  readonly period: 'step' | Period;
+  /** Set if the period has all requests of the step, as before the first rollout. */
+  readonly isWholeStep?: true;
+  readonly served: number;
+  readonly failed: number;
+  /** The field that misses the goal, such as `meanMs`, and its value. */
+  readonly field: string;
+  readonly actual: number;
+  /** For the field `versions`: the served requests by image. */
+  readonly versions?: Readonly<Record<string, number>>;
+  /** The number that the field is compared with, if it is a literal. */
+  readonly bound?: { readonly is: 'least' | 'most'; readonly value: number } | undefined;
+  /** Whether no further request in this period can meet the goal. */
+  readonly isFinal: boolean;
 }
 
 /** A wrong typed answer. It never has the right one. */

@@ -1,0 +1,62 @@
+/** Checks that a lesson's visitors can be sent, and that a learner can do what its solutions do. */
+import { maxVisitorRate } from '../../lib/visitors.ts';
+import { goalExpressions, stepExpressions } from '../goals/expressions.ts';
+import { permittedVisitors, scriptedVisitors, targetKey } from '../lesson-visitors.ts';
+import type { Lesson, Step, Visitors } from '../lesson.ts';
+import type { LessonSource, Problems, SourceLocation } from '../read/index.ts';
+
+const readsCounts = /(?<![\w."'/-])visitors\.\w/;
+const readsRate = /\bvisitors(\.\w+)?\.rate\b/;
+
+export function checkVisitors(
+  { lesson, places, proofs }: Pick<LessonSource, 'lesson' | 'places' | 'proofs'>,
+  problems: Problems,
+): void {
+  const report = (key: string, cause: string): void =>
+    problems.add((places.get(key) ?? places.get('id')) as SourceLocation, cause);
+  const { until = '', run = [] } = lesson.setup;
+  if (usesCounts(lesson, [until]) && !run.some((action) => 'visitors' in action))
+    report('until', 'no visitors have started yet: start them under `run`');
+  let hasVisitors = false;
+  for (const step of lesson.steps) {
+    const scripted = scriptedVisitors(lesson, step.id);
+    if (peakRate(scripted) > maxVisitorRate) {
+      report(step.id, `the visitors send ${peakRate(scripted)} requests a second together; the limit is ${maxVisitorRate}`);
+      return;
+    }
+    const actions = [
+      ...Object.values(proofs.solutions).flatMap((solution) => solution[step.id] ?? []),
+      ...Object.values(proofs.rejects).flatMap((each) => (each.step === step.id ? each.run : [])),
+    ].filter((action) => 'visitors' in action);
+    for (const { visitors, place } of actions) {
+      if (permittedVisitors(visitors, lesson, step.id) === undefined)
+        problems.add(place, 'a learner cannot change visitors here: give the step `visitorRate: adjustable`, or use `faults`');
+    }
+    hasVisitors ||= scripted.length + actions.length > 0;
+    const problem = stepProblem(lesson, step, hasVisitors);
+    if (problem !== undefined) report(step.id, problem);
+  }
+}
+
+function stepProblem(lesson: Lesson, step: Step, hasVisitors: boolean): string | undefined {
+  if (!hasVisitors && usesCounts(lesson, stepExpressions(step)))
+    return 'this step reads `visitors`, but none are sent: add `visitors: svc/NAME` to a setup';
+  const goals = step.goals.flatMap(goalExpressions);
+  if (step.visitorRate === 'adjustable' && usesCounts(lesson, goals) && !readsRate.test(goals.join()))
+    return 'the learner can lower the rate in this step, so a goal must test `visitors.rate`';
+  return undefined;
+}
+
+const usesCounts = ({ names }: Lesson, expressions: readonly string[]): boolean =>
+  !('visitors' in names) && expressions.some((expression) => readsCounts.test(expression));
+
+/** Returns the highest total rate during a series of changes. */
+function peakRate(changes: readonly Visitors[]): number {
+  const rates = new Map<string, number>();
+  let peak = 0;
+  for (const { to, rate } of changes) {
+    rates.set(targetKey(to), rate);
+    peak = Math.max(peak, [...rates.values()].reduce((sum, each) => sum + each));
+  }
+  return peak;
+}

@@ -1,0 +1,109 @@
+/**
+ * Counts what a lesson's visitors got. Expressions see new counts at each whole second, and at the
+ * first failure in it, so the cost of goals does not grow with the rate.
+ */
+import { type Ms, second, type TraceEntry } from '../../../kernel/index.ts';
+import type { VisitorRequest, VisitorStream, VisitorTarget } from '../../../lib/visitors.ts';
+import type { ClusterState } from '../../../trace/cluster-state.ts';
+import { recordOf } from '../../../trace/records.ts';
+import { VisitorLog } from '../../../trace/visitor-log.ts';
+import { targetKey } from '../../lesson-visitors.ts';
+import type { Visitors } from '../../lesson.ts';
+import { Disruptions } from './disruptions.ts';
+import { type Period, VisitorCount, type VisitorsValue } from './visitor-count.ts';
+
+/** The length of the period `visitors.recent`. */
+export const recentMs: Ms = 10 * second;
+
+const countsFrom = (at: Ms): Record<'step' | Exclude<Period, 'recent'>, VisitorCount> => ({
+  step: new VisitorCount(at),
+  sinceRollout: new VisitorCount(at),
+  sinceDrain: new VisitorCount(at),
+  sinceRateChange: new VisitorCount(at),
+});
+
+export class VisitorTracker {
+  /** When the next update is due; Infinity while there are no recent requests. */
+  dueAt: Ms = Infinity;
+  private readonly log: VisitorLog;
+  private readonly disruptions: Disruptions;
+  private targets: ReadonlySet<string> = new Set();
+  private counts = countsFrom(0);
+  private rate = 0;
+  private recent: VisitorRequest[] = [];
+  /** Failures before this time wait for the next update. */
+  private quietUntil: Ms = 0;
+
+  constructor(cluster: ClusterState) {
+    this.log = new VisitorLog(cluster);
+    this.disruptions = new Disruptions(cluster, () => this.streams.flatMap(({ to }) => to ?? []));
+  }
+
+  /**
+   * Starts all counts again, except the recent one.
+   * @param scripted the lesson's own visitors. If it has none, those of the learner count.
+   */
+  restart(at: Ms, scripted: readonly Visitors[]): void {
+    this.targets = new Set(scripted.map(({ to }) => targetKey(to)));
+    this.counts = countsFrom(at);
+    this.updateRate(at);
+  }
+
+  /** Returns whether the counts must be updated at once. */
+  handleEntry(entry: TraceEntry): boolean {
+    const request = this.log.take(entry);
+    if (request !== undefined) return this.add(request, entry.at);
+    if (entry.record.type === 'visitor' && entry.record['step'] === 'stream') return this.updateRate(entry.at);
+    const record = recordOf(entry);
+    const period = record?.type === 'write' && this.disruptions.handleWrite(record.object);
+    if (period) this.counts[period] = new VisitorCount(entry.at);
+    return Boolean(period);
+  }
+
+  /** Returns the counts at a time, and schedules the next update. */
+  update(now: Ms): VisitorsValue {
+    this.recent = this.recent.filter(({ endedAt }) => endedAt > now - recentMs);
+    this.dueAt = this.recent.length > 0 ? nextSecond(now) : Infinity;
+    const recent = new VisitorCount();
+    for (const request of this.recent) recent.add(request);
+    const { rate } = this;
+    const { step, sinceRollout, sinceDrain, sinceRateChange } = this.counts;
+    return {
+      ...step.toValue(rate),
+      recent: recent.toValue(rate),
+      sinceRollout: sinceRollout.toValue(rate),
+      sinceDrain: sinceDrain.toValue(rate),
+sinceRateChange: sinceRateChange.toValue(rate),
+    };
+  }
+
+  /** Returns whether the rate has changed. */
+  private updateRate(now: Ms): boolean {
+    const rate = this.streams.reduce((sum, stream) => sum + stream.rate, 0);
+    if (rate === this.rate) return false;
+    this.rate = rate;
+    this.counts.sinceRateChange = new VisitorCount(now);
+    return true;
+  }
+
+  private add(request: VisitorRequest, now: Ms): boolean {
+    if (!this.isCounted(this.log.streams.get(request.stream)?.to)) return false;
+    this.disruptions.addRequest(request);
+    this.recent.push(request);
+    for (const count of Object.values(this.counts)) count.add(request);
+    this.dueAt = nextSecond(now);
+    if (request.isServed || now < this.quietUntil) return false;
+    this.quietUntil = this.dueAt;
+    return true;
+  }
+
+  private get streams(): VisitorStream[] {
+    return [...this.log.streams.values()].filter(({ to }) => this.isCounted(to));
+  }
+
+  private isCounted(to: VisitorTarget | undefined): boolean {
+    return to !== undefined && (this.targets.size === 0 || this.targets.has(targetKey(to)));
+  }
+}
+
+const nextSecond = (now: Ms): Ms => (Math.floor(now / second) + 1) * second;
