@@ -2,7 +2,11 @@
 import type { VisitorsInput, VisitorTarget } from '../lib/visitors.ts';
 import type { Lesson, ScriptedFault, Setup, SetupAction, Visitors } from './lesson.ts';
 
-export const visitorsInput = ({ to, rate }: Visitors): VisitorsInput => ({ type: 'visitors', to, rate });
+export const visitorsInput = ({ to, rate }: Visitors): VisitorsInput => ({
+  type: 'visitors',
+  to,
+  rate,
+});
 
 /** Returns the same text for all targets that name the same object. */
 export const targetKey = ({ cluster = '', kind, namespace, name }: VisitorTarget): string =>
@@ -15,7 +19,12 @@ export const formatTarget = ({ kind, name }: VisitorTarget): string =>
 /** Returns the action as a lesson's file has it. */
 export function writtenVisitors({ to, rate }: Visitors): Readonly<Record<string, unknown>> {
   const { kind: _kind, name: _name, namespace, ...options } = to;
-  return { visitors: formatTarget(to), rate, ...(namespace !== 'default' && { namespace }), ...options };
+  return {
+    visitors: formatTarget(to),
+    rate,
+    ...(namespace !== 'default' && { namespace }),
+    ...options,
+  };
 }
 
 const visitorsIn = (actions: readonly (SetupAction | ScriptedFault)[] = []): Visitors[] =>
@@ -48,7 +57,11 @@ export const lockedTargets = (lesson: Lesson, step: string | undefined): Visitor
  * Returns the input for a learner's change of visitors, or undefined if the step forbids it. The
  * lesson's targets keep their port, host and paths.
  */
-export function permittedVisitors({ to, rate }: Visitors, lesson: Lesson, step: string | undefined): VisitorsInput | undefined {
+export function permittedVisitors(
+  { to, rate }: Visitors,
+  lesson: Lesson,
+  step: string | undefined,
+): VisitorsInput | undefined {
   const own = ownTargets(lesson, step).get(targetKey(to));
   // Further visitors could use up the rate that a scripted spike needs.
   if (lockedTargets(lesson, step).length > 0 && (own !== undefined || rate > 0)) return undefined;

@@ -312,8 +312,7 @@ export type ScriptedFault = {
 
 export type FaultAction =
   /** In the syntax of `parseFault`, with the lesson's names: `power-off {home}`. */
-  | { readonly fault: string }
-  | { readonly visitors: Visitors };
+  { readonly fault: string } | { readonly visitors: Visitors };
 
 /** The cost of solving a step. */
 export interface StepCost {

@@ -36,8 +36,7 @@ function inputsOfSetup(setup: Setup, at: Ms, isStep: boolean): TimedInput[] {
     else if ('waitMs' in action) {
       script.push(`sleep ${action.waitMs / 1000}`);
       waited += action.waitMs;
-    } else
-      faults.push({ at: at + waited, input: faultInput(action) });
+    } else faults.push({ at: at + waited, input: faultInput(action) });
   }
   // A step always gets a script, because its exit signals that the setup has run.
   if (script.length === 0 && !isStep) return [...files, ...faults];

@@ -50,9 +50,9 @@ export function checkExpressions(source: CheckedSource, problems: Problems): voi
   const machines = machinesOf(source, problems);
   const { proofs } = source;
   if (proofs) {
-checkHollowFaults({ ...source, proofs }, problems);
-checkVisitors({ ...source, proofs }, problems);
-}
+    checkHollowFaults({ ...source, proofs }, problems);
+    checkVisitors({ ...source, proofs }, problems);
+  }
   const scope = new ExpressionChecker(lesson, machines, problems);
   const beforeSteps = [start, now, typed, ...(names.includes('requests') ? [] : [requests])];
   for (const [i, name] of names.entries()) {

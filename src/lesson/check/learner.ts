@@ -123,7 +123,9 @@ export class Learner {
 
   /** The last input for each target of visitors. */
   get visitors(): ReadonlyMap<string, VisitorsInput> {
-    const inputs = this.player.inputs.flatMap(({ input }) => (input.type === 'visitors' ? input : []));
+    const inputs = this.player.inputs.flatMap(({ input }) =>
+      input.type === 'visitors' ? input : [],
+    );
     return new Map(inputs.map((input) => [targetKey(input.to), input]));
   }
 

@@ -21,7 +21,10 @@ export function checkVisitors(
   for (const step of lesson.steps) {
     const scripted = scriptedVisitors(lesson, step.id);
     if (peakRate(scripted) > maxVisitorRate) {
-      report(step.id, `the visitors send ${peakRate(scripted)} requests a second together; the limit is ${maxVisitorRate}`);
+      report(
+        step.id,
+        `the visitors send ${peakRate(scripted)} requests a second together; the limit is ${maxVisitorRate}`,
+      );
       return;
     }
     const actions = [
@@ -30,7 +33,10 @@ export function checkVisitors(
     ].filter((action) => 'visitors' in action);
     for (const { visitors, place } of actions) {
       if (permittedVisitors(visitors, lesson, step.id) === undefined)
-        problems.add(place, 'a learner cannot change visitors here: give the step `visitorRate: adjustable`, or use `faults`');
+        problems.add(
+          place,
+          'a learner cannot change visitors here: give the step `visitorRate: adjustable`, or use `faults`',
+        );
     }
     hasVisitors ||= scripted.length + actions.length > 0;
     const problem = stepProblem(lesson, step, hasVisitors);
@@ -42,7 +48,11 @@ function stepProblem(lesson: Lesson, step: Step, hasVisitors: boolean): string |
   if (!hasVisitors && usesCounts(lesson, stepExpressions(step)))
     return 'this step reads `visitors`, but none are sent: add `visitors: svc/NAME` to a setup';
   const goals = step.goals.flatMap(goalExpressions);
-  if (step.visitorRate === 'adjustable' && usesCounts(lesson, goals) && !readsRate.test(goals.join()))
+  if (
+    step.visitorRate === 'adjustable' &&
+    usesCounts(lesson, goals) &&
+    !readsRate.test(goals.join())
+  )
     return 'the learner can lower the rate in this step, so a goal must test `visitors.rate`';
   return undefined;
 }
@@ -56,7 +66,10 @@ function peakRate(changes: readonly Visitors[]): number {
   let peak = 0;
   for (const { to, rate } of changes) {
     rates.set(targetKey(to), rate);
-    peak = Math.max(peak, [...rates.values()].reduce((sum, each) => sum + each));
+    peak = Math.max(
+      peak,
+      [...rates.values()].reduce((sum, each) => sum + each),
+    );
   }
   return peak;
 }

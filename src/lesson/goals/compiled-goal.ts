@@ -35,7 +35,10 @@ export type GoalTest =
 export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
   const test = compileTest(scope, goal);
   const until = goal.until === undefined ? undefined : scope.compile(goal.until);
-  const limits = test.type === 'cel' && test.expr.kinds.has(visitorKind) ? visitorLimitsIn(test.expr.expression) : [];
+  const limits =
+    test.type === 'cel' && test.expr.kinds.has(visitorKind)
+      ? visitorLimitsIn(test.expr.expression)
+      : [];
   return {
     id: goal.id,
     cluster: goal.cluster,

@@ -221,7 +221,10 @@ describe('a step', () => {
     expect(view.cue).not.toHaveProperty('pausedAt');
     const [fault] = progress.faults;
     expect(progress.faults).toEqual([
-      { move: { do: 'fault', step: 'step', fault: 0 }, input: { type: 'fault', fault: parseFault(`kill-pause ${web.name}`) } },
+      {
+        move: { do: 'fault', step: 'step', fault: 0 },
+        input: { type: 'fault', fault: parseFault(`kill-pause ${web.name}`) },
+      },
     ]);
     if (fault !== undefined) progress.move(watched.player.world.now, fault.move);
     expect(progress.faults).toEqual([]);

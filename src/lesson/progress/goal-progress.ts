@@ -121,7 +121,10 @@ export class GoalProgress {
     const { test } = goal;
     switch (test.type) {
       case 'cel':
-        return goal.limits.every((limit) => this.holdsThroughout(now, limit, true)) && this.isTrue(test.expr);
+        return (
+          goal.limits.every((limit) => this.holdsThroughout(now, limit, true)) &&
+          this.isTrue(test.expr)
+        );
       case 'eventually':
         return this.isTrue(test.expr);
       case 'always':

@@ -62,9 +62,9 @@ export class StepScene {
     return [...this.due]
       .filter((number) => !this.injectedAt.has(number))
       .flatMap((number) => {
-const fault = this.scene.faults[number]?.fault;
-return fault ? { number, fault } : [];
-});
+        const fault = this.scene.faults[number]?.fault;
+        return fault ? { number, fault } : [];
+      });
   }
 
   get diagram(): ResolvedDiagram | undefined {

@@ -61,7 +61,17 @@ class ChallengeParser {
   read(id: string, whole: YamlPart): LessonSource {
     const fields = whole.fields(
       ['minutes', 'title', 'complaint', 'symptom', 'goals', 'hints', 'mended', 'repairs', 'wrong'],
-      [...syllabusKeys, ...versionKeys, 'apply', 'run', 'visitors', 'names', 'wait', 'waive', 'earlierGoals'],
+      [
+        ...syllabusKeys,
+        ...versionKeys,
+        'apply',
+        'run',
+        'visitors',
+        'names',
+        'wait',
+        'waive',
+        'earlierGoals',
+      ],
     );
     const onlyLanguage = (this.onlyLanguage = onlyLanguageOf(fields.title));
     const at = (key: string, { place }: YamlPart): void => void this.places.set(key, place);
@@ -104,7 +114,7 @@ class ChallengeParser {
         apply: this.files(fields.apply?.items() ?? []),
         ...(fields.run === undefined ? {} : { run: readSetupRun(fields.run) }),
         until: fields.symptom.text(),
-...(fields.visitors && { visitors: readSetupVisitors(fields.visitors) }),
+        ...(fields.visitors && { visitors: readSetupVisitors(fields.visitors) }),
       },
       names: fields.names === undefined ? {} : readNames(fields.names, this.places),
       steps: [

@@ -86,7 +86,12 @@ function checkStep(
     for (const target of [follow, ...highlight]) checkNames(target, place, names, problems);
   }
   for (const [i, fault] of faults.entries()) {
-    checkNames(actionText(fault), places.get(`${step}/fault/${i}`) as SourceLocation, names, problems);
+    checkNames(
+      actionText(fault),
+      places.get(`${step}/fault/${i}`) as SourceLocation,
+      names,
+      problems,
+    );
   }
 }
 

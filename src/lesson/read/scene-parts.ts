@@ -89,6 +89,8 @@ export function readScriptedFault(part: YamlPart): ScriptedFault {
   return {
     ...(when === undefined ? {} : { when: when.text() }),
     ...(after === undefined ? {} : { afterMs: after.duration() }),
-    ...(fields.has('visitors') ? { visitors: readVisitorsAction(part, ['when', 'after']) } : { fault: readFault(part, fields) }),
+    ...(fields.has('visitors')
+      ? { visitors: readVisitorsAction(part, ['when', 'after']) }
+      : { fault: readFault(part, fields) }),
   };
 }

@@ -13,7 +13,10 @@ export function readSetup(
   readBeside: ReadBeside,
   prefix = '',
 ): Setup {
-  const { files, apply, run, until, visitors } = part.fields([], ['files', 'apply', 'run', 'until', 'visitors']);
+  const { files, apply, run, until, visitors } = part.fields(
+    [],
+    ['files', 'apply', 'run', 'until', 'visitors'],
+  );
   places.set(`${prefix}setup`, part.place);
   places.set(`${prefix}until`, (until ?? part).place);
   return {
@@ -21,7 +24,7 @@ export function readSetup(
     apply: (apply?.items() ?? []).map((each) => fileBeside(each, readBeside)),
     ...(run && { run: readSetupRun(run) }),
     ...(until && { until: until.text() }),
-...(visitors && { visitors: readSetupVisitors(visitors) }),
+    ...(visitors && { visitors: readSetupVisitors(visitors) }),
   };
 }
 

@@ -93,7 +93,9 @@ export function readStep(
     ...(fields.diagnosis && {
       diagnosis: fields.diagnosis.oneOf(['automatic', 'on-request'] as const),
     }),
-    ...(fields.visitorRate && { visitorRate: fields.visitorRate.oneOf(['fixed', 'adjustable'] as const) }),
+    ...(fields.visitorRate && {
+      visitorRate: fields.visitorRate.oneOf(['fixed', 'adjustable'] as const),
+    }),
     ...(fields.reveal && { reveal: fields.reveal.items().map((each) => each.id()) }),
     ...(faults === undefined ? {} : { faults }),
     ...(fields.allow && { allow: fields.allow.items().map((each) => each.text()) }),

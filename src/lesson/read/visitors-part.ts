@@ -15,7 +15,10 @@ export function readSetupVisitors(part: YamlPart): Visitors {
 }
 
 /** @param otherKeys the keys that the caller reads. */
-export function readVisitorsAction(part: YamlPart, otherKeys: readonly ('when' | 'after')[] = []): Visitors {
+export function readVisitorsAction(
+  part: YamlPart,
+  otherKeys: readonly ('when' | 'after')[] = [],
+): Visitors {
   const fields = part.fields(['visitors'], [...optionKeys, ...otherKeys]);
   return readVisitors(fields.visitors, fields);
 }
@@ -35,7 +38,8 @@ function readTarget(part: YamlPart, { namespace, port, host, paths }: Options): 
   if (type === 'svc' && name.includes('.')) part.report('write the namespace under "namespace"');
   if (type === 'svc') host?.report('host can only be used with an Ingress');
   if (type === 'ingress') port?.report('port can only be used with a Service');
-  if (host && !/^[\w.-]*$/.test(host.text())) host.report('host must be a name, such as shop.example.com');
+  if (host && !/^[\w.-]*$/.test(host.text()))
+    host.report('host must be a name, such as shop.example.com');
   return {
     kind: type === 'ingress' ? 'Ingress' : 'Service',
     namespace: namespace?.text() ?? 'default',

@@ -26,7 +26,12 @@ import { parseInterruption, stayingCommand } from '../../session/interruption.ts
 import { type Input, mainTerminal } from '../../world/index.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import { type AdvanceLimits, InlineEngine } from '../engine.ts';
-import { lessonSetupLimit, pollInterval, recordMove, recordStepSetup } from '../playback/lesson-setup.ts';
+import {
+  lessonSetupLimit,
+  pollInterval,
+  recordMove,
+  recordStepSetup,
+} from '../playback/lesson-setup.ts';
 import { enterScriptedInputs } from '../playback/scripted-inputs.ts';
 import { Timeline } from '../playback/timeline.ts';
 
@@ -135,10 +140,9 @@ export class SolutionPlayer {
     const text = withNames(actionText(action), names);
     if ('command' in action) return yield* this.type(text);
     if ('fault' in action || 'visitors' in action) {
-const input = this.progress.permit(faultInput(action, names));
-if (input !== undefined) yield* this.enter(input);
-}
-    else if ('write' in action) yield* this.enter({ type: 'file', path: action.write, text });
+      const input = this.progress.permit(faultInput(action, names));
+      if (input !== undefined) yield* this.enter(input);
+    } else if ('write' in action) yield* this.enter({ type: 'file', path: action.write, text });
     else if ('visit' in action) yield* this.visit(action);
     else if ('waitMs' in action) yield* this.wait(action.waitMs);
     else yield* this.move(answerMove(action, names));

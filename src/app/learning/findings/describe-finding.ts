@@ -67,7 +67,10 @@ export function describeFinding(finding: Finding, words: FindingMessages): strin
   }
 }
 
-function describeVisitors(finding: VisitorsFinding, { visitors: words, gap }: FindingMessages): string {
+function describeVisitors(
+  finding: VisitorsFinding,
+  { visitors: words, gap }: FindingMessages,
+): string {
   const { period, field, served, failed, actual, bound, versions = {}, isFinal } = finding;
   const when = words.periods[finding.isWholeStep ? 'step' : period];
   const need = bound ? words.needs[bound.is](bound.value) : '';

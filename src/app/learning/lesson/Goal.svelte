@@ -40,7 +40,11 @@
 </script>
 
 {#snippet explanation({ found, advice, isMistake, isCounting }: GoalExplanation)}
-  {#if found.length > 0}<span class="found" class:mistake={isMistake} aria-live={isCounting ? 'off' : undefined}>
+  {#if found.length > 0}<span
+      class="found"
+      class:mistake={isMistake}
+      aria-live={isCounting ? 'off' : undefined}
+    >
       <RichText spans={found} />
     </span>{/if}
   <RichText spans={advice} />

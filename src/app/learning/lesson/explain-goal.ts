@@ -66,7 +66,11 @@ export function explainGoal(
       values,
     ),
   );
-  if (brokenAt !== undefined && shown?.is === 'visitors' && !plainText(advice).includes(words.again))
+  if (
+    brokenAt !== undefined &&
+    shown?.is === 'visitors' &&
+    !plainText(advice).includes(words.again)
+  )
     advice.push(words.findings.gap + words.findings.visitors.restart(words.again));
   if (found.length + advice.length === 0) return undefined;
   return {

@@ -119,13 +119,15 @@ export const findings = {
       least: (value: number) => `at least ${value}`,
       most: (value: number) => `at most ${value}`,
     },
-    rate: (rate: number, need: string) => `The rate of requests is ${rate} a second${goalNeeds(need)}.`,
+    rate: (rate: number, need: string) =>
+      `The rate of requests is ${rate} a second${goalNeeds(need)}.`,
     count: (field: string, need: string) =>
       `The goal needs ${need} ${field === 'total' ? 'in total' : field === 'served' ? 'to be served' : 'to fail'}.`,
     measures: {
       meanMs: (ms, need) => `An answer took ${ms} ms on average${goalNeeds(need)}.`,
       slowestMs: (ms, need) => `The slowest answer took ${ms} ms${goalNeeds(need)}.`,
-      secondsWithoutFailure: (seconds, need) => `The time without a failure is ${seconds} s${goalNeeds(need)}.`,
+      secondsWithoutFailure: (seconds, need) =>
+        `The time without a failure is ${seconds} s${goalNeeds(need)}.`,
     } as Readonly<Record<string, (value: number, need: string) => string>>,
     countsAgain: {
       sinceRollout: 'The count starts again with the next rollout.',

@@ -135,7 +135,8 @@ export const messages = {
   showing: 'Watch one way to solve it.',
   showAbout: 'This does not solve the step for you. Your own attempt is kept.',
   showWrites: 'Writes this file:',
-  showVisitors: (target: string, rate: number) => rate === 0 ? `Stop the visitors of ${target}` : `Send visitors to ${target}: ${rate} a second`,
+  showVisitors: (target: string, rate: number) =>
+    rate === 0 ? `Stop the visitors of ${target}` : `Send visitors to ${target}: ${rate} a second`,
   showVisits: 'Opens in the browser:',
   showAnswers: 'Answers',
   showClicks: 'Clicks',

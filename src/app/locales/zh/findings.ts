@@ -90,11 +90,13 @@ export const findings: FindingMessages = {
     versions: (images) => `响应来自 ${images.join('、')}。`,
     needs: { least: (value) => `至少 ${value}`, most: (value) => `不超过 ${value}` },
     rate: (rate, need) => `访客每秒发送 ${rate} 个请求${goalNeeds(need, '个')}。`,
-    count: (field, need) => `目标要求${field === 'total' ? '' : field === 'served' ? '成功的' : '失败的'}请求${need} 个。`,
+    count: (field, need) =>
+      `目标要求${field === 'total' ? '' : field === 'served' ? '成功的' : '失败的'}请求${need} 个。`,
     measures: {
       meanMs: (ms, need) => `平均响应时间为 ${ms} 毫秒${goalNeeds(need, '毫秒')}。`,
       slowestMs: (ms, need) => `最慢的响应用了 ${ms} 毫秒${goalNeeds(need, '毫秒')}。`,
-      secondsWithoutFailure: (seconds, need) => `连续没有失败的时间为 ${seconds} 秒${goalNeeds(need, '秒')}。`,
+      secondsWithoutFailure: (seconds, need) =>
+        `连续没有失败的时间为 ${seconds} 秒${goalNeeds(need, '秒')}。`,
     },
     countsAgain: {
       sinceRollout: '下一次更新时会重新计数。',

@@ -121,7 +121,8 @@ export const messages: LessonMessages = {
   showing: '请看其中一种解法。',
   showAbout: '演示不算你完成了这一步。你自己的进度会原样保留。',
   showWrites: '编写这个文件：',
-  showVisitors: (target, rate) => rate === 0 ? `停止 ${target} 的访客流量` : `向 ${target} 发送访客流量：每秒 ${rate} 个请求`,
+  showVisitors: (target, rate) =>
+    rate === 0 ? `停止 ${target} 的访客流量` : `向 ${target} 发送访客流量：每秒 ${rate} 个请求`,
   showVisits: '在浏览器中打开：',
   showAnswers: '回答',
   showClicks: '点击',

@@ -16,7 +16,9 @@ export function draftStep(session: SessionFile): string {
   // In a lesson's session, skip the setup and the earlier steps.
   const stepStart = session.lesson?.moves.findLast(({ move }) => move.do === 'begin')?.at ?? 0;
   const scripted = scriptedTimes(mergeEntries(session.inputs, session.lesson?.moves));
-  const inputs = session.inputs.filter(({ at, input }) => at >= stepStart && !(input.type === 'visitors' && scripted.has(at)));
+  const inputs = session.inputs.filter(
+    ({ at, input }) => at >= stepStart && !(input.type === 'visitors' && scripted.has(at)),
+  );
   const actions = solutionOf(inputs, listActions(session));
   const goals = proposeGoals(session, inputs[0]?.at ?? session.until)
     .filter(({ isOptional }) => !isOptional)

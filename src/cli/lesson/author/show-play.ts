@@ -5,7 +5,11 @@ import type { Leftovers } from '../../../lesson/check/leftovers.ts';
 import type { StepResult } from '../../../lesson/check/recording.ts';
 import { formatAction } from '../../../lesson/check/attempts.ts';
 import { loadLesson, findPlaythrough } from './playthrough.ts';
-import { type CountValue, periods, type VisitorsValue } from '../../../lesson/goals/visitors/visitor-count.ts';
+import {
+  type CountValue,
+  periods,
+  type VisitorsValue,
+} from '../../../lesson/goals/visitors/visitor-count.ts';
 import { VisitorTracker } from '../../../lesson/goals/visitors/visitor-tracker.ts';
 import { scriptedVisitors } from '../../../lesson/lesson-visitors.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
@@ -37,7 +41,9 @@ function printVisitors(visitors: VisitorsValue): void {
 
 const formatCount = (count: CountValue): string =>
   [
-    ...(['served', 'failed', 'meanMs', 'slowestMs', 'secondsWithoutFailure'] as const).map((field) => `${field} ${count[field]}`),
+    ...(['served', 'failed', 'meanMs', 'slowestMs', 'secondsWithoutFailure'] as const).map(
+      (field) => `${field} ${count[field]}`,
+    ),
     ...Object.entries(count.versions).map(([image, served]) => `${served} from ${image}`),
   ].join(', ');
 

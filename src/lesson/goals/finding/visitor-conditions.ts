@@ -13,13 +13,19 @@ type VisitorCondition = Pick<VisitorsFinding, 'period' | 'field' | 'bound' | 'is
 const growingFields: ReadonlySet<string> = new Set(['served', 'failed', 'total', 'slowestMs']);
 
 /** Returns what visitors got, if a condition without `&&`, `||` or `!` at its top reads them. */
-export function findVisitors(node: ASTNode, frame: Frame, wanted: boolean): VisitorsFinding | undefined {
+export function findVisitors(
+  node: ASTNode,
+  frame: Frame,
+  wanted: boolean,
+): VisitorsFinding | undefined {
   const condition = conditionOf(node, wanted);
   if (condition === undefined || frame.compiler.definitionOf('visitors')) return undefined;
   const { period, field } = condition;
   const visitors = frame.lookUp('visitors') as VisitorsValue;
   const count = period === 'step' ? visitors : visitors[period];
-  const versions = Object.entries(count.versions).map(([image, served]) => [image, Number(served)] as const);
+  const versions = Object.entries(count.versions).map(
+    ([image, served]) => [image, Number(served)] as const,
+  );
   return {
     is: 'visitors',
     ...condition,
@@ -61,5 +67,7 @@ function boundOf(node: ASTNode, wanted: boolean): VisitorsFinding['bound'] {
   if (!isEquality && !/^[<>]=?$/.test(node.op)) return undefined;
   // Each comparison divides the counts into those up to `last`, and those above it.
   const last = node.op === '<' || node.op === '>=' ? number - 1 : number;
-  return /^[<=]/.test(node.op) === wanted ? { is: 'most', value: last } : { is: 'least', value: last + 1 };
+  return /^[<=]/.test(node.op) === wanted
+    ? { is: 'most', value: last }
+    : { is: 'least', value: last + 1 };
 }

@@ -8,7 +8,12 @@ import { isDeepEqual } from '../../../api/equal.ts';
 import type { VisitorRequest, VisitorTarget } from '../../../lib/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 
-const watchedKinds: ReadonlySet<string> = new Set(['Deployment', 'StatefulSet', 'DaemonSet', 'Node']);
+const watchedKinds: ReadonlySet<string> = new Set([
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'Node',
+]);
 
 export class Disruptions {
   private readonly cluster: ClusterState;
@@ -59,7 +64,10 @@ export class Disruptions {
   }
 
   /** Whether a Service that visitors use selects Pods with these labels. */
-  private isVisited(namespace: string | undefined, labels: Readonly<Record<string, string>> = {}): boolean {
+  private isVisited(
+    namespace: string | undefined,
+    labels: Readonly<Record<string, string>> = {},
+  ): boolean {
     const targets = this.targets().filter((target) => target.namespace === namespace);
     return ([...this.cluster.of('Service').values()] as Service[]).some(({ metadata, spec }) => {
       const selector = Object.entries(spec?.selector ?? {});

@@ -77,4 +77,10 @@ export class VisitorCount {
 const toInt = (value: number): bigint => BigInt(Math.round(value));
 
 const none = new VisitorCount().toValue(0);
-export const noVisitors: VisitorsValue = { ...none, recent: none, sinceRollout: none, sinceDrain: none, sinceRateChange: none };
+export const noVisitors: VisitorsValue = {
+  ...none,
+  recent: none,
+  sinceRollout: none,
+  sinceDrain: none,
+  sinceRateChange: none,
+};

@@ -53,7 +53,8 @@ export class VisitorTracker {
   handleEntry(entry: TraceEntry): boolean {
     const request = this.log.take(entry);
     if (request !== undefined) return this.add(request, entry.at);
-    if (entry.record.type === 'visitor' && entry.record['step'] === 'stream') return this.updateRate(entry.at);
+    if (entry.record.type === 'visitor' && entry.record['step'] === 'stream')
+      return this.updateRate(entry.at);
     const record = recordOf(entry);
     const period = record?.type === 'write' && this.disruptions.handleWrite(record.object);
     if (period) this.counts[period] = new VisitorCount(entry.at);
@@ -73,7 +74,7 @@ export class VisitorTracker {
       recent: recent.toValue(rate),
       sinceRollout: sinceRollout.toValue(rate),
       sinceDrain: sinceDrain.toValue(rate),
-sinceRateChange: sinceRateChange.toValue(rate),
+      sinceRateChange: sinceRateChange.toValue(rate),
     };
   }
 
