@@ -64,8 +64,8 @@ export class LessonFolder {
   }
 
   /**
-   * Returns where a file is on disk. A lesson, a challenge, the glossary or `practice` that the
-   * folder lacks is looked up in the bundled lessons.
+   * Returns where a file is on disk. A lesson, a challenge, the glossary, `practice` or
+   * `incidents` that the folder lacks is looked up in the bundled lessons.
    */
   locate(path: string): string {
     const own = this.locateOwn(path);
@@ -114,7 +114,7 @@ export class LessonFolder {
     if (listed !== undefined) return listed.file;
     const lesson = this.find('lessons', first);
     if (lesson !== undefined) return join(dirname(lesson.file), ...rest);
-    const isOwn = ['glossary.yaml', 'practice'].includes(first)
+    const isOwn = ['glossary.yaml', 'practice', 'incidents'].includes(first)
       ? existsSync(join(this.root, first))
       : first === 'courses' || rest.length === 0 || this.has(id);
     return isOwn ? join(this.root, path) : undefined;
@@ -139,7 +139,7 @@ function entriesIn(folder: string): FolderEntry[] {
   const isLesson = (path: string): boolean => existsSync(join(path, 'lesson.yaml'));
   const lessonIn = (path: string): FolderEntry => entryOf('lessons', join(path, 'lesson.yaml'));
   if (isLesson(folder)) return [lessonIn(folder)];
-  if (basename(folder) === 'practice') return [];
+  if (basename(folder) === 'practice' || existsSync(join(folder, 'editions.yaml'))) return [];
   const kind = collections.get(basename(folder));
   if (kind !== undefined) {
     return pathsIn(folder)

@@ -113,13 +113,16 @@ export class ShopServer implements Daemon {
       return textResponse(200, 'this server answers no more requests');
     }
     if (path === '/readyz') {
-      const failure = yield* this.upstreams.callAll(settings.upstreams, request);
-      return failure ? this.fail(request, { ...failure, status: 503 }) : textResponse(200, 'ok');
+      const result = yield* this.upstreams.callAll(settings.upstreams, request);
+      return 'status' in result
+        ? this.fail(request, { ...result, status: 503 })
+        : textResponse(200, 'ok');
     }
-    const failure = this.refusalOf(request) ?? (yield* this.makePage(request));
-    if (failure !== undefined) return this.fail(request, failure);
+    const page = this.refusalOf(request) ?? (yield* this.makePage(request));
+    if ('status' in page) return this.fail(request, page);
     const host = process.env['HOSTNAME'] ?? '';
-    return textResponse(200, `${settings.NAME} ${this.release.version} on ${host}`);
+    const title = `${settings.NAME} ${this.release.version} on ${host}`;
+    return textResponse(200, [title, ...page].join('\n  uses '));
   }
 
   private refusalOf({ path, headers }: HttpRequest): PageFailure | undefined {
@@ -133,7 +136,7 @@ export class ShopServer implements Daemon {
     return undefined;
   }
 
-  private *makePage(request: HttpRequest): Coroutine<PageFailure | undefined> {
+  private *makePage(request: HttpRequest): Coroutine<PageFailure | string[]> {
     const { WAIT_MS, DATA_DIR, upstreams } = this.settings;
     yield* this.useCpu();
     if (WAIT_MS > 0) yield* sleep(WAIT_MS);

@@ -27,17 +27,19 @@ export class UpstreamClient {
     this.settings = settings;
   }
 
-  /** Calls the upstreams in turn on behalf of a request, and returns the first failure. */
-  *callAll(upstreams: readonly Upstream[], cause: HttpRequest): Coroutine<PageFailure | undefined> {
+  /** Calls the upstreams in turn on behalf of a request, and returns each one's first line, or the first failure. */
+  *callAll(upstreams: readonly Upstream[], cause: HttpRequest): Coroutine<PageFailure | string[]> {
+    const lines: string[] = [];
     for (const upstream of upstreams) {
-      const failure = yield* this.call(upstream, cause);
-      if (failure !== undefined)
-        return { ...failure, message: `Get "${upstream.url}": ${failure.message}` };
+      const result = yield* this.call(upstream, cause);
+      if (typeof result !== 'string')
+        return { ...result, message: `Get "${upstream.url}": ${result.message}` };
+      lines.push(result.split('\n', 1).join(''));
     }
-    return undefined;
+    return lines;
   }
 
-  private *call(upstream: Upstream, cause: HttpRequest): Coroutine<PageFailure | undefined> {
+  private *call(upstream: Upstream, cause: HttpRequest): Coroutine<PageFailure | string> {
     const { process, settings } = this;
     const { host, port, path } = upstream;
     const forwards = Math.min(maxForwards, Number(cause.headers['max-forwards'] ?? maxForwards));
@@ -71,8 +73,8 @@ export class UpstreamClient {
       return { status, message: goRequestError({ ip, port }, result) };
     }
     if (!isHttpResponse(result.payload)) return { status: 502, message: 'malformed HTTP response' };
-    const { status, reason } = result.payload;
-    return status < 400 ? undefined : { status: 502, message: `${status} ${reason}` };
+    const { status, reason, body } = result.payload;
+    return status < 400 ? body : { status: 502, message: `${status} ${reason}` };
   }
 
   private *addressOf(host: string, deadline: number): Coroutine<string | undefined> {

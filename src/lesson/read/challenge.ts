@@ -6,7 +6,7 @@ import type { Bilingual } from '../course.ts';
 import type { Goal, Lesson } from '../lesson.ts';
 import { plainText, sentencesIn } from '../plain-text.ts';
 import type { Block, LessonWords, Span, StepWords } from '../words.ts';
-import { readBlocks, readParagraph } from './blocks.ts';
+import { readBilingual, readHint, readLines, readSentence } from './yaml-texts.ts';
 import { expandManifest } from './challenge-manifest.ts';
 import { SharedTemplates } from './challenge-shared.ts';
 import { readWrongRepair } from './challenge-wrong.ts';
@@ -94,14 +94,17 @@ class ChallengeParser {
       fields.hints.report(`a challenge needs ${hintIds.length} hints`);
     const said = hints.map((part, i) => {
       at(`${step}/hint/${hintIds[i] ?? i}`, part);
-      return this.hint(part);
+      return readHint(part, this.problems, onlyLanguage);
     });
     const wrong = fields.wrong.entries().map((entry) => {
       const ids = goals.map(({ goal }) => goal.id);
       const repair = readWrongRepair(entry, ids, this.shared, onlyLanguage);
       this.places.set(`rejects/${repair.name}`, repair.place);
       this.places.set(`${step}/hint/${repair.name}`, repair.en.place);
-      const why = { en: this.blocks(repair.en), zh: this.blocks(repair.zh) };
+      const why = {
+        en: readLines(repair.en, this.problems),
+        zh: readLines(repair.zh, this.problems),
+      };
       return { ...repair, why };
     });
     const lesson: Lesson = {
@@ -129,8 +132,11 @@ class ChallengeParser {
         },
       ],
     };
-    const [title, complaint] = [this.both(fields.title), this.both(fields.complaint)];
-    const doneText = this.both(fields.mended);
+    const [title, complaint] = [
+      readBilingual(fields.title, this.problems, onlyLanguage),
+      readBilingual(fields.complaint, this.problems, onlyLanguage),
+    ];
+    const doneText = readBilingual(fields.mended, this.problems, onlyLanguage);
     const words = (language: LessonLanguage): LessonWords => {
       const stepWords: StepWords = {
         task: complaint[language],
@@ -211,30 +217,10 @@ class ChallengeParser {
     if (this.places.has(key)) part.report(`duplicate goal "${goal.id}"`);
     this.places.set(key, part.place);
     const said = bilingualFields(part.withData({ en, zh }), this.onlyLanguage);
-    return { goal, said: { en: this.spans(said.en), zh: this.spans(said.zh) } };
-  }
-
-  /** Parses a hint: its text, and an optional command that shows where to look. */
-  private hint(part: YamlPart): Bilingual<readonly Block[]> {
-    const { en, zh, look } = bilingualFields(part, this.onlyLanguage, ['look']);
-    const command = look === undefined ? [] : [{ command: look.text() }];
-    return { en: [...this.blocks(en), ...command], zh: [...this.blocks(zh), ...command] };
-  }
-
-  private both(part: YamlPart): Bilingual<readonly Block[]> {
-    const { en, zh } = bilingualFields(part, this.onlyLanguage);
-    return { en: this.blocks(en), zh: this.blocks(zh) };
-  }
-
-  /** Parses each line as a paragraph. */
-  private blocks(part: YamlPart): readonly Block[] {
-    const { place } = part;
-    const lines = part.text().split('\n');
-    return lines.flatMap((text) => readBlocks([{ text, place }], this.problems));
-  }
-
-  private spans(part: YamlPart): readonly Span[] {
-    return readParagraph([{ text: part.text(), place: part.place }], this.problems);
+    return {
+      goal,
+      said: { en: readSentence(said.en, this.problems), zh: readSentence(said.zh, this.problems) },
+    };
   }
 
   /** Parses the correct repairs as solutions. */

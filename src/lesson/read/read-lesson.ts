@@ -1,5 +1,7 @@
 /** Reads a lesson from its folder: `lesson.yaml`, its texts in one or both languages, and other files. */
 import type { LessonModule } from '../course.ts';
+import { readIncident } from '../incident/read-incident.ts';
+import { isIncident } from '../incident/selection.ts';
 import type { LessonWords } from '../words.ts';
 import { challengeFile, readChallenge } from './challenge.ts';
 import { readGlossary } from './glossary.ts';
@@ -38,6 +40,7 @@ export function readLesson(read: ReadFile, id: string): ParseResult<LessonSource
 
 function parseLesson(read: ReadFile, id: string): ParseResult<LessonSource> {
   const isGuided = read(`${id}/lesson.yaml`) !== undefined;
+  if (!isGuided && isIncident(id)) return readIncident(read, id);
   const isChallenge = !isGuided && read(challengeFile(id)) !== undefined;
   const reading = isChallenge ? readChallenge(read, id) : readGuided(read, id);
   const { value: source } = reading;

@@ -6,7 +6,7 @@ import type { StoredPaper } from '../paper.ts';
 import { readExam, type SourceFiles, valueOf } from './read-exam.ts';
 import { readTask } from './read-task.ts';
 
-const readerOf =
+export const readerOf =
   (files: SourceFiles): ReadFile =>
   (path) =>
     Object.hasOwn(files, path) ? bytesOf(files[path] ?? '') : undefined;

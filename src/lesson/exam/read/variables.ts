@@ -19,9 +19,20 @@ export function substituteVariables(
       if (!text.includes(`__${key}__`)) part.report(`__${key}__ is not used`);
     }
   }
+  return fillVariables(file, text, values, 'vary', problems);
+}
+
+/** @param key where a missing variable should have been defined, for the error message. */
+export function fillVariables(
+  file: string,
+  text: string,
+  values: ReadonlyMap<string, string>,
+  key: string,
+  problems: Problems,
+): string {
   const lines = text.split('\n').map((line, i) =>
     line.replaceAll(placeholder, (whole, name: string) => {
-      if (!values.has(name)) problems.add({ file, line: i + 1 }, `${whole} is not under "vary"`);
+      if (!values.has(name)) problems.add({ file, line: i + 1 }, `${whole} is not under "${key}"`);
       return values.get(name) ?? whole;
     }),
   );

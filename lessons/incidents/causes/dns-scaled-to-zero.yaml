@@ -1,0 +1,29 @@
+title:
+  en: CoreDNS was scaled to zero
+  zh: CoreDNS 被缩容到了零
+lesson: coredns
+challenge: what-was-the-name
+break:
+  - kubectl scale deployment coredns -n kube-system --replicas=0
+  - {wait: 5s}
+repair:
+  - kubectl scale deployment coredns -n kube-system --replicas=2
+hints:
+  - en: >-
+      `web` logs why a page failed. Which call fails, and with which error?
+    zh: >-
+      `web` 会把页面失败的原因写进日志。哪个调用失败了？报的是什么错？
+    look: kubectl logs -l app=web --tail=5
+  - en: No name resolves, in any Pod. Is the cluster's DNS server running?
+    zh: 任何 Pod 都解析不了名字。集群的 DNS 服务器在运行吗？
+    look: kubectl get deployments,endpointslices -n kube-system
+  - en: The Deployment `coredns` in `kube-system` has zero replicas. Scale it up.
+    zh: >-
+      `kube-system` 里的 Deployment `coredns` 副本数为零。请给它扩容。
+explanation:
+  en: |-
+    A colleague scaled **CoreDNS** to zero to restart it, and did not scale it up again. The home page needs no lookup, but every call to another Service does.
+    `web` logged failed lookups for all names, and the Service `kube-dns` had no endpoints.
+  zh: |-
+    同事为了重启 **CoreDNS** 把它缩容到零，之后忘了扩容。首页不需要域名查询，但调用其他 Service 都需要。
+    `web` 的日志显示所有名字都查询失败，而 Service `kube-dns` 没有端点。

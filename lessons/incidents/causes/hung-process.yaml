@@ -1,0 +1,26 @@
+title:
+  en: The process of __place__ hung, and had no liveness probe
+  zh: __place__ 的进程卡死了，又没有存活探针
+lesson: probes
+break:
+  - kubectl exec deployment/__place__ -- wget -qO- 127.0.0.1:8080/debug/hang
+  - {wait: 10s}
+repair:
+  - kubectl delete pods -l app=__place__
+hints:
+  - en: Start with the Pods. Does each of the four Deployments have a ready one?
+    zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？
+    look: kubectl get deployments,pods
+  - en: The Pod of `__place__` was ready before, and has not changed. How does its probe fail?
+    zh: >-
+      `__place__` 的 Pod 之前是就绪的，也没有任何变更。它的探针是怎样失败的？
+    look: kubectl describe pods -l app=__place__
+  - en: The process runs, but answers nothing. Delete the Pod, so that it is replaced.
+    zh: 进程还在运行，却不再响应。请删除这个 Pod，让新的 Pod 取代它。
+explanation:
+  en: |-
+    The process of `__place__` stopped answering, but did not exit. A readiness probe only takes a Pod out of its Service. With a **liveness probe**, the kubelet would have restarted the container.
+    There was no rollout and no restart, the log was silent, and the Pod's events showed that the probe timed out.
+  zh: |-
+    `__place__` 的进程不再响应，但也没有退出。就绪探针只会把 Pod 从 Service 里摘除。如果有**存活探针**，kubelet 就会重启容器。
+    没有上线，没有重启，日志也没有新内容，而 Pod 的事件显示探针超时。

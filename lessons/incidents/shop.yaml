@@ -1,0 +1,167 @@
+# The healthy shop, and what all incidents have in common. See FORMAT.md.
+version: 1.37
+minutes: 10
+objects:
+  - kind: ConfigMap
+    metadata: {name: settings}
+    data:
+      upstreams: /products=http://catalog,/cart=http://cart,/checkout=http://payments
+      catalog-cache-mb: '48'
+      cart-cache-mb: '40'
+      payments-cache-mb: '36'
+  - {kind: Secret, metadata: {name: web}, stringData: {token: blue-whale-42}}
+  - {kind: Secret, metadata: {name: payments}, stringData: {token: blue-whale-42}}
+  - kind: Deployment
+    metadata: {name: web}
+    spec:
+      replicas: 2
+      template:
+        spec:
+          containers:
+            - name: web
+              image: kubarium/shop:1.2
+              ports: [{containerPort: 8080}]
+              env:
+                - {name: NAME, value: web}
+                - {name: UPSTREAMS, valueFrom: {configMapKeyRef: {name: settings, key: upstreams}}}
+                - {name: UPSTREAM_TOKEN, valueFrom: {secretKeyRef: {name: web, key: token}}}
+              resources: &resources {requests: {cpu: 100m, memory: 64Mi}, limits: {memory: 128Mi}}
+              readinessProbe: &probe {httpGet: {path: /healthz, port: 8080}, periodSeconds: 5}
+  - kind: Service
+    metadata: {name: web}
+    spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  - kind: Deployment
+    metadata: {name: catalog}
+    spec:
+      strategy: {type: Recreate}
+      template:
+        spec:
+          nodeSelector: {pool: storage}
+          containers:
+            - name: catalog
+              image: kubarium/shop:1.2
+              ports: [{containerPort: 8080}]
+              env:
+                - {name: NAME, value: catalog}
+                - {name: WORK_MS, value: '15'}
+                - {name: DATA_DIR, value: /tmp}
+                - {name: MEMORY_MB, valueFrom: {configMapKeyRef: {name: settings, key: catalog-cache-mb}}}
+              resources: *resources
+              readinessProbe: *probe
+  - kind: Service
+    metadata: {name: catalog}
+    spec: {selector: {app: catalog}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  - kind: Deployment
+    metadata: {name: cart}
+    spec:
+      strategy: {type: Recreate}
+      template:
+        spec:
+          containers:
+            - name: cart
+              image: kubarium/shop:1.2
+              ports: [{containerPort: 8080}]
+              env:
+                - {name: NAME, value: cart}
+                - {name: WORK_MS, value: '15'}
+                - {name: DATA_DIR, value: /tmp}
+                - {name: MEMORY_MB, valueFrom: {configMapKeyRef: {name: settings, key: cart-cache-mb}}}
+              resources: *resources
+              readinessProbe: *probe
+  - kind: Service
+    metadata: {name: cart}
+    spec: {selector: {app: cart}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  - kind: Deployment
+    metadata: {name: payments}
+    spec:
+      strategy: {type: Recreate}
+      template:
+        spec:
+          nodeSelector: {pool: secure}
+          containers:
+            - name: payments
+              image: kubarium/shop:1.2
+              ports: [{containerPort: 8080}]
+              env:
+                - {name: NAME, value: payments}
+                - {name: WORK_MS, value: '15'}
+                - {name: DATA_DIR, value: /tmp}
+                - {name: MEMORY_MB, valueFrom: {configMapKeyRef: {name: settings, key: payments-cache-mb}}}
+                - {name: TOKEN, valueFrom: {secretKeyRef: {name: payments, key: token}}}
+              resources: *resources
+              readinessProbe: *probe
+  - kind: Service
+    metadata: {name: payments}
+    spec: {selector: {app: payments}, ports: [{name: http, port: 80, targetPort: 8080}]}
+  - kind: Ingress
+    metadata: {name: shop}
+    spec:
+      ingressClassName: nginx
+      rules:
+        - host: shop.example.com
+          http:
+            paths:
+              - {path: /, pathType: Prefix, backend: {service: {name: web, port: {name: http}}}}
+setup:
+  run:
+    - kubectl label node worker-1 pool=storage
+    - kubectl label node worker-2 pool=secure
+    - kubectl apply -f https://raw.githubusercontent.com/kubernetes-sigs/kube-network-policies/main/install.yaml
+    - kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.15.1/deploy/static/provider/baremetal/deploy.yaml
+    - >-
+      kubectl patch service ingress-nginx-controller -n ingress-nginx -p '{"spec":{"ports":[{"port":80,"nodePort":30080}]}}'
+    - echo 192.168.56.10 shop.example.com | sudo tee -a /etc/hosts
+    - kubectl rollout status deployment ingress-nginx-controller -n ingress-nginx
+    - {wait: 2s}
+    # The warnings of the first start would mislead the learner.
+    - kubectl delete events --all --wait=false
+    - kubectl annotate ingress shop team=shop
+  until: '"team" in ing["shop"].metadata.annotations && allDeployments.all(d, isReady(d))'
+  visitors: {to: ingress/shop, rate: 5, host: shop.example.com, paths: [/, /products, /cart, /checkout]}
+healthy: 20s
+alert: 'visitors.recent.failed > 0'
+wait: 3m
+places:
+  web: {path: /, peer: payments}
+  catalog: {path: /products, node: worker-1, pool: storage, typo: catalogue}
+  cart: {path: /cart, typo: carts}
+  payments: {path: /checkout, node: worker-2, pool: secure, typo: payment, peer: web}
+goals:
+  - id: served
+    cel: 'visitors.secondsWithoutFailure >= 20 && visitors.recent.versions.all(v, v.contains("kubarium/shop"))'
+    en: The shop serves every visitor for 20 seconds
+    zh: 商店连续 20 秒正常响应每位访客
+  - id: uses-catalog
+    request: {to: ingress/shop, host: shop.example.com, path: /products, body: uses catalog}
+    en: Then `/products` still uses `catalog`
+    zh: 此时 `/products` 仍然调用 `catalog`
+  - id: uses-cart
+    request: {to: ingress/shop, host: shop.example.com, path: /cart, body: uses cart}
+    en: Then `/cart` still uses `cart`
+    zh: 此时 `/cart` 仍然调用 `cart`
+  - id: uses-payments
+    request: {to: ingress/shop, host: shop.example.com, path: /checkout, body: uses payments}
+    en: Then `/checkout` still uses `payments`
+    zh: 此时 `/checkout` 仍然调用 `payments`
+title:
+  en: Incident
+  zh: 故障
+about:
+  en: Visitors of the shop get errors. Find the cause and fix it.
+  zh: 商店的访客遇到了错误。请找出原因并修复。
+task:
+  en: |-
+    You are on call, and visitors of the shop get errors. Find the cause and fix it.
+    The Ingress `shop` sends all requests to `web`, which calls `catalog`, `cart` or `payments`. Try a page with `curl -m 5 shop.example.com:30080/cart`.
+  zh: |-
+    你正在值班，商店的访客遇到了错误。请找出原因并修复。
+    Ingress `shop` 把所有请求交给 `web`，`web` 再调用 `catalog`、`cart` 或 `payments`。可以用 `curl -m 5 shop.example.com:30080/cart` 试着访问页面。
+twoCauses:
+  en: This incident has two causes.
+  zh: 这次故障有两个原因。
+otherCause:
+  en: The remaining hints are about the other cause.
+  zh: 接下来的提示针对另一个原因。
+done:
+  en: Visitors get their pages again.
+  zh: 访客又能正常打开页面了。

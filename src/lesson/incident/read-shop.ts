@@ -1,0 +1,89 @@
+/** Reads `incidents/shop.yaml`: the healthy shop, and the goals and texts of every incident. */
+import type { Bilingual } from '../course.ts';
+import type { LessonWorld } from '../lesson-world.ts';
+import type { Goal, Setup } from '../lesson.ts';
+import { expandManifest } from '../read/challenge-manifest.ts';
+import { readGoal } from '../read/goal-part.ts';
+import type { Problems, SourceLocation } from '../read/problems.ts';
+import { readSetup } from '../read/setup-part.ts';
+import { openText, type ReadFile } from '../read/text.ts';
+import { readWorld, versionKeys } from '../read/world-part.ts';
+import { parseYamlFile, type YamlPart } from '../read/yaml-part.ts';
+import { readBilingual, readSentence } from '../read/yaml-texts.ts';
+import type { Block, Span } from '../words.ts';
+import { incidentStep } from './incident.ts';
+
+const file = 'incidents/shop.yaml';
+const textKeys = ['title', 'about', 'task', 'twoCauses', 'otherCause', 'done'] as const;
+
+export interface Shop {
+  readonly world: LessonWorld;
+  readonly setup: Setup;
+  readonly minutesPerCause: number;
+  readonly healthyMs: number;
+  /** True when the learner is called. */
+  readonly alert: string;
+  /** How long the goals may take after the repair. */
+  readonly waitMs: number;
+  readonly goals: readonly (Bilingual<readonly Span[]> & { readonly goal: Goal })[];
+  /** The variables of each place. */
+  readonly variables: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  readonly texts: Readonly<Record<(typeof textKeys)[number], Bilingual<readonly Block[]>>>;
+  readonly locations: ReadonlyMap<string, SourceLocation>;
+}
+
+export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
+  const text = openText(read, file, problems);
+  if (text === undefined) return undefined;
+  const whole = parseYamlFile(file, text, problems);
+  const fields = whole.fields(
+    ['minutes', 'objects', 'setup', 'healthy', 'alert', 'wait', 'goals', 'places', ...textKeys],
+    versionKeys,
+  );
+  const locations = new Map([
+    ['world', whole.place],
+    [incidentStep, fields.task.place],
+    [`${incidentStep}/until`, fields.alert.place],
+  ]);
+  const setup = readSetup(
+    fields.setup,
+    locations,
+    (path, from) => openText(read, `incidents/${path}`, problems, from) ?? '',
+  );
+  const goals = fields.goals.items().map((part) => {
+    const { en, zh, ...condition } = Object.fromEntries(
+      part.entries().map(([key, value]) => [key, value.data()]),
+    );
+    const goal = readGoal(part.withData(condition));
+    const said = part.withData({ en, zh }).fields(['en', 'zh']);
+    locations.set(`${incidentStep}/goal/${goal.id}`, part.place);
+    return { goal, en: readSentence(said.en, problems), zh: readSentence(said.zh, problems) };
+  });
+  return {
+    world: readWorld('three-nodes', 1, fields),
+    setup: { ...setup, run: [{ command: createCommand(fields.objects) }, ...(setup.run ?? [])] },
+    minutesPerCause: fields.minutes.count(),
+    healthyMs: fields.healthy.duration(),
+    alert: fields.alert.text(),
+    waitMs: fields.wait.duration(),
+    goals,
+    variables: new Map(
+      fields.places
+        .entries()
+        .map(([place, part]) => [
+          place,
+          new Map(part.entries().map(([name, value]) => [name, value.text()])),
+        ]),
+    ),
+    texts: Object.fromEntries(
+      textKeys.map((key) => [key, readBilingual(fields[key], problems)]),
+    ) as Shop['texts'],
+    locations,
+  };
+}
+
+/** Creates the objects without a file or a last-applied annotation, which the learner could just apply again. */
+function createCommand(objects: YamlPart): string {
+  const manifests = objects.items().map((part) => expandManifest(part.data()));
+  return `kubectl create -f - <<'EOF'\n${manifests.join('---\n')}EOF`;
+}
