@@ -32,7 +32,7 @@ import { helloDocker } from './hello-docker.ts';
 import { helloWorld } from './hello-world.ts';
 import { httpd } from './httpd.ts';
 import { mariadb, mysqlImage } from './databases/mysql.ts';
-import { alpineCurl, curlImage, netshoot } from './net-tools.ts';
+import { alpineCurl, curlImage, heyImage, netshoot } from './net-tools.ts';
 import { gettingStarted, nginx, nginxSlim, secureNginx, unprivilegedNginx } from './nginx.ts';
 import { courseTools } from './course-tools.ts';
 import { courseServers } from './nodejs-course.ts';
@@ -112,6 +112,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   rabbitmq,
   alpineCurl,
   curlImage,
+  heyImage,
   netshoot,
   fluentdImage,
   agnhost,

@@ -51,6 +51,14 @@ export const curlImage = defineImage({
   unlistedTag: tagsMatching(/^(7\.[78]\d|8\.1?\d)\.[01]$/),
 });
 
+export const heyImage = defineImage({
+  repository: 'williamyeh/hey',
+  entrypoint: ['/hey'],
+  sizeBytes: 4 * MB,
+  userLand: 'hey',
+  tags: { latest: {} },
+});
+
 const bind = { '/usr/bin/nslookup': bindNslookup };
 
 export const netshoot = defineImage({

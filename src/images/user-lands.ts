@@ -17,6 +17,7 @@ export type UserLand =
   | 'centos'
   | 'fedora'
   | 'dnsutils'
+  | 'hey'
   | 'kubectl'
   | 'netshoot'
   | 'ubuntu';
@@ -173,6 +174,7 @@ const redHat: UserLandContents = {
 const userLands: Readonly<Record<UserLand, UserLandContents>> = {
   scratch: { commands: {}, files: {} },
   none: { commands: {}, files: accounts },
+  hey: { commands: { '/hey': 'hey' }, files: accounts },
   busybox,
   'busybox-curl': { ...busybox, commands: { ...busybox.commands, '/usr/bin/curl': 'curl' } },
   alpine,

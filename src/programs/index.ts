@@ -10,6 +10,7 @@ import { fluxAddon } from './flux/index.ts';
 import { git } from './git/index.ts';
 import { haproxy } from './haproxy/haproxy.ts';
 import { helm } from './helm/helm.ts';
+import { hey } from './hey/index.ts';
 import { karmadaControllerManager, karmadactl, karmadaScheduler } from './karmada/index.ts';
 import { kubeadm } from './kubeadm/kubeadm-program.ts';
 import { kubectl } from './kubectl/kubectl.ts';
@@ -18,7 +19,7 @@ import { standin } from './standin/index.ts';
 import { yq } from './yq/index.ts';
 
 /** Programs that the laptop and the servers can run. Disks have them in `/usr/bin`. */
-export const clientPrograms: readonly Program[] = [crictl, helm, kubectl, standin, yq];
+export const clientPrograms: readonly Program[] = [crictl, helm, hey, kubectl, standin, yq];
 
 /** Programs that only servers can run, once a package or a disk has installed the executable. */
 export const serverPrograms: readonly Program[] = [kubeadm, haproxy, ctr, dockerd, criDockerd];

@@ -59,6 +59,7 @@ grubby --update-kernel=ALL --args=ARGUMENTS :: change the kernel's boot argument
 halt,poweroff :: turn the machine off
 haproxy [-c] -f FILE :: a load balancer; -c checks its configuration
 helm COMMAND :: install and manage charts
+hey [OPTION]... URL :: send many HTTP requests, and print a summary
 host,nslookup NAME [SERVER] :: look up a name in DNS
 hostname [-i] :: print the machine's name or address
 hostnamectl [set-hostname NAME] :: show or change the machine's name

@@ -28,7 +28,7 @@ const calicoRanges = ['192.168.0.0/16', '172.16.0.0/16'];
 /**
  * Returns a hint for cluster addresses, which courses use on a node and the laptop cannot reach.
  */
-function hintFor(process: Process, remote: Endpoint): ConnectHint | undefined {
+export function hintFor(process: Process, remote: Endpoint): ConnectHint | undefined {
   const { description, fleet } = process.machine;
   const { ip } = remote;
   // A second cluster has the next /16.
