@@ -148,7 +148,7 @@ export type RefusalCode =
   | 'too-fast'
   | 'storage';
 
-export const isLessonKey = (key: string): boolean => /^[a-z0-9-]{1,80}$/.test(key);
+export const isLessonKey = (key: string): boolean => /^[a-z0-9-]{1,140}$/.test(key);
 
 /** Whether a text can be the key of a file, and so its name. An exam's is `EXAM.SEED.TIME`. */
 export function isWorkKey(kind: WorkKind, key: string): boolean {
@@ -198,7 +198,7 @@ export const limitNames = (names: readonly unknown[]): Position['names'] =>
     )
     .slice(0, 12);
 
-const isId = (value: unknown): value is string => typeof value === 'string' && value.length <= 100;
+const isId = (value: unknown): value is string => typeof value === 'string' && value.length <= 140;
 
 const isCount = (value: unknown): value is number =>
   Number.isSafeInteger(value) && (value as number) >= 0;

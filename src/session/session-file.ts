@@ -25,6 +25,8 @@ export type LessonMove =
   | { readonly do: 'setup'; readonly step: string }
   /** From here on "Show me" solves the step, which earns no credit. */
   | { readonly do: 'show' }
+  /** The learner has asked for an incident's report. A later repair earns no credit. */
+  | { readonly do: 'give-up' }
   | RestoreMove
   | { readonly do: 'answer'; readonly prediction: string; readonly option: string }
   /** The chosen options, in the same form as the quiz's answer. */

@@ -27,6 +27,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   explainCommand: true,
   refusedIn: true,
   explainGoals: true,
+  incidentReport: true,
   files: true,
   homeFiles: true,
   readFile: true,

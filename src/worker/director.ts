@@ -48,6 +48,7 @@ import type {
   DiffView,
   Director,
   ClusterPreview,
+  IncidentReport,
   Input,
   Lesson,
   LessonMove,
@@ -177,6 +178,8 @@ export class SessionDirector implements Director {
   }
 
   async seek(at: number): Promise<void> {
+    // A seek would interrupt the hidden setup.
+    if (this.host.engine?.lesson?.isIncident) await this.opening;
     await this.goTo(Math.max(0, Math.min(at, this.timeline.current.until)));
   }
 
@@ -306,6 +309,12 @@ export class SessionDirector implements Director {
   async explainGoals(): Promise<GoalFindings> {
     const engine = await this.loadedEngine();
     return engine?.lesson?.explainGoals(() => homeFilesOf(engine).map(({ path }) => path)) ?? {};
+  }
+
+  async incidentReport(): Promise<IncidentReport | undefined> {
+    const engine = await this.loadedEngine();
+    const isGivenUp = engine?.lesson?.view.isGivenUp === true;
+    return engine?.observer.incident?.report(engine.now, isGivenUp);
   }
 
   async files(): Promise<readonly string[]> {

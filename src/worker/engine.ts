@@ -129,7 +129,10 @@ export class HistoryRecorder {
   /** Applies a lesson move between two trace entries. */
   move({ at, move }: TimedMove): void {
     this.lesson?.advanceTo(at);
-    this.lesson?.move(at, move);
+    const { lesson } = this;
+    lesson?.move(at, move);
+    if (move.do === 'begin' && lesson?.isIncident)
+      this.observer.beginIncident(at, () => lesson.solvedAt);
   }
 }
 

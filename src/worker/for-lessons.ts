@@ -56,6 +56,7 @@ export {
   scoreExam,
   type TaskScore,
 } from '../lesson/exam/score.ts';
+export type { Incident, IncidentCause } from '../lesson/incident/incident.ts';
 export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';

@@ -2,6 +2,7 @@
  * The messages between the page and the director (the worker that runs a session). They are plain
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
+import type { IncidentReport } from '../views/incident/report.ts';
 import type { CommandExplanation } from '../views/command-help/explanation.ts';
 import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
@@ -42,6 +43,7 @@ export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
 export type * from '../lesson/lesson.ts';
 export type { ResultFile } from '../lesson/results/result.ts';
 export type * from '../lesson/words.ts';
+export type * from '../views/incident/report.ts';
 export type * from '../views/command-help/explanation.ts';
 export type * from '../views/diagnosis/diagnosis.ts';
 export type * from '../lesson/exams-data.ts';
@@ -196,6 +198,8 @@ export interface Director {
   refusedIn(line: string): Promise<string | undefined>;
   /** Returns what the missed goals of the lesson's step have found. */
   explainGoals(): Promise<GoalFindings>;
+  /** Returns the course of an incident up to the shown time, once it is solved or given up. */
+  incidentReport(): Promise<IncidentReport | undefined>;
   play(): Promise<void>;
   pause(): Promise<void>;
   /** @param allowance simulated ms after which the clock stops, until more is allowed. For tests. */

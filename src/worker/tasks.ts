@@ -6,8 +6,17 @@ import { listActions } from '../lesson/assignment/actions.ts';
 import { checkAssignment } from '../lesson/assignment/check.ts';
 import { proposeGoals } from '../lesson/assignment/goals.ts';
 import { openExam, openTasks } from '../lesson/exam/read/from-sources.ts';
+import { openIncident } from '../lesson/incident/open-incident.ts';
 import { unpack } from '../lesson/pack.ts';
 
-export const tasks = { listActions, proposeGoals, checkAssignment, unpack, openExam, openTasks };
+export const tasks = {
+  listActions,
+  proposeGoals,
+  checkAssignment,
+  unpack,
+  openExam,
+  openTasks,
+  openIncident,
+};
 
 export type Tasks = typeof tasks;

@@ -1,13 +1,16 @@
 /**
- * The fragment of the page's address: a shared session (`#s=…`), a lesson (`#lesson=ID`), or a page of the
- * catalogue (`#lessons`). Without one, the page shows the learner's own cluster.
+ * The fragment of the page's address: a shared session (`#s=…`), a lesson (`#lesson=ID`), an incident
+ * (`#incident=CODE`), or a page of the catalogue (`#lessons`).
+ * Without one, the page shows the learner's own cluster.
  */
+import type * as IncidentAddress from '../learning/on-call/incident-address.ts';
 import { isEmbedded } from '../state/page-mode.ts';
 
 const LESSON_MARK = '#lesson=';
 const CATALOGUE_PAGES = [
   'lessons',
   'challenges',
+  'on-call',
   'demos',
   'cheat-sheet',
   'marks',
@@ -18,7 +21,7 @@ const CATALOGUE_PAGES = [
 ] as const;
 
 /**
- * `challenges` and `demos` are the page `lessons`, scrolled to that section. `#exam=ID` is an exam's
+ * `challenges`, `on-call` and `demos` are the page `lessons`, scrolled to that section. `#exam=ID` is an exam's
  * start page, `#attempt=ID` the running exam, and `#review` the daily review.
  */
 export type CataloguePage = (typeof CATALOGUE_PAGES)[number];
@@ -26,7 +29,17 @@ export type CataloguePage = (typeof CATALOGUE_PAGES)[number];
 export const cataloguePageInAddress = (): CataloguePage | undefined =>
   CATALOGUE_PAGES.find((page) => location.hash.split('=')[0] === `#${page}`);
 
+let incidents: typeof IncidentAddress | undefined;
+
+export const hasIncidentInAddress = (): boolean => /^#incident/i.test(location.hash);
+
+/** Lets this module read and write the addresses of incidents, which the first picture does not need. */
+export async function loadIncidentAddresses(): Promise<void> {
+  incidents ??= await import('../learning/on-call/incident-address.ts').catch(() => undefined);
+}
+
 export function lessonInAddress(): string | undefined {
+  if (hasIncidentInAddress()) return incidents?.lessonOfFragment(location.hash);
   if (!location.hash.startsWith(LESSON_MARK)) return undefined;
   const id = location.hash.slice(LESSON_MARK.length);
   try {
@@ -42,7 +55,7 @@ export const worldInAddress = (): string | undefined =>
 
 /** Returns the fragment of a lesson, or the empty one of the learner's own cluster. */
 export const fragmentOf = (lesson: string | undefined): string =>
-  lesson === undefined ? '' : LESSON_MARK + lesson;
+  lesson === undefined ? '' : (incidents?.fragmentOfLesson(lesson) ?? LESSON_MARK + lesson);
 
 /** Changes the fragment without a `hashchange` event. An embedded page adds no history entries. */
 export function setFragment(fragment: string, isNewEntry: boolean): void {

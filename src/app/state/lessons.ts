@@ -1,4 +1,5 @@
 /** The lessons. The list of courses is in this chunk; each lesson is loaded when it is opened. */
+import { parseIncidentId } from '../../lib/incident-name.ts';
 import { courses as unsorted, modules, solutions } from 'virtual:lessons';
 import { byCourseOrder, type PackedLesson, parseTaskName } from '../../worker/for-lessons.ts';
 import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
@@ -23,7 +24,7 @@ export function lessonAfter(id: string): Course['lessons'][number] | undefined {
 /** Whether a lesson is built in. */
 export const hasLesson = (id: string): boolean => modules.has(id);
 
-/** Loads a built-in lesson, a task, or a pack's lesson. Rejects when there is none, or when it cannot be fetched. */
+/** Loads a built-in lesson, a task, an incident, or a pack's lesson. Rejects when there is none, or when it cannot be fetched. */
 export const loadLesson = async (id: string): Promise<LessonModule> =>
   (await modules.get(id)?.())?.default ?? (await loadOther(id)).module;
 
@@ -31,10 +32,11 @@ export const loadLesson = async (id: string): Promise<LessonModule> =>
 export const loadSolutions = async (id: string): Promise<Solutions> =>
   (await solutions.get(id)?.())?.default ?? (await loadOther(id)).solutions;
 
-const loadOther = async (id: string): Promise<Pick<PackedLesson, 'module' | 'solutions'>> =>
-  parseTaskName(id)
-    ? (await import('../exams/practice/library.ts')).loadTask(id)
-    : loadFromPack(id);
+async function loadOther(id: string): Promise<Pick<PackedLesson, 'module' | 'solutions'>> {
+  if (parseTaskName(id)) return (await import('../exams/practice/library.ts')).loadTask(id);
+  if (parseIncidentId(id)) return (await import('../learning/on-call/library.ts')).loadIncident(id);
+  return loadFromPack(id);
+}
 
 /** Set once a lesson that is not built in has been requested. */
 let packs: typeof library | undefined;

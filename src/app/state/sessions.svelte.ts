@@ -7,7 +7,13 @@ import type {
   UpdateMessage,
 } from '../../worker/protocol.ts';
 import { fetchLesson, reportMissingLesson } from '../learning/lesson/fetch-lesson.ts';
-import { lessonInAddress, showInAddress, worldInAddress } from '../session/address.ts';
+import {
+  hasIncidentInAddress,
+  lessonInAddress,
+  loadIncidentAddresses,
+  showInAddress,
+  worldInAddress,
+} from '../session/address.ts';
 import { AutoSaver } from '../session/auto-saver.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
 import {
@@ -104,6 +110,7 @@ export class Sessions {
     const found = await this.keeper.find();
     const asked = this.keeper.newlyAskedWorld();
     if (location.hash.startsWith('#s=') && (await this.#openLink())) return;
+    if (hasIncidentInAddress()) await loadIncidentAddresses();
     const id = lessonInAddress();
     const isOpen = id === undefined || id === lessonOf(found?.session);
     if (!isOpen && (await this.#openLesson(id))) return;

@@ -2,6 +2,8 @@
   /** Lists the stored sessions, to open or delete them, and offers the progress file. */
   import { onMount } from 'svelte';
   import { entries } from 'virtual:lessons/list';
+  import { incidentCodeOf, parseIncidentId } from '../../lib/incident-name.ts';
+  import { messages as onCall } from '../learning/on-call/messages.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { lessonOf } from '../session/check.ts';
   import { isBestKey, isForeignKey } from '../session/session-keys.ts';
@@ -48,6 +50,8 @@
   function titleOf({ session }: StoredSession): string {
     const id = lessonOf(session);
     if (id === undefined) return words.ownCluster;
+    const incident = parseIncidentId(id);
+    if (incident) return onCall.current.incident(incidentCodeOf(incident));
     return entries.find((entry) => entry.id === id)?.title[i18n.lessonLanguage] ?? id;
   }
 

@@ -9,6 +9,7 @@ import {
   importResult,
   importRunning,
 } from '../exams/sitting/transfer.ts';
+import { incidentHistory } from '../learning/on-call/history.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
 import { addDrafts, loadDrafts } from '../session/drafts.ts';
 import { isForeignKey, lessonOfKey } from '../session/session-keys.ts';
@@ -75,6 +76,10 @@ export const parts = {
   },
   exams: { export: exportResults, import: eachItem(importResult) },
   runningExams: { export: exportRunning, import: eachItem(importRunning) },
+  incidents: {
+    export: () => incidentHistory.all,
+    import: async (json) => incidentHistory.import(json),
+  },
   assignment: {
     export: () => storedDraft.read(),
     async import(json) {

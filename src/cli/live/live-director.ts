@@ -201,6 +201,10 @@ export class LiveDirector implements Director {
   /** A served world has no lesson. */
   async refusedIn(): Promise<undefined> {}
 
+  async incidentReport(): Promise<undefined> {
+    return undefined;
+  }
+
   async explainGoals(): Promise<GoalFindings> {
     return {};
   }

@@ -11,6 +11,8 @@ export interface LessonView {
   readonly step?: string;
   /** Set if "Show me" solves the step instead of the learner. */
   readonly isShown?: true;
+  /** Set if the learner gave up before the step was solved. */
+  readonly isGivenUp?: true;
   /** Set on a working cluster: the steps that the learner had solved before starting from it. */
   readonly earned?: readonly string[];
   /** The objects of a setup or a solved step that the learner has deleted, and that are still gone. */

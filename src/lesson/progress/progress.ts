@@ -2,6 +2,7 @@
  * Computes a learner's progress as a fold over the trace entries and the learner's moves. It never
  * changes the world, so a lesson can be rewound, forked and replayed like any session.
  */
+import { parseIncidentId } from '../../lib/incident-name.ts';
 import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
@@ -46,6 +47,7 @@ export const setupRun = 0;
 export class Progress {
   /** Whether the lesson's setup is complete, so that its first step can start. */
   isReady: boolean;
+  readonly isIncident: boolean;
   /** The variables as the goals of the current step see them, with `start`. */
   private stepLookUp: LookUp | undefined;
   private readonly compiled: CompiledLesson;
@@ -75,6 +77,7 @@ export class Progress {
    * @param openAt when the world has booted. A state that passed before then does not end the setup.
    */
   constructor(lesson: Lesson, cluster: ClusterState, openAt: Ms = 0) {
+    this.isIncident = parseIncidentId(lesson.id) !== undefined;
     this.openAt = openAt;
     this.cluster = cluster;
     this.compiled = compileLesson(lesson);
@@ -88,6 +91,16 @@ export class Progress {
   /** The reports that this lesson needs from the world: see `World.watch`. */
   get watch(): Watch | undefined {
     return this.compiled.watch;
+  }
+
+  /** When the current step was solved. */
+  get solvedAt(): Ms | undefined {
+    return this.steps.at(-1)?.solvedAt;
+  }
+
+  /** Whether an incident's setup is breaking the cluster, which the learner must not see. */
+  get isCausingIncident(): boolean {
+    return this.isIncident && this.preparing !== undefined;
   }
 
   get isTask(): boolean {
@@ -238,6 +251,9 @@ export class Progress {
         return this.deleted.clear();
       case 'show':
         if (current !== undefined) current.isShown = true;
+        return;
+      case 'give-up':
+        if (current !== undefined) current.isGivenUp ||= current.solvedAt === undefined;
         return;
       case 'answer':
         return this.steps
@@ -404,6 +420,7 @@ export class Progress {
       ...(current === undefined ? {} : { step: current.step.id, pane: current.step.scene.pane }),
       ...(current?.step.scene.reveal && { reveal: current.step.scene.reveal }),
       ...(current?.isShown === true ? { isShown: true } : {}),
+      ...(current?.isGivenUp === true && { isGivenUp: true }),
       ...(restored && { earned }),
       ...(deleted.length > 0 && { deleted }),
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),

@@ -19,6 +19,7 @@ export class StepProgress {
   readonly step: CompiledStep;
   readonly begunAt: Ms;
   isShown = false;
+  isGivenUp = false;
   private readonly context: GoalContext;
   private readonly stepGoals: StepGoals;
   readonly scene: StepScene;

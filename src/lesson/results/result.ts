@@ -37,14 +37,15 @@ export const resultVersions = (
   goalEditions: goalEditionsOf(session),
 });
 
-/** Returns the steps that the learner solved. A step solved by "Show me" does not count. */
+/** Returns the steps that the learner solved. A step solved by "Show me", or after giving up, does not count. */
 export function solvedStepsOf(view: {
   readonly isShown?: true;
+  readonly isGivenUp?: true;
   readonly step?: string;
   readonly earned?: readonly string[];
   readonly steps: readonly { readonly id: string; readonly solvedAt?: number }[];
 }): readonly string[] {
-  const shown = view.isShown === true ? view.step : undefined;
+  const shown = view.isShown || view.isGivenUp ? view.step : undefined;
   return view.steps
     .filter(
       ({ id, solvedAt }) => (solvedAt !== undefined && id !== shown) || view.earned?.includes(id),

@@ -39,6 +39,11 @@ export class CauseLog {
     if (causes.length > maxCauses) causes.splice(1, 1);
   }
 
+  /** Drops all writes so far, except the one that created each object. */
+  conceal(): void {
+    for (const causes of this.byUid.values()) causes.length = 1;
+  }
+
   /** Notes that an object was deleted, and drops the causes of the oldest deleted one. */
   forgetLater(uid: string, existing: ReadonlyMap<string, ApiObject>): void {
     this.deleted.push(uid);

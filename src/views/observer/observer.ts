@@ -15,6 +15,7 @@ import type { WorldDefinition } from '../../world/definition.ts';
 import { DiagramHistory } from '../diagrams/history.ts';
 import { RequestTracker } from '../diagrams/request-path/tracker.ts';
 import { VisitorLog } from '../../trace/visitor-log.ts';
+import { IncidentLog } from '../incident/incident-log.ts';
 import { TrafficObserver } from '../traffic/traffic-observer.ts';
 import type { CurrentContext, PodView, ViewUpdate } from '../views.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
@@ -77,6 +78,8 @@ export class Observer {
   requests: RequestTracker | undefined;
   /** Set only in a fleet. */
   readonly hollow: HollowNodeObserver | undefined;
+  /** Set once an incident has begun. */
+  incident: IncidentLog | undefined;
   readonly narrator: Narrator;
   readonly definition: WorldDefinition;
   private readonly epoch: number;
@@ -151,6 +154,13 @@ export class Observer {
     return this.decisions.get(keyIn(this.state.clusterOf(pod), keyOf(pod)));
   }
 
+  /** Starts an incident's log, and forgets how its setup broke the cluster. */
+  beginIncident(at: Ms, solvedAt: () => Ms | undefined): void {
+    this.incident = new IncidentLog(at, solvedAt);
+    this.ticks.conceal();
+    this.causes.conceal();
+  }
+
   /** Processes one trace entry. */
   take(entry: TraceEntry): void {
     const fields: Fields = entry.record;
@@ -158,6 +168,8 @@ export class Observer {
     if (fields['type'] === 'transition' || fields['type'] === 'state') return;
     const request = this.visitorLog.take(entry);
     if (request !== undefined) this.traffic.add(request);
+    // Requests from `hey` are the learner's own.
+    if (request && this.traffic.streams.get(request.stream)?.to) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
     this.narrator.take(entry);
     const cluster = this.definition.machines[entry.site]?.cluster;
@@ -167,6 +179,7 @@ export class Observer {
     this.requests?.take(entry);
     if (this.cluster.isErasedBy(entry)) this.erase(entry.at, cluster);
     const previous = this.cluster.apply(entry);
+    this.incident?.take(entry);
     this.machineObserver.trackSetup(entry);
     const tick = tickOf(entry, this.definition.openAt, previous);
     if (tick !== undefined) this.ticks.add(tick);

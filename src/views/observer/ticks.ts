@@ -23,8 +23,16 @@ const maxTicks = 5_000;
 export class TickLog {
   private readonly ticks: Tick[] = [];
   private sentCount = 0;
+  private omitsWarnings = false;
+
+  /** Drops the ticks so far, and all later warnings. */
+  conceal(): void {
+    this.ticks.length = this.sentCount = 0;
+    this.omitsWarnings = true;
+  }
 
   add(tick: Tick): void {
+    if (this.omitsWarnings && (tick.kind === 'warning' || tick.kind === 'node')) return;
     const { ticks } = this;
     ticks.push(tick);
     if (ticks.length < 2 * maxTicks) return;

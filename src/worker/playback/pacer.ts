@@ -44,6 +44,8 @@ export class Pacer {
   pace: Pace = 'explain';
   /** Simulated ms that may still be played. Only browser tests set a limit. */
   allowance = Infinity;
+  /** Makes explain speed the real speed. In an incident, every second costs failed requests. */
+  isRealTime = false;
   private measure = { real: -Infinity, now: 0, last: -Infinity, pace: this.pace };
   private measuredFactor: number | undefined;
   private explainFactor = 1;
@@ -65,7 +67,8 @@ export class Pacer {
   /** Simulated ms per real ms now. */
   get factor(): number {
     if (this.allowance < Infinity) return allowanceFactor;
-    return this.pace === 'explain' ? this.explainFactor : this.pace;
+    if (this.pace !== 'explain') return this.pace;
+    return this.isRealTime ? atRest : this.explainFactor;
   }
 
   /** Real ms for which the simulation may run before the next update. */
@@ -93,7 +96,7 @@ export class Pacer {
   }
 
   get isExplaining(): boolean {
-    return this.pace === 'explain' && this.allowance === Infinity;
+    return this.pace === 'explain' && this.allowance === Infinity && !this.isRealTime;
   }
 
   /** Whether the last sentence's reading time is still running. `real` is the real clock in ms. */

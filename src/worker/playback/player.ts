@@ -63,6 +63,7 @@ export class Player {
       this.pause();
       halt();
     };
+    this.pacer.isRealTime = engine.lesson?.isIncident === true;
     this.pacer.reset(engine.observer.narrator.newest);
   }
 

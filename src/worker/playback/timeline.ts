@@ -1,4 +1,5 @@
 /** The branches of a session: every history that was played. */
+import { parseIncidentId } from '../../lib/incident-name.ts';
 import { errorDetails } from '../../lib/error-details.ts';
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import { worldByName } from '../../world/index.ts';
@@ -132,9 +133,13 @@ export class Timeline {
     this.current.until = Math.max(this.current.until, now);
   }
 
-  /** The earliest time that can be shown. The building of a working cluster stays hidden. */
+  /** The earliest time that can be shown. An incident's setup and the building of a working cluster stay hidden. */
   get earliest(): number {
-    return restoreOf(this.current.inputs)?.at ?? 0;
+    const { inputs } = this.current;
+    const start =
+      parseIncidentId(this.lesson?.id ?? '') &&
+      inputs.find((entry) => isMove(entry) && entry.move.do === 'begin');
+    return (restoreOf(inputs) ?? start)?.at ?? 0;
   }
 
   /** Returns the timeline's part of the playback state at `now`. */

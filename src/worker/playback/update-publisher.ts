@@ -67,6 +67,7 @@ export class UpdatePublisher {
     if (listener === undefined || !this.isDirty || this.isSending) return;
     if (!this.isUrgent && real < this.heldUntil) return;
     const { observer, now, lesson } = engine;
+    if (lesson?.isCausingIncident) return this.reset();
     followContext(engine);
     // Both calls may throw, so `isSending` is set only after them.
     const playback = playbackNow();

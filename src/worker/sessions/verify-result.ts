@@ -1,4 +1,6 @@
 /** Verifies a result by replaying its session. */
+import { isIncidentIntact } from '../../lesson/results/incident-session.ts';
+import { parseIncidentId } from '../../lib/incident-name.ts';
 import type { Descriptions } from '../../api/open-api.ts';
 import { timeResolution } from '../../kernel/index.ts';
 import type { Lesson } from '../../lesson/lesson.ts';
@@ -12,7 +14,7 @@ import { finish, migrateSession } from './migrate-session.ts';
 import { EarnedSteps } from '../restore/earned-steps.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 
-/** Replays a session. It solves no step if it is from another world. */
+/** Replays a session. It solves no step if it is from another world or incident. */
 export function replayResult(
   session: SessionFile,
   lesson: Lesson,
@@ -21,6 +23,7 @@ export function replayResult(
   const isOfLesson = isInLessonWorld(session, lesson.world);
   const definition = worldByName(session.world);
   if (definition === undefined || !isOfLesson) return { solved: [] };
+  if (parseIncidentId(lesson.id) && !isIncidentIntact(session, lesson)) return { solved: [] };
   const {
     engine,
     session: played,

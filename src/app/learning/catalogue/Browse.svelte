@@ -1,7 +1,8 @@
 <script lang="ts">
-  /** The whole catalogue in order: the path, exams, challenges, demos, sandboxes and the learner's progress. */
+  /** The whole catalogue in order: the path, exams, challenges, incidents, demos, sandboxes and the learner's progress. */
   import { addressOfLesson } from '../../session/address.ts';
   import DueReview from '../daily/DueReview.svelte';
+  import OnCall from '../on-call/OnCall.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { goToLesson } from '../lesson/route.svelte.ts';
   import { isServed } from '../../state/page-mode.ts';
@@ -102,6 +103,8 @@
     {#each challenges as entry (entry.id)}<Entry {entry} />{/each}
   </ul>
 </Section>
+
+<OnCall />
 
 <Section id="demos" title={messages.current.demos} about={messages.current.demosAbout}>
   {#snippet aside()}

@@ -2,6 +2,7 @@
   /** The table of contents: beside the catalogue, or in one scrolling line above it on a narrow screen. */
   import type { CatalogueEntry } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { messages as onCall } from '../on-call/messages.ts';
   import { contents } from './entries.ts';
   import { learner } from './state.svelte.ts';
   import { messages } from './messages.ts';
@@ -34,6 +35,7 @@
   <hr />
   {@render item('exams', messages.current.exams)}
   {@render item('challenges', messages.current.challenges, contents.challenges)}
+  {@render item('on-call', onCall.current.title)}
   {@render item('demos', messages.current.demos)}
   {@render item('sandboxes', messages.current.sandboxes)}
   {@render item('progress', messages.current.progress)}

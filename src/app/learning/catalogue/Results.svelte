@@ -1,6 +1,8 @@
 <script lang="ts">
   /** The entries that match the search and the filters, grouped by kind. */
   import type { LessonKind } from '../../../worker/protocol.ts';
+  import { messages as onCall } from '../on-call/messages.ts';
+  import OnCall from '../on-call/OnCall.svelte';
   import Entry from './Entry.svelte';
   import type { QueryWord } from './match.ts';
   import type { Result } from './search.ts';
@@ -23,6 +25,12 @@
     ['demo', 'demos'],
     ['sandbox', 'sandboxes'],
   ] as const satisfies readonly (readonly [LessonKind, string])[];
+
+  const typed = $derived(filters.query.trim().toLowerCase());
+  const findsOnCall = $derived(
+    typed.length > 1 && ` ${onCall.current.keywords}`.includes(` ${typed}`),
+  );
+  const isEmpty = $derived(results.length === 0 && !findsOnCall);
 </script>
 
 {#each GROUPS as [kind, name] (kind)}
@@ -37,8 +45,10 @@
   {/if}
 {/each}
 
-<div class={results.length === 0 ? 'empty' : 'more'}>
-  {#if results.length === 0}
+{#if findsOnCall}<OnCall />{/if}
+
+<div class={isEmpty ? 'empty' : 'more'}>
+  {#if isEmpty}
     <h2>{messages.current.noResults}</h2>
     {#if unfiltered === 0}<p>{messages.current.noResultsHelp}</p>{/if}
   {/if}

@@ -1,4 +1,5 @@
 /** The catalogue's state between visits, and how it opens a lesson. */
+import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { Difficulty, Topic } from '../../../worker/protocol.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
@@ -26,7 +27,8 @@ export const learner: Learner = {
   isFinished,
   stepsOf: (id) => progress.stepsOf(id),
   get open() {
-    return parseTaskName(world.lessonId ?? '') ? undefined : world.lessonId;
+    const id = world.lessonId ?? '';
+    return parseTaskName(id) || parseIncidentId(id) ? undefined : world.lessonId;
   },
 };
 

@@ -1,10 +1,11 @@
+import { incidentPhase } from '../on-call/phase.ts';
 import type { Lesson, LessonView } from '../../../worker/protocol.ts';
 
 export type HelpLevel = 'automatic' | 'on-request' | 'none';
 
 /** Returns `on-request` while finding a cause may be the learner's task. */
 export function helpLevelIn({ kind = 'lesson', steps }: Lesson, view: LessonView): HelpLevel {
-  if (kind === 'demo' || kind === 'sandbox') return 'automatic';
+  if (kind === 'demo' || kind === 'sandbox' || incidentPhase(view) === 'over') return 'automatic';
   const at = steps.findIndex(({ id }) => id === view.step);
   const step = steps[at];
   if (step === undefined) return 'on-request';

@@ -4,8 +4,10 @@ import {
   type CataloguePage,
   cataloguePageInAddress,
   fragmentOf,
+  hasIncidentInAddress,
   holdAddress,
   lessonInAddress,
+  loadIncidentAddresses,
   setFragment,
   showInAddress,
 } from '../../session/address.ts';
@@ -41,6 +43,7 @@ function navigate(fragment: string): void {
 
 /** Shows what the address names. */
 export async function followAddress(): Promise<void> {
+  if (hasIncidentInAddress()) await holdAddress(loadIncidentAddresses());
   const asked = lessonInAddress();
   // The catalogue stays until the lesson is downloaded.
   if (page !== undefined && asked !== undefined) await holdAddress(prefetch(asked));

@@ -1,4 +1,7 @@
 /** Handles an address that names a lesson which this release does not have. */
+import { newestIncidentEdition, parseIncidentId } from '../../../lib/incident-name.ts';
+import { invalidIncidentId } from '../on-call/incident-address.ts';
+import { messages as onCall } from '../on-call/messages.ts';
 import { library } from '../../teaching/packs/library.svelte.ts';
 import { hasTask } from '../../exams/practice/library.ts';
 import { lessonInAddress } from '../../session/address.ts';
@@ -15,12 +18,19 @@ export async function handleUnknownLesson(
   id: string,
   notify: (notice: Notice) => void,
 ): Promise<Notice | undefined> {
+  if (id === invalidIncidentId) {
+    const action = { text: onCall.current.choose, run: () => void (location.hash = 'on-call') };
+    return { text: `${onCall.current.badLink} ${onCall.current.seedRule}`, kind: 'bad', action };
+  }
+  const incident = parseIncidentId(id);
+  if (incident && incident.edition <= newestIncidentEdition) return undefined;
   if (hasLesson(id) || (await hasTask(id).catch(() => true))) return undefined;
   if ((await downloadNewerRelease(notify)) && lessonInAddress() === id) {
     location.reload();
     // Going on would replace the lesson in the address before the page is unloaded.
     await new Promise(() => undefined);
   }
+  if (incident) return { text: onCall.current.newerEdition, kind: 'bad' };
   const problem = library.problems.find((text) => text.includes(id)) ?? library.problems.at(-1);
   if (problem !== undefined) return { text: problem, kind: 'bad' };
   const action = { text: i18n.current.browseLessons, run: () => void (location.hash = 'lessons') };

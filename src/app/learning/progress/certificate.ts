@@ -1,4 +1,5 @@
 /** Certificates: what counts is what the replay of a result file reaches, not what the file claims. */
+import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { mount, unmount } from 'svelte';
 import {
   compareResult,
@@ -82,7 +83,8 @@ async function compareWithReplay(
   solved: readonly string[],
 ): Promise<MarkComparison> {
   const shown = compareResult(session, taken, { solved });
-  if (!marksDiffer(shown)) return shown;
+  // Only the worker checks an incident's setup.
+  if (!marksDiffer(shown) && !parseIncidentId(taken.id)) return shown;
   const bytes = new TextEncoder().encode(JSON.stringify(session));
   const mark = await runTask('verify', [bytes, taken], maxReplaySeconds * 1000).catch(
     () => undefined,

@@ -6,6 +6,7 @@ import { isObject } from '../../../lib/json.ts';
 import type { Card } from '../daily/cards.ts';
 import { reviews } from '../daily/reviews.svelte.ts';
 import type { Round } from '../daily/stored-reviews.ts';
+import { incidentHistory } from '../on-call/history.ts';
 import { storageKey } from '../../state/page-mode.ts';
 import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
 import { markFinished, finishedIds, forgetFinished } from './finished.svelte.ts';
@@ -96,7 +97,7 @@ export const progress = {
 
   /** Clears all progress. Returns a function that restores it. */
   reset(): () => void {
-    const restores = [clearLessons(() => true), reviews.reset()];
+    const restores = [clearLessons(() => true), reviews.reset(), incidentHistory.reset()];
     return () => restores.forEach((restore) => restore());
   },
 

@@ -25,6 +25,7 @@ export const messages = {
     drafts: 'editor drafts',
     exams: 'exam results',
     runningExams: 'running exams',
+    incidents: 'incidents',
     packs: 'lesson packs',
     assignment: 'assignment draft',
     history: 'command history',

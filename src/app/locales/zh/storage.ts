@@ -22,6 +22,7 @@ export const messages: typeof english = {
     drafts: '编辑器草稿',
     exams: '考试成绩',
     runningExams: '进行中的考试',
+    incidents: '值班记录',
     packs: '课程包',
     assignment: '作业草稿',
     history: '命令历史',

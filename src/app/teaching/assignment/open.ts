@@ -1,5 +1,8 @@
 /** Opens the dialog that turns the session into an assignment. */
 import { mount, unmount } from 'svelte';
+import { parseIncidentId } from '../../../lib/incident-name.ts';
+import { copyIncidentLink } from '../../learning/on-call/actions.ts';
+import { messages as onCall } from '../../learning/on-call/messages.ts';
 import { followAddress } from '../../learning/lesson/route.svelte.ts';
 import { setFragment } from '../../session/address.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -7,6 +10,12 @@ import AssignmentDialog from './AssignmentDialog.svelte';
 import { AssignmentDraft } from './draft.svelte.ts';
 
 export async function openAssignment(): Promise<void> {
+  const { lessonId = '' } = world;
+  // The dialog would list the commands that broke the shop.
+  if (parseIncidentId(lessonId)) {
+    const action = { text: onCall.current.copyLink, run: () => void copyIncidentLink(lessonId) };
+    return world.notify(onCall.current.asAssignment, 'good', action);
+  }
   const draft = new AssignmentDraft();
   // A teacher who has tried the assignment continues with the session that it was made from.
   if (world.lessonId !== undefined && world.lessonId === draft.saved.tried?.id) {

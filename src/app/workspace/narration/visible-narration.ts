@@ -1,7 +1,9 @@
 /**
  * The narration that is shown. It hides a lesson's setups, and does not attribute the lesson's
- * faults to the learner.
+ * faults to the learner. During an incident it has only the learner's own actions.
  */
+import { isLearnerUser } from '../../../lib/learner-user.ts';
+import { incidentPhase } from '../../learning/on-call/phase.ts';
 import type { Activity } from '../../../worker/protocol.ts';
 import { SCRIPTED_FAULT_USER } from './phrases.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -19,6 +21,7 @@ export function visibleNarration(): readonly Activity[] {
   const isInSetup = (at: number): boolean =>
     steps.some(({ setupAt = Infinity, begunAt = Infinity }) => at >= setupAt && at < begunAt);
   const visible = story.filter(({ at }) => at >= from && !isInSetup(at));
+  if (incidentPhase(world.lesson) === 'open') return visible.filter(({ by }) => isLearnerUser(by));
   return faultTimes.length === 0
     ? visible
     : visible.map((activity) => attributeFault(activity, faultTimes));

@@ -1,0 +1,141 @@
+<script lang="ts">
+  /** The lesson panel during an incident: the symptom, hints on request, and the way to the report. */
+  import '../lesson/lesson.css';
+  import { untrack } from 'svelte';
+  import type { Action } from '../../state/actions.ts';
+  import { isGuest, isReview } from '../../state/page-mode.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
+  import Blocks from '../lesson/Blocks.svelte';
+  import Goals from '../lesson/Goals.svelte';
+  import Hints from '../lesson/Hints.svelte';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { messages as lessonMessages } from '../lesson/messages.ts';
+  import PanelPlace from '../lesson/PanelPlace.svelte';
+  import PastBanner from '../lesson/PastBanner.svelte';
+  import { showCatalogue } from '../lesson/route.svelte.ts';
+  import ScrollingText from '../lesson/ScrollingText.svelte';
+  import HandInButton from '../progress/HandInButton.svelte';
+  import { resetStep } from '../progress/resets.ts';
+  import SessionBanner from '../progress/SessionBanner.svelte';
+  import { copyIncidentLink } from './actions.ts';
+  import IncidentOutcome from './IncidentOutcome.svelte';
+  import { loadIncident } from './library.ts';
+  import { messages } from './messages.ts';
+  import { OpenIncident } from './open-incident.svelte.ts';
+  import Report from './Report.svelte';
+
+  let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
+
+  const open = new OpenIncident(untrack(() => id));
+  const words = $derived(messages.current);
+  const isLoaded = $derived(lesson.module?.lesson.id === id);
+  const step = $derived(isLoaded && open.phase ? lesson.step : undefined);
+  let isConfirming = $state(false);
+
+  $effect(() => void lesson.fetch(id));
+
+  function giveUp({ detail }: MouseEvent): void {
+    // A double click on "Give up" is no confirmation.
+    if (detail > 1) return;
+    isConfirming = false;
+    void open.giveUp();
+  }
+</script>
+
+<header class="head">
+  <h2>{(isLoaded && lesson.words?.title) || '…'}</h2>
+  <div class="row">
+    <PanelPlace back={words.title} onback={() => showCatalogue('on-call')} />
+    <button class="button link" onclick={() => void copyIncidentLink(id)}>{words.copyLink}</button>
+    {#if step && !isReview()}<HandInButton />{/if}
+  </div>
+</header>
+{#if !isGuest() && !isReview()}<SessionBanner {id} />{/if}
+
+{#if step === undefined}
+  <div class="body">
+    <p role="status">{lesson.hasFailed ? lessonMessages.current.fetchFailed : words.preparing}</p>
+  </div>
+{:else}
+  {#if lesson.isInPast}<PastBanner />{/if}
+  {#key open.phase}
+    <ScrollingText>
+      {#if open.phase === 'over'}
+        {#await loadIncident(id) then incident}<IncidentOutcome {incident} />{/await}
+      {:else}
+        <div class="blocks task"><Blocks blocks={step.task} {onact} /></div>
+        <p class="quiet">{words.clock}</p>
+        <Hints words={step.hints} {onact} />
+      {/if}
+    </ScrollingText>
+  {/key}
+  {#if !lesson.isOver}<Goals words={step} />{/if}
+  <div class="foot">
+    {#if open.hasReport}
+      <button class="big" onclick={() => void open.openReport()}>{words.openReport}</button>
+      <button class="button" onclick={() => void resetStep()}>{words.again}</button>
+    {:else if isConfirming}
+      <p role="alert">{words.giveUpAbout}</p>
+      <button class="button framed" onclick={giveUp}>{words.giveUpNow}</button>
+      <button
+        class="button"
+        onclick={() => (isConfirming = false)}
+        {@attach (button) => button.focus()}
+      >
+        {words.keepTrying}
+      </button>
+    {:else}
+      {#if lesson.hasMoreHints}
+        <button class="button framed" onclick={() => lesson.askForHint()}>
+          {lessonMessages.current[lesson.hints.length === 0 ? 'hint' : 'nextHint']}
+        </button>
+      {:else}<AskForDiagnosis isInFoot />{/if}
+      <button class="button again" onclick={() => void resetStep()}>{words.again}</button>
+      <button class="button" onclick={() => (isConfirming = true)}>{words.giveUp}</button>
+    {/if}
+  </div>
+{/if}
+
+{#await loadIncident(id).catch(() => undefined) then incident}
+  {#if incident && open.report}
+    <Report {incident} report={open.report} {onact} onclose={() => (open.report = undefined)} />
+  {/if}
+{/await}
+
+<style>
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  .link {
+    height: 24px;
+    margin-left: auto;
+    border: 1px solid var(--hairline);
+    font-size: var(--type-small);
+  }
+  .quiet {
+    color: var(--quiet);
+    font-size: var(--type);
+  }
+  .foot {
+    flex-wrap: wrap;
+  }
+  .foot p {
+    width: 100%;
+    margin: 2px 4px;
+  }
+  .big {
+    flex: 1;
+    white-space: nowrap;
+  }
+  .framed {
+    height: 32px;
+    border: 1px solid var(--rim);
+    color: var(--ink);
+  }
+  .again {
+    margin-left: auto;
+  }
+</style>

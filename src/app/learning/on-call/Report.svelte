@@ -1,0 +1,246 @@
+<script lang="ts">
+  /** The report of an incident that is over. */
+  import { onMount } from 'svelte';
+  import { incidentCodeOf } from '../../../lib/incident-name.ts';
+  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import type { Incident } from '../../../worker/for-lessons.ts';
+  import type { IncidentReport } from '../../../worker/protocol.ts';
+  import LessonLink from '../../exams/review/LessonLink.svelte';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import type { Action } from '../../state/actions.ts';
+  import { isGuest, isReview } from '../../state/page-mode.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { showFailedRequest } from '../../workspace/failed-request/show-failed-request.ts';
+  import { outcomeLabel } from '../../workspace/traffic/labels.ts';
+  import Blocks from '../lesson/Blocks.svelte';
+  import { startRandomIncident } from './actions.ts';
+  import CommandChart from './CommandChart.svelte';
+  import { messages } from './messages.ts';
+  import Repair from './Repair.svelte';
+
+  interface Props {
+    incident: Incident;
+    report: IncidentReport;
+    onact: (action: Action) => void;
+    onclose: () => void;
+  }
+
+  let { incident, report, onact, onclose }: Props = $props();
+
+  let dialog: HTMLDialogElement;
+  let content: HTMLElement;
+  const words = $derived(messages.current);
+  const { begunAt, recoveredAt, served, failed, failures, actions } = $derived(report);
+
+  function showFailure(request: VisitorRequest): void {
+    dialog.close();
+    void showFailedRequest(request);
+  }
+
+  function next(): void {
+    dialog.close();
+    startRandomIncident(incident.name.level);
+  }
+
+  onMount(() => {
+    dialog.showModal();
+    content.focus();
+  });
+</script>
+
+<svelte:window onhashchange={() => dialog.close()} />
+
+<dialog aria-labelledby="incident-report-title" bind:this={dialog} {onclose}>
+  <header>
+    <h2 id="incident-report-title">{words.report(incidentCodeOf(incident.name))}</h2>
+    <span class="verdict" class:solved={!report.isGivenUp}>
+      {words.outcomes[report.isGivenUp ? 'given-up' : 'solved']}
+    </span>
+    {#if !isGuest() && !isReview()}<button class="button strong" onclick={next}>
+        {words.next}
+      </button>{/if}
+    <button class="button close" aria-label={i18n.current.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
+  </header>
+  <div class="content" tabindex="-1" bind:this={content}>
+    <dl class="number">
+      <div>
+        <dt>{words.recovery}</dt>
+        <dd>
+          {recoveredAt === undefined ? words.notRecovered : formatClock(recoveredAt - begunAt)}
+        </dd>
+      </div>
+      <div>
+        <dt>{words.failedRequests}</dt>
+        <dd>{words.countOf(failed, served + failed)}</dd>
+      </div>
+      <div>
+        <dt>{words.changingCommands}</dt>
+        <dd>{words.countOf(actions.filter(({ isChange }) => isChange).length, actions.length)}</dd>
+      </div>
+    </dl>
+    <div class="causes">
+      {#each incident.causes as cause, index (cause)}
+        <section>
+          <h3>
+            <small>{words.cause(index + 1, incident.causes.length)}</small>
+            {cause.title[i18n.lessonLanguage]}
+          </h3>
+          <Blocks blocks={cause.explanation[i18n.lessonLanguage]} {onact} />
+          <h4>{words.repair}</h4>
+          <Repair actions={cause.repair} />
+          <LessonLink id={cause.lesson} label={words.lesson} />
+          {#if cause.challenge}<LessonLink id={cause.challenge} label={words.challenge} />{/if}
+        </section>
+      {/each}
+    </div>
+    <section>
+      <CommandChart {report} onFailure={showFailure} />
+      <h3>{words.failedRequests}</h3>
+      {#if failures.length === 0}<p>{words.noFailures}</p>
+      {:else}
+        <table class="number">
+          <thead>
+            <tr><th>{words.path}</th><th>{words.error}</th><th colspan="2">{words.count}</th></tr>
+          </thead>
+          <tbody>
+            {#each failures as { count, first } (first)}
+              <tr>
+                <td><code>{first.path}</code></td>
+                <td>{outcomeLabel(first)}</td>
+                <td>{count}</td>
+                <td><button onclick={() => showFailure(first)}>{words.showFirst}</button></td>
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+      {/if}
+    </section>
+  </div>
+</dialog>
+
+<style>
+  dialog {
+    width: min(1200px, 100vw - 16px);
+    max-width: none;
+    max-height: calc(100dvh - 16px);
+    padding: 0;
+    border: 1px solid var(--hairline);
+    border-radius: 16px;
+    background: var(--paper);
+    color: var(--ink);
+    box-shadow: 0 24px 80px var(--shade);
+  }
+  dialog[open] {
+    display: flex;
+    flex-direction: column;
+  }
+  dialog::backdrop {
+    background: #04101599;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 12px;
+    padding: 10px 52px 10px 20px;
+    border-bottom: 1px solid var(--hairline);
+  }
+  dialog header h2 {
+    margin: 0;
+    font-size: 18px;
+    overflow-wrap: anywhere;
+  }
+  .close {
+    position: absolute;
+    top: 10px;
+    right: 12px;
+  }
+  .verdict {
+    margin-right: auto;
+    color: var(--quiet);
+    font-weight: 600;
+  }
+  .solved {
+    color: var(--ready);
+  }
+  .content {
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 5fr) minmax(0, 6fr);
+    gap: 12px 32px;
+    padding: 14px 20px 18px;
+    outline: none;
+    overflow: auto;
+  }
+  .causes {
+    grid-area: 1 / 1 / 3;
+  }
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: 6px;
+  }
+  section + section {
+    margin-top: 12px;
+    padding-top: 12px;
+    border-top: 1px solid var(--hairline);
+  }
+  .content section :global(:is(h3, h4, p)) {
+    margin: 0;
+  }
+  .content section :global(h3) {
+    color: var(--ink);
+    font-size: 15px;
+  }
+  small,
+  h4,
+  dt,
+  th {
+    color: var(--quiet);
+    font-size: var(--type-small);
+    font-weight: 500;
+  }
+  small {
+    display: block;
+  }
+  dl {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 32px;
+    margin: 0;
+  }
+  dd {
+    margin: 0;
+    font-size: 19px;
+    font-weight: 650;
+    line-height: 1.3;
+  }
+  table {
+    border-collapse: collapse;
+    font-size: var(--type);
+    text-align: left;
+  }
+  td {
+    border-top: 1px solid var(--hairline);
+  }
+  td:last-child {
+    text-align: right;
+  }
+  td button {
+    min-height: 24px;
+    color: var(--accent);
+    text-decoration: underline;
+  }
+  @media (max-width: 800px) {
+    .content {
+      grid-template: none / minmax(0, 1fr);
+      gap: 18px;
+    }
+    .causes {
+      grid-area: auto;
+    }
+  }
+</style>

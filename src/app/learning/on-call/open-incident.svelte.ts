@@ -1,0 +1,88 @@
+/** The learner's work on the open incident: how it ends, what is stored of it, and its report. */
+import { untrack } from 'svelte';
+import type { IncidentReport } from '../../../worker/protocol.ts';
+import { isGuest, isReview } from '../../state/page-mode.ts';
+import { world } from '../../state/world.svelte.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
+import { incidentHistory } from './history.ts';
+import { incidentPhase } from './phase.ts';
+
+/** Create it in a component, since it has effects. */
+export class OpenIncident {
+  /** Set while the report is shown. */
+  report = $state.raw<IncidentReport>();
+  readonly #id: string = '';
+  /** The branch on which the incident was last seen to be over. */
+  #endedBranch = $state<string>();
+  /** Undefined until the incident has begun. */
+  readonly phase = $derived(
+    !world.isOpening && world.lesson?.id === this.#id ? incidentPhase(world.lesson) : undefined,
+  );
+  readonly #isOwn = $derived(
+    this.phase !== undefined &&
+      world.isOpen &&
+      !world.sessions.isForeign &&
+      !isGuest() &&
+      !isReview(),
+  );
+  readonly #outcome = $derived(incidentHistory.all.find(({ id }) => id === this.#id)?.outcome);
+  /** Whether a restart, an undo or a new branch has dropped the move with which the learner gave up. */
+  readonly #lacksGiveUp = $derived(
+    this.#isOwn &&
+      this.#outcome === 'given-up' &&
+      this.phase === 'open' &&
+      world.playback.isPlaying &&
+      !world.playback.isSeeking &&
+      world.now >= world.playback.until,
+  );
+
+  constructor(id: string) {
+    this.#id = id;
+    $effect(() => {
+      if (this.phase === 'over') this.#endedBranch = world.playback.branch;
+    });
+    $effect(() => {
+      if (this.#isOwn && this.phase) untrack(() => void this.#store());
+    });
+    $effect(() => {
+      if (this.#lacksGiveUp) untrack(() => void world.move({ do: 'give-up' }));
+    });
+  }
+
+  /** Whether there is a report, also while the learner looks at a failed request in the past. */
+  get hasReport(): boolean {
+    if (this.phase === 'over') return true;
+    const hasEnded = this.#isOwn && (this.#outcome ?? 'open') !== 'open';
+    return lesson.isInPast && (hasEnded || this.#endedBranch === world.playback.branch);
+  }
+
+  async openReport(): Promise<void> {
+    await returnToPresent();
+    this.report = await world.director?.incidentReport();
+    // No requests should fail while the learner reads.
+    if (this.report) world.pause();
+  }
+
+  async giveUp(): Promise<void> {
+    await returnToPresent();
+    await world.move({ do: 'give-up' });
+    await this.openReport();
+  }
+
+  async #store(): Promise<void> {
+    const entry = { id: this.#id, at: Date.now() };
+    const report = this.phase === 'over' ? await world.director?.incidentReport() : undefined;
+    if (world.lessonId !== this.#id) return;
+    if (report === undefined) return incidentHistory.add({ ...entry, outcome: 'open' });
+    const { isGivenUp, begunAt, recoveredAt = begunAt, failed } = report;
+    incidentHistory.add(
+      isGivenUp
+        ? { ...entry, outcome: 'given-up' }
+        : { ...entry, outcome: 'solved', recoveryMs: recoveredAt - begunAt, failed },
+    );
+  }
+}
+
+async function returnToPresent(): Promise<void> {
+  if (lesson.isInPast) await world.director?.seek(Infinity);
+}

@@ -1,0 +1,54 @@
+/** Records an incident from the moment when the learner takes over until it is solved. */
+import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import { sumBuckets } from '../../lib/traffic-buckets.ts';
+import type { VisitorRequest } from '../../lib/visitors.ts';
+import { BucketSeries } from '../traffic/bucket-series.ts';
+import { ActionLog } from './action-log.ts';
+import type { FailureGroup, IncidentReport } from './report.ts';
+
+export class IncidentLog {
+  private readonly begunAt: Ms;
+  private readonly solvedAt: () => Ms | undefined;
+  private readonly actionLog = new ActionLog();
+  private readonly series = new BucketSeries();
+  private readonly failures = new Map<string, FailureGroup>();
+  private lastFailureAt: Ms;
+
+  constructor(begunAt: Ms, solvedAt: () => Ms | undefined) {
+    this.begunAt = this.lastFailureAt = begunAt;
+    this.solvedAt = solvedAt;
+  }
+
+  take(entry: TraceEntry): void {
+    if (this.solvedAt() === undefined) this.actionLog.take(entry);
+  }
+
+  addRequest(request: VisitorRequest): void {
+    if (request.sentAt < this.begunAt || this.solvedAt() !== undefined) return;
+    this.series.add(request, request.stream);
+    if (request.isServed) return;
+    this.lastFailureAt = request.endedAt;
+    const key = `${request.status ?? request.problem} ${request.path}`;
+    const { count = 0, first = request } = this.failures.get(key) ?? {};
+    this.failures.set(key, { count: count + 1, first });
+  }
+
+  /** Returns undefined while the incident is neither solved nor given up. */
+  report(now: Ms, isGivenUp: boolean): IncidentReport | undefined {
+    const solvedAt = this.solvedAt();
+    if (solvedAt === undefined && !isGivenUp) return undefined;
+    const buckets = [...this.series.buckets];
+    const { served, failed } = sumBuckets(buckets);
+    return {
+      begunAt: this.begunAt,
+      endedAt: solvedAt ?? now,
+      recoveredAt: solvedAt === undefined ? undefined : this.lastFailureAt,
+      isGivenUp,
+      served,
+      failed,
+      failures: [...this.failures.values()].toSorted((a, b) => b.count - a.count),
+      actions: [...this.actionLog.actions],
+      buckets,
+    };
+  }
+}
