@@ -117,7 +117,7 @@ setup:
     - kubectl delete events --all --wait=false
     - kubectl annotate ingress shop team=shop
   until: '"team" in ing["shop"].metadata.annotations && allDeployments.all(d, isReady(d))'
-  visitors: {to: ingress/shop, rate: 5, host: shop.example.com, paths: [/, /products, /cart, /checkout]}
+visitors: {to: ingress/shop, rate: 5, host: shop.example.com, paths: [/, /products, /cart, /checkout]}
 healthy: 20s
 alert: 'visitors.recent.failed > 0'
 wait: 3m

@@ -21,6 +21,8 @@ import { syncLesson } from '../lesson/author/sync.ts';
 import { watchLessons } from '../lesson/author/watch.ts';
 import { isPractice } from '../../lesson/exam/check/check-practice.ts';
 import { playTask, practiceIn, tasksOf } from '../lesson/practice.ts';
+import { isIncident } from '../../lesson/incident/selection.ts';
+import { allIncidents, hasIncidents, incidentsToCheck } from '../lesson/incidents.ts';
 import { describeSystemError } from '../files.ts';
 import { readSessionFile } from '../open-world.ts';
 
@@ -41,6 +43,7 @@ export async function run(args: ParsedArguments): Promise<number> {
     case 'play':
       if (isPractice(id)) return playTask(folder, id, requested[1], numberFlag(args, 'seed', 1));
       if ('seed' in args.flags) throw new UsageError('--seed is only for exam tasks and drills');
+      if (isIncident(id)) return showPlay(folder, id, requested[1]);
       return showPlay(folder, resolveIds(folder, [id])[0] ?? '', requested[1]);
     case 'par':
       process.stdout.write(parTable(loadLesson(folder, resolveIds(folder, [id])[0] ?? '')));
@@ -81,6 +84,8 @@ function idOf(folder: LessonFolder, argument: string): string {
   if (folder.has(argument)) return argument;
   const path = argument.replaceAll('\\', '/');
   const practice = /(?:^|practice\/)((?:exams|tasks|drills)\/[^/.]+)/.exec(path)?.[1];
+  const cause = /(?:^|\/)incidents\/(?:causes\/)?([^/.]+)(?:\.yaml)?$/.exec(path)?.[1];
+  if (cause !== undefined && folder.entryAt(path) === undefined) return `incidents/${cause}`;
   return practice ?? folder.entryAt(path)?.id ?? basename(path, '.yaml');
 }
 
@@ -126,12 +131,23 @@ function resolveIds(folder: string, requested: readonly string[]): readonly stri
   throw new UsageError(`unknown lesson "${unknown}" in ${folder}; available: ${all.join(', ')}`, 1);
 }
 
-/** Like `resolveIds`, but with exams, tasks and drills. An exam includes its tasks. */
-function idsToCheck(folder: string, requested: readonly string[]): readonly string[] {
-  if (requested.length === 0) return [...resolveIds(folder, []), ...practiceIn(folder)];
-  return requested.flatMap((id) =>
-    isPractice(id) ? [id, ...tasksOf(folder, id)] : resolveIds(folder, [id]),
-  );
+/** Like `resolveIds`, but with incidents, exams, tasks and drills. An exam includes its tasks. */
+function idsToCheck(
+  folder: string,
+  requested: readonly string[],
+  isComplete: boolean,
+): readonly string[] {
+  if (requested.length === 0) {
+    const incidents = hasIncidents(folder)
+      ? incidentsToCheck(folder, allIncidents, isComplete)
+      : [];
+    return [...resolveIds(folder, []), ...practiceIn(folder), ...incidents];
+  }
+  return requested.flatMap((id) => {
+    if (isIncident(id) || (id === allIncidents && !new LessonFolder(folder).has(id)))
+      return incidentsToCheck(folder, id, isComplete);
+    return isPractice(id) ? [id, ...tasksOf(folder, id)] : resolveIds(folder, [id]);
+  });
 }
 
 async function check(
@@ -142,8 +158,13 @@ async function check(
   const isRestoreOnly = args.flags['dead-ends'] === true;
   if (isRestoreOnly && ['all', 'seeds', 'step'].some((flag) => flag in args.flags))
     throw new UsageError('--dead-ends cannot be combined with --all, --seeds or --step');
-  const ids = isRestoreOnly ? resolveIds(folder, requested) : idsToCheck(folder, requested);
-  const seeds = args.flags['all'] === true ? allSeeds : numberFlag(args, 'seeds', 0);
+  const isComplete = args.flags['all'] === true;
+  const ids = isRestoreOnly
+    ? resolveIds(folder, requested)
+    : idsToCheck(folder, requested, isComplete);
+  const seeds = isComplete ? allSeeds : numberFlag(args, 'seeds', 0);
+  if ('seeds' in args.flags && ids.length > 0 && ids.every(isIncident))
+    throw new UsageError('--seeds is not for incidents: --all checks every place and pair');
   const port = numberFlag(args, 'port', previewPort);
   const step = textFlag(args, 'step');
   if (step !== undefined) for (const id of ids) requireStep(folder, id, step);
@@ -203,11 +224,15 @@ function printVerdict(
     const again =
       way === undefined ? '' : `, to reproduce: npx kubarium lesson play ${id} ${way}${beside}`;
     console.log(`    ${gate}${again}`);
-    if (!isPractice(id)) console.log(`    with lesson preview: ${linkOf(id, problem, port)}`);
+    if (!isPractice(id) && !isIncident(id))
+      console.log(`    with lesson preview: ${linkOf(id, problem, port)}`);
   }
   const attempts =
     step === undefined || isPractice(id) ? `${rejects} rejects` : `the rejects of step "${step}"`;
-  const proven = id.startsWith('exams/') ? 'works' : `works: ${solutions} solutions, ${attempts}`;
+  const proofs = isIncident(id)
+    ? 'healthy before, hurts visitors, does not heal, is repaired'
+    : `${solutions} solutions, ${attempts}`;
+  const proven = id.startsWith('exams/') ? 'works' : `works: ${proofs}`;
   console.log(`${id} ${problems.length === 0 ? proven : 'does not work'}, ${seconds.toFixed(1)} s`);
 }
 

@@ -5,6 +5,7 @@ import type { CheckOptions } from '../../lesson/check/play.ts';
 import type { Verdict } from '../../lesson/check/check.ts';
 import { FilePlayCache } from './play-cache.ts';
 import { isPractice } from '../../lesson/exam/check/check-practice.ts';
+import { isIncident } from '../../lesson/incident/selection.ts';
 import { noCache } from '../../lesson/check/play-cache.ts';
 import { checkRestore } from '../../worker/restore/check-restore.ts';
 import { descriptions } from '../descriptions.ts';
@@ -29,7 +30,7 @@ export function timedCheck(
   { usesCache, ...options }: FolderCheckOptions,
 ): TimedVerdict {
   const startedAt = performance.now();
-  const cache = usesCache && !isPractice(id) ? new FilePlayCache(id) : noCache;
+  const cache = usesCache && !isPractice(id) && !isIncident(id) ? new FilePlayCache(id) : noCache;
   const folder = new LessonFolder(root);
   const problems = folder.duplicates((each) => each.id === id);
   const verdict =

@@ -1,5 +1,7 @@
-/** Checks anything that a lessons folder can hold: a lesson, a challenge, an exam, a task or a drill. */
+/** Checks anything that a lessons folder can hold: a lesson, a challenge, an incident, an exam, a task or a drill. */
 import { checkPractice, isPractice } from '../exam/check/check-practice.ts';
+import { checkIncident } from '../incident/check-incident.ts';
+import { isIncident } from '../incident/selection.ts';
 import type { ReadFile } from '../read/index.ts';
 import { builtInLessons } from './built-in.ts';
 import { checkLesson, type Verdict } from './check.ts';
@@ -14,6 +16,7 @@ export function checkById(
   id: string,
   options: Omit<CheckOptions, 'isBuiltIn'>,
 ): Verdict {
+  if (isIncident(id) && read(`${id}/lesson.yaml`) === undefined) return checkIncident(read, id);
   const { seeds, hasMutants } = options;
   const builtIn = builtInLessons(read, courses);
   const verdict = isPractice(id)

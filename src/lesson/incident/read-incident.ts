@@ -57,6 +57,9 @@ const hintId = (index: number): string => `hint-${index + 1}`;
 
 function lessonOf(id: string, shop: Shop, causes: readonly CauseSource[]): Lesson {
   const run = [
+    { visitors: shop.visitors },
+    // With its id, a session cannot count for another incident that has the same cause.
+    { command: `: ${id}` },
     // The checker finds a failed command by the script's exit code.
     { command: 'set -e' },
     { waitMs: shop.healthyMs },

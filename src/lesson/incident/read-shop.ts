@@ -1,12 +1,13 @@
 /** Reads `incidents/shop.yaml`: the healthy shop, and the goals and texts of every incident. */
 import type { Bilingual } from '../course.ts';
 import type { LessonWorld } from '../lesson-world.ts';
-import type { Goal, Setup } from '../lesson.ts';
+import type { Goal, Setup, Visitors } from '../lesson.ts';
 import { expandManifest } from '../read/challenge-manifest.ts';
 import { readGoal } from '../read/goal-part.ts';
 import type { Problems, SourceLocation } from '../read/problems.ts';
 import { readSetup } from '../read/setup-part.ts';
 import { openText, type ReadFile } from '../read/text.ts';
+import { readSetupVisitors } from '../read/visitors-part.ts';
 import { readWorld, versionKeys } from '../read/world-part.ts';
 import { parseYamlFile, type YamlPart } from '../read/yaml-part.ts';
 import { readBilingual, readSentence } from '../read/yaml-texts.ts';
@@ -19,6 +20,7 @@ const textKeys = ['title', 'about', 'task', 'twoCauses', 'otherCause', 'done'] a
 export interface Shop {
   readonly world: LessonWorld;
   readonly setup: Setup;
+  readonly visitors: Visitors;
   readonly minutesPerCause: number;
   readonly healthyMs: number;
   /** True when the learner is called. */
@@ -37,7 +39,18 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
   if (text === undefined) return undefined;
   const whole = parseYamlFile(file, text, problems);
   const fields = whole.fields(
-    ['minutes', 'objects', 'setup', 'healthy', 'alert', 'wait', 'goals', 'places', ...textKeys],
+    [
+      'minutes',
+      'objects',
+      'setup',
+      'visitors',
+      'healthy',
+      'alert',
+      'wait',
+      'goals',
+      'places',
+      ...textKeys,
+    ],
     versionKeys,
   );
   const locations = new Map([
@@ -62,6 +75,7 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
   return {
     world: readWorld('three-nodes', 1, fields),
     setup: { ...setup, run: [{ command: createCommand(fields.objects) }, ...(setup.run ?? [])] },
+    visitors: readSetupVisitors(fields.visitors),
     minutesPerCause: fields.minutes.count(),
     healthyMs: fields.healthy.duration(),
     alert: fields.alert.text(),

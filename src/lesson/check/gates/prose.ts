@@ -59,18 +59,22 @@ export function checkStyle(source: LessonSource, findings: Findings): void {
     const stepWords = words.steps[id];
     if (stepWords === undefined) continue;
     for (const [key, spans] of spansOf(stepWords)) {
-      for (const span of spans) {
-        const text = typeof span === 'string' ? span : 'strong' in span ? span.strong : '';
-        for (const [wrong, instead] of style) {
-          const found = wrong.exec(text);
-          if (found === null) continue;
-          const place =
-            places.get(key === '' ? id : `${id}/${key}`) ?? (places.get(id) as SourceLocation);
-          findings.report('G12', place, `"${found[0]}": ${instead}`);
-        }
-      }
+      const place =
+        places.get(key === '' ? id : `${id}/${key}`) ?? (places.get(id) as SourceLocation);
+      for (const problem of styleProblems(spans)) findings.report('G12', place, problem);
     }
   }
+}
+
+/** Returns the typographical errors of a Chinese text. */
+export function styleProblems(spans: readonly Span[]): string[] {
+  return spans.flatMap((span) => {
+    const text = typeof span === 'string' ? span : 'strong' in span ? span.strong : '';
+    return style.flatMap(([wrong, instead]) => {
+      const found = wrong.exec(text);
+      return found === null ? [] : `"${found[0]}": ${instead}`;
+    });
+  });
 }
 
 /** Returns the texts of a step, each with its location key. */
