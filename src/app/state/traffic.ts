@@ -1,6 +1,6 @@
 /** The page's copy of the observer's traffic. */
 import { maxListedFailures, maxListedRequests, type TrafficUpdate } from '../../lib/visitors.ts';
-import type { ViewUpdate } from '../../worker/protocol.ts';
+import type { Playback, ViewUpdate } from '../../worker/protocol.ts';
 
 export type Traffic = Required<TrafficUpdate>;
 
@@ -23,4 +23,20 @@ export function updatedTraffic(
     requests: known.requests.concat(requests).slice(-maxListedRequests),
     failures: known.failures.concat(failures).slice(-maxListedFailures),
   };
+}
+
+/** Remembers each branch's traffic at the latest time that was shown. It outlasts a seek back. */
+export class FurthestTraffic {
+  readonly #branches = new Map<string, { readonly now: number; readonly traffic: Traffic }>();
+
+  /** Takes the traffic that is shown, and returns the furthest of its branch. */
+  take(traffic: Traffic, now: number, { branch, branches, until, isSeeking }: Pick<Playback, 'branch' | 'branches' | 'until' | 'isSeeking'>): Traffic {
+    const known = this.#branches.get(branch);
+    if (known && now < known.now && known.now <= until) return known.traffic;
+    for (const id of known ? [] : this.#branches.keys())
+      if (!branches.some((each) => each.id === id)) this.#branches.delete(id);
+    // During a seek, the traffic may still be that of the branch that was left.
+    if (!isSeeking) this.#branches.set(branch, { now, traffic });
+    return traffic;
+  }
 }

@@ -35,7 +35,7 @@ import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
 import { Sessions } from './sessions.svelte.ts';
 import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
-import { noTraffic, type Traffic, updatedTraffic } from './traffic.ts';
+import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from './traffic.ts';
 import { StallRecovery } from './stall-recovery.ts';
 import { beforeNextDraw } from '../workspace/cluster-view/render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
@@ -74,8 +74,9 @@ class World {
   browserOpenings = $state(0);
   /** The visitors' requests up to the time that is shown. */
   traffic = $state.raw<Traffic>(noTraffic);
-  /** Whether any time or branch of this session has shown traffic. */
-  hasHadTraffic = $state(false);
+  /** The same up to the latest time of this branch that the page has shown. */
+  furthestTraffic = $state.raw<Traffic>(noTraffic);
+  #furthest = new FurthestTraffic();
   /** The learner's progress at the time that is shown. */
   lesson = $state.raw<LessonView | undefined>();
   director: Director | undefined;
@@ -225,12 +226,12 @@ class World {
     // A new session: drop the previous one's future ticks.
     if (this.isOpening && update.reset) {
       this.model.ticks = [];
-      this.hasHadTraffic = false;
+      this.#furthest = new FurthestTraffic();
       this.isOpening = false;
     } else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(playback);
     applyUpdate(this.model, update);
     this.traffic = updatedTraffic(this.traffic, update);
-    if (update.traffic) this.hasHadTraffic = true;
+    this.furthestTraffic = this.#furthest.take(this.traffic, update.now, playback);
     if (update.reset) this.resets += 1;
     this.playback = playback;
     this.now = update.now;

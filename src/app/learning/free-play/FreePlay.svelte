@@ -15,6 +15,7 @@
   import Command from '../lesson/Command.svelte';
   import { messages } from '../lesson/messages.ts';
   import { minorOf } from '../../../lib/kubernetes/releases.ts';
+  import VisitorsSuggestion from './VisitorsSuggestion.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -81,6 +82,7 @@
         {messages.current.toNow}
       </button>
     {/if}
+    {#if !isInPast}<VisitorsSuggestion />{/if}
   {:else if world.version > 0 && !isReplaced}<p>{messages.current.tryWatch}</p>
   {/if}
   <DiagnosisNote />

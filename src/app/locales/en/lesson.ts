@@ -223,6 +223,7 @@ export const messages = {
   tryImage: 'Roll out a new version:',
   tryTypo: 'Now try an image that does not exist:',
   tryUndo: 'Roll back to the previous version:',
+  tryVisitors: (service: string) => `Would visitors notice? Send some to ${service}`,
   tryRelabel: 'Change one Pod’s label, and watch what its ReplicaSet does:',
   tryPause: (pod: string) => `A Pod’s pause container holds its network. Kill the one of ${pod}:`,
   tryPower: 'Now make a whole node fail:',

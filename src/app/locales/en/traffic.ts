@@ -9,7 +9,7 @@ export const messages = {
   failed: (value: number) => `${count(value)} failed`,
   perSecond: (rate: number) => `${rate}/s`,
   stopped: 'stopped',
-  meanLatency: (mean: string) => `latency ${mean}`,
+  meanLatency: (mean: string) => `mean latency ${mean}`,
   latencies: (mean: string, slowest: string) => `Latency: mean ${mean}, slowest ${slowest}`,
   latencyAxis: 'Latency: mean, and slowest (dotted)',
   rate: 'Requests a second',
@@ -22,8 +22,7 @@ export const messages = {
   nextFailure: 'Next failed request',
   fold: 'Hide the chart',
   unfold: 'Show the chart',
-  details: 'Details and rate',
-  closeDetails: 'Close the details',
+  details: 'Details',
   period: 'Period',
   wholeTimeline: 'Whole timeline',
   lastMinutes: (minutes: number) => (minutes === 1 ? 'Last minute' : `Last ${minutes} minutes`),
@@ -49,5 +48,5 @@ export const messages = {
   overLimit: (limit: number, others: number) =>
     `The limit is ${limit} requests a second for all visitors together.` +
     (others > 0 ? ` The other visitors already send ${others}.` : ''),
-  lessonVisitors: 'The lesson controls the visitors.',
+  lessonVisitors: (rate: number) => `The lesson sends these visitors: ${rate} requests a second.`,
 };

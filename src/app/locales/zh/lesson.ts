@@ -195,6 +195,7 @@ export const messages: LessonMessages = {
   tryImage: '发布一个新版本：',
   tryTypo: '再试一个不存在的镜像：',
   tryUndo: '回滚到上一个版本：',
+  tryVisitors: (service) => `访客会察觉吗？向 ${service} 发送访客流量`,
   tryRelabel: '修改一个 Pod 的标签，看看 ReplicaSet 会怎么做：',
   tryPause: (pod) => `Pod 的网络由 pause 容器维持。杀掉 ${pod} 的 pause 容器：`,
   tryPower: '现在让整个节点宕机：',

@@ -6,7 +6,7 @@ export const messages: typeof english = {
   failed: (value) => `失败 ${value}`,
   perSecond: (rate) => `${rate} 次/秒`,
   stopped: '已停止',
-  meanLatency: (mean) => `延迟 ${mean}`,
+  meanLatency: (mean) => `平均延迟 ${mean}`,
   latencies: (mean, slowest) => `平均延迟 ${mean}，最慢 ${slowest}`,
   latencyAxis: '延迟：平均值和最大值（虚线）',
   rate: '每秒请求数',
@@ -19,8 +19,7 @@ export const messages: typeof english = {
   nextFailure: '下一个失败的请求',
   fold: '收起图表',
   unfold: '显示图表',
-  details: '详情和速率',
-  closeDetails: '关闭详情',
+  details: '详情',
   period: '时间范围',
   wholeTimeline: '整条时间线',
   lastMinutes: (minutes) => `最近 ${minutes} 分钟`,
@@ -46,5 +45,5 @@ export const messages: typeof english = {
   overLimit: (limit, others) =>
     `所有访客合计每秒最多发送 ${limit} 个请求。` +
     (others > 0 ? `其他访客已占用 ${others} 个。` : ''),
-  lessonVisitors: '访客流量由本课控制。',
+  lessonVisitors: (rate) => `这些访客流量由本课发送：每秒 ${rate} 个请求。`,
 };

@@ -15,6 +15,7 @@
   import MainPane from '../../workspace/layout/MainPane.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import AudienceTraffic from './AudienceTraffic.svelte';
   import Caption from './Caption.svelte';
   import { consoleRowsFor } from './console-rows.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
@@ -118,6 +119,7 @@
     diagram={presenter?.diagram}
     isReadOnly
   />
+  <AudienceTraffic />
   <div class="typed" id="pane-console">
     <TerminalGrid>
       {#snippet children(terminal)}
@@ -138,7 +140,7 @@
   .class {
     --letter: max(12px, min(1.25vw, 2.2223vh));
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr) calc(var(--rows) * 1.4 * var(--letter) + 14px);
+    grid-template-rows: auto minmax(0, 1fr) auto calc(var(--rows) * 1.4 * var(--letter) + 14px);
     height: 100dvh;
     font-size: var(--letter);
   }

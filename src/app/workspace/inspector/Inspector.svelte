@@ -13,6 +13,8 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { canSendVisitors, targetOf } from '../traffic/actions.ts';
+  import VisitorControls from '../traffic/VisitorControls.svelte';
   import ObjectDiagnosis from './ObjectDiagnosis.svelte';
   import Card from './Card.svelte';
   import Summary from './Summary.svelte';
@@ -98,6 +100,10 @@
     void world.version;
     return world.model.cards.get(key);
   });
+  const target = $derived.by(() => {
+    void world.version;
+    return canSendVisitors() ? targetOf(key) : undefined;
+  });
   const tabs = $derived(
     (['summary', 'why', 'events', 'chart', 'yaml'] as const).filter(
       (each) =>
@@ -164,6 +170,9 @@
   </div>
   {#if meaning !== ''}<p class="meaning">{meaning}</p>{/if}
   {#if isGone}<p class="gone" role="status">{inspectorMessages.current.gone}</p>{/if}
+  {#if target}
+    <div class="visitors">{#key key}<VisitorControls {target} />{/key}</div>
+  {/if}
   {#if actions.length > 0 && !isGone}
     <div class="actions" role="group" aria-label={inspectorMessages.current.actions}>
       {#each actions as action (action.id)}
@@ -258,6 +267,9 @@
   .gone {
     margin: 0 16px 8px;
     color: var(--warning);
+  }
+  .visitors {
+    padding: 0 8px 8px 16px;
   }
   .actions {
     display: flex;

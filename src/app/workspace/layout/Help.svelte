@@ -57,6 +57,7 @@
     ['legendWater', water],
     ['legendGlow', glow],
     ['legendTicks', ticks],
+    ['legendVisitors', visitors],
   ];
 </script>
 
@@ -89,6 +90,10 @@
   {#each ['ready', 'warning', 'failed'] as colour, at (colour)}
     <path d="M{20 + 7 * at} 16V8" stroke="var(--{colour})" stroke-width="2" />
   {/each}
+{/snippet}
+{#snippet visitors()}
+  <path d="M2 6H38V20H2z" fill="var(--ready)" fill-opacity="0.38" />
+  <path d="M26 3V20" stroke="var(--failed)" stroke-width="3" />
 {/snippet}
 {#snippet anchor()}
   <path

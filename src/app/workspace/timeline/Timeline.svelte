@@ -10,6 +10,7 @@
   import Track from './Track.svelte';
   import { nameOfBranch } from './branch-lines.ts';
   import { listPaces } from './paces.ts';
+  import type { TimeAxis } from './scale.ts';
 
   let { isPresenting = false }: { isPresenting?: boolean } = $props();
 
@@ -26,6 +27,7 @@
 
   let width = $state(innerWidth);
   let isListOpen = $state(false);
+  let axis = $state.raw<TimeAxis | undefined>();
   const isSmall = $derived(width < SMALL && !isPresenting);
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
@@ -61,6 +63,11 @@
   aria-label={i18n.current.timeline}
   bind:clientWidth={width}
 >
+  {#if axis && world.furthestTraffic.streams.length > 0}
+    {#await import('../traffic/TrafficStrip.svelte') then { default: TrafficStrip }}
+      <TrafficStrip {axis} {isPresenting} />
+    {/await}
+  {/if}
   <div class="playback">
     <div class="controls">
       <button
@@ -110,7 +117,7 @@
         {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
       </output>
     </div>
-    <Track />
+    <Track onredraw={(drawn) => (axis = drawn)} />
     <div class="narration">
       {#if !isPresenting && (world.isOpen || world.lesson !== undefined)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}

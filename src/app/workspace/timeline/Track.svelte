@@ -9,9 +9,11 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
-  import { marksOf, timeScale } from './scale.ts';
+  import { marksOf, type TimeAxis, timeScale } from './scale.ts';
   import type BranchLines from './BranchLines.svelte';
   import { BEND, LANE, RULER, nameOfBranch, layOutBranches } from './branch-lines.ts';
+
+  let { onredraw }: { onredraw: (axis: TimeAxis) => void } = $props();
 
   let width = $state(600);
   let peekX = $state<number | undefined>();
@@ -40,11 +42,12 @@
   const MAX_BRANCH_LINES = 4;
 
   $effect(() => {
-    void world.now;
+    void [world.now, world.traffic, width];
     timer ??= drawLater(REFRESH_MS + Math.min(400, world.model.ticks.length / 4), () => {
       timer = undefined;
       ({ from, until } = ends());
       ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
+      onredraw({ from, until, scale });
       // The scale changes under a resting pointer as the timeline grows.
       const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (preview?.at ?? 0);
       if (Math.abs(moved) > 500) requestPreview(peekX);

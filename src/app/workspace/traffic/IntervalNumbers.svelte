@@ -17,7 +17,7 @@
   {words.served(bucket.served)} · {words.failed(bucket.failed)}
 </div>
 {#each Object.entries(bucket.versions) as [version, count] (version)}
-  <div><Swatch {versions} {version} />{versionLabel(version)} × {count}</div>
+  <div><Swatch {versions} {version} />{versionLabel(version)} ({count})</div>
 {/each}
 {#if bucket.served > 0}
   <div>{words.latencies(formatLatency(meanMsOf(bucket)), formatLatency(bucket.slowestMs))}</div>

@@ -7,7 +7,7 @@ import {
 import { isAudience, isBoard } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { trafficMessages } from './messages.ts';
-import { findStream, rateProblem, totalRate } from './rates.ts';
+import { isSameTarget, rateProblem, totalRate } from './rates.ts';
 
 /** Whether this page offers controls for visitors. */
 export const canSendVisitors = (): boolean =>
@@ -23,16 +23,24 @@ export function targetOf(uid: string): VisitorTarget | undefined {
   return { kind, namespace, name, ...(cluster && { cluster }) };
 }
 
-/** Returns a target's visitors, also if they have stopped. */
-export function streamOf(target: VisitorTarget): VisitorStream | undefined {
-  const first = [...world.model.machines.values()].find(({ cluster }) => cluster !== undefined);
-  return findStream(world.traffic.streams, target, first?.cluster);
+function firstCluster(): string | undefined {
+  for (const { cluster } of world.model.machines.values()) if (cluster) return cluster;
+  return undefined;
 }
+
+/** Returns a target's visitors, also if they have stopped. */
+export const streamOf = (target: VisitorTarget): VisitorStream | undefined =>
+  world.traffic.streams.findLast(({ to }) => to && isSameTarget(to, target, firstCluster()));
+
+/** Whether the lesson sends a target's visitors. Its goals count them, so they cannot be changed. */
+export const isLessonTarget = (target: VisitorTarget): boolean =>
+  world.lesson?.visitors?.some((own) => isSameTarget(own, target, firstCluster())) === true;
 
 /** Sets a target's rate; 0 stops its visitors. Returns the reason if that is refused. */
 export function setVisitorRate(target: VisitorTarget, rate: number): string | undefined {
   const stream = streamOf(target);
   const current = stream?.rate ?? 0;
+  if (isLessonTarget(target)) return trafficMessages.current.lessonVisitors(current);
   const others = totalRate(world.traffic.streams) - current;
   const problem = rateProblem(rate, others, trafficMessages.current);
   if (problem === undefined && rate !== current)
