@@ -7,7 +7,7 @@ import {
   type VisitorTarget,
 } from './visitors.ts';
 
-const minVisitorRate = 0.1;
+export const minVisitorRate = 0.1;
 const maxPaths = 100;
 
 /** Returns the id of a target's stream. A target has one, whatever its port, host and paths. */

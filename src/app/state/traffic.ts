@@ -30,7 +30,16 @@ export class FurthestTraffic {
   readonly #branches = new Map<string, { readonly now: number; readonly traffic: Traffic }>();
 
   /** Takes the traffic that is shown, and returns the furthest of its branch. */
-  take(traffic: Traffic, now: number, { branch, branches, until, isSeeking }: Pick<Playback, 'branch' | 'branches' | 'until' | 'isSeeking'>): Traffic {
+  take(
+    traffic: Traffic,
+    now: number,
+    {
+      branch,
+      branches,
+      until,
+      isSeeking,
+    }: Pick<Playback, 'branch' | 'branches' | 'until' | 'isSeeking'>,
+  ): Traffic {
     const known = this.#branches.get(branch);
     if (known && now < known.now && known.now <= until) return known.traffic;
     for (const id of known ? [] : this.#branches.keys())

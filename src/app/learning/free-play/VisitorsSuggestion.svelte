@@ -9,7 +9,8 @@
     void world.version;
     if (world.traffic.streams.length > 0) return undefined;
     return [...world.model.services.values()].find(
-      ({ namespace, mappings }) => namespace === 'default' && WEB_PORTS.has(mappings?.[0]?.port ?? 0),
+      ({ namespace, mappings }) =>
+        namespace === 'default' && WEB_PORTS.has(mappings?.[0]?.port ?? 0),
     );
   });
 
@@ -21,7 +22,9 @@
 </script>
 
 {#if service}
-  <button onclick={() => void send(service.uid)}>{messages.current.tryVisitors(service.name)}</button>
+  <button onclick={() => void send(service.uid)}>
+    {messages.current.tryVisitors(service.name)}
+  </button>
 {/if}
 
 <style>

@@ -50,5 +50,6 @@ export const messages = {
   legendGlow: 'The component that acts in the latest explanation lights up.',
   legendTicks:
     'On the timeline, a flag is one of your commands. Green marks mean ready, amber a warning, red a failure.',
-  legendVisitors: 'Click a Service or an Ingress to send it visitors. A chart shows their requests; click a red mark to see why one failed.',
+  legendVisitors:
+    'Click a Service or an Ingress to send it visitors. A chart shows their requests; click a red mark to see why one failed.',
 };

@@ -44,9 +44,11 @@ export const messages = {
   stop: 'Stop visitors',
   setRate: 'Set',
   rateUnit: 'requests/s',
-  invalidRate: (limit: number) => `Enter a whole number from 1 to ${limit} requests a second.`,
+  invalidRate: (least: number, limit: number) =>
+    `Enter a number from ${least} to ${limit} requests a second.`,
   overLimit: (limit: number, others: number) =>
     `The limit is ${limit} requests a second for all visitors together.` +
     (others > 0 ? ` The other visitors already send ${others}.` : ''),
+  onlyLessonVisitors: 'This lesson sends its own visitors, so you cannot send more.',
   lessonVisitors: (rate: number) => `The lesson sends these visitors: ${rate} requests a second.`,
 };

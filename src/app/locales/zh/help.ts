@@ -41,5 +41,6 @@ export const messages: typeof english = {
   legendDone: '双层边框表示 Pod 已完成，裂纹表示 Pod 失败。',
   legendGlow: '最新一条讲解里执行操作的组件会亮起。',
   legendTicks: '时间轴上的小旗是你的命令。绿色：就绪；黄色：警告；红色：故障。',
-  legendVisitors: '点击 Service 或 Ingress 可向它发送访客流量。图表显示这些请求；点击红色标记可查看失败原因。',
+  legendVisitors:
+    '点击 Service 或 Ingress 可向它发送访客流量。图表显示这些请求；点击红色标记可查看失败原因。',
 };

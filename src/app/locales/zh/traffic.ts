@@ -41,9 +41,10 @@ export const messages: typeof english = {
   stop: '停止访客流量',
   setRate: '设置',
   rateUnit: '次请求/秒',
-  invalidRate: (limit) => `每秒请求数必须是 1 到 ${limit} 之间的整数。`,
+  invalidRate: (least, limit) => `每秒请求数必须是 ${least} 到 ${limit} 之间的数字。`,
   overLimit: (limit, others) =>
     `所有访客合计每秒最多发送 ${limit} 个请求。` +
     (others > 0 ? `其他访客已占用 ${others} 个。` : ''),
+  onlyLessonVisitors: '本课自带访客流量，不能再另外发送。',
   lessonVisitors: (rate) => `这些访客流量由本课发送：每秒 ${rate} 个请求。`,
 };

@@ -171,7 +171,9 @@
   {#if meaning !== ''}<p class="meaning">{meaning}</p>{/if}
   {#if isGone}<p class="gone" role="status">{inspectorMessages.current.gone}</p>{/if}
   {#if target}
-    <div class="visitors">{#key key}<VisitorControls {target} />{/key}</div>
+    <div class="visitors">
+      {#key key}<VisitorControls {target} />{/key}
+    </div>
   {/if}
   {#if actions.length > 0 && !isGone}
     <div class="actions" role="group" aria-label={inspectorMessages.current.actions}>

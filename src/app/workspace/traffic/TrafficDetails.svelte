@@ -25,7 +25,15 @@
     onFailure: (request: VisitorRequest) => void;
   }
 
-  let { traffic, versions, timeline, now, minutes = $bindable(), source = $bindable(), onFailure }: Props = $props();
+  let {
+    traffic,
+    versions,
+    timeline,
+    now,
+    minutes = $bindable(),
+    source = $bindable(),
+    onFailure,
+  }: Props = $props();
 
   const PERIODS = [1, 5, 15];
   const MAX_ROWS = 50;
@@ -44,7 +52,10 @@
   });
   const total = $derived(sumBuckets(bucketsIn(chosen.buckets, span)));
   const latest = $derived(
-    chosen.failures.filter(({ endedAt }) => endedAt >= total.from && endedAt < total.until).slice(-MAX_ROWS).reverse(),
+    chosen.failures
+      .filter(({ endedAt }) => endedAt >= total.from && endedAt < total.until)
+      .slice(-MAX_ROWS)
+      .reverse(),
   );
   /** The rows stay as they are under the pointer and with the focus, so that one can be chosen. */
   let held = $state.raw<readonly VisitorRequest[] | undefined>();
@@ -54,31 +65,43 @@
 <div class="plot">
   <div class="choices">
     <select aria-label={words.period} bind:value={minutes}>
-      {#each PERIODS as period (period)}<option value={period}>{words.lastMinutes(period)}</option>{/each}
+      {#each PERIODS as period (period)}<option value={period}>
+          {words.lastMinutes(period)}
+        </option>{/each}
       <option value={0}>{words.wholeTimeline}</option>
     </select>
     {#if sources.size > 1}
       <select aria-label={words.target} bind:value={source}>
         <option value="">{words.allTargets}</option>
-        {#each sources as [id, to] (id)}<option value={id}>{to ? targetLabel(to) : heySource}</option>{/each}
+        {#each sources as [id, to] (id)}<option value={id}>
+            {to ? targetLabel(to) : heySource}
+          </option>{/each}
       </select>
     {/if}
     <span>{words.served(total.served)} · {words.failed(total.failed)}</span>
   </div>
-  <TrafficChart buckets={chosen.buckets} from={span.from} until={span.until} height={170} {versions} {now} {onFailure} />
+  <TrafficChart
+    buckets={chosen.buckets}
+    from={span.from}
+    until={span.until}
+    height={170}
+    {versions}
+    {now}
+    {onFailure}
+  />
   <div class="choices"><TrafficLegend {total} {versions} hasCounts /></div>
 </div>
 <div class="side">
   {#each canSendVisitors() ? sources : [] as [id, to] (id)}
     {#if to && (source === '' || source === id)}
-      <h3>{targetLabel(to)}</h3>
+      <h2>{targetLabel(to)}</h2>
       <VisitorControls target={to} />
     {/if}
   {/each}
-  <h3>
+  <h2>
     {words.failedRequests}
     {#if rows.length < total.failed}<small>{words.listed(rows.length, total.failed)}</small>{/if}
-  </h3>
+  </h2>
   {#if rows.length === 0}<small>{words.noFailures}</small>{/if}
   <ul
     aria-label={words.failedRequests}
@@ -129,12 +152,12 @@
     padding: 0 var(--s1);
     overflow: hidden auto;
   }
-  h3 {
+  h2 {
     margin: var(--s2) 0 2px;
     font-size: inherit;
     overflow-wrap: anywhere;
   }
-  h3:first-child {
+  h2:first-child {
     margin-top: 0;
   }
   small {

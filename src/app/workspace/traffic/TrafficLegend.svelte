@@ -6,7 +6,11 @@
   import { trafficMessages } from './messages.ts';
   import Swatch from './Swatch.svelte';
 
-  let { total, versions, hasCounts = false }: { total: TrafficBucket; versions: readonly string[]; hasCounts?: boolean } = $props();
+  let {
+    total,
+    versions,
+    hasCounts = false,
+  }: { total: TrafficBucket; versions: readonly string[]; hasCounts?: boolean } = $props();
 </script>
 
 {#if total.served > 0}

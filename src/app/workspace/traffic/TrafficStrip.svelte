@@ -15,7 +15,11 @@
   import TrafficDetails from './TrafficDetails.svelte';
   import TrafficLegend from './TrafficLegend.svelte';
 
-  let { axis, isPresenting = false, isReadOnly = false }: { axis: TimeAxis; isPresenting?: boolean; isReadOnly?: boolean } = $props();
+  let {
+    axis,
+    isPresenting = false,
+    isReadOnly = false,
+  }: { axis: TimeAxis; isPresenting?: boolean; isReadOnly?: boolean } = $props();
 
   /** Below this width in pixels, the buttons have no text. */
   const SMALL = 560;
@@ -69,7 +73,14 @@
 <svelte:window onkeydowncapture={({ key }) => key === 'Escape' && closeDetails()} />
 
 {#snippet stepTo(request: VisitorRequest | undefined, label: string, isNext: boolean)}
-  <button class="button step" class:turned={isNext} aria-label={label} title={label} aria-disabled={request === undefined} onclick={() => show(request)}>
+  <button
+    class="button step"
+    class:turned={isNext}
+    aria-label={label}
+    title={label}
+    aria-disabled={request === undefined}
+    onclick={() => show(request)}
+  >
     <Icon name="left" />
   </button>
 {/snippet}
@@ -85,7 +96,14 @@
   <div class="head">
     {#if isReadOnly}<b class="title">{words.visitors}</b>
     {:else}
-      <button class="button title" class:turned={isFolded} aria-label={words.visitors} aria-expanded={!isFolded} title={isFolded ? words.unfold : words.fold} onclick={() => (isFolded = !isFolded)}>
+      <button
+        class="button title"
+        class:turned={isFolded}
+        aria-label={words.visitors}
+        aria-expanded={!isFolded}
+        title={isFolded ? words.unfold : words.fold}
+        onclick={() => (isFolded = !isFolded)}
+      >
         <Icon name="down" /><span class="wide">{words.visitors}</span>
       </button>
     {/if}
@@ -101,19 +119,43 @@
         <span class="failed" aria-hidden="true">×</span>
         {@render stepTo(next, words.nextFailure, true)}
       {/if}
-      <button class="button" aria-label={words.details} aria-expanded={hasDetails} bind:this={detailsButton} onclick={() => (hasDetails = !hasDetails)}>
+      <button
+        class="button"
+        aria-label={words.details}
+        aria-expanded={hasDetails}
+        bind:this={detailsButton}
+        onclick={() => (hasDetails = !hasDetails)}
+      >
         <Icon name={hasDetails ? 'restore' : 'maximise'} /><span class="wide">{words.details}</span>
       </button>
     {/if}
   </div>
   {#if hasDetails}
     <div class="details" style:max-height="{room}px">
-      <TrafficDetails traffic={whole} timeline={axis} {versions} {now} bind:minutes bind:source onFailure={show} />
+      <TrafficDetails
+        traffic={whole}
+        timeline={axis}
+        {versions}
+        {now}
+        bind:minutes
+        bind:source
+        onFailure={show}
+      />
     </div>
   {/if}
   {#if !isFolded}
     <div class="plot" bind:clientHeight={plotHeight}>
-      <TrafficChart buckets={whole.buckets} from={axis.from} until={axis.until} scale={axis.scale} height={plotHeight} now={world.now} {versions} isCompact onFailure={isReadOnly ? undefined : show} />
+      <TrafficChart
+        buckets={whole.buckets}
+        from={axis.from}
+        until={axis.until}
+        scale={axis.scale}
+        height={plotHeight}
+        now={world.now}
+        {versions}
+        isCompact
+        onFailure={isReadOnly ? undefined : show}
+      />
     </div>
   {/if}
 </section>

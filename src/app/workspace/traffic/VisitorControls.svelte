@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Starts and stops one target's visitors, and sets their rate. */
   import { defaultVisitorRate, type VisitorTarget } from '../../../lib/visitors.ts';
-  import { isLessonTarget, setVisitorRate, streamOf } from './actions.ts';
+  import { hasLessonVisitors, isLessonTarget, setVisitorRate, streamOf } from './actions.ts';
   import { targetLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';
   import { parseRate } from './rates.ts';
@@ -28,6 +28,8 @@
 <form aria-label="{words.visitors}: {targetLabel(target)}" onsubmit={submit}>
   {#if isLessonTarget(target)}
     <span>{words.lessonVisitors(rate)}</span>
+  {:else if rate === 0 && hasLessonVisitors()}
+    <span>{words.onlyLessonVisitors}</span>
   {:else}
     <button
       type="button"
@@ -39,7 +41,7 @@
     </button>
     <input
       class="number"
-      inputmode="numeric"
+      inputmode="decimal"
       autocomplete="off"
       aria-label={words.rate}
       aria-invalid={problem !== undefined}

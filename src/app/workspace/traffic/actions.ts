@@ -1,4 +1,5 @@
 /** Starts, changes and stops visitors from the page. */
+import { visitorStreamId } from '../../../lib/visitor-input.ts';
 import {
   defaultVisitorRate,
   type VisitorStream,
@@ -7,7 +8,7 @@ import {
 import { isAudience, isBoard } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { trafficMessages } from './messages.ts';
-import { isSameTarget, rateProblem, totalRate } from './rates.ts';
+import { rateProblem, totalRate } from './rates.ts';
 
 /** Whether this page offers controls for visitors. */
 export const canSendVisitors = (): boolean =>
@@ -28,24 +29,33 @@ function firstCluster(): string | undefined {
   return undefined;
 }
 
+const idOf = (target: VisitorTarget): string =>
+  visitorStreamId(target, target.cluster && firstCluster());
+
 /** Returns a target's visitors, also if they have stopped. */
 export const streamOf = (target: VisitorTarget): VisitorStream | undefined =>
-  world.traffic.streams.findLast(({ to }) => to && isSameTarget(to, target, firstCluster()));
+  world.traffic.streams.find(({ id }) => id === idOf(target));
 
-/** Whether the lesson sends a target's visitors. Its goals count them, so they cannot be changed. */
+/** Whether the lesson sends visitors. The learner can then only stop those of other targets. */
+export const hasLessonVisitors = (): boolean => (world.lesson?.visitors?.length ?? 0) > 0;
+
 export const isLessonTarget = (target: VisitorTarget): boolean =>
-  world.lesson?.visitors?.some((own) => isSameTarget(own, target, firstCluster())) === true;
+  world.lesson?.visitors?.some((own) => idOf(own) === idOf(target)) === true;
 
 /** Sets a target's rate; 0 stops its visitors. Returns the reason if that is refused. */
 export function setVisitorRate(target: VisitorTarget, rate: number): string | undefined {
+  const words = trafficMessages.current;
   const stream = streamOf(target);
   const current = stream?.rate ?? 0;
-  if (isLessonTarget(target)) return trafficMessages.current.lessonVisitors(current);
-  const others = totalRate(world.traffic.streams) - current;
-  const problem = rateProblem(rate, others, trafficMessages.current);
-  if (problem === undefined && rate !== current)
-    void world.act({ type: 'visitors', to: stream?.to ?? target, rate });
-  return problem;
+  if (isLessonTarget(target)) return words.lessonVisitors(current);
+  if (rate !== 0 || current === 0) {
+    if (hasLessonVisitors()) return words.onlyLessonVisitors;
+    const others = totalRate(world.traffic.streams.filter((each) => each !== stream));
+    const problem = rateProblem(rate, others, words);
+    if (problem !== undefined) return problem;
+  }
+  if (rate !== current) void world.act({ type: 'visitors', to: stream?.to ?? target, rate });
+  return undefined;
 }
 
 /** Starts a target's visitors at the default rate, or stops them. A refusal becomes a notice. */

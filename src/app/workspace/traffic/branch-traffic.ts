@@ -19,11 +19,18 @@ export function withFuture(shown: Traffic, furthest: Traffic, now: number): Char
   );
   const all = [...shown.failures, ...(furthest === shown ? [] : furthest.failures), ...firsts];
   const failures = [...new Map(all.map((request) => [requestKey(request), request])).values()];
-  return { streams: furthest.streams, buckets, failures: failures.sort((a, b) => a.endedAt - b.endedAt) };
+  return {
+    streams: furthest.streams,
+    buckets,
+    failures: failures.sort((a, b) => a.endedAt - b.endedAt),
+  };
 }
 
 /** Returns the part of the traffic that one source sent. */
-export function fromSource({ streams, buckets, failures }: ChartTraffic, source: string): ChartTraffic {
+export function fromSource(
+  { streams, buckets, failures }: ChartTraffic,
+  source: string,
+): ChartTraffic {
   const byId = new Map(streams.map((stream) => [stream.id, stream]));
   return {
     streams,

@@ -1,22 +1,18 @@
-/** Compares visitors' targets, and checks their rates. */
-import { maxVisitorRate, type VisitorStream, type VisitorTarget } from '../../../lib/visitors.ts';
+/** Reads and checks the rate that a learner types. */
+import { minVisitorRate } from '../../../lib/visitor-input.ts';
+import { maxVisitorRate, type VisitorStream } from '../../../lib/visitors.ts';
 import type { messages } from '../../locales/en/traffic.ts';
 
-/** @param firstCluster the cluster of a target that names none. */
-export const isSameTarget = (one: VisitorTarget, other: VisitorTarget, firstCluster?: string): boolean =>
-  one.kind === other.kind &&
-  one.namespace === other.namespace &&
-  one.name === other.name &&
-  (one.cluster ?? firstCluster) === (other.cluster ?? firstCluster);
-
 /** Returns the requests a second of all visitors, without `hey`. */
-export const totalRate = (streams: readonly VisitorStream[]): number =>
-  streams.reduce((sum, { to, rate }) => sum + (to === undefined ? 0 : rate), 0);
+export function totalRate(streams: readonly VisitorStream[]): number {
+  const total = streams.reduce((sum, { to, rate }) => sum + (to === undefined ? 0 : rate), 0);
+  return Number(total.toFixed(3));
+}
 
-/** Reads a typed positive whole number, also in full-width digits. Returns NaN for anything else. */
+/** Reads a decimal number, also in full-width digits. Returns NaN for anything else. */
 export function parseRate(text: string): number {
   const digits = text.normalize('NFKC').trim();
-  return /^0*[1-9]\d*$/.test(digits) ? Number(digits) : NaN;
+  return /^\d*\.?\d+$/.test(digits) ? Number(digits) : NaN;
 }
 
 /** Returns why a rate is refused, given the rate of the other targets. */
@@ -25,6 +21,6 @@ export function rateProblem(
   others: number,
   words: typeof messages,
 ): string | undefined {
-  if (Number.isNaN(rate)) return words.invalidRate(maxVisitorRate);
+  if (!(rate >= minVisitorRate)) return words.invalidRate(minVisitorRate, maxVisitorRate);
   return rate + others > maxVisitorRate ? words.overLimit(maxVisitorRate, others) : undefined;
 }
