@@ -18,6 +18,7 @@ export const messages = {
   failuresAt: (value: number, time: string) =>
     value === 1 ? `1 failed request at ${time}` : `${count(value)} failed requests from ${time}`,
   clickFailure: 'Click to see why it failed.',
+  failures: 'Failures',
   previousFailure: 'Previous failed request',
   nextFailure: 'Next failed request',
   fold: 'Hide the chart',

@@ -15,6 +15,7 @@ export const messages: typeof english = {
   failuresAt: (value, time) =>
     value === 1 ? `${time} 有 1 个请求失败` : `从 ${time} 起有 ${value} 个请求失败`,
   clickFailure: '点击查看失败原因。',
+  failures: '失败请求',
   previousFailure: '上一个失败的请求',
   nextFailure: '下一个失败的请求',
   fold: '收起图表',

@@ -13,7 +13,7 @@
 </script>
 
 <div>
-  <b>{formatClock(bucket.from)}–{formatClock(bucket.until)}</b>
+  <b>{formatClock(bucket.from)}–{formatClock(bucket.until)}</b> ·
   {words.served(bucket.served)} · {words.failed(bucket.failed)}
 </div>
 {#each Object.entries(bucket.versions) as [version, count] (version)}

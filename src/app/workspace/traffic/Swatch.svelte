@@ -5,7 +5,7 @@
   let { versions, version }: { versions: readonly string[]; version: string } = $props();
 </script>
 
-<i style:color={versionColour(versions, version)}></i>
+<i style:background={versionColour(versions, version)}></i>
 
 <style>
   i {
@@ -13,8 +13,7 @@
     width: 0.8em;
     height: 0.8em;
     margin-right: var(--s1);
-    border: 1px solid;
+    border: 1px solid var(--quiet);
     border-radius: 2px;
-    background: color-mix(in srgb, currentColor 38%, transparent);
   }
 </style>

@@ -3,13 +3,14 @@
   import { meanMsOf, sumBuckets } from '../../../lib/traffic-buckets.ts';
   import type { TrafficBucket, VisitorRequest } from '../../../lib/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { marksOf, type TimeScale } from '../timeline/scale.ts';
+  import type { TimeScale } from '../timeline/scale.ts';
   import {
     columnsOf,
     failureMarks,
     latencyPath,
     linearScale,
     peakRateOf,
+    roundTimes,
     roundUp,
     stackedPaths,
     versionColour,
@@ -73,7 +74,8 @@
   const drawn = $derived(columns.map(({ bucket }) => bucket));
   const total = $derived(sumBuckets(drawn));
   const versions = $derived(givenVersions ?? versionsOf(buckets));
-  const rateLimit = $derived(roundUp(Math.max(maxRate ?? 0, peakRateOf(drawn))));
+  const peakRate = $derived(Math.max(maxRate ?? 0, peakRateOf(drawn)));
+  const rateLimit = $derived(isCompact ? peakRate : roundUp(peakRate));
   const latencyLimit = $derived(
     roundUp(
       Math.max(
@@ -97,9 +99,10 @@
   const layers = $derived([
     ...Object.keys(total.versions).map((version) => ({
       colour: versionColour(versions, version),
-      countIn: (bucket: TrafficBucket) => bucket.versions[version] ?? 0,
+      countIn: ({ versions: counts }: TrafficBucket) =>
+        (Object.hasOwn(counts, version) && counts[version]) || 0,
     })),
-    { colour: 'var(--leaving)', countIn: withoutVersion },
+    { colour: versionColour(versions, ''), countIn: withoutVersion },
   ]);
   const paths = $derived(
     stackedPaths(columns, [...layers.map(({ countIn }) => countIn), ({ failed }) => failed], rateY),
@@ -156,11 +159,15 @@
         class="grid"
         d={[top, barsBottom, latencyTop, bottom].map((y) => `M0 ${y + 0.5}H${width}`).join('')}
       />
-      <text y={top - 4}><tspan>{rateLimit}</tspan> · {words.rate}</text>
-      <text y={latencyTop - 3}>
-        <tspan>{formatLatency(latencyLimit)}</tspan> · {words.latencyAxis}
-      </text>
-      {#each marksOf(scale, until, width) as at (at)}
+      <text y={top - 4}>{words.rate}</text>
+      <text y={latencyTop - 3}>{words.latencyAxis}</text>
+      <g text-anchor="end" transform="translate(-4)">
+        <text y={top + 5}>{rateLimit}</text>
+        <text y={barsBottom + 2}>0</text>
+        <text y={latencyTop + 5}>{formatLatency(latencyLimit)}</text>
+        <text y={bottom + 2}>0</text>
+      </g>
+      {#each roundTimes({ from, until }, width) as at (at)}
         {@const x = Math.round(scale.toX(at)) + 0.5}
         <path class="grid" d="M{x} {bottom}v{ROW - 4}" />
         <text x={x + 3} y={height - 3}>{formatClock(at)}</text>
@@ -171,7 +178,7 @@
       />
     {/if}
     {#each layers as { colour }, index (index)}
-      <path class="served" style:fill={colour} d={paths[index]} />
+      <path style:fill={colour} d={paths[index]} />
     {/each}
     <path class="failed" d={paths.at(-1)} />
     <path class="latency" d={latencyPath(columns, (bucket) => latencyY(meanMsOf(bucket)))} />
@@ -241,19 +248,20 @@
     font-size: var(--chart-type, 11px);
     touch-action: pan-y;
   }
+  /* The labels of the axes are in the margin. */
+  .traffic-chart:not(.compact) {
+    margin-left: 4.2em;
+  }
   svg {
     position: absolute;
     width: 100%;
     height: 100%;
-    contain: strict;
+    overflow: visible;
+    contain: size layout;
     shape-rendering: crispEdges;
   }
   text {
     fill: var(--quiet);
-  }
-  tspan {
-    fill: var(--ink);
-    font-weight: 600;
   }
   .version {
     fill: var(--ink);
@@ -261,9 +269,6 @@
   }
   .grid {
     stroke: var(--hairline);
-  }
-  .served {
-    fill-opacity: 0.38;
   }
   .failed {
     fill: var(--failed);

@@ -22,9 +22,12 @@
   }: { axis: TimeAxis; isPresenting?: boolean; isReadOnly?: boolean } = $props();
 
   /** Below this width in pixels, the buttons have no text. */
-  const SMALL = 560;
+  const SMALL = 620;
+  /** With this many pixels above the strip, the details leave enough of them to the picture. */
+  const ROOM_FOR_BOTH = 500;
 
   let element: HTMLElement;
+  let head: HTMLElement;
   let detailsButton = $state<HTMLElement | undefined>();
   let width = $state(innerWidth);
   let plotHeight = $state(0);
@@ -34,10 +37,11 @@
   let source = $state('');
   /** The pixels above the strip, which the details may cover. */
   let room = $state(0);
+  const coversPicture = $derived(room < ROOM_FOR_BOTH);
 
   /** The chart is redrawn with the axis, a few times a second, and not for each request. */
   const { shown, whole, now } = $derived.by(() => {
-    void axis;
+    void [axis, world.resets];
     return untrack(() => ({
       shown: world.traffic,
       whole: withFuture(world.traffic, world.furthestTraffic, world.now),
@@ -52,9 +56,9 @@
   const previous = $derived(failures.findLast(({ endedAt }) => endedAt < world.now));
   const next = $derived(failures.find(({ endedAt }) => endedAt > world.now));
 
-  $effect(() => {
+  $effect.pre(() => {
     void axis;
-    if (hasDetails) room = element.getBoundingClientRect().top;
+    if (hasDetails) room = head.getBoundingClientRect().top;
   });
 
   function closeDetails(): void {
@@ -64,8 +68,7 @@
 
   function show(request: VisitorRequest | undefined): void {
     if (request === undefined) return;
-    // The details cover the picture in which the request is shown.
-    closeDetails();
+    if (coversPicture) closeDetails();
     void showFailedRequest(request);
   }
 </script>
@@ -93,7 +96,7 @@
   bind:this={element}
   bind:clientWidth={width}
 >
-  <div class="head">
+  <div class="head" bind:this={head}>
     {#if isReadOnly}<b class="title">{words.visitors}</b>
     {:else}
       <button
@@ -116,7 +119,7 @@
     {#if !isReadOnly}
       {#if failures.length > 0}
         {@render stepTo(previous, words.previousFailure, false)}
-        <span class="failed" aria-hidden="true">×</span>
+        <span class="step wide" aria-hidden="true">{words.failures}</span>
         {@render stepTo(next, words.nextFailure, true)}
       {/if}
       <button
@@ -131,7 +134,7 @@
     {/if}
   </div>
   {#if hasDetails}
-    <div class="details" style:max-height="{room}px">
+    <div class="details" class:covering={coversPicture} style:max-height="{room}px">
       <TrafficDetails
         traffic={whole}
         timeline={axis}
@@ -164,6 +167,8 @@
   .traffic {
     --row: 24px;
     position: relative;
+    display: flex;
+    flex-direction: column;
     min-width: 0;
     padding-bottom: 2px;
     border-top: 1px solid var(--hairline);
@@ -211,6 +216,9 @@
     color: var(--failed);
     font-weight: 600;
   }
+  .step {
+    color: var(--failed);
+  }
   .step[aria-disabled='true'] {
     cursor: default;
     opacity: 0.4;
@@ -245,16 +253,19 @@
   }
   .details {
     --chart-type: 11px;
-    position: absolute;
-    inset: auto 0 calc(100% + 1px);
+    order: -1;
     display: flex;
     flex-wrap: wrap;
     gap: var(--s2) var(--s4);
     padding: var(--s2);
     overflow: hidden auto;
-    border-top: 1px solid var(--rim);
     background: var(--paper);
     font-size: var(--type-small);
+  }
+  .covering {
+    position: absolute;
+    inset: auto 0 calc(100% + 1px);
+    border-top: 1px solid var(--rim);
     z-index: 9;
   }
 </style>

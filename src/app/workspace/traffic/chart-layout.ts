@@ -7,7 +7,18 @@ import type { TimeScale, TimeSpan } from '../timeline/scale.ts';
 const MIN_COLUMN_PX = 4;
 /** Failures that are closer share one mark, so that marks do not cover each other. */
 const MARK_PX = 52;
-const VERSION_COLOURS = ['ready', 'packet', 'hue-1', 'hue-0', 'hue-4'];
+/** Neighbours also differ in lightness, for readers who cannot tell the hues apart. */
+const VERSION_COLOURS = [
+  'var(--ready) 28%',
+  'var(--hue-3) 52%',
+  'var(--hue-1) 28%',
+  'var(--hue-5) 48%',
+  'var(--packet) 26%',
+  'var(--hue-4) 48%',
+];
+const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800].map((each) => each * 1_000);
+const HOUR_MS = 3_600_000;
+const TIME_LABEL_PX = 56;
 
 export interface Extent {
   readonly left: number;
@@ -71,7 +82,16 @@ export const versionsOf = (buckets: readonly TrafficBucket[]): string[] =>
   Object.keys(sumBuckets(buckets).versions);
 
 export const versionColour = (versions: readonly string[], version: string): string =>
-  `var(--${VERSION_COLOURS[versions.indexOf(version) % VERSION_COLOURS.length] ?? 'leaving'})`;
+  `color-mix(in srgb, ${VERSION_COLOURS[versions.indexOf(version) % VERSION_COLOURS.length] ?? 'var(--leaving) 35%'}, transparent)`;
+
+/** Returns evenly spaced times to label on a linear axis. */
+export function roundTimes({ from, until }: TimeSpan, width: number): number[] {
+  const least = ((until - from) * TIME_LABEL_PX) / Math.max(1, width);
+  const step = TIME_STEPS.find((each) => each >= least) ?? Math.ceil(least / HOUR_MS) * HOUR_MS;
+  const times: number[] = [];
+  for (let at = Math.ceil(from / step) * step; at < until - 0.7 * least; at += step) times.push(at);
+  return times;
+}
 
 /** Returns a round number for the end of an axis that reaches `value`. */
 export function roundUp(value: number): number {
