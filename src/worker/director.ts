@@ -42,6 +42,9 @@ import type { Timeline } from './playback/timeline.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import type {
   Breakpoint,
+  Comparison,
+  RepeatOutcome,
+  WhatIfInputs,
   CountedSession,
   CrashReport,
   SessionDifference,
@@ -74,6 +77,16 @@ import { updateRecord } from './sessions/update-record.ts';
 import { EngineHost } from './shards/engine-host.ts';
 import { isSingleThreadPace, isSteadyPace } from './shards/handover.ts';
 import { withEarlierValues } from '../lesson/earlier-values.ts';
+import { runInSlices } from './playback/advance-in-slices.ts';
+import { playableBranch, type RunContext } from './what-if/branch-run.ts';
+import { compareBranches } from './what-if/compare-branches.ts';
+import {
+  abandonWhatIf,
+  completeWhatIf,
+  offerWhatIf,
+  startWhatIf,
+  whatIfInputs,
+} from './what-if/pending-what-if.ts';
 
 export class SessionDirector implements Director {
   private readonly environment: DirectorEnvironment;
@@ -146,7 +159,9 @@ export class SessionDirector implements Director {
     if (engine === undefined) return;
     const permitted = engine.lesson ? engine.lesson.permit(input) : input;
     if (permitted === undefined) return;
+    const { current: left } = this.timeline;
     this.timeline.record(engine.reached, (at) => ({ at, input: permitted }));
+    offerWhatIf(this.timeline, left);
     engine.setInputs(this.timeline.current.inputs);
     this.play();
     this.player.pacer.resetAfterInput(engine.observer.narrator.newest);
@@ -215,7 +230,9 @@ export class SessionDirector implements Director {
       playMove(engine, this.timeline, move, seekSlices(this.environment, isWanted)),
     );
     this.afterAdvance();
-    if (move.do === 'begin') this.play();
+    if (move.do !== 'begin') return;
+    this.timeline.current.whatIf = undefined;
+    this.play();
   }
 
   async restartStep(isShown = false): Promise<void> {
@@ -256,6 +273,63 @@ export class SessionDirector implements Director {
     if (branch === undefined) return;
     this.timeline.switchTo(branch);
     await this.goTo(Math.max(0, Math.min(at, branch.until)));
+  }
+
+  async whatIfInputs(): Promise<WhatIfInputs> {
+    await this.seeking.whenIdle();
+    return whatIfInputs(this.timeline);
+  }
+
+  async startWhatIf(before: number): Promise<void> {
+    await this.seeking.whenIdle();
+    // The original branch is saved with the record that it has when it is left.
+    await this.export();
+    if (startWhatIf(this.timeline, before - timeResolution)) await this.seek(Infinity);
+  }
+
+  async completeWhatIf(leftOut: readonly number[]): Promise<RepeatOutcome> {
+    const outcome = await this.runBranches(async (context) => {
+      const completed = await completeWhatIf(leftOut, context);
+      if (completed.is === 'done') await this.seek(Infinity);
+      return completed;
+    });
+    return outcome ?? { is: 'cancelled' };
+  }
+
+  async abandonWhatIf(): Promise<void> {
+    await this.seeking.whenIdle();
+    this.publisher.markDirty();
+    if (!abandonWhatIf(this.timeline)) return;
+    await this.seek(Infinity);
+    this.play();
+  }
+
+  compareBranches(one: string, other: string): Promise<Comparison | undefined> {
+    return this.runBranches(async (context) => {
+      const [a, b] = [one, other].map((id) => this.timeline.branches.get(id));
+      if (a === undefined || b === undefined) return undefined;
+      const pair = [await playableBranch(a, context), await playableBranch(b, context)] as const;
+      return runInSlices(compareBranches(...pair, context), context);
+    });
+  }
+
+  /** Runs a task that plays branches in spare engines, as a seek. */
+  private async runBranches<Result>(
+    task: (context: RunContext) => Promise<Result>,
+  ): Promise<Result | undefined> {
+    let result: Result | undefined;
+    await this.seeking.whenIdle();
+    await this.runSeek(async (isWanted) => {
+      await this.host.advancing;
+      result = await task({
+        ...seekSlices(this.environment, isWanted),
+        timeline: this.timeline,
+        checkpoints: this.replayer.checkpoints,
+        descriptions: this.environment.descriptions,
+        onProgress: (progress) => this.seeking.reportProgress(progress),
+      });
+    });
+    return result;
   }
 
   async preview(at: number): Promise<ClusterPreview | undefined> {

@@ -12,6 +12,12 @@ import type { Lesson, LessonMove } from '../lesson/lesson.ts';
 import type { SessionProblem, SessionFile } from '../session/session-file.ts';
 import type { LessonModule, Solutions } from '../lesson/course.ts';
 import type { FileCopy } from './restore/kept-files.ts';
+import type {
+  Comparison,
+  PendingWhatIf,
+  RepeatOutcome,
+  WhatIfInputs,
+} from './what-if/comparison.ts';
 import type { Input } from '../world/inputs/input.ts';
 import type {
   DiagramRequest,
@@ -48,6 +54,7 @@ export type * from '../views/command-help/explanation.ts';
 export type * from '../views/diagnosis/diagnosis.ts';
 export type * from '../lesson/exams-data.ts';
 export type * from '../views/yaml/problem.ts';
+export type * from './what-if/comparison.ts';
 
 export type {
   HistoryMark,
@@ -106,6 +113,7 @@ export interface Playback {
   /** The shown branch comes first. */
   readonly branches: readonly Branch[];
   readonly canUndo: boolean;
+  readonly whatIf?: PendingWhatIf;
   readonly isSeeking: boolean;
   /** The breakpoint that paused playback. */
   readonly stoppedBy?: string;
@@ -219,6 +227,15 @@ export interface Director {
   restoreStep(request: RestoreRequest): Promise<RestoreOutcome>;
   /** @param at the time to show. Defaults to the end of the branch. */
   switchBranch(id: string, at?: number): Promise<void>;
+  whatIfInputs(): Promise<WhatIfInputs>;
+  /** Forks a branch just before a time, on which the learner makes a change, and pauses there. */
+  startWhatIf(before: number): Promise<void>;
+  /** Repeats the original branch's later inputs, except those with these indexes. A seek cancels it. */
+  completeWhatIf(leftOut: readonly number[]): Promise<RepeatOutcome>;
+  /** Returns to the original branch, or only dismisses an offer. */
+  abandonWhatIf(): Promise<void>;
+  /** Returns undefined if a branch does not exist, or a seek cancels the comparison. */
+  compareBranches(one: string, other: string): Promise<Comparison | undefined>;
   /** Returns a preview of another time, or undefined if a newer request replaced this one. */
   preview(at: number): Promise<ClusterPreview | undefined>;
   inspect(subject: InspectorSubject): Promise<Inspection | undefined>;

@@ -138,8 +138,28 @@ export class LiveDirector implements Director {
     throw new Error('undo is not available in a served cluster');
   }
 
-  async switchBranch(): Promise<void> {
+  async switchBranch(): Promise<never> {
     throw new Error('branches are not available in a served cluster');
+  }
+
+  whatIfInputs(): Promise<never> {
+    return this.switchBranch();
+  }
+
+  startWhatIf(): Promise<never> {
+    return this.switchBranch();
+  }
+
+  completeWhatIf(): Promise<never> {
+    return this.switchBranch();
+  }
+
+  abandonWhatIf(): Promise<never> {
+    return this.switchBranch();
+  }
+
+  compareBranches(): Promise<never> {
+    return this.switchBranch();
   }
 
   async move(): Promise<never> {

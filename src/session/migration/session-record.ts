@@ -73,20 +73,24 @@ function usersObjects({
   observer,
 }: Pick<ObservedWorld, 'definition' | 'epoch' | 'observer'>) {
   const opened = Math.floor((epoch + definition.openAt) / 1000) * 1000;
-  return [...observer.cluster.objects.values()].filter(({ apiVersion, kind, metadata }) => {
-    const { name, creationTimestamp = '', ownerReferences = [], deletionTimestamp } = metadata;
+  return [...observer.cluster.objects.values()].filter((object) => {
+    const { creationTimestamp = '', deletionTimestamp } = object.metadata;
     return (
       Date.parse(creationTimestamp) >= opened &&
       deletionTimestamp === undefined &&
-      !ownerReferences.some(({ controller }) => controller === true) &&
-      !ownKinds.test(kind) &&
-      // Karmada's bindings and copies follow from their templates and policies.
-      !apiVersion.startsWith('work.karmada.io/') &&
-      metadata.labels?.['karmada.io/managed'] !== 'true' &&
-      !ownNames.has(`${kind}/${name}`)
+      !isDerived(object)
     );
   });
 }
+
+/** Whether the cluster creates an object by itself, from other objects. */
+export const isDerived = ({ apiVersion, kind, metadata }: ApiObject): boolean =>
+  metadata.ownerReferences?.some(({ controller }) => controller === true) === true ||
+  ownKinds.test(kind) ||
+  // Karmada's bindings and copies follow from their templates and policies.
+  apiVersion.startsWith('work.karmada.io/') ||
+  metadata.labels?.['karmada.io/managed'] === 'true' ||
+  ownNames.has(`${kind}/${metadata.name}`);
 
 export const usersManifests = (engine: ObservedWorld): RecordedObject[] =>
   usersObjects(engine).map((object) => {

@@ -23,10 +23,13 @@ export const isNodePort = (word: string): boolean =>
 export const isContainerId = (word: string): boolean =>
   /^[\da-f]{12,64}$/.test(word) && /\d/.test(word);
 
+/** Matches each name, address or number in a text. */
+export const wordPattern = /[a-z\d](?:[a-z\d.-]*[a-z\d])?/gi;
+
 /** Returns the distinct words of an input that may be generated values, in order. */
 export function typedWords(input: Input): string[] {
   const text = textOf(input).replaceAll(tokenPattern, '');
-  const words = text.match(/[a-z\d](?:[a-z\d.-]*[a-z\d])?/gi) ?? [];
+  const words = text.match(wordPattern) ?? [];
   const isOfInterest = (word: string) =>
     stemOf(word) !== undefined || isAddress(word) || isNodePort(word) || isContainerId(word);
   return [...new Set(words)].filter(isOfInterest);

@@ -33,6 +33,8 @@ class LatestRequests {
 
 export class TrafficObserver {
   readonly streams: ReadonlyMap<string, VisitorStream>;
+  /** Called with each request when it ends. */
+  onRequest: ((request: VisitorRequest) => void) | undefined;
   private readonly series = new BucketSeries();
   private readonly ended = new LatestRequests(maxListedRequests);
   private readonly failed = new LatestRequests(maxListedFailures);
@@ -56,6 +58,7 @@ export class TrafficObserver {
   add(request: VisitorRequest): void {
     this.series.add(request, sourceOf(this.streams.get(request.stream)));
     this.ended.add(request);
+    this.onRequest?.(request);
     if (!request.isServed) this.failed.add(request);
   }
 

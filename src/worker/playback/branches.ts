@@ -69,7 +69,11 @@ function withoutOf(inputs: readonly TimelineEntry[], first: number): { without?:
   return what === undefined ? {} : { without: what };
 }
 
-function firstDifference(one: readonly TimelineEntry[], other: readonly TimelineEntry[]): number {
+/** Returns the number of entries with which both lists start. */
+export function firstDifference(
+  one: readonly TimelineEntry[],
+  other: readonly TimelineEntry[],
+): number {
   const most = Math.min(one.length, other.length);
   let first = 0;
   while (first < most && isSameEntry(one[first] as TimelineEntry, other[first])) first += 1;

@@ -22,6 +22,7 @@ import type {
   Branch,
   CrashReport,
   Lesson,
+  PendingWhatIf,
   Playback,
   SessionFile,
   SessionRecord,
@@ -43,6 +44,7 @@ export interface BranchState {
   book?: RecordedChoices | undefined;
   /** Whether it was loaded from a file and this release has not played it yet. */
   needsMigration?: boolean;
+  whatIf?: PendingWhatIf | undefined;
 }
 
 export class Timeline {
@@ -108,6 +110,7 @@ export class Timeline {
     const { current: left } = this;
     this.current = this.add([...inputs], now);
     this.current.book = left.book;
+    if (left.whatIf?.isRequested) this.current.whatIf = left.whatIf;
     // Drop the old branch if it is only a prefix of another. Undo creates many of those.
     const others = [...this.branches.values()].filter((branch) => branch !== left);
     if (others.some((other) => isPrefixOf(left, other))) this.branches.delete(left.id);
@@ -145,8 +148,8 @@ export class Timeline {
   /** Returns the timeline's part of the playback state at `now`. */
   playbackAt(
     now: number,
-  ): Pick<Playback, 'world' | 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo'> {
-    const { until, id } = this.current;
+  ): Pick<Playback, 'world' | 'openAt' | 'until' | 'branch' | 'branches' | 'canUndo' | 'whatIf'> {
+    const { until, id, whatIf } = this.current;
     const openAt = Math.max(worldByName(this.world)?.openAt ?? 0, this.earliest);
     return {
       world: this.world,
@@ -155,6 +158,7 @@ export class Timeline {
       branch: id,
       branches: this.views,
       canUndo: this.canUndo(now),
+      ...(whatIf && this.branches.has(whatIf.original) && { whatIf }),
     };
   }
 
