@@ -46,6 +46,11 @@ export class InputTranslator {
         return this.translateEdit(input);
       case 'fault':
         return this.translateFault(input.fault);
+      case 'visitors': {
+        const { lesson } = this.target.engine;
+        const permitted = lesson ? lesson.permit(input) : input;
+        return permitted ? { input: permitted } : { obstacle: { is: 'forbidden' } };
+      }
       default:
         return { input };
     }

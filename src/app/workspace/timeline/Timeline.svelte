@@ -63,6 +63,9 @@
   aria-label={i18n.current.timeline}
   bind:clientWidth={width}
 >
+  {#if world.playback.branches.length > 1 || world.furthestTraffic.streams.length > 0}
+    {#await import('../what-if/WhatIf.svelte') then { default: WhatIf }}<WhatIf />{/await}
+  {/if}
   {#if axis && world.furthestTraffic.streams.length > 0}
     {#await import('../traffic/TrafficStrip.svelte') then { default: TrafficStrip }}
       <TrafficStrip {axis} {isPresenting} />
@@ -173,6 +176,9 @@
               {#if isHere}<small>{i18n.current.branchHere}</small>{/if}
             </button>
           {/each}
+          {#await import('../what-if/BranchActions.svelte') then { default: BranchActions }}
+            <BranchActions />
+          {/await}
         </Popover>
       {/if}
       {#if !world.playback.isServed || hasArmedStates}

@@ -7,6 +7,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { showFailedRequest } from '../failed-request/show-failed-request.ts';
   import type { TimeAxis } from '../timeline/scale.ts';
+  import WhatIfButton from '../what-if/WhatIfButton.svelte';
   import { withFuture } from './branch-traffic.ts';
   import { bucketsIn, versionsOf } from './chart-layout.ts';
   import { trafficMessages } from './messages.ts';
@@ -122,6 +123,7 @@
         <span class="step wide" aria-hidden="true">{words.failures}</span>
         {@render stepTo(next, words.nextFailure, true)}
       {/if}
+      <WhatIfButton hasText={width >= SMALL} />
       <button
         class="button"
         aria-label={words.details}

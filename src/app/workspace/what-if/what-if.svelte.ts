@@ -1,0 +1,95 @@
+/** The page's side of "What if?": the dialog's screen, the running work, and the last comparison. */
+import { tick } from 'svelte';
+import type { Comparison } from '../../../worker/protocol.ts';
+import { showInAddress } from '../../session/address.ts';
+import { isGuest } from '../../state/page-mode.ts';
+import { world } from '../../state/world.svelte.ts';
+import { shell } from '../console/console.svelte.ts';
+import { panes } from '../layout/panes.svelte.ts';
+
+type Screen = 'moments' | 'branches' | 'replaying' | 'comparing' | 'comparison';
+
+class WhatIf {
+  screen = $state<Screen | undefined>();
+  comparison = $state.raw<Comparison | undefined>();
+  /** False if the last replay started before the change had rolled out. */
+  isSettled = $state(true);
+  /** Whether playback resumes when the dialog closes. */
+  #resumes = false;
+
+  get isAvailable(): boolean {
+    return !isGuest() && world.onExamInput === undefined && world.lesson?.isShown !== true;
+  }
+
+  get isChanging(): boolean {
+    return world.playback.whatIf?.isRequested === true;
+  }
+
+  get isWorking(): boolean {
+    return this.screen === 'replaying' || this.screen === 'comparing';
+  }
+
+  /** Opens the dialog. It covers the cluster, so playback pauses. */
+  open(screen: Screen): void {
+    if (this.screen === undefined) this.#resumes = world.playback.isPlaying;
+    this.screen = screen;
+    world.pause();
+  }
+
+  /** Closes the dialog. A seek cancels the director's work. */
+  close(): void {
+    if (this.screen === undefined) return;
+    if (this.isWorking) world.seek(this.screen === 'replaying' ? Infinity : world.now);
+    if (this.#resumes) void world.opened.then(world.play);
+    this.screen = undefined;
+  }
+
+  /** Forgets the comparison, whose branch ids mean something else in another session. */
+  reset(): void {
+    this.screen = this.comparison = undefined;
+  }
+
+  async goBackBefore(at: number): Promise<void> {
+    this.reset();
+    shell.cancelWaiting();
+    await world.director?.startWhatIf(at);
+    await tick();
+    panes.focusConsole();
+  }
+
+  async abandon(): Promise<void> {
+    await world.director?.abandonWhatIf();
+    world.sessions.saveSoon();
+  }
+
+  async replay(leftOut: readonly number[]): Promise<void> {
+    const { whatIf: pending, branch } = world.playback;
+    if (pending === undefined || this.isWorking) return;
+    this.open('replaying');
+    const outcome = await world.director?.completeWhatIf(leftOut);
+    if (outcome?.is === 'done') {
+      showInAddress(world.lessonId);
+      await world.sessions.saveNow();
+    }
+    if (this.screen !== 'replaying') return;
+    if (outcome?.is === 'done') await this.compare(pending.original, branch, outcome.isSettled);
+    else this.screen = undefined;
+  }
+
+  async compare(one: string, other: string, isSettled = true): Promise<void> {
+    this.open('comparing');
+    const comparison = await world.director?.compareBranches(one, other);
+    if (this.screen !== 'comparing') return;
+    this.comparison = comparison;
+    this.isSettled = isSettled;
+    this.screen = comparison && 'comparison';
+  }
+
+  /** Closes the dialog and shows a branch, paused. */
+  async switchTo(branch: string, at?: number): Promise<void> {
+    this.screen = undefined;
+    if (branch !== world.playback.branch) await world.switchBranch(branch, at);
+  }
+}
+
+export const whatIf = new WhatIf();
