@@ -9,7 +9,11 @@ world:
   seed: 1
   version: 1.37
   earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28', '1.81': '1.82'}}]
-setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
+setup:
+  apply: [web.yaml]
+  run: ['kubectl expose deployment web --port=80']
+  until: 'deploy["web"].status.readyReplicas == 3 && "web" in svc'
+  visitors: svc/web
 names:
   wanted: 'deploy["web"].spec.template.spec.containers[0].image'
   serving: 'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size()'

@@ -17,6 +17,9 @@ steps:
     goals:
       - {id: three-run, assert: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 3}}}
   - id: one-has-to-go
+    setup:
+      run: ['kubectl expose deployment web --port=80', {wait: 2s}]
+      visitors: svc/web
     predict:
       id: how-many-later
       done: 'pods.exists(p, !(p.metadata.name in start.po))'

@@ -5,7 +5,12 @@ minutes: 10
 topic: cluster
 difficulty: advanced
 world: {name: fleet-600, seed: 1, version: 1.37, earlierVersions: [1.33]}
-setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 600'}
+# Hollow nodes answer no request. So visitors get a site on the two real workers, one in each zone.
+setup:
+  apply: [shop.yaml, web.yaml]
+  run: ['kubectl label node worker-2 topology.kubernetes.io/zone=zone-b --overwrite']
+  until: 'deploy["web"].status.readyReplicas == 600 && allDeployments.byName("shop", "shop").status.readyReplicas == 2'
+  visitors: {to: svc/shop, namespace: shop, rate: 4}
 # While many Pods change, expressions read the Deployment's status: `pods` is built again after each write.
 names:
   serving: 'deploy["web"].status.readyReplicas'
@@ -36,7 +41,7 @@ steps:
       - {id: all-are-ready, cel: 'serving == 600', holdFor: 25s}
 solutions:
   shown:
-    two-zones: ['kubectl get nodes worker-1 hollow-1 hollow-598 -L topology.kubernetes.io/zone']
-    power-failure: [{do: power-off, machine: zone-b}]
+    two-zones: ['kubectl get nodes worker-1 worker-2 hollow-598 -L topology.kubernetes.io/zone']
+    power-failure: [{do: power-off, machine: zone-b}, {do: power-off, machine: worker-2}]
     out-of-service:
       - 'kubectl taint nodes -l topology.kubernetes.io/zone=zone-b node.kubernetes.io/out-of-service:NoExecute | wc -l'
