@@ -10,7 +10,7 @@ import type { LearnerAction } from './course.ts';
 import type { FaultAction, LessonMove, LessonView } from './lesson.ts';
 import { withNames } from './read/names.ts';
 import { parseFault } from '../world/inputs/parse-fault.ts';
-import { visitorsInput } from './lesson-visitors.ts';
+import { visitorsInput } from './visitors-action.ts';
 
 export type VisitAction = Extract<LearnerAction, { readonly visit: string }>;
 type AnswerAction = Extract<LearnerAction, { readonly tell: string } | { readonly quiz: string }>;

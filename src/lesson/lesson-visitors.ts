@@ -1,31 +1,9 @@
 /** The visitors that a lesson sends itself. Goals count only these. */
 import type { VisitorsInput, VisitorTarget } from '../lib/visitors.ts';
 import type { Lesson, ScriptedFault, Setup, SetupAction, Visitors } from './lesson.ts';
-
-export const visitorsInput = ({ to, rate }: Visitors): VisitorsInput => ({
-  type: 'visitors',
-  to,
-  rate,
-});
-
-/** Returns the same text for all targets that name the same object. */
-export const targetKey = ({ cluster = '', kind, namespace, name }: VisitorTarget): string =>
-  `${cluster}/${kind}/${namespace}/${name}`;
-
-/** Returns a target as a lesson's file has it: `svc/web`. */
-export const formatTarget = ({ kind, name }: VisitorTarget): string =>
-  `${kind === 'Service' ? 'svc' : 'ingress'}/${name}`;
-
-/** Returns the action as a lesson's file has it. */
-export function writtenVisitors({ to, rate }: Visitors): Readonly<Record<string, unknown>> {
-  const { kind: _kind, name: _name, namespace, ...options } = to;
-  return {
-    visitors: formatTarget(to),
-    rate,
-    ...(namespace !== 'default' && { namespace }),
-    ...options,
-  };
-}
+import { worldByName } from '../world/definition.ts';
+import { visitorsInput } from './visitors-action.ts';
+import { visitorStreamId } from '../lib/visitor-input.ts';
 
 const visitorsIn = (actions: readonly (SetupAction | ScriptedFault)[] = []): Visitors[] =>
   actions.flatMap((action) => ('visitors' in action ? action.visitors : []));
@@ -44,7 +22,7 @@ export const scriptedVisitors = ({ setup, steps }: Lesson, step?: string): Visit
 /** Returns the lesson's targets in a step, by key. Demos and sandboxes leave theirs to the user. */
 function ownTargets(lesson: Lesson, step: string | undefined): Map<string, VisitorTarget> {
   if (lesson.kind === 'demo' || lesson.kind === 'sandbox') return new Map();
-  return new Map(scriptedVisitors(lesson, step).map(({ to }) => [targetKey(to), to]));
+  return new Map(scriptedVisitors(lesson, step).map(({ to }) => [visitorStreamId(to), to]));
 }
 
 /** Returns the targets whose rate the learner cannot change in a step. */
@@ -62,7 +40,8 @@ export function permittedVisitors(
   lesson: Lesson,
   step: string | undefined,
 ): VisitorsInput | undefined {
-  const own = ownTargets(lesson, step).get(targetKey(to));
+  const defaultCluster = worldByName(lesson.world.name)?.clusters?.[0]?.name;
+  const own = ownTargets(lesson, step).get(visitorStreamId(to, defaultCluster));
   // Further visitors could use up the rate that a scripted spike needs.
   if (lockedTargets(lesson, step).length > 0 && (own !== undefined || rate > 0)) return undefined;
   return visitorsInput({ to: own ?? to, rate });

@@ -8,7 +8,7 @@ import {
 } from './visitors.ts';
 
 export const minVisitorRate = 0.1;
-const maxPaths = 100;
+export const maxPaths = 100;
 
 /** Returns the id of a target's stream. A target has one, whatever its port, host and paths. */
 export const visitorStreamId = (

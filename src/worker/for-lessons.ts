@@ -9,7 +9,7 @@ export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';
 export type { ProposedGoal } from '../lesson/assignment/goals.ts';
 export { actionText, byCourseOrder, distinctSolutions } from '../lesson/course.ts';
 export type { Visitors } from '../lesson/lesson.ts';
-export { formatTarget, visitorsInput } from '../lesson/lesson-visitors.ts';
+export { formatTarget, visitorsInput } from '../lesson/visitors-action.ts';
 export { compareResult } from '../lesson/results/compare-result.ts';
 export { type MarkComparison, marksDiffer, needsAttention } from '../lesson/results/comparison.ts';
 export { englishMarkNotes, markNotes } from '../lesson/results/mark-notes.ts';

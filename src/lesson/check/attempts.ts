@@ -4,7 +4,7 @@ import type { PlacedAction, LessonSource, Reject } from '../read/index.ts';
 import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
 import type { Click } from './click.ts';
 import type { StepSnapshot } from './lesson-evaluator.ts';
-import { writtenVisitors } from '../lesson-visitors.ts';
+import { writtenVisitors } from '../visitors-action.ts';
 
 export interface Attempt {
   readonly step: string;

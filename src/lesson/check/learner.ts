@@ -26,7 +26,8 @@ import {
   visitRequest,
 } from '../action-inputs.ts';
 import type { VisitorsInput } from '../../lib/visitors.ts';
-import { inputsAtBegin, permittedVisitors, targetKey } from '../lesson-visitors.ts';
+import { inputsAtBegin, permittedVisitors } from '../lesson-visitors.ts';
+import { visitorStreamId } from '../../lib/visitor-input.ts';
 
 /** Simulated ms between two checks of a condition. */
 const pollMs = 100;
@@ -126,7 +127,7 @@ export class Learner {
     const inputs = this.player.inputs.flatMap(({ input }) =>
       input.type === 'visitors' ? input : [],
     );
-    return new Map(inputs.map((input) => [targetKey(input.to), input]));
+    return new Map(inputs.map((input) => [visitorStreamId(input.to), input]));
   }
 
   get isWaitingForVisitors(): boolean {

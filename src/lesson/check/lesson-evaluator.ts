@@ -19,6 +19,8 @@ export interface StepSnapshot {
   readonly unsent: readonly string[];
   /** The request and the outcome of each other missed `request` goal. */
   readonly responses: readonly string[];
+  /** The visitors' counts in this step, if the lesson reads them. */
+  readonly visitors?: string;
   /** The automatic hints that were triggered in this step. */
   readonly advised: readonly string[];
   /** The cues triggered so far, as `STEP/cue/ID`. */
@@ -96,6 +98,7 @@ export class LessonEvaluator {
 
   snapshot(at: Ms): StepSnapshot {
     const { view } = this;
+    const { failed, total } = this.progress.visitors;
     const predictions = [view.prediction, this.mirror?.view.prediction];
     return {
       at,
@@ -105,6 +108,7 @@ export class LessonEvaluator {
       responses: view.goals.flatMap(({ why }) =>
         why?.is === 'request' ? `${why.request}: ${why.actual}` : [],
       ),
+      ...(total > 0n && { visitors: `${failed} of ${total} requests of visitors failed` }),
       advised: [...this.advised],
       cued: [...this.cued],
       drawn: [...this.drawn],

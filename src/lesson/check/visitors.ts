@@ -1,9 +1,10 @@
 /** Checks that a lesson's visitors can be sent, and that a learner can do what its solutions do. */
 import { maxVisitorRate } from '../../lib/visitors.ts';
 import { goalExpressions, stepExpressions } from '../goals/expressions.ts';
-import { permittedVisitors, scriptedVisitors, targetKey } from '../lesson-visitors.ts';
+import { permittedVisitors, scriptedVisitors } from '../lesson-visitors.ts';
 import type { Lesson, Step, Visitors } from '../lesson.ts';
 import type { LessonSource, Problems, SourceLocation } from '../read/index.ts';
+import { visitorStreamId } from '../../lib/visitor-input.ts';
 
 const readsCounts = /(?<![\w."'/-])visitors\.\w/;
 const readsRate = /\bvisitors(\.\w+)?\.rate\b/;
@@ -65,7 +66,7 @@ function peakRate(changes: readonly Visitors[]): number {
   const rates = new Map<string, number>();
   let peak = 0;
   for (const { to, rate } of changes) {
-    rates.set(targetKey(to), rate);
+    rates.set(visitorStreamId(to), rate);
     peak = Math.max(
       peak,
       [...rates.values()].reduce((sum, each) => sum + each),

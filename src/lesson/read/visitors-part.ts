@@ -3,6 +3,7 @@ import { defaultVisitorRate, maxVisitorRate, type VisitorTarget } from '../../li
 import type { Visitors } from '../lesson.ts';
 import { readNumber } from './request-part.ts';
 import type { YamlPart } from './yaml-part.ts';
+import { maxPaths } from '../../lib/visitor-input.ts';
 
 const optionKeys = ['rate', 'namespace', 'port', 'host', 'paths'] as const;
 type Options = Partial<Record<(typeof optionKeys)[number], YamlPart>>;
@@ -36,13 +37,11 @@ function readTarget(part: YamlPart, { namespace, port, host, paths }: Options): 
   if (type === undefined)
     part.report('visitors request a Service or an Ingress: write svc/NAME or ingress/NAME');
   if (type === 'svc' && name.includes('.')) part.report('write the namespace under "namespace"');
-  if (type === 'svc') host?.report('host can only be used with an Ingress');
-  if (type === 'ingress') port?.report('port can only be used with a Service');
   if (host && !/^[\w.-]*$/.test(host.text()))
     host.report('host must be a name, such as shop.example.com');
   return {
     kind: type === 'ingress' ? 'Ingress' : 'Service',
-    namespace: namespace?.text() ?? 'default',
+    namespace: namespace?.id() ?? 'default',
     name,
     ...(port && { port: readNumber(port, 1, 65_535) }),
     ...(host && { host: host.text() }),
@@ -52,7 +51,8 @@ function readTarget(part: YamlPart, { namespace, port, host, paths }: Options): 
 
 function readPaths(part: YamlPart): string[] {
   const paths = part.items().map((each) => each.text());
-  if (part.isList() && paths.length === 0) part.report('paths needs at least one path');
+  if (part.isList() && (paths.length === 0 || paths.length > maxPaths))
+    part.report(`paths needs from 1 to ${maxPaths} paths`);
   if (paths.some((path) => !/^\/\S*$/.test(path)))
     part.report('each path must start with /, and have no spaces');
   return paths;

@@ -8,7 +8,7 @@ import { proposeGoals } from '../../../lesson/assignment/goals.ts';
 import { inTerminal } from '../../../lesson/assignment/shell-text.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
 import type { Fault, Input } from '../../../world/index.ts';
-import { writtenVisitors } from '../../../lesson/lesson-visitors.ts';
+import { writtenVisitors } from '../../../lesson/visitors-action.ts';
 import { mergeEntries, scriptedTimes } from '../../../session/timeline-entry.ts';
 
 /** Returns a step and its solution in the format of `lesson.yaml`. */

@@ -76,9 +76,12 @@ function comparePar(
 }
 
 /** Lists the missed goals, with the outcomes of their requests. */
-export const describeMissed = ({ missed, unsent, responses }: StepResult): string =>
+export const describeMissed = ({ missed, unsent, responses, visitors }: StepResult): string =>
   missed.map((id) => (unsent.includes(id) ? `${id} (not sent yet)` : id)).join(', ') +
-  responses.map((response) => ` [${response}]`).join('');
+  responses
+    .concat(visitors ?? [])
+    .map((response) => ` [${response}]`)
+    .join('');
 
 function checkStepSolved(
   { proofs, places }: LessonSource,

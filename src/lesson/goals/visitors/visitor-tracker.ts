@@ -7,10 +7,10 @@ import type { VisitorRequest, VisitorStream, VisitorTarget } from '../../../lib/
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { recordOf } from '../../../trace/records.ts';
 import { VisitorLog } from '../../../trace/visitor-log.ts';
-import { targetKey } from '../../lesson-visitors.ts';
 import type { Visitors } from '../../lesson.ts';
 import { Disruptions } from './disruptions.ts';
 import { type Period, VisitorCount, type VisitorsValue } from './visitor-count.ts';
+import { visitorStreamId } from '../../../lib/visitor-input.ts';
 
 /** The length of the period `visitors.recent`. */
 export const recentMs: Ms = 10 * second;
@@ -44,7 +44,7 @@ export class VisitorTracker {
    * @param scripted the lesson's own visitors. If it has none, those of the learner count.
    */
   restart(at: Ms, scripted: readonly Visitors[]): void {
-    this.targets = new Set(scripted.map(({ to }) => targetKey(to)));
+    this.targets = new Set(scripted.map(({ to }) => visitorStreamId(to)));
     this.counts = countsFrom(at);
     this.updateRate(at);
   }
@@ -103,7 +103,7 @@ export class VisitorTracker {
   }
 
   private isCounted(to: VisitorTarget | undefined): boolean {
-    return to !== undefined && (this.targets.size === 0 || this.targets.has(targetKey(to)));
+    return to !== undefined && (this.targets.size === 0 || this.targets.has(visitorStreamId(to)));
   }
 }
 
