@@ -74,6 +74,7 @@ export default defineConfig({
         kubarium: 'src/cli/main.ts',
         'shard-thread': 'src/cli/shard-thread.ts',
         'lesson-thread': 'src/cli/lesson/thread.ts',
+        'bench-visitors': 'src/cli/bench/visitors-process.ts',
         'bench-world': 'src/cli/bench/world-process.ts',
         'bench-peer': 'src/cli/bench/peer-process.ts',
         'download-process': 'src/cli/download-process.ts',

@@ -22,6 +22,8 @@ export const cancelled = -1;
 
 /** The span of time whose events are sorted together, in ms. */
 const windowMs = 8;
+/** The smallest heap from which cancelled events are removed before they are due. */
+const minSweepSize = 1_024;
 
 /**
  * The pending events, earliest first. Most events are packets, which are due at once, and most
@@ -33,6 +35,7 @@ export class EventQueue {
   private readonly later: ScheduledEvent[] = [];
   private readonly unsorted: ScheduledEvent[] = [];
   private horizon = -Infinity;
+  private sweepSize = minSweepSize;
 
   get size(): number {
     return this.soon.length + this.later.length + this.unsorted.length;
@@ -76,11 +79,19 @@ export class EventQueue {
     return undefined;
   }
 
+  /** Removes the cancelled events from `later`. A connection's keep-alive timer would stay for hours. */
+  private sweep(): void {
+    const { later } = this;
+    for (const item of later.splice(0)) if (item.to !== cancelled) heapPush(later, item);
+    this.sweepSize = Math.max(minSweepSize, 2 * later.length);
+  }
+
   /** Moves the next window's events to `soon`. Returns false if there are none. */
   private advanceHorizon(): boolean {
     const { soon, later, unsorted } = this;
     for (let item = unsorted.pop(); item !== undefined; item = unsorted.pop())
       if (item.to !== cancelled) heapPush(later, item);
+if (later.length > this.sweepSize) this.sweep();
     if (later.length === 0) return false;
     this.horizon = (later[0] as ScheduledEvent).at + windowMs;
     // A sorted array is a heap.

@@ -2,33 +2,28 @@
 import type { ApiObject } from '../api/object.ts';
 import type { Pod, Service } from '../api/types.gen.ts';
 import type {
-  CallOutcome,
   CallRecord,
   RequestStart,
   VisitorRecord,
 } from '../host/net/call-tracer.ts';
 import type { TraceEntry } from '../kernel/index.ts';
 import type {
-  PacketDrop,
   VisitedObject,
   VisitorCall,
   VisitorRequest,
   VisitorStream,
 } from '../lib/visitors.ts';
+import { buildCallTree, type CallNode, callRecordOf } from './call-tree.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { isIngressController, isTraefik } from './ingress-controller.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-interface OpenCall {
-  readonly begin: CallRecord & { readonly step: 'begin' };
-  readonly at: number;
-  readonly children: OpenCall[];
-  /** The called host, and then each address that DNS or NAT has made of it. */
-  readonly addresses: string[];
-  arrival: (CallRecord & { readonly step: 'arrive' }) | undefined;
-  drop: PacketDrop | undefined;
-  outcome: CallOutcome | undefined;
+interface OpenRequest {
+  readonly start: RequestStart;
+  readonly call: number;
+  readonly sentAt: number;
+  readonly entries: TraceEntry[];
 }
 
 const maxFormerPods = 512;
@@ -39,7 +34,8 @@ const maxCalls = 64;
 export class VisitorLog {
   private readonly cluster: ClusterState;
   private readonly byId = new Map<string, VisitorStream>();
-  private readonly open = new Map<number, OpenCall>();
+  /** By the id of each of their calls. */
+  private readonly open = new Map<number, OpenRequest>();
   /** Terminating and deleted Pods by their address, to which stale rules may still send. */
   private readonly formerPods = new Map<string, Pod>();
 
@@ -59,10 +55,9 @@ export class VisitorLog {
     if (type !== 'visitor') return undefined;
     const record = entry.record as unknown as VisitorRecord;
     if (record.step === 'stream') this.setStream(record.stream);
-    else if (record.step === 'begin') this.begin(record, entry.at);
-    else return this.advance(record, entry.at);
-    return undefined;
-  }
+else return this.collect(record, entry);
+return undefined;
+}
 
   private rememberPod({ record }: TraceEntry): void {
     const pod = record['object'] as Pod;
@@ -83,64 +78,32 @@ export class VisitorLog {
     byId.set(stream.id, { ...stream, url, machine });
     if (stream.rate > 0 || stream.to !== undefined) return;
     // The open requests of a program that has exited never end.
-    for (const call of this.open.values()) {
-      const { origin } = call.begin;
-      if (typeof origin !== 'number' && origin.stream === stream.id) this.forget(call);
-    }
-  }
+for (const [call, { start }] of this.open) if (start.stream === stream.id) this.open.delete(call);
+}
 
-  private begin(begin: OpenCall['begin'], at: number): void {
-    const { origin, machine, target } = begin;
-    const call: OpenCall = {
-      begin,
-      at,
-      children: [],
-      addresses: [target.host],
-      arrival: undefined,
-      drop: undefined,
-      outcome: undefined,
-    };
-    if (typeof origin === 'number') {
-      const parent = this.open.get(origin);
-      if (parent === undefined) return;
-      parent.children.push(call);
-    } else {
-      const stream = this.byId.get(origin.stream);
-      if (stream !== undefined && (stream.url !== origin.url || stream.machine !== machine))
-        this.byId.set(stream.id, { ...stream, url: origin.url, machine });
-    }
-    this.open.set(begin.call, call);
-  }
+private collect(record: CallRecord, entry: TraceEntry): VisitorRequest | undefined {
+if (record.step === 'begin') this.begin(record, entry.at);
+const request = this.open.get(record.call);
+request?.entries.push(entry);
+return record.step === 'end' && record.call === request?.call ? this.finish(request, entry.at) : undefined;
+}
 
-  private advance(record: CallRecord, at: number): VisitorRequest | undefined {
-    const call = this.open.get(record.call);
-    if (call === undefined || call.outcome !== undefined) return undefined;
-    if (record.step === 'route') call.addresses.push(record.ip);
-    else if (record.step === 'drop') call.drop ??= record.drop;
-    else if (record.step === 'arrive') call.arrival = record;
-    else if (record.step === 'end') call.outcome = record;
-    const { origin } = call.begin;
-    if (typeof origin !== 'number') return call.outcome && this.finish(call, origin, at);
-    // A server's DNS queries carry the id of the call that it answers.
-    const parent =
-      record.step === 'end' && record.problem === 'unresolved' && this.open.get(origin);
-    if (parent) [call.drop, parent.drop] = [parent.drop, undefined];
-    return undefined;
-  }
+private begin({ call, origin, machine }: CallNode['begin'], sentAt: number): void {
+if (typeof origin === 'number') {
+const request = this.open.get(origin);
+if (request !== undefined) this.open.set(call, request);
+return;
+}
+this.open.set(call, { start: origin, call, sentAt, entries: [] });
+const stream = this.byId.get(origin.stream);
+if (stream !== undefined && (stream.url !== origin.url || stream.machine !== machine))
+this.byId.set(stream.id, { ...stream, url: origin.url, machine });
+}
 
-  private forget(root: OpenCall): void {
-    const calls = [root];
-    for (const { begin, children } of calls) {
-      this.open.delete(begin.call);
-      calls.push(...children);
-    }
-  }
-
-  private finish(
-    root: OpenCall,
-    { stream, number, path }: RequestStart,
-    endedAt: number,
-  ): VisitorRequest {
+private finish({ start, sentAt, entries }: OpenRequest, endedAt: number): VisitorRequest {
+for (const entry of entries) this.open.delete(callRecordOf(entry).call);
+const root = buildCallTree(entries);
+const { stream, number, path } = start;
     const { status, problem } = root.outcome ?? {};
     const calls: VisitorCall[] = [];
     const isServed = status !== undefined && status < 400;
@@ -148,13 +111,13 @@ export class VisitorLog {
       stream,
       number,
       path,
-      sentAt: root.at,
+      sentAt,
       endedAt,
       isServed,
       calls,
     };
     // Depth first, because the order in which two machines' records arrive depends on the threads.
-    const add = (call: OpenCall, parent?: number): void => {
+    const add = (call: CallNode, parent?: number): void => {
       if (calls.length >= maxCalls) return;
       const described = this.describe(call);
       if (parent !== undefined) described.parent = parent;
@@ -167,11 +130,10 @@ export class VisitorLog {
     if (status !== undefined) request.status = status;
     if (problem !== undefined) request.problem = problem;
     if (version !== undefined) request.version = version;
-    this.forget(root);
     return request;
   }
 
-  private versionOf({ arrival, outcome, children }: OpenCall): string | undefined {
+  private versionOf({ arrival, outcome, children }: CallNode): string | undefined {
     if (arrival?.container === undefined || outcome?.status === undefined) return undefined;
     const pod = this.cluster.objects.get(arrival.container.pod.uid) as Pod | undefined;
     if (pod === undefined || !(isIngressController(pod) || isTraefik(pod)))
@@ -180,7 +142,7 @@ export class VisitorLog {
     return last && this.versionOf(last);
   }
 
-  private describe(call: OpenCall): Mutable<VisitorCall> {
+  private describe(call: CallNode): Mutable<VisitorCall> {
     const { begin, arrival, drop, outcome } = call;
     const { host, port } = begin.target;
     const result: Mutable<VisitorCall> = {
@@ -202,7 +164,7 @@ export class VisitorLog {
     return result;
   }
 
-  private findService({ begin: { target, cluster }, addresses }: OpenCall): Service | undefined {
+  private findService({ begin: { target, cluster }, addresses }: CallNode): Service | undefined {
     const state = this.cluster.forCluster(cluster);
     if (target.service) return state.find('Service', target.service.name, target.service.namespace);
     for (const service of state.of<Service>('Service').values()) {

@@ -15,8 +15,23 @@ export interface WorldFigures extends PodFigures {
   readonly peakBytes: number;
 }
 
+export interface TrafficFigures {
+  /** Simulated seconds per CPU second. */
+  readonly speed: number;
+  /** The served requests per simulated second. */
+  readonly servedRate: number;
+  /** The live heap at the start, the middle and the end. */
+  readonly heaps: readonly number[];
+}
+
 /** Returns a pattern for the figures of a process whose Pods have all become Ready. */
 export const allPodsReady = (pods: number): RegExp => new RegExp(`"readyPods":${pods}\\b`);
+
+/** Returns the size of the live objects. Collects garbage only with `--expose-gc`. */
+export function heapBytes(): number {
+  globalThis.gc?.();
+  return process.memoryUsage().heapUsed;
+}
 
 /** Returns the CPU time of this process so far. */
 export function cpuSeconds(): number {

@@ -5,7 +5,7 @@
 import { performance } from 'node:perf_hooks';
 import type { Node } from '../../api/types.gen.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import { type WorldFigures, cpuSeconds } from './process-figures.ts';
+import { type WorldFigures, cpuSeconds, heapBytes } from './process-figures.ts';
 import { definitionOf, openWithDeployment } from './worlds.ts';
 
 const [name = '', pods = '0', idleSeconds = '0'] = process.argv.slice(2);
@@ -16,12 +16,6 @@ function trackNodes({ record }: TraceEntry): void {
   if (record.type !== 'write' || node?.kind !== 'Node') return;
   const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
   readyNodes[ready?.status === 'True' ? 'add' : 'delete'](node.metadata.name);
-}
-
-/** Returns the size of the live objects. Collects garbage only with `--expose-gc`. */
-function heapBytes(): number {
-  globalThis.gc?.();
-  return process.memoryUsage().heapUsed;
 }
 
 // As in `kubarium run`, no page shows the statecharts.

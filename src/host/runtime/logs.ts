@@ -17,7 +17,6 @@ export interface LogLine {
 }
 
 /** The most recent output that is kept. The real kubelet rotates logs at 10 MiB. */
-const keptLines = 20_000;
 const keptCharacters = 10 * 1024 * 1024;
 /** An unfinished line is ended when it is longer than this. */
 const maxPartialLength = 1024 * 1024;
@@ -28,6 +27,8 @@ export class ContainerLog {
   /** The number of old lines dropped so far. */
   dropped = 0;
   isEnded = false;
+  /** The number of the most recent lines that are kept. */
+  keptLines = 20_000;
   private characters = 0;
   private readonly listeners = new Set<() => void>();
   private readonly watchers = new Set<(stream: LogStream, text: string) => void>();
@@ -67,7 +68,7 @@ export class ContainerLog {
   }
 
   private dropOldLines(): void {
-    const { lines } = this;
+    const { lines, keptLines } = this;
     let count = 0;
     while (lines.length - count > (this.characters > keptCharacters ? 1 : keptLines))
       this.characters -= lines[count++]?.text.length ?? 0;

@@ -1,0 +1,55 @@
+/** Measures speed, memory and the page's frame rate under steady traffic. */
+import path from 'node:path';
+import type { Browser } from 'playwright';
+import { UsageError } from '../command.ts';
+import { builtFolder, runJob } from './child-process.ts';
+import { measureBuiltPage } from './chromium.ts';
+import { type Measurement, measurement, median, repeat } from './measure.ts';
+import type { BenchOptions } from './options.ts';
+import type { TrafficFigures } from './process-figures.ts';
+import { benchRate, type VisitorScenario, visitorSession } from './visitor-scenarios.ts';
+
+const withVisitors = ['Service', 'Ingress', 'Ingress and 3 services'] as const;
+
+async function runTraffic(scenario: VisitorScenario, minutes: number): Promise<TrafficFigures> {
+  const args = ['--expose-gc', path.join(builtFolder, 'bench-visitors.js'), scenario, `${minutes}`];
+  const figures = JSON.parse((await runJob({ args, expected: /"speed"/ })).stdout) as TrafficFigures;
+  // The loop also waits for each curl.
+  if (figures.servedRate >= benchRate * (scenario === 'curl loop' ? 0.75 : 0.99)) return figures;
+  throw new UsageError(`${scenario} served only ${figures.servedRate} requests a second`, 1);
+}
+
+/** Measures simulated seconds per CPU second, over a sixth of `minutes`. */
+export async function measureVisitorSpeed({ runs, minutes }: BenchOptions): Promise<readonly Measurement[]> {
+  const samples = await repeat(runs, async () => {
+    const speeds: number[] = [];
+    for (const scenario of ['curl loop', ...withVisitors] as const)
+      speeds.push((await runTraffic(scenario, Math.ceil(minutes / 6))).speed);
+    return speeds;
+  });
+  const curl = samples.map(([speed = NaN]) => speed);
+  return [
+    measurement('curl loop, Service', median(curl), 's/CPU s'),
+    ...withVisitors.flatMap((scenario, i) => {
+      const name = `${benchRate} visitors/s, ${scenario}`;
+      const speeds = samples.map((sample) => sample[i + 1] ?? NaN);
+      const ratios = speeds.map((speed, run) => speed / (curl[run] ?? NaN));
+      return [
+        measurement(name, median(speeds), 's/CPU s', '>= 100'),
+        measurement(`${name}, ratio to curl`, median(ratios), ''),
+      ];
+    }),
+  ];
+}
+
+/** Measures the live heap at the start, the middle and the end of `minutes`. */
+export async function measureVisitorMemory({ runs, minutes }: BenchOptions): Promise<readonly Measurement[]> {
+  const samples = await repeat(runs, async () => (await runTraffic('Ingress', minutes)).heaps);
+  const name = `${benchRate} visitors/s, Ingress, heap`;
+  const growth = samples.map(([, middle = NaN, end = NaN]) => end / middle);
+  return [
+    ...[0, 1, 2].map((i) =>
+      measurement(`${name} after ${(i * minutes) / 2} min`, median(samples.map((heaps) => (heaps[i] ?? NaN) / 1e6)), 'MB')),
+    measurement(`${name}, end to middle`, median(growth), '', '<= 1.05'),
+  ];
+}
