@@ -17,6 +17,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   pods          --pods on --nodes real machines
   reopen *      reopening the session on the page; needs npm run build and Chromium
   crowd *       the page while 1000 Pods start; needs the same
+  visitors      20 requests a second: visitors-speed, visitors-memory (for --minutes), visitors-frames
   classroom     the board's delay and the server's memory with 100 learners; needs npm run build
 An unknown name lists the other benchmarks.
 

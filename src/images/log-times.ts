@@ -8,10 +8,10 @@ export const localClock = (process: Process): number =>
   process.site.clock + localZoneOf(process).minutes * 60_000;
 
 /** Returns a process's offset from UTC, such as `+08:00`. */
-export function zoneSuffix(process: Process): string {
-  const { minutes } = localZoneOf(process);
-  return (minutes < 0 ? '-' : '+') + timeOf(Math.abs(minutes) * 60_000).slice(0, 5);
-}
+export const zoneSuffix = (process: Process): string => offsetText(localZoneOf(process).minutes);
+
+const offsetText = (minutes: number): string =>
+  (minutes < 0 ? '-' : '+') + timeOf(Math.abs(minutes) * 60_000).slice(0, 5);
 
 const timeOf = (ms: number): string => {
   const { hour, minute, second } = civilTime(ms);
@@ -20,9 +20,10 @@ const timeOf = (ms: number): string => {
 
 /** `10/Oct/2025:13:55:36 +0000`: the common log format. */
 export function commonLogTime(process: Process): string {
-  const ms = localClock(process);
+  const { minutes } = localZoneOf(process);
+  const ms = process.site.clock + minutes * 60_000;
   const { year, month, day } = civilTime(ms);
-  return `${twoDigits(day)}/${monthNames[month - 1]}/${year}:${timeOf(ms)} ${zoneSuffix(process).replace(':', '')}`;
+  return `${twoDigits(day)}/${monthNames[month - 1]}/${year}:${timeOf(ms)} ${offsetText(minutes).replace(':', '')}`;
 }
 
 /** `2025/10/10 13:55:36`: nginx's error log, and Go's. */

@@ -37,6 +37,7 @@ function putPoint(bytes: Uint8Array, at: number, point: number): number {
 /** Returns the length of the encoded text in bytes. */
 export function byteLength(text: string): number {
   let length = text.length;
+  if (!/[\u0080-\uffff]/.test(text)) return length;
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i);
     if (unit < 0x80 || isEscape(unit)) continue;

@@ -62,8 +62,11 @@ export function civilTime(epochMs: number): CivilTime {
   const seconds = Math.floor(epochMs / 1000);
   const days = Math.floor(seconds / 86_400);
   const rest = seconds - days * 86_400;
+  const { year, month, day } = civilDate(days);
   return {
-    ...civilDate(days),
+    year,
+    month,
+    day,
     hour: Math.floor(rest / 3_600),
     minute: Math.floor(rest / 60) % 60,
     second: rest % 60,

@@ -91,7 +91,7 @@ export class EventQueue {
     const { soon, later, unsorted } = this;
     for (let item = unsorted.pop(); item !== undefined; item = unsorted.pop())
       if (item.to !== cancelled) heapPush(later, item);
-if (later.length > this.sweepSize) this.sweep();
+    if (later.length > this.sweepSize) this.sweep();
     if (later.length === 0) return false;
     this.horizon = (later[0] as ScheduledEvent).at + windowMs;
     // A sorted array is a heap.

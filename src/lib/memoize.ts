@@ -8,6 +8,8 @@ export function memoize<Result>(
 ): (text: string) => Result {
   const results = new Map<string, Result>();
   return (text) => {
+    const known = results.get(text);
+    if (known !== undefined) return known;
     if (!results.has(text)) {
       if (results.size >= size) results.clear();
       results.set(text, compute(text));

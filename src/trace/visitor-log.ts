@@ -1,18 +1,9 @@
 /** Assembles visitors' requests from the records of their calls. It keeps no request that has ended. */
 import type { ApiObject } from '../api/object.ts';
 import type { Pod, Service } from '../api/types.gen.ts';
-import type {
-  CallRecord,
-  RequestStart,
-  VisitorRecord,
-} from '../host/net/call-tracer.ts';
+import type { CallRecord, RequestStart, VisitorRecord } from '../host/net/call-tracer.ts';
 import type { TraceEntry } from '../kernel/index.ts';
-import type {
-  VisitedObject,
-  VisitorCall,
-  VisitorRequest,
-  VisitorStream,
-} from '../lib/visitors.ts';
+import type { VisitedObject, VisitorCall, VisitorRequest, VisitorStream } from '../lib/visitors.ts';
 import { buildCallTree, type CallNode, callRecordOf } from './call-tree.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { isIngressController, isTraefik } from './ingress-controller.ts';
@@ -55,9 +46,9 @@ export class VisitorLog {
     if (type !== 'visitor') return undefined;
     const record = entry.record as unknown as VisitorRecord;
     if (record.step === 'stream') this.setStream(record.stream);
-else return this.collect(record, entry);
-return undefined;
-}
+    else return this.collect(record, entry);
+    return undefined;
+  }
 
   private rememberPod({ record }: TraceEntry): void {
     const pod = record['object'] as Pod;
@@ -78,32 +69,35 @@ return undefined;
     byId.set(stream.id, { ...stream, url, machine });
     if (stream.rate > 0 || stream.to !== undefined) return;
     // The open requests of a program that has exited never end.
-for (const [call, { start }] of this.open) if (start.stream === stream.id) this.open.delete(call);
-}
+    for (const [call, { start }] of this.open)
+      if (start.stream === stream.id) this.open.delete(call);
+  }
 
-private collect(record: CallRecord, entry: TraceEntry): VisitorRequest | undefined {
-if (record.step === 'begin') this.begin(record, entry.at);
-const request = this.open.get(record.call);
-request?.entries.push(entry);
-return record.step === 'end' && record.call === request?.call ? this.finish(request, entry.at) : undefined;
-}
+  private collect(record: CallRecord, entry: TraceEntry): VisitorRequest | undefined {
+    if (record.step === 'begin') this.begin(record, entry.at);
+    const request = this.open.get(record.call);
+    request?.entries.push(entry);
+    return record.step === 'end' && record.call === request?.call
+      ? this.finish(request, entry.at)
+      : undefined;
+  }
 
-private begin({ call, origin, machine }: CallNode['begin'], sentAt: number): void {
-if (typeof origin === 'number') {
-const request = this.open.get(origin);
-if (request !== undefined) this.open.set(call, request);
-return;
-}
-this.open.set(call, { start: origin, call, sentAt, entries: [] });
-const stream = this.byId.get(origin.stream);
-if (stream !== undefined && (stream.url !== origin.url || stream.machine !== machine))
-this.byId.set(stream.id, { ...stream, url: origin.url, machine });
-}
+  private begin({ call, origin, machine }: CallNode['begin'], sentAt: number): void {
+    if (typeof origin === 'number') {
+      const request = this.open.get(origin);
+      if (request !== undefined) this.open.set(call, request);
+      return;
+    }
+    this.open.set(call, { start: origin, call, sentAt, entries: [] });
+    const stream = this.byId.get(origin.stream);
+    if (stream !== undefined && (stream.url !== origin.url || stream.machine !== machine))
+      this.byId.set(stream.id, { ...stream, url: origin.url, machine });
+  }
 
-private finish({ start, sentAt, entries }: OpenRequest, endedAt: number): VisitorRequest {
-for (const entry of entries) this.open.delete(callRecordOf(entry).call);
-const root = buildCallTree(entries);
-const { stream, number, path } = start;
+  private finish({ start, sentAt, entries }: OpenRequest, endedAt: number): VisitorRequest {
+    for (const entry of entries) this.open.delete(callRecordOf(entry).call);
+    const root = buildCallTree(entries);
+    const { stream, number, path } = start;
     const { status, problem } = root.outcome ?? {};
     const calls: VisitorCall[] = [];
     const isServed = status !== undefined && status < 400;

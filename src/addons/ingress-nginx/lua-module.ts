@@ -17,9 +17,12 @@ import {
   expandNginxVariables,
 } from '../../images/nginx/request.ts';
 import { backendService } from '../../images/nginx/proxy.ts';
+import { cachedByDirectives } from '../../images/nginx/syntax.ts';
 import { chooseEndpoints } from './balancer.ts';
 import { type ControllerConfig, listOf } from './config-map.ts';
 import type { Backend } from './routes.ts';
+
+const argsOf = cachedByDirectives((directives) => directives.flatMap(({ args }) => args));
 
 export class LuaModule implements NginxExtension {
   readonly directives = 'hslj + more_set_headers more_clear_headers\nl 1o rewrite_by_lua_file\n';
@@ -85,10 +88,9 @@ export class LuaModule implements NginxExtension {
 
   filterHeaders(context: NginxRequest, headers: Record<string, string>): void {
     const { scope, variables, port } = context;
-    const argsOf = (name: string) => findDirectives(scope, name).flatMap(({ args }) => args);
-    for (const name of argsOf('more_clear_headers')) delete headers[name];
+    for (const name of argsOf(findDirectives(scope, 'more_clear_headers'))) delete headers[name];
     addHeader(headers, 'Set-Cookie', variables.get('affinity_cookie') ?? '');
-    for (const line of argsOf('more_set_headers')) {
+    for (const line of argsOf(findDirectives(scope, 'more_set_headers'))) {
       const [name = '', value = ''] = line.split(/: *(.*)/);
       addHeader(headers, name, expandNginxVariables(context, value));
     }

@@ -32,17 +32,26 @@ export function measureReopening(
     const context = await browser.newContext({ serviceWorkers: 'block' });
     context.setDefaultTimeout(timeoutMs);
     const page = await context.newPage();
-    // Any file of this origin gives access to its storage.
-    await page.goto(`${url}sw.js`);
-    await page.evaluate(store, { tab, session: typedSession(minutes) as unknown });
     // The page plays the session once, and stores it with its own record.
-    await page.goto(`${url}?lang=en`);
+    await openStoredSession(page, url, typedSession(minutes));
     while (!(await page.evaluate(hasRecord, tab))) await page.waitForTimeout(500);
     const times: number[] = [];
     for (let i = 0; i < reloads; i += 1) times.push(await reloadMs(page));
     const name = `reopen ${minutes} min on the page`;
     return [{ name, value: median(times) / 1_000, unit: 's', bareSteps: 0 }];
   });
+}
+
+/** Loads the page with a session, as if this tab had stored it. */
+export async function openStoredSession(
+  page: Page,
+  url: string,
+  session: SessionFile,
+): Promise<void> {
+  // Any file of this origin gives access to its storage.
+  await page.goto(`${url}sw.js`);
+  await page.evaluate(store, { tab, session: session as unknown });
+  await page.goto(`${url}?lang=en`);
 }
 
 /** Returns a session in which the commands are typed into the console. */

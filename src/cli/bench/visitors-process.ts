@@ -15,7 +15,8 @@ engine.advance(until, unlimited);
 
 let curlResponses = 0;
 engine.onEntry = ({ record }) => {
-  if (record.type === 'flight' && record['what'] === '200 OK' && record['program'] === 'nginx') curlResponses += 1;
+  if (record.type === 'flight' && record['what'] === '200 OK' && record['program'] === 'nginx')
+    curlResponses += 1;
 };
 const served = (): number => sumBuckets(engine.observer.traffic.buckets).served + curlResponses;
 const servedBefore = served();

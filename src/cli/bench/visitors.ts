@@ -7,20 +7,29 @@ import { measureBuiltPage } from './chromium.ts';
 import { type Measurement, measurement, median, repeat } from './measure.ts';
 import type { BenchOptions } from './options.ts';
 import type { TrafficFigures } from './process-figures.ts';
+import { openStoredSession } from './reopen.ts';
 import { benchRate, type VisitorScenario, visitorSession } from './visitor-scenarios.ts';
 
+const watchedMs = 8_000;
+/** Time for the page to load its parts and to make checkpoints. */
+const settledMs = 5_000;
 const withVisitors = ['Service', 'Ingress', 'Ingress and 3 services'] as const;
 
 async function runTraffic(scenario: VisitorScenario, minutes: number): Promise<TrafficFigures> {
   const args = ['--expose-gc', path.join(builtFolder, 'bench-visitors.js'), scenario, `${minutes}`];
-  const figures = JSON.parse((await runJob({ args, expected: /"speed"/ })).stdout) as TrafficFigures;
+  const figures = JSON.parse(
+    (await runJob({ args, expected: /"speed"/ })).stdout,
+  ) as TrafficFigures;
   // The loop also waits for each curl.
   if (figures.servedRate >= benchRate * (scenario === 'curl loop' ? 0.75 : 0.99)) return figures;
   throw new UsageError(`${scenario} served only ${figures.servedRate} requests a second`, 1);
 }
 
 /** Measures simulated seconds per CPU second, over a sixth of `minutes`. */
-export async function measureVisitorSpeed({ runs, minutes }: BenchOptions): Promise<readonly Measurement[]> {
+export async function measureVisitorSpeed({
+  runs,
+  minutes,
+}: BenchOptions): Promise<readonly Measurement[]> {
   const samples = await repeat(runs, async () => {
     const speeds: number[] = [];
     for (const scenario of ['curl loop', ...withVisitors] as const)
@@ -43,13 +52,69 @@ export async function measureVisitorSpeed({ runs, minutes }: BenchOptions): Prom
 }
 
 /** Measures the live heap at the start, the middle and the end of `minutes`. */
-export async function measureVisitorMemory({ runs, minutes }: BenchOptions): Promise<readonly Measurement[]> {
+export async function measureVisitorMemory({
+  runs,
+  minutes,
+}: BenchOptions): Promise<readonly Measurement[]> {
   const samples = await repeat(runs, async () => (await runTraffic('Ingress', minutes)).heaps);
   const name = `${benchRate} visitors/s, Ingress, heap`;
   const growth = samples.map(([, middle = NaN, end = NaN]) => end / middle);
   return [
     ...[0, 1, 2].map((i) =>
-      measurement(`${name} after ${(i * minutes) / 2} min`, median(samples.map((heaps) => (heaps[i] ?? NaN) / 1e6)), 'MB')),
+      measurement(
+        `${name} after ${(i * minutes) / 2} min`,
+        median(samples.map((heaps) => (heaps[i] ?? NaN) / 1e6)),
+        'MB',
+      ),
+    ),
     measurement(`${name}, end to middle`, median(growth), '', '<= 1.05'),
   ];
+}
+
+/** Measures the page at 1x speed. Returns nothing without a built page or Chromium. */
+export function measureVisitorFrames({ runs }: BenchOptions): Promise<readonly Measurement[]> {
+  return measureBuiltPage('dist', async (browser, url) => {
+    const rows: Measurement[] = [];
+    for (const scenario of ['curl loop', 'Service', 'Ingress and 3 services'] as const) {
+      const rate = median(await frameRates(browser, url, scenario, runs));
+      rows.push(
+        scenario === 'curl loop'
+          ? measurement('curl loop, Service, frames', rate, 'a second')
+          : measurement(`${benchRate} visitors/s, ${scenario}, frames`, rate, 'a second', '>= 50'),
+      );
+    }
+    return rows;
+  });
+}
+
+async function frameRates(
+  browser: Browser,
+  url: string,
+  scenario: VisitorScenario,
+  runs: number,
+): Promise<readonly number[]> {
+  const viewport = { width: 1_366, height: 768 };
+  const page = await browser.newPage({ viewport, serviceWorkers: 'block' });
+  try {
+    page.setDefaultTimeout(120_000);
+    await openStoredSession(page, url, visitorSession(scenario));
+    await page.locator('[data-open=true]').waitFor({ state: 'attached' });
+    await page.getByLabel('Speed').selectOption('1');
+    await page.waitForTimeout(settledMs);
+    const now = () => page.locator('.timeline [role=slider]').getAttribute('aria-valuenow');
+    const before = await now();
+    const counts = await repeat(runs, () => page.evaluate(countFrames, watchedMs));
+    if ((await now()) === before) throw new UsageError('the page did not play', 1);
+    return counts.map((count) => (1_000 * count) / watchedMs);
+  } finally {
+    await page.close();
+  }
+}
+
+/** Runs on the page. */
+async function countFrames(ms: number): Promise<number> {
+  let frames = 0;
+  for (const end = performance.now() + ms; performance.now() < end; frames += 1)
+    await new Promise(requestAnimationFrame);
+  return frames;
 }

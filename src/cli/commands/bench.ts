@@ -28,6 +28,11 @@ import { measureLessonLinks } from '../bench/lesson-links.ts';
 import { measureReopening } from '../bench/reopen.ts';
 import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
+import {
+  measureVisitorFrames,
+  measureVisitorMemory,
+  measureVisitorSpeed,
+} from '../bench/visitors.ts';
 import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 
@@ -53,6 +58,9 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'requests over HTTP': requestsThroughBridge,
   'fan-out inside': (bareMs, { watchers = 5_000 }) => fanOutInside(bareMs, watchers),
   'fan-out over HTTP': (bareMs, { watchers = 1_000 }) => fanOutThroughBridge(bareMs, watchers),
+  'visitors-speed': (_, options) => measureVisitorSpeed(options),
+  'visitors-memory': (_, options) => measureVisitorMemory(options),
+  'visitors-frames': (_, options) => measureVisitorFrames(options),
   classroom: measureClassroom,
   frames: measureFrames,
   lessons: measureLessonChecks,

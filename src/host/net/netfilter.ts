@@ -99,7 +99,8 @@ export class Netfilter {
     const target = decision.rule?.target;
     if (target?.type === 'DNAT') {
       const apply = (): void => applyDnat(packet, target.to);
-      if (decision.chains.at(-1)?.startsWith('KUBE-SEP-')) {
+      // Visitors would push the user's own connections out of the statechart's diagram.
+      if (!packet.call && decision.chains.at(-1)?.startsWith('KUBE-SEP-')) {
         const connection = this.conntrack
           .serviceConnections()
           .start(
@@ -140,7 +141,7 @@ export class Netfilter {
     const verdict = rule?.target.type ?? this.tables.chain('filter', hook)?.policy ?? 'ACCEPT';
     if (rule?.target.type === 'REJECT' && /host|admin/.test(rule.target.with ?? ''))
       return 'PROHIBIT';
-    if (verdict === 'REJECT' && rule?.comment?.endsWith(' has no endpoints'))
+    if (verdict === 'REJECT' && !packet.call && rule?.comment?.endsWith(' has no endpoints'))
       return this.refuseForService(packet, rule.comment);
     if (verdict === 'DROP' || verdict === 'REJECT') return verdict;
     if (this.firewall === undefined || hook === 'OUTPUT' || hookState.state !== 'NEW')

@@ -240,7 +240,7 @@ export class PacketPath {
     this.hopRoute(packet, route);
     const { src } = packet;
     filter.leave(packet, passage, route.device);
-    if (packet.src !== src) {
+    if (packet.src !== src && !packet.isBrief) {
       this.hop(packet, 'nat POSTROUTING', route.device, `MASQUERADE ${src} to ${packet.src}`);
     }
     packet.mark = 0;

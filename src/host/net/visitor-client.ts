@@ -127,7 +127,7 @@ export class VisitorClient {
     if (connection && this.keepsAlive && outcome.status && !closesConnection(outcome.payload))
       this.idle.add(connection);
     else connection?.close();
-    request.done?.({ ...outcome, connectMs, ms: site.now - sentAt });
+    request.done?.({ connectMs, ms: site.now - sentAt, ...outcome });
   }
 }
 

@@ -17,6 +17,7 @@ export interface LogLine {
 }
 
 /** The most recent output that is kept. The real kubelet rotates logs at 10 MiB. */
+const keptLines = 20_000;
 const keptCharacters = 10 * 1024 * 1024;
 /** An unfinished line is ended when it is longer than this. */
 const maxPartialLength = 1024 * 1024;
@@ -27,8 +28,6 @@ export class ContainerLog {
   /** The number of old lines dropped so far. */
   dropped = 0;
   isEnded = false;
-  /** The number of the most recent lines that are kept. */
-  keptLines = 20_000;
   private characters = 0;
   private readonly listeners = new Set<() => void>();
   private readonly watchers = new Set<(stream: LogStream, text: string) => void>();
@@ -67,12 +66,17 @@ export class ContainerLog {
     this.notify();
   }
 
-  private dropOldLines(): void {
-    const { lines, keptLines } = this;
+  private dropOldLines(kept = keptLines): void {
+    const { lines } = this;
     let count = 0;
-    while (lines.length - count > (this.characters > keptCharacters ? 1 : keptLines))
+    while (lines.length - count > (this.characters > keptCharacters ? 1 : kept))
       this.characters -= lines[count++]?.text.length ?? 0;
     if (count > 0) this.dropped += lines.splice(0, count).length;
+  }
+
+  /** Drops all but the last `count` lines, once there are a quarter more. */
+  trim(count: number): void {
+    if (this.lines.length > count * 1.25) this.dropOldLines(count);
   }
 
   /** Ends the log when the container exits. An unfinished line is added as it is. */

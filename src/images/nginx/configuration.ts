@@ -59,11 +59,23 @@ export interface NginxConfig {
 /** Returns all directives with this name from the innermost scope that has any. */
 export function findDirectives(scope: ConfigScope | undefined, name: string): readonly Directive[] {
   for (let at = scope; at !== undefined; at = at.outer) {
-    const found = at.directives.filter((directive) => directive.name === name);
-    if (found.length > 0) return found;
+    const found = byName(at.directives).get(name);
+    if (found !== undefined) return found;
   }
-  return [];
+  return noDirectives;
 }
+
+const noDirectives: readonly Directive[] = [];
+
+const byName = cachedByDirectives((directives): ReadonlyMap<string, readonly Directive[]> => {
+  const groups = new Map<string, Directive[]>();
+  for (const directive of directives) {
+    const group = groups.get(directive.name);
+    if (group === undefined) groups.set(directive.name, [directive]);
+    else group.push(directive);
+  }
+  return groups;
+});
 
 /** Returns the arguments of the directive that is in effect. */
 export const directiveArgs = (

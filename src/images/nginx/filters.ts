@@ -11,7 +11,7 @@ type Headers = Record<string, string>;
 
 export function filterResponse(context: NginxRequest, response: HttpResponse): HttpResponse {
   const { status } = response;
-  const headers = { ...response.headers };
+  const headers = Object.assign<Headers, Headers>({}, response.headers);
   const text = substitute(context, headers, response.body);
   addCharset(context, headers);
   if (successes.has(status)) addExpiry(context, headers);

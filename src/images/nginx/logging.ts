@@ -4,6 +4,7 @@ import { findDirectives } from './configuration.ts';
 import { expandNginxVariables, setResponseVariables, type NginxRequest } from './request.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { defaultAccessLog, writeLog } from './log-files.ts';
+import { cachedByDirectives } from './syntax.ts';
 
 const combined =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
@@ -15,16 +16,21 @@ export function logAccess(context: NginxRequest, response: HttpResponse): void {
   const wanted = logs.length === 0 ? [[defaultAccessLog]] : logs.map(({ args }) => args);
   for (const [path = '', format = 'combined'] of wanted) {
     if (path === 'off') continue;
-    const formats = findDirectives(server.scope.outer, 'log_format');
-    const words = formats.find(({ args }) => args[0] === format)?.args.slice(1);
-    const text = (words ?? [combined]).filter((word) => !word.startsWith('escape=')).join('');
-    const line = `${expandNginxVariables(context, withDashes(context, text))}\n`;
+    const text = formatsIn(server.scope.outer?.directives ?? []).get(format) ?? combined;
+    const line = `${expandNginxVariables(context, text, '-')}\n`;
     writeLog(process, expandNginxVariables(context, path), line);
   }
 }
 
-/** Replaces empty variables with a dash, as logs do. */
-const withDashes = (context: NginxRequest, text: string): string =>
-  text.replaceAll(/\$\{?(\w+)\}?/g, (whole) =>
-    expandNginxVariables(context, whole) === '' ? '-' : whole,
-  );
+/** Returns the texts of `log_format` by name. The first one of a name counts. */
+const formatsIn = cachedByDirectives(
+  (directives) =>
+    new Map(
+      findDirectives({ directives }, 'log_format')
+        .toReversed()
+        .map(({ args: [name, ...words] }) => [
+          name,
+          words.filter((word) => !word.startsWith('escape=')).join(''),
+        ]),
+    ),
+);

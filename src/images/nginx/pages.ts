@@ -1,5 +1,5 @@
 /** nginx's built-in pages and response headers. */
-import { type HttpResponse, httpResponse } from '../../host/net/http.ts';
+import { type HttpResponse, reasons } from '../../host/net/http.ts';
 import { httpTime } from '../log-times.ts';
 import { directiveArgs, findDirectives } from './configuration.ts';
 import { hostOf, type NginxRequest } from './request.ts';
@@ -25,24 +25,22 @@ export function buildResponse(
   more: Readonly<Record<string, string>> = {},
 ): HttpResponse {
   const { process, version } = context;
-  const { reason } = httpResponse(status, '');
-  const { 'Last-Modified': modified, Location, ...rest } = more;
-  const hasNoBody = status === 204 || status === 304;
-  return {
-    type: 'http-response',
-    status,
-    reason: phrases[status] ?? reason,
-    headers: {
-      Server: showsVersion(context) ? `nginx/${version}` : 'nginx',
-      Date: httpTime(process.site.clock),
-      ...(hasNoBody ? {} : { 'Content-Type': type, 'Content-Length': String(byteLength(body)) }),
-      ...(modified === undefined ? {} : { 'Last-Modified': modified }),
-      ...(Location === undefined ? {} : { Location: absoluteLocation(context, Location) }),
-      Connection: 'keep-alive',
-      ...rest,
-    },
-    body: hasNoBody ? '' : body,
+  const { 'Last-Modified': modified, Location } = more;
+  const hasBody = status !== 204 && status !== 304;
+  const headers: Record<string, string> = {
+    Server: showsVersion(context) ? `nginx/${version}` : 'nginx',
+    Date: httpTime(process.site.clock),
   };
+  if (hasBody) {
+    headers['Content-Type'] = type;
+    headers['Content-Length'] = String(byteLength(body));
+  }
+  if (modified !== undefined) headers['Last-Modified'] = modified;
+  if (Location !== undefined) headers['Location'] = absoluteLocation(context, Location);
+  headers['Connection'] = 'keep-alive';
+  for (const name in more) if (name !== 'Location') headers[name] = more[name] as string;
+  const reason = phrases[status] ?? reasons[status] ?? '';
+  return { type: 'http-response', status, reason, headers, body: hasBody ? body : '' };
 }
 
 const showsVersion = ({ scope }: NginxRequest): boolean =>
@@ -68,7 +66,7 @@ export function defaultStatusPage(
   note?: string,
 ): HttpResponse {
   const { version } = context;
-  const { reason } = httpResponse(status, '');
+  const reason = reasons[status] ?? '';
   const title = `${status} ${titles[status] ?? phrases[status] ?? reason}`;
   // Before 1.15 the page sets a background colour.
   const body = /^1\.([0-9]|1[0-4])\./.test(version) ? '<body bgcolor="white">' : '<body>';

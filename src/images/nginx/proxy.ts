@@ -5,6 +5,7 @@ import { type HttpRequest, type HttpResponse, isHttpResponse } from '../../host/
 import type { CloseReason, Connection, Endpoint } from '../../host/socket.ts';
 import { fromTls, overTls } from '../../k8s/client/tls-port.ts';
 import { byteLength } from '../../kernel/bytes.ts';
+import { memoize } from '../../lib/memoize.ts';
 import { type NginxConfig, parseHostPort, findDirectives, directiveArgs } from './configuration.ts';
 import { absoluteLocation, buildResponse, defaultStatusPage } from './pages.ts';
 import {
@@ -109,13 +110,11 @@ function requestFor(
   isWhole: boolean,
 ): HttpRequest {
   const { request, uri, args, prefix, scope } = context;
-  const headers: Record<string, string> = {
-    ...request.headers,
-    host: context.variables.get('proxy_host') ?? '',
-    connection: 'close',
-  };
+  const headers: Record<string, string> = Object.assign({}, request.headers);
+  headers['host'] = context.variables.get('proxy_host') ?? '';
+  headers['connection'] = 'close';
   for (const { args: words } of findDirectives(scope, 'proxy_set_header')) {
-    const name = (words[0] ?? '').toLowerCase();
+    const name = headerNames(words[0] ?? '').lower;
     const text = expandNginxVariables(context, words[1] ?? '');
     if (text === '') delete headers[name];
     else headers[name] = text;
@@ -153,11 +152,12 @@ type Outcome = HttpResponse | { readonly status: number; readonly wasSent: boole
 // oxlint-disable-next-line max-params -- a request, its destination and its callback
 function sendUpstream(
   context: NginxRequest,
-  { isTls, ...remote }: Endpoint & { readonly isTls: boolean },
+  remote: Endpoint & { readonly isTls: boolean },
   request: HttpRequest,
   done: (outcome: Outcome) => void,
 ): void {
   const { process, runtime, variables } = context;
+  const { ip, port, isTls } = remote;
   const startedAt = process.site.now;
   let isOver = false;
   let stopTimer: (() => void) | undefined;
@@ -173,7 +173,7 @@ function sendUpstream(
   };
   const connection: Connection = process.net.connect(
     process,
-    remote,
+    { ip, port },
     {
       opened: (open) => {
         open.send(isTls ? overTls(request) : request, `${request.method} ${request.path}`);
@@ -193,7 +193,7 @@ function sendUpstream(
     {
       timeoutMs: milliseconds(context, 'proxy_connect_timeout'),
       parentCall: context.connection.call,
-      target: { host: remote.ip, port: remote.port, service: backendService(context) },
+      target: { host: ip, port, service: backendService(context) },
     },
   );
 }
@@ -207,6 +207,15 @@ export function backendService({ variables }: NginxRequest): CallTarget['service
 const ownHeaders =
   /^(server|date|connection|content-length|content-type|keep-alive|transfer-encoding|x-accel-.*)$/i;
 
+const headerNames = memoize((name) => {
+  const lower = name.toLowerCase();
+  return {
+    lower,
+    variable: `upstream_http_${lower.replaceAll('-', '_')}`,
+    isOwn: ownHeaders.test(name),
+  };
+}, 200);
+
 /** Returns the upstream's response with nginx's own headers replacing the upstream's. */
 function toClientResponse(context: NginxRequest, response: HttpResponse, to: string): HttpResponse {
   const { status, reason, body } = response;
@@ -216,16 +225,22 @@ function toClientResponse(context: NginxRequest, response: HttpResponse, to: str
   );
   const passed: Record<string, string> = {};
   for (const [name, value] of Object.entries(response.headers)) {
-    const lower = name.toLowerCase();
-    variables.set(`upstream_http_${lower.replaceAll('-', '_')}`, value);
-    if (ownHeaders.test(name) || hidden.includes(lower)) continue;
+    const { lower, variable, isOwn } = headerNames(name);
+    variables.set(variable, value);
+    if (isOwn || hidden.includes(lower)) continue;
     passed[name] = lower === 'location' ? rewriteLocation(context, value, to) : value;
   }
   const type = response.headers['Content-Type'] ?? response.headers['content-type'];
   const own = buildResponse(context, status, body, type ?? 'text/plain');
   const length = request.method === 'HEAD' ? response.headers['Content-Length'] : undefined;
   if (length !== undefined) passed['Content-Length'] = length;
-  return { ...own, reason, headers: { ...own.headers, ...passed } };
+  return {
+    type: own.type,
+    status,
+    reason,
+    headers: Object.assign(own.headers, passed),
+    body: own.body,
+  };
 }
 
 /** `proxy_redirect`. By default, it replaces the URL of `proxy_pass` by the location's prefix. */

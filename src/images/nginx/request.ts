@@ -3,6 +3,7 @@ import type { Connection, Process } from '../../host/index.ts';
 import type { HttpRequest, HttpResponse } from '../../host/net/http.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
+import { memoize } from '../../lib/memoize.ts';
 import { commonLogTime, slashTime, zoneSuffix, localClock } from '../log-times.ts';
 import {
   blocksOf,
@@ -108,7 +109,8 @@ export function basicCredentials({
   request,
 }: NginxRequest): { user: string; password: string } | undefined {
   const encoded = /^basic +(\S+)/i.exec(request.headers['authorization'] ?? '')?.[1];
-  const [user = '', password] = (decodeBase64(encoded ?? '') ?? '').split(/:(.*)/s);
+  if (encoded === undefined) return undefined;
+  const [user = '', password] = (decodeBase64(encoded) ?? '').split(/:(.*)/s);
   return user === '' || password === undefined ? undefined : { user, password };
 }
 
@@ -148,14 +150,11 @@ const builtInVariables: Readonly<Record<string, (context: NginxRequest) => strin
   time_iso8601: ({ process }) => formatTime(localClock(process)).replace('Z', zoneSuffix(process)),
   msec: ({ process }) => (process.site.clock / 1000).toFixed(3),
   upstream_addr: ({ upstream }) => upstream.replace(/^https?:\/\/([^/]*).*$/s, '$1'),
-  request_length: ({ request: { method, path, headers, body } }) =>
-    String(
-      byteLength(
-        `${method} ${path} HTTP/1.1\r\n${Object.entries(headers)
-          .map(([name, value]) => `${name}: ${value}\r\n`)
-          .join('')}\r\n${body}`,
-      ),
-    ),
+  request_length: ({ request: { method, path, headers, body } }) => {
+    let text = `${method} ${path} HTTP/1.1\r\n`;
+    for (const name in headers) text += `${name}: ${headers[name]}\r\n`;
+    return String(byteLength(`${text}\r\n${body}`));
+  },
   request_id: ({ variables, process }) => {
     const id = process.site.random.uuid().replaceAll('-', '');
     variables.set('request_id', id);
@@ -168,17 +167,21 @@ const builtInVariables: Readonly<Record<string, (context: NginxRequest) => strin
 };
 
 /** Returns the value of a variable, or undefined if it is unknown. */
-export function variableValue(context: NginxRequest, name: string): string | undefined {
-  const set = context.variables.get(name);
-  if (set !== undefined) return set;
-  if (name.startsWith('http_') && builtInVariables[name] === undefined) {
-    return context.request.headers[name.slice(5).replaceAll('_', '-')] ?? '';
+export const variableValue = (context: NginxRequest, name: string): string | undefined =>
+  context.variables.get(name) ?? variableReader(name)(context);
+
+const variableReader = memoize((name): ((context: NginxRequest) => string | undefined) => {
+  const builtIn = Object.hasOwn(builtInVariables, name) ? builtInVariables[name] : undefined;
+  if (builtIn !== undefined) return builtIn;
+  if (name.startsWith('http_')) {
+    const header = name.slice(5).replaceAll('_', '-');
+    return ({ request }) => request.headers[header] ?? '';
   }
-  if (name.startsWith('arg_')) return valueIn(context.args.split('&'), name.slice(4));
+  if (name.startsWith('arg_')) return ({ args }) => valueIn(args.split('&'), name.slice(4));
   if (name.startsWith('cookie_'))
-    return valueIn((context.request.headers['cookie'] ?? '').split(/; */), name.slice(7));
-  return builtInVariables[name]?.(context) ?? mapped(context, name);
-}
+    return ({ request }) => valueIn(request.headers['cookie']?.split(/; */) ?? [], name.slice(7));
+  return (context) => mapped(context, name);
+}, 1_000);
 
 /** `map $source $name { value result; }` */
 function mapped(context: NginxRequest, name: string): string | undefined {
@@ -209,12 +212,24 @@ export function setCaptures(
   for (const [name, text] of Object.entries(found?.groups ?? {})) variables.set(name, text ?? '');
 }
 
-/** Replaces the variables in a text with their values. */
-export const expandNginxVariables = (context: NginxRequest, text: string): string =>
-  text.replaceAll(
-    /\$(?:\{(\w+)\}|(\d|\w+))/g,
-    (_, braced?: string, bare?: string) => variableValue(context, braced ?? bare ?? '') ?? '',
-  );
+/** Splits a text at its variables, whose names get the odd indexes. */
+const splitAtVariables = memoize(
+  (text) =>
+    text
+      .split(/\$(\{\w+\}|\d|\w+)/)
+      .map((part, i) => (i % 2 === 1 ? part.replaceAll(/[{}]/g, '') : part)),
+  1_000,
+);
+
+/** Replaces the variables in a text with their values, or with `empty` if they have none. */
+export function expandNginxVariables(context: NginxRequest, text: string, empty = ''): string {
+  if (!text.includes('$')) return text;
+  const parts = splitAtVariables(text);
+  let result = parts[0] as string;
+  for (let i = 1; i < parts.length; i += 2)
+    result += (variableValue(context, parts[i] as string) || empty) + (parts[i + 1] as string);
+  return result;
+}
 
 /** Sets the variables that depend on the response, for the access log. */
 export function setResponseVariables(

@@ -216,6 +216,7 @@ function withoutInvalidHeaders(request: HttpRequest, { scope }: VirtualServer): 
   if (directiveArgs(scope, 'ignore_invalid_headers')?.[0] === 'off') return request;
   const allowsUnderscores = directiveArgs(scope, 'underscores_in_headers')?.[0] === 'on';
   const valid = allowsUnderscores ? /^[\w-]+$/ : /^[a-z\d-]+$/i;
+  if (Object.keys(request.headers).every((name) => valid.test(name))) return request;
   const headers = Object.entries(request.headers).filter(([name]) => valid.test(name));
   return { ...request, headers: Object.fromEntries(headers) };
 }

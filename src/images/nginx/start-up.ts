@@ -2,6 +2,7 @@
  * The privileged steps of nginx's master before it serves. Each returns an error message if it
  * fails.
  */
+import { memoize } from '../../lib/memoize.ts';
 import { isCapable, parentOf, type Process } from '../../host/index.ts';
 import { slashTime, localClock } from '../log-times.ts';
 import { type NginxConfig, directiveArgs } from './configuration.ts';
@@ -39,13 +40,18 @@ const changesUser = ({ identity }: Process, { main }: NginxConfig): boolean =>
 export function workerIdentityOf(process: Process, configuration: NginxConfig): Identity {
   if (!changesUser(process, configuration)) return process.identity;
   const [user = 'nginx'] = directiveArgs({ directives: configuration.main }, 'user') ?? [];
-  const account = process.files
-    .read('/etc/passwd')
-    ?.split('\n')
-    .find((line) => line.startsWith(`${user}:`));
-  const [uid = workerId, gid = workerId] = account?.split(':').slice(2, 4).map(Number) ?? [];
-  return { uid, gid, groups: [gid] };
+  return accountsIn(process.files.read('/etc/passwd') ?? '')(user);
 }
+
+const accountsIn = memoize(
+  (passwd) =>
+    memoize((user): Identity => {
+      const account = passwd.split('\n').find((line) => line.startsWith(`${user}:`));
+      const [uid = workerId, gid = workerId] = account?.split(':').slice(2, 4).map(Number) ?? [];
+      return { uid, gid, groups: [gid] };
+    }),
+  8,
+);
 
 /** Creates the temporary directories and makes the workers their owner. */
 export function makePaths(process: Process, configuration: NginxConfig): string | undefined {

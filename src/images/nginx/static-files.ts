@@ -5,15 +5,20 @@ import { blocksOf, directiveArgs } from './configuration.ts';
 import { buildResponse, defaultStatusPage } from './pages.ts';
 import { logRequestError, expandNginxVariables, type NginxRequest } from './request.ts';
 import { byteLength } from '../../kernel/bytes.ts';
+import { cachedByDirectives } from './syntax.ts';
 import { workerIdentityOf } from './start-up.ts';
 
 export const defaultType = ({ scope }: NginxRequest): string =>
   directiveArgs(scope, 'default_type')?.[0] ?? 'text/plain';
 
+const typesIn = cachedByDirectives((directives) =>
+  blocksOf(directives, 'types').flatMap(({ block = [] }) => block),
+);
+
 function typeOf(context: NginxRequest, path: string): string {
   const extension = path.slice(path.lastIndexOf('.') + 1);
   for (let at: typeof context.scope | undefined = context.scope; at !== undefined; at = at.outer) {
-    const tables = blocksOf(at.directives, 'types').flatMap(({ block = [] }) => block);
+    const tables = typesIn(at.directives);
     if (tables.length > 0)
       return tables.find(({ args }) => args.includes(extension))?.name ?? defaultType(context);
   }
@@ -59,16 +64,12 @@ function page(context: NginxRequest, path: string): HttpResponse {
   }
   const text = files.read(path) ?? '';
   const writtenAt = files.writtenAt(path);
-  const modified = { 'Last-Modified': httpTime(writtenAt) };
+  const headers: Record<string, string> = { 'Last-Modified': httpTime(writtenAt) };
   const hasTag = directiveArgs(context.scope, 'etag')?.[0] !== 'off';
-  const ETag = `"${hex(writtenAt / 1000)}-${hex(byteLength(text))}"`;
-  const known = { ...modified, ...(hasTag ? { ETag } : {}) };
-  return isNotModified(context, known)
-    ? buildResponse(context, 304, '', '', known)
-    : buildResponse(context, 200, text, typeOf(context, path), {
-        ...known,
-        'Accept-Ranges': 'bytes',
-      });
+  if (hasTag) headers['ETag'] = `"${hex(writtenAt / 1000)}-${hex(byteLength(text))}"`;
+  if (isNotModified(context, headers)) return buildResponse(context, 304, '', '', headers);
+  headers['Accept-Ranges'] = 'bytes';
+  return buildResponse(context, 200, text, typeOf(context, path), headers);
 }
 
 const hex = (count: number) => Math.floor(count).toString(16);
@@ -79,7 +80,7 @@ const hex = (count: number) => Math.floor(count).toString(16);
  */
 function isNotModified(
   { request: { headers } }: NginxRequest,
-  { 'Last-Modified': modified, ETag }: { readonly 'Last-Modified': string; readonly ETag?: string },
+  { 'Last-Modified': modified, ETag }: Readonly<Record<string, string>>,
 ): boolean {
   const tags = headers['if-none-match'];
   if (tags === undefined) return headers['if-modified-since'] === modified;

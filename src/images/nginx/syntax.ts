@@ -102,6 +102,8 @@ export function cachedByDirectives<T>(
 ): (directives: readonly Directive[]) => T {
   const results = new WeakMap<readonly Directive[], T>();
   return (directives) => {
+    const known = results.get(directives);
+    if (known !== undefined) return known;
     if (!results.has(directives)) results.set(directives, compute(directives));
     return results.get(directives) as T;
   };

@@ -20,7 +20,7 @@ export class BucketSeries {
   add(request: VisitorRequest, source: string): void {
     const { list } = this;
     const single = bucketOf(request);
-    const added = { ...single, sources: { [source]: single } };
+    const added = { sources: { [source]: single }, ...single };
     const last = list.at(-1);
     if (last === undefined || last.until <= added.from) list.push(added);
     else list[list.length - 1] = merge(last, added);
@@ -64,5 +64,5 @@ function merge(earlier: TrafficBucket, later: TrafficBucket): TrafficBucket {
     const known = sources[source];
     sources[source] = known === undefined ? part : sumBuckets([known, part]);
   }
-  return { ...sumBuckets([earlier, later]), sources };
+  return Object.assign(sumBuckets([earlier, later]), { sources });
 }

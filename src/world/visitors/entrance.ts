@@ -63,11 +63,12 @@ export class Entrance {
   /** Sends a request, or returns it with the site that tries next. */
   enter(request: ArrivingRequest): { site: number; request: ArrivingRequest } | undefined {
     const { index } = this.machine.site;
+    const { stream, number, to } = request;
     const known = this.newestRoute(request);
     const fallback = request.fallback ?? (this.obstacle === undefined ? index : undefined);
     const site = this.next ?? fallback ?? index;
     if (site !== index && request.fallback !== index && !this.isHealthy)
-      return { site, request: { ...request, known, fallback } };
+      return { site, request: { stream, number, to, known, fallback } };
     this.send(request, known?.route);
     return undefined;
   }

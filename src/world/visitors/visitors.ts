@@ -113,7 +113,7 @@ export class Visitors {
  * Counts a request's CPU time for the container of a process, and returns that container.
  *
  * Simplified (Container images): A visitor's request costs every server 0.5 ms of CPU. Only
- * `kubarium/shop` and `hpa-example` do more work. A container with visitors keeps its last 2,000 log lines.
+ * `kubarium/shop` and `hpa-example` do more work. A container with visitors keeps about 2,000 log lines.
  */
 function chargeContainer(machine: Machine, pid: number): ServingContainer | undefined {
   const process = machine.processes.get(pid);
@@ -121,7 +121,7 @@ function chargeContainer(machine: Machine, pid: number): ServingContainer | unde
   usageRecorderOf(process)?.useCpu(process, requestCpuMs);
   const container = runtimeOf(machine)?.containers.get(process.container);
   if (container === undefined) return undefined;
-container.log.keptLines = keptLogLines;
+  container.log.trim(keptLogLines);
   const { uid, namespace, name } = container.sandbox.config;
   return { pod: { uid, namespace, name }, image: container.config.image };
 }
