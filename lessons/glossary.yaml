@@ -1568,3 +1568,69 @@ firewalld:
   zh:
     name: firewalld
     definition: Red Hat Enterprise Linux 及同系系统的防火墙服务，用 firewall-cmd 管理。
+
+# rollout-without-errors
+pre-stop-hook:
+  en:
+    name: preStop hook
+    definition: An action that the kubelet runs before it sends a container the signal to stop.
+  zh:
+    name: preStop 回调
+    definition: kubelet 在向容器发送停止信号之前执行的动作。
+termination-grace-period:
+  en:
+    name: termination grace period
+    definition: The time that a Pod's hooks and programs get to finish before they are killed. The default is 30 seconds.
+  zh:
+    name: 终止宽限期
+    definition: Pod 的回调和程序在被强制终止之前可用的收尾时间，默认 30 秒。
+
+# drain-with-a-budget
+voluntary-disruption:
+  en:
+    name: voluntary disruption
+    definition: A removal of Pods that a person or a tool chose, such as a drain.
+  zh:
+    name: 自愿干扰
+    definition: 由人或工具主动发起的 Pod 移除，例如腾空节点。
+
+# survive-a-node-failure
+involuntary-disruption:
+  en:
+    name: involuntary disruption
+    definition: A loss of Pods that nobody chose, such as through a hardware failure.
+  zh:
+    name: 非自愿干扰
+    definition: 并非主动发起的 Pod 损失，例如由硬件故障造成的。
+topology-spread-constraint:
+  en:
+    name: topology spread constraint
+    definition: A rule that makes the scheduler distribute Pods evenly over nodes or zones.
+  zh:
+    name: 拓扑分布约束
+    definition: 让调度器把 Pod 均匀分布到各节点或可用区的规则。
+
+# liveness-probe-outage
+cascading-failure:
+  en:
+    name: cascading failure
+    definition: A failure of one part that makes other, healthy parts fail too.
+  zh:
+    name: 级联故障
+    definition: 一个部分的故障导致其他原本正常的部分也出故障。
+
+# traffic-spike
+load-test:
+  en:
+    name: load test
+    definition: Sending many requests to an application to measure how many it can serve, and how fast.
+  zh:
+    name: 负载测试
+    definition: 向应用发送大量请求，测量它能处理多少、处理得多快。
+headroom:
+  en:
+    name: headroom
+    definition: Capacity that is kept unused, for a sudden rise in traffic or the loss of Pods.
+  zh:
+    name: 预留容量
+    definition: 为应对流量突增或 Pod 损失而空着的处理能力。
