@@ -193,12 +193,12 @@ export class SessionDirector implements Director {
   }
 
   async seek(at: number): Promise<void> {
-    // A seek would interrupt the hidden setup.
-    if (this.host.engine?.lesson?.isIncident) await this.opening;
+    if (this.isStartingIncident) return;
     await this.goTo(Math.max(0, Math.min(at, this.timeline.current.until)));
   }
 
   async step(direction: 1 | -1): Promise<void> {
+    if (this.isStartingIncident) return;
     const engine = await this.loadedEngine();
     if (engine === undefined) return;
     this.player.pauseForSeek();
@@ -215,6 +215,7 @@ export class SessionDirector implements Director {
   }
 
   async undo(): Promise<UndoneInput | undefined> {
+    if (this.isStartingIncident) return undefined;
     const taken = this.timeline.undo(this.host.engine?.now ?? 0);
     if (taken !== undefined) await this.goTo(taken.at - timeResolution);
     return taken;
@@ -458,9 +459,17 @@ export class SessionDirector implements Director {
     const { engine } = this.host;
     const [first] = lesson.steps;
     if (engine === undefined || first === undefined) return;
+    // A high speed from the previous session would cost hours of failed requests.
+    if (this.isStartingIncident) this.player.pacer.pace = 'explain';
     await this.runSeek((isWanted) => setUpLesson(engine, seekSlices(this.environment, isWanted)));
     this.afterAdvance();
     if (this.host.engine === engine) await this.move({ do: 'begin', step: first.id });
+  }
+
+  /** Whether an incident's hidden setup is running, which a seek or an undo would break off. */
+  private get isStartingIncident(): boolean {
+    const lesson = this.host.engine?.lesson;
+    return lesson?.isIncident === true && lesson.view.step === undefined;
   }
 
   private get timeline(): Timeline {

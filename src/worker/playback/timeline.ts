@@ -211,6 +211,14 @@ export class Timeline {
     this.branches.delete(left.id);
     this.branches.set(left.id, left);
     this.switchTo(this.add(inputs, until));
+    this.inheritGiveUp(left);
+  }
+
+  /** A learner who has given up knows the cause, so a new branch earns nothing either. */
+  private inheritGiveUp(left: BranchState): void {
+    const { inputs, until } = this.current;
+    if (left.inputs.some(isGiveUp) && !inputs.some(isGiveUp))
+      inputs.push({ at: Math.max(until, inputs.at(-1)?.at ?? 0), move: { do: 'give-up' } });
   }
 
   switchTo(branch: BranchState): void {
@@ -299,6 +307,8 @@ export class Timeline {
     return branch;
   }
 }
+
+const isGiveUp = (entry: TimelineEntry): boolean => isMove(entry) && entry.move.do === 'give-up';
 
 /** Returns the fields that are saved with a branch's inputs. */
 const savedFieldsOf = ({ record, book }: BranchState): Pick<SessionFile, 'record' | 'book'> => ({

@@ -104,6 +104,7 @@
         <p>
           {messages.current.intro(contents.path.length, contents.challenges.length)}
           <button onclick={() => void jump('challenges')}>{messages.current.toChallenges}</button>
+          · <button onclick={() => void jump('on-call')}>{messages.current.toIncidents}</button>
         </p>
       </div>
       <div class="tools">

@@ -65,7 +65,7 @@
         {#await loadIncident(id) then incident}<IncidentOutcome {incident} />{/await}
       {:else}
         <div class="blocks task"><Blocks blocks={step.task} {onact} /></div>
-        <p class="quiet">{words.clock}</p>
+        {#if lesson.hints.length === 0}<p class="quiet">{words.clock}</p>{/if}
         <Hints words={step.hints} {onact} />
       {/if}
     </ScrollingText>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The catalogue's section of incidents: a new one, one from a seed, and the earlier ones. */
-  import { incidentIdOf, incidentLevels, parseIncidentId } from '../../../lib/incident-name.ts';
+  import { incidentIdOf, type IncidentLevel, incidentLevels } from '../../../lib/incident-name.ts';
   import CatalogueIcon from '../catalogue/CatalogueIcon.svelte';
   import Section from '../catalogue/Section.svelte';
   import { play } from '../catalogue/state.svelte.ts';
@@ -11,7 +11,7 @@
   import { messages } from './messages.ts';
 
   const words = $derived(messages.current);
-  let level = $state(parseIncidentId(incidentHistory.all[0]?.id ?? '')?.level ?? 1);
+  let level = $state<IncidentLevel>(1);
   let seed = $state('');
   let isInvalid = $state(false);
 

@@ -148,9 +148,7 @@
     padding: 10px 52px 10px 20px;
     border-bottom: 1px solid var(--hairline);
   }
-  dialog header h2 {
-    margin: 0;
-    font-size: 18px;
+  h2 {
     overflow-wrap: anywhere;
   }
   .close {

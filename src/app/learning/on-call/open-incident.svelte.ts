@@ -26,7 +26,7 @@ export class OpenIncident {
       !isReview(),
   );
   readonly #outcome = $derived(incidentHistory.all.find(({ id }) => id === this.#id)?.outcome);
-  /** Whether a restart, an undo or a new branch has dropped the move with which the learner gave up. */
+  /** Whether the learner gave up elsewhere: in another tab, another session or a later branch. */
   readonly #lacksGiveUp = $derived(
     this.#isOwn &&
       this.#outcome === 'given-up' &&

@@ -20,6 +20,7 @@ export const messages = {
   intro: (lessons: number, challenges: number) =>
     `${count(lessons, 'lesson')} and ${count(challenges, 'challenge')}, each with a cluster of its own.`,
   toChallenges: 'Go to the challenges',
+  toIncidents: 'Go on call',
   // Search and filters
   search: 'Search the catalogue',
   searchExample: 'Search titles, terms, commands',

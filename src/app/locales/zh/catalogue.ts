@@ -15,6 +15,7 @@ export const messages: typeof english = {
   heading: '学习 Kubernetes',
   intro: (lessons, challenges) => `${lessons} 节课，${challenges} 个挑战，各有独立的集群。`,
   toChallenges: '直接去看挑战',
+  toIncidents: '去值班',
   search: '搜索课程目录',
   searchExample: '搜索标题、术语或命令',
   clearSearch: '清除搜索内容',

@@ -4,6 +4,7 @@
   import { world } from '../../state/world.svelte.ts';
   import SentenceButton from './SentenceButton.svelte';
   import WaitCountdown from './WaitCountdown.svelte';
+  import NoNarration from './NoNarration.svelte';
   import { visibleNarration } from './visible-narration.ts';
 
   let { hasCountdown = false }: { hasCountdown?: boolean } = $props();
@@ -12,7 +13,7 @@
 </script>
 
 <section class="line" aria-label={i18n.current.narration}>
-  {#if newest === undefined}<span>{i18n.current.noEvents}</span>
+  {#if newest === undefined}<span><NoNarration /></span>
   {:else}
     {#key newest.id}<SentenceButton activity={newest} />{/key}
     {#if hasCountdown}<WaitCountdown activity={newest} isStacked />{/if}

@@ -12,6 +12,7 @@
   import SentenceButton from './SentenceButton.svelte';
   import NarrationSteps from './NarrationSteps.svelte';
   import WaitCountdown from './WaitCountdown.svelte';
+  import NoNarration from './NoNarration.svelte';
   import { visibleNarration } from './visible-narration.ts';
 
   /** The minimum interval between updates in real ms, so that bursts do not render every frame. */
@@ -108,7 +109,7 @@
         {/if}
       </li>
     {:else}
-      <li class="none">{i18n.current.noEvents}</li>
+      <li class="none"><NoNarration /></li>
     {/each}
   </ol>
 </section>
