@@ -44,6 +44,10 @@ export type ActivityType =
   | 'returned'
   | 'cordoned'
   | 'uncordoned'
+  // Visitors
+  | 'visitor-rate'
+  | 'requests-failing'
+  | 'requests-recovered'
   // Karmada
   | 'propagated'
   | 'member-lost'

@@ -26,6 +26,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   preview: true,
   diagnose: true,
   diagnoseAddress: true,
+  explainRequest: true,
   inspect: true,
   diagram: true,
   complete: true,

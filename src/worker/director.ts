@@ -23,6 +23,8 @@ import { findYamlProblems } from '../views/yaml/find-problems.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
 import { inspect } from '../views/queries/inspect.ts';
 import { diagnose } from '../views/diagnosis/diagnose.ts';
+import type { VisitorRequest } from '../lib/visitors.ts';
+import { explainRequest } from '../views/failed-request/explain-request.ts';
 import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import type { Engine } from './engine.ts';
@@ -62,6 +64,7 @@ import type {
   InspectorSubject,
   RootCause,
   AddressDiagnosis,
+  RequestExplanation,
   RequestOrigin,
   OpenRequest,
   Pace,
@@ -358,6 +361,16 @@ export class SessionDirector implements Director {
   async diagnose(): Promise<readonly RootCause[] | undefined> {
     const engine = await this.loadedEngine();
     return engine && diagnose(engine);
+  }
+
+  async explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined> {
+    const engine = await this.loadedEngine();
+    if (engine === undefined || request.endedAt > this.timeline.current.until) return undefined;
+    const isThere = engine.now === request.endedAt;
+    return explainRequest(
+      isThere ? engine : await this.replayer.spareEngineAt(request.endedAt),
+      request,
+    );
   }
 
   async diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined> {

@@ -26,6 +26,8 @@ import type {
   StateHit,
 } from '../views/diagrams/types.ts';
 import type { Inspection, InspectorSubject } from '../views/inspection.ts';
+import type { VisitorRequest } from '../lib/visitors.ts';
+import type { RequestExplanation } from '../views/failed-request/explanation.ts';
 import type { AddressDiagnosis, RequestOrigin, RootCause } from '../views/diagnosis/diagnosis.ts';
 import type { ClusterPreview, ViewUpdate } from '../views/views.ts';
 import type { SessionDifference } from '../lib/session-difference.ts';
@@ -52,6 +54,7 @@ export type * from '../lesson/words.ts';
 export type * from '../views/incident/report.ts';
 export type * from '../views/command-help/explanation.ts';
 export type * from '../views/diagnosis/diagnosis.ts';
+export type * from '../views/failed-request/explanation.ts';
 export type * from '../lesson/exams-data.ts';
 export type * from '../views/yaml/problem.ts';
 export type * from './what-if/comparison.ts';
@@ -244,6 +247,8 @@ export interface Director {
   diagnose(): Promise<readonly RootCause[] | undefined>;
   /** Returns why a request to an address would fail now. */
   diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined>;
+  /** Returns the path and the cause of a failed request of this branch. Seek to its end first. */
+  explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined>;
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
   /** Explains a terminal's last command, if it failed. `showsCauses` allows facts about the cluster. */
   explainCommand(terminal: string, showsCauses: boolean): Promise<CommandExplanation | undefined>;

@@ -6,6 +6,7 @@
 import { diagnose } from '../../views/diagnosis/diagnose.ts';
 import { findYamlProblems } from '../../views/yaml/find-problems.ts';
 import type { GoalFindings } from '../../lesson/goals/finding/finding.ts';
+import type { VisitorRequest } from '../../lib/visitors.ts';
 import { diagnoseAddress } from '../../views/diagnosis/diagnose-address.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
@@ -46,6 +47,7 @@ import type {
   RootCause,
   YamlProblem,
   AddressDiagnosis,
+  RequestExplanation,
   RequestOrigin,
   ViewUpdate,
   InspectorSubject,
@@ -187,6 +189,12 @@ export class LiveDirector implements Director {
   async diagnose(): Promise<readonly RootCause[] | undefined> {
     const { past, live } = this;
     return past?.director.diagnose() ?? diagnose(live.world.engine);
+  }
+
+  async explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined> {
+    // A seek to a very recent time stays in the present, which moves on.
+    if (this.past === undefined) await this.goBack(request.endedAt);
+    return await this.past?.director.explainRequest(request);
   }
 
   async diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined> {

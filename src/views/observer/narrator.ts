@@ -3,9 +3,11 @@
  * into one sentence; any other activity starts a new one.
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { VisitorRequest } from '../../lib/visitors.ts';
 import type { Activity, NarratedObject } from '../views.ts';
 import { type ActivityDraft, learner } from './activity/draft.ts';
 import { ActivityReader } from './activity/activity-reader.ts';
+import { VisitorActivities } from './activity/visitors.ts';
 
 /** The number of sentences kept. The page shows the latest and seeks for older ones. */
 const maxSentences = 200;
@@ -22,6 +24,7 @@ interface Sentence {
 }
 
 export class Narrator {
+  readonly visitors: VisitorActivities;
   private sentences: Sentence[] = [];
   private readonly changed = new Set<Sentence>();
   private readonly openAt: Ms;
@@ -34,6 +37,7 @@ export class Narrator {
   constructor(openAt: Ms, ...more: ConstructorParameters<typeof ActivityReader>) {
     this.openAt = openAt;
     this.sources = more;
+    this.visitors = new VisitorActivities(more[0]);
   }
 
   /** The latest sentence. */
@@ -44,6 +48,7 @@ export class Narrator {
   /** Whether an entry would start a new sentence. Call it before `take`. */
   startsSentence(entry: TraceEntry): boolean {
     if (entry.at < this.openAt) return false;
+    if (entry.record.type === 'visitor') return this.visitors.draftOf(entry) !== undefined;
     const draft = this.draftOf(entry);
     return draft !== undefined && this.sentenceFor(draft) === undefined;
   }
@@ -56,6 +61,13 @@ export class Narrator {
     const sentence = this.sentenceFor(draft);
     if (sentence === undefined) this.startSentence(draft);
     else this.add(sentence, draft);
+  }
+
+  /** Processes a `visitor` record, with the request that it ends. */
+  takeVisitor(entry: TraceEntry, request: VisitorRequest | undefined): void {
+    const draft = this.visitors.draftOf(entry);
+    this.visitors.remember(entry, request);
+    if (draft !== undefined) this.startSentence(draft);
   }
 
   /** Returns the sentences that are new or extended; with `reset`, all of them. */

@@ -170,6 +170,7 @@ export class Observer {
     if (request !== undefined) this.traffic.add(request);
     // Requests from `hey` are the learner's own.
     if (request && this.traffic.streams.get(request.stream)?.to) this.incident?.addRequest(request);
+    if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);
     if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
     this.narrator.take(entry);
     const cluster = this.definition.machines[entry.site]?.cluster;

@@ -48,6 +48,8 @@ export class Pacer {
   isRealTime = false;
   private measure = { real: -Infinity, now: 0, last: -Infinity, pace: this.pace };
   private measuredFactor: number | undefined;
+  /** The simulated time of the learner's last input or seek. */
+  inputAt = 0;
   private explainFactor = 1;
   private heldUntil = 0;
   /** The number of events in this burst, and the real time of the last one. */
@@ -114,7 +116,8 @@ export class Pacer {
     this.readCounts.set(kind, times + 1);
     const whole = by === 'kubernetes-admin' ? ownMs : readMs;
     this.sentence = id;
-    this.waitsUntil = dueAt;
+    // The visitors' news does not end the wait that the cluster is in.
+    if (by !== 'visitors') this.waitsUntil = dueAt;
     this.readUntil = real + Math.max(minReadMs, whole * repeatFactor ** times);
     this.election = /^(pre-voting|campaigning|voted)$/.test(did) ? newest : undefined;
   }
@@ -140,11 +143,12 @@ export class Pacer {
   /**
    * Speeds up as idle real time passes.
    * @param isConverging false if the cluster is at rest, which is played at real speed.
+   * @param limit a lower top speed.
    */
-  elapse(realMs: number, real: number, isConverging = true): void {
+  elapse(realMs: number, real: number, isConverging = true, limit = Infinity): void {
     if (real < this.heldUntil) return;
     const busy = this.now < this.waitsUntil ? fastestWait : fastest;
-    const top = isConverging ? busy : atRest;
+    const top = isConverging ? Math.min(busy, limit) : atRest;
     const faster = Math.max(this.explainFactor, slowest) * growth ** realMs;
     this.explainFactor =
       faster <= top ? faster : Math.max(top, this.explainFactor / growth ** realMs);
@@ -154,6 +158,7 @@ export class Pacer {
   resetAfterInput(newest: Activity | undefined): void {
     this.reset(newest);
     this.explainFactor = atRest;
+    this.inputAt = this.now;
   }
 
   /**

@@ -8,6 +8,7 @@ import { Breakpoints } from './breakpoints.ts';
 import { Pacer } from './pacer.ts';
 import { isReading } from './reading.ts';
 import { sliceLimits } from './time-slices.ts';
+import { trafficSpeedLimit } from './traffic-speed.ts';
 
 interface Frame {
   /** The real time, and the real ms since the previous frame. */
@@ -64,7 +65,18 @@ export class Player {
       halt();
     };
     this.pacer.isRealTime = engine.lesson?.isIncident === true;
+    this.pacer.inputAt = engine.now;
     this.pacer.reset(engine.observer.narrator.newest);
+  }
+
+  private speedLimit({ now, observer, lesson }: Engine): number {
+    const { visitors } = observer.narrator;
+    if (!visitors.isActive) return Infinity;
+    const starts = lesson?.view.steps.map(({ begunAt = 0 }) => begunAt) ?? [];
+    return trafficSpeedLimit(
+      now - Math.max(this.pacer.inputAt, ...starts),
+      now - visitors.outageSince,
+    );
   }
 
   async playFrame(engine: Engine, { real, passed, isCurrent, onAdvanced }: Frame): Promise<void> {
@@ -74,7 +86,12 @@ export class Player {
     const isWaiting = (): boolean => engine.isBeforeSentence && pacer.isReading(real);
     if (isWaiting()) return;
     const isHurried = !isReading(engine.lesson?.view, engine.now);
-    pacer.elapse(passed, real, isHurried && this.convergence.isConverging(real, engine.observer));
+    pacer.elapse(
+      passed,
+      real,
+      isHurried && this.convergence.isConverging(real, engine.observer),
+      this.speedLimit(engine),
+    );
     const end = engine.now + pacer.allowance;
     let until = Math.min(end, engine.now + passed * pacer.factor, maxPlayedMs);
     const limits = sliceLimits(this.environment, pacer.budgetMs, pacer.isExplaining);

@@ -446,6 +446,21 @@ export const messages: NarrationSentences = {
   'unit-stopped': (activity) => ({
     what: say`${who(activity)} stopped ${code(activity.facts['unit'])} on ${what(activity)}`,
   }),
+  'visitor-rate': (activity) => {
+    const { rate, before } = activity.facts;
+    if (rate === 0) return { what: say`Visitors stopped sending requests to ${what(activity)}` };
+    const verb = before === 0 ? 'started sending' : 'now send';
+    return {
+      what: say`Visitors ${verb} ${count(Number(rate), 'request')} a second to ${what(activity)}`,
+    };
+  },
+  'requests-failing': (activity) => ({
+    what: say`Requests to ${what(activity)} started to fail`,
+  }),
+  'requests-recovered': (activity) => ({
+    what: say`Requests to ${what(activity)} succeed again`,
+    why: say`${Number(activity.facts['failures'])} failed, and none in the last ${time(activity.facts['seconds'])}`,
+  }),
   visited: (activity) => {
     const sentence = say`${who(activity)} opened ${code(activity.facts['url'])} in the browser`;
     if (activity.facts['problem'] !== undefined)

@@ -397,6 +397,20 @@ export const messages: NarrationSentences = {
   'unit-stopped': (activity) => ({
     what: say`${who(activity)}停止了 ${what(activity)} 上的 ${code(activity.facts['unit'])}`,
   }),
+  'visitor-rate': (activity) => {
+    const { rate, before } = activity.facts;
+    if (rate === 0) return { what: say`访客不再向 ${what(activity)} 发送请求` };
+    return {
+      what: say`访客${before === 0 ? '开始' : '现在'}每秒向 ${what(activity)} 发送 ${Number(rate)} 个请求`,
+    };
+  },
+  'requests-failing': (activity) => ({
+    what: say`发往 ${what(activity)} 的请求开始出现失败`,
+  }),
+  'requests-recovered': (activity) => ({
+    what: say`发往 ${what(activity)} 的请求恢复正常`,
+    why: say`共失败 ${Number(activity.facts['failures'])} 个，最近 ${Number(activity.facts['seconds'])} 秒没有失败`,
+  }),
   visited: (activity) => {
     const sentence = say`${who(activity)}在浏览器里打开了 ${code(activity.facts['url'])}`;
     if (activity.facts['problem'] !== undefined) return { what: sentence, why: ['网页加载失败'] };

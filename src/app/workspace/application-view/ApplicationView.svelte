@@ -13,6 +13,7 @@
   import { FONT_SIZE } from '../../../scene/application/glyph.ts';
   import { type ApplicationLayout, layOut } from '../../../scene/application/layout.ts';
   import { outlineOf } from '../../../scene/application/outline.ts';
+  import type { Camera } from '../../../scene/canvas.ts';
   import { labelKey } from '../../../scene/highlight.ts';
   import { parseTaskName } from '../../../worker/for-lessons.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
@@ -23,6 +24,7 @@
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { awaitLongPress } from '../cluster-view/long-press.ts';
   import { drawLater, isSlow } from '../cluster-view/render-loop.ts';
+  import VisitorOverlay from '../visitor-flows/VisitorOverlay.svelte';
   import ApplicationTree from './ApplicationTree.svelte';
   import { exportSvg } from './export-svg.ts';
   import { messages } from './messages.ts';
@@ -46,6 +48,7 @@
 
   let viewport: HTMLElement;
   let size = $state.raw({ width: 0, height: 0, fontSize: FONT_SIZE });
+  const inner = $state({ width: 0, height: 0 });
   let scrolled = $state.raw({ x: 0, y: 0 });
   /** The model's version that is drawn. */
   let version = $state(world.version);
@@ -127,6 +130,13 @@
     return (width - END_MARGIN) * scale > scrolled.x + size.width
       ? { left: 0.8 * size.width }
       : undefined;
+  });
+
+  /** Returns the picture's place in the viewport, which centres it beside any scrollbars. */
+  const cameraOf = ({ width, height, scale }: ApplicationLayout): Camera => ({
+    x: Math.max(0, (inner.width - Math.floor(width * scale)) / 2),
+    y: Math.max(0, (inner.height - Math.floor(height * scale)) / 2),
+    k: scale,
   });
 
   function measure(): void {
@@ -238,6 +248,8 @@
     class:fits={layout?.fits}
     title={tooltip}
     bind:this={viewport}
+    bind:clientWidth={inner.width}
+    bind:clientHeight={inner.height}
     onscroll={() => (scrolled = { x: viewport.scrollLeft, y: viewport.scrollTop })}
     onclick={click}
     oncontextmenu={(event) => {
@@ -251,6 +263,7 @@
     {#if !isEmpty}
       {#if layout}<Picture {layout} {isAnimated} />{/if}
       <ApplicationTree {rows} isVisible={choices.isText} onselect={select} onmenu={openMenu} />
+      {#if layout}<VisitorOverlay drawn={layout} camera={cameraOf(layout)} />{/if}
     {:else}
       <p class="empty"><b>{messages.current.empty}</b> {messages.current.emptyHelp}</p>
     {/if}
@@ -287,6 +300,7 @@
     background: var(--paper);
   }
   .viewport {
+    position: relative;
     display: flex;
     overflow: auto;
     scrollbar-width: thin;

@@ -37,6 +37,9 @@
   let renderer: SceneRenderer | undefined;
   let camera: Camera | undefined;
   let frame: Frame | undefined;
+  /** The frame while it has a Service or a card, and the camera's position, for the visitors' overlay. */
+  let visited = $state.raw<Frame>();
+  let position = $state.raw({ x: 0, y: 0, k: 1 });
   let width = $state(0);
   let height = $state(0);
   /** The font size of the scene's smallest text. It is larger in presentation mode. */
@@ -113,6 +116,7 @@
       { ...viewState, kept, messages: sceneMessages(), annotation: annotated.annotation },
     );
     hasManyPods = isCrowd;
+    visited = frame.services.length + frame.cards.length > 0 ? frame : undefined;
     clearHoverIfMoved(frame);
     isBehind = !renderer.draw(frame, isPlaced ? DRAW_MS : Infinity);
     const fit = fitScale();
@@ -182,6 +186,7 @@
         hide();
       }
       renderer?.setCamera(shot);
+      position = shot;
       requestDraw();
       isFar = shot.k < 0.72;
     });
@@ -425,6 +430,11 @@
       {onmenu}
       onzoom={zoomTo}
     />{/await}
+  {#if visited && width > 0}
+    {#await import('../visitor-flows/VisitorOverlay.svelte') then { default: VisitorOverlay }}
+      {#if visited}<VisitorOverlay drawn={visited} camera={position} />{/if}
+    {/await}
+  {/if}
   <div class="lens">
     <button
       class="button"
@@ -490,6 +500,7 @@
   }
   .hint {
     position: absolute;
+    z-index: 1;
     max-width: max(286px, 24em);
     padding: 6px 10px;
     border-radius: var(--radius);

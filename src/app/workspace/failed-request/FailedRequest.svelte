@@ -1,0 +1,169 @@
+<script lang="ts">
+  /** A failed request's path and cause. It covers the console, where a command would change the past. */
+  import CodeText from '../../learning/diagnosis/CodeText.svelte';
+  import { describeCause } from '../../learning/diagnosis/describe-cause.ts';
+  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import { diagnosisMessages } from '../../learning/diagnosis/messages.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { formatClock } from '../../ui/format-time.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { isNarrow } from '../layout/breakpoints.ts';
+  import { panes } from '../layout/panes.svelte.ts';
+  import { messages } from './messages.ts';
+  import RequestStops from './RequestStops.svelte';
+  import { shownRequest } from './shown-request.svelte.ts';
+
+  const words = $derived(messages.current);
+  const request = $derived(shownRequest.current);
+  const explanation = $derived(shownRequest.explanation);
+  const area = $derived(panes.maximised ? 'main' : isNarrow() ? 'panel' : 'console');
+  let card = $state<HTMLElement>();
+
+  /** The calls behind the first Pod are part of the cause. */
+  const stops = $derived.by(() => {
+    const all = explanation?.stops ?? [];
+    const first = all.findIndex(({ kind }) => kind === 'Pod');
+    return shownRequest.showsCause || first < 0 ? all : all.slice(0, first + 1);
+  });
+
+  const cause = $derived.by(() => {
+    if (explanation === undefined) return '';
+    const { cause: found, diagnosis } = explanation;
+    const own = found && (words.causes[found.is] as (values: unknown) => string)(found);
+    const [caller, called] = stops
+      .filter(({ kind }) => kind === 'Service' || kind === 'address')
+      .slice(-2);
+    const upstream = caller && called && words.upstream(caller.name, called.name);
+    const deeper = diagnosis ? describeCause(diagnosis) : !own && words.unknown;
+    return [upstream, own, deeper].filter(Boolean).join(' ');
+  });
+
+  $effect(() => card?.focus({ preventScroll: true }));
+
+  // The card is about one moment, and closes when the page leaves it.
+  let hasArrived = false;
+  $effect(() => {
+    if (request === undefined || explanation === undefined) return;
+    // An incident cannot be rewound to before its start.
+    const at = Math.max(request.endedAt, world.playback.openAt);
+    const isThere = Math.abs(world.now - at) < 1 && !world.playback.isPlaying;
+    if (hasArrived && !isThere) shownRequest.close();
+    hasArrived = isThere;
+  });
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    void shownRequest.returnToPresent();
+  }
+
+  /** Uncovers the console when the user types in it. */
+  function onkeyup({ target }: KeyboardEvent): void {
+    if (target instanceof Element && target.closest('[data-pane="console"]')) shownRequest.close();
+  }
+</script>
+
+<svelte:document {onkeyup} />
+
+{#if request}
+  <div
+    class="failed-request"
+    class:low={area === 'main'}
+    role="dialog"
+    aria-labelledby="failed-request-title"
+    tabindex="-1"
+    style:grid-area={area}
+    bind:this={card}
+    {onkeydown}
+  >
+    <div class="heading">
+      <h2 id="failed-request-title">{words.title(formatClock(request.endedAt, 3))}</h2>
+      <span class="request-line">
+        <code>GET {request.path}</code> · {words.took(Math.ceil(request.endedAt - request.sentAt))}
+      </span>
+      <button class="button strong" onclick={() => void shownRequest.returnToPresent()}>
+        {words.back}
+      </button>
+      <button
+        class="button"
+        aria-label={words.close}
+        title={words.close}
+        onclick={() => shownRequest.close()}
+      >
+        <Icon name="close" />
+      </button>
+    </div>
+    {#if explanation}<RequestStops {request} {stops} />{/if}
+    <div aria-live="polite">
+      {#if explanation === undefined}
+        <p>{words.seeking}</p>
+      {:else if shownRequest.showsCause}
+        <p data-cause={(explanation.cause ?? explanation.diagnosis?.cause)?.is ?? 'unknown'}>
+          <b>{words.why}</b>
+          <CodeText text={cause} />
+        </p>
+      {:else if help.level !== 'none'}
+        <button
+          class="button framed"
+          onclick={() => {
+            shownRequest.requestCause();
+            card?.focus();
+          }}
+        >
+          {diagnosisMessages.current.diagnoseAsHint}
+        </button>
+      {/if}
+    </div>
+  </div>
+{/if}
+
+<style>
+  .failed-request {
+    z-index: 12;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--s2);
+    min-height: 0;
+    padding: var(--s2) var(--s4);
+    overflow: auto;
+    border-top: 2px solid var(--failed);
+    outline: none;
+    background: var(--paper);
+    user-select: text;
+  }
+  .low {
+    align-self: end;
+    max-height: 60%;
+  }
+  .heading {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s3);
+  }
+  h2 {
+    margin: 0;
+    font-size: var(--type-large);
+    font-weight: 600;
+  }
+  .request-line {
+    flex: 1 1 auto;
+    color: var(--quiet);
+    overflow-wrap: anywhere;
+  }
+  p {
+    max-width: 110ch;
+    margin: 0;
+    font-size: 14px;
+    overflow-wrap: anywhere;
+  }
+  b {
+    color: var(--accent);
+    font-weight: 600;
+  }
+  .framed {
+    border: 1px solid var(--rim);
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,251 @@
+<script lang="ts">
+  /** The recent requests on a picture: their lines, each Pod's rate, and where they failed. */
+  import { onDestroy, untrack } from 'svelte';
+  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import { type Point, round } from '../../../scene/geometry.ts';
+  import {
+    type FlowContext,
+    flowsOf,
+    recentRequests,
+    trailOf,
+  } from '../../../scene/traffic/flows.ts';
+  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import { isAudience } from '../../state/page-mode.ts';
+  import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { drawLater } from '../cluster-view/render-loop.ts';
+  import { showFailedRequest } from '../failed-request/show-failed-request.ts';
+  import { shownRequest } from '../failed-request/shown-request.svelte.ts';
+  import { sendDots } from './dots.ts';
+  import { messages } from './messages.ts';
+
+  let { scene }: { scene: FlowContext } = $props();
+
+  const hidesUpstreams = $derived(
+    lesson.isChallenge && !(lesson.isSolved || help.showsCauses || shownRequest.showsCause),
+  );
+  const context = $derived({ ...scene, hidesUpstreams });
+
+  /** The real ms between two changes of the numbers, and between two requests that get a dot. */
+  const COUNT_MS = 400;
+  const DOT_MS = 180;
+  /** A failure stays for at least this many real ms, however fast the simulation plays. */
+  const FAILURE_MS = 1_500;
+  const MAX_LINES = 24;
+  const MAX_COUNTS = 48;
+
+  let dots: HTMLElement;
+  let recent = $state.raw(recentRequests([], 0));
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let newest: VisitorRequest | undefined;
+  let lastFailure: { request: VisitorRequest; until: number } | undefined;
+  let nextDotAt = 0;
+
+  function count(): void {
+    clearTimeout(timer);
+    timer = undefined;
+    const next = recentRequests(world.traffic.requests, world.now);
+    if (
+      lastFailure &&
+      performance.now() < lastFailure.until &&
+      !next.requests.includes(lastFailure.request)
+    )
+      next.requests.unshift(lastFailure.request);
+    if (next.requests.length + recent.requests.length > 0) recent = next;
+  }
+
+  function follow(requests: readonly VisitorRequest[]): void {
+    const fresh = requests.slice(newest ? requests.lastIndexOf(newest) + 1 : 0);
+    newest = requests.at(-1);
+    const failed = fresh.findLast(({ isServed }) => !isServed);
+    const real = performance.now();
+    if (failed) lastFailure = { request: failed, until: real + FAILURE_MS };
+    const request = fresh.at(-1);
+    if (!request || real < nextDotAt || settings.isMotionReduced) return;
+    nextDotAt = real + DOT_MS;
+    sendDots(dots, trailOf(request, context).hops, context.picture);
+  }
+
+  const isPlaying = $derived(world.playback.isPlaying);
+  $effect(() => {
+    void [world.resets, isPlaying];
+    untrack(() => {
+      lastFailure = undefined;
+      newest = world.traffic.requests.at(-1);
+      dots.replaceChildren();
+      count();
+    });
+  });
+  $effect(() => {
+    void world.now;
+    const { requests } = world.traffic;
+    if (!isPlaying) return untrack(count);
+    untrack(() => follow(requests));
+    timer ??= drawLater(COUNT_MS, count);
+  });
+  onDestroy(() => clearTimeout(timer));
+
+  const single = $derived(shownRequest.current);
+  const flows = $derived(flowsOf(single ? [single] : recent.requests, context));
+  const lines = $derived(
+    flows.hops
+      .toSorted((a, b) => Number(a.isFailed) - Number(b.isFailed))
+      .slice(-MAX_LINES)
+      .flatMap(({ from, to, isFailed }) => {
+        const points = context.picture.lineBetween(from, to);
+        return points ? { key: `${from}>${to}`, isFailed, ...pathsOf(points) } : [];
+      }),
+  );
+  const counts = $derived(
+    [...flows.counts]
+      .filter(
+        ([, { failures }]) => failures.length > 0 || (!single && flows.counts.size <= MAX_COUNTS),
+      )
+      .slice(0, MAX_COUNTS)
+      .sort(([a], [b]) => (a < b ? -1 : 1)),
+  );
+
+  /** Returns a line and its arrowhead as SVG paths. */
+  function pathsOf(points: readonly Point[]): { path: string; arrow: string } {
+    const { x, y } = points.at(-1) as Point;
+    const before = points.findLast((point) => point.x !== x || point.y !== y) ?? { x, y };
+    const angle = Math.atan2(y - before.y, x - before.x);
+    const corners = [angle - 0.55, angle + 0.55].map((each) => ({
+      x: x - 7.5 * Math.cos(each),
+      y: y - 7.5 * Math.sin(each),
+    }));
+    const join = (all: readonly Point[]): string =>
+      `M${all.map((at) => `${round(at.x)} ${round(at.y)}`).join('L')}`;
+    return { path: join(points), arrow: `${join([{ x, y }, ...corners])}Z` };
+  }
+
+  function rateOf(reached: number): number {
+    const rate = reached / recent.seconds;
+    return rate < 1 ? round(rate) : Math.round(rate);
+  }
+
+  function nameAt(key: string): string {
+    const { pods, services, cards, owners } = context.model;
+    return (pods.get(key) ?? services.get(key) ?? cards.get(key) ?? owners.get(key))?.name ?? 'Pod';
+  }
+</script>
+
+<svg aria-hidden="true" width="1" height="1">
+  {#each lines as { key, path, arrow, isFailed } (key)}
+    <g data-flow={isFailed ? 'failed' : 'served'}>
+      <path class="flow-casing" d={path} />
+      <path class="flow-line" d={path} />
+      <path class="flow-arrow" d={arrow} />
+    </g>
+  {/each}
+</svg>
+<div class="flow-dots" bind:this={dots}></div>
+{#each counts as [key, { reached, failures }] (key)}
+  {@const { x = 0, y = 0, width = 0, height = 0 } = context.picture.boxes.get(key) ?? {}}
+  {@const failure = failures.at(-1)}
+  {@const isTarget = context.model.services.has(key) || context.model.cards.has(key)}
+  <!-- The top corner of a Service or an Ingress has its button. -->
+  <div class="flow-counts" style:left="{x + width}px" style:top="{isTarget ? y + height : y}px">
+    {#if !single && (reached > 0 || !failure)}
+      <span
+        class="flow-rate"
+        class:unused={reached === 0}
+        role="img"
+        aria-label={messages.current.receives(nameAt(key), rateOf(reached))}
+      >
+        {messages.current.rate(rateOf(reached))}
+      </span>
+    {/if}
+    {#if failure}
+      {@const label = messages.current.failedAt(nameAt(key), failures.length)}
+      <button
+        class="flow-failures"
+        title={label}
+        aria-label={label}
+        disabled={isAudience()}
+        onclick={(event) => {
+          event.stopPropagation();
+          void showFailedRequest(failure);
+        }}
+      >
+        × {failures.length}
+      </button>
+    {/if}
+  </div>
+{/each}
+
+<style>
+  svg {
+    position: absolute;
+    overflow: visible;
+    color: var(--ready);
+    fill: none;
+    stroke-linejoin: round;
+  }
+  .flow-casing {
+    stroke: var(--paper);
+    stroke-width: 3.5;
+  }
+  .flow-line {
+    stroke: currentColor;
+    stroke-width: 1.8;
+  }
+  .flow-arrow {
+    fill: currentColor;
+  }
+  [data-flow='failed'] {
+    color: var(--failed);
+  }
+  [data-flow='failed'] .flow-line {
+    stroke-width: 2.2;
+    stroke-dasharray: 5 3;
+  }
+  .flow-dots :global(i) {
+    position: absolute;
+    inset: -4.5px auto auto -4.5px;
+    width: 9px;
+    height: 9px;
+    border: 1px solid var(--paper);
+    border-radius: 50%;
+    background: var(--ready);
+    opacity: 0;
+  }
+  .flow-dots :global(i[data-failed]) {
+    border-radius: 0;
+    background: var(--failed);
+  }
+  .flow-counts {
+    position: absolute;
+    display: flex;
+    gap: 2px;
+    translate: calc(3px - 100%) -8px;
+  }
+  .flow-rate,
+  .flow-failures {
+    padding: 0 4px;
+    border: 0;
+    border-radius: 6px;
+    box-shadow: 0 0 0 1px var(--paper);
+    background: var(--ready);
+    color: var(--paper);
+    font: inherit;
+  }
+  .unused {
+    box-shadow: 0 0 0 1px var(--rim);
+    background: var(--paper);
+    color: var(--quiet);
+  }
+  .flow-failures {
+    position: relative;
+    border-radius: 2px;
+    background: var(--failed);
+    cursor: pointer;
+    pointer-events: auto;
+  }
+  .flow-failures::after {
+    content: '';
+    position: absolute;
+    inset: -6px -2px;
+  }
+</style>

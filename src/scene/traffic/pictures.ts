@@ -1,0 +1,108 @@
+/** Describes both views in one form, so that the same code draws visitors on them. */
+import type { PodView } from '../../worker/protocol.ts';
+import type { ApplicationLayout } from '../application/layout.ts';
+import { routeBetween } from '../cards/route.ts';
+import type { Frame } from '../frame.ts';
+import type { Box, Point } from '../geometry.ts';
+import type { SceneModel } from '../model.ts';
+
+export interface FlowPicture {
+  readonly boxes: ReadonlyMap<string, Box>;
+  /** Returns the key of the box that shows a Pod's counts. */
+  placeOf(pod: PodView): string | undefined;
+  /** Returns the key of the box at which lines to a Pod end. */
+  entryOf(pod: PodView): string | undefined;
+  /** Returns the key of the box from which a Pod's own calls start: its workload, if that is drawn. */
+  exitOf(pod: PodView): string | undefined;
+  /** Returns the points of a line: the view's own if it has one, or else one through the gaps. */
+  lineBetween(from: string, to: string): readonly Point[] | undefined;
+}
+
+/** A narrower Pod has no room for its counts. */
+const MIN_POD_WIDTH = 30;
+/** Among more boxes, the search for a free route would delay a frame. */
+const MAX_OBSTACLES = 80;
+
+/** The routes that were found. Most frames move no box. */
+let cache = { signature: '', routes: new Map<string, Point[] | undefined>() };
+
+function router(
+  boxes: FlowPicture['boxes'],
+  obstacles: readonly Box[],
+): FlowPicture['lineBetween'] {
+  let signature: string | undefined;
+  const describe = ({ x, y, width, height }: Box): string => `${x} ${y} ${width} ${height}`;
+  return (from, to) => {
+    const [start, end] = [boxes.get(from), boxes.get(to)];
+    if (!start || !end || obstacles.length > MAX_OBSTACLES) return undefined;
+    signature ??= obstacles.map(describe).join();
+    if (signature !== cache.signature) cache = { signature, routes: new Map() };
+    const key = `${describe(start)}>${describe(end)}`;
+    if (!cache.routes.has(key)) cache.routes.set(key, routeBetween(start, end, obstacles));
+    return cache.routes.get(key);
+  };
+}
+
+/** Returns the uids of a Pod's workload, of its controller, and its own. */
+const ancestryOf = ({ uid, owner = '' }: PodView, { owners }: SceneModel): string[] => [
+  owners.get(owner)?.owner ?? '',
+  owner,
+  uid,
+];
+
+export function nodePicture(frame: Frame, model: SceneModel): FlowPicture {
+  const { places: boxes, owners, services, cards, pods, groups, components } = frame;
+  const glyphs = [...owners, ...services, ...cards, ...pods, ...groups, ...components];
+  const route = router(
+    boxes,
+    glyphs.map(({ box }) => box),
+  );
+  const placeOf = ({ uid, node, owner }: PodView): string | undefined =>
+    [`group/${node}/${owner}`, uid, `group/${node}/others`].find((key) => boxes.has(key));
+  return {
+    boxes,
+    placeOf,
+    entryOf: placeOf,
+    exitOf: (pod) => ancestryOf(pod, model).find((key) => boxes.has(key)),
+    lineBetween: (from, to) =>
+      frame.lines.find(({ key }) => key === `${from}>${to}`)?.points ?? route(from, to),
+  };
+}
+
+export function applicationPicture(
+  { glyphs, edges }: ApplicationLayout,
+  model: SceneModel,
+): FlowPicture {
+  const boxes = new Map(glyphs.map((glyph) => [glyph.key, glyph]));
+  const route = router(
+    boxes,
+    glyphs.filter(({ shape }) => shape !== 'slot' && shape !== 'bar'),
+  );
+  const workloadOf = (pod: PodView): string | undefined =>
+    ancestryOf(pod, model).find((key) => boxes.has(key));
+  return {
+    boxes,
+    placeOf: (pod) =>
+      (boxes.get(pod.uid)?.width ?? 0) >= MIN_POD_WIDTH ? pod.uid : workloadOf(pod),
+    entryOf: workloadOf,
+    exitOf: workloadOf,
+    lineBetween(from, to) {
+      const edge = edges.find(({ key, isRemote }) => key === `${from}>${to}` && !isRemote);
+      return edge ? pointsOnCurve(edge.path, edge.tip) : route(from, to);
+    },
+  };
+}
+
+/** Returns points along an SVG path of one cubic curve, and the tip of its arrow. */
+function pointsOnCurve(path: string, tip: Point): Point[] {
+  const numbers = path.slice(1).split(/[C,]/).map(Number);
+  const steps = 16;
+  const points = Array.from({ length: steps + 1 }, (_, step) => {
+    const t = step / steps;
+    const weights = [(1 - t) ** 3, 3 * t * (1 - t) ** 2, 3 * t ** 2 * (1 - t), t ** 3];
+    const along = (axis: number): number =>
+      weights.reduce((sum, weight, index) => sum + weight * (numbers[2 * index + axis] ?? 0), 0);
+    return { x: along(0), y: along(1) };
+  });
+  return [...points, tip];
+}

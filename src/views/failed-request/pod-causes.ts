@@ -1,0 +1,164 @@
+/** Finds why a call that was sent to a Pod failed. */
+import { isPodReady } from '../../api/kinds/pod/queries.ts';
+import type { Container, Pod } from '../../api/types.gen.ts';
+import { findPort } from '../../k8s/controllers/endpoints/backends.ts';
+import type { Ms } from '../../kernel/index.ts';
+import { isUnanswered } from '../../lib/failed-calls.ts';
+import type { ContainerRecord } from '../../trace/records.ts';
+import type { Examination } from '../diagnosis/examination.ts';
+import { listOf } from '../diagnosis/findings.ts';
+import { checkConnection } from '../diagnosis/network/policies.ts';
+import { checkLoopback, openPorts } from '../diagnosis/network/ports.ts';
+import { selectedPods } from '../diagnosis/objects.ts';
+import { portOf } from '../diagrams/request-path/services.ts';
+import type { RequestCause, RequestFinding } from './explanation.ts';
+import type { FailedCall } from './failed-call.ts';
+
+const sigkillExitCode = 137;
+
+/** Reports a machine that is powered off or has no network. */
+export function checkNode(
+  node: string | undefined = '',
+  { observer }: Examination,
+): (RequestCause & { is: 'nodeDown' }) | undefined {
+  const machine = observer.machines.get(node);
+  if (machine === undefined || (machine.isOn && !machine.isCableCut)) return undefined;
+  const { conditions = [] } = observer.nodeOn(node)?.status ?? {};
+  const isReady = conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
+  return { is: 'nodeDown', node, isOff: !machine.isOn, isReady };
+}
+
+export function explainAtPod(failed: FailedCall): RequestFinding {
+  const { call, pod, examination } = failed;
+  const port = targetPortOf(failed);
+  const container = pod && servingContainer(pod, port);
+  const { status, text = '', problem, hasArrived } = call;
+  if (status !== undefined)
+    return { cause: { is: 'errorResponse', status, text, image: container?.image ?? '' } };
+  if (problem === 'not-http') return { cause: { is: 'notHttp' } };
+  const down = checkNode(call.machine, examination);
+  if (down && (down.isOff || call.from !== call.machine)) return { cause: down };
+  if (hasArrived && isUnanswered(call))
+    return call.drop ? explainDrop(failed, port) : { cause: { is: 'noResponse' } };
+  if (pod === undefined) return hasArrived ? {} : { cause: terminating(failed) };
+  if (call.drop?.reason.startsWith('filter')) return explainDrop(failed, port);
+  const ended = container && checkContainerEnd(failed, pod, container);
+  if (ended) return { cause: ended };
+  if (problem === 'refused') return explainRefusal(pod, container, port, examination);
+  return hasArrived ? {} : explainDrop(failed, port);
+}
+
+/** Returns the Pod's port that a call was sent to. */
+function targetPortOf({ call, service, pod, isProxied }: FailedCall): number | undefined {
+  const called = Number(portOf(call.address));
+  if (service === undefined || isProxied || service.spec.clusterIP === 'None') return called;
+  const found = service.spec.ports?.find(
+    ({ port, nodePort }) => port === called || nodePort === called,
+  );
+  return pod && found && findPort(pod, found);
+}
+
+const servingContainer = (
+  { spec: { containers } }: Pod,
+  port: number | undefined,
+): Container | undefined =>
+  containers.find(
+    ({ ports }) =>
+      containers.length === 1 || ports?.some(({ containerPort }) => containerPort === port),
+  );
+
+function terminating({ service, isProxied, examination }: FailedCall): RequestCause {
+  const hasOthers = service !== undefined && selectedPods(service, examination).some(isPodReady);
+  return { is: 'terminating', isProxied, hasOthers };
+}
+
+/** The end of a container's last run. */
+interface ContainerEnd {
+  /** Set if it was told to stop: the end of its grace period. */
+  killAt?: Ms;
+  hasFailedLiveness?: boolean;
+  exit?: ContainerRecord & { readonly at: Ms };
+}
+
+/** Returns an empty result while the container runs. */
+function lastEndOf(pod: Pod, container: Container, { observer }: Examination): ContainerEnd {
+  let end: ContainerEnd = {};
+  let failures = 0;
+  for (const { at, record } of observer.history.byObject.get(pod.metadata.uid) ?? []) {
+    if (record['name'] !== container.name) continue;
+    if (record['probe'] === 'liveness') failures = record['isSuccess'] ? 0 : failures + 1;
+    if (record.type !== 'container') continue;
+    const run = record as unknown as ContainerRecord;
+    if (run.state === 'running') [end, failures] = [{}, 0];
+    if (run.state === 'exited') end.exit = { ...run, at };
+    if (run.state !== 'stopping') continue;
+    end.killAt = run.dueAt ?? Infinity;
+    end.hasFailedLiveness = failures >= (container.livenessProbe?.failureThreshold ?? Infinity);
+  }
+  return end;
+}
+
+function checkContainerEnd(
+  failed: FailedCall,
+  pod: Pod,
+  container: Container,
+): RequestCause | undefined {
+  const { call, examination } = failed;
+  const { killAt, hasFailedLiveness, exit } = lastEndOf(pod, container, examination);
+  // A program that ignores SIGTERM still accepts connections.
+  const hasClosed =
+    killAt !== undefined && (call.problem === 'reset' || openPorts(pod, examination)?.length === 0);
+  if (exit === undefined && !hasClosed) return undefined;
+  const wasServing = call.hasArrived === true;
+  const down = {
+    is: 'containerDown',
+    container: container.name,
+    exitCode: exit?.exitCode ?? 0,
+    wasServing,
+  } as const;
+  if (exit?.reason === 'OOMKilled') return { ...down, reason: 'memory' };
+  if (hasFailedLiveness) return { ...down, reason: 'liveness' };
+  if (killAt === undefined) return { ...down, reason: 'exit' };
+  if (!pod.metadata.deletionTimestamp) return { ...down, reason: 'stopped' };
+  if (!wasServing) return terminating(failed);
+  if (exit?.exitCode !== sigkillExitCode) return { is: 'exitedOnSigterm' };
+  return exit.at >= killAt ? { is: 'gracePeriodOver' } : { ...down, reason: 'exit' };
+}
+
+function explainRefusal(
+  pod: Pod,
+  container: Container | undefined,
+  port: number | undefined,
+  examination: Examination,
+): RequestFinding {
+  const open = openPorts(pod, examination);
+  if (open === undefined || !port) return {};
+  if (open.includes(port)) return { diagnosis: checkLoopback(pod, port, examination)[0] };
+  if (open.length > 0) return { cause: { is: 'wrongPort', port, open: listOf(open) } };
+  const { observer, world } = examination;
+  const run = observer.runtime.get(pod.metadata.uid)?.containers.get(container?.name ?? '');
+  if (run?.state !== 'running') return {};
+  const seconds = Math.round((world.now - run.since) / 100) / 10;
+  return {
+    cause: { is: 'notListening', seconds, hasProbe: container?.readinessProbe !== undefined },
+  };
+}
+
+function explainDrop(
+  { call, caller, pod, examination }: FailedCall,
+  port: number | undefined,
+): RequestFinding {
+  const { drop } = call;
+  if (drop === undefined) return {};
+  const from =
+    caller && !caller.spec.hostNetwork
+      ? caller
+      : examination.observer.machines.get(call.from ?? '')?.description.ip;
+  const [diagnosis] =
+    drop.reason.startsWith('filter') && from && pod && port
+      ? checkConnection({ from, to: pod, port }, examination)
+      : [];
+  return diagnosis
+    ? { diagnosis }
+    : { cause: { is: 'packetDropped', node: drop.machine, reason: drop.reason } };
+}
