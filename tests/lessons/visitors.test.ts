@@ -150,10 +150,10 @@ describe('in the director', () => {
 
     await director.act({ type: 'line', terminal: 'console', text: 'kubectl delete svc web' });
     await harness.playTo(harness.now + 5_000);
-    const { 'none-lost': finding } = await director.explainGoals();
+    const { 'few-lost': finding } = await director.explainGoals();
     const goal = viewOf(harness).goals[1] as GoalView;
     const said = explainGoal(goal, finding, 'none', { task: [], goals: {}, fails: {} }, en);
-    expect(plainText(said?.found ?? [])).toMatch(/1 of \d+ requests failed in this step/);
+    expect(plainText(said?.found ?? [])).toMatch(/[3-7] of \d+ requests failed in this step/);
     expect(plainText(said?.advice ?? [])).toContain('Restart this step');
 
     await director.restartStep();
