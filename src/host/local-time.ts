@@ -4,6 +4,7 @@
  * Simplified (Other commands): /usr/share/zoneinfo has about 100 time zones, with today's rules.
  * `date`, `ls` and the logs of nginx, Apache and Redis use local time. Other programs use UTC.
  */
+import { memoize } from '../lib/memoize.ts';
 import { offsetAt, timeZone, zoneNames } from '../lib/time-zones.ts';
 import { type FileTable, type Files, normalizePath } from './files.ts';
 import { isGnu } from './options.ts';
@@ -38,7 +39,9 @@ const zonePathOf = ({ env: { TZ = localZonePath } }: Process): string =>
 
 /** Returns the name in the zone file that a process uses. */
 export const zoneNameOf = (process: Process): string | undefined =>
-  process.files.read(zonePathOf(process))?.split(magic)[1]?.trimEnd();
+  nameInZoneFile(process.files.read(zonePathOf(process)) ?? '');
+
+const nameInZoneFile = memoize((text) => text.split(magic)[1]?.trimEnd(), 4);
 
 /** Returns the offset of a process's time zone at a time. */
 export function localZoneOf(process: Process, epochMs = process.site.clock): ZoneOffset {

@@ -1,6 +1,9 @@
 /**
  * Chooses the Pod for a request: canaries, cookie affinity, hashing and round robin. Upstream:
  * rootfs/etc/nginx/lua/balancer.lua and balancer/.
+ *
+ * Simplified (Ingress): ingress-nginx tries each endpoint at most once for a request, where the real
+ * one may try a single endpoint three times. It opens a new connection for each try.
  */
 import type { UpstreamServer } from '../../images/nginx/configuration.ts';
 import { httpTime } from '../../images/log-times.ts';

@@ -2,14 +2,7 @@ import type { Site } from '../../kernel/index.ts';
 import type { Endpoint } from '../socket.ts';
 import type { IcmpErrorInfo, Packet, Protocol } from './packet.ts';
 import { type ServiceConnection, ServiceConnections } from './service-connections.ts';
-
-/** One direction of a flow. */
-export interface Tuple {
-  readonly src: string;
-  readonly sport: number;
-  readonly dst: string;
-  readonly dport: number;
-}
+import { type Tuple, TupleMap } from './tuple-map.ts';
 
 /** A tracked connection: the addresses of its first packet, and those of its replies. */
 export interface Flow {
@@ -41,7 +34,7 @@ const sweepAt = 4_096;
 /** A machine's connection tracking. It applies the first packet's NAT to the rest of a flow. */
 export class Conntrack {
   private readonly site: Site;
-  private readonly byTuple = new Map<string, { readonly flow: Flow; readonly isReply: boolean }>();
+  private readonly byTuple = new TupleMap<{ readonly flow: Flow; readonly isReply: boolean }>();
   private sweepSize = sweepAt;
   private services: ServiceConnections | undefined;
 
@@ -56,20 +49,18 @@ export class Conntrack {
 
   /** Returns the unexpired flow that a packet belongs to. */
   find(packet: Packet): { readonly flow: Flow; readonly isReply: boolean } | undefined {
-    const key = keyOf(packet.protocol, tupleOf(packet));
-    const found = this.byTuple.get(key);
+    const tuple = tupleOf(packet);
+    const found = this.byTuple.get(packet.protocol, tuple);
     if (found === undefined) return undefined;
     if (found.flow.expiresAt >= this.site.now) return found;
     this.end(found.flow, 'timeout');
-    return this.byTuple.get(key);
+    return this.byTuple.get(packet.protocol, tuple);
   }
 
   /** Adds a flow. Changes the source port if another flow has the same reply tuple. */
   add(packet: Packet, original: Tuple, connection?: ServiceConnection): Flow {
-    let replyKey = keyOf(packet.protocol, reversed(packet));
-    while (this.isTaken(replyKey)) {
+    while (this.isTaken(packet.protocol, reversed(packet))) {
       packet.sport = packet.sport >= 65_535 ? 1_024 : packet.sport + 1;
-      replyKey = keyOf(packet.protocol, reversed(packet));
     }
     const flow: Flow = {
       protocol: packet.protocol,
@@ -88,9 +79,9 @@ export class Conntrack {
       };
     }
     const { protocol } = flow;
-    this.byTuple.set(keyOf(protocol, original), { flow, isReply: false });
-    this.byTuple.set(replyKey, { flow, isReply: true });
-    if (this.byTuple.size > this.sweepSize) this.sweep();
+    this.byTuple.set(protocol, original, { flow, isReply: false });
+    this.byTuple.set(protocol, flow.reply, { flow, isReply: true });
+    if (this.byTuple.entries.size > this.sweepSize) this.sweep();
     return flow;
   }
 
@@ -107,7 +98,7 @@ export class Conntrack {
 
   /** Undoes NAT in an ICMP error, so that it has the addresses that the original sender used. */
   translateError(packet: Packet, about: IcmpErrorInfo): void {
-    const found = this.byTuple.get(keyOf(about.protocol, reversed(about)));
+    const found = this.byTuple.get(about.protocol, reversed(about));
     if (found === undefined || !found.isReply) return;
     const { original } = found.flow;
     packet.dst = original.src;
@@ -119,20 +110,13 @@ export class Conntrack {
 
   /** Shortens a TCP flow's lifetime because one side has closed. */
   finish(local: Endpoint, remote: Endpoint): void {
-    const found = this.byTuple.get(
-      keyOf('tcp', {
-        src: local.ip,
-        sport: local.port,
-        dst: remote.ip,
-        dport: remote.port,
-      }),
-    );
+const found = this.byTuple.get('tcp', { src: local.ip, sport: local.port, dst: remote.ip, dport: remote.port });
     if (found !== undefined) this.keep(found.flow, lifetime.tcpClosing);
   }
 
   /** Deletes flows, as `conntrack -D` does. */
   delete(isGone: (flow: Flow) => boolean, cause: EndCause = 'deleted'): void {
-    for (const { flow, isReply } of [...this.byTuple.values()]) {
+    for (const { value: { flow, isReply } } of [...this.byTuple.entries]) {
       if (!isReply && isGone(flow)) this.end(flow, cause);
     }
   }
@@ -140,7 +124,7 @@ export class Conntrack {
   /** Live flows, oldest first. */
   get flows(): readonly Flow[] {
     const { now } = this.site;
-    return [...this.byTuple.values()]
+    return [...this.byTuple.entries].map(({ value }) => value)
       .filter(({ flow, isReply }) => !isReply && flow.expiresAt >= now)
       .map(({ flow }) => flow);
   }
@@ -151,8 +135,8 @@ export class Conntrack {
     this.sweepSize = sweepAt;
   }
 
-  private isTaken(key: string): boolean {
-    const other = this.byTuple.get(key);
+  private isTaken(protocol: Protocol, tuple: Tuple): boolean {
+    const other = this.byTuple.get(protocol, tuple);
     return other !== undefined && other.flow.expiresAt >= this.site.now;
   }
 
@@ -169,19 +153,20 @@ export class Conntrack {
   /** Removes a flow's two entries. A newer flow may have taken the place of an expired one. */
   private remove(flow: Flow): void {
     for (const tuple of [flow.original, flow.reply]) {
-      const key = keyOf(flow.protocol, tuple);
-      if (this.byTuple.get(key)?.flow === flow) this.byTuple.delete(key);
+      const { protocol } = flow;
+      if (this.byTuple.get(protocol, tuple)?.flow === flow) this.byTuple.delete(protocol, tuple);
     }
   }
 
   private sweep(): void {
     const { now } = this.site;
-    for (const [key, { flow, isReply }] of this.byTuple) {
+    for (const { protocol, tuple, value } of this.byTuple.entries) {
+const { flow, isReply } = value;
       if (flow.expiresAt >= now) continue;
-      if (flow.connection === undefined) this.byTuple.delete(key);
+      if (flow.connection === undefined) this.byTuple.delete(protocol, tuple);
       else if (!isReply) this.end(flow, 'timeout');
     }
-    this.sweepSize = Math.max(sweepAt, this.byTuple.size * 2);
+    this.sweepSize = Math.max(sweepAt, this.byTuple.entries.size * 2);
   }
 }
 
@@ -191,9 +176,6 @@ function lifetimeOf(flow: Flow, { kind }: Packet): number {
   if (kind === 'FIN' || kind === 'RST') return lifetime.tcpClosing;
   return flow.isAnswered ? lifetime.tcp : lifetime.tcpNew;
 }
-
-const keyOf = (protocol: Protocol, { src, sport, dst, dport }: Tuple): string =>
-  `${protocol} ${src}:${sport} ${dst}:${dport}`;
 
 export const tupleOf = ({ src, sport, dst, dport }: Packet): Tuple => ({ src, sport, dst, dport });
 

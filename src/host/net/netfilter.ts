@@ -1,6 +1,6 @@
 import type { Site } from '../../kernel/index.ts';
 import { isInCidr } from './address.ts';
-import { Conntrack, type Flow, type Tuple, tupleOf } from './conntrack.ts';
+import { Conntrack, type Flow, tupleOf } from './conntrack.ts';
 import { type Decision, DecisionCache, type Walk } from './decision-cache.ts';
 import type { Packet } from './packet.ts';
 import {
@@ -11,6 +11,7 @@ import {
   Iptables,
 } from './rule.ts';
 import type { ServiceConnection } from './service-connections.ts';
+import type { Tuple } from './tuple-map.ts';
 
 /** The state of a packet as it passes one namespace's netfilter hooks. */
 export interface HookState {

@@ -262,8 +262,8 @@ export class NetStack {
       path = briefPath(this, namespace, this.packetOf(connection, segment));
       connection.path = path;
     }
-    // A third machine that relays a visitor's connection, as for a NodePort, may fail too.
-    if (call && path.to !== undefined && path.to.site !== connection.peerSite)
+    // A visitor's segment takes no short cut past the router, or past a node that relays a NodePort.
+    if (call && path.to?.site !== connection.peerSite)
       return this.path.output(namespace, this.packetOf(connection, segment));
     const id = this.packetId();
     const isFiltered =

@@ -5,7 +5,7 @@ import {
   type ConfigScope,
   type VirtualServer,
 } from './configuration.ts';
-import type { Directive } from './syntax.ts';
+import { cachedByDirectives, type Directive } from './syntax.ts';
 import { compilePattern } from './values.ts';
 
 /**
@@ -40,17 +40,18 @@ interface Candidate {
   readonly path: string;
 }
 
-const candidatesIn = (scope: ConfigScope): Candidate[] =>
-  blocksOf(scope.directives, 'location').map((directive) => {
+const candidatesIn = cachedByDirectives((directives): readonly Candidate[] =>
+  blocksOf(directives, 'location').map((directive) => {
     const [first = '', second] = directive.args;
     return { directive, sign: second === undefined ? '' : first, path: second ?? first };
-  });
+  }));
 
 /**
  * Returns the innermost location that matches a URI, or undefined to use the server's directives.
  */
 export function locationFor(scope: ConfigScope, uri: string): MatchedLocation | undefined {
-  const all = candidatesIn(scope);
+  const all = candidatesIn(scope.directives);
+if (all.length === 0) return undefined;
   const exact = all.find(({ sign, path }) => sign === '=' && path === uri);
   if (exact !== undefined) return toMatch(exact, scope);
   const prefix = all
@@ -72,7 +73,7 @@ export function locationFor(scope: ConfigScope, uri: string): MatchedLocation | 
 
 /** Finds a named location (`@name`), the target of internal redirects. */
 export function namedLocation(scope: ConfigScope, name: string): MatchedLocation | undefined {
-  const found = candidatesIn(scope).find(({ path }) => path === name);
+  const found = candidatesIn(scope.directives).find(({ path }) => path === name);
   return found === undefined ? undefined : toMatch(found, scope);
 }
 

@@ -14,6 +14,7 @@ import { prefixEnd } from '../../k8s/etcd/index.ts';
 import type { Store } from '../../k8s/etcd/store.ts';
 import type { VisitorTarget } from '../../lib/visitors.ts';
 import { isIngressController, isServedBy, isTraefik } from '../../trace/ingress-controller.ts';
+import type { ServiceLookup } from './name-cache.ts';
 
 export interface VisitorRoute {
   readonly scheme: 'http' | 'https';
@@ -23,8 +24,7 @@ export interface VisitorRoute {
   readonly host: string;
   readonly port: number;
   readonly paths: readonly string[];
-  /** For a Service: the cluster's name server, and the Service's uid. */
-  readonly dns?: { readonly server: string | undefined; readonly uid: string };
+  readonly dns?: ServiceLookup;
 }
 
 const get = <T extends ApiObject>(store: Store, key: string): T | undefined =>
