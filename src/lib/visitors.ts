@@ -13,7 +13,7 @@ export interface VisitorTarget {
   readonly name: string;
   /** One of the world's clusters. Defaults to the first. */
   readonly cluster?: string;
-  /** Defaults to the Service's first port. */
+  /** Defaults to the Service's first TCP port. */
   readonly port?: number;
   /** Defaults to the host of the Ingress's first rule. */
   readonly host?: string;

@@ -38,8 +38,8 @@ function advance(node: CallNode | undefined, record: Exclude<CallRecord, { step:
   if (node === undefined || node.outcome !== undefined) return;
   switch (record.step) {
     case 'route':
-// The first address ends the lookup, so a lost DNS query no longer matters.
-if (node.addresses.push(record.ip) === 2) node.drop = undefined;
+      // The first address ends the lookup, so a lost DNS query no longer matters.
+      if (node.addresses.push(record.ip) === 2) node.drop = undefined;
       return;
     case 'drop':
       node.drop ??= record.drop;

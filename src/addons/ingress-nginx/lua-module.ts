@@ -23,7 +23,9 @@ import { type ControllerConfig, listOf } from './config-map.ts';
 import type { Backend } from './routes.ts';
 
 const argsOf = cachedByDirectives((directives) => directives.flatMap(({ args }) => args));
-const headersOf = cachedByDirectives((directives) => argsOf(directives).map((line) => line.split(/: *(.*)/)));
+const headersOf = cachedByDirectives((directives) =>
+  argsOf(directives).map((line) => line.split(/: *(.*)/)),
+);
 
 export class LuaModule implements NginxExtension {
   readonly directives = 'hslj + more_set_headers more_clear_headers\nl 1o rewrite_by_lua_file\n';
@@ -91,7 +93,7 @@ export class LuaModule implements NginxExtension {
     const { scope, variables, port } = context;
     for (const name of argsOf(findDirectives(scope, 'more_clear_headers'))) delete headers[name];
     addHeader(headers, 'Set-Cookie', variables.get('affinity_cookie') ?? '');
-for (const [name = '', value = ''] of headersOf(findDirectives(scope, 'more_set_headers'))) {
+    for (const [name = '', value = ''] of headersOf(findDirectives(scope, 'more_set_headers'))) {
       addHeader(headers, name, expandNginxVariables(context, value));
     }
     const isOn = (key: string) => this.config[key] === 'true';

@@ -82,7 +82,12 @@ export class TraefikProxy {
     const turn = this.turns.get(router) ?? 0;
     this.turns.set(router, turn + 1);
     const server = router.servers[turn % router.servers.length];
-    if (server === undefined) return reply(httpResponse(503, 'no available server\n', plain));
+    const { service } = router;
+    if (server === undefined) {
+      const { calls } = this.process.machine;
+      calls.fail(calls.current, { host: service.name, service }, 'no-address');
+      return reply(httpResponse(503, 'no available server\n', plain));
+    }
     let isAnswered = false;
     this.process.net.connect(
       this.process,
@@ -103,7 +108,7 @@ export class TraefikProxy {
           );
         },
       },
-      { timeoutMs: 30_000 },
+      { timeoutMs: 30_000, target: { host: server.ip, port: server.port, service } },
     );
   }
 }

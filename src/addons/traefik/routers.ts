@@ -13,6 +13,7 @@ export interface Router {
   readonly priority: number;
   readonly entryPoints: readonly string[];
   readonly servers: readonly Endpoint[];
+  readonly service: { readonly namespace: string; readonly name: string };
 }
 
 /** Whether Traefik serves an Ingress. It also serves those without a class. */
@@ -68,7 +69,7 @@ export function routersOf(ingress: Ingress, informers: InformerFactory): (Router
       : 'resource backends are not supported';
     return typeof servers === 'string'
       ? `Cannot create service error="${servers}" ingress=${name} namespace=${namespace} serviceName=${service?.name ?? ''}`
-      : { ...match, entryPoints, servers };
+      : { ...match, entryPoints, servers, service: { namespace, name: service?.name ?? '' } };
   });
 }
 

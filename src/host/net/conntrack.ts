@@ -110,13 +110,20 @@ export class Conntrack {
 
   /** Shortens a TCP flow's lifetime because one side has closed. */
   finish(local: Endpoint, remote: Endpoint): void {
-const found = this.byTuple.get('tcp', { src: local.ip, sport: local.port, dst: remote.ip, dport: remote.port });
+    const found = this.byTuple.get('tcp', {
+      src: local.ip,
+      sport: local.port,
+      dst: remote.ip,
+      dport: remote.port,
+    });
     if (found !== undefined) this.keep(found.flow, lifetime.tcpClosing);
   }
 
   /** Deletes flows, as `conntrack -D` does. */
   delete(isGone: (flow: Flow) => boolean, cause: EndCause = 'deleted'): void {
-    for (const { value: { flow, isReply } } of [...this.byTuple.entries]) {
+    for (const {
+      value: { flow, isReply },
+    } of [...this.byTuple.entries]) {
       if (!isReply && isGone(flow)) this.end(flow, cause);
     }
   }
@@ -124,7 +131,8 @@ const found = this.byTuple.get('tcp', { src: local.ip, sport: local.port, dst: r
   /** Live flows, oldest first. */
   get flows(): readonly Flow[] {
     const { now } = this.site;
-    return [...this.byTuple.entries].map(({ value }) => value)
+    return [...this.byTuple.entries]
+      .map(({ value }) => value)
       .filter(({ flow, isReply }) => !isReply && flow.expiresAt >= now)
       .map(({ flow }) => flow);
   }
@@ -161,7 +169,7 @@ const found = this.byTuple.get('tcp', { src: local.ip, sport: local.port, dst: r
   private sweep(): void {
     const { now } = this.site;
     for (const { protocol, tuple, value } of this.byTuple.entries) {
-const { flow, isReply } = value;
+      const { flow, isReply } = value;
       if (flow.expiresAt >= now) continue;
       if (flow.connection === undefined) this.byTuple.delete(protocol, tuple);
       else if (!isReply) this.end(flow, 'timeout');

@@ -161,7 +161,7 @@ export class Links {
 
   /** The route that a packet to `ip` takes. */
   route(ip: string): Route | undefined {
-return this.table.find(ip, (route) => this.devices.get(route.device)?.isUp ?? false);
+    return this.table.find(ip, (route) => this.devices.get(route.device)?.isUp ?? false);
   }
 
   deviceFor(ip: string): string | undefined {

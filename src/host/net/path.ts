@@ -46,8 +46,11 @@ export class PacketPath {
   /** Sees each packet that leaves or reaches a socket of this machine. It must change nothing. */
   socketTap: ((packet: Packet, direction: 'sent' | 'received') => void) | undefined;
   private readonly stack: PacketPathStack;
-/** The results of `vtep` by next hop, each valid for one version of the stack. */
-private readonly vteps = new Map<string, { version: number; device: string; to: FabricMachine | undefined }>();
+  /** The results of `vtep` by next hop, each valid for one version of the stack. */
+  private readonly vteps = new Map<
+    string,
+    { version: number; device: string; to: FabricMachine | undefined }
+  >();
 
   constructor(stack: PacketPathStack) {
     this.stack = stack;
@@ -412,13 +415,13 @@ private readonly vteps = new Map<string, { version: number; device: string; to: 
   /** Returns the machine at the other end of the VXLAN tunnel to a next hop. */
   vtep(device: string, nextHop: string): FabricMachine | undefined {
     const { host, version } = this.stack;
-const known = this.vteps.get(nextHop);
-if (known?.version === version && known.device === device) return known.to;
+    const known = this.vteps.get(nextHop);
+    if (known?.version === version && known.device === device) return known.to;
     const mac = host.neighbour(nextHop, device)?.mac;
     const remote = mac === undefined ? undefined : host.fdbEntry(mac, device)?.remote;
-const to = remote === undefined ? undefined : this.stack.machineAt(remote);
-this.vteps.set(nextHop, { version, device, to });
-return to;
+    const to = remote === undefined ? undefined : this.stack.machineAt(remote);
+    this.vteps.set(nextHop, { version, device, to });
+    return to;
   }
 
   private vxlanDevice(): Device | undefined {

@@ -55,9 +55,15 @@ export class TupleMap<Value> {
   }
 
   private find(protocol: Protocol, wanted: Tuple): TupleEntry<Value> | undefined {
-    return this.byHash.get(hashOf(wanted))?.find(
-      ({ tuple, protocol: own }) =>
-        tuple.sport === wanted.sport && tuple.dport === wanted.dport &&
-        tuple.src === wanted.src && tuple.dst === wanted.dst && own === protocol);
+    return this.byHash
+      .get(hashOf(wanted))
+      ?.find(
+        ({ tuple, protocol: own }) =>
+          tuple.sport === wanted.sport &&
+          tuple.dport === wanted.dport &&
+          tuple.src === wanted.src &&
+          tuple.dst === wanted.dst &&
+          own === protocol,
+      );
   }
 }

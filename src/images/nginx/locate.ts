@@ -44,14 +44,15 @@ const candidatesIn = cachedByDirectives((directives): readonly Candidate[] =>
   blocksOf(directives, 'location').map((directive) => {
     const [first = '', second] = directive.args;
     return { directive, sign: second === undefined ? '' : first, path: second ?? first };
-  }));
+  }),
+);
 
 /**
  * Returns the innermost location that matches a URI, or undefined to use the server's directives.
  */
 export function locationFor(scope: ConfigScope, uri: string): MatchedLocation | undefined {
   const all = candidatesIn(scope.directives);
-if (all.length === 0) return undefined;
+  if (all.length === 0) return undefined;
   const exact = all.find(({ sign, path }) => sign === '=' && path === uri);
   if (exact !== undefined) return toMatch(exact, scope);
   const prefix = all

@@ -129,6 +129,8 @@ class ActionRecorder {
         return add('fault', describeInput(input), this.repeatFault(input.fault));
       case 'download':
         return add('file', input.url, 'unsupported');
+      case 'visitors':
+        return add('command', describeInput(input), 'unsupported');
       case 'visit':
         if (input.method === 'POST') add('form', input.url, 'reads');
         return;

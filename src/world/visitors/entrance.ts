@@ -118,7 +118,11 @@ export class Entrance {
       if (!this.sender?.process.isRunning) this.sender = new VisitorSender(machine);
       return this.sender.send(start, to, route);
     }
-    const call = machine.calls.begin(start, { host: route?.host ?? to.name, port: route?.port, service: route?.dns && to });
+    const call = machine.calls.begin(start, {
+      host: route?.host ?? to.name,
+      port: route?.port,
+      service: route?.dns && to,
+    });
     if (route && obstacle) reportDrop(machine.site, call, { reason: obstacle });
     machine.calls.end(call, { problem: route ? 'unreachable' : 'no-address' });
   }

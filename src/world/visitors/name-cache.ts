@@ -37,7 +37,12 @@ export class NameCache {
    * Calls `done` with a name's addresses. Each waiting request sends a query, and the first answer
    * serves them all. If it has sent one, returns a function to call when the request ends.
    */
-  resolve(host: string, { server, uid }: ServiceLookup, call: number, done: AddressCallback): (() => void) | undefined {
+  resolve(
+    host: string,
+    { server, uid }: ServiceLookup,
+    call: number,
+    done: AddressCallback,
+  ): (() => void) | undefined {
     const { now } = this.process.site;
     const name = this.entryOf(host, uid);
     if (now < name.expiresAt) done(name.ips);
@@ -73,7 +78,12 @@ export class NameCache {
   }
 
   /** Asks for a name's addresses, and follows aliases. The caller closes the socket. */
-  private query(host: string, server: string, call: number, done: (answer: DnsAnswer) => void): UdpSocket | undefined {
+  private query(
+    host: string,
+    server: string,
+    call: number,
+    done: (answer: DnsAnswer) => void,
+  ): UdpSocket | undefined {
     const ask = (name: string, id: number): void => {
       const query: DnsQuery = { type: 'dns-query', id, name, recordType: 'A' };
       socket?.send({ ip: server, port: 53 }, query, 'DNS', { call });

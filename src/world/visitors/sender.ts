@@ -23,7 +23,7 @@ export class VisitorSender {
   constructor(machine: Machine) {
     this.process = machine.spawn({ program, args: [program.name] });
     this.client = new VisitorClient(this.process);
-this.names = new NameCache(this.process);
+    this.names = new NameCache(this.process);
     this.process.onExit(() => this.client.failAll('reset'));
   }
 
@@ -42,7 +42,7 @@ this.names = new NameCache(this.process);
       if (ip === undefined) client.fail(request, 'unresolved');
       else client.send(request, { ip, port }, payload);
     };
-if (dns === undefined) connect([host]);
-else endLookup = this.names.resolve(host, dns, request.call, connect);
-}
+    if (dns === undefined) connect([host]);
+    else endLookup = this.names.resolve(host, dns, request.call, connect);
+  }
 }

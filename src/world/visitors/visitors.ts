@@ -3,6 +3,8 @@
  * cluster's first machine times its requests. Neither needs its machine to be powered on.
  */
 import type { Machine } from '../../host/index.ts';
+import type { Fleet } from '../../host/fleet.ts';
+import { noteInConsole } from '../../host/not-simulated.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import type { ServingContainer } from '../../host/net/call-tracer.ts';
 import { usageRecorderOf } from '../../host/runtime/standalone.ts';
@@ -33,6 +35,9 @@ const goldenRatio = 0.618_033_988_75;
 const requestCpuMs = 0.5;
 /** Every checkpoint has its own copy of each access log. */
 const keptLogLines = 2_000;
+
+const hollowNote = ({ realWorkers }: Fleet): string =>
+  `Pods on hollow nodes receive no traffic, so their visitors time out. The real workers are ${realWorkers.join(' and ')}.`;
 
 export class Visitors {
   private readonly machine: Machine;
@@ -67,6 +72,7 @@ export class Visitors {
     if (rate === 0) streams.delete(id);
     else streams.set(id, stream);
     this.machine.calls.stream(stream);
+    if (world.fleet?.hollowNodes && rate > 0) noteInConsole(this.machine, hollowNote(world.fleet));
     this.post(site, { type: 'visitor', step: 'set', id, input });
     return undefined;
   }
