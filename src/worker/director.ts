@@ -44,7 +44,7 @@ import type { Timeline } from './playback/timeline.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
 import type {
   Breakpoint,
-  Comparison,
+  BranchComparison,
   RepeatOutcome,
   WhatIfInputs,
   CountedSession,
@@ -308,7 +308,7 @@ export class SessionDirector implements Director {
     this.play();
   }
 
-  compareBranches(one: string, other: string): Promise<Comparison | undefined> {
+  compareBranches(one: string, other: string): Promise<BranchComparison | undefined> {
     return this.runBranches(async (context) => {
       const [a, b] = [one, other].map((id) => this.timeline.branches.get(id));
       if (a === undefined || b === undefined) return undefined;

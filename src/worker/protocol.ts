@@ -13,7 +13,7 @@ import type { SessionProblem, SessionFile } from '../session/session-file.ts';
 import type { LessonModule, Solutions } from '../lesson/course.ts';
 import type { FileCopy } from './restore/kept-files.ts';
 import type {
-  Comparison,
+  BranchComparison,
   PendingWhatIf,
   RepeatOutcome,
   WhatIfInputs,
@@ -238,7 +238,7 @@ export interface Director {
   /** Returns to the original branch, or only dismisses an offer. */
   abandonWhatIf(): Promise<void>;
   /** Returns undefined if a branch does not exist, or a seek cancels the comparison. */
-  compareBranches(one: string, other: string): Promise<Comparison | undefined>;
+  compareBranches(one: string, other: string): Promise<BranchComparison | undefined>;
   /** Returns a preview of another time, or undefined if a newer request replaced this one. */
   preview(at: number): Promise<ClusterPreview | undefined>;
   inspect(subject: InspectorSubject): Promise<Inspection | undefined>;

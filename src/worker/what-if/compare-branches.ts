@@ -8,7 +8,7 @@ import { type Alignment, alignBranches, type BranchSpan } from './align-branches
 import type { BranchInput } from './branch-inputs.ts';
 import { BranchRun, type RunContext, withProgress } from './branch-run.ts';
 import { lastMessageOf, type LoggedCommand } from './command-log.ts';
-import type { ComparedInput, Comparison, FieldDifference, InputNote } from './comparison.ts';
+import type { ComparedInput, BranchComparison, FieldDifference, InputNote } from './comparison.ts';
 import { InputTranslator, isKubectlEdit } from './input-translator.ts';
 import { diffObjects, type ObjectSnapshot, overlaps, snapshotObjects } from './object-fields.ts';
 import { type InputPair, isShared } from './pair-inputs.ts';
@@ -21,7 +21,7 @@ export function* compareBranches(
   one: BranchState,
   other: BranchState,
   context: RunContext,
-): Sliced<Comparison> {
+): Sliced<BranchComparison> {
   const alignment = alignBranches(one, other);
   const start = (span: BranchSpan): [BranchRun, SpanTraffic] => {
     const run = new BranchRun(span.branch, Math.min(span.fork - leadMs, span.from), context);

@@ -44,7 +44,7 @@ export interface FieldDifference {
 /** The reason why an input cannot be entered on another branch. */
 export type InputObstacle =
   | { readonly is: 'target-gone'; readonly target: string }
-  /** It was typed into a program, such as ssh or an editor, that is not running. */
+  /** The input was typed into a program, such as ssh or an editor, that is not running. */
   | { readonly is: 'program-gone'; readonly program: string }
   | { readonly is: 'forbidden' }
   /** Ctrl-C or Ctrl-D for a command that has already ended. */
@@ -81,7 +81,7 @@ export interface ComparedBranch {
   readonly extendedMs: number;
 }
 
-export interface Comparison {
+export interface BranchComparison {
   /** If the shared inputs come later on one branch, that is the second. */
   readonly branches: readonly [ComparedBranch, ComparedBranch];
   readonly inputs: readonly ComparedInput[];

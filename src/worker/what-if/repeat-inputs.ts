@@ -2,6 +2,7 @@
 import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/queries.ts';
 import type { Deployment, Pod } from '../../api/types.gen.ts';
 import { type Ms, second, timeResolution } from '../../kernel/index.ts';
+import { inputsOf } from '../../session/timeline-entry.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import { divergenceTime } from '../playback/branches.ts';
 import type { BranchState } from '../playback/timeline.ts';
@@ -44,7 +45,7 @@ export function* repeatInputs(
   function* play(): Sliced<RepeatedBranch> {
     yield* target.advanceTo(changed.until);
     const [first] = inputs;
-    const hasChange = changed.inputs.some(({ at }) => at >= fork);
+    const hasChange = inputsOf(changed.inputs).some(({ at }) => at >= fork);
     let isSettled = true;
     let shift = 0;
     // A lesson's fault does not wait for the change, so the inputs that react to it do not either.
@@ -67,8 +68,13 @@ function* settle(
   target: BranchRun,
   inputs: readonly BranchInput[],
 ): Sliced<boolean> {
+  const { engine, timeline } = target;
+  const change = inputsOf(timeline.current.inputs).filter(({ at }) => at > source.engine.now);
+  const terminals = change.flatMap(({ input }) => (input.type === 'line' ? input.terminal : []));
+  yield* target.playUntil(engine.now + maxCommandWaitMs, () =>
+    terminals.every((name) => target.isAtPrompt(name)),
+  );
   for (const { input } of inputs) yield* freeTerminal(source, target, input);
-  const { engine } = target;
   // Whatever was already unready at the fork may never become ready.
   const earlier = new Set(unsettledUids(source));
   let busyAt = engine.now;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { terminalName } from '../../lib/terminal-name.ts';
-import type { Comparison, Fault, Input, Lesson, OpenRequest } from '../protocol.ts';
+import type { BranchComparison, Fault, Input, Lesson, OpenRequest } from '../protocol.ts';
 import { DirectorHarness } from '../testing.ts';
 
 /** A typed line, another input, or a wait in seconds. */
@@ -61,7 +61,7 @@ class Learner extends DirectorHarness {
     await this.director.startWhatIf(own.findLast(({ what }) => what.includes(text))!.at);
   }
 
-  async replay(...leftOut: readonly string[]): Promise<Comparison> {
+  async replay(...leftOut: readonly string[]): Promise<BranchComparison> {
     await this.snapshot();
     const { whatIf, branch } = this.playback;
     const { later } = await this.director.whatIfInputs();
@@ -78,8 +78,9 @@ class Learner extends DirectorHarness {
   }
 }
 
-const failedOn = ({ branches }: Comparison): number[] => branches.map(({ total }) => total.failed);
-const notesOf = ({ inputs }: Comparison, text: string) =>
+const failedOn = ({ branches }: BranchComparison): number[] =>
+  branches.map(({ total }) => total.failed);
+const notesOf = ({ inputs }: BranchComparison, text: string) =>
   inputs.findLast(({ what, times }) => what.includes(text) && times[0] !== undefined)?.notes;
 
 describe('What if?', { timeout: 120_000 }, () => {
@@ -196,6 +197,25 @@ describe('What if?', { timeout: 120_000 }, () => {
     ]);
     expect(await learner.director.files()).toContain('shop.yaml');
     expect(await learner.director.files()).not.toContain('unwanted');
+  });
+
+  it('aims faults at the corresponding container and process', async () => {
+    const learner = await Learner.open();
+    await learner.do(manifest(1), apply, 15);
+    const { name: pod } = await learner.pod();
+    const components = (await learner.snapshot()).machines.flatMap((each) => each.components);
+    const { pid } = components.find(({ name }) => name.includes('scheduler'))!;
+    const kill = fault({ do: 'kill-process', machine: 'control-plane', pid: pid! });
+    await learner.do(
+      fault({ do: 'kill-container', namespace: 'default', pod, container: 'shop' }),
+      kill,
+      4,
+    );
+    await learner.goBackBefore('kill container');
+    await learner.do(`kubectl delete pod ${pod}`, kill);
+    const comparison = await learner.replay();
+    expect(notesOf(comparison, 'kill container')).toMatchObject([{ is: 'adapted' }]);
+    expect(notesOf(comparison, 'kill process')).toMatchObject([{ is: 'adapted' }]);
   });
 
   it('leaves the session as it was when it is cancelled', async () => {

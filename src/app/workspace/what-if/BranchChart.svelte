@@ -1,7 +1,7 @@
 <script lang="ts">
   /** One branch of a comparison: its name, its totals and its chart. */
   import type { VisitorRequest } from '../../../lib/visitors.ts';
-  import type { Comparison } from '../../../worker/protocol.ts';
+  import type { BranchComparison } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { showFailedRequest } from '../failed-request/show-failed-request.ts';
   import { peakRateOf, versionsOf } from '../traffic/chart-layout.ts';
@@ -12,7 +12,7 @@
   import { messages } from './messages.ts';
   import { whatIf } from './what-if.svelte.ts';
 
-  let { comparison, side }: { comparison: Comparison; side: 0 | 1 } = $props();
+  let { comparison, side }: { comparison: BranchComparison; side: 0 | 1 } = $props();
 
   const words = $derived(messages.current);
   const { id, from, until, buckets, total } = $derived(comparison.branches[side]);

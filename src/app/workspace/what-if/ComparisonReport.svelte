@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Two branches' charts on equal scales, beside their different inputs and objects. */
-  import type { Comparison, InputNote } from '../../../worker/protocol.ts';
+  import type { BranchComparison, InputNote } from '../../../worker/protocol.ts';
   import BranchChart from './BranchChart.svelte';
   import FieldDifferences from './FieldDifferences.svelte';
   import InputDifferences from './InputDifferences.svelte';
@@ -8,7 +8,7 @@
   import { messages } from './messages.ts';
   import { whatIf } from './what-if.svelte.ts';
 
-  let { comparison }: { comparison: Comparison } = $props();
+  let { comparison }: { comparison: BranchComparison } = $props();
 
   const words = $derived(messages.current);
   const { branches, inputs, fields } = $derived(comparison);

@@ -1,6 +1,6 @@
 /** The page's side of "What if?": the dialog's screen, the running work, and the last comparison. */
 import { tick } from 'svelte';
-import type { Comparison } from '../../../worker/protocol.ts';
+import type { BranchComparison } from '../../../worker/protocol.ts';
 import { showInAddress } from '../../session/address.ts';
 import { isGuest } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -11,7 +11,7 @@ type Screen = 'moments' | 'branches' | 'replaying' | 'comparing' | 'comparison';
 
 class WhatIf {
   screen = $state<Screen | undefined>();
-  comparison = $state.raw<Comparison | undefined>();
+  comparison = $state.raw<BranchComparison | undefined>();
   /** False if the last replay started before the change had rolled out. */
   isSettled = $state(true);
   /** Whether playback resumes when the dialog closes. */
