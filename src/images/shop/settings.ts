@@ -2,7 +2,7 @@
 import type { Process } from '../../host/index.ts';
 
 export interface Upstream {
-  /** It is called only for paths that start with this. */
+  /** The start of the paths for which it is called. */
   readonly prefix: string;
   readonly url: string;
   readonly host: string;
