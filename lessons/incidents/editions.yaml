@@ -29,8 +29,8 @@
     dns-scaled-to-zero: {places: [dns]}
     wrong-dns-zone: {places: [dns]}
     kube-proxy-down: {places: [catalog, cart, payments], touches: [new-pods]}
-    overlay-blocked: {places: [worker-1, worker-2]}
-    kubelet-stopped: {places: [catalog, payments], touches: [eviction]}
-    node-left-cordoned: {places: [catalog, payments], touches: [eviction]}
+    overlay-blocked: {places: [worker-1, worker-2], touches: [ingress]}
+    kubelet-stopped: {places: [catalog, payments], touches: [eviction, ingress]}
+    node-left-cordoned: {places: [catalog, payments], touches: [eviction, ingress]}
     untolerated-taint: {places: [catalog, payments], touches: [new-pods]}
     scheduler-missing: {places: [catalog, cart, payments], touches: [new-pods]}

@@ -117,7 +117,8 @@ setup:
     - kubectl delete events --all --wait=false
     - kubectl annotate ingress shop team=shop
   until: '"team" in ing["shop"].metadata.annotations && allDeployments.all(d, isReady(d))'
-visitors: {to: ingress/shop, rate: 5, host: shop.example.com, paths: [/, /products, /cart, /checkout]}
+# With an even number of paths, round robin would send each path to only one Pod of web.
+visitors: {to: ingress/shop, rate: 5, host: shop.example.com, paths: [/, /products, /, /cart, /checkout]}
 healthy: 20s
 alert: 'visitors.recent.failed > 0'
 wait: 3m
@@ -133,16 +134,16 @@ goals:
     zh: 商店连续 20 秒正常响应每位访客
   - id: uses-catalog
     request: {to: ingress/shop, host: shop.example.com, path: /products, body: uses catalog}
-    en: Then `/products` still uses `catalog`
-    zh: 此时 `/products` 仍然调用 `catalog`
+    en: Then `/products` answers `uses catalog`
+    zh: 此时 `/products` 的响应含有 `uses catalog`
   - id: uses-cart
     request: {to: ingress/shop, host: shop.example.com, path: /cart, body: uses cart}
-    en: Then `/cart` still uses `cart`
-    zh: 此时 `/cart` 仍然调用 `cart`
+    en: Then `/cart` answers `uses cart`
+    zh: 此时 `/cart` 的响应含有 `uses cart`
   - id: uses-payments
     request: {to: ingress/shop, host: shop.example.com, path: /checkout, body: uses payments}
-    en: Then `/checkout` still uses `payments`
-    zh: 此时 `/checkout` 仍然调用 `payments`
+    en: Then `/checkout` answers `uses payments`
+    zh: 此时 `/checkout` 的响应含有 `uses payments`
 title:
   en: Incident
   zh: 故障

@@ -1,10 +1,11 @@
 /**
- * Plays every lesson, challenge, exam, task and drill through the gates of lessons/FORMAT.md. Except
+ * Plays every lesson, challenge, exam, task, drill and cause of an incident through its gates. Except
  * for challenges and exams, the slow gates are left to `kubarium lesson check`.
  */
 import { availableParallelism } from 'node:os';
 import { describe, it } from 'vitest';
 import { contentsOf, LessonFolder } from '../../src/cli/lesson/folder.ts';
+import { allIncidents, incidentsToCheck } from '../../src/cli/lesson/incidents.ts';
 import { practiceIn } from '../../src/cli/lesson/practice.ts';
 import { reused } from '../reused.ts';
 import { startInChromium, startWithCache } from './checkers.ts';
@@ -16,7 +17,12 @@ import { startInChromium, startWithCache } from './checkers.ts';
 const groupCount = Math.max(1, Math.floor(availableParallelism() / 2));
 
 const { lessons, challenges } = contentsOf('lessons');
-const ids = [...lessons, ...challenges, ...practiceIn('lessons')];
+const ids = [
+  ...lessons,
+  ...challenges,
+  ...practiceIn('lessons'),
+  ...incidentsToCheck('lessons', allIncidents, false),
+];
 
 for (let number = 0; number < groupCount; number++) {
   describe.concurrent('lesson check', () => {

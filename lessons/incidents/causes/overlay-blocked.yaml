@@ -12,7 +12,7 @@ hints:
     look: kubectl get pods -o wide
   - en: Other nodes reach `__place__`, but not its Pods. flannel sends the Pods' packets to UDP port 8472. Does the node accept them?
     zh: 其他节点能访问 `__place__`，却访问不了它上面的 Pod。flannel 把 Pod 的数据包发往 UDP 8472 端口。这个节点接收它们吗？
-    look: ssh __place__ sudo iptables -L INPUT -nv --line-numbers
+    look: ssh __place__ sudo iptables -L INPUT -n --line-numbers
   - en: A rule on `__place__` drops UDP port 8472. Delete it with `iptables -D INPUT` and its number.
     zh: >-
       `__place__` 上有一条规则丢弃了 UDP 8472 端口的流量。请用 `iptables -D INPUT` 加上规则编号删除它。

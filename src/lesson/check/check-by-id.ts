@@ -16,7 +16,8 @@ export function checkById(
   id: string,
   options: Omit<CheckOptions, 'isBuiltIn'>,
 ): Verdict {
-  if (isIncident(id) && read(`${id}/lesson.yaml`) === undefined) return checkIncident(read, id);
+  if (isIncident(id) && read(`${id}/lesson.yaml`) === undefined)
+    return checkIncident(read, id, !options.hasMutants);
   const { seeds, hasMutants } = options;
   const builtIn = builtInLessons(read, courses);
   const verdict = isPractice(id)

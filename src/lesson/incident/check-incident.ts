@@ -7,6 +7,7 @@ import { checkExpressions } from '../check/expressions.ts';
 import { type Finding, Findings } from '../check/findings.ts';
 import { checkStyle, styleProblems } from '../check/gates/prose.ts';
 import type { Learner } from '../check/learner.ts';
+import { visitorsInput } from '../visitors-action.ts';
 import { sentencesIn } from '../plain-text.ts';
 import { challengeFile } from '../read/challenge.ts';
 import type { ReadFile, SourceLocation } from '../read/index.ts';
@@ -20,9 +21,10 @@ const unattendedMs: Ms = 7 * minute;
 /** Visitors are hurt if a request has failed within this time. */
 const recentMs: Ms = 20_000;
 /** How long no request may fail after the goals are met. */
-const stableMs: Ms = 20_000;
+const stableMs: Ms = 10_000;
 
-export function checkIncident(read: ReadFile, id: string): Verdict {
+/** @param isBrief pauses the visitors for most of the unattended time, which halves the work. */
+export function checkIncident(read: ReadFile, id: string, isBrief = false): Verdict {
   const { value: source, problems } = readIncident(read, id);
   if (source === undefined) return { problems, solutions: 0, rejects: 0 };
   const findings = new Findings();
@@ -32,7 +34,7 @@ export function checkIncident(read: ReadFile, id: string): Verdict {
   const found =
     findings.all.length > 0
       ? findings.all
-      : source.causes.flatMap((cause) => proveCause(source, cause) ?? []);
+      : source.causes.flatMap((cause) => proveCause(source, cause, isBrief) ?? []);
   return { problems: found, solutions: 1, rejects: 0 };
 }
 
@@ -47,25 +49,29 @@ function checkReport(read: ReadFile, { report, locations }: CauseSource, finding
 }
 
 /** Plays the incident, and repairs this cause last. Returns the first proof that fails. */
-function proveCause(source: IncidentSource, cause: CauseSource): Finding | undefined {
+function proveCause(
+  source: IncidentSource,
+  cause: CauseSource,
+  isBrief: boolean,
+): Finding | undefined {
   const rehearsal = new Rehearsal(source.lesson);
   return (
     proveBreak(source, cause, rehearsal) ??
-    proveLasting(source, cause, rehearsal) ??
+    proveLasting(source, cause, rehearsal, isBrief) ??
     proveHints(cause, rehearsal.learner) ??
     proveRepair(source, cause, rehearsal)
   );
 }
 
 function proveBreak(
-  { places, healthyMs }: IncidentSource,
+  { places, shop }: IncidentSource,
   { locations }: CauseSource,
   rehearsal: Rehearsal,
 ): Finding | undefined {
   const { learner, requests } = rehearsal;
   const setup = places.get('setup') as SourceLocation;
   if (!learner.setUp()) return { ...setup, cause: 'the shop does not start' };
-  const brokenAt = learner.now + healthyMs;
+  const brokenAt = learner.now + shop.healthyMs;
   learner.begin(incidentStep);
   const before = requests.filter(({ sentAt }) => sentAt < brokenAt - visitorTimeoutMs);
   const failed = before.filter(({ isServed }) => !isServed).length;
@@ -81,14 +87,20 @@ function proveBreak(
 }
 
 function proveLasting(
-  { causes }: IncidentSource,
+  { causes, shop }: IncidentSource,
   cause: CauseSource,
   rehearsal: Rehearsal,
+  isBrief: boolean,
 ): Finding | undefined {
   const { learner } = rehearsal;
   const others = causes.filter((each) => each !== cause);
   learner.act(others.flatMap(({ repair }) => repair));
-  const isSolved = learner.until(() => learner.isSolved, unattendedMs);
+  const end = learner.now + unattendedMs;
+  if (isBrief) {
+    learner.enter(visitorsInput({ ...shop.visitors, rate: 0 }), unattendedMs - recentMs);
+    learner.enter(visitorsInput(shop.visitors), 0);
+  }
+  const isSolved = learner.until(() => learner.isSolved, end - learner.now);
   if (!isSolved && rehearsal.hasFailureSince(learner.now - recentMs)) return undefined;
   const how =
     others.length === 0

@@ -25,7 +25,5 @@ export interface Incident {
   readonly name: IncidentName;
   readonly module: LessonModule;
   readonly solutions: Solutions;
-  /** The simulated ms from the start of the step's setup until the first cause strikes. */
-  readonly healthyMs: number;
   readonly causes: readonly IncidentCause[];
 }

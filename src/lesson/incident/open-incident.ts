@@ -13,7 +13,6 @@ export function openIncident(files: SourceFiles, name: IncidentName): Incident {
     name,
     module: moduleOf(source),
     solutions: solutionsOf(source),
-    healthyMs: source.healthyMs,
     causes: source.causes.map(({ report }) => report),
   };
 }

@@ -20,7 +20,7 @@ const alertDelayMs = 10_000;
 export interface IncidentSource extends LessonSource {
   /** In the order of their repair. The one that struck last comes first, because it may hide the other. */
   readonly causes: readonly CauseSource[];
-  readonly healthyMs: number;
+  readonly shop: Shop;
 }
 
 /** @param id see `selectVariants`. */
@@ -48,7 +48,7 @@ export function readIncident(read: ReadFile, id: string): ParseResult<IncidentSo
     files: { en: { words: words.en, places }, zh: { words: words.zh, places } },
     proofs: { waits: { [incidentStep]: shop.waitMs }, waivers: {}, solutions, rejects: {} },
     causes,
-    healthyMs: shop.healthyMs,
+    shop,
   };
   return { value, problems: [] };
 }

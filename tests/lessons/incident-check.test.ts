@@ -1,0 +1,94 @@
+/** Each proof of an incident can fail, and its goals accept only the real shop. */
+import { expect, it } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { readerOf } from '../../src/cli/lesson/folder.ts';
+import { Learner } from '../../src/lesson/check/learner.ts';
+import { valueOf } from '../../src/lesson/exam/read/read-exam.ts';
+import { checkIncident } from '../../src/lesson/incident/check-incident.ts';
+import { incidentStep } from '../../src/lesson/incident/incident.ts';
+import { readIncident } from '../../src/lesson/incident/read-incident.ts';
+
+const read = readerOf('lessons');
+const id = 'incidents/scaled-to-zero@cart';
+
+/** Returns a reader with other fields in the cause and the shop, and with shorter waits. */
+const changed =
+  (cause, shop = {}) =>
+  (path) => {
+    const fields = {
+      'incidents/causes/scaled-to-zero.yaml': cause,
+      'incidents/shop.yaml': { healthy: '5s', alert: 'true', wait: '40s', ...shop },
+    }[path];
+    return fields
+      ? Buffer.from(stringify({ ...parse(read(path).toString()), ...fields }))
+      : read(path);
+  };
+
+it.each([
+  ['is not the id of a lesson', { lesson: 'missing' }, {}],
+  [
+    'not healthy before the break',
+    {},
+    { visitors: { to: 'ingress/shop', rate: 1, paths: ['/status'] } },
+  ],
+  [
+    'a command fails: Error from server (NotFound)',
+    { break: ['kubectl delete service missing'] },
+    {},
+  ],
+  ['does not hurt visitors', { break: ['kubectl set image deployment/web web=missing'] }, {}],
+  ['heals by itself', { break: ['kubectl delete pods -l app=cart'] }, {}],
+  ['the repair misses the goal "served"', { repair: ['kubectl rollout restart deployment'] }, {}],
+])('reports "%s"', (message, cause, shop) => {
+  expect(checkIncident(changed(cause, shop), id, true).problems).toMatchObject([
+    { cause: expect.stringContaining(message) },
+  ]);
+});
+
+it('reports a pair that needs only one repair', () => {
+  const repair = [
+    'kubectl scale deployment cart --replicas=1',
+    'kubectl set selector service web app=web',
+  ];
+  expect(
+    checkIncident(changed({ repair }), `${id}+wrong-selector@web`, true).problems,
+  ).toMatchObject([
+    {
+      file: 'incidents/causes/wrong-selector.yaml',
+      cause: 'this heals with the repair of scaled-to-zero',
+    },
+  ]);
+});
+
+it('rejects pages that avoid the broken service, and accepts a new Deployment of it', () => {
+  const learner = new Learner(valueOf(readIncident(changed({}), id)).lesson);
+  learner.setUp();
+  learner.begin(incidentStep);
+  const missedAfter = (...commands) => {
+    for (const command of commands) learner.click(command);
+    learner.until(() => learner.isSolved, 40_000);
+    return learner.checkpoint('tried').missed;
+  };
+  const target = (name) => `kubectl set selector service cart app=${name}`;
+
+  expect(missedAfter(target('catalog'))).toEqual(['uses-cart']);
+  expect(
+    missedAfter(
+      'kubectl create deployment other --image=nginxinc/nginx-unprivileged',
+      target('other'),
+    ),
+  ).toEqual(['uses-cart']);
+  expect(missedAfter('kubectl set env deployment/web UPSTREAMS-')).toEqual([
+    'uses-catalog',
+    'uses-cart',
+    'uses-payments',
+  ]);
+  expect(
+    missedAfter(
+      'kubectl rollout undo deployment web',
+      'kubectl create deployment new --image=kubarium/shop:2.0',
+      'kubectl set env deployment/new NAME=cart',
+      target('new'),
+    ),
+  ).toEqual([]);
+});
