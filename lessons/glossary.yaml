@@ -918,6 +918,7 @@ helm-chart:
   en:
     name: Helm chart
     forms: [chart]
+    except: [Visitors chart]
     definition: "A package with templates for the manifests of an application, and default values for them."
   zh:
     name: Helm Chart

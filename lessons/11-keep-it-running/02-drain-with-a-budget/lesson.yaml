@@ -50,7 +50,7 @@ steps:
         - 'kubectl uncordon worker-1'
     goals:
       - id: has-budget
-        cel: 'poddisruptionbudgets.exists(b, selects(b.spec.selector, deploy["web"].spec.template) && b.status.desiredHealthy >= 1)'
+        cel: 'selects(pdb["web"].spec.selector, deploy["web"].spec.template) && pdb["web"].status.desiredHealthy >= 1'
       - id: drained
         cel: *worker-2-drained
       - id: none-failed
