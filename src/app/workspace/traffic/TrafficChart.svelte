@@ -110,7 +110,7 @@
   const marks = $derived(failureMarks(columns, scale));
   const stretches = $derived(
     versionStretches(columns).filter(
-      ({ left, right, version }) => right - left > 8 * versionLabel(version).length + 24,
+      ({ left, right, version }) => right - left > 8 * versionLabel(version).length + 8,
     ),
   );
   const flags = $derived(
@@ -304,7 +304,7 @@
   .future {
     position: absolute;
     right: -1px;
-    border-left: 1px solid var(--accent);
+    border-left: 1px solid var(--quiet);
     background: color-mix(in srgb, var(--paper) 55%, transparent);
   }
   .failure {

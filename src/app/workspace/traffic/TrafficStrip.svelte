@@ -209,7 +209,9 @@
   }
   .rate,
   .total {
-    margin-right: 1em;
+    margin-right: 0.8em;
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .rate {
     color: var(--quiet);
