@@ -16,7 +16,7 @@ export interface WorldFigures extends PodFigures {
 }
 
 export interface TrafficFigures {
-  /** Simulated seconds per CPU second. */
+  /** Simulated seconds per CPU second in the second half. The first half warms up the compiler. */
   readonly speed: number;
   /** The served requests per simulated second. */
   readonly servedRate: number;

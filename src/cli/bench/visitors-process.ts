@@ -29,11 +29,11 @@ for (let half = 0; half < 2; half += 1) {
     engine.advance(engine.now + 1_000, unlimited);
     engine.observer.update(engine.now, false);
   }
-  workCpuSeconds += cpuSeconds() - start;
+  workCpuSeconds = cpuSeconds() - start;
   heaps.push(heapBytes());
 }
 const figures: TrafficFigures = {
-  speed: (2 * halfSeconds) / workCpuSeconds,
+  speed: halfSeconds / workCpuSeconds,
   servedRate: (served() - servedBefore) / (2 * halfSeconds),
   heaps,
 };

@@ -25,7 +25,7 @@ async function runTraffic(scenario: VisitorScenario, minutes: number): Promise<T
   throw new UsageError(`${scenario} served only ${figures.servedRate} requests a second`, 1);
 }
 
-/** Measures simulated seconds per CPU second, over a sixth of `minutes`. */
+/** Measures simulated seconds per CPU second, over a sixth of `minutes`, after as long a warm-up. */
 export async function measureVisitorSpeed({
   runs,
   minutes,
@@ -33,7 +33,7 @@ export async function measureVisitorSpeed({
   const samples = await repeat(runs, async () => {
     const speeds: number[] = [];
     for (const scenario of ['curl loop', ...withVisitors] as const)
-      speeds.push((await runTraffic(scenario, Math.ceil(minutes / 6))).speed);
+      speeds.push((await runTraffic(scenario, Math.ceil(minutes / 3))).speed);
     return speeds;
   });
   const curl = samples.map(([speed = NaN]) => speed);
