@@ -67,6 +67,7 @@
   }
   b {
     font-size: 18px;
+    text-wrap: balance;
   }
   span {
     color: var(--warning);

@@ -18,6 +18,8 @@ class WhatIf {
   #resumes = false;
 
   get isAvailable(): boolean {
+    // The snapshot that is shown during a reload has other branch ids than the opened session.
+    if (!world.isOpen || world.isOpening) return false;
     return !isGuest() && world.onExamInput === undefined && world.lesson?.isShown !== true;
   }
 
