@@ -14,6 +14,7 @@ export interface EdgeGlyph {
   /** Whether it leads to another namespace. It may cross other boxes, so it is drawn only as a highlight. */
   readonly isRemote: boolean;
   readonly middle: Point;
+  readonly tail: Point;
   readonly tip: Point;
 }
 
@@ -48,6 +49,7 @@ export function drawEdge(
     type: isBroken ? 'broken' : isTraffic ? 'traffic' : 'uses',
     path: (isVertical ? linkVertical() : linkHorizontal())({ source, target: [x, y] }) ?? '',
     arrow: `M${x + dy * 3.5},${y + dx * 3.5}L${x + dx * ARROW},${y + dy * ARROW}L${x - dy * 3.5},${y - dx * 3.5}Z`,
+    tail: { x: source[0], y: source[1] },
     tip: { x: x + dx * ARROW, y: y + dy * ARROW },
     middle: { x: (source[0] + x) / 2, y: (source[1] + y) / 2 },
   };

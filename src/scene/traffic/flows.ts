@@ -19,7 +19,9 @@ export interface Hop {
   readonly to: string;
   /** The number of hops before it. */
   readonly depth: number;
-  /** Whether it leads to the place where the request failed. */
+  /** Whether it lies behind the first application Pod. */
+  readonly isUpstream: boolean;
+  /** Whether it ends at the place where the request failed. */
   readonly isFailed: boolean;
 }
 
@@ -38,8 +40,8 @@ export function trailOf(
   const drawn = (key = ''): string | undefined => (picture.boxes.has(key) ? key : undefined);
   const target = drawn(targets.get(request.stream));
   const isIngress = model.cards.has(target ?? '');
-  const isShown = ({ parent }: VisitorCall): boolean =>
-    !hidesUpstreams || parent === undefined || (isIngress && parent === 0);
+  const isUpstream = ({ parent }: VisitorCall): boolean => parent !== undefined && !(isIngress && parent === 0);
+  const isShown = (call: VisitorCall): boolean => !hidesUpstreams || !isUpstream(call);
   const failed = failedCallsOf(request).filter(isShown);
   const hops: Hop[] = [];
   const reached: string[] = [];
@@ -52,18 +54,21 @@ export function trailOf(
       exits.push({ from, depth });
       continue;
     }
-    const isFailed = failed.includes(call);
     const service = drawn(call.service?.uid);
-    const pod = model.pods.get(call.pod?.uid ?? '');
-    for (const to of [service, pod && picture.entryOf(pod)]) {
+    // A proxy's attempt that it repeated at another Pod was not served, and failed no request.
+    const isRetried = call.status === undefined && !failed.includes(call);
+    const pod = isRetried ? undefined : model.pods.get(call.pod?.uid ?? '');
+    const entry = pod && picture.entryOf(pod);
+    for (const to of [service, entry]) {
       if (to === undefined || to === from) continue;
-      if (from !== undefined) hops.push({ from, to, depth: depth++, isFailed });
+      const isFailed = call === failed.at(-1) && to === (entry ?? service);
+      if (from !== undefined) hops.push({ from, to, depth: depth++, isUpstream: isUpstream(call), isFailed });
       from = to;
     }
     exits.push({ from: (pod && picture.exitOf(pod)) ?? from, depth });
     const place = pod && picture.placeOf(pod);
     if (place !== undefined && call !== failed.at(-1)) reached.push(place);
-    if (isFailed) failedAt = place ?? service ?? failedAt;
+    if (failed.includes(call)) failedAt = place ?? service ?? failedAt;
   }
   return { hops, reached, failedAt };
 }

@@ -3,13 +3,18 @@ import type { PodView } from '../../worker/protocol.ts';
 import type { ApplicationLayout } from '../application/layout.ts';
 import { routeBetween } from '../cards/route.ts';
 import type { Frame } from '../frame.ts';
-import type { Box, Point } from '../geometry.ts';
+import { type Box, overlaps, type Point } from '../geometry.ts';
 import type { SceneModel } from '../model.ts';
+import { isCompactTile } from '../tile-text.ts';
 
 export interface FlowPicture {
   readonly boxes: ReadonlyMap<string, Box>;
   /** Returns the key of the box that shows a Pod's counts. */
   placeOf(pod: PodView): string | undefined;
+  /** Whether the lines of all calls between services can be told apart. */
+  readonly hasRoomForUpstreams: boolean;
+  /** Returns the point at which a box's counts end, clear of its texts and its button. */
+  countsAt(key: string, box: Box): Point;
   /** Returns the key of the box at which lines to a Pod end. */
   entryOf(pod: PodView): string | undefined;
   /** Returns the key of the box from which a Pod's own calls start: its workload, if that is drawn. */
@@ -21,7 +26,7 @@ export interface FlowPicture {
 /** A narrower Pod has no room for its counts. */
 const MIN_POD_WIDTH = 30;
 /** Among more boxes, the search for a free route would delay a frame. */
-const MAX_OBSTACLES = 80;
+const MAX_OBSTACLES = 100;
 
 /** The routes that were found. Most frames move no box. */
 let cache = { signature: '', routes: new Map<string, Point[] | undefined>() };
@@ -62,10 +67,20 @@ export function nodePicture(frame: Frame, model: SceneModel): FlowPicture {
   return {
     boxes,
     placeOf,
+    hasRoomForUpstreams: false,
+    countsAt: (key, { x, y, width, height }) => ({
+      x: x + width + 3,
+      y: model.services.has(key) || model.cards.has(key) ? y + height : y - 2,
+    }),
     entryOf: placeOf,
     exitOf: (pod) => ancestryOf(pod, model).find((key) => boxes.has(key)),
-    lineBetween: (from, to) =>
-      frame.lines.find(({ key }) => key === `${from}>${to}`)?.points ?? route(from, to),
+    lineBetween(from, to) {
+      const points = frame.lines.find(({ key }) => key === `${from}>${to}`)?.points ?? route(from, to);
+      const box = model.services.has(from) ? boxes.get(from) : undefined;
+      if (box === undefined || isCompactTile(box)) return points;
+      // A Service's address lies on its bottom edge.
+      return points?.map(({ x, y }) => ({ x, y: y === box.y + box.height ? y + 5 : y }));
+    },
   };
 }
 
@@ -74,23 +89,38 @@ export function applicationPicture(
   model: SceneModel,
 ): FlowPicture {
   const boxes = new Map(glyphs.map((glyph) => [glyph.key, glyph]));
-  const route = router(
-    boxes,
-    glyphs.filter(({ shape }) => shape !== 'slot' && shape !== 'bar'),
-  );
+  const obstacles = glyphs.filter(({ shape }) => shape !== 'slot' && shape !== 'bar');
+  // A call must not start or end where a reference does.
+  const ports = edges
+    .flatMap(({ tail, tip }) => [tail, tip])
+    .map(({ x, y }) => ({ x: x - 2, y: y - 2, width: 4, height: 4 }));
+  const route = router(boxes, [...obstacles, ...ports]);
   const workloadOf = (pod: PodView): string | undefined =>
     ancestryOf(pod, model).find((key) => boxes.has(key));
   return {
     boxes,
     placeOf: (pod) =>
       (boxes.get(pod.uid)?.width ?? 0) >= MIN_POD_WIDTH ? pod.uid : workloadOf(pod),
+    hasRoomForUpstreams: true,
+    countsAt: (_, { x, y, width, height }) => ({ x: x + width, y: y + height - (height > 30 ? 4 : 0) }),
     entryOf: workloadOf,
     exitOf: workloadOf,
     lineBetween(from, to) {
       const edge = edges.find(({ key, isRemote }) => key === `${from}>${to}` && !isRemote);
-      return edge ? pointsOnCurve(edge.path, edge.tip) : route(from, to);
+      if (edge) return pointsOnCurve(edge.path, edge.tip);
+      const [start, end] = [boxes.get(from), boxes.get(to)];
+      return (start && end && lineBack(start, end, obstacles)) ?? route(from, to);
     },
   };
+}
+
+/** Returns a straight line from a workload to a Service in the column on its left, if nothing is between them. */
+function lineBack(from: Box, to: Box, obstacles: readonly Box[]): Point[] | undefined {
+  const share = to.y > from.y ? 0.75 : 0.25;
+  const start = { x: from.x, y: from.y + share * from.height };
+  const end = { x: to.x + to.width, y: to.y + (1 - share) * to.height };
+  const between = { x: end.x + 1, y: Math.min(start.y, end.y), width: start.x - end.x - 2, height: Math.abs(end.y - start.y) };
+  return between.width > 0 && !obstacles.some((box) => overlaps(box, between)) ? [start, end] : undefined;
 }
 
 /** Returns points along an SVG path of one cubic curve, and the tip of its arrow. */

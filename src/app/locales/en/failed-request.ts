@@ -58,6 +58,7 @@ export const messages = {
   address: 'Address',
   podOn: (node: string): string => `Pod on ${node}`,
   failedHere: 'failed here',
+  sentenceGap: ' ',
   why: 'Why?',
   upstream: (caller: string, called: string): string =>
     `\`${caller}\` needed an answer from \`${called}\`.`,

@@ -15,6 +15,7 @@ export const messages: typeof english = {
   address: '地址',
   podOn: (node) => `${node} 上的 Pod`,
   failedHere: '在这里失败',
+  sentenceGap: '',
   why: '为什么？',
   upstream: (caller, called) => `\`${caller}\` 需要 \`${called}\` 的响应。`,
   unknown: '从这一刻的集群状态看不出请求失败的原因。',

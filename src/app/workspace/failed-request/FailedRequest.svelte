@@ -35,7 +35,7 @@
       .slice(-2);
     const upstream = caller && called && words.upstream(caller.name, called.name);
     const deeper = diagnosis ? describeCause(diagnosis) : !own && words.unknown;
-    return [upstream, own, deeper].filter(Boolean).join(' ');
+    return [upstream, own, deeper].filter(Boolean).join(words.sentenceGap);
   });
 
   $effect(() => card?.focus({ preventScroll: true }));
@@ -68,7 +68,7 @@
 {#if request}
   <div
     class="failed-request"
-    class:low={area === 'main'}
+    class:narrow={isNarrow()} class:low={area === 'main'}
     role="dialog"
     aria-labelledby="failed-request-title"
     tabindex="-1"
@@ -165,5 +165,18 @@
   .framed {
     border: 1px solid var(--rim);
     color: var(--ink);
+  }
+  /* On a phone, the cause comes before the long path. */
+  .narrow :global(ol),
+  .narrow .request-line {
+    order: 1;
+    width: 100%;
+  }
+  .narrow .heading {
+    column-gap: var(--s1);
+  }
+  .narrow h2 {
+    flex: 1;
+    font-size: var(--type);
   }
 </style>

@@ -5,7 +5,7 @@
   import { type Point, round } from '../../../scene/geometry.ts';
   import {
     type FlowContext,
-    flowsOf,
+    flowsOf, type Hop,
     recentRequests,
     trailOf,
   } from '../../../scene/traffic/flows.ts';
@@ -64,7 +64,7 @@
     const request = fresh.at(-1);
     if (!request || real < nextDotAt || settings.isMotionReduced) return;
     nextDotAt = real + DOT_MS;
-    sendDots(dots, trailOf(request, context).hops, context.picture);
+    sendDots(dots, trailOf(request, context).hops.filter(isDrawn), context.picture);
   }
 
   const isPlaying = $derived(world.playback.isPlaying);
@@ -90,6 +90,7 @@
   const flows = $derived(flowsOf(single ? [single] : recent.requests, context));
   const lines = $derived(
     flows.hops
+      .filter(isDrawn)
       .toSorted((a, b) => Number(a.isFailed) - Number(b.isFailed))
       .slice(-MAX_LINES)
       .flatMap(({ from, to, isFailed }) => {
@@ -105,6 +106,12 @@
       .slice(0, MAX_COUNTS)
       .sort(([a], [b]) => (a < b ? -1 : 1)),
   );
+
+  /** Where lines would tangle, a call between services is drawn only if it fails or is pointed at. */
+  function isDrawn({ from, to, isUpstream, isFailed }: Hop): boolean {
+    if (!isUpstream || isFailed || single || context.picture.hasRoomForUpstreams) return true;
+    return [world.hovered, world.focused, world.selected].some((key) => key === from || key === to);
+  }
 
   /** Returns a line and its arrowhead as SVG paths. */
   function pathsOf(points: readonly Point[]): { path: string; arrow: string } {
@@ -142,11 +149,10 @@
 </svg>
 <div class="flow-dots" bind:this={dots}></div>
 {#each counts as [key, { reached, failures }] (key)}
-  {@const { x = 0, y = 0, width = 0, height = 0 } = context.picture.boxes.get(key) ?? {}}
+  {@const box = context.picture.boxes.get(key)}
+  {@const at = box && context.picture.countsAt(key, box)}
   {@const failure = failures.at(-1)}
-  {@const isTarget = context.model.services.has(key) || context.model.cards.has(key)}
-  <!-- The top corner of a Service or an Ingress has its button. -->
-  <div class="flow-counts" style:left="{x + width}px" style:top="{isTarget ? y + height : y}px">
+  <div class="flow-counts" style:left="{at?.x}px" style:top="{at?.y}px">
     {#if !single && (reached > 0 || !failure)}
       <span
         class="flow-rate"
@@ -219,7 +225,7 @@
     position: absolute;
     display: flex;
     gap: 2px;
-    translate: calc(3px - 100%) -8px;
+    translate: -100% -50%;
   }
   .flow-rate,
   .flow-failures {

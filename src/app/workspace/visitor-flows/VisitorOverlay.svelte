@@ -1,12 +1,14 @@
 <script lang="ts">
   /** Lies over the node view or the application view: the buttons that start visitors, and their requests. */
   import { untrack } from 'svelte';
+  import type { VisitorTarget } from '../../../lib/visitors.ts';
   import type { ApplicationLayout } from '../../../scene/application/layout.ts';
   import type { Camera } from '../../../scene/canvas.ts';
   import type { Frame } from '../../../scene/frame.ts';
+  import { isAddOn } from '../../../scene/text.ts';
   import { applicationPicture, nodePicture } from '../../../scene/traffic/pictures.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { canSendVisitors, streamOf, targetOf, toggleVisitors } from '../traffic/actions.ts';
+  import { canSendVisitors, hasLessonVisitors, isLessonTarget, streamOf, targetOf, toggleVisitors } from '../traffic/actions.ts';
   import { messages } from './messages.ts';
 
   let { drawn, camera }: { drawn: Frame | ApplicationLayout; camera: Camera } = $props();
@@ -28,6 +30,10 @@
     new Map(entrances.flatMap(({ key, stream }) => (stream ? [[stream.id, key] as const] : []))),
   );
   const scene = $derived({ model, picture, targets });
+
+  const canToggle = (target: VisitorTarget, rate: number): boolean =>
+    canSendVisitors() &&
+    (rate > 0 ? !isLessonTarget(target) : !hasLessonVisitors() && !isAddOn(target.namespace));
 </script>
 
 <div
@@ -40,15 +46,16 @@
   {#each entrances as { key, box, target, stream } (key)}
     {@const rate = stream?.rate ?? 0}
     {@const label = messages.current.visitorsOf(`${target.kind} ${target.name}`)}
-    {#if rate > 0 || canSendVisitors()}
+    {@const isOffered = canToggle(target, rate)}
+    {#if rate > 0 || isOffered}
       <button
         role="switch"
         aria-checked={rate > 0}
         aria-label={label}
-        title={canSendVisitors() ? messages.current[rate > 0 ? 'stop' : 'start'] : label}
-        disabled={!canSendVisitors()}
+        title={isOffered ? messages.current[rate > 0 ? 'stop' : 'start'] : label}
+        disabled={!isOffered}
         style:left="{box.x + box.width}px"
-        style:top="{Math.max(7, box.y)}px"
+        style:top="{Math.max(7, box.y - 1)}px"
         onclick={(event) => {
           event.stopPropagation();
           // A double click would stop what it has just started.
