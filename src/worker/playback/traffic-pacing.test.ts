@@ -20,6 +20,7 @@ it(
     const text =
       'kubectl create deployment web --image=nginx --replicas=2; kubectl expose deployment web --port=80';
     await director.act({ type: 'line', terminal: 'console', text });
+    await harness.pass(16);
     await harness.playTo(harness.now + 20_000);
     await director.act({ type: 'visitors', to, rate: 4 });
     await harness.pass(5_000);

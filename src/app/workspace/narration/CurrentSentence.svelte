@@ -9,7 +9,15 @@
 
   let { hasCountdown = false }: { hasCountdown?: boolean } = $props();
 
-  const newest = $derived((void world.version, visibleNarration().at(-1)));
+  /** The simulated ms for which a sentence about visitors hides a wait that is still running. */
+  const VISITORS_MS = 60_000;
+
+  const all = $derived((void world.version, visibleNarration()));
+  const newest = $derived.by(() => {
+    const [last, waiting] = [all.at(-1), all.findLast(({ by }) => by !== 'visitors')];
+    const isRead = last !== waiting && world.now > (last?.at ?? 0) + VISITORS_MS;
+    return isRead && world.now < (waiting?.dueAt ?? 0) ? waiting : last;
+  });
 </script>
 
 <section class="line" aria-label={i18n.current.narration}>

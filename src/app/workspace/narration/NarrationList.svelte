@@ -26,6 +26,8 @@
 
   const id = $props.id();
   let activities = $state.raw<readonly Activity[]>(visibleNarration());
+  /** Its wait goes on during the sentences about visitors. */
+  const newestOfCluster = $derived(activities.findLast(({ by }) => by !== 'visitors'));
   let timer: ReturnType<typeof setTimeout> | undefined;
   $effect(() => {
     void world.version;
@@ -96,7 +98,8 @@
     {#each activities as activity (activity.id)}
       <li class:newest={activity === newest}>
         <SentenceButton {activity} tabindex={activity === newest ? 0 : -1} />
-        {#if activity === newest}<WaitCountdown {activity} />{:else}
+        {#if activity === newestOfCluster}<WaitCountdown {activity} />{/if}
+        {#if activity !== newest}
           <button
             class="button there"
             tabindex="-1"
