@@ -40,7 +40,8 @@ export function trailOf(
   const drawn = (key = ''): string | undefined => (picture.boxes.has(key) ? key : undefined);
   const target = drawn(targets.get(request.stream));
   const isIngress = model.cards.has(target ?? '');
-  const isUpstream = ({ parent }: VisitorCall): boolean => parent !== undefined && !(isIngress && parent === 0);
+  const isUpstream = ({ parent }: VisitorCall): boolean =>
+    parent !== undefined && !(isIngress && parent === 0);
   const isShown = (call: VisitorCall): boolean => !hidesUpstreams || !isUpstream(call);
   const failed = failedCallsOf(request).filter(isShown);
   const hops: Hop[] = [];
@@ -62,7 +63,8 @@ export function trailOf(
     for (const to of [service, entry]) {
       if (to === undefined || to === from) continue;
       const isFailed = call === failed.at(-1) && to === (entry ?? service);
-      if (from !== undefined) hops.push({ from, to, depth: depth++, isUpstream: isUpstream(call), isFailed });
+      if (from !== undefined)
+        hops.push({ from, to, depth: depth++, isUpstream: isUpstream(call), isFailed });
       from = to;
     }
     exits.push({ from: (pod && picture.exitOf(pod)) ?? from, depth });

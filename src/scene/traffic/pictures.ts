@@ -75,7 +75,8 @@ export function nodePicture(frame: Frame, model: SceneModel): FlowPicture {
     entryOf: placeOf,
     exitOf: (pod) => ancestryOf(pod, model).find((key) => boxes.has(key)),
     lineBetween(from, to) {
-      const points = frame.lines.find(({ key }) => key === `${from}>${to}`)?.points ?? route(from, to);
+      const points =
+        frame.lines.find(({ key }) => key === `${from}>${to}`)?.points ?? route(from, to);
       const box = model.services.has(from) ? boxes.get(from) : undefined;
       if (box === undefined || isCompactTile(box)) return points;
       // A Service's address lies on its bottom edge.
@@ -102,7 +103,10 @@ export function applicationPicture(
     placeOf: (pod) =>
       (boxes.get(pod.uid)?.width ?? 0) >= MIN_POD_WIDTH ? pod.uid : workloadOf(pod),
     hasRoomForUpstreams: true,
-    countsAt: (_, { x, y, width, height }) => ({ x: x + width, y: y + height - (height > 30 ? 4 : 0) }),
+    countsAt: (_, { x, y, width, height }) => ({
+      x: x + width,
+      y: y + height - (height > 30 ? 4 : 0),
+    }),
     entryOf: workloadOf,
     exitOf: workloadOf,
     lineBetween(from, to) {
@@ -119,8 +123,15 @@ function lineBack(from: Box, to: Box, obstacles: readonly Box[]): Point[] | unde
   const share = to.y > from.y ? 0.75 : 0.25;
   const start = { x: from.x, y: from.y + share * from.height };
   const end = { x: to.x + to.width, y: to.y + (1 - share) * to.height };
-  const between = { x: end.x + 1, y: Math.min(start.y, end.y), width: start.x - end.x - 2, height: Math.abs(end.y - start.y) };
-  return between.width > 0 && !obstacles.some((box) => overlaps(box, between)) ? [start, end] : undefined;
+  const between = {
+    x: end.x + 1,
+    y: Math.min(start.y, end.y),
+    width: start.x - end.x - 2,
+    height: Math.abs(end.y - start.y),
+  };
+  return between.width > 0 && !obstacles.some((box) => overlaps(box, between))
+    ? [start, end]
+    : undefined;
 }
 
 /** Returns points along an SVG path of one cubic curve, and the tip of its arrow. */

@@ -162,8 +162,17 @@ const cases: Record<string, Case> = {
     diagnosis: 'dnsWithoutPods',
     path: 'Service',
   },
+  'a node without kube-proxy': {
+    setup: [
+      shop('web'),
+      'kubectl -n kube-system scale deployment coredns --replicas=2; sleep 15',
+      `kubectl -n kube-system patch daemonset kube-proxy -p '{"spec":{"template":{"spec":{"nodeSelector":{"a":"b"}}}}}'`,
+    ],
+    command: deletion,
+    cause: { is: 'rulesOutdated', node: 'control-plane' },
+  },
   'a node that is off': {
-    setup: [shop('web'), 'kubectl -n kube-system scale deployment coredns --replicas=2; sleep 15'],
+    setup: [shop('web'), 'kubectl -n kube-system rollout undo daemonset kube-proxy'],
     fault: 'power-off worker-2',
     cause: { is: 'nodeDown', node: 'worker-2', isReady: true },
   },

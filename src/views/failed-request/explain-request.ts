@@ -9,7 +9,12 @@ import type { ObservedWorld } from '../observed-world.ts';
 import type { RequestExplanation, RequestFinding, RequestStop } from './explanation.ts';
 import type { FailedCall } from './failed-call.ts';
 import { checkNode, explainAtPod } from './pod-causes.ts';
-import { diagnoseRules, explainBeforePod, explainTarget } from './route-causes.ts';
+import {
+  checkRulesUpdated,
+  diagnoseRules,
+  explainBeforePod,
+  explainTarget,
+} from './route-causes.ts';
 
 const isProxy = (pod: Pod | undefined): boolean =>
   pod !== undefined && (isIngressController(pod) || isTraefik(pod));
@@ -76,7 +81,10 @@ async function findCause(
     if (diagnosis) return { diagnosis };
     if (status !== undefined) return { cause: { is: 'proxyResponse', status } };
   }
-  return last.call.pod ? explainAtPod(last) : explainBeforePod(last);
+  if (last.call.pod === undefined) return explainBeforePod(last);
+  const finding = explainAtPod(last);
+  const isStale = finding.cause?.is === 'podDeleted' || finding.cause?.is === 'terminating';
+  return (isStale && checkRulesUpdated(last)) || finding;
 }
 
 function stopsOf(chain: readonly FailedCall[], stream: VisitorStream | undefined): RequestStop[] {

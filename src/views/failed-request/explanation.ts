@@ -19,10 +19,12 @@ export interface RequestCauses {
   nameUnresolved: { readonly host: string; readonly lostAt?: string };
   noEndpoints: { readonly service: string };
   endpointsNotApplied: { readonly service: string; readonly isProxied: boolean };
+  rulesOutdated: { readonly node: string; readonly service: string };
   nodeDown: { readonly node: string; readonly isOff: boolean; readonly isReady: boolean };
   entryDown: { readonly node: string; readonly isOff: boolean };
   /** `hasOthers` is whether the Service has ready endpoints besides this Pod. */
   terminating: { readonly isProxied: boolean; readonly hasOthers: boolean };
+  podDeleted: { readonly isProxied: boolean };
   exitedOnSigterm: object;
   gracePeriodOver: object;
   containerDown: {

@@ -40,7 +40,8 @@ export function explainAtPod(failed: FailedCall): RequestFinding {
   if (down && (down.isOff || call.from !== call.machine)) return { cause: down };
   if (hasArrived && isUnanswered(call))
     return call.drop ? explainDrop(failed, port) : { cause: { is: 'noResponse' } };
-  if (pod === undefined) return hasArrived ? {} : { cause: terminating(failed) };
+  if (pod === undefined)
+    return hasArrived ? {} : { cause: { is: 'podDeleted', isProxied: failed.isProxied } };
   if (call.drop?.reason.startsWith('filter')) return explainDrop(failed, port);
   const ended = container && checkContainerEnd(failed, pod, container);
   if (ended) return { cause: ended };

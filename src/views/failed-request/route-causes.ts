@@ -7,8 +7,8 @@ import type { Cause, Diagnosis } from '../diagnosis/diagnosis.ts';
 import type { Examination } from '../diagnosis/examination.ts';
 import { firstOf } from '../diagnosis/network/address/request.ts';
 import { checkIngressClass } from '../diagnosis/network/ingress.ts';
-import { checkKubeProxy } from '../diagnosis/network/kube-proxy.ts';
 import { checkBackends, dnsService } from '../diagnosis/network/service.ts';
+import { podsWithLabel } from '../diagnosis/objects.ts';
 import { hasReadyEndpoints, ipOf } from '../diagrams/request-path/services.ts';
 import type { RequestFinding } from './explanation.ts';
 import type { FailedCall } from './failed-call.ts';
@@ -76,6 +76,29 @@ export const diagnoseRules = (
 ): Promise<Diagnosis | undefined> =>
   diagnoseCall(failed, ruleCauses[failed.call.status ?? 0] ?? [], stream?.url);
 
+/** Explains outdated rules on the caller's node, if kube-proxy does not run there. */
+export function checkRulesUpdated({
+  call,
+  service,
+  isProxied,
+  examination,
+}: FailedCall): RequestFinding | undefined {
+  const { observer, cluster } = examination;
+  const node = call.from ?? '';
+  const usesRules =
+    service && service.spec.clusterIP !== 'None' && !isProxied && observer.nodeOn(node);
+  // Without the DaemonSet, kube-proxy may be part of another program.
+  if (!usesRules || !cluster.find('DaemonSet', 'kube-proxy', 'kube-system')) return undefined;
+  const isRunning = podsWithLabel(examination, 'k8s-app=kube-proxy').some(
+    (pod) =>
+      observer.machineOf(pod) === node &&
+      observer.runtime.get(pod.metadata.uid)?.containers.get('kube-proxy')?.state === 'running',
+  );
+  return isRunning
+    ? undefined
+    : { cause: { is: 'rulesOutdated', node, service: service.metadata.name } };
+}
+
 export async function explainBeforePod(failed: FailedCall): Promise<RequestFinding> {
   const { call, service, isProxied, examination } = failed;
   const isEmpty = service !== undefined && !hasReadyEndpoints(examination.cluster, service);
@@ -94,11 +117,9 @@ export async function explainBeforePod(failed: FailedCall): Promise<RequestFindi
       cause: { is: 'noEndpoints', service: name },
       ...firstOf(service, await checkBackends(service, examination)),
     };
-  const findings = isProxied ? [] : await checkKubeProxy(service, examination, call.drop?.machine);
-  return {
-    cause: { is: 'endpointsNotApplied', service: name, isProxied },
-    ...firstOf(service, findings),
-  };
+  return (
+    checkRulesUpdated(failed) ?? { cause: { is: 'endpointsNotApplied', service: name, isProxied } }
+  );
 }
 
 async function explainName(failed: FailedCall): Promise<RequestFinding> {

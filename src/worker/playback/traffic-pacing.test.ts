@@ -30,14 +30,6 @@ it(
     await until('requests-failing');
     const { real } = harness;
     await until('requests-recovered');
-    console.log(
-      harness.real - real,
-      JSON.stringify(
-        harness.updates
-          .flatMap(({ story = [] }) => story)
-          .map((s) => [s.at | 0, s.did, s.dueAt].join()),
-      ),
-    );
     expect(harness.real - real).toBeGreaterThan(12_000);
     expect(harness.real - real).toBeLessThan(40_000);
 

@@ -14,12 +14,16 @@ const causes: { readonly [Is in keyof RequestCauses]: (values: RequestCauses[Is]
     `The Service \`${service}\` had no ready endpoint, so no Pod got the request.`,
   endpointsNotApplied: ({ service, isProxied }) =>
     `The Service \`${service}\` had a ready endpoint, but ${router(isProxied)} had none for this port yet.`,
+  rulesOutdated: ({ node, service }) =>
+    `kube-proxy was not running on \`${node}\`, so that node's rules still had the old endpoints of the Service \`${service}\`.`,
   nodeDown: ({ node, isOff, isReady }) =>
     `The Pod's node \`${node}\` was ${down(isOff)}.${isReady ? ' The control plane had not marked the node NotReady yet, so the Pod still got requests.' : ''}`,
   entryDown: ({ node, isOff }) =>
     `The request had to pass through \`${node}\`, which was ${down(isOff)}.`,
   terminating: ({ isProxied, hasOthers }) =>
     `The Pod was being deleted and had stopped accepting connections, but ${router(isProxied)} still pointed at it. ${hasOthers ? 'Stopping a Pod and removing its endpoint start at the same time, and neither waits for the other.' : 'No other Pod was ready to take its place.'}`,
+  podDeleted: ({ isProxied }) =>
+    `The Pod was deleted, but ${router(isProxied)} still pointed at its address when the request was sent.`,
   exitedOnSigterm: () =>
     'The Pod was being deleted. Its program got SIGTERM, and closed the connection without finishing this request.',
   gracePeriodOver: () =>

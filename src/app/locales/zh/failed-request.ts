@@ -28,11 +28,15 @@ export const messages: typeof english = {
       `Service \`${service}\` 当时没有就绪的端点，所以没有 Pod 收到这个请求。`,
     endpointsNotApplied: ({ service, isProxied }) =>
       `Service \`${service}\` 有就绪的端点，但${router(isProxied)}里还没有这个端口的端点。`,
+    rulesOutdated: ({ node, service }) =>
+      `\`${node}\` 上的 kube-proxy 没有运行，所以该节点的规则里仍是 Service \`${service}\` 的旧端点。`,
     nodeDown: ({ node, isOff, isReady }) =>
       `Pod 所在的节点 \`${node}\` ${down(isOff)}。${isReady ? '控制平面还没有把该节点标记为 NotReady，所以请求仍被发往这个 Pod。' : ''}`,
     entryDown: ({ node, isOff }) => `请求必须经过 \`${node}\`，而它${down(isOff)}。`,
     terminating: ({ isProxied, hasOthers }) =>
       `Pod 正在被删除，已不再接受连接，但${router(isProxied)}仍指向它。${hasOthers ? '停止 Pod 和移除它的端点是同时开始的，两者互不等待。' : '当时没有其他就绪的 Pod 可以接替它。'}`,
+    podDeleted: ({ isProxied }) =>
+      `Pod 已被删除，但请求发出时，${router(isProxied).trim()}仍指向它的地址。`,
     exitedOnSigterm: () => 'Pod 正在被删除。程序收到 SIGTERM 后，没有处理完这个请求就关闭了连接。',
     gracePeriodOver: () =>
       'Pod 正在被删除，还没来得及响应，宽限期就结束了。容器被 SIGKILL 强制终止。',

@@ -68,7 +68,8 @@
 {#if request}
   <div
     class="failed-request"
-    class:narrow={isNarrow()} class:low={area === 'main'}
+    class:narrow={isNarrow()}
+    class:low={area === 'main'}
     role="dialog"
     aria-labelledby="failed-request-title"
     tabindex="-1"

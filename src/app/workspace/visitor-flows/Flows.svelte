@@ -5,7 +5,8 @@
   import { type Point, round } from '../../../scene/geometry.ts';
   import {
     type FlowContext,
-    flowsOf, type Hop,
+    flowsOf,
+    type Hop,
     recentRequests,
     trailOf,
   } from '../../../scene/traffic/flows.ts';

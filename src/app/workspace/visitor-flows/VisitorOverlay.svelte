@@ -8,7 +8,14 @@
   import { isAddOn } from '../../../scene/text.ts';
   import { applicationPicture, nodePicture } from '../../../scene/traffic/pictures.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { canSendVisitors, hasLessonVisitors, isLessonTarget, streamOf, targetOf, toggleVisitors } from '../traffic/actions.ts';
+  import {
+    canSendVisitors,
+    hasLessonVisitors,
+    isLessonTarget,
+    streamOf,
+    targetOf,
+    toggleVisitors,
+  } from '../traffic/actions.ts';
   import { messages } from './messages.ts';
 
   let { drawn, camera }: { drawn: Frame | ApplicationLayout; camera: Camera } = $props();
