@@ -153,10 +153,11 @@ about:
 task:
   en: |-
     You are on call, and visitors of the shop get errors. Find the cause and fix it.
-    The Ingress `shop` sends all requests to `web`, which calls `catalog`, `cart` or `payments`. Try a page with `curl -m 5 shop.example.com:30080/cart`.
+    The Ingress `shop` sends all requests to `web`, which calls `catalog` for `/products`, `cart` for `/cart`, and `payments` for `/checkout`. You have `kubectl`, and `ssh` to the nodes. Try each page like this:
   zh: |-
     你正在值班，商店的访客遇到了错误。请找出原因并修复。
-    Ingress `shop` 把所有请求交给 `web`，`web` 再调用 `catalog`、`cart` 或 `payments`。可以用 `curl -m 5 shop.example.com:30080/cart` 试着访问页面。
+    Ingress `shop` 把所有请求交给 `web`。`web` 处理 `/products`、`/cart` 和 `/checkout` 时，分别调用 `catalog`、`cart` 和 `payments`。你可以使用 `kubectl`，也可以用 `ssh` 登录节点。像这样试试每个页面：
+  look: curl -m 5 shop.example.com:30080/cart
 twoCauses:
   en: This incident has two causes.
   zh: 这次故障有两个原因。

@@ -11,6 +11,8 @@ break:
 repair:
   - kubectl patch quota budget -p '{"spec":{"hard":{"pods":"20"}}}'
   - kubectl rollout restart deployment
+  # kubectl refuses a second restart within a second, which the other cause's repair may need.
+  - {wait: 2s}
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？

@@ -13,7 +13,7 @@ export interface Variant {
   readonly cause: string;
   readonly place: string;
   readonly layer: (typeof layers)[number];
-  /** What it breaks or relies on, including its place. */
+  /** The parts that it breaks or relies on, including its place. */
   readonly touches: readonly string[];
 }
 

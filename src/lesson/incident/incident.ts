@@ -12,7 +12,7 @@ export interface IncidentCause {
   readonly place: string;
   /** Plain text that names the cause and the place. */
   readonly title: Bilingual;
-  /** What happened, and how one finds it. */
+  /** Describes what happened, and how one finds it. */
   readonly explanation: Bilingual<readonly Block[]>;
   readonly repair: readonly LearnerAction[];
   /** The id of the lesson to read. */

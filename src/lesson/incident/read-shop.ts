@@ -10,7 +10,7 @@ import { openText, type ReadFile } from '../read/text.ts';
 import { readSetupVisitors } from '../read/visitors-part.ts';
 import { readWorld, versionKeys } from '../read/world-part.ts';
 import { parseYamlFile, type YamlPart } from '../read/yaml-part.ts';
-import { readBilingual, readSentence } from '../read/yaml-texts.ts';
+import { readHint, readSentence } from '../read/yaml-texts.ts';
 import type { Block, Span } from '../words.ts';
 import { incidentStep } from './incident.ts';
 
@@ -90,7 +90,7 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
         ]),
     ),
     texts: Object.fromEntries(
-      textKeys.map((key) => [key, readBilingual(fields[key], problems)]),
+      textKeys.map((key) => [key, readHint(fields[key], problems)]),
     ) as Shop['texts'],
     locations,
   };
