@@ -35,8 +35,8 @@ steps:
     open: web.yaml
     predict:
       id: how-many-now
-      done: 'has(containerOf(deploy["web"]).readinessProbe)'
-      after: 15s
+      done: 'podsOf(deploy["web"]).exists(p, has(containerOf(p).readinessProbe) && isReady(p))'
+      after: 9s
       options:
         none: 'visitors.sinceRollout.failed == 0'
         fewer: 'visitors.sinceRollout.failed > 0 && visitors.sinceRollout.failed < 30'
@@ -57,8 +57,8 @@ steps:
     open: web.yaml
     predict:
       id: does-it-help
-      done: 'has(containerOf(deploy["web"]).lifecycle.preStop)'
-      after: 15s
+      done: 'podsOf(deploy["web"]).exists(p, has(containerOf(p).lifecycle.preStop) && isReady(p))'
+      after: 9s
       options:
         all-served: 'visitors.sinceRollout.failed == 0'
         still-errors: 'visitors.sinceRollout.failed > 0'
@@ -79,6 +79,7 @@ steps:
           && isReady(deploy["web"]) && !pods.exists(p, selects(deploy["web"].spec.selector, p) && has(p.metadata.deletionTimestamp))
         holdFor: 3s
       - id: none-failed
+        needs: [released]
         cel: 'visitors.sinceRollout.failed == 0 && visitors.sinceRollout.versions["kubarium/shop:2.0"] > 0'
     hints:
       - {id: only-the-tag}

@@ -117,7 +117,7 @@ steps:
       - id: prepared
         eventually: >-
           ["worker-1", "worker-2"].all(n, machines[n].isOn
-          && [deploy["checkout"], deploy["stock"]].all(d, isReady(d) && podsOf(d).exists(p, p.spec.nodeName == n)))
+          && [deploy["stock"], deploy["checkout"]].all(d, isReady(d) && podsOf(d).exists(p, p.spec.nodeName == n)))
       - id: recovered
         needs: [prepared]
         cel: '!machines["worker-2"].isOn && !isReady(no["worker-2"]) && visitors.secondsWithoutFailure >= 10'

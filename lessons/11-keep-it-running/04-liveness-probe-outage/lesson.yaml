@@ -49,7 +49,7 @@ steps:
     goals:
       - id: own-health
         cel: >-
-          containerOf(deploy["web"]).livenessProbe.httpGet.path in ["/healthz", "healthz"]
+          containerOf(deploy["web"]).livenessProbe.httpGet.path.endsWith("healthz")
           || containerOf(deploy["web"]).livenessProbe.exec.command.exists(w, w.contains("/healthz"))
       - id: other-pages-work
         cel: 'deploy["cart"].spec.replicas == 0 && isReady(deploy["web"]) && visitors.recent.served > 2 * visitors.recent.failed'

@@ -18,6 +18,7 @@ pane: application
 steps:
   - id: measure-one-pod
     goals:
+      - {id: tested, history: {used: [hey]}}
       - id: capacity
         answer: {type: number, cel: 'answer >= 9 && answer < 11'}
     hints:
@@ -49,8 +50,8 @@ steps:
       answer: errors
     goals:
       - id: caught-up
-        cel: 'visitors.rate == 20 && visitors.secondsWithoutFailure > 0 && deploy["web"].status.readyReplicas > 2'
-        holdFor: 10s
+        cel: 'visitors.rate == 20 && visitors.secondsWithoutFailure >= 10 && deploy["web"].status.readyReplicas > 2'
+        holdFor: 5s
     hints:
       - {id: watch-the-autoscaler}
     camera:
