@@ -111,6 +111,7 @@ export class Timeline {
     this.current = this.add([...inputs], now);
     this.current.book = left.book;
     if (left.whatIf?.isRequested) this.current.whatIf = left.whatIf;
+    this.inheritGiveUp(left);
     // Drop the old branch if it is only a prefix of another. Undo creates many of those.
     const others = [...this.branches.values()].filter((branch) => branch !== left);
     if (others.some((other) => isPrefixOf(left, other))) this.branches.delete(left.id);
