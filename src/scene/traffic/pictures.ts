@@ -103,9 +103,9 @@ export function applicationPicture(
     placeOf: (pod) =>
       (boxes.get(pod.uid)?.width ?? 0) >= MIN_POD_WIDTH ? pod.uid : workloadOf(pod),
     hasRoomForUpstreams: true,
-    countsAt: (_, { x, y, width, height }) => ({
+    countsAt: (key, { x, y, width, height }) => ({
       x: x + width,
-      y: y + height - (height > 30 ? 4 : 0),
+      y: y + height - (model.pods.has(key) && height > 30 ? 4 : 0),
     }),
     entryOf: workloadOf,
     exitOf: workloadOf,

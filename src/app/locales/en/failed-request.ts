@@ -63,6 +63,7 @@ export const messages = {
   podOn: (node: string): string => `Pod on ${node}`,
   failedHere: 'failed here',
   sentenceGap: ' ',
+  withheld: 'Finding the cause is your task, so calls from a Pod to other Services are not shown.',
   why: 'Why?',
   upstream: (caller: string, called: string): string =>
     `\`${caller}\` needed an answer from \`${called}\`.`,

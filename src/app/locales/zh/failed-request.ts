@@ -16,6 +16,7 @@ export const messages: typeof english = {
   podOn: (node) => `${node} 上的 Pod`,
   failedHere: '在这里失败',
   sentenceGap: '',
+  withheld: '找出原因是你的任务，所以这里不显示 Pod 对其他 Service 的调用。',
   why: '为什么？',
   upstream: (caller, called) => `\`${caller}\` 需要 \`${called}\` 的响应。`,
   unknown: '从这一刻的集群状态看不出请求失败的原因。',

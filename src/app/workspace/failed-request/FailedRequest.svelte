@@ -104,6 +104,7 @@
           <CodeText text={cause} />
         </p>
       {:else if help.level !== 'none'}
+        <p>{words.withheld}</p>
         <button
           class="button framed"
           onclick={() => {
@@ -164,6 +165,7 @@
     font-weight: 600;
   }
   .framed {
+    margin-top: var(--s1);
     border: 1px solid var(--rim);
     color: var(--ink);
   }

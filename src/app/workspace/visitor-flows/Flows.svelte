@@ -247,6 +247,7 @@
     position: relative;
     border-radius: 2px;
     background: var(--failed);
+    opacity: 1;
     cursor: pointer;
     pointer-events: auto;
   }

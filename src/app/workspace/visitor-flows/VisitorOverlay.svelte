@@ -97,6 +97,10 @@
     translate: calc(10px - 100%) -12px;
     pointer-events: auto;
   }
+  /* It still shows the rate. */
+  button:disabled {
+    opacity: 1;
+  }
   button:enabled {
     cursor: pointer;
   }
