@@ -4,6 +4,8 @@
   import { describeCause } from '../../learning/diagnosis/describe-cause.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { diagnosisMessages } from '../../learning/diagnosis/messages.ts';
+  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import { incidentPhase } from '../../learning/on-call/phase.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -105,15 +107,18 @@
         </p>
       {:else if help.level !== 'none'}
         <p>{words.withheld}</p>
-        <button
-          class="button framed"
-          onclick={() => {
-            shownRequest.requestCause();
-            card?.focus();
-          }}
-        >
-          {diagnosisMessages.current.diagnoseAsHint}
-        </button>
+        <!-- An incident offers its diagnosis only after its hints. -->
+        {#if incidentPhase(world.lesson) !== 'open' || !lesson.hasMoreHints}
+          <button
+            class="button framed"
+            onclick={() => {
+              shownRequest.requestCause();
+              card?.focus();
+            }}
+          >
+            {diagnosisMessages.current.diagnoseAsHint}
+          </button>
+        {/if}
       {/if}
     </div>
   </div>
