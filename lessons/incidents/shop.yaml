@@ -135,15 +135,15 @@ goals:
   - id: uses-catalog
     request: {to: ingress/shop, host: shop.example.com, path: /products, body: uses catalog}
     en: Then `/products` answers `uses catalog`
-    zh: 此时 `/products` 的响应含有 `uses catalog`
+    zh: 且 `/products` 的响应包含 `uses catalog`
   - id: uses-cart
     request: {to: ingress/shop, host: shop.example.com, path: /cart, body: uses cart}
     en: Then `/cart` answers `uses cart`
-    zh: 此时 `/cart` 的响应含有 `uses cart`
+    zh: 且 `/cart` 的响应包含 `uses cart`
   - id: uses-payments
     request: {to: ingress/shop, host: shop.example.com, path: /checkout, body: uses payments}
     en: Then `/checkout` answers `uses payments`
-    zh: 此时 `/checkout` 的响应含有 `uses payments`
+    zh: 且 `/checkout` 的响应包含 `uses payments`
 title:
   en: Incident
   zh: 故障

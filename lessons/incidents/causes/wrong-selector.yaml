@@ -19,8 +19,8 @@ hints:
     look: kubectl get services,pods -o wide --show-labels
 explanation:
   en: |-
-    To prepare a canary release, a colleague added `track=stable` to the **selector** of `__place__`, but not to its Pods. A Pod must have every label of a selector.
+    To prepare a canary release, a colleague added `track=stable` to the **selector** of `__place__`, but not to its Pods. A Pod must have every label of a selector. Labelling only the running Pods helps until they are replaced.
     The Pods were ready, but `kubectl get endpointslices` showed no endpoints. In that case, compare the selector with the Pods' labels.
   zh: |-
-    为了准备金丝雀发布，同事给 `__place__` 的**选择算符**加上了 `track=stable`，却没有给 Pod 加。Pod 必须带有选择算符里的每一个标签。
+    为了准备金丝雀发布，同事给 `__place__` 的**选择算符**加上了 `track=stable`，却没有给 Pod 添加该标签。Pod 必须带有选择算符里的每一个标签。如果只给现有的 Pod 添加标签，它们被替换后故障还会重现。
     Pod 是就绪的，`kubectl get endpointslices` 却没有显示端点。遇到这种情况，就对比选择算符和 Pod 的标签。
