@@ -27,6 +27,7 @@ objects:
                 - {name: UPSTREAM_TOKEN, valueFrom: {secretKeyRef: {name: web, key: token}}}
               resources: &resources {requests: {cpu: 100m, memory: 64Mi}, limits: {memory: 128Mi}}
               readinessProbe: &probe {httpGet: {path: /healthz, port: 8080}, periodSeconds: 5}
+              lifecycle: {preStop: {sleep: {seconds: 5}}}
   - kind: Service
     metadata: {name: web}
     spec: {selector: {app: web}, ports: [{name: http, port: 80, targetPort: 8080}]}
@@ -159,8 +160,8 @@ task:
     Ingress `shop` 把所有请求交给 `web`。`web` 处理 `/products`、`/cart` 和 `/checkout` 时，分别调用 `catalog`、`cart` 和 `payments`。你可以使用 `kubectl`，也可以用 `ssh` 登录节点。像这样试试每个页面：
   look: curl -m 5 shop.example.com:30080/cart
 twoCauses:
-  en: This incident has two causes.
-  zh: 这次故障有两个原因。
+  en: This time there are two causes. Fix both.
+  zh: 这次故障有两个原因，两个都要修复。
 otherCause:
   en: The remaining hints are about the other cause.
   zh: 接下来的提示针对另一个原因。

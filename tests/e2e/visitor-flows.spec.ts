@@ -22,7 +22,7 @@ test("a Service's button starts visitors, and a failure leads to its cause", asy
   const card = page.getByRole('dialog', { name: /^Failed request/ });
   await expect(card).toContainText('had no ready endpoint');
   await expect(card).toContainText('app=wbe');
-  await card.getByRole('button', { name: 'Back to the present' }).click();
+  await card.getByRole('button', { name: 'Back to now' }).click();
   await expect(card).toBeHidden();
 
   await button.click();

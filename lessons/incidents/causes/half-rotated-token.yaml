@@ -26,8 +26,6 @@ explanation:
   en: |-
     `web` and `payments` share a token, and each has it in a **Secret**. A colleague replaced it only for `__place__`. A container reads its variables when it starts, so the repair also needs a restart.
     `web` logged `401 Unauthorized`, and `kubectl describe deployments` showed where each token comes from.
-    Each rollout of `web` can also cause timeouts: it has no `preStop` hook, so its old Pods stop while they still get requests.
   zh: |-
     `web` 和 `payments` 共用一个令牌，各自保存在一个 **Secret** 里。同事只更换了 `__place__` 的那一份。容器只在启动时读取变量，所以修复时还需要重启。
     `web` 的日志报 `401 Unauthorized`，`kubectl describe deployments` 显示了每个令牌的来源。
-    `web` 每次滚动更新还可能造成一些超时：它没有 `preStop` 钩子，旧 Pod 停止时仍有请求发来。

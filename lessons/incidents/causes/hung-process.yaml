@@ -1,6 +1,6 @@
 title:
-  en: The process of __place__ hung, and had no liveness probe
-  zh: __place__ 的进程卡死了，又没有存活探针
+  en: The process of __place__ stopped answering
+  zh: __place__ 的进程不再响应
 lesson: probes
 break:
   - kubectl exec deployment/__place__ -- wget -qO- 127.0.0.1:8080/debug/hang
@@ -19,8 +19,8 @@ hints:
     zh: 进程还在运行，却不再响应。请删除这个 Pod，让新的 Pod 取代它。
 explanation:
   en: |-
-    The process of `__place__` stopped answering, but did not exit. A readiness probe only takes a Pod out of its Service. With a **liveness probe**, the kubelet would have restarted the container.
+    The process of `__place__` stopped answering, but did not exit. A readiness probe only takes a Pod out of its Service. With a **liveness probe**, the kubelet would have restarted the container. Deleting the Pod ends this outage; add the probe for the next one.
     There was no rollout and no restart, the log was silent, and the Pod's events showed that the probe timed out.
   zh: |-
-    `__place__` 的进程不再响应，但也没有退出。就绪探针只会把 Pod 从 Service 里摘除。如果有**存活探针**，kubelet 就会重启容器。
+    `__place__` 的进程不再响应，但也没有退出。就绪探针只会把 Pod 从 Service 里摘除。如果有**存活探针**，kubelet 就会重启容器。删除 Pod 可以结束这次故障；要应对下一次，请加上存活探针。
     没有上线，没有重启，日志也没有新内容，而 Pod 的事件显示探针超时。

@@ -21,7 +21,7 @@ hints:
 explanation:
   en: |-
     A release named the **image** tag `v2.0` instead of `2.0`. `__place__` has the strategy `Recreate`, so its old Pod was deleted first. A rolling update would have kept that Pod.
-    The Pod's status was `ImagePullBackOff`, and `kubectl describe pod` showed the registry's answer.
+    The Pod's status was `ErrImagePull` or `ImagePullBackOff`, and `kubectl describe pod` showed the registry's answer. Going back to `1.2` is safer than trying `2.0` during an outage.
   zh: |-
     发布时把**镜像**标签 `2.0` 写成了 `v2.0`。`__place__` 的更新策略是 `Recreate`，所以旧 Pod 先被删除了。换成滚动更新，旧 Pod 就会保留。
-    Pod 的状态是 `ImagePullBackOff`，`kubectl describe pod` 里有镜像仓库返回的错误。
+    Pod 的状态是 `ErrImagePull` 或 `ImagePullBackOff`，`kubectl describe pod` 里有镜像仓库返回的错误。故障期间，回滚到 `1.2` 比尝试 `2.0` 更稳妥。

@@ -23,8 +23,8 @@ hints:
     look: kubectl describe node __node__ | grep Taints
 explanation:
   en: |-
-    An administrator reserved `__node__` for `__place__` with a **taint**, but gave `__place__` no toleration. `NoSchedule` does not affect running Pods, so nothing failed until the Pod was replaced.
+    An administrator reserved `__node__` for `__place__` with a **taint**, but gave `__place__` no toleration, and its `nodeSelector` allows no other node. `NoSchedule` does not affect running Pods, so nothing failed until the Pod was replaced.
     The Pod was `Pending`, its event mentioned untolerated taints, and `kubectl describe node` listed them.
   zh: |-
-    管理员用**污点**把 `__node__` 留给 `__place__` 专用，却没有给 `__place__` 添加容忍度。`NoSchedule` 不影响正在运行的 Pod，所以直到 Pod 被替换时才出问题。
+    管理员用**污点**把 `__node__` 留给 `__place__` 专用，却没有给 `__place__` 添加容忍度，而它的 `nodeSelector` 又不允许使用其他节点。`NoSchedule` 不影响正在运行的 Pod，所以直到 Pod 被替换时才出问题。
     Pod 处于 `Pending`，事件提到了不能容忍的污点，`kubectl describe node` 会列出这些污点。

@@ -26,8 +26,6 @@ explanation:
   en: |-
     A colleague set the **DNS policy** of `web` to `Default`. Despite its name, that is not the default: the Pod gets the node's name server, which knows no Services.
     Lookups of Services failed in `web`, but worked in other Pods. Its `/etc/resolv.conf` showed the difference.
-    Each rollout of `web` can also cause timeouts: it has no `preStop` hook, so its old Pods stop while they still get requests.
   zh: |-
     同事把 `web` 的 **DNS 策略**设成了 `Default`。虽然叫这个名字，它却不是默认值：Pod 会使用节点的域名服务器，而后者无法解析 Service 名称。
     `web` 里解析不了 Service 名称，其他 Pod 里却正常。差别就在它的 `/etc/resolv.conf` 里。
-    `web` 每次滚动更新还可能造成一些超时：它没有 `preStop` 钩子，旧 Pod 停止时仍有请求发来。

@@ -25,8 +25,6 @@ explanation:
   en: |-
     The **ConfigMap** `settings` said `__typo__`, but the Service is named `__place__`. A corrected value reaches an environment variable only when the container starts again.
     `web` logged `no such host`. Compare the name in such an error with `kubectl get services`.
-    Each rollout of `web` can also cause timeouts: it has no `preStop` hook, so its old Pods stop while they still get requests.
   zh: |-
     **ConfigMap** `settings` 里写的是 `__typo__`，而 Service 的名字是 `__place__`。改正后的值要等容器重新启动，才会进入环境变量。
     `web` 的日志报 `no such host`。请把这类错误里的名字和 `kubectl get services` 对比一下。
-    `web` 每次滚动更新还可能造成一些超时：它没有 `preStop` 钩子，旧 Pod 停止时仍有请求发来。

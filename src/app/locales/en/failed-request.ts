@@ -48,13 +48,13 @@ const causes: { readonly [Is in keyof RequestCauses]: (values: RequestCauses[Is]
   proxyResponse: ({ status }) => `The Ingress controller itself answered with HTTP ${status}.`,
   notHttp: () => 'The program on this port of the Pod did not answer in HTTP.',
   errorResponse: ({ status, text, image }) =>
-    `The request reached the Pod, and the application${image && ` (\`${image}\`)`} itself answered with HTTP ${status}${text && `: \`${text}\``}.`,
+    `The request reached the marked Pod, and its application${image && ` (\`${image}\`)`} itself answered with HTTP ${status}${text && `: \`${text}\``}.`,
 };
 
 export const messages = {
   title: (time: string): string => `Failed request at ${time}`,
   took: (ms: number): string => `${ms} ms`,
-  back: 'Back to the present',
+  back: 'Back to now',
   close: 'Close, and stay at this moment',
   seeking: 'Going back to that moment…',
   path: 'The path of the request',

@@ -7,7 +7,7 @@ const down = (isOff: boolean): string => (isOff ? '已断电' : '网络已断开
 export const messages: typeof english = {
   title: (time) => `${time} 失败的请求`,
   took: (ms) => `${ms} 毫秒`,
-  back: '回到当前时刻',
+  back: '回到现在',
   close: '关闭，并停留在这一刻',
   seeking: '正在回到那一刻…',
   path: '请求的路径',
@@ -60,6 +60,6 @@ export const messages: typeof english = {
     proxyResponse: ({ status }) => `HTTP ${status} 是 Ingress 控制器自己返回的。`,
     notHttp: () => 'Pod 这个端口上的程序没有用 HTTP 响应。',
     errorResponse: ({ status, text, image }) =>
-      `请求到达了 Pod，是应用${image && `（\`${image}\`）`}自己返回了 HTTP ${status}${text && `：\`${text}\``}。`,
+      `请求到达了标出的 Pod，是其中的应用${image && `（\`${image}\`）`}自己返回了 HTTP ${status}${text && `：\`${text}\``}。`,
   },
 };
