@@ -80,7 +80,7 @@ export class ShopServer implements Daemon {
       usageRecorderOf(process)?.useMemory(process, MEMORY_MB * 2 ** 20);
       if (!process.isRunning) return;
     }
-    const ip = PORT > 65_535 ? undefined : listenAddress(process, BIND);
+    const ip = PORT > 65_535 || !Number.isInteger(PORT) ? undefined : listenAddress(process, BIND);
     if (ip === undefined) return exitWithError(process, `invalid address ${BIND}:${PORT}`);
     const listener = bindTcp(process, { ip, port: PORT }, () =>
       httpConnection(

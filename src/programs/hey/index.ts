@@ -70,14 +70,20 @@ class LoadTest {
     const endsAt = site.now + durationMs;
     let dueAt = site.now + (hasRate ? intervalMs : 0);
     for (let sent = 0; sent < requestsPerWorker && site.now < endsAt; sent++) {
-      if (dueAt > site.now) {
-        this.isLimited ||= !hasRate;
-        yield* select([this.interrupted], dueAt - site.now);
-      }
+      yield* this.waitUntil(dueAt);
       if (this.interrupted.isClosed || (!hasRate && site.now + 0.01 >= endsAt)) break;
       dueAt = site.now + intervalMs;
       this.report.add(yield* this.client.fetch());
     }
+    // The last request uses its interval too, or a loop of short runs would have no limit.
+    if (!hasRate) yield* this.waitUntil(dueAt);
     this.finished.push(true);
+  }
+
+  private *waitUntil(at: number): Coroutine {
+    const ms = at - this.process.site.now;
+    if (ms <= 0) return;
+    this.isLimited ||= this.options.ratePerWorker === 0;
+    yield* select([this.interrupted], ms);
   }
 }
