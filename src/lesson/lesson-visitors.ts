@@ -19,32 +19,22 @@ export const scriptedVisitors = ({ setup, steps }: Lesson, step?: string): Visit
     .flatMap((each) => [...visitorsOfSetup(each.setup), ...visitorsIn(each.faults)]),
 ];
 
-/** Returns the lesson's targets in a step, by key. Demos and sandboxes leave theirs to the user. */
-function ownTargets(lesson: Lesson, step: string | undefined): Map<string, VisitorTarget> {
-  if (lesson.kind === 'demo' || lesson.kind === 'sandbox') return new Map();
-  return new Map(scriptedVisitors(lesson, step).map(({ to }) => [visitorStreamId(to), to]));
+/** Returns the targets that the learner cannot change in a step. Demos and sandboxes have none. */
+export function lockedTargets(lesson: Lesson, step: string | undefined): VisitorTarget[] {
+  if (lesson.kind === 'demo' || lesson.kind === 'sandbox') return [];
+  const byId = new Map(scriptedVisitors(lesson, step).map(({ to }) => [visitorStreamId(to), to]));
+  return [...byId.values()];
 }
 
-/** Returns the targets whose rate the learner cannot change in a step. */
-export const lockedTargets = (lesson: Lesson, step: string | undefined): VisitorTarget[] =>
-  lesson.steps.find(({ id }) => id === step)?.visitorRate === 'adjustable'
-    ? []
-    : [...ownTargets(lesson, step).values()];
-
-/**
- * Returns the input for a learner's change of visitors, or undefined if the step forbids it. The
- * lesson's targets keep their port, host and paths.
- */
-export function permittedVisitors(
+/** Whether a step lets the learner make this change of visitors. */
+export function allowsVisitors(
   { to, rate }: Visitors,
   lesson: Lesson,
   step: string | undefined,
-): VisitorsInput | undefined {
-  const defaultCluster = worldByName(lesson.world.name)?.clusters?.[0]?.name;
-  const own = ownTargets(lesson, step).get(visitorStreamId(to, defaultCluster));
+): boolean {
+  const id = visitorStreamId(to, worldByName(lesson.world.name)?.clusters?.[0]?.name);
   // Further visitors could use up the rate that a scripted spike needs.
-  if (lockedTargets(lesson, step).length > 0 && (own !== undefined || rate > 0)) return undefined;
-  return visitorsInput({ to: own ?? to, rate });
+  return lockedTargets(lesson, step).every((own) => rate === 0 && visitorStreamId(own) !== id);
 }
 
 /** Returns the inputs that are entered at the time of a step's `begin` move, just before it. */

@@ -111,8 +111,6 @@ export interface Step extends Permissions {
   readonly camera?: readonly Cue[];
   /** Faults that the step injects automatically. */
   readonly faults?: readonly ScriptedFault[];
-  /** Whether the learner may set the rate of the lesson's visitors. Defaults to `fixed`. */
-  readonly visitorRate?: 'fixed' | 'adjustable';
   readonly diagram?: StepDiagram;
   /** The main pane that opens when the step begins. Defaults to `nodes`. */
   readonly pane?: LessonPane;

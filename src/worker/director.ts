@@ -159,11 +159,9 @@ export class SessionDirector implements Director {
     // Wait for the shards, which could otherwise run past the input's time.
     await this.host.advancing;
     const { engine } = this.host;
-    if (engine === undefined) return;
-    const permitted = engine.lesson ? engine.lesson.permit(input) : input;
-    if (permitted === undefined) return;
+    if (engine === undefined || engine.lesson?.allows(input) === false) return;
     const { current: left } = this.timeline;
-    this.timeline.record(engine.reached, (at) => ({ at, input: permitted }));
+    this.timeline.record(engine.reached, (at) => ({ at, input }));
     offerWhatIf(this.timeline, left);
     engine.setInputs(this.timeline.current.inputs);
     this.play();

@@ -34,9 +34,9 @@ function readChanged(old = '', by = ''): ParseResult<LessonSource> {
 }
 
 const { lesson, proofs } = readChanged().value as LessonSource;
-const visitors = (name: string, rate: number, paths?: string[]): VisitorsInput => ({
+const visitors = (name: string, rate: number): VisitorsInput => ({
   type: 'visitors',
-  to: { kind: 'Service', namespace: 'default', name, ...(paths && { paths }) },
+  to: { kind: 'Service', namespace: 'default', name },
   rate,
 });
 
@@ -50,8 +50,7 @@ it.each([
   ['svc/web, rate: 5', 'svc/api, rate: 99', '103 requests a second together'],
   ['visitors.failed', 'visitors.recent.faild', 'unknown field "faild"'],
   ['"web" in svc', 'visitors.served > 0', 'start them under `run`'],
-  ['adjustable', 'fixed', 'a learner cannot change visitors here'],
-  ['visitors.rate >= 8 && ', '', 'a goal must test `visitors.rate`'],
+  ['spike: [', 'spike: [{visitors: svc/web}, ', 'a learner cannot change visitors here'],
 ])('reports the change of "%s" to "%s" to the author', (old, by, message) => {
   const { value, problems } = readChanged(old, by);
   const checked = new Problems();
@@ -100,32 +99,24 @@ it.each([
   expect([en, zh].map(({ findings }) => describeFinding(finding, findings))).toEqual(texts);
 });
 
-it('counts only the requests, rollouts and drains of the visited Service', () => {
-  const goals = ['sinceRollout', 'sinceDrain'].map((id) => ({
-    id,
-    cel: `visitors.${id}.failed > 0`,
-  }));
-  const steps = [{ id: 'count', goals: [...goals, { id: 'open', cel: 'false' }], hints: [] }];
+it('counts only the requests and rollouts of the visited Service', () => {
+  const goal = { id: 'failed', cel: 'visitors.sinceRollout.failed > 0' };
+  const steps = [{ id: 'count', goals: [goal, { id: 'open', cel: 'false' }], hints: [] }];
   const learner = new Learner({ ...lesson, steps });
-  const periodsWithFailures = (command: string): string[] => {
+  const hasFailuresAfter = (command: string): boolean => {
     learner.click(command);
     learner.wait(4_000);
-    return learner.view.goals.filter(({ isMet }) => isMet).map(({ id }) => id);
+    return learner.view.goals.some(({ isMet }) => isMet);
   };
   learner.setUp();
   learner.begin('count');
   learner.enter(visitors('missing', 2), 1);
-  expect(periodsWithFailures('kubectl create deploy other --image=nginx:1.30')).toEqual([]);
-  const both = ['sinceRollout', 'sinceDrain'];
-  expect(periodsWithFailures('kubectl set selector svc web app=none')).toEqual(both);
-  expect(periodsWithFailures('kubectl set selector svc web app=web')).toEqual(both);
-  expect(periodsWithFailures('kubectl rollout restart deploy other')).toEqual(both);
-  expect(periodsWithFailures('kubectl cordon -l node-role.kubernetes.io/control-plane')).toEqual(
-    both,
-  );
-  expect(periodsWithFailures('kubectl scale deploy web --replicas=2')).toEqual(both);
-  expect(periodsWithFailures('kubectl set image deploy web nginx=nginx:0')).toEqual(['sinceDrain']);
-  expect(periodsWithFailures('kubectl cordon worker-1 worker-2')).toEqual([]);
+  expect(hasFailuresAfter('kubectl create deploy other --image=nginx:1.30')).toBe(false);
+  expect(hasFailuresAfter('kubectl set selector svc web app=none')).toBe(true);
+  expect(hasFailuresAfter('kubectl set selector svc web app=web')).toBe(true);
+  expect(hasFailuresAfter('kubectl rollout restart deploy other')).toBe(true);
+  expect(hasFailuresAfter('kubectl scale deploy web --replicas=2')).toBe(true);
+  expect(hasFailuresAfter('kubectl set image deploy web nginx=nginx:0')).toBe(false);
 });
 
 describe('in the director', () => {
@@ -161,13 +152,20 @@ describe('in the director', () => {
     await director.move({ do: 'begin', step: 'spike' });
     const request = { solutions: Object.values(proofs.solutions), waits: proofs.waits };
     expect(await director.restoreStep(request)).toMatchObject({ is: 'ready' });
-    await director.act(visitors('web', 8, ['/other']));
+    await director.act(visitors('other', 0));
+    await director.act({
+      type: 'line',
+      terminal: 'console',
+      text: 'kubectl scale deploy web --replicas=3',
+    });
     await harness.pass(32);
-    await harness.playTo(harness.now + 6_000);
+    await harness.playTo(harness.now + 12_000);
     expect(viewOf(harness).goals).toEqual([{ id: 'busy', isMet: true }]);
 
     const session = await director.export();
-    expect(draftStep(session)).toMatch(/new-step:\s+- visitors: svc\/web\s+rate: 8\n$/);
+    expect(draftStep(session)).toMatch(
+      /new-step:\s+- visitors: svc\/other\s+rate: 0\s+- kubectl scale.*\n$/,
+    );
     const again = new DirectorHarness();
     await again.director.open({ lesson, session });
     await again.pass(32);

@@ -26,7 +26,8 @@ import {
   visitRequest,
 } from '../action-inputs.ts';
 import type { VisitorsInput } from '../../lib/visitors.ts';
-import { inputsAtBegin, permittedVisitors } from '../lesson-visitors.ts';
+import { allowsVisitors, inputsAtBegin } from '../lesson-visitors.ts';
+import { visitorsInput } from '../visitors-action.ts';
 import { visitorStreamId } from '../../lib/visitor-input.ts';
 
 /** Simulated ms between two checks of a condition. */
@@ -242,8 +243,8 @@ export class Learner {
   }
 
   private setVisitors(visitors: Visitors): void {
-    const input = permittedVisitors(visitors, this.lesson, this.view.step);
-    if (input !== undefined) this.player.enter(input);
+    if (allowsVisitors(visitors, this.lesson, this.view.step))
+      this.player.enter(visitorsInput(visitors));
   }
 
   private visit(action: VisitAction): void {

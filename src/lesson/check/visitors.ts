@@ -1,13 +1,12 @@
 /** Checks that a lesson's visitors can be sent, and that a learner can do what its solutions do. */
 import { maxVisitorRate } from '../../lib/visitors.ts';
-import { goalExpressions, stepExpressions } from '../goals/expressions.ts';
-import { permittedVisitors, scriptedVisitors } from '../lesson-visitors.ts';
-import type { Lesson, Step, Visitors } from '../lesson.ts';
+import { stepExpressions } from '../goals/expressions.ts';
+import { allowsVisitors, scriptedVisitors } from '../lesson-visitors.ts';
+import type { Lesson, Visitors } from '../lesson.ts';
 import type { LessonSource, Problems, SourceLocation } from '../read/index.ts';
 import { visitorStreamId } from '../../lib/visitor-input.ts';
 
 const readsCounts = /(?<![\w."'/-])visitors\.\w/;
-const readsRate = /\bvisitors(\.\w+)?\.rate\b/;
 
 export function checkVisitors(
   { lesson, places, proofs }: Pick<LessonSource, 'lesson' | 'places' | 'proofs'>,
@@ -33,29 +32,16 @@ export function checkVisitors(
       ...Object.values(proofs.rejects).flatMap((each) => (each.step === step.id ? each.run : [])),
     ].filter((action) => 'visitors' in action);
     for (const { visitors, place } of actions) {
-      if (permittedVisitors(visitors, lesson, step.id) === undefined)
-        problems.add(
-          place,
-          'a learner cannot change visitors here: give the step `visitorRate: adjustable`, or use `faults`',
-        );
+      if (!allowsVisitors(visitors, lesson, step.id))
+        problems.add(place, 'a learner cannot change visitors here: use `faults`');
     }
     hasVisitors ||= scripted.length + actions.length > 0;
-    const problem = stepProblem(lesson, step, hasVisitors);
-    if (problem !== undefined) report(step.id, problem);
+    if (!hasVisitors && usesCounts(lesson, stepExpressions(step)))
+      report(
+        step.id,
+        'this step reads `visitors`, but none are sent: add `visitors: svc/NAME` to a setup',
+      );
   }
-}
-
-function stepProblem(lesson: Lesson, step: Step, hasVisitors: boolean): string | undefined {
-  if (!hasVisitors && usesCounts(lesson, stepExpressions(step)))
-    return 'this step reads `visitors`, but none are sent: add `visitors: svc/NAME` to a setup';
-  const goals = step.goals.flatMap(goalExpressions);
-  if (
-    step.visitorRate === 'adjustable' &&
-    usesCounts(lesson, goals) &&
-    !readsRate.test(goals.join())
-  )
-    return 'the learner can lower the rate in this step, so a goal must test `visitors.rate`';
-  return undefined;
 }
 
 const usesCounts = ({ names }: Lesson, expressions: readonly string[]): boolean =>

@@ -39,7 +39,7 @@ import type { Input } from '../../world/inputs/input.ts';
 import { faultInput } from '../action-inputs.ts';
 import { actionText } from '../course.ts';
 import { VisitorTracker } from '../goals/visitors/visitor-tracker.ts';
-import { lockedTargets, permittedVisitors, scriptedVisitors } from '../lesson-visitors.ts';
+import { allowsVisitors, lockedTargets, scriptedVisitors } from '../lesson-visitors.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
@@ -351,10 +351,10 @@ export class Progress {
     return findForbiddenCommand(line, this.permissions);
   }
 
-  /** Returns a learner's input as the current step accepts it, or undefined if it is refused. */
-  permit(input: Input): Input | undefined {
-    if (input.type !== 'visitors') return input;
-    return permittedVisitors(input, this.compiled.lesson, this.steps.at(-1)?.step.id);
+  /** Whether the current step accepts a learner's input. Lines have `forbiddenCommandIn`. */
+  allows(input: Input): boolean {
+    if (input.type !== 'visitors') return true;
+    return allowsVisitors(input, this.compiled.lesson, this.steps.at(-1)?.step.id);
   }
 
   private get permissions(): Permissions {

@@ -37,7 +37,6 @@ export function readStep(
       'pane',
       'reveal',
       'diagnosis',
-      'visitorRate',
       'wait',
     ],
   );
@@ -92,9 +91,6 @@ export function readStep(
     ...(fields.diagram && { diagram: readDiagram(fields.diagram) }),
     ...(fields.diagnosis && {
       diagnosis: fields.diagnosis.oneOf(['automatic', 'on-request'] as const),
-    }),
-    ...(fields.visitorRate && {
-      visitorRate: fields.visitorRate.oneOf(['fixed', 'adjustable'] as const),
     }),
     ...(fields.reveal && { reveal: fields.reveal.items().map((each) => each.id()) }),
     ...(faults === undefined ? {} : { faults }),

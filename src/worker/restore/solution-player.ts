@@ -140,8 +140,8 @@ export class SolutionPlayer {
     const text = withNames(actionText(action), names);
     if ('command' in action) return yield* this.type(text);
     if ('fault' in action || 'visitors' in action) {
-      const input = this.progress.permit(faultInput(action, names));
-      if (input !== undefined) yield* this.enter(input);
+      const input = faultInput(action, names);
+      if (this.progress.allows(input)) yield* this.enter(input);
     } else if ('write' in action) yield* this.enter({ type: 'file', path: action.write, text });
     else if ('visit' in action) yield* this.visit(action);
     else if ('waitMs' in action) yield* this.wait(action.waitMs);

@@ -30,6 +30,8 @@ export class InputTranslator {
   }
 
   translate(input: Input): Translation {
+    if (this.target.engine.lesson?.allows(input) === false)
+      return { obstacle: { is: 'forbidden' } };
     switch (input.type) {
       case 'line':
         return this.translateLine(input);
@@ -46,11 +48,6 @@ export class InputTranslator {
         return this.translateEdit(input);
       case 'fault':
         return this.translateFault(input.fault);
-      case 'visitors': {
-        const { lesson } = this.target.engine;
-        const permitted = lesson ? lesson.permit(input) : input;
-        return permitted ? { input: permitted } : { obstacle: { is: 'forbidden' } };
-      }
       default:
         return { input };
     }

@@ -106,7 +106,6 @@ export const findings = {
       step: 'in this step',
       recent: 'in the last 10 seconds',
       sinceRollout: 'since the rollout began',
-      sinceDrain: 'since the drain began',
       sinceRateChange: 'at this rate',
     },
     none: (when: string) => `No request has ended ${when}.`,
@@ -131,7 +130,6 @@ export const findings = {
     } as Readonly<Record<string, (value: number, need: string) => string>>,
     countsAgain: {
       sinceRollout: 'The count starts again with the next rollout.',
-      sinceDrain: 'The count starts again with the next drain.',
       sinceRateChange: 'The count starts again when the rate changes.',
     } as Readonly<Record<string, string>>,
     restart: (button: string) => `To try again, click “${button}”.`,

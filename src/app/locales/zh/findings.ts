@@ -81,7 +81,6 @@ export const findings: FindingMessages = {
       step: '在这一步中',
       recent: '最近 10 秒内',
       sinceRollout: '本次更新开始以来',
-      sinceDrain: '本次腾空节点以来',
       sinceRateChange: '在当前速率下',
     },
     none: (when) => `${when}，还没有请求结束。`,
@@ -100,7 +99,6 @@ export const findings: FindingMessages = {
     },
     countsAgain: {
       sinceRollout: '下一次更新时会重新计数。',
-      sinceDrain: '下一次腾空节点时会重新计数。',
       sinceRateChange: '速率改变后会重新计数。',
     },
     restart: (button) => `要再试一次，请点击“${button}”。`,

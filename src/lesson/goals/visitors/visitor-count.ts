@@ -15,7 +15,7 @@ export interface CountValue {
 }
 
 /** The periods that are counted besides the whole step. */
-export const periods = ['recent', 'sinceRollout', 'sinceDrain', 'sinceRateChange'] as const;
+export const periods = ['recent', 'sinceRollout', 'sinceRateChange'] as const;
 export type Period = (typeof periods)[number];
 export type VisitorsValue = CountValue & Readonly<Record<Period, CountValue>>;
 
@@ -81,6 +81,5 @@ export const noVisitors: VisitorsValue = {
   ...none,
   recent: none,
   sinceRollout: none,
-  sinceDrain: none,
   sinceRateChange: none,
 };

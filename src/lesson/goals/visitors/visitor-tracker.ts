@@ -8,7 +8,7 @@ import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { recordOf } from '../../../trace/records.ts';
 import { VisitorLog } from '../../../trace/visitor-log.ts';
 import type { Visitors } from '../../lesson.ts';
-import { Disruptions } from './disruptions.ts';
+import { RolloutDetector } from './rollout-detector.ts';
 import { type Period, VisitorCount, type VisitorsValue } from './visitor-count.ts';
 import { visitorStreamId } from '../../../lib/visitor-input.ts';
 
@@ -18,7 +18,6 @@ export const recentMs: Ms = 10 * second;
 const countsFrom = (at: Ms): Record<'step' | Exclude<Period, 'recent'>, VisitorCount> => ({
   step: new VisitorCount(at),
   sinceRollout: new VisitorCount(at),
-  sinceDrain: new VisitorCount(at),
   sinceRateChange: new VisitorCount(at),
 });
 
@@ -26,7 +25,7 @@ export class VisitorTracker {
   /** When the next update is due; Infinity while there are no recent requests. */
   dueAt: Ms = Infinity;
   private readonly log: VisitorLog;
-  private readonly disruptions: Disruptions;
+  private readonly rollouts: RolloutDetector;
   private targets: ReadonlySet<string> = new Set();
   private counts = countsFrom(0);
   private rate = 0;
@@ -36,7 +35,7 @@ export class VisitorTracker {
 
   constructor(cluster: ClusterState) {
     this.log = new VisitorLog(cluster);
-    this.disruptions = new Disruptions(cluster, () => this.streams.flatMap(({ to }) => to ?? []));
+    this.rollouts = new RolloutDetector(cluster, () => this.streams.flatMap(({ to }) => to ?? []));
   }
 
   /**
@@ -56,9 +55,9 @@ export class VisitorTracker {
     if (entry.record.type === 'visitor' && entry.record['step'] === 'stream')
       return this.updateRate(entry.at);
     const record = recordOf(entry);
-    const period = record?.type === 'write' && this.disruptions.handleWrite(record.object);
-    if (period) this.counts[period] = new VisitorCount(entry.at);
-    return Boolean(period);
+    if (record?.type !== 'write' || !this.rollouts.handleWrite(record.object)) return false;
+    this.counts.sinceRollout = new VisitorCount(entry.at);
+    return true;
   }
 
   /** Returns the counts at a time, and schedules the next update. */
@@ -68,12 +67,11 @@ export class VisitorTracker {
     const recent = new VisitorCount();
     for (const request of this.recent) recent.add(request);
     const { rate } = this;
-    const { step, sinceRollout, sinceDrain, sinceRateChange } = this.counts;
+    const { step, sinceRollout, sinceRateChange } = this.counts;
     return {
       ...step.toValue(rate),
       recent: recent.toValue(rate),
       sinceRollout: sinceRollout.toValue(rate),
-      sinceDrain: sinceDrain.toValue(rate),
       sinceRateChange: sinceRateChange.toValue(rate),
     };
   }
@@ -89,7 +87,7 @@ export class VisitorTracker {
 
   private add(request: VisitorRequest, now: Ms): boolean {
     if (!this.isCounted(this.log.streams.get(request.stream)?.to)) return false;
-    this.disruptions.addRequest(request);
+    this.rollouts.addRequest(request);
     this.recent.push(request);
     for (const count of Object.values(this.counts)) count.add(request);
     this.dueAt = nextSecond(now);

@@ -1,24 +1,19 @@
 /**
- * Detects the rollouts and drains that affect visitors. Others must not restart a count, or a change
+ * Detects the rollouts that affect visitors. Others must not restart a count, or a change
  * to any workload would erase the failed requests.
  */
 import type { ApiObject } from '../../../api/object.ts';
-import type { Deployment, Node, Pod, Service } from '../../../api/types.gen.ts';
+import type { Deployment, Service } from '../../../api/types.gen.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { VisitorRequest, VisitorTarget } from '../../../lib/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 
-const watchedKinds: ReadonlySet<string> = new Set([
-  'Deployment',
-  'StatefulSet',
-  'DaemonSet',
-  'Node',
-]);
+const watchedKinds: ReadonlySet<string> = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
-export class Disruptions {
+export class RolloutDetector {
   private readonly cluster: ClusterState;
   private readonly targets: () => readonly VisitorTarget[];
-  /** The last version of each workload and Node, by uid. */
+  /** The last version of each workload, by uid. */
   private readonly previous = new Map<string, ApiObject>();
   /** The uids of the Services that requests have passed through. */
   private readonly called = new Set<string>();
@@ -34,17 +29,14 @@ export class Disruptions {
     for (const { service } of calls) if (service) this.called.add(service.uid);
   }
 
-  /** Returns the period that a write begins, if any. */
-  handleWrite(object: ApiObject): 'sinceRollout' | 'sinceDrain' | undefined {
-    if (!watchedKinds.has(object.kind)) return undefined;
+  /** Returns whether a write begins a rollout. */
+  handleWrite(object: ApiObject): boolean {
+    if (!watchedKinds.has(object.kind)) return false;
     const { uid } = object.metadata;
     const before = this.previous.get(uid);
     if (this.cluster.objects.has(uid)) this.previous.set(uid, object);
     else this.previous.delete(uid);
-    if (before === undefined) return undefined;
-    if (object.kind === 'Node')
-      return this.isDrain(before as Node, object as Node) ? 'sinceDrain' : undefined;
-    return this.isRollout(before as Deployment, object as Deployment) ? 'sinceRollout' : undefined;
+    return before !== undefined && this.isRollout(before as Deployment, object as Deployment);
   }
 
   private isRollout(before: Deployment, { metadata, spec }: Deployment): boolean {
@@ -52,14 +44,6 @@ export class Disruptions {
       metadata.generation !== before.metadata.generation &&
       !isDeepEqual(spec.template, before.spec.template) &&
       this.isVisited(metadata.namespace, spec.template.metadata?.labels)
-    );
-  }
-
-  private isDrain(before: Node, node: Node): boolean {
-    if (before.spec?.unschedulable === true || node.spec?.unschedulable !== true) return false;
-    return ([...this.cluster.of('Pod').values()] as Pod[]).some(
-      ({ metadata, spec }) =>
-        spec.nodeName === node.metadata.name && this.isVisited(metadata.namespace, metadata.labels),
     );
   }
 
