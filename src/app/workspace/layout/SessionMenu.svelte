@@ -1,0 +1,152 @@
+<script lang="ts">
+  /** The session menu: files, new worlds and earlier sessions. It loads after the first picture. */
+  import Popover from '../../ui/Popover.svelte';
+  import type { PageMessages } from '../../locales/en/page.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { latestRelease, minorOf, minors } from '../../../lib/kubernetes/releases.ts';
+  import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
+
+  /** Each world's name, and the message keys of its title and its description. */
+  const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
+    ['three-nodes', 'worldThreeNodes', 'worldThreeNodesFor'],
+    ['one-node', 'worldOneNode', 'worldOneNodeFor'],
+    ['minikube', 'worldMinikube', 'worldMinikubeFor'],
+    ['ha', 'worldHa', 'worldHaFor'],
+    ['two-clusters', 'worldTwoClusters', 'worldTwoClustersFor'],
+    ['federation', 'worldFederation', 'worldFederationFor'],
+    ['fleet-1000', 'worldFleet', 'worldFleetFor'],
+    ['prepared', 'worldPrepared', 'worldPreparedFor'],
+    ['bare', 'worldBare', 'worldBareFor'],
+    ['bare-rocky', 'worldBareRocky', 'worldBareRockyFor'],
+    ['bare-ha', 'worldBareHa', 'worldBareHaFor'],
+  ];
+
+  const MAX_EARLIER_SESSIONS = 6;
+
+  let isStoredWorkOpen = $state(false);
+  /** The version of Kubernetes for a new session. */
+  let version = $state(minorOf(latestRelease));
+  const worldName = $derived(world.playback.world);
+  const release = $derived(worldName && releaseOfWorld(worldName));
+
+  /** Lets the user choose files. The dialog must open during the click, before any code is loaded. */
+  function choose(
+    options: { accept?: string; multiple?: true; webkitdirectory?: true },
+    use: (files: File[]) => Promise<void>,
+  ): void {
+    const input = Object.assign(document.createElement('input'), { type: 'file' }, options);
+    input.addEventListener('change', () => void use([...(input.files ?? [])]));
+    input.click();
+  }
+
+  const openFile = (): void =>
+    choose({ accept: '.json,application/json', multiple: true }, async (files) =>
+      (await import('../../session/files.ts')).readSessions(files),
+    );
+
+  const transfer = () => import('../home-files/transfer.ts');
+  const addFiles = async (files: File[]): Promise<void> => (await transfer()).addFiles(files);
+</script>
+
+<Popover
+  label={i18n.current.session}
+  text={i18n.current.session}
+  side="below"
+  onopen={() => void world.sessions.listEarlier()}
+>
+  {#if release}<p class="release">{i18n.current.startedWith(release)}</p>{/if}
+  {#if world.playback.isServed}
+    <p class="served">{i18n.current.servedAbout}</p>
+    <hr />
+    <button class="item" onclick={() => void world.exportSession()}>
+      {i18n.current.exportFile}
+    </button>
+  {:else}
+    <button class="item" onclick={() => void world.exportSession()}>
+      {i18n.current.exportFile}
+    </button>
+    <button class="item" onclick={openFile}>{i18n.current.importFile}</button>
+    <button class="item" onclick={() => (isStoredWorkOpen = true)}>
+      {i18n.current.storedWork}
+    </button>
+    <button
+      class="item"
+      onclick={async () => (await import('../../teaching/assignment/open.ts')).openAssignment()}
+    >
+      {i18n.current.makeAssignment}
+    </button>
+    <hr />
+    <h3>{i18n.current.newWorld}</h3>
+    <label class="version">
+      {i18n.current.kubernetesVersion}
+      <select bind:value={version}>
+        {#each minors.toReversed() as minor (minor)}<option>{minor}</option>{/each}
+      </select>
+    </label>
+    {#each WORLDS as [name, word, purpose] (name)}
+      <button class="item" onclick={() => void world.sessions.openFresh(`${name}@${version}`)}>
+        <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
+      </button>
+    {/each}
+  {/if}
+  <hr />
+  <h3>{i18n.current.homeFolder}</h3>
+  <button class="item" onclick={() => choose({ multiple: true }, addFiles)}>
+    {i18n.current.addFiles}
+  </button>
+  <button class="item" onclick={() => choose({ webkitdirectory: true }, addFiles)}>
+    {i18n.current.addFolder}
+  </button>
+  <button class="item" onclick={async () => (await transfer()).downloadHome()}>
+    {i18n.current.downloadHome}
+  </button>
+  {#if !world.playback.isServed && world.sessions.earlier.length > 0}
+    <hr />
+    <h3>{i18n.current.earlierSessions}</h3>
+    {#each world.sessions.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
+      <button class="item" onclick={() => void world.sessions.openStored(each.tab)}>
+        <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
+      </button>
+    {/each}
+  {/if}
+</Popover>
+{#if isStoredWorkOpen}
+  {#await import('../../storage/StoredWork.svelte') then { default: StoredWork }}
+    <StoredWork onclose={() => (isStoredWorkOpen = false)} />
+  {/await}
+{/if}
+
+<style>
+  .world i {
+    color: var(--quiet);
+    font-size: var(--type-small);
+    font-style: normal;
+  }
+  .release {
+    margin: 0;
+    padding: 4px 10px;
+    color: var(--quiet);
+    font-size: var(--type-small);
+  }
+  .version {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 4px 10px;
+  }
+  select {
+    padding: 3px 6px;
+    border: 1px solid var(--rim);
+    border-radius: 7px;
+    background: var(--raised);
+    color: inherit;
+    font: inherit;
+  }
+  .served {
+    max-width: 260px;
+    margin: 0;
+    padding: 6px 10px;
+    color: var(--quiet);
+  }
+</style>
