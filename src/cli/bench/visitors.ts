@@ -75,14 +75,8 @@ export async function measureVisitorMemory({
 export function measureVisitorFrames({ runs }: BenchOptions): Promise<readonly Measurement[]> {
   return measureBuiltPage('dist', async (browser, url) => {
     const rows: Measurement[] = [];
-    for (const scenario of ['curl loop', 'Service', 'Ingress and 3 services'] as const) {
-      const rate = median(await frameRates(browser, url, scenario, runs));
-      rows.push(
-        scenario === 'curl loop'
-          ? measurement('curl loop, Service, frames', rate, 'a second')
-          : measurement(`${benchRate} visitors/s, ${scenario}, frames`, rate, 'a second', '>= 50'),
-      );
-    }
+    for (const scenario of ['curl loop', 'Service', 'Ingress and 3 services'] as const)
+      rows.push(...(await frameRates(browser, url, scenario, runs)));
     return rows;
   });
 }
@@ -92,20 +86,34 @@ async function frameRates(
   url: string,
   scenario: VisitorScenario,
   runs: number,
-): Promise<readonly number[]> {
-  const viewport = { width: 1_366, height: 768 };
+): Promise<readonly Measurement[]> {
+  const viewport = { width: 1_366, height: 650 };
   const page = await browser.newPage({ viewport, serviceWorkers: 'block' });
   try {
     page.setDefaultTimeout(120_000);
     await openStoredSession(page, url, visitorSession(scenario));
     await page.locator('[data-open=true]').waitFor({ state: 'attached' });
     await page.getByLabel('Speed').selectOption('1');
-    await page.waitForTimeout(settledMs);
     const now = () => page.locator('.timeline [role=slider]').getAttribute('aria-valuenow');
-    const before = await now();
-    const counts = await repeat(runs, () => page.evaluate(countFrames, watchedMs));
-    if ((await now()) === before) throw new UsageError('the page did not play', 1);
-    return counts.map((count) => (1_000 * count) / watchedMs);
+    const rows: Measurement[] = [];
+    for (const view of ['Nodes', 'Application']) {
+      await page.locator('header .tabs').getByText(view, { exact: true }).click();
+      await page.waitForTimeout(settledMs);
+      const before = await now();
+      const counts = await repeat(runs, () => page.evaluate(countFrames, watchedMs));
+      if ((await now()) === before) throw new UsageError('the page did not play', 1);
+      const rate = (1_000 * median(counts)) / watchedMs;
+      const aim = scenario === 'curl loop' ? undefined : '>= 50';
+      rows.push(
+        measurement(
+          `${benchRate} requests/s, ${scenario}, frames of ${view}`,
+          rate,
+          'a second',
+          aim,
+        ),
+      );
+    }
+    return rows;
   } finally {
     await page.close();
   }
