@@ -55,6 +55,9 @@ class LoadTest {
     const tasks = new TaskGroup(process);
     for (let worker = 0; worker < options.workers; worker++) tasks.start(this.work());
     for (let worker = 0; worker < options.workers; worker++) yield* take(this.finished);
+    // All workers start at once, so a short run would otherwise exceed the limit.
+    if (options.ratePerWorker === 0 && report.requests > 1)
+      yield* this.waitUntil(startedAt + (report.requests * 1000) / maxVisitorRate);
     process.print(options.isCsv ? report.csv() : report.summary(process.site.now - startedAt));
     if (this.isLimited)
       process.printError(
@@ -75,8 +78,6 @@ class LoadTest {
       dueAt = site.now + intervalMs;
       this.report.add(yield* this.client.fetch());
     }
-    // The last request uses its interval too, or a loop of short runs would have no limit.
-    if (!hasRate) yield* this.waitUntil(dueAt);
     this.finished.push(true);
   }
 

@@ -29,6 +29,10 @@ export class HeyReport {
   private readonly samples: Sample[] = [];
   private readonly errors = new Map<string, number>();
 
+  get requests(): number {
+    return this.samples.length + sum([...this.errors.values()]);
+  }
+
   /** @param result a sample, or the error of a request that got no response. */
   add(result: Sample | string): void {
     if (typeof result === 'string') this.errors.set(result, (this.errors.get(result) ?? 0) + 1);
@@ -69,7 +73,6 @@ export class HeyReport {
   }
 
   private totals(runMs: number, latencies: readonly number[]): string[] {
-    const requests = latencies.length + sum([...this.errors.values()]);
     const size = sum(this.samples.map(({ bytes }) => bytes));
     const sizes = [
       `Total data:\t${size} bytes`,
@@ -80,7 +83,7 @@ export class HeyReport {
       `Slowest:\t${seconds(latencies.at(-1))} secs`,
       `Fastest:\t${seconds(latencies[0])} secs`,
       `Average:\t${seconds(mean(latencies))} secs`,
-      `Requests/sec:\t${((requests * 1000) / Math.max(0.1, runMs)).toFixed(4)}`,
+      `Requests/sec:\t${((this.requests * 1000) / Math.max(0.1, runMs)).toFixed(4)}`,
       '',
       ...(size > 0 ? sizes : []),
     ];
