@@ -1602,7 +1602,7 @@ involuntary-disruption:
     definition: A loss of Pods that nobody chose, such as through a hardware failure.
   zh:
     name: 非自愿干扰
-    definition: 并非主动发起的 Pod 损失，例如由硬件故障造成的。
+    definition: 硬件故障等意外导致 Pod 不可用的情况。
 topology-spread-constraint:
   en:
     name: topology spread constraint
@@ -1634,4 +1634,4 @@ headroom:
     definition: Capacity that is kept unused, for a sudden rise in traffic or the loss of Pods.
   zh:
     name: 预留容量
-    definition: 为应对流量突增或 Pod 损失而空着的处理能力。
+    definition: 为应对流量突增或 Pod 故障而提前留出的处理能力。

@@ -19,12 +19,12 @@ hints:
     look: kubectl get replicasets -o wide
   - en: Version 2.1 of `__place__` fails on every third page. Go back to `1.2`, with `kubectl set image` or `kubectl rollout undo`.
     zh: >-
-      `__place__` 的 2.1 版每三个页面就失败一个。请用 `kubectl set image` 或 `kubectl rollout undo` 回到 `1.2`。
+      `__place__` 的 2.1 版每三次请求就有一次失败。请用 `kubectl set image` 或 `kubectl rollout undo` 回到 `1.2`。
     look: kubectl logs deployment/__place__ --tail=5
 explanation:
   en: |-
     Version 2.1 of `__place__` failed on every third page. Its readiness probe passed, so the **rollout** completed. A Deployment never rolls back by itself.
     The log showed a panic, and `kubectl get replicasets -o wide` a release as old as the errors. Roll back first, and debug afterwards.
   zh: |-
-    `__place__` 的 2.1 版每三个页面就失败一个。它能通过就绪探针，所以**上线**顺利完成了。Deployment 从不自动回滚。
+    `__place__` 的 2.1 版每三次请求就有一次失败。它能通过就绪探针，所以**上线**顺利完成了。Deployment 从不自动回滚。
     日志里有 panic，`kubectl get replicasets -o wide` 显示新版本与错误同时出现。先回滚，再调试。

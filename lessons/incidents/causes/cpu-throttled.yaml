@@ -26,4 +26,4 @@ explanation:
     `web` logged timeouts although the Pod was ready. `kubectl describe deployment` showed a recent rollout, and the limit.
   zh: |-
     为了节省成本，`__place__` 的 **CPU 限制**被设成了 `10m`。需要 15 毫秒 CPU 的页面因此要花 1.5 秒，而 `web` 只等一秒。容器达到 CPU 限制时只会被限流，不会被杀死，所以没有任何警告。
-    Pod 是就绪的，`web` 的日志却在报超时。`kubectl describe deployment` 显示了最近的上线和这个限制。
+    Pod 是就绪的，`web` 的日志却在报超时。`kubectl describe deployment` 能看到最近的更新和这项限制。

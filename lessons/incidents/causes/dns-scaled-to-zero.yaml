@@ -15,7 +15,7 @@ hints:
       `web` 会把页面失败的原因写进日志。哪个调用失败了？报的是什么错？
     look: kubectl logs -l app=web --tail=5
   - en: No name resolves, in any Pod. Is the cluster's DNS server running?
-    zh: 任何 Pod 都解析不了名字。集群的 DNS 服务器在运行吗？
+    zh: 所有 Pod 都无法解析域名。集群的 DNS 服务器在运行吗？
     look: kubectl get deployments,endpointslices -n kube-system
   - en: The Deployment `coredns` in `kube-system` has zero replicas. Scale it up.
     zh: >-
@@ -26,4 +26,4 @@ explanation:
     `web` logged failed lookups for all names, and the Service `kube-dns` had no endpoints.
   zh: |-
     同事为了重启 **CoreDNS** 把它缩容到零，之后忘了扩容。首页不需要域名查询，但调用其他 Service 都需要。
-    `web` 的日志显示所有名字都查询失败，而 Service `kube-dns` 没有端点。
+    `web` 的日志显示所有域名都解析失败，而 Service `kube-dns` 没有端点。

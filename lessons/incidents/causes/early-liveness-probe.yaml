@@ -1,6 +1,6 @@
 title:
   en: A liveness probe killed __place__ while it started
-  zh: 存活探针在 __place__ 启动期间杀死了它
+  zh: __place__ 还没启动完，就被存活探针触发重启
 lesson: probes
 challenge: no-morning-person
 break:
@@ -24,4 +24,4 @@ explanation:
     The log ended with `SIGTERM`, not with an error. The Pod's events named the liveness probe.
   zh: |-
     `__place__` 的新版本启动需要 15 秒。**存活探针**在此之前就失败了三次，于是 kubelet 一次次重启容器。启动探针可以推迟其他探针，直到它自己成功为止。
-    日志的结尾是 `SIGTERM`，而不是错误。Pod 的事件指出了存活探针。
+    日志的结尾是 `SIGTERM`，而不是错误。Pod 的事件显示存活探测失败。

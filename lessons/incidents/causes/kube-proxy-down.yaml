@@ -28,4 +28,4 @@ explanation:
     The Service had the right endpoint, and the Pod answered directly. `kubectl get pods -A` showed the crashes.
   zh: |-
     DaemonSet 里的路径写错了，每个节点上的 **kube-proxy** 都崩溃了。旧规则仍然有效，直到 `__place__` 的 Pod 被替换，换了新地址。
-    Service 的端点是对的，直接访问 Pod 也正常。`kubectl get pods -A` 能看到这些崩溃。
+    Service 的端点是对的，直接访问 Pod 也正常。`kubectl get pods -A` 能看到 kube-proxy 反复崩溃。

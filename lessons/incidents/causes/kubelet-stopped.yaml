@@ -24,5 +24,5 @@ explanation:
     An interrupted update left the **kubelet** on `__node__` stopped. The containers kept running, but the control plane marked their Pods as not ready, so Services stopped using them. `__place__` could not move, because its node selector matches only this node.
     `kubectl get nodes` showed `NotReady`. The node answered `ssh`, and `systemctl status kubelet` said `inactive`.
   zh: |-
-    一次中断的更新让 `__node__` 上的 **kubelet** 一直处于停止状态。容器还在运行，但控制平面把这些 Pod 标记为未就绪，Service 就不再使用它们。`__place__` 无法迁走，因为它的节点选择算符只匹配这个节点。
+    升级意外中断，`__node__` 上的 **kubelet** 停止后没有再启动。容器还在运行，但控制平面把这些 Pod 标记为未就绪，Service 就不再使用它们。`__place__` 无法迁走，因为它的节点选择算符只匹配这个节点。
     `kubectl get nodes` 显示 `NotReady`。节点可以用 `ssh` 登录，`systemctl status kubelet` 显示 `inactive`。

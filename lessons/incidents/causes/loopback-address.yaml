@@ -20,8 +20,8 @@ hints:
     look: kubectl set env deployment/__place__ --list
 explanation:
   en: |-
-    A setting from a developer's laptop made `__place__` listen on the **loopback address**. The kubelet's probes and the Service connect to the Pod's IP address, where nothing listened.
+    `BIND=127.0.0.1`, a setting for local development, made `__place__` listen on the **loopback address**. The kubelet's probes and the Service connect to the Pod's IP address, where nothing listened.
     The probe's event said `connection refused` although the port was right. The log showed the address.
   zh: |-
-    一项来自开发者电脑的设置让 `__place__` 只监听**回环地址**。kubelet 的探针和 Service 连接的是 Pod 的 IP 地址，那里没有程序监听。
+    本地开发用的配置 `BIND=127.0.0.1` 让 `__place__` 只监听**回环地址**。探针和 Service 访问的都是 Pod IP，而程序没有监听该地址。
     端口没有错，探针的事件却报 `connection refused`。日志里写着监听的地址。

@@ -23,5 +23,5 @@ explanation:
     `__node__` was drained for maintenance, and stayed **cordoned**. Other Pods could move, but the node selector of `__place__` matches only this node.
     The Pod was `Pending`, and `kubectl get nodes` showed `SchedulingDisabled`.
   zh: |-
-    `__node__` 为了维护被腾空，之后一直处于**封锁**状态。其他 Pod 可以迁走，但 `__place__` 的节点选择算符只匹配这个节点。
+    `__node__` 因维护被腾空，之后一直处于**封锁**状态。其他 Pod 可以迁走，但 `__place__` 的节点选择算符只匹配这个节点。
     Pod 处于 `Pending`，`kubectl get nodes` 显示 `SchedulingDisabled`。

@@ -24,7 +24,7 @@ hints:
   - en: >-
       `__place__` is ready, but connections to it time out. Something drops the packets.
     zh: >-
-      `__place__` 已就绪，连接却超时。有东西在丢弃数据包。
+      `__place__` 已就绪，连接却超时。数据包在途中被丢弃了。
     look: kubectl describe networkpolicies
   - en: The policy `backend` allows only Pods with `app=frontend`. Make it allow `app=web`.
     zh: 策略 `backend` 只放行带有 `app=frontend` 的 Pod。请让它放行 `app=web`。

@@ -34,5 +34,5 @@ explanation:
     A new **NetworkPolicy** allowed port 53 without a `protocol`, which means TCP. Lookups use UDP, so `web` could not resolve any name.
     Lookups timed out in `web`, but worked in other Pods. `kubectl describe networkpolicies` showed `53/TCP`.
   zh: |-
-    新的 **NetworkPolicy** 放行 53 端口时没有写 `protocol`，也就是只放行 TCP。域名查询用的是 UDP，所以 `web` 什么名字都解析不了。
+    新的 **NetworkPolicy** 放行 53 端口时没有写 `protocol`，也就是只放行 TCP。域名查询用的是 UDP，所以 `web` 无法解析任何域名。
     `web` 里的查询超时，其他 Pod 里却正常。`kubectl describe networkpolicies` 显示的是 `53/TCP`。

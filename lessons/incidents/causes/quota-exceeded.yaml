@@ -28,7 +28,7 @@ hints:
 explanation:
   en: |-
     A new **ResourceQuota** allowed 2 Pods instead of 20. A quota does not stop running Pods, so nothing failed until the Pod of `__place__` had to be replaced.
-    The Deployment showed `0/1`, but there was no Pod. Its ReplicaSet had the event `FailedCreate`, with `exceeded quota`.
+    The Deployment showed `0/1`, but there was no Pod. Its ReplicaSet had the event `FailedCreate`, with `exceeded quota`. A ReplicaSet waits longer after each failure. Once the quota is raised, restarting the Deployments skips that wait.
   zh: |-
-    新的 **ResourceQuota** 把 20 个 Pod 写成了 2 个。配额不会停掉正在运行的 Pod，所以直到 `__place__` 的 Pod 需要替换时才出问题。
-    Deployment 显示 `0/1`，却找不到 Pod。它的 ReplicaSet 有 `FailedCreate` 事件，写着 `exceeded quota`。
+    新建 **ResourceQuota** 时，Pod 数量上限 20 被误写成了 2。配额不会停掉正在运行的 Pod，所以直到 `__place__` 的 Pod 需要替换时才出问题。
+    Deployment 显示 `0/1`，却找不到 Pod。它的 ReplicaSet 有 `FailedCreate` 事件，写着 `exceeded quota`。ReplicaSet 的重试间隔会越来越长，调高配额后重启各 Deployment，就不必再等。

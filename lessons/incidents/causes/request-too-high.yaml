@@ -1,6 +1,6 @@
 title:
   en: __place__ requested more CPU than any node has
-  zh: __place__ 请求的 CPU 超过了任何节点的容量
+  zh: __place__ 请求的 CPU 太多，没有节点能满足
 lesson: requests-and-limits
 challenge: the-third-man
 break:

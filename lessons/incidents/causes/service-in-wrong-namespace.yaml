@@ -16,7 +16,7 @@ hints:
       `web` 会把页面失败的原因写进日志。哪个调用失败了？报的是什么错？
     look: kubectl logs -l app=web --tail=5
   - en: The name `__place__` does not resolve. A short name finds only a Service in the caller's namespace.
-    zh: 名字 `__place__` 解析不了。短名字只能找到与调用方同一命名空间的 Service。
+    zh: 域名 `__place__` 无法解析。短域名只能解析到调用方所在命名空间的 Service。
     look: kubectl get services -A
   - en: The Service `__place__` is in `staging`, but its Pod is in `default`. Create it there, with port 80 and target port 8080.
     zh: Service `__place__` 在 `staging`，它的 Pod 却在 `default`。请在 `default` 创建它，端口为 80，目标端口为 8080。
@@ -25,5 +25,5 @@ explanation:
     A colleague deleted the Service `__place__`, and created it again in the wrong **namespace**. There it had another DNS name, and selected no Pods.
     `web` logged `no such host` for this name. `kubectl get services -A` showed where the Service was.
   zh: |-
-    同事删除了 Service `__place__`，重建时却用错了**命名空间**。它的 DNS 名字因此变了，也选不到任何 Pod。
-    `web` 的日志对这个名字报 `no such host`。`kubectl get services -A` 能看出 Service 在哪里。
+    同事删除了 Service `__place__`，重建时却用错了**命名空间**。它的域名因此变了，也选不到任何 Pod。
+    `web` 的日志显示，解析该域名时报 `no such host`。`kubectl get services -A` 能看出 Service 在哪里。

@@ -1,6 +1,6 @@
 title:
   en: __place__ did not tolerate a new taint on __node__
-  zh: __place__ 不能容忍 __node__ 上新加的污点
+  zh: __node__ 新加了污点，__place__ 却没有相应的容忍度
 lesson: affinity-and-taints
 challenge: two-empty-machines
 break:
@@ -24,7 +24,7 @@ hints:
 explanation:
   en: |-
     An administrator reserved `__node__` for `__place__` with a **taint**, but gave `__place__` no toleration, and its `nodeSelector` allows no other node. `NoSchedule` does not affect running Pods, so nothing failed until the Pod was replaced.
-    The Pod was `Pending`, its event mentioned untolerated taints, and `kubectl describe node` listed them.
+    The Pod was `Pending`, its event mentioned untolerated taints, and `kubectl describe node` listed them. Removing the taint also works, but ends the reservation.
   zh: |-
     管理员用**污点**把 `__node__` 留给 `__place__` 专用，却没有给 `__place__` 添加容忍度，而它的 `nodeSelector` 又不允许使用其他节点。`NoSchedule` 不影响正在运行的 Pod，所以直到 Pod 被替换时才出问题。
-    Pod 处于 `Pending`，事件提到了不能容忍的污点，`kubectl describe node` 会列出这些污点。
+    Pod 处于 `Pending`，事件显示存在 Pod 未容忍的污点，可用 `kubectl describe node` 查看。去掉污点也能恢复，但节点就不再是专用的了。

@@ -15,7 +15,7 @@ hints:
     zh: Service 把连接转发给它的端点。每个 Service 都有端点吗？
     look: kubectl get endpointslices
   - en: The Service `__place__` selects a label that its Pods do not have. Make the selector match the Pods.
-    zh: Service `__place__` 选择了一个它的 Pod 没有的标签。请让选择算符与 Pod 匹配。
+    zh: Service `__place__` 要求的标签中，有一个是 Pod 没有的。请让选择算符与 Pod 匹配。
     look: kubectl get services,pods -o wide --show-labels
 explanation:
   en: |-

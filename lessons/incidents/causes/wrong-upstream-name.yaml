@@ -26,5 +26,5 @@ explanation:
     The **ConfigMap** `settings` said `__typo__`, but the Service is named `__place__`. A corrected value reaches an environment variable only when the container starts again.
     `web` logged `no such host`. Compare the name in such an error with `kubectl get services`.
   zh: |-
-    **ConfigMap** `settings` 里写的是 `__typo__`，而 Service 的名字是 `__place__`。改正后的值要等容器重新启动，才会进入环境变量。
+    **ConfigMap** `settings` 里写的是 `__typo__`，而 Service 的名字是 `__place__`。改正后的值要等容器重新启动，才会在环境变量中生效。
     `web` 的日志报 `no such host`。请把这类错误里的名字和 `kubectl get services` 对比一下。

@@ -13,7 +13,7 @@ const causes: { readonly [Is in keyof RequestCauses]: (values: RequestCauses[Is]
   noEndpoints: ({ service }) =>
     `The Service \`${service}\` had no ready endpoint, so no Pod got the request.`,
   endpointsNotApplied: ({ service, isProxied }) =>
-    `The Service \`${service}\` had a ready endpoint, but ${router(isProxied)} had none for this port yet.`,
+    `The Service \`${service}\` had a ready endpoint, but ${router(isProxied)} had none for this port yet. A Pod that has just become ready gets requests only after a short delay.`,
   rulesOutdated: ({ node, service }) =>
     `kube-proxy was not running on \`${node}\`, so that node's rules still had the old endpoints of the Service \`${service}\`.`,
   nodeDown: ({ node, isOff, isReady }) =>
@@ -44,7 +44,7 @@ const causes: { readonly [Is in keyof RequestCauses]: (values: RequestCauses[Is]
   noResponse: () =>
     'The Pod got the request, but had not answered when the caller gave up. Its program was overloaded, slow or stuck.',
   packetDropped: ({ node, reason }) =>
-    `A packet of this request was dropped on \`${node}\` (\`${reason}\`).`,
+    `A packet of this request was dropped ${reason.startsWith('filter ') ? 'by the firewall, iptables, ' : ''}on \`${node}\` (\`${reason}\`).`,
   proxyResponse: ({ status }) => `The Ingress controller itself answered with HTTP ${status}.`,
   notHttp: () => 'The program on this port of the Pod did not answer in HTTP.',
   errorResponse: ({ status, text, image }) =>

@@ -110,7 +110,7 @@ export const findings = {
     },
     none: (when: string) => `No request has ended ${when}.`,
     served: (count: number, when: string) =>
-      `${count === 1 ? '1 request was' : `All ${count} requests were`} served ${when}.`,
+      `${count === 1 ? '1 request was' : count === 2 ? 'Both requests were' : `All ${count} requests were`} served ${when}.`,
     failed: (failed: number, total: number, when: string) =>
       `${failed} of ${total} ${total === 1 ? 'request' : 'requests'} failed ${when}.`,
     versions: (images: readonly string[]) => `The answers came from ${images.join(', ')}.`,
@@ -126,11 +126,10 @@ export const findings = {
       meanMs: (ms, need) => `An answer took ${ms} ms on average${goalNeeds(need)}.`,
       slowestMs: (ms, need) => `The slowest answer took ${ms} ms${goalNeeds(need)}.`,
       secondsWithoutFailure: (seconds, need) =>
-        `The time without a failure is ${seconds} s${goalNeeds(need)}.`,
+        `Requests have been served for ${seconds} s without a failure${goalNeeds(need)}.`,
     } as Readonly<Record<string, (value: number, need: string) => string>>,
     countsAgain: {
       sinceRollout: 'The count starts again with the next rollout.',
-      sinceRateChange: 'The count starts again when the rate changes.',
     } as Readonly<Record<string, string>>,
     restart: (button: string) => `To try again, click “${button}”.`,
   },

@@ -54,7 +54,7 @@ export const messages = {
   commands: 'Your commands',
   noCommands: 'You ran no commands.',
   changed: 'Changed something',
-  looked: 'Only looked',
+  looked: 'Changed nothing',
   commandNumbers: (numbers: string, kind: string) => `Command ${numbers}: ${kind}`,
   path: 'Path',
   error: 'Error',

@@ -16,9 +16,9 @@ export const messages: typeof english = {
   podOn: (node) => `${node} 上的 Pod`,
   failedHere: '在这里失败',
   sentenceGap: '',
-  withheld: '找出原因是你的任务，所以这里不显示 Pod 对其他 Service 的调用。',
+  withheld: '原因需要你自己排查，所以这里不显示 Pod 对其他 Service 的调用。',
   why: '为什么？',
-  upstream: (caller, called) => `\`${caller}\` 需要 \`${called}\` 的响应。`,
+  upstream: (caller, called) => `\`${caller}\` 依赖 \`${called}\` 的响应。`,
   unknown: '从这一刻的集群状态看不出请求失败的原因。',
   causes: {
     targetMissing: ({ kind, name }) => `${kind} \`${name}\` 当时不存在。`,
@@ -28,7 +28,7 @@ export const messages: typeof english = {
     noEndpoints: ({ service }) =>
       `Service \`${service}\` 当时没有就绪的端点，所以没有 Pod 收到这个请求。`,
     endpointsNotApplied: ({ service, isProxied }) =>
-      `Service \`${service}\` 有就绪的端点，但${router(isProxied)}里还没有这个端口的端点。`,
+      `Service \`${service}\` 有就绪的端点，但${router(isProxied)}里，这个端口还没有后端。Pod 刚就绪时，要稍等片刻才会收到请求。`,
     rulesOutdated: ({ node, service }) =>
       `\`${node}\` 上的 kube-proxy 没有运行，所以该节点的规则里仍是 Service \`${service}\` 的旧端点。`,
     nodeDown: ({ node, isOff, isReady }) =>
@@ -56,7 +56,7 @@ export const messages: typeof english = {
       `请求被发往 Pod 的 ${port} 端口，但没有程序监听该端口。已打开的端口：${open}。`,
     noResponse: () => 'Pod 收到了请求，但直到调用方放弃时仍未响应。它的程序过载、太慢或卡住了。',
     packetDropped: ({ node, reason }) =>
-      `这个请求的数据包在 \`${node}\` 上被丢弃（\`${reason}\`）。`,
+      `这个请求的数据包在 \`${node}\` 上被${reason.startsWith('filter ') ? ' iptables 防火墙' : ''}丢弃（\`${reason}\`）。`,
     proxyResponse: ({ status }) => `HTTP ${status} 是 Ingress 控制器自己返回的。`,
     notHttp: () => 'Pod 这个端口上的程序没有用 HTTP 响应。',
     errorResponse: ({ status, text, image }) =>

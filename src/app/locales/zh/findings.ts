@@ -95,11 +95,10 @@ export const findings: FindingMessages = {
       meanMs: (ms, need) => `平均响应时间为 ${ms} 毫秒${goalNeeds(need, '毫秒')}。`,
       slowestMs: (ms, need) => `最慢的响应用了 ${ms} 毫秒${goalNeeds(need, '毫秒')}。`,
       secondsWithoutFailure: (seconds, need) =>
-        `连续没有失败的时间为 ${seconds} 秒${goalNeeds(need, '秒')}。`,
+        `请求已连续成功 ${seconds} 秒${goalNeeds(need, '秒')}。`,
     },
     countsAgain: {
       sinceRollout: '下一次更新时会重新计数。',
-      sinceRateChange: '速率改变后会重新计数。',
     },
     restart: (button) => `要再试一次，请点击“${button}”。`,
   },

@@ -3,7 +3,7 @@ import type { messages as english } from '../en/on-call.ts';
 
 export const messages: typeof english = {
   title: '值班',
-  about: '一家商店正在接待访客，突然出了故障。你只能看到症状：找出原因，把它修好，再看复盘报告。',
+  about: '一家在线商店突然出了故障。你只能看到症状：找出原因，把它修好，再看复盘报告。',
   levelLabel: '难度',
   level: (level) => `难度 ${level}`,
   levels: { 1: '一个原因', 2: '两个原因，都在商店里', 3: '一个在商店，一个在集群' },
@@ -50,7 +50,7 @@ export const messages: typeof english = {
   commands: '你的命令',
   noCommands: '你没有运行任何命令。',
   changed: '做了更改',
-  looked: '只是查看',
+  looked: '未做更改',
   commandNumbers: (numbers, kind) => `命令 ${numbers}：${kind}`,
   path: '路径',
   error: '错误',
