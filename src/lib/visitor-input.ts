@@ -44,6 +44,12 @@ export const hasVisitorsShape = ({ to, rate }: Record<string, unknown>): boolean
   isObject(to) &&
   ['kind', 'namespace', 'name'].every((field) => typeof to[field] === 'string');
 
+/** Returns the requests a second of all visitors, without `hey`. */
+export function totalRate(streams: readonly Pick<VisitorStream, 'to' | 'rate'>[]): number {
+  const total = streams.reduce((sum, { to, rate }) => sum + (to === undefined ? 0 : rate), 0);
+  return Number(total.toFixed(3));
+}
+
 /** Returns the reason why a world with these streams refuses an input, if it does. */
 export function visitorsProblem(
   { to, rate }: VisitorsInput,
@@ -56,8 +62,7 @@ export function visitorsProblem(
   if (!(rate >= minVisitorRate && rate <= maxVisitorRate))
     return `the rate must be from ${minVisitorRate} to ${maxVisitorRate} requests a second, not ${rate}`;
   const id = visitorStreamId(to, firstCluster);
-  let total = rate;
-  for (const other of streams) if (other.to !== undefined && other.id !== id) total += other.rate;
+  const total = totalRate([...[...streams].filter((other) => other.id !== id), { to, rate }]);
   return total > maxVisitorRate
     ? `all visitors together may send ${maxVisitorRate} requests a second, and this would make ${total}`
     : undefined;

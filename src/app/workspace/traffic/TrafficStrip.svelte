@@ -11,7 +11,7 @@
   import { withFuture } from './branch-traffic.ts';
   import { bucketsIn, versionsOf } from './chart-layout.ts';
   import { trafficMessages } from './messages.ts';
-  import { totalRate } from './rates.ts';
+  import { totalRate } from '../../../lib/visitor-input.ts';
   import TrafficChart from './TrafficChart.svelte';
   import TrafficDetails from './TrafficDetails.svelte';
   import TrafficLegend from './TrafficLegend.svelte';

@@ -1,5 +1,5 @@
 /** Starts, changes and stops visitors from the page. */
-import { visitorStreamId } from '../../../lib/visitor-input.ts';
+import { totalRate, visitorStreamId } from '../../../lib/visitor-input.ts';
 import {
   defaultVisitorRate,
   type VisitorStream,
@@ -8,7 +8,7 @@ import {
 import { isAudience, isBoard } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { trafficMessages } from './messages.ts';
-import { rateProblem, totalRate } from './rates.ts';
+import { rateProblem } from './rates.ts';
 
 /** Whether this page offers controls for visitors. */
 export const canSendVisitors = (): boolean =>

@@ -1,13 +1,7 @@
 /** Reads and checks the rate that a learner types. */
 import { minVisitorRate } from '../../../lib/visitor-input.ts';
-import { maxVisitorRate, type VisitorStream } from '../../../lib/visitors.ts';
+import { maxVisitorRate } from '../../../lib/visitors.ts';
 import type { messages } from '../../locales/en/traffic.ts';
-
-/** Returns the requests a second of all visitors, without `hey`. */
-export function totalRate(streams: readonly VisitorStream[]): number {
-  const total = streams.reduce((sum, { to, rate }) => sum + (to === undefined ? 0 : rate), 0);
-  return Number(total.toFixed(3));
-}
 
 /** Reads a decimal number, also in full-width digits. Returns NaN for anything else. */
 export function parseRate(text: string): number {
