@@ -57,7 +57,7 @@ steps:
       - id: on-both-workers
         cel: >-
           isReady(deploy["web"]) && !pods.exists(p, selects(deploy["web"].spec.selector, p) && has(p.metadata.deletionTimestamp))
-          && ["worker-1", "worker-2"].all(n, podsOf(deploy["web"]).exists(p, p.spec.nodeName == n))
+          && ["worker-1", "worker-2"].all(n, n in podsOf(deploy["web"]).map(p, p.spec.nodeName))
     hints:
       - {id: where-it-goes}
       - id: counts-the-control-plane
@@ -117,7 +117,7 @@ steps:
       - id: prepared
         eventually: >-
           ["worker-1", "worker-2"].all(n, machines[n].isOn
-          && [deploy["stock"], deploy["checkout"]].all(d, isReady(d) && podsOf(d).exists(p, p.spec.nodeName == n)))
+          && [deploy["stock"], deploy["checkout"]].all(d, isReady(d) && n in podsOf(d).map(p, p.spec.nodeName)))
       - id: recovered
         needs: [prepared]
         cel: '!machines["worker-2"].isOn && !isReady(no["worker-2"]) && visitors.secondsWithoutFailure >= 10'
