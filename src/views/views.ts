@@ -189,6 +189,11 @@ export interface Tick {
 export interface ViewUpdate {
   readonly now: number;
   readonly reset: boolean;
+  /**
+   * Set if a seek has led here. Machines, objects and ticks are changes as usual, and whatever is
+   * absent is unchanged. `flights`, `story`, `traffic` and each listed terminal are whole.
+   */
+  readonly isJump?: true;
   readonly machines: readonly MachineView[];
   /** Absent when there are none. */
   readonly hollowNodes?: readonly HollowNodeView[];

@@ -11,6 +11,7 @@ const calls: Readonly<Record<DirectorMethod, true>> = {
   pause: true,
   setPace: true,
   setBreakpoints: true,
+  scrub: true,
   seek: true,
   step: true,
   undo: true,

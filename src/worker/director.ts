@@ -193,6 +193,10 @@ export class SessionDirector implements Director {
     this.player.breakpoints.wanted = breakpoints;
   }
 
+  scrub(at: number): Promise<void> {
+    return this.seek(at);
+  }
+
   async seek(at: number): Promise<void> {
     if (this.isStartingIncident) return;
     await this.goTo(Math.max(0, Math.min(at, this.timeline.current.until)));

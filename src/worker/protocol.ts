@@ -118,6 +118,8 @@ export interface Playback {
   readonly canUndo: boolean;
   readonly whatIf?: PendingWhatIf;
   readonly isSeeking: boolean;
+  /** The views are kept ones, and the world has not reached their time yet. */
+  readonly isKept?: true;
   /** The breakpoint that paused playback. */
   readonly stoppedBy?: string;
   /** The details, if that was a breakpoint on a statechart's state. */
@@ -216,7 +218,9 @@ export interface Director {
   /** @param allowance simulated ms after which the clock stops, until more is allowed. For tests. */
   setPace(pace: Pace, allowance?: number): Promise<void>;
   setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void>;
-  /** Seeks to a time on the current branch. */
+  /** Pauses and shows the kept views of a time. The world follows only once a call needs it. */
+  scrub(at: number): Promise<void>;
+  /** Shows the kept views of a time on the current branch, and resolves when the world is there. */
   seek(at: number): Promise<void>;
   /** Moves to the next (or previous) write, and pauses. */
   step(direction: 1 | -1): Promise<void>;

@@ -124,6 +124,10 @@ export class LiveDirector implements Director {
     await this.past?.director.setBreakpoints(breakpoints);
   }
 
+  scrub(at: number): Promise<void> {
+    return this.seek(at);
+  }
+
   async seek(at: number): Promise<void> {
     const end = Math.min(this.sentUntil, this.live.world.now);
     if (at > end - nearNow) return this.returnToPresent();
