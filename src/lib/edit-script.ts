@@ -1,8 +1,4 @@
-/**
- * Computes the edits between two lists of lines, as GNU diff does. The `diff` library finds the
- * shortest edit script (Myers). Ambiguous changes are placed as in diffutils' analyze.c
- * (shift_boundaries).
- */
+/** Computes the edits between two lists of lines. The `diff` library finds the fewest (Myers). */
 import { diffArrays } from 'diff/lib/diff/array.js';
 
 /** A line that is kept, deleted or inserted. */
@@ -47,8 +43,8 @@ export function editScript(
 ): readonly Edit[] {
   const [a, b] = [sideOf(before.map(keyOf)), sideOf(after.map(keyOf))];
   markChanges(a, b);
-  shiftBoundaries(a, b.changed);
-  shiftBoundaries(b, a.changed);
+  placeChanges(a, b);
+  placeChanges(b, a);
   const edits: Edit[] = [];
   let [i, j] = [0, 0];
   while (i < before.length || j < after.length) {
@@ -102,48 +98,41 @@ function sharedLines(own: Side, other: Side, head: number, tail: number): readon
   return places;
 }
 
+/** Returns the indexes of a side's unchanged lines, between -1 and the number of its lines. */
+const keptIndexes = ({ lines, changed }: Side): number[] => [
+  -1,
+  ...[...lines.keys()].filter((i) => changed[i] === 0),
+  lines.length,
+];
+
 /**
- * Moves each run of changed lines as GNU diff does: down as far as possible, merging with runs that
- * it meets, or to the matching change on the other side if there is one.
+ * Chooses which of several equal lines count as unchanged. Changes are joined where possible, and
+ * stand beside a change of the other side, or else as late as possible.
  */
-function shiftBoundaries({ lines, changed }: Side, other: Uint8Array): void {
-  let [i, j] = [0, 0];
-  const skip = (step: 1 | -1) => {
-    j += step;
-    while (other[j] === 1) j += step;
+function placeChanges(side: Side, other: Side): void {
+  const [kept, otherKept] = [keptIndexes(side), keptIndexes(other)];
+  const at = (k: number): number => kept[k] ?? 0;
+  const keepInstead = (k: number, index: number): void => {
+    if (side.lines[index] === side.lines[at(k)]) kept[k] = index;
   };
-  for (;;) {
-    for (; i < lines.length && changed[i] === 0; i += 1) {
-      while (other[j] === 1) j += 1;
-      j += 1;
+  const last = kept.length - 2;
+  for (let k = last; k > 0; k -= 1) keepInstead(k, at(k + 1) - 1);
+  for (let k = 1; k <= last; k += 1) keepInstead(k, at(k - 1) + 1);
+  for (let k = 1; k <= last + 1; k += 1) {
+    const size = changesBefore(kept, k);
+    if (size === 0) continue;
+    const canPass = (n: number): boolean => side.lines[at(n)] === side.lines[at(n) + size];
+    let to = k;
+    while (changesBefore(otherKept, to) === 0 && canPass(to - 1)) {
+      to -= 1;
+      if (changesBefore(kept, to) > 0) break;
     }
-    if (i === lines.length) return;
-    let start = i;
-    while (changed[i] === 1) i += 1;
-    while (other[j] === 1) j += 1;
-    const up = () => {
-      changed[--start] = 1;
-      changed[--i] = 0;
-      skip(-1);
-    };
-    let length: number;
-    let counterpart: number;
-    do {
-      length = i - start;
-      while (start > 0 && lines[start - 1] === lines[i - 1]) {
-        up();
-        while (changed[start - 1] === 1) start -= 1;
-      }
-      counterpart = other[j - 1] === 1 ? i : Infinity;
-      while (i < lines.length && lines[start] === lines[i]) {
-        changed[start++] = 0;
-        changed[i++] = 1;
-        while (changed[i] === 1) i += 1;
-        const from = j + 1;
-        skip(1);
-        if (j > from) counterpart = i;
-      }
-    } while (length !== i - start);
-    while (counterpart < i) up();
+    if (changesBefore(otherKept, to) > 0) for (let n = to; n < k; n += 1) kept[n] = at(n) + size;
   }
+  side.changed.fill(1);
+  for (const index of kept.slice(1, -1)) side.changed[index] = 0;
 }
+
+/** Returns the number of changed lines just before the unchanged line `k`. */
+const changesBefore = (kept: readonly number[], k: number): number =>
+  (kept[k] ?? 0) - (kept[k - 1] ?? 0) - 1;
