@@ -11,7 +11,6 @@ import { canonicalQuantity } from './quantity.ts';
 import {
   definitionOf,
   hasDefinition,
-  fieldsOf,
   toSchema,
   type Definition,
   type Schema,
@@ -333,9 +332,3 @@ function valueName(schema: Schema, value: Json): string {
   const isNumeric = schema.type === 'integer' || schema.type === 'int-or-string';
   return isNumeric ? `number ${value}` : 'number';
 }
-
-/** Returns the required top-level fields that an object lacks, as a quick check for editors. */
-export const missingRequired = (schema: Schema | string, value: JsonObject): readonly string[] =>
-  [...fieldsOf(toSchema(schema))]
-    .filter(([key, field]) => field.required === true && value[key] === undefined)
-    .map(([key]) => key);

@@ -167,12 +167,6 @@ export function tooMany(field: string, actual: number, max: number): FieldError 
   return { type: 'FieldValueTooMany', field, message: `${head}: ${detail}` };
 }
 
-export const internalFieldError = (field: string, detail: string): FieldError => ({
-  type: 'InternalError',
-  field,
-  message: withDetail('Internal error', detail),
-});
-
 /** Formats an error as `metadata.name: Required value: …`. */
 export const fieldErrorText = ({ field, message }: FieldError): string => `${field}: ${message}`;
 

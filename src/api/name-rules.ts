@@ -19,7 +19,6 @@ const labelFormat = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
 const subdomainFormat = `${labelFormat}(\\.${labelFormat})*`;
 const dns1035Format = '[a-z]([-a-z0-9]*[a-z0-9])?';
 const underscored = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
-const identifierFormat = '[A-Za-z_][A-Za-z0-9_]*';
 const envNameFormat = '[-._a-zA-Z][-._a-zA-Z0-9]*';
 const configKeyFormat = '[-._a-zA-Z0-9]+';
 const percentFormat = '[0-9]+%';
@@ -33,7 +32,6 @@ const dnsLabel = whole(labelFormat);
 const subdomain = whole(subdomainFormat);
 const underscoredSubdomain = whole(`${underscored}(\\.${underscored})*`);
 const dns1035 = whole(dns1035Format);
-const identifier = whole(identifierFormat);
 const envName = whole(envNameFormat);
 const configKey = whole(configKeyFormat);
 const percent = whole(percentFormat);
@@ -179,19 +177,6 @@ export const isWildcardDnsSubdomain: Rule = regexRule(
       'and end with an alphanumeric character',
     wildcardFormat,
     '*.example.com',
-  ),
-);
-
-export const isCIdentifier: Rule = regexRule(
-  Infinity,
-  identifier,
-  formatMessage(
-    "a valid C identifier must start with alphabetic character or '_', followed by a string of " +
-      "alphanumeric characters or '_'",
-    identifierFormat,
-    'my_name',
-    'MY_NAME',
-    'MyName',
   ),
 );
 

@@ -216,10 +216,6 @@ export const formatLabels = (labels: Labels): string =>
     .map((key) => `${key}=${labels?.[key] ?? ''}`)
     .join(',');
 
-/** Pairs as a selector: `{app: 'web'}` → `app=web`. */
-export const selectorOfPairs = (pairs: Readonly<Record<string, string>>): readonly Requirement[] =>
-  sorted(Object.entries(pairs).map(([key, value]) => ({ key, operator: '=', values: [value] })));
-
 /** Validates a LabelSelector, with the messages of apis/meta/v1/validation. */
 export function validateLabelSelector(
   selector: LabelSelectorObject | undefined,

@@ -290,9 +290,6 @@ export const timeout = (message: string, retryAfterSeconds = 0): Status =>
 export const internalError = (message: string): Status =>
   failure(500, 'InternalError', `Internal error occurred: ${message}`, { causes: [{ message }] });
 
-/** For an error that has no specific Status upstream. */
-export const unknownError = (message: string): Status => failure(500, undefined, message);
-
 /** For a create with a resourceVersion. Upstream's storage layer returns it with no reason. */
 export const versionOnCreate = (): Status =>
   failure(500, undefined, 'resourceVersion should not be set on objects to be created');
@@ -316,7 +313,3 @@ export const notAcceptable = (accepted: readonly string[]): Status =>
     'NotAcceptable',
     'only the following media types are accepted: ' + accepted.join(', '),
   );
-
-/** For a PatchError with code 422. The API server hides the details from the client. */
-export const unprocessable = (): Status =>
-  failure(422, 'Invalid', 'the server rejected our request due to an error in our request', {});

@@ -87,9 +87,6 @@ const SEVERITY: Readonly<Record<DisplayState, number>> = {
   ready: 0,
 };
 
-/** The lowest severity that counts as a problem. */
-export const PROBLEM_SEVERITY = 7;
-
 export const severityOf = (look: DisplayState): number => SEVERITY[look];
 
 /** Summarizes the Pods that are not Ready, worst first: `2 CrashLoopBackOff · 1 Pending`. */

@@ -71,8 +71,6 @@ export function findAll(path: string, object: Json): readonly Json[] {
   return walk(stepsOf(path) ?? [{ type: 'index', index: -1 }], object);
 }
 
-export const isSimplePath = (path: string): boolean => stepsOf(path) !== undefined;
-
 /** Returns the field names of a simple path such as `.spec.replicas`. */
 export const fieldNames = (path: string): readonly string[] =>
   (stepsOf(path) ?? []).map((step) => (step.type === 'field' ? step.name : ''));

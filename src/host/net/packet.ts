@@ -103,10 +103,6 @@ export const blankPacket = (id: number, site: number): Packet => ({
   mark: 0,
 });
 
-/** Formats an endpoint as `10.244.1.2:80`. ICMP has no ports. */
-export const endpointText = (protocol: Protocol, ip: string, port: number): string =>
-  protocol === 'icmp' ? ip : `${ip}:${port}`;
-
 export const hostPortText = ({ ip, port }: Endpoint): string => `${ip}:${port}`;
 
 /** The two ends of a packet, as the trace shows them. */

@@ -80,10 +80,6 @@ export class Store {
     return { revision, compacted, versions, log: [...log] };
   }
 
-  get keyCount(): number {
-    return this.keys.size;
-  }
-
   get(key: string): KeyValue | undefined {
     const versions = this.records.get(key)?.versions;
     const last = versions?.[versions.length - 1];

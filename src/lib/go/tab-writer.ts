@@ -40,10 +40,6 @@ export class TabWriter {
     return lines.map((line) => pad(line, widths.get(line) ?? [])).join('\n');
   }
 
-  resetWidths(): void {
-    this.remembered = [];
-  }
-
   /**
    * Computes the cell widths. A column is a run of lines that all have a tab-terminated cell there.
    */

@@ -194,7 +194,6 @@ export const messages = {
     'Ctrl+Z (suspend) is not simulated. Use another terminal, or stop the command with Ctrl+C.',
   plainText: 'Plain text',
   plainTextHint: 'The console as ordinary text, for screen readers',
-  terminalView: 'Terminal',
   commandLine: 'Command',
   run: 'Run',
   consoleLog: 'Console output',
@@ -217,7 +216,6 @@ export const messages = {
   yaml: 'YAML',
   chart: 'State diagram',
   why: 'Why?',
-  noWhy: 'No changes to this object are recorded.',
   /** Translates the title of a table in the inspector. */
   tables: (title: string) => title,
   by: 'by',
