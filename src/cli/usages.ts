@@ -9,7 +9,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   start-up *    run of one command
   replay *      replay of a session of --minutes (60), with ten commands a minute
   night *       run of an idle cluster, for 8 times as long
-  fleet *       --pods (1000) on a fleet of --nodes (100); the baseline has real machines
+  fleet *       --pods (1000) on a fleet of --nodes (100)
   large-fleet   ten times as many Pods and nodes, as cost per Pod
   per-pod       CPU and memory per Pod on 1, 10 and 50 times --nodes
   idle-fleet    memory and speed of 50 times --nodes
@@ -22,8 +22,8 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
 An unknown name lists the other benchmarks.
 
 * With --baseline, also measures that checkout, and prints the ratio. The commands run side by side
-on one core, or in turn without taskset. The targets are ratios to cd656bc. To build it:
-  git worktree add ../baseline cd656bc
+on one core, or in turn without taskset. The targets are ratios to 63f09cf5. To build it:
+  git worktree add ../baseline 63f09cf5
   (cd ../baseline && npm ci && npm run build && node bin/kubarium.js --help)
   npx kubarium bench --baseline ../baseline --only start-up,replay,night,fleet
 `;

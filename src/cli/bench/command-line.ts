@@ -2,7 +2,7 @@
  * Measures the CPU time of whole `kubarium` commands, beside those of a baseline. Only `run` and
  * `replay` are used, so that any release can be the baseline.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { SessionFile } from '../../session/session-file.ts';
 import {
@@ -54,12 +54,12 @@ function withBuilds(baseline: string | undefined, measure: Measure): Rows {
 const cpuSamples = (runs: number, jobs: readonly NodeJob[]) =>
   repeat(runs, async () => (await runSideBySide(jobs)).map(({ cpuSeconds }) => cpuSeconds));
 
-const againstBaseline = { other: 'baseline', unit: 'CPU s' };
+const againstBaseline = { other: 'baseline', unit: 'CPU s', aim: '<= 1.1' };
 
 export const measureStartUp = ({ baseline, runs }: BenchOptions): Rows =>
   withBuilds(baseline, async (builds, firstRunSeconds) => [
     ...compare(
-      { ...againstBaseline, name: 'run of one command', aim: '<= 0.5' },
+      { ...againstBaseline, name: 'run of one command' },
       await cpuSamples(runs, builds.map(getNodes)),
     ),
     measurement('first run, which makes the snapshot', firstRunSeconds, 'CPU s'),
@@ -76,7 +76,7 @@ export const measureReplay = ({ baseline, runs, minutes }: BenchOptions): Rows =
       build.job(['replay', build.session], '', recordedHashOf(build.session)),
     );
     const name = `replay of ${minutes} min`;
-    return compare({ ...againstBaseline, name, aim: '<= 0.25' }, await cpuSamples(runs, replays));
+    return compare({ ...againstBaseline, name }, await cpuSamples(runs, replays));
   });
 
 /** Returns a pattern for the hash that a complete replay prints. */
@@ -90,7 +90,7 @@ export const measureIdleNight = ({ baseline, runs, minutes }: BenchOptions): Row
     const script = `sleep ${minutes * 8 * 60} && kubectl get nodes | grep -c ' Ready '`;
     const jobs = builds.map((build) => build.job(['run'], script, /^3\n$/));
     const name = `${Number(((minutes * 8) / 60).toFixed(1))} idle hours`;
-    return compare({ ...againstBaseline, name, aim: '<= 0.33' }, await cpuSamples(runs, jobs));
+    return compare({ ...againstBaseline, name }, await cpuSamples(runs, jobs));
   });
 
 /** Returns a job that boots a world, and runs it until a Deployment's Pods are all Ready. */
@@ -103,14 +103,15 @@ function podsJob(build: Build, world: string, pods: number): NodeJob {
   return build.job(['run', '--world', world], script, new RegExp(`\n${pods}$`));
 }
 
-/** The baseline runs real machines: it may have no hollow nodes. */
+/** A baseline without hollow nodes runs real machines. */
 export const measureFleet = ({ baseline, runs, pods = 1_000, nodes }: BenchOptions): Rows =>
   withBuilds(baseline, async (builds) => {
-    const [fleet, real] = [fleetOf(nodes), `nodes-${nodes}`];
-    const jobs = builds.map((build) => podsJob(build, build.isBaseline ? real : fleet, pods));
+    const fleet = fleetOf(nodes);
+    const other = existsSync(`${baseline}/src/programs/hollow-nodes`) ? fleet : `nodes-${nodes}`;
+    const jobs = builds.map((build) => podsJob(build, build.isBaseline ? other : fleet, pods));
     const name = `boot ${fleet}, ${pods} Pods`;
     return compare(
-      { name, other: `baseline's ${real}`, unit: 'CPU s', aim: '<= 0.25' },
+      { ...againstBaseline, name, other: `baseline's ${other}` },
       await cpuSamples(runs, jobs),
     );
   });
