@@ -8,13 +8,7 @@ import { goQuote } from '../lib/go/text.ts';
 import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import { ParseError } from '../lib/parse-error.ts';
 import { canonicalQuantity } from './quantity.ts';
-import {
-  definitionOf,
-  hasDefinition,
-  toSchema,
-  type Definition,
-  type Schema,
-} from './schema.ts';
+import { definitionOf, hasDefinition, toSchema, type Definition, type Schema } from './schema.ts';
 import { goTimeError, goTypeOf, converterError } from './go/types.ts';
 import { zeroFields, zeroOf } from './go/zero-values.ts';
 import type { FieldUse } from './schema/availability.ts';

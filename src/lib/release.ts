@@ -4,10 +4,10 @@
 declare const RELEASE_COMMIT: string | undefined;
 
 /** The version in package.json. */
-const version = '0.2.0';
+const version = '1.0.0';
 const commit = typeof RELEASE_COMMIT === 'undefined' ? '' : RELEASE_COMMIT;
 
-/** `0.2.0+abc1234`, or only the version if the build does not know its commit. */
+/** `1.0.0+abc1234`, or only the version if the build does not know its commit. */
 export const currentRelease: string = commit === '' ? version : `${version}+${commit}`;
 
 /** The release of every file that names none. */
