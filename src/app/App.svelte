@@ -188,7 +188,7 @@
       {/if}
     {/snippet}
   </PaneGrid>
-  {#if world.selected ?? world.lesson?.diagram}
+  {#if world.selected ?? panes.hasStepDiagram}
     {#await import('./workspace/diagrams/DiagramQuery.svelte') then { default: DiagramQuery }}<DiagramQuery
       />{/await}
   {/if}

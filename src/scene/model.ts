@@ -65,6 +65,7 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   const touched =
     revealed?.join() !== model.revealed?.join() ||
     update.reset ||
+    update.isJump ||
     (update.story ?? update.cards ?? update.notSimulated) !== undefined ||
     (update.hollowNodes ?? update.podChanges ?? update.hasOtherWrites) !== undefined ||
     update.machines.length + update.pods.length + update.owners.length > 0 ||
@@ -83,9 +84,11 @@ export function applyUpdate(model: SceneModel, update: ViewUpdate): SceneModel {
   for (const owner of update.owners) model.owners.set(owner.uid, owner);
   for (const service of update.services) model.services.set(service.uid, service);
   for (const card of update.cards ?? []) model.cards.set(card.uid, card);
-  model.flights = mergeFlights(model.flights, update);
+  for (const views of [model.pods, model.owners, model.services, model.cards])
+    reorder(views, update.order ?? []);
+  model.flights = mergeFlights(update.isJump ? [] : model.flights, update);
   if (update.ticks.length > 0) model.ticks = mergeTicks(model.ticks, update.ticks);
-  if (update.reset) model.story = [];
+  if (update.reset || (update.isJump && update.story)) model.story = [];
   if (update.story !== undefined) model.story = mergeSentences(model.story, update);
   model.notSimulated = update.notSimulated ?? (update.reset ? [] : model.notSimulated);
   if (touched) model.version += 1;
@@ -109,6 +112,13 @@ function remove(model: SceneModel, uid: string): void {
   model.owners.delete(uid);
   model.services.delete(uid);
   model.cards.delete(uid);
+}
+
+function reorder(views: Map<string, unknown>, uids: readonly string[]): void {
+  for (const uid of uids) {
+    const view = views.get(uid);
+    if (views.delete(uid)) views.set(uid, view);
+  }
 }
 
 function mergeFlights(flights: readonly Flight[], update: ViewUpdate): Flight[] {

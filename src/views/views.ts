@@ -194,6 +194,8 @@ export interface ViewUpdate {
    * absent is unchanged. `flights`, `story`, `traffic` and each listed terminal are whole.
    */
   readonly isJump?: true;
+  /** In a jump that brings objects back: the uids of all objects, in the order of a reset. */
+  readonly order?: readonly string[];
   readonly machines: readonly MachineView[];
   /** Absent when there are none. */
   readonly hollowNodes?: readonly HollowNodeView[];

@@ -38,6 +38,19 @@ export class TerminalFeed {
     for (const text of own) this.#take(text, isReset || text.isClosed === true);
   }
 
+  /**
+   * Takes this terminal's whole text after a seek, if it has changed.
+   * @param isArrival whether the world has caught up. More text is then ordinary output, so that the
+   * commands that were entered meanwhile go on.
+   */
+  jump(texts: readonly TerminalText[], isArrival: boolean): void {
+    for (const own of texts.filter(({ terminal }) => terminal === this.terminal)) {
+      if (isArrival && !own.isClosed && own.text.startsWith(this.transcript))
+        this.#take({ ...own, text: own.text.slice(this.transcript.length) }, false);
+      else this.#take(own, true);
+    }
+  }
+
   #take(text: TerminalText, isWhole: boolean): void {
     this.isOpen = text.isClosed !== true;
     this.command = text.command ?? '';

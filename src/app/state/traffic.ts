@@ -9,9 +9,9 @@ export const noTraffic: Traffic = { streams: [], buckets: [], requests: [], fail
 /** Returns the traffic after an update. It is the same object if nothing has changed. */
 export function updatedTraffic(
   before: Traffic,
-  { reset, traffic }: Pick<ViewUpdate, 'reset' | 'traffic'>,
+  { reset, isJump, traffic }: Pick<ViewUpdate, 'reset' | 'isJump' | 'traffic'>,
 ): Traffic {
-  const known = reset ? noTraffic : before;
+  const known = reset || (isJump && traffic) ? noTraffic : before;
   if (traffic === undefined) return known;
   const { streams = known.streams, buckets, requests, failures } = traffic;
   return {

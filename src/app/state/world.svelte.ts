@@ -51,8 +51,14 @@ class World {
   now = $state(0);
   /** Follows the model's version, at most once a frame. */
   version = $state(0);
-  /** Increases with each reset, after which nothing is animated from the earlier state. */
+  /** Increases with each reset or seek, after which nothing is animated from the earlier state. */
   resets = $state(0);
+  /** Whether the user is dragging the timeline, or holding one of its keys. */
+  isScrubbing = $state(false);
+  /** Whether the views are kept ones. Queries and inputs wait until the world has caught up. */
+  readonly isKept = $derived(this.playback.isKept === true);
+  /** Whether the time is only being looked at, so that nothing should be saved or reported. */
+  readonly isPreviewing = $derived(this.isScrubbing || this.isKept);
   /** Increases when a working cluster is requested, which decides where the saved files go. */
   restores = $state(0);
   selected = $state<string | undefined>();
@@ -64,8 +70,9 @@ class World {
   /** The number of inputs that the last crash recovery kept. */
   recovered: number | undefined;
   notice = $state.raw<Notice | undefined>();
+  #openFiles = $state.raw<readonly OpenFile[]>([]);
   /** Files that programs have opened in the editor and are waiting for. */
-  openFiles = $state.raw<readonly OpenFile[]>([]);
+  readonly openFiles = $derived.by(this.holdWhileScrubbing(() => this.#openFiles));
   /** The requests for files that Kubarium lacks, until the learner has answered the offer. */
   missingFiles = $state.raw<NonNullable<ViewUpdate['missingFiles']>>([]);
   /** The state of the laptop's web browser. */
@@ -79,6 +86,8 @@ class World {
   #furthest = new FurthestTraffic();
   /** The learner's progress at the time that is shown. */
   lesson = $state.raw<LessonView | undefined>();
+  /** The number of solved steps in the last update that was no preview. */
+  #overCount = 0;
   director: Director | undefined;
 
   readonly sessions: Sessions = new Sessions({
@@ -93,6 +102,7 @@ class World {
     onOpening: ({ session, lesson }) => {
       // Keep showing a resumed lesson's snapshot until its session is open.
       if (session === undefined || this.lesson?.id !== lesson?.id) this.lesson = undefined;
+      this.#overCount = overCount(this.lesson);
     },
     onSwitched: () => (this.selected = undefined),
     onWorkSaved: () => this.#markWorked(),
@@ -151,6 +161,15 @@ class World {
     return this.#feed.transcript;
   }
 
+  /** Wraps the function of a `$derived`, so that it keeps its value during a drag of the timeline. */
+  holdWhileScrubbing<Value>(read: () => Value): () => Value {
+    let last: { readonly value: Value } | undefined;
+    return () => {
+      if (!this.isScrubbing || last === undefined) last = { value: read() };
+      return last.value;
+    };
+  }
+
   /** Connects, unless given a director, and opens the session from the address or the store. */
   async start(director?: Director): Promise<void> {
     const onConnection = (isUp: boolean) =>
@@ -160,7 +179,8 @@ class World {
     this.director = director ?? (await connect(onConnection, this.stall.attach));
     // The director handles calls in order, so there is no need to wait for this one.
     const subscribed = this.director.subscribe(
-      (update, playback) => beforeNextDraw(update.reset, () => this.#onUpdate(update, playback)),
+      (update, playback) =>
+        beforeNextDraw(update.isJump ?? update.reset, () => this.#onUpdate(update, playback)),
       (crash) => (this.crash = crash),
     );
     void subscribed.then(this.#markConnected);
@@ -223,6 +243,8 @@ class World {
 
   #onUpdate(update: ViewUpdate, playback: Playback): void {
     this.mirror?.({ update, playback });
+    const isArrival = this.isKept && !playback.isKept && !update.reset;
+    const isSeek = update.isJump ?? update.reset;
     // A new session: drop the previous one's future ticks.
     if (this.isOpening && update.reset) {
       this.model.ticks = [];
@@ -232,26 +254,35 @@ class World {
     applyUpdate(this.model, update);
     this.traffic = updatedTraffic(this.traffic, update);
     this.furthestTraffic = this.#furthest.take(this.traffic, update.now, playback);
-    if (update.reset) this.resets += 1;
+    if (isSeek && !isArrival) this.resets += 1;
     this.playback = playback;
     this.now = update.now;
     this.version = this.model.version;
     // Save the position after a seek, in case the page is closed right away.
-    if (update.reset) this.#savePosition();
-    // A solved step is saved at once, before an undo or a rewind can hide it.
-    if (overCount(update.lesson) > overCount(this.lesson)) void this.sessions.saveNow();
+    if (isSeek && !this.isKept) this.#savePosition();
     if (update.reset || update.lesson !== undefined) this.lesson = update.lesson;
-    if (update.reset) this.missingFiles = [];
+    if (!this.isPreviewing) this.#saveIfSolved();
+    if (isSeek) this.missingFiles = [];
     if (update.missingFiles)
       this.missingFiles = [...this.missingFiles.slice(-20), ...update.missingFiles];
-    if (update.openFiles !== undefined) this.openFiles = update.openFiles;
-    if (!update.reset && (update.browser?.openedAt ?? 0) > (this.browser?.openedAt ?? 0))
+    if (update.openFiles !== undefined) this.#openFiles = update.openFiles;
+    if (!isSeek && (update.browser?.openedAt ?? 0) > (this.browser?.openedAt ?? 0))
       this.browserOpenings += 1;
     if (update.reset || update.browser !== undefined) this.browser = update.browser;
     // A replay repeats old errors, which only a developer wants to see again.
-    if (update.panic !== undefined && (!update.reset || import.meta.env.DEV))
+    if (update.panic !== undefined && (!isSeek || import.meta.env.DEV))
       offerBugReport(this, update.panic);
-    for (const feed of this.feeds) feed.update(update.terminals, update.reset);
+    for (const feed of this.feeds) {
+      if (update.isJump) feed.jump(update.terminals, isArrival);
+      else feed.update(update.terminals, update.reset);
+    }
+  }
+
+  /** Saves a solved step at once, before an undo or a rewind can hide it. */
+  #saveIfSolved(): void {
+    const count = overCount(this.lesson);
+    if (count > this.#overCount) void this.sessions.saveNow();
+    this.#overCount = count;
   }
 
   /** Drops the ticks after the fork, which belong to the branch that was left. */
@@ -304,6 +335,7 @@ class World {
   #savePosition(isLeaving = document.hidden): void {
     if (!this.isOpen || this.isOpening || isGuest()) return;
     if (isLeaving) this.sessions.flush();
+    else if (this.isScrubbing) return;
     const picture = isLeaving
       ? viewSnapshotOf(this.model, this.playback, this.terminalTexts, this.lesson)
       : undefined;
@@ -316,7 +348,13 @@ class World {
   toggle = (): void => (this.playback.isPlaying ? this.pause() : this.play());
   setPace = (pace: Pace): void => this.#report(this.director?.setPace(pace));
   /** Also waits for the world to open. */
-  seek = (at: number): void => this.#report(this.opened.then(() => this.director?.seek(at)));
+  seek = (at: number): void => void this.moveInTime('seek', at);
+  /** Calls `scrub` or `seek` for the timeline, and resolves when the director has answered. */
+  async moveInTime(method: 'scrub' | 'seek', at: number): Promise<void> {
+    const moved = this.opened.then(() => this.director?.[method](at));
+    this.#report(moved);
+    await moved.catch(() => undefined);
+  }
   /** Seeks to a time and plays from there. */
   replay = (at: number): void => {
     this.seek(at);

@@ -57,8 +57,9 @@
   });
 
   onMount(() => void drill.load());
+  const hasStarted = $derived.by(world.holdWhileScrubbing(() => isReady));
   $effect(() => {
-    if (isReady) untrack(focusConsole);
+    if (hasStarted) untrack(focusConsole);
   });
 
   $effect(() => {
@@ -68,7 +69,7 @@
   // The editor starts with the drill's file, once the learner opens it.
   $effect(() => {
     const file = task?.module.lesson.setup.files?.find(({ path }) => path.startsWith(HOME));
-    if (file === undefined || !isReady) return undefined;
+    if (file === undefined || !hasStarted) return undefined;
     const path = file.path.slice(HOME.length);
     untrack(() => onact({ id: 'lesson', text: path, editor: { path, staysHidden: true } }));
     return () => onact({ id: 'lesson', text: '', editor: 'close' });

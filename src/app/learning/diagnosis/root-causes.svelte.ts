@@ -18,6 +18,7 @@ class RootCauses {
           this.#found = undefined;
           return;
         }
+        if (world.isKept) return;
         void [world.now, world.version, world.resets];
         timer ??= setTimeout(() => {
           timer = undefined;

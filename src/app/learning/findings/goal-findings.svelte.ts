@@ -6,7 +6,8 @@ import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
 /** Real ms between two polls. A poll may visit every object, so each Pod adds a millisecond. */
 const POLL_MS = 300;
 
-const currentStep = (): string => `${world.lesson?.id}/${world.lesson?.step}`;
+/** Names the step and the last seek, since findings apply to no other. */
+const currentStep = (): string => `${world.lesson?.id}/${world.lesson?.step}/${world.resets}`;
 
 /** Keeps the findings up to date while the calling component is mounted. */
 export function watchFindings(): { readonly current: GoalFindings } {
@@ -22,7 +23,7 @@ export function watchFindings(): { readonly current: GoalFindings } {
 
   $effect(() => {
     void [world.now, world.version];
-    if (world.isOpen && world.lesson?.goals.some(({ isMet }) => !isMet))
+    if (world.isOpen && !world.isKept && world.lesson?.goals.some(({ isMet }) => !isMet))
       timer ??= drawLater(POLL_MS + world.model.pods.size, () => void poll());
     else latest = undefined;
   });

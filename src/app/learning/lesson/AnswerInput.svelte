@@ -10,11 +10,13 @@
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
-  let text = $state('');
+  const draftKey = $derived(`${world.lesson?.step}/${goal.id}`);
+  let text = $derived(lesson.answerDrafts.get(draftKey) ?? '');
   const isWaiting = $derived(!lesson.isInPast && world.lesson?.isShown !== true);
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
+    lesson.answerDrafts.delete(draftKey);
     if (text.trim() !== '') void world.move({ do: 'tell', goal: goal.id, answer: text.trim() });
   }
 
@@ -35,6 +37,7 @@
   <form onsubmit={submit}>
     <input
       bind:value={text}
+      oninput={({ currentTarget }) => lesson.answerDrafts.set(draftKey, currentTarget.value)}
       aria-labelledby={labelledby}
       inputmode={goal.asks === 'number' ? 'decimal' : 'text'}
       autocomplete="off"

@@ -37,7 +37,7 @@
   const isSolved = $derived(isLoaded && world.lesson?.id === id && lesson.isSolved);
   const isLastSolved = $derived(isSolved && lesson.stepIndex === lesson.steps.length - 1);
 
-  const isOwn = $derived(!world.isOpening && !world.sessions.isForeign);
+  const isOwn = $derived(!world.isOpening && !world.isPreviewing && !world.sessions.isForeign);
   const solved = $derived(isOwn && world.lesson?.id === id ? solvedStepsOf(world.lesson) : []);
   const solvedCount = $derived(solved.length);
 
@@ -65,10 +65,15 @@
   );
 
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
-  const file = $derived(step === undefined || lesson.isAtEnd ? undefined : lesson.file);
+  const file = $derived.by(
+    world.holdWhileScrubbing(() =>
+      step === undefined || lesson.isAtEnd ? undefined : lesson.file,
+    ),
+  );
+  const fileStep = $derived.by(world.holdWhileScrubbing(() => stepId));
   $effect(() => {
     if (file === undefined) return undefined;
-    void stepId;
+    void fileStep;
     untrack(() =>
       onact({
         id: 'lesson',

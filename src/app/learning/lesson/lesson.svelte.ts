@@ -55,6 +55,8 @@ class OpenLesson {
   /** The ids of the requested diagnoses, by lesson and step. */
   #diagnoses = $state.raw<Readonly<Record<string, readonly string[]>>>({});
   readonly #stepKey = $derived(`${world.lessonId}/${world.lesson?.step}`);
+  /** The answers that are typed but not sent, by step and goal. They outlast a look at another step. */
+  readonly answerDrafts = new Map<string, string>();
   #names: Record<string, string> = {};
 
   /** Loads the session's lesson. */
@@ -91,6 +93,7 @@ class OpenLesson {
     this.#hintCounts = {};
     this.#diagnoses = {};
     this.#names = {};
+    this.answerDrafts.clear();
   }
 
   /** The manifest that the step is about. Questions that name the previous step's file keep it. */
@@ -211,7 +214,10 @@ class OpenLesson {
 
   get isInPast(): boolean {
     const { until, isPlaying, isSeeking } = world.playback;
-    return !isSeeking && until - world.now > (isPlaying ? PLAYING_MS : PRESENT_MS);
+    if (world.isScrubbing) return true;
+    return (
+      (world.isKept || !isSeeking) && until - world.now > (isPlaying ? PLAYING_MS : PRESENT_MS)
+    );
   }
 
   get goals(): readonly GoalView[] {

@@ -41,8 +41,9 @@ export class OpenIncident {
     $effect(() => {
       if (this.phase === 'over') this.#endedBranch = world.playback.branch;
     });
+    const ownPhase = $derived.by(world.holdWhileScrubbing(() => this.#isOwn && this.phase));
     $effect(() => {
-      if (this.#isOwn && this.phase) untrack(() => void this.#store());
+      if (ownPhase) untrack(() => void this.#store());
     });
     $effect(() => {
       if (this.#lacksGiveUp) untrack(() => void world.move({ do: 'give-up' }));

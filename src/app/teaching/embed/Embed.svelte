@@ -41,6 +41,7 @@
   });
   const progressJson = $derived(JSON.stringify(progress));
   let isReady = $state(false);
+  let postedJson = '';
   let wasFinished = false;
   let reached: ReadonlySet<string> = new Set();
 
@@ -56,7 +57,8 @@
   });
 
   $effect(() => {
-    if (!isReady) return;
+    if (!isReady || world.isPreviewing || progressJson === postedJson) return;
+    postedJson = progressJson;
     const { lesson, step, goals, ...rest } = JSON.parse(progressJson) as typeof progress;
     const here = goals.map((goal) => `${lesson}/${step}/${goal}`);
     for (const [index, key] of here.entries()) {

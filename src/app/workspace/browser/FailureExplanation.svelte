@@ -45,7 +45,8 @@
 
   $effect(() => {
     void [world.now, world.version, world.resets, isAudience() && shownFailure.current];
-    if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
+    if (world.isKept) [result, hadCause, delay] = [undefined, false, 0];
+    else if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
   });
   $effect(() => {
     if (isAudience()) return undefined;

@@ -118,7 +118,9 @@
     hasManyPods = isCrowd;
     visited = frame.services.length + frame.cards.length > 0 ? frame : undefined;
     clearHoverIfMoved(frame);
-    isBehind = !renderer.draw(frame, isPlaced ? DRAW_MS : Infinity);
+    // A picture of the past is drawn whole, or it would mix two times.
+    const isWhole = !isPlaced || (world.isPreviewing && !isCrowd);
+    isBehind = !renderer.draw(frame, isWhole ? Infinity : DRAW_MS);
     const fit = fitScale();
     camera?.limit(frame.bounds, fit);
     const isOff = !isPlaced || Math.abs((camera?.transform.k ?? fit) - fit) > 0.001;
@@ -262,7 +264,7 @@
     );
     if (shot.k <= fitScale()) return showAll();
     isZoomed = true;
-    camera?.moveTo(shot, settings.isMotionReduced);
+    camera?.moveTo(shot, settings.isMotionReduced || world.isPreviewing);
   }
 
   function zoomBy(factor: number): void {

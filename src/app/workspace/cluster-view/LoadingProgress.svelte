@@ -16,7 +16,7 @@
   let isLong = $state(false);
   let progress = $state.raw<ReplayProgress | undefined>();
   const isLoading = $derived(!world.isOpen || world.isOpening);
-  const isBusy = $derived(isLoading || world.playback.isSeeking);
+  const isBusy = $derived(isLoading || (world.playback.isSeeking && !world.isKept));
   const isDownloading = $derived(
     workerDownload.percent !== undefined || workerDownload.failures > 0,
   );

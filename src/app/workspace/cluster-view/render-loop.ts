@@ -29,6 +29,8 @@ let isBusy = false;
 let wake: (() => void) | undefined;
 /** Whether a key was pressed and no frame has started since. */
 let isKeyPending = false;
+/** Whether the next frame shows urgent work, such as a seek. It is neither delayed nor measured. */
+let isFrameUrgent = false;
 
 /** Whether this computer is too slow to draw on every frame. */
 export const isSlow = (): boolean => isBusy;
@@ -38,6 +40,7 @@ export const requestDraw = (): void => wake?.();
 
 /** Runs work just before the next draw; at once if it is urgent or nothing is being drawn. */
 export async function beforeNextDraw(isUrgent: boolean, work: () => void): Promise<void> {
+  isFrameUrgent ||= isUrgent;
   requestDraw();
   if (isUrgent || document.hidden || wake === undefined) {
     runWaiting();
@@ -98,7 +101,7 @@ export function startRenderLoop(draw: () => boolean): () => void {
     const now = performance.now();
     const isKeyFirst = isBusy && isKeyPending && now - began < MAX_TYPING_DELAY_MS;
     isKeyPending = false;
-    if (isKeyFirst) return ask();
+    if (isKeyFirst && !isFrameUrgent) return ask();
     began = now;
     isWanted = false;
     let hasChanged = true;
@@ -110,8 +113,9 @@ export function startRenderLoop(draw: () => boolean): () => void {
       isSpreading = delayed.length > 0;
       isWanted ||= isSpreading;
       // A frame without changes is not measured.
-      if (hasChanged) painted.port2.postMessage(undefined);
+      if (hasChanged && !isFrameUrgent) painted.port2.postMessage(undefined);
       else ask();
+      isFrameUrgent = false;
     }
   }
 

@@ -76,6 +76,10 @@
     }),
   );
 
+  $effect(() => {
+    if (world.isKept) close();
+  });
+
   function offer(line: string): void {
     if (note?.isUnfinished) void world.act({ type: 'interrupt', terminal: terminal.feed.terminal });
     terminal.offer(line);

@@ -11,7 +11,9 @@
   import { type ConsoleTerminal, PASTE_MAX } from './terminal.svelte.ts';
   import { pointInText } from '../pointing/point-in-text.ts';
   import { messages } from './messages.ts';
+  import { world } from '../../state/world.svelte.ts';
   import {
+    lastLines,
     markTableRows,
     outputStart,
     type ScrollPosition,
@@ -37,6 +39,8 @@
   /** The number of lines kept, and the limit for a last output that is longer. */
   const LINES_KEPT = 600;
   const LINES_MAX = 5_000;
+  /** The number of lines while the timeline is dragged. */
+  const LINES_SCRUBBED = 60;
   /** The keys that an on-screen keyboard lacks: caption, description and what a terminal sends. */
   const TOUCH_KEYS = [
     ['Tab', 'complete', '\t'],
@@ -50,11 +54,17 @@
   /** The text of a pager that is still reading, as from `kubectl logs -f`. It prints only at the end. */
   let streamed = '';
 
+  /** Whether only the last lines are shown. */
+  let isCut = false;
+  $effect(() => {
+    if (!world.isScrubbing && isCut) untrack(() => read(terminal.feed.transcript));
+  });
+
   function read(transcript: string): void {
+    isCut = world.isScrubbing;
+    const output = isCut ? lastLines(transcript, LINES_SCRUBBED) : transcript;
     // Lines that were sent are shown before the shell echoes them.
-    const all = (transcript + streamed + terminal.sent.join('\n'))
-      .replaceAll(ESCAPES, '')
-      .split('\n');
+    const all = (output + streamed + terminal.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
     const command = outputStart((index) => all[index] ?? '', all.length - 1, terminal.prompt) - 1;
     const first = Math.max(0, all.length - LINES_MAX, Math.min(command, all.length - LINES_KEPT));
     lines = all.slice(first).map((text, index) => ({ id: first + index, text }));
@@ -126,6 +136,7 @@
       if (isWhole || isAtPrompt) streamed = '';
       if (isWhole) position = { above: 0, isAtEnd: true };
       else terminal.sent = [];
+      if (world.isScrubbing) return read(terminal.feed.transcript);
       later ??= setTimeout(() => {
         later = undefined;
         read(terminal.feed.transcript);

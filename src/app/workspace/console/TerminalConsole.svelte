@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { isAudience, isEmbedded } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
   import type { Screen } from './screen.ts';
@@ -94,6 +95,9 @@
   $effect(() => {
     void settings.theme;
     screen?.restyle();
+  });
+  $effect(() => {
+    if (isReady) screen?.setScrubbing(world.isScrubbing);
   });
   // An audience window gets the rows from the presenter.
   $effect(() => {

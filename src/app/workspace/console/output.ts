@@ -31,6 +31,16 @@ export function outputStart(read: LineReader, end: number, ownPrompt = ''): numb
   return start;
 }
 
+/** Returns the last `count` lines of a text. */
+export function lastLines(text: string, count: number): string {
+  let start = text.length;
+  for (let i = 0; i < count; i += 1) {
+    start = start > 0 ? text.lastIndexOf('\n', start - 1) : -1;
+    if (start === -1) break;
+  }
+  return text.slice(start + 1);
+}
+
 /** Whether a line is a table's header, such as `NAME   READY`. */
 export const isTableHeader = (line: string): boolean =>
   /^\s*[A-Z][A-Z -]*[A-Z](?: {2}| ?\t)\s*[A-Z%]{2}/.test(line);

@@ -21,6 +21,10 @@ export interface Screen {
   readonly rows: number;
   /** Writes the session's output: all of it, or only the new part. */
   write(text: string, isWhole: boolean): void;
+  /** Replaces the output with its visible end. The whole text takes many frames, and follows later. */
+  preview(end: string, whole: () => string): void;
+  /** While the timeline is dragged, the scrollback and the rows for screen readers are left out. */
+  setScrubbing(isScrubbing: boolean): void;
   /**
    * Shows the typed line after the output. `prefix` is the search prompt or lines not yet echoed.
    */
@@ -52,6 +56,8 @@ const FONT = '"JetBrains Mono Variable"';
 const FALLBACK_FONTS = '"Mono Stand-in", ui-monospace, Menlo, monospace';
 /** In fewer columns, wrapped lines would push the output out of the scrollback. */
 const COLUMNS_MIN = 10;
+/** Real ms after the last preview at which the scrollback is filled. */
+const SCROLLBACK_DELAY_MS = 300;
 
 const RESET = '\x1bc';
 const SAVE_CURSOR = '\x1b7';
@@ -85,6 +91,10 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
   let fittedFont = '';
   /** The pager's rows, while they cover the output. */
   let page: readonly string[] | undefined;
+  /** Returns the whole output, while only its end is on the screen. */
+  let unwritten: (() => string) | undefined;
+  let scrollbackTimer: ReturnType<typeof setTimeout> | undefined;
+  let isScrubbing = false;
 
   const enterPage = (): string => (page ? ENTER_PAGE + drawPage(page, terminal.rows) : '');
 
@@ -92,6 +102,30 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
   function send(text: string): void {
     if (held !== undefined) held += text;
     else if (text !== '') terminal.write(page ? LEAVE_PAGE + text + enterPage() : text);
+  }
+
+  /** Replaces the output and keeps the typed line. A screen reader does not read it as new output. */
+  function replaceSilently(text: string): void {
+    setReadable(false);
+    send(RESET + text + (tail === '' ? '' : drawing));
+    if (!isScrubbing) setReadable(true);
+  }
+
+  /** Switches screen reader mode, in order with the writes. */
+  function setReadable(isOn: boolean): void {
+    terminal.write('', () => {
+      if (host.isConnected) terminal.options.screenReaderMode = isOn;
+    });
+  }
+
+  function fillScrollback(): void {
+    if (unwritten) replaceSilently(unwritten());
+    unwritten = undefined;
+  }
+
+  function fillScrollbackSoon(): void {
+    clearTimeout(scrollbackTimer);
+    if (!isScrubbing) scrollbackTimer = setTimeout(fillScrollback, SCROLLBACK_DELAY_MS);
   }
 
   function showPage(rows: readonly string[] | undefined): void {
@@ -168,7 +202,19 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
       return terminal.rows;
     },
     showPage,
+    preview(end, whole) {
+      replaceSilently(end);
+      unwritten = whole;
+      fillScrollbackSoon();
+    },
+    setScrubbing(isOn) {
+      if (isScrubbing && !isOn) setReadable(true);
+      isScrubbing = isOn;
+      fillScrollbackSoon();
+    },
     write(text, isWhole) {
+      if (isWhole) unwritten = undefined;
+      else fillScrollback();
       const erased = eraseLine();
       send((isWhole ? RESET : erased) + text);
     },
@@ -189,6 +235,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     },
     scrollTo,
     clear() {
+      unwritten = undefined;
       terminal.clear();
     },
     focus: () => terminal.focus(),
@@ -198,6 +245,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     fit,
     dispose() {
       document.fonts.removeEventListener('loadingdone', measure);
+      clearTimeout(scrollbackTimer);
       stopBlinking();
       terminal.dispose();
     },

@@ -13,6 +13,9 @@
   const REFRESH_MS = 250;
 
   let view = $state.raw<DiagramView | undefined>();
+  /** The value of `world.resets` for which the director has answered. */
+  let answeredFor = $state(0);
+  const isStale = $derived(answeredFor !== world.resets);
   let requestCount = 0;
   let isAsking = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -26,12 +29,14 @@
       preferred: choices.preferred,
       chart: chartChoices.of(undefined),
     };
+    const { resets } = world;
     isAsking = true;
     // The page reports a lost connection elsewhere.
     const answer = await world.director?.diagram(request).catch(() => view);
     if (turn !== requestCount) return;
     isAsking = false;
     view = answer;
+    answeredFor = resets;
   }
 
   function refreshSoon(): void {
@@ -66,15 +71,16 @@
       world.resets,
       chartChoices.of(undefined),
     ];
-    void untrack(refresh);
+    if (!world.isKept) void untrack(refresh);
   });
   $effect(() => {
     void [world.version, isOpen && world.now];
-    refreshSoon();
+    if (!world.isKept) refreshSoon();
   });
   $effect(() => {
     shownDiagram.current = view && {
       view,
+      isStale,
       option: choices.option,
       title: diagrams[view.kind].messages.current.title,
       isLegend: diagrams[view.kind].isLegend === true,

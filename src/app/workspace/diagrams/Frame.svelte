@@ -4,6 +4,7 @@
    * A legend is only as high as its content.
    */
   import type { DiagramView } from '../../../worker/protocol.ts';
+  import LoadingNote from '../../ui/LoadingNote.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { choices } from './choices.svelte.ts';
   import './diagram.css';
@@ -15,10 +16,12 @@
   let {
     view,
     option,
+    isStale = false,
     isReadOnly = false,
   }: {
     view: DiagramView;
     option: string | undefined;
+    isStale?: boolean;
     /** An audience's frame has no controls. */
     isReadOnly?: boolean;
   } = $props();
@@ -99,7 +102,14 @@
       </button>
     {/if}
   </header>
-  <div class="body" bind:this={body} bind:offsetWidth={width} bind:offsetHeight={height}>
+  <div
+    class="body"
+    aria-busy={isStale}
+    bind:this={body}
+    bind:offsetWidth={width}
+    bind:offsetHeight={height}
+  >
+    {#if isStale}<LoadingNote />{/if}
     {#key view.kind}
       <Scroller bind:this={scroller} label={words.title}>
         {#if view.data === undefined}

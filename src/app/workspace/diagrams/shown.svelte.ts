@@ -4,6 +4,8 @@ import type { DiagramView } from '../../../worker/protocol.ts';
 export interface OpenDiagram {
   readonly view: DiagramView;
   readonly option: string | undefined;
+  /** Whether it is from before the last seek. */
+  readonly isStale?: boolean;
   readonly title?: string;
   /** Whether it only explains a drawing on the nodes, which then stay in view. */
   readonly isLegend?: boolean;

@@ -146,7 +146,7 @@
 
   $effect(() => {
     void [key, world.feeds.map((feed) => feed.isAtPrompt), world.resets, world.lesson?.step];
-    if (!isReady) return undefined;
+    if (!isReady || world.isPreviewing) return undefined;
     const refresh = (): void => void files.refresh();
     untrack(refresh);
     const timer = isVisible ? setInterval(refresh, REFRESH_MS) : undefined;

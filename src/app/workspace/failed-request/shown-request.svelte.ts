@@ -66,7 +66,7 @@ class ShownRequest {
     // Going back closed the lesson's last page.
     const stop = $effect.root(() => {
       $effect(() => {
-        if (world.resets === resets) return;
+        if (world.resets === resets || world.isKept) return;
         if (wasAtEnd && lesson.isSolved) lesson.isAtEnd = true;
         stop();
       });

@@ -1,11 +1,12 @@
 <script lang="ts">
   /** The inspector: details of the selected object, and its actions. */
-  import { onMount, type Snippet } from 'svelte';
+  import { onMount, untrack, type Snippet } from 'svelte';
   import type { Inspection } from '../../../worker/protocol.ts';
   import type { Action } from '../../state/actions.ts';
   import { actionsFor } from '../../state/actions.ts';
   import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
   import { chartChoices } from '../statecharts/choices.svelte.ts';
+  import LoadingNote from '../../ui/LoadingNote.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { clusterOf, nameOf, subjectOf, termOf } from '../../state/subject.ts';
   import { meanings } from '../../locales/meanings.ts';
@@ -40,7 +41,12 @@
   let tab = $state<Tab>('summary');
   let found = $state.raw<Inspection | undefined>();
   let tabList = $state<HTMLElement | undefined>();
-  let isGone = $state(false);
+  let wasMissing = $state(false);
+  /** The value of `world.resets` for which the director has answered. */
+  let answeredFor = $state(world.resets);
+  const isStale = $derived(world.isKept || answeredFor !== world.resets);
+  const isGone = $derived(wasMissing && !isStale);
+  const current = $derived(isStale ? undefined : found);
   let requestCount = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -50,9 +56,11 @@
 
   async function refresh(): Promise<void> {
     const turn = (requestCount += 1);
+    const resets = untrack(() => world.resets);
     const answer = await world.director?.inspect(subjectOf(key));
     if (turn !== requestCount) return;
-    isGone = answer === undefined;
+    answeredFor = resets;
+    wasMissing = answer === undefined;
     if (answer !== undefined) found = answer;
   }
 
@@ -62,8 +70,12 @@
     void refresh();
   });
   $effect(() => {
-    void world.version;
     void world.resets;
+    if (isStale && !world.isKept) void untrack(refresh);
+  });
+  $effect(() => {
+    if (world.isKept) return;
+    void world.version;
     timer ??= setTimeout(() => {
       timer = undefined;
       void refresh();
@@ -144,7 +156,11 @@
 <aside class="inspector" class:scrolls={shown === 'chart'} aria-label={i18n.current.inspector}>
   <div class="head">
     <div class="who">
-      <div class="kind">{[found?.kind, cluster].filter(Boolean).join(' · ')}</div>
+      <div class="kind">
+        {[found?.kind, cluster, isStale && shown === 'summary' && i18n.current.loading]
+          .filter(Boolean)
+          .join(' · ')}
+      </div>
       <h2 tabindex="-1">{name}</h2>
     </div>
     <button
@@ -202,12 +218,19 @@
       </button>
     {/each}
   </div>
-  <div class="body" role="tabpanel" aria-labelledby="inspect-{shown}" tabindex="-1">
-    {#if shown === 'summary' && !isGone}<ObjectDiagnosis {key} />{/if}
+  <div
+    class="body"
+    role="tabpanel"
+    aria-labelledby="inspect-{shown}"
+    tabindex="-1"
+    aria-busy={isStale}
+  >
+    {#if isStale && shown !== 'summary'}<LoadingNote />{/if}
+    {#if shown === 'summary' && !isGone && !isStale}<ObjectDiagnosis {key} />{/if}
     {#if shown === 'summary' && card}
-      <Card {card} tables={found?.tables ?? []} />
+      <Card {card} tables={current?.tables ?? []} />
     {:else if shown === 'summary'}
-      <Summary {key} tables={found?.tables ?? []} events={found?.events ?? []} />
+      <Summary {key} tables={current?.tables ?? []} events={current?.events ?? []} />
     {:else if shown === 'why'}
       <Causes causes={found?.why ?? []} />
     {:else if shown === 'events'}

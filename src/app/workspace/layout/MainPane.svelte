@@ -49,7 +49,12 @@
     <div class="view">
       {#if view === 'diagram'}
         {#await import('../diagrams/Frame.svelte') then { default: Frame }}
-          {#if diagram}<Frame view={diagram.view} option={diagram.option} {isReadOnly} />{/if}
+          {#if diagram}<Frame
+              view={diagram.view}
+              option={diagram.option}
+              isStale={diagram.isStale === true}
+              {isReadOnly}
+            />{/if}
         {/await}
       {:else if view === 'application'}
         {#await import('../application-view/ApplicationView.svelte') then { default: ApplicationView }}

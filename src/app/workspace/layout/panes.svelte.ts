@@ -39,14 +39,15 @@ class Panes {
   #opened = $state<MainView | undefined>();
   #followed: { lesson: string | undefined; step: string | undefined } | undefined;
 
+  readonly #lesson = $derived.by(world.holdWhileScrubbing(() => world.lesson));
   /** Names the lesson's step. It is empty in the sandbox. */
-  readonly step = $derived(world.lesson ? `${world.lesson.id}/${world.lesson.step ?? ''}` : '');
+  readonly step = $derived(this.#lesson ? `${this.#lesson.id}/${this.#lesson.step ?? ''}` : '');
   readonly hasPanel = $derived(!settings.isReaderFolded && !this.isPresenting);
 
   readonly main = $derived.by((): MainView => {
     const { stepView, sandboxView } = settings;
     const chosen = stepView?.step === this.step ? parseView(stepView.view) : undefined;
-    const usual = world.lesson ? world.lesson.pane : parseView(sandboxView);
+    const usual = this.#lesson ? this.#lesson.pane : parseView(sandboxView);
     const views = [this.#opened, this.#linked, chosen, usual];
     return views.find((view) => view && (view !== 'diagram' || this.hasDiagram)) ?? 'nodes';
   });
@@ -65,8 +66,12 @@ class Panes {
     layoutFor({ width: innerWidth.current ?? 0, height: innerHeight.current ?? 0 }, this.#wishes),
   );
 
+  get hasStepDiagram(): boolean {
+    return this.#lesson?.diagram !== undefined;
+  }
+
   get hasDiagram(): boolean {
-    return (world.lesson?.diagram ?? shownDiagram.current) !== undefined;
+    return this.hasStepDiagram || shownDiagram.current !== undefined;
   }
 
   get maximised(): Pane | undefined {

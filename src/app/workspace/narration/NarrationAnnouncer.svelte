@@ -17,7 +17,8 @@
 
   $effect(() => {
     void world.version;
-    timer ??= setTimeout(announce, PAUSE_MS);
+    if (world.isScrubbing) lastAnnouncedId = visibleNarration().at(-1)?.id;
+    else timer ??= setTimeout(announce, PAUSE_MS);
   });
 
   const spoken = (activity: Activity): string => {

@@ -3,6 +3,7 @@
    * The narration as a list: who did what, and why. It fills its container; older sentences are
    * dimmed and scroll away.
    */
+  import { untrack } from 'svelte';
   import type { Activity } from '../../../worker/protocol.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
@@ -24,6 +25,9 @@
    */
   const SETTLED_MS = 700;
 
+  /** The number of sentences while the world is not at the time that is shown. They fill the list. */
+  const PREVIEWED = 16;
+
   const id = $props.id();
   let activities = $state.raw<readonly Activity[]>(visibleNarration());
   /** Its wait goes on during the sentences about visitors. */
@@ -32,9 +36,13 @@
   $effect(() => {
     void world.version;
     void world.lesson;
+    if (world.isPreviewing) {
+      activities = visibleNarration().slice(-PREVIEWED);
+      return;
+    }
     timer ??= drawLater(REFRESH_MS + Math.min(CROWD_MS, world.model.pods.size), () => {
       timer = undefined;
-      activities = visibleNarration();
+      if (!world.isPreviewing) activities = visibleNarration();
     });
   });
 
@@ -43,11 +51,13 @@
   let isAtEnd = $state(true);
   const newest = $derived(activities.at(-1));
 
+  const count = $derived(activities.length);
+
   /** The list's height, which changes when a button appears below it. */
   let height = $state(0);
 
   $effect(() => {
-    void newest;
+    void [newest, count];
     void height;
     if (list === undefined || !isAtEnd) return undefined;
     follow();
@@ -56,7 +66,8 @@
   });
 
   function follow(): void {
-    const behavior = settings.isMotionReduced || isSlow() ? 'instant' : 'smooth';
+    const isSeek = untrack(() => world.isPreviewing || !world.playback.isPlaying);
+    const behavior = settings.isMotionReduced || isSlow() || isSeek ? 'instant' : 'smooth';
     if (isAtEnd) list?.scrollTo({ top: list.scrollHeight, behavior });
   }
 

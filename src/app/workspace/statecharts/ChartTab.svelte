@@ -45,11 +45,11 @@
 
   $effect(() => {
     void [chartChoices.of(selected), world.resets];
-    void untrack(refresh);
+    if (!world.isKept) void untrack(refresh);
   });
   $effect(() => {
     void [world.now, world.playback];
-    refreshSoon();
+    if (!world.isKept) refreshSoon();
   });
   $effect(() => {
     if (isShown) untrack(onshown);

@@ -5,6 +5,7 @@
   import { shownDiagram } from '../diagrams/shown.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
+  import LoadingNote from '../../ui/LoadingNote.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import ChartBody from './ChartBody.svelte';
@@ -80,7 +81,8 @@
       <Icon name="close" />
     </button>
   </header>
-  <div class="content" bind:clientHeight={height}>
+  <div class="content" aria-busy={world.isKept} bind:clientHeight={height}>
+    {#if world.isKept}<LoadingNote />{/if}
     <ChartBody {data} {selected} {isText} maxHeight={Math.max(360, height - 8)} />
   </div>
 </dialog>

@@ -7,7 +7,6 @@
   import type { PageMessages } from '../../locales/en/page.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Track from './Track.svelte';
   import { nameOfBranch } from './branch-lines.ts';
   import { listPaces } from './paces.ts';
   import type { TimeAxis } from './scale.ts';
@@ -120,7 +119,9 @@
         {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
       </output>
     </div>
-    <Track onredraw={(drawn) => (axis = drawn)} />
+    {#await import('./Track.svelte') then { default: Track }}
+      <Track onredraw={(drawn) => (axis = drawn)} />
+    {/await}
     <div class="narration">
       {#if !isPresenting && (world.isOpen || world.lesson !== undefined)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}
@@ -129,15 +130,17 @@
       {/if}
     </div>
     <div class="controls">
-      {#if world.playback.isSeeking}<span class="said">{i18n.current.seeking}</span>
-      {:else if stateHit}
+      {#if world.playback.isSeeking && !(world.isScrubbing && world.isKept)}
+        <span class="said">{i18n.current.seeking}</span>
+      {/if}
+      {#if stateHit && !world.playback.isSeeking}
         {#await import('../statecharts/StatePause.svelte') then { default: StatePause }}
           {#if stateHit}<StatePause hit={stateHit} />{/if}
         {/await}
-      {:else if world.playback.stoppedBy}<span class="said">
+      {:else if world.playback.stoppedBy && !world.playback.isSeeking}<span class="said">
           {i18n.current.stoppedBy(world.playback.stoppedBy)}
         </span>
-      {:else if isBehind}
+      {:else if isBehind && (world.isKept || !world.playback.isSeeking)}
         <button
           class="button"
           aria-label={i18n.current.toNow}

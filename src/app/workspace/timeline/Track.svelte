@@ -3,6 +3,7 @@
    * The timeline's track: a strip with ticks, and a handle for dragging and keys. While it is in
    * use, the times, the other branches and a preview appear above it.
    */
+  import { onDestroy } from 'svelte';
   import type { Branch, ClusterPreview, Tick } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { drawLater } from '../cluster-view/render-loop.ts';
@@ -10,6 +11,8 @@
   import { world } from '../../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
   import { marksOf, type TimeAxis, timeScale } from './scale.ts';
+  import { finishAnimations, muteLiveRegions } from './quiet-page.ts';
+  import { Scrubber } from './scrubber.ts';
   import type BranchLines from './BranchLines.svelte';
   import { BEND, LANE, RULER, nameOfBranch, layOutBranches } from './branch-lines.ts';
 
@@ -21,8 +24,9 @@
   let preview = $state.raw<ClusterPreview | undefined>();
   let hasKeyboardFocus = $state(false);
   let isDragging = $state(false);
-  /** The time under the pointer while dragging. The simulation follows as fast as it can. */
-  let draggedTo = $state(0);
+  /** The time that the pointer or the keys have chosen, until the world is there. */
+  let target = $state<number | undefined>();
+  const scrubber = new Scrubber(world, (at) => (target = at));
   let ticks = $state.raw<readonly Tick[]>([]);
   let from = $state(0);
   let until = $state(1);
@@ -41,10 +45,20 @@
   /** Further branches appear only in the list. */
   const MAX_BRANCH_LINES = 4;
 
+  onDestroy(release);
+  $effect(() => (world.isScrubbing ? muteLiveRegions() : undefined));
   $effect(() => {
+    void world.resets;
+    if (world.isPreviewing) requestAnimationFrame(finishAnimations);
+  });
+
+  $effect(() => {
+    // The scale stays as it is under a dragging pointer.
+    if (isDragging) return;
     void [world.now, world.traffic, width];
     timer ??= drawLater(REFRESH_MS + Math.min(400, world.model.ticks.length / 4), () => {
       timer = undefined;
+      if (isDragging) return;
       ({ from, until } = ends());
       ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
       onredraw({ from, until, scale });
@@ -82,7 +96,7 @@
     ),
   );
   const lanes = $derived(Math.max(0, ...strands.map((strand) => strand.lane + 1)));
-  const handle = $derived(Math.round(scale.toX(isDragging ? draggedTo : world.now)));
+  const handle = $derived(Math.round(scale.toX(target ?? world.now)));
   const peeked = $derived(peekX === undefined ? undefined : peekAt(peekX));
 
   /** Estimates the width of a branch's name in the 11 px mono font. */
@@ -119,24 +133,27 @@
     return Math.min(room, Math.max(0, event.clientX - rect.left - PAD));
   }
 
-  let lastSeekAt = 0;
-  function seekTo(x: number, isLast: boolean): void {
-    draggedTo = Math.min(until, scale.toTime(x));
-    const time = performance.now();
-    if (!isLast && time - lastSeekAt < 60) return;
-    lastSeekAt = time;
-    world.seek(Math.round(draggedTo));
+  function dragTo(event: PointerEvent): void {
+    const at = scale.toTime(xOf(event));
+    // The drawn end lags a little behind the present.
+    scrubber.moveTo(at > until - 1 ? ends().until : Math.round(at));
+  }
+
+  function release(): void {
+    isDragging = false;
+    scrubber.release();
   }
 
   function press(event: KeyboardEvent): void {
     // The drawn range lags a little behind the simulation, so use the current one.
     const { from: first, until: last } = ends();
     const far = event.shiftKey ? 10_000 : 1_000;
+    const now = target ?? world.now;
     const moves: Record<string, number> = {
-      ArrowLeft: world.now - far,
-      ArrowRight: world.now + far,
-      PageDown: world.now - 60_000,
-      PageUp: world.now + 60_000,
+      ArrowLeft: now - far,
+      ArrowRight: now + far,
+      PageDown: now - 60_000,
+      PageUp: now + 60_000,
       Home: first,
       End: last,
     };
@@ -144,8 +161,10 @@
     if (at === undefined && event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
     event.preventDefault();
     event.stopPropagation();
-    if (at === undefined) branchList?.focus();
-    else world.seek(Math.min(last, Math.max(first, at)));
+    if (at === undefined) return branchList?.focus();
+    const wanted = Math.min(last, Math.max(first, at));
+    if (event.repeat) scrubber.moveTo(wanted);
+    else void scrubber.seek(wanted);
   }
 </script>
 
@@ -173,21 +192,22 @@
     aria-valuetext={formatClock(world.now, 1)}
     bind:this={slider}
     onkeydown={press}
+    onkeyup={() => isDragging || release()}
+    onblur={() => isDragging || release()}
     onpointerdown={(event) => {
+      if (event.button !== 0 || !event.isPrimary) return;
       event.currentTarget.setPointerCapture(event.pointerId);
       isDragging = true;
       requestPreview(undefined);
-      seekTo(xOf(event), false);
+      dragTo(event);
     }}
     onpointermove={(event) => {
-      if (isDragging) seekTo(xOf(event), false);
+      if (isDragging && event.isPrimary) dragTo(event);
       else if (event.pointerType === 'mouse') requestPreview(xOf(event));
     }}
-    onpointerup={(event) => {
-      if (isDragging) seekTo(xOf(event), true);
-      isDragging = false;
-    }}
-    onpointercancel={() => (isDragging = false)}
+    onpointerup={release}
+    onpointercancel={release}
+    onlostpointercapture={release}
     onpointerleave={() => requestPreview(undefined)}
   >
     <svg {width} height={HEIGHT} aria-hidden="true">
@@ -246,6 +266,7 @@
     outline-offset: -2px;
     cursor: ew-resize;
     touch-action: none;
+    user-select: none;
   }
   @media (pointer: coarse) {
     .slider::before {

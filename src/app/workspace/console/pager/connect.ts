@@ -1,15 +1,20 @@
 /** Connects paging to a terminal and its screen. The pager itself is loaded when it is first needed. */
 import { world } from '../../../state/world.svelte.ts';
+import { lastLines } from '../output.ts';
 import type { Screen } from '../screen.ts';
 import type { ConsoleTerminal } from '../terminal.svelte.ts';
 import { tintLabels } from '../tint.ts';
 import { Paging } from './paging.ts';
 
+const tint = (text: string): string => tintLabels(text, world.model.pods.values());
+
 export const connectPaging = (terminal: ConsoleTerminal, screen: Screen): Paging =>
   new Paging({
     size: () => screen,
     write(text, isWhole) {
-      screen.write(tintLabels(text, world.model.pods.values()), isWhole);
+      if (isWhole && world.isPreviewing)
+        screen.preview(tint(lastLines(text, screen.rows)), () => tint(text));
+      else screen.write(tint(text), isWhole);
       terminal.view?.redraw();
     },
     show(rows) {
