@@ -239,6 +239,7 @@ describe('languages', () => {
     'src/cli/classroom/wrong-address.ts': 'shown where the page is not served',
     'src/cli/lesson/author/lesson-template.ts': 'lesson content: the files of a new lesson',
     'src/cli/lesson/scorm/documents.ts': 'shown without JavaScript',
+    'src/cli/site/texts.ts': 'the lesson pages, which have no scripts',
     'src/lesson/assignment': 'lesson content: the goals of a generated lesson',
     'src/lesson/check/gates/mutants.ts': 'the words that a gate looks for in Chinese lessons',
     'src/lesson/check/gates/prose.ts': 'the gate for the wording of Chinese lessons',

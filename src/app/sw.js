@@ -71,7 +71,7 @@ self.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(FOLDER)) return;
   const file = request.url.slice(FOLDER.length).replace(/[?#].*/, '');
   const isPage = file === '' || file === 'index.html';
-  // Other files in the folder are a teacher's own. `assets/` may be those of another release.
+  // Other files in the folder are lesson pages or a teacher's own. `assets/` may be another release's.
   if (isPage || file.startsWith('assets/') || FILES.includes(file)) {
     const response = respond(request, isPage);
     event.respondWith(response);

@@ -115,10 +115,15 @@ export const usages = {
     },
   },
   site: {
-    usage: 'site DIR [PACK...]',
+    usage: 'site DIR [PACK...] [--url ADDRESS] [--no-lesson-pages]',
     about:
       'Write the page to DIR, as static files for any web server, with the lesson packs in its catalogue. Run it again to update them; your own files in DIR are kept.',
-    flags: {},
+    details:
+      "Each lesson also gets a plain page for search engines, in DIR/learn, unless you give\n--no-lesson-pages. With --url, the site's public address, there are also a sitemap and\nlink previews. A later run keeps that address.\n",
+    flags: {
+      url: "the site's public address, such as https://example.org/kubarium/",
+      'no-lesson-pages': true,
+    },
   },
   classroom: {
     usage: 'classroom [PACK...] [--host ADDRESS] [--port P] [--data DIR]',

@@ -1,18 +1,30 @@
-/** `kubarium site`: writes the built page and lesson packs to a folder, for a static web server. */
+/** `kubarium site`: writes the built page, lesson packs and lesson pages to a folder, for a static web server. */
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { readPack } from '../../lesson/pack.ts';
+import type { LessonSource } from '../../lesson/read/index.ts';
 import { builtPage } from '../built-page.ts';
-import { type ParsedArguments, UsageError } from '../command.ts';
+import { type ParsedArguments, textFlag, UsageError } from '../command.ts';
 import { describeSystemError, readText } from '../files.ts';
+import { bundledLessons } from '../lesson/folder.ts';
+import { pagesFolder, parseSiteAddress } from '../site/address.ts';
+import { addressIn } from '../site/documents.ts';
+import { readSections } from '../site/sections.ts';
+import { createFiles, type PageOptions, writeFiles } from '../site/write-pages.ts';
 import { usages } from '../usages.ts';
 
 /** The file that lists the packs for the page's catalogue. */
 const listFile = 'packs.json';
 
-export async function run({ positional }: ParsedArguments): Promise<number> {
-  const [folder, ...files] = positional;
+export async function run(args: ParsedArguments): Promise<number> {
+  const [folder, ...files] = args.positional;
   if (!folder) throw new UsageError(`usage: kubarium ${usages.site.usage}`);
+  const url = textFlag(args, 'url');
+  const hasPages = args.flags['no-lesson-pages'] !== true;
+  if (url !== undefined && !hasPages)
+    throw new UsageError('--url cannot be used with --no-lesson-pages');
+  const address = url === undefined ? undefined : parseSiteAddress(url);
   const packs = new Map<string, string>();
   const ids: string[] = [];
   for (const file of files) {
@@ -23,24 +35,76 @@ export async function run({ positional }: ParsedArguments): Promise<number> {
     packs.set(basename(file), text);
     ids.push(...contents.lessons.map(({ lesson }) => lesson.id));
   }
-  writeSite(builtPage(), folder, packs);
+  const built = builtPage();
+  const pages = hasPages ? pageOptionsFor(bundledLessons(), folder, packs, address) : undefined;
+  const skipped = writeSite(built, folder, packs, pages);
   console.log(`Wrote the page to ${folder}. Copy that folder to any web server.`);
   for (const id of ids) console.log(`  #lesson=${id}`);
+  if (pages !== undefined) {
+    console.log(`Each lesson has a plain page in ${join(folder, pagesFolder)}.`);
+    console.log(
+      pages.address === undefined
+        ? "For a sitemap and link previews, give the site's address with --url."
+        : `The sitemap and the link previews are for ${pages.address}`,
+    );
+  }
+  for (const path of skipped)
+    console.log(
+      `Kept your own ${join(folder, path)}. To get Kubarium's, delete it and run this again.`,
+    );
   return 0;
+}
+
+/**
+ * Collects the lessons and the address for a folder's pages. An earlier run's packs and address stay.
+ * @param lessons the folder of the built-in lessons.
+ */
+export function pageOptionsFor(
+  lessons: string,
+  folder: string,
+  packs: ReadonlyMap<string, string>,
+  address = addressIn(textAt(folder, 'index.html')),
+): PageOptions {
+  const given = new Map([...packs].map(([name, text]) => [encodeURIComponent(name), text]));
+  const listed = new Set([...listedPacks(folder), ...given.keys()]);
+  const added = [...listed].flatMap((url): readonly LessonSource[] => {
+    const contents = readPack(given.get(url) ?? textAt(folder, url));
+    if ('lessons' in contents) return contents.lessons;
+    console.error(
+      `${listFile} lists ${url}, which is not a readable pack in ${folder}: its lessons get no pages.`,
+    );
+    return [];
+  });
+  const previewFile = join(lessons, '../docs/kubarium.png');
+  return { sections: readSections(lessons, added), address, previewFile };
+}
+
+/** Returns the text at a relative URL in the folder, or '' if it cannot be read. */
+function textAt(folder: string, url: string): string {
+  try {
+    return readFileSync(new URL(url, pathToFileURL(join(folder, listFile))), 'utf8');
+  } catch {
+    return '';
+  }
 }
 
 /**
  * Copies the page, and adds packs to those that the folder has. The assets of an earlier release
  * stay, because a tab that is still open may need them.
  * @param packs texts by file name.
+ * @returns the paths that were not written, because a teacher's file is there.
  */
 export function writeSite(
   built: string,
   folder: string,
   packs: ReadonlyMap<string, string> = new Map(),
-): void {
+  pages?: PageOptions,
+): string[] {
   const own = readdirSync(built);
-  const taken = own.find((name) => packs.has(name));
+  const files = createFiles(built, pages);
+  const taken = [...own, ...(pages ? [pagesFolder] : []), ...files.documents.keys()].find((name) =>
+    packs.has(name),
+  );
   if (taken) throw new UsageError(`the page has a file named ${taken}: rename your pack`, 1);
   try {
     const index = join(folder, 'index.html');
@@ -48,11 +112,14 @@ export function writeSite(
       throw new UsageError(`${index} is not Kubarium's page; choose another folder`, 1);
     const listed = new Set([...listedPacks(folder), ...[...packs.keys()].map(encodeURIComponent)]);
     // The folder may be online, so a file is written before the files that refer to it.
-    const last = ['index.html', 'sw.js'];
-    for (const name of [...own.filter((each) => ![...last, listFile].includes(each)), ...last])
+    const last = ['index.html', 'sw.js', listFile];
+    for (const name of own.filter((each) => !last.includes(each)))
       cpSync(join(built, name), join(folder, name), { recursive: true });
     for (const [name, text] of packs) writeFileSync(join(folder, name), text);
     writeFileSync(join(folder, listFile), `${JSON.stringify([...listed])}\n`);
+    const skipped = writeFiles(folder, files);
+    cpSync(join(built, 'sw.js'), join(folder, 'sw.js'));
+    return skipped;
   } catch (problem) {
     if (problem instanceof UsageError) throw problem;
     throw new UsageError(`cannot write ${folder}: ${describeSystemError(problem)}`, 1);

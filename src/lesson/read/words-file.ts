@@ -207,7 +207,7 @@ class WordsFileParser {
 }
 
 /** Collects the commands of a recap. A comment on a line of its own belongs to the next command. */
-function recapOf(blocks: readonly Block[]): Recap {
+export function recapOf(blocks: readonly Block[]): Recap {
   const lines = blocks.flatMap((block) =>
     'listing' in block && block.language === 'sh' ? block.listing.split(/(?<!\\)\n/) : [],
   );
