@@ -33,6 +33,7 @@ import {
   measureVisitorMemory,
   measureVisitorSpeed,
 } from '../bench/visitors.ts';
+import { measureExamWaits, measureLessonWaits } from '../bench/waits.ts';
 import { measureBoot, measureIdle, measureThousandPods } from '../bench/worlds.ts';
 import { UsageError, textFlag, type ParsedArguments } from '../command.ts';
 
@@ -74,6 +75,8 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
       baseline === undefined ? [] : await measureReopening(baseline, { minutes, reloads }),
       '<= 0.5',
     ),
+  'waits-lesson': (_, options) => measureLessonWaits(options),
+  'waits-exam': (_, options) => measureExamWaits(options),
   crowd: async (_, { baseline, runs }) =>
     withBaselineRows(
       await measureManyPodsStarting('dist', ['nodes-20', 'fleet-100'], runs),
