@@ -6,6 +6,7 @@ type DirectorMethod = Exclude<keyof Director, 'subscribe'>;
 
 const calls: Readonly<Record<DirectorMethod, true>> = {
   open: true,
+  prepare: true,
   act: true,
   play: true,
   pause: true,

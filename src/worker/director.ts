@@ -6,7 +6,6 @@ import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
 import { timeResolution } from '../kernel/index.ts';
 import { editionOf } from '../lesson/results/editions.ts';
 import { solvedStepsOf } from '../lesson/results/result.ts';
-import { setupInputs } from '../lesson/setup-inputs.ts';
 import type { HomeFile } from '../lib/file-import.ts';
 import { explainLastCommand } from '../views/command-help/explain.ts';
 import { queryDiagram } from '../views/diagrams/query.ts';
@@ -29,9 +28,15 @@ import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import type { Engine } from './engine.ts';
 import { diffIn } from './manifest-diff.ts';
-import { hasStartedLesson, playMove, setUpLesson } from './playback/lesson-setup.ts';
+import {
+  hasStartedLesson,
+  playMove,
+  recordLessonSetup,
+  setUpLesson,
+} from './playback/lesson-setup.ts';
 import { advanceToNextSentence } from './playback/next-sentence.ts';
 import { Player } from './playback/player.ts';
+import { PreparedLesson } from './playback/prepared-lesson.ts';
 import { checkpointsFor } from './playback/replay-checkpoints.ts';
 import { replayTimeLimit } from './playback/replay-time-limit.ts';
 import { Replayer } from './playback/replayer.ts';
@@ -57,6 +62,7 @@ import type {
   Input,
   Lesson,
   LessonMove,
+  LessonStart,
   UpdateListener,
   CommandExplanation,
   Completion,
@@ -79,7 +85,6 @@ import type {
 import { updateRecord } from './sessions/update-record.ts';
 import { EngineHost } from './shards/engine-host.ts';
 import { isSingleThreadPace, isSteadyPace } from './shards/handover.ts';
-import { withEarlierValues } from '../lesson/earlier-values.ts';
 import { runInSlices } from './playback/advance-in-slices.ts';
 import { playableBranch, type RunContext } from './what-if/branch-run.ts';
 import { compareBranches } from './what-if/compare-branches.ts';
@@ -100,6 +105,7 @@ export class SessionDirector implements Director {
   private readonly seeking = new Seek();
   private opening: Promise<unknown> | undefined;
   private restoring: Promise<RestoreOutcome> | undefined;
+  private prepared: PreparedLesson | undefined;
   private lastReal = 0;
   private crashed: ((crash: CrashReport) => void) | undefined;
   private isCrashed = false;
@@ -125,6 +131,8 @@ export class SessionDirector implements Director {
     if (!('timeline' in requested)) return requested;
     const { definition, saved } = requested;
     const { lesson } = opening;
+    const prepared = this.prepared?.matches(opening) ? this.prepared : undefined;
+    this.prepared = undefined;
     this.releaseEngine();
     this.host.reset();
     const maxCheckpoints = checkpointsFor(definition.machines);
@@ -136,15 +144,30 @@ export class SessionDirector implements Director {
     if (saved === undefined) {
       // Reuse an untouched checkpoint instead of booting the cluster again.
       current.until = Math.max(definition.openAt, this.replayer.checkpoints.earliest ?? 0);
-      const own = lesson && withEarlierValues(lesson, lesson.world, definition.release);
-      if (own !== undefined) inputs.push(...setupInputs(own, current.until));
+      recordLessonSetup(this.timeline, definition);
     }
     const isFar = replayTimeLimit(() => this.environment.now(), inputs);
-    await this.goTo(Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt), isFar);
+    const at = Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt);
+    await (prepared ? this.openPrepared(prepared) : this.goTo(at, isFar));
+    if (this.timeline !== requested.timeline) return undefined;
+    // A high speed from the previous session would cost hours of failed requests.
+    const isNewIncident = saved === undefined && this.host.engine?.lesson?.isIncident === true;
+    if (isNewIncident || this.isStartingIncident) this.player.pacer.pace = 'explain';
     if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
     // A session that was left in the past opens paused there.
     if (saved?.at === undefined) this.play();
     return undefined;
+  }
+
+  async prepare(start?: LessonStart): Promise<void> {
+    if (start && this.prepared?.matches(start)) return;
+    this.prepared = start && new PreparedLesson(this.environment, start);
+  }
+
+  private openPrepared(prepared: PreparedLesson): Promise<void> {
+    return this.runSeek(async () => {
+      if (await prepared.moveTo(this.replayer)) await this.goTo(this.timeline.current.until);
+    });
   }
 
   async subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void): Promise<void> {
@@ -466,7 +489,8 @@ export class SessionDirector implements Director {
     await this.host.advancing;
     const { engine } = this.host;
     const { lastDuration: seekMs, checkpoints: kept } = this.replayer;
-    return { now: engine?.now ?? 0, ...engine?.stats, checkpoints: kept.count, seekMs };
+    const prepared = Number(this.prepared?.isBusy === false);
+    return { now: engine?.now ?? 0, ...engine?.stats, prepared, checkpoints: kept.count, seekMs };
   }
 
   /** Runs a lesson's setup and starts its first step. */
@@ -474,8 +498,6 @@ export class SessionDirector implements Director {
     const { engine } = this.host;
     const [first] = lesson.steps;
     if (engine === undefined || first === undefined) return;
-    // A high speed from the previous session would cost hours of failed requests.
-    if (this.isStartingIncident) this.player.pacer.pace = 'explain';
     await this.runSeek((isWanted) => setUpLesson(engine, seekSlices(this.environment, isWanted)));
     this.afterAdvance();
     if (this.host.engine === engine) await this.move({ do: 'begin', step: first.id });
@@ -546,12 +568,13 @@ export class SessionDirector implements Director {
       if (this.host.engine === undefined) return;
       this.publisher.publish(this.host.engine, () => this.playback, real);
     });
+    if (this.prepared?.isBusy && !this.player.isHeld) return false;
     return (
       this.publisher.isQuiet(real) && !this.replayer.checkpoints.isBusy && !this.seeking.isRunning
     );
   }
 
-  /** Plays a frame, and uses the time that is left for checkpoints. */
+  /** Plays a frame, and uses the time that is left for the next lesson or for checkpoints. */
   private advance(passed: number, real: number): void {
     const { host, player } = this;
     const { engine } = host;
@@ -565,8 +588,9 @@ export class SessionDirector implements Director {
       isWanted: () => isLatest() && !this.isCrashed,
       inputs: () => this.timeline.current.inputs,
     });
-    if (this.environment.now() - real < quietMs && engine !== undefined && !player.isHeld)
-      this.replayer.workOnCheckpoints(engine.definition.openAt, real);
+    if (this.environment.now() - real >= quietMs || engine === undefined || player.isHeld) return;
+    if (this.prepared?.isBusy) this.prepared.work();
+    else this.replayer.workOnCheckpoints(engine.definition.openAt, real);
   }
 
   private afterFrame(engine: Engine): void {

@@ -167,6 +167,9 @@ export interface OpenRequest {
   readonly lesson?: Lesson;
 }
 
+/** A request for a new session of a lesson. */
+export type LessonStart = Required<Pick<OpenRequest, 'lesson' | 'world' | 'seed'>>;
+
 export type UpdateListener = (update: ViewUpdate, playback: Playback) => void;
 
 /** The arguments of one call to an update listener. */
@@ -201,6 +204,8 @@ export type RestoreOutcome =
 export interface Director {
   /** Opens a world or a session. Resumes playing, unless it was saved while showing the past. */
   open(opening: OpenRequest): Promise<SessionProblem | undefined>;
+  /** Sets a lesson up in idle time, for an `open` with the same request. Drops the previous one. */
+  prepare(start?: LessonStart): Promise<void>;
   /** Returns how the open session differs from its saved state. */
   differences(): Promise<readonly SessionDifference[]>;
   /** Calls the listener at most 60 times a second, when the state or the time has changed. */

@@ -187,3 +187,36 @@ test('without the Clipboard API, a click copies a name, and dragging selects it'
   expect(await page.evaluate(() => String(getSelection()))).toBe(await path.innerText());
   await expect(path).toHaveAttribute('tabindex', '0');
 });
+
+test('a task is scored when it is left, and again after a change', async ({ page }) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true }).last();
+  await page.goto('./?lang=en#exam=ckad-1&seed=7');
+  const judged = await page.evaluateHandle(() => {
+    const tasks: string[] = [];
+    globalThis.Worker = class extends Worker {
+      override postMessage(call: { path?: string[]; argumentList: { value: { id: string } }[] }) {
+        if (call.path?.[0] === 'judge') tasks.push(call.argumentList[1]?.value.id ?? '');
+        super.postMessage(call, []);
+      }
+    };
+    return tasks;
+  });
+  const replaysOfFirst = () => judged.evaluate((ids) => ids.filter((id) => id === ids[0]).length);
+  await button('Start the exam').click();
+  await expect(consoleField(page)).toBeFocused();
+  const app = await page.locator('.body p:not(.host) code').first().innerText();
+  await run(page, 'ssh control-plane');
+  await button('Next').click();
+  await expect.poll(replaysOfFirst).toBe(1);
+
+  await button('Previous').click();
+  await expect.poll(() => consoleText(page)).toContain('candidate@control-plane');
+  await run(page, `echo ${app} is served by ${app}-5d8f7c9b6-x2k4q > /opt/answers/response.txt`);
+  await button('Next').click();
+  await expect.poll(replaysOfFirst).toBe(2);
+
+  await button('Hand in').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Hand in' }).click();
+  await expect(page.locator('.exam-review .result b')).toHaveText('2%');
+  expect(await replaysOfFirst()).toBe(2);
+});

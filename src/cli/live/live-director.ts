@@ -172,6 +172,10 @@ export class LiveDirector implements Director {
     throw new Error('lessons are not available in a served cluster');
   }
 
+  prepare(): Promise<never> {
+    return this.move();
+  }
+
   restoreStep(): Promise<never> {
     return this.move();
   }

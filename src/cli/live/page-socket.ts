@@ -24,7 +24,8 @@ const serverEnvironment: DirectorEnvironment = {
 const maxUnacknowledged = 4;
 
 /** Lessons have their own worlds, so a served world rejects lesson moves. */
-const isRefused = (call: string): boolean => ['move', 'restartStep', 'restoreStep'].includes(call);
+const isRefused = (call: string): boolean =>
+  ['prepare', 'move', 'restartStep', 'restoreStep'].includes(call);
 
 /** Serves one page until its socket closes. */
 export function servePage(socket: WebSocket, live: LivePlayback): void {

@@ -6,9 +6,10 @@ import { isMove, mergeEntries, type TimelineEntry } from '../../session/timeline
 import type { Lesson, LessonMove, Setup } from '../protocol.ts';
 import type { Timeline } from './timeline.ts';
 import { beginMove } from '../../lesson/results/editions.ts';
-import { stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
+import { setupInputs, stepSetupLimit, stepSetupInputs } from '../../lesson/setup-inputs.ts';
 import { withEarlierValues } from '../../lesson/earlier-values.ts';
 import { inputsAtBegin } from '../../lesson/lesson-visitors.ts';
+import type { WorldDefinition } from '../../world/index.ts';
 
 /** The timeout for a lesson's setup, in simulated time. */
 export const lessonSetupLimit: Ms = 15 * minute;
@@ -21,6 +22,15 @@ export const hasStartedLesson = (inputs: readonly TimelineEntry[], { steps }: Le
     const move = isMove(played) ? played.move : undefined;
     return move?.do === 'begin' && steps.some(({ id }) => id === move.step);
   });
+
+/** Records the inputs that set up a new session's lesson, if it has one. */
+export function recordLessonSetup(
+  { lesson, current }: Timeline,
+  { release }: WorldDefinition,
+): void {
+  const own = lesson && withEarlierValues(lesson, lesson.world, release);
+  if (own !== undefined) current.inputs.push(...setupInputs(own, current.until));
+}
 
 /** Advances until the lesson's setup has finished. */
 export async function setUpLesson(engine: Engine, options: AdvanceOptions): Promise<void> {

@@ -3,9 +3,9 @@
  * created and advanced in idle time, in small slices. They never change the result: an engine whose
  * inputs do not match the wanted branch is discarded.
  */
-import type { Ms } from '../../kernel/index.ts';
+import { type Ms, timeResolution } from '../../kernel/index.ts';
 import { InlineEngine, type EngineOptions } from '../engine.ts';
-import type { TimelineEntry } from '../../session/timeline-entry.ts';
+import { isMove, type TimelineEntry } from '../../session/timeline-entry.ts';
 import type { Lesson } from '../protocol.ts';
 import { checkpointDelayMs } from './time-budgets.ts';
 
@@ -148,16 +148,32 @@ export class ReplayCheckpoints {
     // Keep unassigned engines while there is room, and drop the rest.
     const room = this.most - kept.length - Math.sign(missing.length);
     this.engines = [...kept, ...free.slice(Math.max(0, free.length - room))];
-    // Build the opening first, because every time is reachable from it. Then the latest.
-    const next = missing[0] === branch.openAt ? missing[0] : missing.at(-1);
+    // Build the opening first, because every time is reachable from it. Then the step's start, then the latest.
+    const first = [branch.openAt, stepStartOf(branch)];
+    const next = missing.find((at) => first.includes(at)) ?? missing.at(-1);
     return { move: moves[0], missing: next };
   }
 }
 
-/**
- * Returns the ideal checkpoint times: the opening, then evenly spaced until just before the end.
- */
-export function idealCheckpointTimes({ openAt, until }: CheckpointBranch, most: number): Ms[] {
+/** Returns the time just before the latest step of a lesson, to which a restart or "Show me" goes. */
+function stepStartOf({ inputs }: CheckpointBranch): Ms | undefined {
+  const begin = inputs.findLast((entry) => isMove(entry) && entry.move.do === 'begin');
+  return begin && begin.at - timeResolution;
+}
+
+/** Returns the ideal checkpoint times. In a lesson, one of them is the start of its step. */
+function idealCheckpointTimes(branch: CheckpointBranch, most: number): Ms[] {
+  const start = stepStartOf(branch);
+  if (start === undefined || most < 3 || start - branch.openAt <= maxLag)
+    return evenlySpacedTimes(branch, most);
+  const others = evenlySpacedTimes(branch, most - 1).filter(
+    (at) => at < start || at >= start + minSpacing,
+  );
+  return [...others, start].toSorted((a, b) => a - b);
+}
+
+/** Returns the opening, and evenly spaced times until just before the end. */
+function evenlySpacedTimes({ openAt, until }: CheckpointBranch, most: number): Ms[] {
   const last = until - endMargin;
   const parts = Math.max(1, Math.min(most - 1, Math.floor((last - openAt) / minSpacing)));
   const moments = [openAt];

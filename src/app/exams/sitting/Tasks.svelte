@@ -2,14 +2,17 @@
   /** The tasks of a running exam: the text of one, beside its console. */
   import { onMount, untrack } from 'svelte';
   import type { Task } from '../../../worker/for-lessons.ts';
+  import { prepareLesson } from '../../learning/lesson/prepare-lesson.ts';
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import NotSimulated from '../../workspace/layout/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { keepJudgeWorker } from '../practice/judge.ts';
   import Confirm from './Confirm.svelte';
   import DocLinks from './DocLinks.svelte';
   import { handleExamKey } from './exam-keys.ts';
   import Flag from './Flag.svelte';
   import Grid from './Grid.svelte';
+  import { judgeLeftTasks } from './judge-left-tasks.ts';
   import { messages } from './messages.ts';
   import type { Sitting } from './sitting.svelte.ts';
   import Steps from './Steps.svelte';
@@ -34,6 +37,16 @@
     isListed = false;
     untrack(() => runner.show(shown));
   });
+
+  const unopened = $derived(
+    sitting.exam.tasks.find(({ id }, index) => index > sitting.index && !sitting.isStarted(id)),
+  );
+  const unopenedWorld = $derived(unopened && runner.worldOf(unopened));
+  $effect(
+    () => runner.ready && unopened && prepareLesson(unopened.module.lesson.id, unopenedWorld),
+  );
+  $effect(() => runner.ready && judgeLeftTasks(sitting, runner.ready));
+  onMount(keepJudgeWorker);
 
   function choose(index: number): void {
     isListed = false;

@@ -79,6 +79,12 @@ export class TaskRunner {
     });
   }
 
+  /** Returns the name of the world in which a task of this attempt starts. */
+  worldOf({ module }: Task): string {
+    const release = this.#sitting.attempt.paper?.kubernetes ?? baseRelease;
+    return lessonWorldAt(module.lesson.world, release);
+  }
+
   async #close(): Promise<void> {
     await this.#save();
     this.#open = undefined;
@@ -89,7 +95,7 @@ export class TaskRunner {
 
   /** Returns the inputs of the work so far; undefined if the task or that work cannot be opened. */
   async #load(task: Task, isReset: boolean): Promise<SessionFile['inputs'] | undefined> {
-    const { id, world: own } = task.module.lesson;
+    const { id } = task.module.lesson;
     const { attempt } = this.#sitting;
     await world.opened;
     const { pace } = world.playback;
@@ -101,8 +107,7 @@ export class TaskRunner {
     if (saved === undefined) {
       if (!isReset && attempt.opened.includes(task.id)) return undefined;
       await deleteDrafts(id);
-      const release = attempt.paper?.kubernetes ?? baseRelease;
-      await world.sessions.startLessonIn(id, lessonWorldAt(own, release));
+      await world.sessions.startLessonIn(id, this.worldOf(task));
     } else {
       if (world.lessonId === id && isSameWork(await exportSession(true), saved))
         return saved.inputs;

@@ -17,6 +17,7 @@
   import { lesson } from './lesson.svelte.ts';
   import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
+  import { prepareLesson } from './prepare-lesson.ts';
   import { showCatalogue } from './route.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Demonstration from './Demonstration.svelte';
@@ -49,6 +50,11 @@
     if (!isLastSolved) lesson.isAtEnd = false;
     else if (lesson.isChallenge && isOwn) untrack(() => markFinished(id));
   });
+
+  const isAtLastStep = $derived(isLoaded && lesson.stepIndex === lesson.steps.length - 1);
+  // A pack's lesson is in no course.
+  const upcoming = $derived(isAtLastStep && lesson.course ? lesson.nextLesson : undefined);
+  $effect(() => upcoming && prepareLesson(upcoming.id));
 
   // Progress in the current step ends the rereading of an earlier one.
   $effect(() => {

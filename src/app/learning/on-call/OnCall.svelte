@@ -4,7 +4,7 @@
   import CatalogueIcon from '../catalogue/CatalogueIcon.svelte';
   import Section from '../catalogue/Section.svelte';
   import { play } from '../catalogue/state.svelte.ts';
-  import { startRandomIncident } from './actions.ts';
+  import { prepareRandomIncident, startRandomIncident } from './actions.ts';
   import EarlierIncidents from './EarlierIncidents.svelte';
   import { incidentHistory } from './history.ts';
   import { parsePastedIncident } from './incident-address.ts';
@@ -14,6 +14,17 @@
   let level = $state<IncidentLevel>(1);
   let seed = $state('');
   let isInvalid = $state(false);
+  let isInView = $state(false);
+
+  $effect(() => (isInView ? prepareRandomIncident(level) : undefined));
+
+  function watchVisibility(element: Element): () => void {
+    const observer = new IntersectionObserver((entries) => {
+      isInView = entries.at(-1)?.isIntersecting === true;
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
 
   function openSeed(): void {
     const name = parsePastedIncident(seed, level);
@@ -31,7 +42,7 @@
       </label>
     {/each}
   </div>
-  <div class="start">
+  <div class="start" {@attach watchVisibility}>
     <button
       class="action primary"
       onclick={({ detail }) => detail <= 1 && startRandomIncident(level)}

@@ -14,7 +14,7 @@
   import { showFailedRequest } from '../../workspace/failed-request/show-failed-request.ts';
   import { outcomeLabel } from '../../workspace/traffic/labels.ts';
   import Blocks from '../lesson/Blocks.svelte';
-  import { startRandomIncident } from './actions.ts';
+  import { prepareRandomIncident, startRandomIncident } from './actions.ts';
   import CommandChart from './CommandChart.svelte';
   import { messages } from './messages.ts';
   import Repair from './Repair.svelte';
@@ -43,6 +43,7 @@
     startRandomIncident(incident.name.level);
   }
 
+  $effect(() => prepareRandomIncident(incident.name.level));
   onMount(() => {
     dialog.showModal();
     content.focus();

@@ -9,13 +9,25 @@ import { isInClass } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { play } from '../catalogue/state.svelte.ts';
+import { prepareLesson } from '../lesson/prepare-lesson.ts';
 import { fragmentOfLesson } from './incident-address.ts';
 import { messages } from './messages.ts';
 
-/** Opens an incident with a seed of six digits, which is easy to dictate. */
+/** Returns a seed of six digits, which is easy to dictate. */
+const drawSeed = (): string => String(100_000 + Math.floor(Math.random() * 900_000));
+
+let nextSeed = drawSeed();
+
+const nextIncident = (level: IncidentLevel): string =>
+  incidentIdOf({ seed: nextSeed, level, edition: newestIncidentEdition });
+
+/** Prepares the incident that `startRandomIncident` will open. Use it in an effect. */
+export const prepareRandomIncident = (level: IncidentLevel): (() => void) | undefined =>
+  prepareLesson(nextIncident(level));
+
 export function startRandomIncident(level: IncidentLevel): void {
-  const seed = String(100_000 + Math.floor(Math.random() * 900_000));
-  void play(incidentIdOf({ seed, level, edition: newestIncidentEdition }));
+  void play(nextIncident(level));
+  nextSeed = drawSeed();
 }
 
 /** Copies a link to the start of an incident, without the learner's work. */

@@ -21,13 +21,17 @@ export class MarkerWorker {
   #cancel: () => void = () => undefined;
 
   /** Runs one call at a time. */
-  async call<Result>(run: (marker: Remote<Marker>) => Promise<Result>): Promise<Result> {
+  async call<Result>(
+    run: (marker: Remote<Marker>) => Promise<Result>,
+    limitSeconds = maxReplaySeconds,
+  ): Promise<Result> {
     const { loaded, failed, remote } = (this.#started ??= start());
     let timer: ReturnType<typeof setTimeout> | undefined;
     const stopped = new Promise<never>((_, reject) => {
       // The worker's download does not count.
       void loaded.then(() => {
-        timer = setTimeout(() => reject(new TimeLimitError()), maxReplaySeconds * 1000);
+        const stop = (): void => reject(new TimeLimitError(`stopped after ${limitSeconds} s`));
+        timer = setTimeout(stop, limitSeconds * 1000);
       });
       this.#cancel = () => reject(new Error('cancelled'));
     });
