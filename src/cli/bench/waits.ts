@@ -15,7 +15,6 @@ declare const kubarium: {
     readonly lesson?: LessonView;
     readonly playback: Playback;
     readonly now: number;
-    readonly resets: number;
     act(input: Input): Promise<void>;
   };
 };
@@ -118,7 +117,7 @@ async function timeNextLesson(page: Page, before: string, id: string): Promise<n
   return performance.now() - start;
 }
 
-/** Works on two steps, and returns the real ms until the second is shown at its start again. */
+/** Works on two steps, and returns the real ms until the second runs from its start again. */
 async function timeRestart(page: Page): Promise<number> {
   await work(page, commands);
   await beginStep(page, 1);
@@ -126,10 +125,11 @@ async function timeRestart(page: Page): Promise<number> {
   await page.waitForTimeout(readingMs);
   return page.evaluate(async () => {
     const { world } = kubarium;
-    const { resets } = world;
+    const { branch } = world.playback;
     const start = Date.now();
     await world.director.restartStep();
-    while (world.resets === resets) await new Promise((resolve) => setTimeout(resolve, 5));
+    while (world.playback.branch === branch || world.playback.isSeeking)
+      await new Promise((resolve) => setTimeout(resolve, 5));
     return Date.now() - start;
   });
 }
