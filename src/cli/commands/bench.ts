@@ -45,7 +45,6 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   machine: measureChartSteps,
   boot: measureBoot,
   idle: (bareMs) => [measureIdle(bareMs, 'three-nodes', 1_000), measureIdle(bareMs, 'ha', 500)],
-  seek: measureSeek,
   pods: measureThousandPods,
   'start-up': (_, options) => measureStartUp(options),
   replay: (_, options) => measureReplay(options),
@@ -68,6 +67,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   page: (bareMs) => measurePageLoads('dist', bareMs),
   links: (bareMs) => measureLessonLinks('dist', bareMs),
   'first Pod': (bareMs) => measureFirstPod('dist', bareMs),
+  seek: (_, options) => measureSeek(options),
   axe: () => measureAccessibility('dist'),
   reopen: async (_, { baseline, minutes, runs: reloads }) =>
     withBaselineRows(

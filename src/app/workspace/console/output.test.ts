@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { markTableRows, outputStart } from './output.ts';
+import { lastLines, markTableRows, outputStart } from './output.ts';
 
 const $ = 'learner@laptop:~$ ';
 const startOf = (lines: readonly string[], prompt?: string): number =>
@@ -37,4 +37,15 @@ it('tables are told from errors, fields and commands', () => {
     [false, "error: 'app' already has a value (debug), and --overwrite is false"],
   ] as const;
   expect(markTableRows(lines.map(([, text]) => text))).toEqual(lines.map(([isRow]) => isRow));
+});
+
+it.each([
+  ['', ''],
+  ['a', 'a'],
+  ['\na', '\na'],
+  ['a\nb\nc', 'b\nc'],
+  ['a\nb\n', 'b\n'],
+  ['\n\n', '\n'],
+])('the last two lines of %j are %j', (text, expected) => {
+  expect(lastLines(text, 2)).toBe(expected);
 });
