@@ -52,7 +52,7 @@ function isHelpAsked(args: readonly string[]): boolean {
 }
 
 function help(): string {
-  const version = { usage: '--version', about: 'Prints the name of this release.' };
+  const version = { usage: '--version', about: 'Print the name of this release.' };
   const lines = [...Object.values(usages), version].map(
     ({ usage, about }) => `  kubarium ${usage}\n      ${about}\n`,
   );

@@ -29,13 +29,27 @@ on one core, or in turn without taskset. The targets are ratios to 63f09cf5. To 
   npx kubarium bench --baseline ../baseline --only start-up,replay,night,fleet
 `;
 
+const lessonDetails = `  new        create a small lesson that works
+  check      play the solutions and wrong attempts of these lessons, or of all
+  preview    serve the page, and reload it on each save
+  play       print one playthrough; WAY is solutions/NAME or rejects/NAME
+  par        print the actions and the simulated time that each step takes
+  record     print a draft step from an exported session
+  sync       record that both languages match
+  coverage   print the concepts and exam topics that the lessons cover
+  pack       write lessons into one file for a class
+  scorm      write lessons or mock exams into a package for a learning platform
+  results    list the marks in learners' files; --verify replays them
+lessons/FORMAT.md describes the options.
+`;
+
 export const usages = {
   run: {
     usage:
       'run [FILE|-] [--files DIR] [--online] [--url URL=FILE]... [--world W] [--seed N] [--save FILE]',
     about: `Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB). W is three-nodes (the default), one-node, ha, two-clusters, federation or another world of docs/worlds.md. ${versionHelp}`,
     details:
-      'With --online, download the files that the script asks for and Kubarium lacks: raw GitHub files, k8s.io/examples and GitHub Pages, each up to 8 MB and 30 seconds. With --url, serve your own FILE at any URL. A saved session contains these files.',
+      'With --online, download the files that the script asks for and Kubarium lacks: raw GitHub files, k8s.io/examples and GitHub Pages, each up to 8 MB and 30 seconds. With --url, serve your own FILE at any URL. A saved session contains these files.\n',
     flags: {
       files: 'a folder',
       online: true,
@@ -57,6 +71,7 @@ export const usages = {
       'serve [FILE] [--port P] [--api-port P] [--host ADDRESS] [--http] [--certs DIR] [--kubeconfig FILE] ' +
       '[--user NAME[:GROUP,...]]... [--world W | --rig] [--speed X] [--seed N] [--save FILE]',
     about: `Serve a simulated cluster's API on localhost for kubectl and other clients, along with the web app. With FILE, resume that session. In a world with several clusters (two-clusters, federation), each gets a context and a port, counting up from --api-port. ${versionHelp}`,
+    details: 'With --rig, run only the API and the controllers. docs/teaching.md has examples of the other options.\n',
     flags: {
       port: 'a port',
       'api-port': 'a port',
@@ -98,6 +113,7 @@ export const usages = {
     ].join('\n  kubarium '),
     about:
       'Create, check and preview lessons (see lessons/README.md), or summarize the result files that learners submit.',
+    details: lessonDetails,
     flags: {
       folder: 'the folder that contains the lessons',
       watch: true,
@@ -143,7 +159,7 @@ export const usages = {
   },
   chaos: {
     usage: 'chaos [--seed N] [--seeds N] [--for 10m] [--world W] [--calm] [--save FILE]',
-    about: `Run random commands and faults, undo the faults, and check that the cluster recovers and no invariant is violated. ${versionHelp}`,
+    about: `Run random commands and faults, undo the faults, and check that the cluster recovers and no invariant is violated. With --calm, cause no faults. ${versionHelp}`,
     flags: {
       seed: 'a whole number',
       seeds: 'a number',
