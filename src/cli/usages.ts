@@ -71,7 +71,8 @@ export const usages = {
       'serve [FILE] [--port P] [--api-port P] [--host ADDRESS] [--http] [--certs DIR] [--kubeconfig FILE] ' +
       '[--user NAME[:GROUP,...]]... [--world W | --rig] [--speed X] [--seed N] [--save FILE]',
     about: `Serve a simulated cluster's API on localhost for kubectl and other clients, along with the web app. With FILE, resume that session. In a world with several clusters (two-clusters, federation), each gets a context and a port, counting up from --api-port. ${versionHelp}`,
-    details: 'With --rig, run only the API and the controllers. docs/teaching.md has examples of the other options.\n',
+    details:
+      'With --rig, run only the API and the controllers. docs/teaching.md has examples of the other options.\n',
     flags: {
       port: 'a port',
       'api-port': 'a port',

@@ -112,8 +112,8 @@ export function noteUnsimulatedFile(process: Process, path: string): void {
 /**
  * Prints a note if a path is one of the image's programs. Returns whether it is.
  *
- * Simplified (Container images): An image's programs run, but are not files. So a container cannot
- * list, copy, rename or delete them.
+ * Simplified (Container images): An image's own programs, such as nginx, run but are not files. So a
+ * container cannot list, copy, rename or delete them. Deleting a common command does not disable it.
  */
 export function noteImageProgram(process: Process, path: string): boolean {
   const at = normalizePath(path, process.cwd);

@@ -3,7 +3,7 @@
  *
  * Simplified (Container images): A container does not run real binaries. Each image is a small
  * imitation of a well-known one, such as nginx, busybox or redis. You can build your own on top of
- * them. Pulling any other image fails.
+ * them. Any other image needs a stand-in.
  */
 import type { Image } from '../host/runtime/index.ts';
 import { releaseHas } from '../lib/kubernetes/differences.ts';

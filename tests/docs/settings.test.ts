@@ -18,7 +18,7 @@ const settingsIntroduction = `## Settings
 
 A setting that the real program rejects fails here in the same way. Those in this list work. Any other valid
 setting has no effect unless it keeps its default. The program then says so once in its log, or in an Event with
-the reason \`NotSimulated\`. The console shows the note too, and the side panel lists the setting:
+the reason \`NotSimulated\`. The console shows the note too, and the lesson panel lists the setting:
 
 \`\`\`text
 Kubarium does not simulate the setting mode=ipvs of kube-proxy. It has no effect here.
@@ -28,8 +28,7 @@ Kubarium does not simulate the setting mode=ipvs of kube-proxy. It has no effect
 const commandsIntroduction = `## Command options
 
 These options work. Any other option of the real command gives the note above, or is refused with "… is not
-simulated in Kubarium" if ignoring it would give a wrong result. If it can do its
-job without the option, as with \`ssh -v\`, it runs and prints a note instead.
+simulated in Kubarium" if ignoring it would give a wrong result.
 `;
 
 /** Values that only mean "not set". */
@@ -52,17 +51,29 @@ function settingsItem(declaration: FoundDeclaration): string {
   return `- **${program}**, ${kind}s${where}: ${names.length === 0 ? 'only the defaults' : `\`${names.join(' ')}\``}\n`;
 }
 
-function commandItem(declaration: FoundDeclaration): string {
-  const names = simulatedNames(declaration);
-  return names.length === 0 ? '' : `- **${declaration.program}** \`${names.join(' ')}\`\n`;
+/** Lists each command's options. Commands with the same options, such as grep and egrep, share a line. */
+function commandItems(commands: readonly FoundDeclaration[]): string {
+  const programs = new Map<string, string[]>();
+  for (const command of commands) {
+    const options = simulatedNames(command).join(' ');
+    if (options !== '') programs.set(options, [...(programs.get(options) ?? []), command.program]);
+  }
+  return [...programs]
+    .map(([options, names]) => `- **${names.join(', ')}** \`${options}\`\n`)
+    .join('');
 }
 
-/** kubectl declares only the flags that it refuses. */
+/** kubectl and Helm declare only the flags that they refuse, with the values that work anyway. */
 function refusedItem({ program, simulated }: FoundDeclaration): string {
-  const flags = [...parseSettingList(simulated)].map(([name, { values }]) =>
-    values?.[0] === 'true' ? `--${name}=false` : `--${name}`,
+  const flags = [...parseSettingList(simulated)];
+  const refused = flags.flatMap(([name, { values = [] }]) =>
+    values.length > 1 ? [] : `--${name}${values[0] === 'true' ? '=false' : ''}`,
   );
-  return `- **${program}** refuses only \`${flags.join(' ')}\`\n`;
+  const limited = flags.flatMap(([name, { values = [] }]) =>
+    values.length > 1 ? `--${name}=${values.join('|')}` : [],
+  );
+  const others = limited.length === 0 ? '' : `, and other values than \`${limited.join(' ')}\``;
+  return `- **${program}** refuses only \`${refused.join(' ')}\`${others}\n`;
 }
 
 test('docs/settings.md lists the simulated settings and command options', async () => {
@@ -80,8 +91,7 @@ test('docs/settings.md lists the simulated settings and command options', async 
       .map(settingsItem)
       .join(''),
     commandsIntroduction,
-    sorted.filter(isCommand).map(commandItem).join('') +
-      sorted.filter(isKubectl).map(refusedItem).join(''),
+    commandItems(sorted.filter(isCommand)) + sorted.filter(isKubectl).map(refusedItem).join(''),
   ];
   await expect(parts.join('\n')).toMatchFileSnapshot('../../docs/settings.md');
 });

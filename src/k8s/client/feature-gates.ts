@@ -64,7 +64,7 @@ export function gatesProblem(list: string, release: string): string | undefined 
 /**
  * Returns the lines of the metric `kubernetes_feature_enabled`, given a component's `Name=true,…`.
  *
- * Simplified (API server): /metrics has only a few metrics, and the kubelet's only
+ * Simplified (API server): The kubelet's `/metrics` has only
  * `kubernetes_feature_enabled`. That one has the label `stage` only for gates that are locked on,
  * and lacks some of the newest gates.
  */

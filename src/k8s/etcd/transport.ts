@@ -1,8 +1,7 @@
 /**
  * Carries Raft messages between machines, on port 2380. Upstream: server/etcdserver/api/rafthttp.
  *
- * Simplified (etcd): Members do not check each other's certificates. They use one connection in
- * each direction for all messages.
+ * Simplified (etcd): Members use one connection in each direction for all messages.
  */
 import type { Connection, ConnectionHandler } from '../../host/index.ts';
 import type { MemberData } from './disk.ts';

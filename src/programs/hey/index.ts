@@ -1,7 +1,7 @@
 /**
  * `hey`: sends HTTP requests from several workers, and prints a summary.
  *
- * Simplified (Linux): `hey` sends at most 100 requests a second, for at most an hour. It refuses
+ * Simplified (Network tools): `hey` sends at most 100 requests a second, for at most an hour. It refuses
  * what the real one silently ignores: options after the URL, and a Host header in `-H`.
  */
 import { Inbox, type Process, type Program, select, take } from '../../host/index.ts';
