@@ -1,10 +1,11 @@
 /**
- * Gives the page what it shows while the simulation's worker downloads: a recording of the default
- * world's opening, and the size of the download.
+ * Gives the page what it shows while the simulation's worker downloads: recordings of the empty
+ * cluster and of the welcome screen's demo, and the size of the download.
  */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { Plugin } from 'vite';
+import { DEFAULT_WORLD, DEMO, DEMO_PACE } from '../src/app/session/first-sessions.ts';
 
 /** An idle computer records the opening in a few seconds. */
 const timeoutMs = 300_000;
@@ -27,7 +28,12 @@ export function firstVisit(recording: string): { readonly page: Plugin; readonly
         filter: { id: new RegExp(`/${recording.replaceAll('.', '\\.')}$`) },
         async handler() {
           const code = await workerCode;
-          return `export const opening = ${JSON.stringify(await recordOpening(code))};
+          const [empty, demo] = await Promise.all([
+            recordOpening({ code, request: { world: DEFAULT_WORLD }, pace: 'explain' }),
+            recordOpening({ code, request: DEMO, pace: DEMO_PACE }),
+          ]);
+          return `export const opening = ${JSON.stringify(empty)};
+            export const demoOpening = ${JSON.stringify(demo)};
             export const workerBytes = ${Buffer.byteLength(code)};`;
         },
       },
@@ -47,8 +53,12 @@ export function firstVisit(recording: string): { readonly page: Plugin; readonly
   };
 }
 
-async function recordOpening(code: string): Promise<unknown> {
-  const thread = new Worker(new URL('./record-opening.mjs', import.meta.url), { workerData: code });
+async function recordOpening(workerData: {
+  code: string;
+  request: object;
+  pace: string | number;
+}): Promise<unknown> {
+  const thread = new Worker(new URL('./record-opening.mjs', import.meta.url), { workerData });
   try {
     const [message] = await once(thread, 'message', { signal: AbortSignal.timeout(timeoutMs) });
     if ('crash' in message) throw new Error(`the default world crashed: ${message.crash.message}`);

@@ -1,4 +1,4 @@
-/** A Node thread that runs the built worker, opens the default world, and posts the first update. */
+/** A Node thread that runs the built worker, opens a session, and posts the first update. */
 import { runInThisContext } from 'node:vm';
 import { parentPort, workerData } from 'node:worker_threads';
 import { proxy, wrap } from 'comlink';
@@ -15,12 +15,13 @@ Object.assign(globalThis, {
 // The clock stands still, so that the first update shows the exact moment of the opening.
 Object.defineProperty(globalThis, 'performance', { value: { now: () => 0 } });
 Object.defineProperty(globalThis, 'navigator', { value: { hardwareConcurrency: 1 } });
-runInThisContext(`'use strict'; {${workerData}\n}`, { filename: 'director.worker.js' });
+runInThisContext(`'use strict'; {${workerData.code}\n}`, { filename: 'director.worker.js' });
 
 const director = wrap(page);
 await director.subscribe(
   proxy((update, playback) => parentPort.postMessage({ update, playback })),
   proxy((crash) => parentPort.postMessage({ crash })),
 );
-await director.open({ world: 'three-nodes@latest' });
+await director.setPace(workerData.pace);
+await director.open(workerData.request);
 playFrame();

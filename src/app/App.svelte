@@ -192,7 +192,7 @@
     {#await import('./workspace/diagrams/DiagramQuery.svelte') then { default: DiagramQuery }}<DiagramQuery
       />{/await}
   {/if}
-  {#if world.isOpen}
+  {#if world.isOpen && !world.sessions.isDemo}
     {#await import('./workspace/narration/NarrationAnnouncer.svelte') then { default: NarrationAnnouncer }}<NarrationAnnouncer
       />{/await}
   {/if}

@@ -141,7 +141,7 @@ export class SessionDirector implements Director {
     this.lastGood = 0;
     const { current } = this.timeline;
     const { inputs } = current;
-    if (saved === undefined) {
+    if (saved === undefined && opening.start === undefined) {
       // Reuse an untouched checkpoint instead of booting the cluster again.
       current.until = Math.max(definition.openAt, this.replayer.checkpoints.earliest ?? 0);
       recordLessonSetup(this.timeline, definition);

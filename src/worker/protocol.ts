@@ -30,6 +30,7 @@ import type { VisitorRequest } from '../lib/visitors.ts';
 import type { RequestExplanation } from '../views/failed-request/explanation.ts';
 import type { AddressDiagnosis, RequestOrigin, RootCause } from '../views/diagnosis/diagnosis.ts';
 import type { ClusterPreview, ViewUpdate } from '../views/views.ts';
+import type { StartingPoint } from '../lib/starting-points.ts';
 import type { SessionDifference } from '../lib/session-difference.ts';
 
 /** Re-exported so that the page's texts use the controller's real value. */
@@ -163,6 +164,8 @@ export interface OpenRequest {
   readonly session?: SessionFile;
   readonly world?: string;
   readonly seed?: number;
+  /** The application that a new session starts with. */
+  readonly start?: StartingPoint;
   /** The lesson of the saved session, or the lesson to start in a new session. */
   readonly lesson?: Lesson;
 }

@@ -337,7 +337,7 @@ test.describe('on a touch screen', () => {
   test('buttons replace keys, only tables stay unwrapped, and a tap highlights', async ({
     page,
   }) => {
-    await page.goto('./?lang=en');
+    await page.goto('./?lang=en&empty');
     await holdClock(page);
     await page.getByRole('navigation').getByRole('button', { name: 'Console' }).tap();
     const field = page.getByLabel('Command');

@@ -4,7 +4,20 @@ import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { sendFile } from '../../src/cli/bridge/static-files.ts';
-import { advanceToCount, consoleText, inClusterView, readyPods, startCommand } from './page.ts';
+import {
+  advanceToCount,
+  consoleText,
+  inClusterView,
+  readyPods,
+  startCommand,
+  advanceUntil,
+  collectErrors,
+  holdClock,
+  reloadHeld,
+  run,
+  storeText,
+  waitUntilStored,
+} from './page.ts';
 
 /** Delays requests for some files until the returned function is called. */
 async function hold(page: Page, files: RegExp): Promise<() => void> {
@@ -17,11 +30,56 @@ async function hold(page: Page, files: RegExp): Promise<() => void> {
   return release;
 }
 
+test('a first visitor deletes a Pod before the worker has loaded, and nothing is stored', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  const release = await hold(page, /director\.worker/);
+  await page.goto('./?lang=en');
+  await expect(readyPods(page, 'web-')).toHaveCount(3);
+  await page.getByRole('button', { name: 'Delete a Pod' }).click();
+  const story = page.locator('[data-healing]');
+  await expect(story).toContainText('still loading');
+  release();
+  await advanceUntil(page, story.getByText('No visitor got an error'));
+  // The recorded Pod exists in the live world.
+  await expect.poll(() => consoleText(page)).toMatch(/pod "web-\S+" deleted/);
+  await page.getByRole('button', { name: 'Delete another Pod' }).click();
+  await advanceUntil(page, story.getByText('starts a new Pod'));
+
+  await page.getByRole('button', { name: 'Just look around' }).click();
+  await run(page, 'kubectl get pods');
+  await expect.poll(() => consoleText(page)).toContain('No resources found');
+  await expect(page.getByLabel('Speed')).toHaveValue('explain');
+  await waitUntilStored(page, 'kubectl get pods');
+  expect(await storeText(page)).not.toContain('example-web');
+  expect(errors).toEqual([]);
+});
+
+test('a command typed in the demo is kept, also when a starting point is opened', async ({
+  page,
+}) => {
+  await page.goto('./?lang=en');
+  await holdClock(page);
+  await run(page, 'echo mine');
+  await page.goto('./?lang=en#start=nothing');
+  await expect(page.locator('.notice')).toContainText('There is no starting point');
+  await page.goto('./?lang=en#start=database');
+  await expect(page.locator('.notice')).toContainText('The previous one is in the Session menu');
+  await waitUntilStored(page, 'example-database');
+  await reloadHeld(page);
+  await expect(readyPods(page, 'db-0')).toHaveCount(1);
+  await expect(page.locator('.try')).toContainText('Redis keeps its data');
+  await page.getByRole('button', { name: 'Session', exact: true }).click();
+  await page.getByRole('button', { name: 'echo mine' }).click();
+  await expect(readyPods(page, 'web-')).toHaveCount(3);
+});
+
 test('shows the cluster before the worker has loaded, and runs what was typed meanwhile', async ({
   page,
 }) => {
   const release = await hold(page, /director\.worker/);
-  await page.goto('./?lang=en');
+  await page.goto('./?lang=en&empty');
   await expect(inClusterView(page, /worker-2.*Ready/)).toBeVisible();
   await expect.poll(() => consoleText(page)).toContain('learner@laptop:~$');
   const recorded = await page.getByRole('treeitem').allInnerTexts();
@@ -48,7 +106,7 @@ test('shows the progress of the download, and repeats one that is cut off', asyn
   });
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   try {
-    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/?lang=en`);
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/?lang=en&empty`);
     const progress = page.getByRole('progressbar', { name: 'Downloading the simulation' });
     await expect(progress).toHaveAttribute('aria-valuenow', '40');
     await startCommand(page, 'kubectl apply -f nginx-deployment.yaml');
@@ -69,7 +127,7 @@ test('shows the progress of the download, and repeats one that is cut off', asyn
 test('keeps trying to download the worker, and offers a reload meanwhile', async ({ page }) => {
   const worker = /director\.worker/;
   await page.context().route(worker, (route) => route.abort());
-  await page.goto('./?lang=en');
+  await page.goto('./?lang=en&empty');
   const reload = page.getByRole('button', { name: 'Reload the page' });
   await expect(reload).toBeVisible();
 

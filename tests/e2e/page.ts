@@ -20,7 +20,8 @@ export function collectErrors(page: Page): string[] {
   return errors;
 }
 
-const addressOf = (query: string): string => `./?lang=en&theme=abyss${query}`;
+/** Without `empty`, a first visit shows the welcome screen's demo. */
+const addressOf = (query: string): string => `./?lang=en&theme=abyss&empty${query}`;
 
 /** Opens the page with simulated time running. That costs CPU time for as long as the test lasts. */
 export async function openPage(page: Page, query = ''): Promise<void> {

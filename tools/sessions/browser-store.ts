@@ -28,7 +28,7 @@ export async function recordBrowserStore(link: string, checkout: string): Promis
   });
   try {
     const page = await browser.newPage({ locale: 'en-US' });
-    await page.goto(`${server.resolvedUrls?.local[0] ?? ''}?theme=chart${link}`);
+    await page.goto(`${server.resolvedUrls?.local[0] ?? ''}?theme=chart&empty${link}`);
     await page.locator('.xterm-accessibility-tree', { hasText: '$' }).waitFor({ timeout: 0 });
     await page.locator('.xterm-helper-textarea').focus();
     await page.keyboard.type(`${command}\n`);

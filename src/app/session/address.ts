@@ -1,12 +1,13 @@
 /**
  * The fragment of the page's address: a shared session (`#s=…`), a lesson (`#lesson=ID`), an incident
- * (`#incident=CODE`), or a page of the catalogue (`#lessons`).
+ * (`#incident=CODE`), a starting point (`#start=NAME`), or a page of the catalogue (`#lessons`).
  * Without one, the page shows the learner's own cluster.
  */
 import type * as IncidentAddress from '../learning/on-call/incident-address.ts';
 import { isEmbedded } from '../state/page-mode.ts';
 
 const LESSON_MARK = '#lesson=';
+export const START_MARK = '#start=';
 const CATALOGUE_PAGES = [
   'lessons',
   'challenges',
@@ -28,6 +29,8 @@ export type CataloguePage = (typeof CATALOGUE_PAGES)[number];
 
 export const cataloguePageInAddress = (): CataloguePage | undefined =>
   CATALOGUE_PAGES.find((page) => location.hash.split('=')[0] === `#${page}`);
+
+export const hasStartInAddress = (): boolean => location.hash.startsWith(START_MARK);
 
 let incidents: typeof IncidentAddress | undefined;
 

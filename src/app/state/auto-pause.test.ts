@@ -7,11 +7,17 @@ afterEach(() => void vi.useRealTimers());
 const minute = 60_000;
 
 /** Returns a fake page, and the log of its pause and resume calls. */
-function pageWith({ isPlaying = true, isShown = false, isShownElsewhere = false } = {}) {
+function pageWith({
+  isPlaying = true,
+  isDemo = (): boolean => false,
+  isShown = false,
+  isShownElsewhere = false,
+} = {}) {
   const page = Object.assign(new EventTarget(), { visibilityState: 'visible' as string });
   const calls: string[] = [];
   pauseWhenAway(page as unknown as Document, {
     isPlaying: () => isPlaying,
+    isDemo,
     isShown: () => isShown,
     isShownElsewhere: () => isShownElsewhere,
     stop: () => calls.push('stop'),
@@ -44,6 +50,16 @@ test('pauses after 15 minutes without input', () => {
   vi.advanceTimersByTime(2 * minute);
   expect(calls).toEqual(['stop']);
   page.dispatchEvent(new Event('keydown'));
+  expect(calls).toEqual(['stop', 'go on']);
+});
+
+test('pauses the demo after a minute without input, but not the session that follows it', () => {
+  let isDemo = true;
+  const { page, calls } = pageWith({ isDemo: () => isDemo });
+  vi.advanceTimersByTime(1.1 * minute);
+  page.dispatchEvent(new Event('pointerdown'));
+  isDemo = false;
+  vi.advanceTimersByTime(14 * minute);
   expect(calls).toEqual(['stop', 'go on']);
 });
 

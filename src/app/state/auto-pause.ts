@@ -3,7 +3,7 @@
  * would add hours of history, which every reload would have to replay.
  */
 
-/** Real ms for which the tab may be hidden. */
+/** Real ms for which the tab may be hidden, and for which the demo plays without any input. */
 const HIDDEN_MS = 60_000;
 /** Real ms for which the page may be visible without any input. */
 const INACTIVE_MS = 15 * 60_000;
@@ -12,6 +12,8 @@ const ACTIVITY_EVENTS = ['pointermove', 'pointerdown', 'keydown', 'wheel'] as co
 
 export interface AutoPauseOptions {
   readonly isPlaying: () => boolean;
+  /** Whether the welcome screen's demo is shown, in which nobody waits for long. */
+  readonly isDemo: () => boolean;
   /** Whether the page is being presented, so that people watch it without any input. */
   readonly isShown: () => boolean;
   /** Whether it is presented in another window, which may cover this one. */
@@ -24,7 +26,7 @@ export interface AutoPauseOptions {
 /** @param page the document. */
 export function pauseWhenAway(
   page: EventTarget & Pick<Document, 'visibilityState'>,
-  { isPlaying, isShown, isShownElsewhere, stop, resume }: AutoPauseOptions,
+  { isPlaying, isDemo, isShown, isShownElsewhere, stop, resume }: AutoPauseOptions,
 ): void {
   let waiting: ReturnType<typeof setTimeout> | undefined;
   let isStopped = false;
@@ -38,7 +40,10 @@ export function pauseWhenAway(
   };
   const watch = (): void => {
     clearTimeout(waiting);
-    waiting = setTimeout(leave, isHidden() ? HIDDEN_MS : INACTIVE_MS);
+    // The input that started this wait may end the demo.
+    if (!isHidden() && isDemo())
+      waiting = setTimeout(() => (isDemo() ? leave() : watch()), HIDDEN_MS);
+    else waiting = setTimeout(leave, isHidden() ? HIDDEN_MS : INACTIVE_MS);
     if (!isStopped || isHidden()) return;
     isStopped = false;
     resume();

@@ -6,5 +6,8 @@ import type { UpdateMessage } from '../../worker/protocol.ts';
 
 export const opening: UpdateMessage | undefined = undefined;
 
+/** The same for the welcome screen's demo. */
+export const demoOpening: UpdateMessage | undefined = undefined;
+
 /** The uncompressed size of the worker's script. The build inserts it too. */
 export const workerBytes: number | undefined = undefined;

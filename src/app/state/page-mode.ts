@@ -29,6 +29,13 @@ export const isReview = (): boolean => hasParameter('review');
 /** Whether this is a learner's page of `kubarium classroom`, whether or not they have joined. */
 export const isInClass = (): boolean => hasParameter('class') && !isGuest();
 
+/** Whether the address asks for nothing in particular. `?empty` asks for the empty cluster. */
+export const isPlainAddress = (): boolean =>
+  location.hash === '' &&
+  !['empty', 'world', 'view', 'embed', 'class', 'review', 'pack', 'profile', 'fixture'].some(
+    hasParameter,
+  );
+
 /** The fragment with which the page was loaded. */
 export const openingFragment = globalThis.location?.hash ?? '';
 

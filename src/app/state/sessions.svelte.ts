@@ -9,6 +9,7 @@ import type {
 import { fetchLesson, reportMissingLesson } from '../learning/lesson/fetch-lesson.ts';
 import {
   hasIncidentInAddress,
+  hasStartInAddress,
   lessonInAddress,
   loadIncidentAddresses,
   showInAddress,
@@ -22,7 +23,7 @@ import {
   type ResumedSession,
   SessionKeeper,
 } from '../session/session-keeper.ts';
-import { isForeignKey, LESSON_KEY_PREFIX } from '../session/session-keys.ts';
+import { isForeignKey, isSandboxKey, LESSON_KEY_PREFIX } from '../session/session-keys.ts';
 import {
   newSlot,
   type SessionSlot,
@@ -36,11 +37,12 @@ import { download } from '../ui/download.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
-import { opening } from './opening.ts';
-import { isClassroom, isEmbedded, isGuest, isReview } from './page-mode.ts';
+import { demoOpening, opening } from './opening.ts';
+import { isClassroom, isEmbedded, isGuest, isPlainAddress, isReview } from './page-mode.ts';
 import { isSameWorld } from '../../lib/kubernetes/world-name.ts';
-
-const DEFAULT_WORLD = 'three-nodes@latest';
+import type { StartingPoint } from '../../lib/starting-points.ts';
+import { DEFAULT_WORLD, DEMO } from '../session/first-sessions.ts';
+import { settings } from './settings.svelte.ts';
 
 /** The page in which sessions are shown. */
 interface SessionHost {
@@ -51,6 +53,8 @@ interface SessionHost {
   readonly restorePlayback: (position: PlaybackPosition) => void;
   readonly play: () => void;
   readonly onOpening: (request: OpenRequest) => void;
+  /** Called when the welcome screen's demo starts or ends. */
+  readonly onDemo: (isDemo: boolean) => void;
   /** Called when another session has replaced the open one. */
   readonly onSwitched: () => void;
   /** Called after a save of a session in which the learner has done something. */
@@ -63,6 +67,10 @@ export class Sessions {
   isOpening = $state(false);
   /** Whether the session is new, with no history to replay. */
   isNew = $state(true);
+  /** Whether the session is the welcome screen's demo, which has no slot and is not saved. */
+  isDemo = $state(false);
+  /** Whether a lesson was requested, which makes a demo that has not started needless. */
+  #isLessonRequested = false;
   /** The session's lesson. Undefined in free play. */
   lessonId = $state<string | undefined>();
   /** Whether the open slot is foreign, and whether the one before it was. */
@@ -110,12 +118,56 @@ export class Sessions {
     const found = await this.keeper.find();
     const asked = this.keeper.newlyAskedWorld();
     if (location.hash.startsWith('#s=') && (await this.#openLink())) return;
+    if (hasStartInAddress() && (await this.openStartInAddress(found?.slot))) return;
+    const isFirstVisit = found === undefined && !settings.hasLookedAround && isPlainAddress();
+    if (isFirstVisit && (await this.#openDemo())) return;
     if (hasIncidentInAddress()) await loadIncidentAddresses();
     const id = lessonInAddress();
     const isOpen = id === undefined || id === lessonOf(found?.session);
     if (!isOpen && (await this.#openLesson(id))) return;
     if (id === undefined && asked !== undefined && (await this.#openWorld(asked, found))) return;
     if (found === undefined || !(await this.#resume(found))) await this.#openNew();
+  }
+
+  /** Returns false if the visitor has chosen something else meanwhile. */
+  async #openDemo(): Promise<boolean> {
+    this.#setDemo(true);
+    if (demoOpening !== undefined) this.#host.showPicture(demoOpening);
+    // The answer comes when the worker has loaded.
+    await this.#host.director()?.stats();
+    if (this.isDemo && !this.#isLessonRequested) await this.#open(DEMO);
+    else this.#setDemo(false);
+    return this.isDemo;
+  }
+
+  #setDemo(isDemo: boolean): void {
+    if (isDemo !== this.isDemo) this.#host.onDemo(isDemo);
+    this.isDemo = isDemo;
+  }
+
+  /** Replaces the demo, if it is open, by an empty cluster. */
+  async leaveDemo(): Promise<void> {
+    if (!this.isDemo) return;
+    this.#setDemo(false);
+    this.#host.onSwitched();
+    if (this.isOpen) await this.#openNew();
+    else if (opening !== undefined) this.#host.showPicture(opening);
+  }
+
+  /** Makes the demo, if it is open, a session of the visitor's own, so that their input is saved. */
+  keepDemo(): void {
+    if (!this.isDemo) return;
+    this.#setDemo(false);
+    this.#use(newSlot());
+  }
+
+  /** Opens the starting point in the address. Returns false, with a notice, if there is none. */
+  async openStartInAddress(last?: SessionSlot): Promise<boolean> {
+    const { hash } = location;
+    const start = (await import('../learning/starting-points/address.ts')).parseStart(hash);
+    if (typeof start === 'string') return this.openFresh(DEFAULT_WORLD, start, last);
+    this.#host.showNotice(start);
+    return false;
   }
 
   /** Opens the learner's cluster of a world, or a new one, if the last session is of another world. */
@@ -180,6 +232,7 @@ export class Sessions {
 
   /** Opens a lesson: from the start if `isAnew`, else from `saved` or its stored session. */
   async openLesson(id: string, isAnew = false, saved?: SessionFile): Promise<void> {
+    this.#isLessonRequested = true;
     await this.opened;
     await this.#openLesson(id, isAnew, saved);
   }
@@ -264,10 +317,11 @@ export class Sessions {
 
   /** Opens a session, and saves it to `slot` from now on. After a refusal, the previous one stays. */
   async #open(opening: OpenRequest, slot = newSlot()): Promise<SessionProblem | undefined> {
-    const { lessonId } = this;
+    const { lessonId, isDemo } = this;
     const previous = this.keeper.slot;
     this.#wasForeign = this.isForeign;
-    this.#use(slot);
+    this.#setDemo(opening === DEMO);
+    this.#use(this.isDemo ? undefined : slot);
     this.isOpening = true;
     this.isNew = opening.session === undefined;
     this.lessonId = opening.lesson?.id;
@@ -278,11 +332,12 @@ export class Sessions {
     if (refusal !== undefined) {
       this.isOpening = false;
       this.lessonId = lessonId;
+      this.#setDemo(isDemo);
       this.#use(previous);
     }
     if (!isGuest()) this.keeper.remember();
     // An untouched first cluster is not worth storing.
-    if (this.isOpen || opening.session || opening.lesson) this.saveSoon();
+    if (this.isOpen || opening.session || opening.lesson || opening.start) this.saveSoon();
     showInAddress(this.lessonId, this.isOpen && this.lessonId !== lessonId);
     return refusal;
   }
@@ -309,9 +364,19 @@ export class Sessions {
     await this.saveNow();
   }
 
-  async openFresh(world: string): Promise<void> {
-    if (await this.#replace(() => this.#open({ world })))
+  /** Starts a new session, and says where the previous one is if that was work in the sandbox. */
+  async openFresh(world: string, start?: StartingPoint, last?: SessionSlot): Promise<boolean> {
+    if (start !== undefined || this.isDemo) settings.hasLookedAround = true;
+    const previous = last ?? this.keeper.slot;
+    const isOpened = await this.#replace(() => this.#open({ world, ...(start && { start }) }));
+    if (
+      isOpened &&
+      previous?.stored &&
+      isSandboxKey(previous.key) &&
+      hasWork(previous.stored.session)
+    )
       this.#host.showNotice({ text: i18n.current.sessionBegun, kind: 'good' });
+    return isOpened;
   }
 
   async #replace(open: () => Promise<SessionProblem | undefined>): Promise<boolean> {

@@ -33,6 +33,7 @@ import { isGuest, isServed } from './page-mode.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
 import { viewSnapshotOf } from '../session/view-snapshot.ts';
 import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
+import { DEMO_PACE } from '../session/first-sessions.ts';
 import { Sessions } from './sessions.svelte.ts';
 import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
 import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from './traffic.ts';
@@ -103,6 +104,10 @@ class World {
       // Keep showing a resumed lesson's snapshot until its session is open.
       if (session === undefined || this.lesson?.id !== lesson?.id) this.lesson = undefined;
       this.#overCount = overCount(this.lesson);
+    },
+    onDemo: (isDemo) => {
+      // A speed that the visitor has chosen stays.
+      if (isDemo || this.playback.pace === DEMO_PACE) this.setPace(isDemo ? DEMO_PACE : 'explain');
     },
     onSwitched: () => (this.selected = undefined),
     onWorkSaved: () => this.#markWorked(),
@@ -193,6 +198,7 @@ class World {
     setInterval(() => this.#savePosition(), 2_000);
     pauseWhenAway(document, {
       isPlaying: () => this.playback.isPlaying,
+      isDemo: () => this.sessions.isDemo,
       isShown: () => this.isPresented,
       isShownElsewhere: () => (this.mirror ?? this.onExamInput) !== undefined,
       stop: () => {
@@ -202,7 +208,7 @@ class World {
       resume: () => {
         this.#isAutoPaused = false;
         this.play();
-        this.notify(i18n.current.unwatched, 'good');
+        if (!this.sessions.isDemo) this.notify(i18n.current.unwatched, 'good');
       },
     });
   }
@@ -310,6 +316,7 @@ class World {
   async act(input: Input): Promise<void> {
     if (this.notice?.closesOnInput === true) this.notice = undefined;
     await this.opened;
+    this.sessions.keepDemo();
     // Remove a share link from the address, since it is now out of date.
     showInAddress(this.lessonId);
     const acted = this.director?.act(input);
@@ -366,7 +373,7 @@ class World {
   /** Undoes the last input, and shows a notice with a Redo button. */
   undo = async (): Promise<void> => {
     const { playback, now } = this;
-    if (!playback.canUndo) return;
+    if (!playback.canUndo || this.sessions.isDemo) return;
     const undone = await this.director?.undo();
     this.sessions.saveSoon();
     if (undone === undefined) return;

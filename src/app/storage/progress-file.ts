@@ -71,7 +71,7 @@ async function showImportedWork(): Promise<void> {
   await world.opened;
   const { lessonId, sessions } = world;
   const open = await world.director?.export(true);
-  if (open === undefined || hasWork(open) || world.onExamInput) return;
+  if (open === undefined || (hasWork(open) && !sessions.isDemo) || world.onExamInput) return;
   const key =
     lessonId === undefined
       ? (await sessions.keeper.earlier())[0]?.tab

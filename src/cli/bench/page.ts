@@ -1,6 +1,6 @@
 /**
  * Measures the bytes and time of a page load: until the cluster is shown, and until the first
- * command returns.
+ * command returns. For a first visit's demo, until a deleted Pod has been replaced.
  */
 import { performance } from 'node:perf_hooks';
 import type { Browser, Page } from 'playwright';
@@ -27,9 +27,13 @@ interface Visit {
 /** Returns nothing without a built page (`npm start` builds it) or Chromium. */
 export function measurePageLoads(root: string, bareMs: number): Promise<readonly Measurement[]> {
   return measureBuiltPage(root, async (browser) => {
-    const first = await medianVisit(() => visitOnce(browser, new ThrottledServer(root)));
-    const bare = await medianVisit(() => visitOnce(browser, new ThrottledServer(root, slow)));
+    const first = await medianVisit(() => visitOnce(browser, new ThrottledServer(root), visit));
+    const bare = await medianVisit(() =>
+      visitOnce(browser, new ThrottledServer(root, slow), visit),
+    );
     const second = await medianVisit(() => visitAgain(browser, new ThrottledServer(root)));
+    const demo = await medianVisit(() => visitOnce(browser, new ThrottledServer(root), heal));
+    const slowDemo = await visitOnce(browser, new ThrottledServer(root, slow), heal);
     const row = (name: string, ms: number, aim?: string): Measurement => ({
       name,
       value: ms / 1_000,
@@ -53,6 +57,9 @@ export function measurePageLoads(root: string, bareMs: number): Promise<readonly
       row('kubectl responds, slow network', bare.answer.ms),
       row('cluster shown, second visit', second.picture.ms),
       row('kubectl responds, second visit', second.answer.ms),
+      row('demo shown', demo.picture.ms),
+      row('demo healed', demo.answer.ms, '< 20'),
+      row('demo healed, slow network', slowDemo.answer.ms),
     ];
   });
 }
@@ -68,10 +75,14 @@ async function medianVisit(visit: () => Promise<Visit>): Promise<Visit> {
 }
 
 /** Measures a visit with an empty cache. The service worker's prefetching is not counted. */
-async function visitOnce(browser: Browser, line: ThrottledServer): Promise<Visit> {
+async function visitOnce(
+  browser: Browser,
+  line: ThrottledServer,
+  play: typeof visit,
+): Promise<Visit> {
   const context = await browser.newContext({ serviceWorkers: 'block' });
   try {
-    return await visit(await context.newPage(), await line.listen(), line);
+    return await play(await context.newPage(), await line.listen(), line);
   } finally {
     await context.close();
     line.close();
@@ -84,7 +95,7 @@ async function visitAgain(browser: Browser, line: ThrottledServer): Promise<Visi
   try {
     const url = await line.listen();
     const before = await context.newPage();
-    await before.goto(url);
+    await before.goto(`${url}?empty`);
     await before.evaluate(async () => void (await navigator.serviceWorker.ready));
     await before.close();
     return await visit(await context.newPage(), url, line);
@@ -94,12 +105,27 @@ async function visitAgain(browser: Browser, line: ThrottledServer): Promise<Visi
   }
 }
 
-/** Opens the page, types a command as early as possible, and waits for its output. */
-async function visit(page: Page, url: string, line: ThrottledServer): Promise<Visit> {
+function startMeasuring(line: ThrottledServer): () => Milestone {
   const start = performance.now();
   const before = line.bytes;
-  const reached = (): Milestone => ({ ms: performance.now() - start, bytes: line.bytes - before });
+  return () => ({ ms: performance.now() - start, bytes: line.bytes - before });
+}
+
+/** Opens the demo, deletes a Pod as early as possible, and waits until its replacement is ready. */
+async function heal(page: Page, url: string, line: ThrottledServer): Promise<Visit> {
+  const reached = startMeasuring(line);
   await page.goto(url, { waitUntil: 'commit' });
+  await page.locator('.stage svg [data-key="drop/worker-2"]').waitFor({ state: 'attached' });
+  const picture = reached();
+  await page.locator('[data-healing] button').click();
+  await page.locator('[data-healing=healed]').waitFor({ timeout: 120_000 });
+  return { picture, answer: reached() };
+}
+
+/** Opens the empty cluster, types a command as early as possible, and waits for its output. */
+async function visit(page: Page, url: string, line: ThrottledServer): Promise<Visit> {
+  const reached = startMeasuring(line);
+  await page.goto(`${url}?empty`, { waitUntil: 'commit' });
   await page.locator('.stage svg [data-key="drop/worker-2"]').waitFor({ state: 'attached' });
   const picture = reached();
   const pane = page.locator('#pane-console');

@@ -66,7 +66,7 @@ async function watch(browser: Browser, url: string, pace: string): Promise<Sampl
   try {
     const client = await page.context().newCDPSession(page);
     await client.send('Performance.enable');
-    await page.goto(url);
+    await page.goto(`${url}?empty`);
     await page.locator('[data-open=true]').waitFor({ state: 'attached' });
     await page.getByLabel('Speed').selectOption(pace);
     await page.waitForTimeout(settledMs);

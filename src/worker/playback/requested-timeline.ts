@@ -1,5 +1,6 @@
 import { hollowWorkersIn } from '../../session/migration/hollow-workers.ts';
 import { isSessionProblem, readSession, unknownWorld } from '../../session/session-file.ts';
+import { startingInputs } from '../../session/starting-points/inputs.ts';
 import { defaultWorld, type WorldDefinition, worldByName } from '../../world/index.ts';
 import type { OpenRequest, SessionDifference, SessionProblem, SessionFile } from '../protocol.ts';
 import { Timeline } from './timeline.ts';
@@ -15,7 +16,7 @@ export interface RequestedTimeline {
 
 /** Returns the timeline that a request opens, or why it cannot be opened. */
 export function requestedTimeline(request: OpenRequest): RequestedTimeline | SessionProblem {
-  const { session, lesson } = request;
+  const { session, lesson, start } = request;
   const { world = lesson?.world.name ?? defaultWorld, seed = lesson?.world.seed ?? 1 } = request;
   const saved = session === undefined ? undefined : readSession(session);
   if (saved !== undefined && isSessionProblem(saved)) return saved;
@@ -26,6 +27,11 @@ export function requestedTimeline(request: OpenRequest): RequestedTimeline | Ses
     ? Timeline.fromSession(saved)
     : Timeline.fresh(definition.name, seed, definition.openAt);
   timeline.lesson = lesson;
+  if (saved === undefined && start !== undefined) {
+    const { inputs, until } = startingInputs(start, definition.openAt);
+    timeline.current.inputs.push(...inputs);
+    timeline.reach(until);
+  }
   const isReplaced = saved !== undefined && (session as SessionFile).world !== name;
   return { timeline, definition, saved, worldDifferences: isReplaced ? hollowWorkersIn(name) : [] };
 }

@@ -16,6 +16,12 @@
   import { messages } from '../lesson/messages.ts';
   import { minorOf } from '../../../lib/kubernetes/releases.ts';
   import VisitorsSuggestion from './VisitorsSuggestion.svelte';
+  import { applyCommandOf, startingPoints } from '../../../lib/starting-points.ts';
+  import { isSameWorld } from '../../../lib/kubernetes/world-name.ts';
+  import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
+  import { isEmbedded, isGuest } from '../../state/page-mode.ts';
+  import StartingPoints from '../starting-points/StartingPoints.svelte';
+  import StartSuggestion from '../starting-points/StartSuggestion.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -59,13 +65,29 @@
       suggestion?.command?.includes('rollout undo') !== true,
   );
   const shown = $derived(isReplaced ? undefined : suggestion);
+
+  const actions = $derived.by(() => {
+    void world.version;
+    return world.model.ticks.filter(({ kind }) => kind === 'input' || kind === 'fault');
+  });
+  /** The starting point whose manifest the session has applied. */
+  const start = $derived(
+    startingPoints.find((each) => actions.some(({ what }) => what === applyCommandOf(each))),
+  );
+  const offersStarts = $derived(
+    actions.length === 0 &&
+      !isGuest() &&
+      !isEmbedded() &&
+      isSameWorld(world.playback.world ?? '', DEFAULT_WORLD),
+  );
 </script>
 
 <header class="head">
   <h2>{messages.current.sandbox}</h2>
 </header>
-<div class="body try" class:short={hasColumn()}>
-  {#if shown}
+<div class="body try" class:short={hasColumn() && !offersStarts}>
+  {#if start !== undefined && !isInPast}<StartSuggestion {start} {onact} />
+  {:else if shown}
     <p>{shown.text}</p>
     {#if shown.command}
       {#key shown.command}<Command command={shown.command} look="ready" {onact} />{/key}
@@ -83,11 +105,12 @@
       </button>
     {/if}
     {#if !isInPast}<VisitorsSuggestion />{/if}
+    {#if offersStarts}<StartingPoints />{/if}
   {:else if world.version > 0 && !isReplaced}<p>{messages.current.tryWatch}</p>
   {/if}
   <DiagnosisNote />
 </div>
-<PanelNarration />
+{#if !offersStarts}<PanelNarration />{/if}
 <div class="foot">
   <button class="button" onclick={() => showCatalogue()}>{messages.current.lessons}</button>
   <AskForDiagnosis isInFoot />

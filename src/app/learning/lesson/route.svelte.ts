@@ -5,6 +5,7 @@ import {
   cataloguePageInAddress,
   fragmentOf,
   hasIncidentInAddress,
+  hasStartInAddress,
   holdAddress,
   lessonInAddress,
   loadIncidentAddresses,
@@ -48,7 +49,7 @@ export async function followAddress(): Promise<void> {
   // The catalogue stays until the lesson is downloaded.
   if (page !== undefined && asked !== undefined) await holdAddress(prefetch(asked));
   page = cataloguePageInAddress();
-  if (isGuest() || (asked === undefined && location.hash !== '')) return;
+  if (isGuest() || (asked === undefined && location.hash !== '' && !hasStartInAddress())) return;
   await holdAddress(inTurn(openSession));
   showInAddress(world.lessonId);
 }
@@ -57,6 +58,7 @@ const prefetch = async (id: string): Promise<void> => void (await fetchLesson(id
 
 async function openSession(): Promise<void> {
   await world.opened;
+  if (hasStartInAddress()) return void (await world.sessions.openStartInAddress());
   const asked = lessonInAddress();
   if (asked === world.lessonId) return;
   if (asked !== undefined) await world.openLesson(asked);

@@ -15,6 +15,17 @@ export const messages = {
   welcome: 'Learn Kubernetes by using it',
   welcomeWhat:
     'This page simulates a whole Kubernetes cluster. You type real commands and watch what the cluster does. There is nothing to install, and you need no experience.',
+  demoWhat: 'This cluster runs a website with visitors, in three copies called Pods.',
+  demoInvitation: 'What happens if you delete one?',
+  demoDelete: 'Delete a Pod',
+  demoAgain: 'Delete another Pod',
+  demoWaiting: 'The simulation is still loading. Your command runs as soon as it is ready.',
+  demoStopping: 'The Pod is shutting down…',
+  demoGone: 'The Pod is gone.',
+  demoReplacing: 'Kubernetes sees that one is missing, and starts a new Pod…',
+  demoReplaced: 'Kubernetes replaced it by itself. The new Pod is ready.',
+  demoVisitors: (failed: number): string =>
+    failed === 0 ? 'No visitor got an error.' : `${failed} of the visitors got an error.`,
   begin: 'Begin',
   lookAround: 'Just look around',
   catalogue: 'Lessons',

@@ -40,6 +40,17 @@ export const messages: PageMessages = {
   welcome: '动手学 Kubernetes',
   welcomeWhat:
     '这个页面模拟了一个完整的 Kubernetes 集群。你输入真实的命令，观察集群如何响应。不用安装任何软件，零基础也能学。',
+  demoWhat: '这个集群运行着一个有访客的网站。网站有三个副本，每个副本叫作一个 Pod。',
+  demoInvitation: '删掉一个会怎样？',
+  demoDelete: '删除一个 Pod',
+  demoAgain: '再删除一个 Pod',
+  demoWaiting: '模拟器还在加载，就绪后会立即执行你的命令。',
+  demoStopping: '这个 Pod 正在停止……',
+  demoGone: '这个 Pod 已被删除。',
+  demoReplacing: 'Kubernetes 发现少了一个，正在启动新的 Pod……',
+  demoReplaced: 'Kubernetes 自动补上了一个，新的 Pod 已就绪。',
+  demoVisitors: (failed) =>
+    failed === 0 ? '没有访客遇到错误。' : `有 ${failed} 位访客遇到了错误。`,
   begin: '开始',
   lookAround: '先随便看看',
   catalogue: '课程目录',

@@ -49,7 +49,7 @@
 <!-- A live region must exist before its text appears, or screen readers do not announce it. -->
 <div class="said" role="status" data-open={!isLoading}>
   {#if isStarting}
-    <div class="way">
+    <div class="way" class:aside={world.sessions.isDemo}>
       {#if workerDownload.percent !== undefined}
         {i18n.current.downloading}
         <span class="number" aria-hidden="true">{workerDownload.percent}%</span>
@@ -66,7 +66,7 @@
       {:else}
         {i18n.current.starting}
       {/if}
-      <p>{i18n.current.startingType}</p>
+      {#if !world.sessions.isDemo}<p>{i18n.current.startingType}</p>{/if}
       <!-- The server may have a newer release by now, with other file names. -->
       {#if workerDownload.failures > 1 && workerDownload.percent === undefined}
         <button class="button strong" onclick={() => location.reload()}>
@@ -132,6 +132,14 @@
     text-align: center;
     animation: come 300ms var(--ease);
     z-index: 10;
+  }
+  /* It leaves the demo's picture free. */
+  .aside {
+    top: auto;
+    bottom: 0;
+    padding: 4px 12px 6px;
+    transform: translate(-50%, 50%);
+    box-shadow: none;
   }
   p {
     margin: 4px 0 0;

@@ -7,7 +7,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { lessonInAddress } from '../../session/address.ts';
   import LessonPreview from '../../learning/lesson/LessonPreview.svelte';
-  import Welcome from '../../learning/free-play/Welcome.svelte';
+  import Welcome from '../../learning/welcome/Welcome.svelte';
   import MaximiseButton from './MaximiseButton.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
@@ -20,6 +20,7 @@
   /** Whether this is a first-time visitor who has done nothing yet. */
   const isNew = $derived.by(() => {
     void world.version;
+    if (world.sessions.isDemo) return true;
     if (world.lessonId !== undefined || settings.hasLookedAround) return false;
     // A visitor who requests a specific world skips the welcome screen.
     if (new URLSearchParams(location.search).has('world')) return false;

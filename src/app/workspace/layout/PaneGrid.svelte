@@ -40,6 +40,7 @@
   class:presenting={panes.isPresenting}
   class:several-terminals={shell.terminals.length > 1}
   class:lesson={panes.hasPanel && world.lessonId !== undefined}
+  class:welcoming={world.sessions.isDemo}
   class:tall={!isNarrow()}
   class:maximised={panes.maximised}
   class:editing={areas.main === 'editor'}
@@ -117,6 +118,9 @@
     grid-template:
       'top' auto 'main' minmax(0, 1fr) 'bar' auto 'panel' minmax(0, var(--second))
       'tabs' minmax(41px, auto) / minmax(0, 1fr);
+  }
+  .page.welcoming:not(.tall) {
+    --second: 280px;
   }
   .page.editing:not(.tall) {
     --second: 0.7fr;

@@ -6,6 +6,9 @@
   import { world } from '../../state/world.svelte.ts';
   import { latestRelease, minorOf, minors } from '../../../lib/kubernetes/releases.ts';
   import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
+  import { startingPoints } from '../../../lib/starting-points.ts';
+  import { messages } from '../../learning/starting-points/messages.ts';
+  import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
 
   /** Each world's name, and the message keys of its title and its description. */
   const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
@@ -76,6 +79,14 @@
     >
       {i18n.current.makeAssignment}
     </button>
+    <hr />
+    <h3>{messages.current.menu}</h3>
+    {#each startingPoints as start (start)}
+      {@const { title, purpose } = messages.current[start]}
+      <button class="item" onclick={() => void world.sessions.openFresh(DEFAULT_WORLD, start)}>
+        <span class="world">{title}<br /><i>{purpose}</i></span>
+      </button>
+    {/each}
     <hr />
     <h3>{i18n.current.newWorld}</h3>
     <label class="version">

@@ -13,6 +13,7 @@ export interface Wishes {
   readonly hasInspector: boolean;
   readonly isInLesson: boolean;
   readonly isTerminalEditing?: boolean;
+  readonly isDemo?: boolean;
   readonly maximised?: Pane | undefined;
   readonly shares?: Shares;
   /** Set on a phone. With `isOutputAbove`, the console replaces the main pane above the lesson. */
@@ -41,6 +42,7 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     hasEditor: areas.editor !== undefined,
     hasInspector: areas.inspector !== undefined,
     isTerminalEditing: wishes.isTerminalEditing,
+    isDemo: wishes.isDemo,
     shares,
   });
   return { areas, sizes };

@@ -24,6 +24,8 @@ export interface Arrangement {
   readonly hasInspector?: boolean;
   /** Whether the active terminal runs the editor, which then gets most of the console's room. */
   readonly isTerminalEditing?: boolean | undefined;
+  /** Whether the welcome screen's demo is shown, whose picture gets that room. */
+  readonly isDemo?: boolean | undefined;
   readonly shares?: Shares;
 }
 
@@ -53,7 +55,7 @@ const SMALLEST = {
   barWidth: 380,
   consoleRows: 3,
 };
-const ROWS_BELOW_EDITOR = 5;
+const FEW_ROWS = 5;
 const CLOSED: Extent = { size: 0, min: 0, max: 0 };
 
 const clamp = (value: number, min: number, max: number): number =>
@@ -66,7 +68,14 @@ const consoleRows = (height: number): number => 12 + Math.floor((height - 640) /
 
 export function paneSizes(
   { width, height }: Size,
-  { hasPanel, hasEditor, hasInspector = false, isTerminalEditing, shares = {} }: Arrangement,
+  {
+    hasPanel,
+    hasEditor,
+    hasInspector = false,
+    isTerminalEditing,
+    isDemo,
+    shares = {},
+  }: Arrangement,
 ): PaneSizes {
   function extent(pane: SizedPane, usual: number, min: number, max: number): Extent {
     const chosen = (shares[pane] ?? NaN) * (pane === 'console' ? height : width);
@@ -94,7 +103,7 @@ export function paneSizes(
   const belowBars = height - TOP_BAR_HEIGHT - PLAYBACK_BAR_HEIGHT;
   const console = extent(
     'console',
-    consoleHeight(isTerminalEditing ? ROWS_BELOW_EDITOR : consoleRows(height)),
+    consoleHeight(isTerminalEditing || isDemo ? FEW_ROWS : consoleRows(height)),
     consoleHeight(SMALLEST.consoleRows),
     belowBars - SMALLEST.mainHeight,
   );

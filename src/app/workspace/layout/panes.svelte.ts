@@ -57,6 +57,7 @@ class Panes {
     hasEditor: this.isEditorOpen,
     hasInspector: world.selected !== undefined,
     isTerminalEditing: shell.active.file !== undefined,
+    isDemo: world.sessions.isDemo,
     isInLesson: world.lessonId !== undefined,
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
     shares: settings.paneShares,

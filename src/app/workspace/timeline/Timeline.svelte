@@ -28,6 +28,8 @@
   let isListOpen = $state(false);
   let axis = $state.raw<TimeAxis | undefined>();
   const isSmall = $derived(width < SMALL && !isPresenting);
+  /** The welcome screen's demo says in its own words what the chart and the narration would. */
+  const hasChart = $derived(world.furthestTraffic.streams.length > 0 && !world.sessions.isDemo);
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
   const isBehind = $derived(world.playback.until - world.now > 50);
@@ -62,10 +64,10 @@
   aria-label={i18n.current.timeline}
   bind:clientWidth={width}
 >
-  {#if world.playback.branches.length > 1 || world.furthestTraffic.streams.length > 0}
+  {#if world.playback.branches.length > 1 || hasChart}
     {#await import('../what-if/WhatIf.svelte') then { default: WhatIf }}<WhatIf />{/await}
   {/if}
-  {#if axis && world.furthestTraffic.streams.length > 0}
+  {#if axis && hasChart}
     {#await import('../traffic/TrafficStrip.svelte') then { default: TrafficStrip }}
       <TrafficStrip {axis} {isPresenting} />
     {/await}
@@ -123,7 +125,7 @@
       <Track onredraw={(drawn) => (axis = drawn)} />
     {/await}
     <div class="narration">
-      {#if !isPresenting && (world.isOpen || world.lesson !== undefined)}
+      {#if !isPresenting && !world.sessions.isDemo && (world.isOpen || world.lesson !== undefined)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}
           <Narration bind:isOpen={isListOpen} {isSmall} />
         {/await}
@@ -152,7 +154,7 @@
           <Icon name="latest" />
         </button>
       {/if}
-      {#if world.playback.canUndo}
+      {#if world.playback.canUndo && !world.sessions.isDemo}
         <button
           class="button"
           aria-label={i18n.current.undo}

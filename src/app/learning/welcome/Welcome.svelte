@@ -6,6 +6,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { firstLesson } from '../lesson/fetch-lesson.ts';
+  import SelfHealing from './SelfHealing.svelte';
 
   let isBeginning = $state(false);
 
@@ -14,11 +15,17 @@
     await world.openLesson(await firstLesson());
     isBeginning = false;
   }
+
+  function lookAround(): void {
+    settings.hasLookedAround = true;
+    void world.sessions.leaveDemo();
+  }
 </script>
 
-<div class="body welcome">
+<div class="body welcome" class:with-demo={world.sessions.isDemo}>
   <h2>{i18n.current.welcome}</h2>
   <p>{i18n.current.welcomeWhat}</p>
+  {#if world.sessions.isDemo}<SelfHealing />{/if}
   {#if isServed()}
     <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
     {#await firstLesson() then lesson}
@@ -33,16 +40,27 @@
   {/if}
   <div class="others">
     <a class="around" href="#lessons">{i18n.current.browseLessons}</a>
-    <button class="around" onclick={() => (settings.hasLookedAround = true)}>
+    <button class="around" onclick={lookAround}>
       {i18n.current.lookAround}
     </button>
   </div>
 </div>
 
 <style>
-  .welcome {
-    justify-content: center;
-    padding-bottom: 12vh;
+  /* Centres the content, and still lets a short panel scroll to its top. */
+  .welcome::before,
+  .welcome::after {
+    content: '';
+    flex: 1;
+  }
+  @container (max-height: 440px) {
+    .welcome.body.with-demo {
+      gap: 6px;
+      padding-block: 2px 0;
+    }
+    .with-demo > p {
+      display: none;
+    }
   }
   h2 {
     text-wrap: balance;
