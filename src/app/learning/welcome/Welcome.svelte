@@ -6,9 +6,21 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { firstLesson } from '../lesson/fetch-lesson.ts';
+  import { prepareLesson } from '../lesson/prepare-lesson.ts';
   import SelfHealing from './SelfHealing.svelte';
 
   let isBeginning = $state(false);
+  let upcoming = $state<string>();
+
+  // A lesson can continue from an empty cluster, but not from the demo's.
+  $effect(() => {
+    if (world.isOpen && world.sessions.isDemo)
+      firstLesson().then(
+        (id) => (upcoming = id),
+        () => undefined,
+      );
+  });
+  $effect(() => (upcoming === undefined ? undefined : prepareLesson(upcoming)));
 
   async function start(): Promise<void> {
     isBeginning = true;
