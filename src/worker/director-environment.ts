@@ -4,6 +4,8 @@ import type { StartShard } from './shards/shard-workers.ts';
 
 /** The services that the director needs from its host. */
 export interface DirectorEnvironment {
+  /** Set if the page never seeks, so that it needs neither checkpoints nor kept views. */
+  readonly isForwardOnly?: boolean;
   /** Real ms, for pacing only. */
   now(): number;
   /**

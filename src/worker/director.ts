@@ -27,6 +27,7 @@ import { explainRequest } from '../views/failed-request/explain-request.ts';
 import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
 import type { Engine } from './engine.ts';
+import { clusterPreviewOf } from './kept-views/cluster-preview.ts';
 import { diffIn } from './manifest-diff.ts';
 import {
   hasStartedLesson,
@@ -43,7 +44,7 @@ import { Replayer } from './playback/replayer.ts';
 import { requestedTimeline } from './playback/requested-timeline.ts';
 import { enterScriptedInputs } from './playback/scripted-inputs.ts';
 import { Seek } from './playback/seek.ts';
-import { frameMs, quietMs } from './playback/time-budgets.ts';
+import { frameMs, quietMs, scrubRestMs } from './playback/time-budgets.ts';
 import { seekSlices } from './playback/time-slices.ts';
 import type { Timeline } from './playback/timeline.ts';
 import { UpdatePublisher } from './playback/update-publisher.ts';
@@ -81,6 +82,7 @@ import type {
   ReplayProgress,
   RestoreOutcome,
   RestoreRequest,
+  ViewUpdate,
 } from './protocol.ts';
 import { updateRecord } from './sessions/update-record.ts';
 import { EngineHost } from './shards/engine-host.ts';
@@ -96,6 +98,15 @@ import {
   whatIfInputs,
 } from './what-if/pending-what-if.ts';
 
+interface SeekOptions {
+  /** The kept views, if the caller has looked them up. */
+  readonly views?: ViewUpdate;
+  /** If this returns true, the seek and the branch end early. */
+  readonly isFar?: (now: number) => boolean;
+  /** The real time for which the replay waits. */
+  readonly delayMs?: number;
+}
+
 export class SessionDirector implements Director {
   private readonly environment: DirectorEnvironment;
   private readonly host: EngineHost;
@@ -106,6 +117,7 @@ export class SessionDirector implements Director {
   private opening: Promise<unknown> | undefined;
   private restoring: Promise<RestoreOutcome> | undefined;
   private prepared: PreparedLesson | undefined;
+  private seekTarget = 0;
   private lastReal = 0;
   private crashed: ((crash: CrashReport) => void) | undefined;
   private isCrashed = false;
@@ -135,6 +147,7 @@ export class SessionDirector implements Director {
     this.prepared = undefined;
     this.releaseEngine();
     this.host.reset();
+    this.publisher.kept = undefined;
     const maxCheckpoints = checkpointsFor(definition.machines);
     this.replayer.open(requested.timeline, lesson, maxCheckpoints, this.isCrashed);
     this.worldDifferences = requested.worldDifferences;
@@ -148,7 +161,7 @@ export class SessionDirector implements Director {
     }
     const isFar = replayTimeLimit(() => this.environment.now(), inputs);
     const at = Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt);
-    await (prepared ? this.openPrepared(prepared) : this.goTo(at, isFar));
+    await (prepared ? this.openPrepared(prepared) : this.goTo(at, { isFar }));
     if (this.timeline !== requested.timeline) return undefined;
     // A high speed from the previous session would cost hours of failed requests.
     const isNewIncident = saved === undefined && this.host.engine?.lesson?.isIncident === true;
@@ -178,6 +191,7 @@ export class SessionDirector implements Director {
   async act(input: Input): Promise<void> {
     // An input before a lesson's setup would start a branch without it.
     await this.opening;
+    this.seeking.resume();
     await this.seeking.whenIdle();
     // Wait for the shards, which could otherwise run past the input's time.
     await this.host.advancing;
@@ -192,6 +206,7 @@ export class SessionDirector implements Director {
   }
 
   async play(): Promise<void> {
+    this.seeking.resume();
     this.player.play();
     this.publisher.markDirty();
   }
@@ -208,7 +223,7 @@ export class SessionDirector implements Director {
     const { engine, isParallel } = this.host;
     const { isPlaying } = this.player;
     if (engine === undefined || !isParallel || !isSingleThreadPace(pace)) return;
-    await this.goTo(engine.now);
+    await this.goTo(this.now ?? engine.now);
     if (isPlaying) this.play();
   }
 
@@ -216,8 +231,12 @@ export class SessionDirector implements Director {
     this.player.breakpoints.wanted = breakpoints;
   }
 
-  scrub(at: number): Promise<void> {
-    return this.seek(at);
+  async scrub(at: number): Promise<void> {
+    const views = this.keptViewsAt(at);
+    if (views === undefined) return void this.seek(at);
+    // The last frame is just before the end, where an input would fork a branch.
+    const { until } = this.timeline.current;
+    void this.goTo(at >= until ? until : views.now, { views, delayMs: scrubRestMs });
   }
 
   async seek(at: number): Promise<void> {
@@ -227,6 +246,10 @@ export class SessionDirector implements Director {
 
   async step(direction: 1 | -1): Promise<void> {
     if (this.isStartingIncident) return;
+    const { kept } = this.publisher;
+    const sentence = kept?.now === this.seekTarget ? kept.story?.at(-1) : undefined;
+    if (direction === -1 && sentence) return this.goTo(sentence.at - timeResolution);
+    this.seeking.resume();
     const engine = await this.loadedEngine();
     if (engine === undefined) return;
     this.player.pauseForSeek();
@@ -244,7 +267,7 @@ export class SessionDirector implements Director {
 
   async undo(): Promise<UndoneInput | undefined> {
     if (this.isStartingIncident) return undefined;
-    const taken = this.timeline.undo(this.host.engine?.now ?? 0);
+    const taken = this.timeline.undo(this.now ?? 0);
     if (taken !== undefined) await this.goTo(taken.at - timeResolution);
     return taken;
   }
@@ -362,8 +385,8 @@ export class SessionDirector implements Director {
   }
 
   async preview(at: number): Promise<ClusterPreview | undefined> {
-    if (this.host.engine === undefined || this.seeking.isRunning) return undefined;
-    return this.replayer.preview(at, this.seeking.currentCheck());
+    const views = this.keptViewsAt(at);
+    return views && clusterPreviewOf(views);
   }
 
   async diff(manifest: string): Promise<DiffView> {
@@ -458,7 +481,7 @@ export class SessionDirector implements Director {
     const engine =
       isQuick || this.seeking.isRunning || this.isCrashed ? undefined : this.host.engine;
     if (engine) await updateRecord(engine, this.timeline.current, () => this.host.markOf(engine));
-    return this.timeline.session(this.host.engine?.now);
+    return this.timeline.session(this.now);
   }
 
   async exportCounted(isQuick = false): Promise<CountedSession> {
@@ -472,7 +495,7 @@ export class SessionDirector implements Director {
   private countSteps(): CountedSession {
     const { engine } = this.host;
     const { lesson } = this.timeline;
-    const session = this.timeline.session(engine?.now);
+    const session = this.timeline.session(this.now);
     if (!lesson || !engine?.lesson || this.seeking.isRunning) return { session };
     return { session, reached: solvedStepsOf(engine.lesson.view), edition: editionOf(lesson) };
   }
@@ -513,12 +536,30 @@ export class SessionDirector implements Director {
     return this.replayer.timeline;
   }
 
-  /** Seeks to a time and pauses. If `isFar` returns true, the seek and the branch end early. */
-  private async goTo(wanted: number, isFar = (_now: number) => false): Promise<void> {
+  /** The time that is shown. Behind kept views, it is the time that the world is going to. */
+  private get now(): number | undefined {
+    return this.publisher.kept ? this.seekTarget : this.host.engine?.now;
+  }
+
+  private keptViewsAt(at: number): ViewUpdate | undefined {
+    const isHidden = this.host.engine === undefined || this.isStartingIncident;
+    return isHidden ? undefined : this.replayer.keptViewsAt(at);
+  }
+
+  /** Pauses, shows the kept views of a time, and takes the world there. */
+  private async goTo(wanted: number, options: SeekOptions = {}): Promise<void> {
+    const { views = this.keptViewsAt(wanted), isFar = () => false, delayMs } = options;
+    const shown = this.publisher.kept?.now ?? this.now ?? 0;
+    // A short seek ahead must not show an earlier frame first.
+    if (views && !(views.now < shown && shown <= wanted)) this.publisher.showKept(views);
+    this.seekTarget = Math.max(wanted, this.timeline.earliest);
     this.player.pauseForSeek();
     this.isCrashed = false;
-    await this.runSeek((isWanted) => {
+    await this.runSeek(async (isWanted) => {
       this.releaseEngine();
+      if (this.publisher.kept) this.publish(this.lastReal);
+      if (delayMs !== undefined) await this.seeking.delay(this.environment.now() + delayMs);
+      if (!isWanted()) return;
       return this.replayer.replayTo(wanted, {
         isWanted,
         isFar,
@@ -536,19 +577,18 @@ export class SessionDirector implements Director {
   }
 
   private install(engine: Engine): void {
-    this.host.engine = engine;
+    this.host.install(engine);
     this.player.attach(engine, () => this.host.engine?.halt());
     this.timeline.reach(engine.now);
     this.lastGood = engine.now;
-    this.publisher.reset();
+    this.publisher.showEngine();
   }
 
   /** Runs a long task as a seek, so that a later seek cancels it. */
   private async runSeek(task: (isCurrent: () => boolean) => Promise<void>) {
-    const pending = this.seeking.run((isCurrent) => this.guarded(() => task(isCurrent)));
     this.publisher.markDirty();
-    await pending;
-    this.publisher.markDirty();
+    await this.seeking.run((isCurrent) => this.guarded(() => task(isCurrent)));
+    if (!this.seeking.isRunning) this.publisher.markDirty();
   }
 
   /** Returns the engine once any seek has finished. */
@@ -564,14 +604,17 @@ export class SessionDirector implements Director {
     this.lastReal = real;
     if (!this.seeking.isRunning && this.host.advancing === undefined && !this.isCrashed)
       this.advance(passed, real);
-    void this.guarded(async () => {
-      if (this.host.engine === undefined) return;
-      this.publisher.publish(this.host.engine, () => this.playback, real);
-    });
+    this.seeking.resume(real);
+    this.publish(real);
     if (this.prepared?.isBusy && !this.player.isHeld) return false;
     return (
       this.publisher.isQuiet(real) && !this.replayer.checkpoints.isBusy && !this.seeking.isRunning
     );
+  }
+
+  private publish(real: number): void {
+    const { engine } = this.host;
+    void this.guarded(async () => engine && this.publisher.publish(engine, () => this.playback, real));
   }
 
   /** Plays a frame, and uses the time that is left for the next lesson or for checkpoints. */
@@ -613,8 +656,9 @@ export class SessionDirector implements Director {
   private get playback(): Playback {
     return {
       ...this.player.status,
-      ...this.timeline.playbackAt(this.host.engine?.now ?? 0),
+      ...this.timeline.playbackAt(this.now ?? 0),
       isSeeking: this.seeking.isRunning,
+      ...(this.publisher.kept && { isSeeking: !this.isCrashed, isKept: true }),
       ...this.player.breakpoints.stop,
     };
   }

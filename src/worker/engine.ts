@@ -21,6 +21,8 @@ import type { ObservedWorld } from '../views/observed-world.ts';
 import { CommandOutcomes } from '../session/migration/command-outcomes.ts';
 import type { HistoryMark, TimedMove } from './protocol.ts';
 import { withEarlierValues } from '../lesson/earlier-values.ts';
+import { bookKey, type KeptViews } from './kept-views/kept-views.ts';
+import { ViewRecorder } from './kept-views/view-recorder.ts';
 
 /** Conditions that stop an advance early. */
 export interface AdvanceLimits {
@@ -71,6 +73,8 @@ export interface EngineOptions {
   readonly lesson?: Lesson | undefined;
   /** Random choices recorded when another release ran this session. */
   readonly book?: RecordedChoices | undefined;
+  /** Receives the views of the times that it lacks. */
+  readonly keptViews?: KeptViews | undefined;
 }
 
 /** Feeds trace entries to the observer and the lesson as they are shown. Both engines use it. */
@@ -82,6 +86,7 @@ export class HistoryRecorder {
   interestMs: number | undefined;
   isHalted = false;
   onEntry: ((entry: TraceEntry) => void) | undefined;
+  viewRecorder: ViewRecorder | undefined;
 
   constructor({ definition, epoch, lesson }: EngineOptions) {
     this.observer = new Observer(definition, epoch);
@@ -97,7 +102,8 @@ export class HistoryRecorder {
   }
 
   /** Starts a new advance by showing the entries that were held back. */
-  startAdvance(stopsAtInterest: boolean): void {
+  startAdvance(stopsAtInterest: boolean, inputs: readonly TimelineEntry[]): void {
+    this.viewRecorder?.resume(inputs);
     this.interestMs = undefined;
     this.isHalted = false;
     const [first, ...rest] = this.narrationBuffer.flush(stopsAtInterest);
@@ -114,11 +120,17 @@ export class HistoryRecorder {
     if (!this.narrationBuffer.hold(entry, this.observer.narrator)) this.show(entry);
   }
 
+  /** Moves to a time before which all entries have been shown. */
+  advanceTo(at: Ms): void {
+    (this.viewRecorder ?? this.lesson)?.advanceTo(at);
+  }
+
   private show(entry: TraceEntry): void {
-    this.lesson?.advanceTo(entry.at);
+    this.advanceTo(entry.at);
     // In a lesson or an exam, a background program's note could reveal the fault to be found.
     if (this.lesson === undefined || entry.record.type !== 'console-note')
       this.observer.take(entry);
+    this.viewRecorder?.handleEntry(entry);
     this.lesson?.handleEntry(entry);
     this.outcomes.handleEntry(entry);
     const lasts = interestOf(entry);
@@ -128,7 +140,7 @@ export class HistoryRecorder {
 
   /** Applies a lesson move between two trace entries. */
   move({ at, move }: TimedMove): void {
-    this.lesson?.advanceTo(at);
+    this.advanceTo(at);
     const { lesson } = this;
     lesson?.move(at, move);
     if (move.do === 'begin' && lesson?.isIncident)
@@ -164,6 +176,15 @@ export class InlineEngine implements Engine {
       book,
     });
     if (recorder.lesson !== undefined) this.world.watch(recorder.lesson.watch);
+    this.keepViews(options);
+  }
+
+  /** Sets where the views are kept from now on, and the book of the branch that they belong to. */
+  keepViews({ keptViews, book }: Pick<EngineOptions, 'keptViews' | 'book'>): void {
+    const { recorder, now } = this;
+    if (recorder.viewRecorder?.store === keptViews) return;
+    recorder.viewRecorder?.stop();
+    recorder.viewRecorder = keptViews && new ViewRecorder(keptViews, this, bookKey(book), now);
   }
 
   /** Sets the lesson whose progress is tracked, or none. */
@@ -219,12 +240,12 @@ export class InlineEngine implements Engine {
   advance(until: Ms, { stopsAtInterest, isOver }: AdvanceLimits): boolean {
     const { recorder } = this;
     const { shard } = this.world;
-    recorder.startAdvance(stopsAtInterest);
+    recorder.startAdvance(stopsAtInterest, this.inputs);
     for (let steps = 1; !recorder.isStopped(stopsAtInterest); steps++) {
       if (!this.step(until)) {
         shard.now = Math.max(shard.now, until);
         // Bare machines can be idle for long, and a goal or a hint may become due meanwhile.
-        recorder.lesson?.advanceTo(shard.now);
+        recorder.advanceTo(shard.now);
         return true;
       }
       if (steps % 4 === 0 && isOver()) return false;

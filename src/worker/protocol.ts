@@ -226,7 +226,7 @@ export interface Director {
   /** @param allowance simulated ms after which the clock stops, until more is allowed. For tests. */
   setPace(pace: Pace, allowance?: number): Promise<void>;
   setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void>;
-  /** Pauses and shows the kept views of a time. The world follows only once a call needs it. */
+  /** Pauses and shows the kept views of a time. The world follows once the calls stop. */
   scrub(at: number): Promise<void>;
   /** Shows the kept views of a time on the current branch, and resolves when the world is there. */
   seek(at: number): Promise<void>;
@@ -251,7 +251,7 @@ export interface Director {
   abandonWhatIf(): Promise<void>;
   /** Returns undefined if a branch does not exist, or a seek cancels the comparison. */
   compareBranches(one: string, other: string): Promise<BranchComparison | undefined>;
-  /** Returns a preview of another time, or undefined if a newer request replaced this one. */
+  /** Summarizes the kept views of a time. Returns undefined if there are none. */
   preview(at: number): Promise<ClusterPreview | undefined>;
   inspect(subject: InspectorSubject): Promise<Inspection | undefined>;
   diagram(request: DiagramRequest): Promise<DiagramView | undefined>;

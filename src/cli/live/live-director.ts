@@ -67,6 +67,8 @@ export class LiveDirector implements Director {
   /** The end of history that was last sent to the page. */
   private sentUntil = Infinity;
   private past: { readonly director: SessionDirector; close(): void } | undefined;
+  /** Resolves when the director of the past has replayed the history. */
+  private pastOpened: Promise<SessionDirector> | undefined;
   /** The error from replaying the past, if any. */
   private problem: string | undefined;
   private readonly breakpoints = new Breakpoints();
@@ -124,8 +126,11 @@ export class LiveDirector implements Director {
     await this.past?.director.setBreakpoints(breakpoints);
   }
 
-  scrub(at: number): Promise<void> {
-    return this.seek(at);
+  /** Stays in the past even at its end, because a return to the present drops the kept views. */
+  async scrub(at: number): Promise<void> {
+    if (this.past === undefined) return this.seek(at);
+    const director = await this.enterPast();
+    await director.scrub(at);
   }
 
   async seek(at: number): Promise<void> {
@@ -325,9 +330,12 @@ export class LiveDirector implements Director {
     live.pause();
   }
 
+  private enterPast(): Promise<SessionDirector> {
+    return (this.past && this.pastOpened) ?? (this.pastOpened = this.openPast());
+  }
+
   /** Creates a director for the history so far, whose updates replace those of the present. */
-  private async enterPast(): Promise<SessionDirector> {
-    if (this.past !== undefined) return this.past.director;
+  private async openPast(): Promise<SessionDirector> {
     const session = this.session();
     const { environment, stop } = stoppable(this.environment);
     const director = new SessionDirector(environment);

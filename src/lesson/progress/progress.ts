@@ -48,6 +48,8 @@ export class Progress {
   /** Whether the lesson's setup is complete, so that its first step can start. */
   isReady: boolean;
   readonly isIncident: boolean;
+  /** Increases whenever the view may have changed. */
+  revision = 0;
   /** The variables as the goals of the current step see them, with `start`. */
   private stepLookUp: LookUp | undefined;
   private readonly compiled: CompiledLesson;
@@ -110,7 +112,7 @@ export class Progress {
   /** Sets the steps that the attempts of the `restore` move solve. The caller has verified them. */
   setEarned(steps: readonly string[]): void {
     this.earned = steps;
-    this.cachedView = undefined;
+    this.invalidateView();
   }
 
   /** Returns whether the setup of a step has started. */
@@ -140,15 +142,15 @@ export class Progress {
   private advanceSteps(at: Ms): void {
     const hasClock = this.compiled.kinds.has(clockKind);
     for (const step of this.steps) {
-      if (hasClock && step.tick(at)) this.cachedView = undefined;
-      if (step.advanceTo(at)) this.cachedView = undefined;
+      if (hasClock && step.tick(at)) this.invalidateView();
+      if (step.advanceTo(at)) this.invalidateView();
     }
   }
 
   /** Processes an entry that has already been applied to the cluster state. */
   handleEntry(entry: TraceEntry): void {
     const hasCalled = this.steps.at(-1)?.handleEntry(entry) === true;
-    if (this.steps.at(-1)?.followRequests(entry) === true) this.cachedView = undefined;
+    if (this.steps.at(-1)?.followRequests(entry) === true) this.invalidateView();
     if (this.compiled.kinds.has(historyKind)) this.addToHistory(entry);
     this.countVisitors(entry);
     const watched = watchRecordOf(entry);
@@ -204,7 +206,7 @@ export class Progress {
   private trackDeletion(record: WriteRecord): void {
     const current = this.preparing ? undefined : this.steps.at(-1);
     if (this.deleted.handleWrite(record, current?.step.id, current?.solvedAt !== undefined))
-      this.cachedView = undefined;
+      this.invalidateView();
   }
 
   private addToHistory(entry: TraceEntry): void {
@@ -224,7 +226,7 @@ export class Progress {
       this.isReady = until.value(this.variables.lookUp) === true;
     }
     for (const step of this.steps) step.evaluate(at, kind);
-    this.cachedView = undefined;
+    this.invalidateView();
   }
 
   /** Returns `machineKind` if a record changed its machine's facts. Most records do not. */
@@ -237,7 +239,7 @@ export class Progress {
   }
 
   move(at: Ms, move: LessonMove): void {
-    this.cachedView = undefined;
+    this.invalidateView();
     const current = this.steps.at(-1);
     switch (move.do) {
       case 'begin':
@@ -385,12 +387,23 @@ export class Progress {
 
   /** The current view. It is the same object until something changes. */
   get view(): LessonView {
-    this.cachedView ??= this.buildView();
+    this.cachedView ??= this.buildView(this.earned);
     return this.cachedView;
   }
 
-  private buildView(): LessonView {
-    const { steps, restored, earned } = this;
+  /** Returns the view as if every step of a working cluster were earned. `withEarned` corrects it. */
+  unverifiedView(): LessonView {
+    const played = this.steps.filter((step) => this.restored?.played.includes(step));
+    return this.buildView(played.map(({ step }) => step.id));
+  }
+
+  private invalidateView(): void {
+    this.cachedView = undefined;
+    this.revision += 1;
+  }
+
+  private buildView(earned: readonly string[]): LessonView {
+    const { steps, restored } = this;
     const deleted = this.deleted.all;
     const current = steps.at(-1);
     const prediction = current?.prediction;
@@ -437,6 +450,16 @@ export class Progress {
       names: this.variables.texts,
     };
   }
+}
+
+/** Turns a result of `unverifiedView` into the view of a learner who has earned these steps. */
+export function withEarned(view: LessonView, earned: readonly string[]): LessonView {
+  if (view.earned === undefined) return view;
+  const steps = view.steps.map((step) => {
+    const { solvedAt: _, ...unsolved } = step;
+    return view.earned?.includes(step.id) && !earned.includes(step.id) ? unsolved : step;
+  });
+  return { ...view, steps, earned };
 }
 
 /** Returns the kind that a record changes, if lessons can depend on it. */

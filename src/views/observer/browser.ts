@@ -64,7 +64,10 @@ export class BrowserObserver {
   update(reset: boolean): { readonly browser?: BrowserView } {
     const shouldSend = this.isChanged || (reset && (this.loading ?? this.page) !== undefined);
     this.isChanged = false;
-    if (!shouldSend) return {};
+    return shouldSend ? this.view : {};
+  }
+
+  get view(): { readonly browser: BrowserView } {
     const { loading, page, history, openedAt } = this;
     return {
       browser: {

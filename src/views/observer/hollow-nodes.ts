@@ -4,6 +4,7 @@ import { hollowNodeKey, zoneLabel } from '../../host/fleet.ts';
 import type { HollowPowerRecord } from '../../trace/records.ts';
 import type { HollowNodeView, ViewUpdate } from '../views.ts';
 import { isNodeUnknown, nodeStatus } from './machine-view.ts';
+import { ChangedKeys, type ViewChanges } from './view-changes.ts';
 
 export const isHollow = ({ metadata }: Node): boolean =>
   metadata.annotations?.[hollowNodeKey] === 'true';
@@ -19,7 +20,7 @@ interface HollowNodeFacts {
 export class HollowNodeObserver {
   private readonly known = new Map<string, HollowNodeFacts>();
   private readonly poweredOff = new Set<string>();
-  private readonly changed = new Set<string>();
+  private readonly changed = new ChangedKeys();
 
   has(name: string): boolean {
     return this.known.has(name);
@@ -27,17 +28,6 @@ export class HollowNodeObserver {
 
   nodeOf(name: string): Node | undefined {
     return this.known.get(name)?.node;
-  }
-
-  zoneOf(name: string): string | undefined {
-    return this.known.get(name)?.zone;
-  }
-
-  /** Returns the zones. One is on while any of its hollow nodes is. */
-  zones(): { name: string; isOn: boolean }[] {
-    const zones = new Map<string, boolean>();
-    for (const [name, { zone }] of this.known) zones.set(zone, zones.get(zone) || this.isOn(name));
-    return [...zones].map(([name, isOn]) => ({ name, isOn }));
   }
 
   isOn(name: string): boolean {
@@ -78,7 +68,11 @@ export class HollowNodeObserver {
     return hollowNodes.length === 0 ? {} : { hollowNodes };
   }
 
-  private viewOf(name: string): HollowNodeView | undefined {
+  reportChangesTo(changes: ViewChanges | undefined): void {
+    this.changed.listen(this.known.keys(), changes && ((name) => changes.add('hollowNodes', name)));
+  }
+
+  viewOf(name: string): HollowNodeView | undefined {
     const facts = this.known.get(name);
     if (facts === undefined) return undefined;
     const { node, zone } = facts;

@@ -4,7 +4,7 @@ import type { Node, Pod } from '../../api/types.gen.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { CableRecord, DaemonRecord, PowerRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
-import type { CurrentContext, FlightEndpoint, ViewUpdate } from '../views.ts';
+import type { CurrentContext, FlightEndpoint, MachineView, ViewUpdate } from '../views.ts';
 import { HollowNodeObserver, isHollow } from './hollow-nodes.ts';
 import {
   type MachineFacts,
@@ -15,6 +15,7 @@ import {
   shownComponents,
 } from './machine-view.ts';
 import { ClusterSetupTracker } from './setup/cluster-setup.ts';
+import { ChangedKeys, type ViewChanges } from './view-changes.ts';
 
 export class MachineObserver {
   /** Set only in a fleet. */
@@ -26,7 +27,7 @@ export class MachineObserver {
   /** The unfinished Pods of each machine, by uid. */
   private readonly pods = new Map<string, Map<string, Pod>>();
   private readonly setup = new ClusterSetupTracker(this.machines);
-  private readonly changed = new Set<string>();
+  private readonly changed = new ChangedKeys();
 
   constructor({ machines, fleet }: WorldDefinition) {
     this.hollow = fleet && new HollowNodeObserver();
@@ -162,10 +163,19 @@ export class MachineObserver {
   update(reset: boolean): Pick<ViewUpdate, 'machines' | 'hollowNodes'> {
     if (reset) for (const name of this.machines.keys()) this.changed.add(name);
     const machines = [...this.changed].map((name) =>
-      machineView(this.facts(name), this.nodes.get(name)),
+      this.viewOf(name),
     );
     this.changed.clear();
     return { machines, ...this.hollow?.update(reset) };
+  }
+
+  viewOf(name: string): MachineView {
+    return machineView(this.facts(name), this.nodes.get(name));
+  }
+
+  reportChangesTo(changes: ViewChanges | undefined): void {
+    this.changed.listen(this.machines.keys(), changes && ((name) => changes.add('machines', name)));
+    this.hollow?.reportChangesTo(changes);
   }
 
   private facts(name: string): MachineFacts {

@@ -25,6 +25,8 @@ interface Sentence {
 
 export class Narrator {
   readonly visitors: VisitorActivities;
+  /** Called when a sentence is started or extended. */
+  onChange: (() => void) | undefined;
   private sentences: Sentence[] = [];
   private readonly changed = new Set<Sentence>();
   private readonly openAt: Ms;
@@ -38,6 +40,10 @@ export class Narrator {
     this.openAt = openAt;
     this.sources = more;
     this.visitors = new VisitorActivities(more[0]);
+  }
+
+  get all(): readonly Activity[] {
+    return this.sentences.map(({ activity }) => activity);
   }
 
   /** The latest sentence. */
@@ -106,6 +112,7 @@ export class Narrator {
     const sentence = { activity: { ...activity, count: things.length }, topic, until: at };
     this.sentences.push(sentence);
     this.changed.add(sentence);
+    this.onChange?.();
     if (this.sentences.length < 2 * maxSentences) return;
     this.sentences = this.sentences.slice(-maxSentences);
   }
@@ -123,6 +130,7 @@ export class Narrator {
       ...(due === 0 ? {} : { dueAt: due }),
     };
     this.changed.add(sentence);
+    this.onChange?.();
   }
 
   /** Returns the recent sentence with the same topic, if there is one. */

@@ -19,6 +19,11 @@ export class NotSimulatedSettings {
   update(reset: boolean): { readonly notSimulated?: readonly NotSimulatedView[] } {
     if (reset ? this.records.size === 0 : !this.isChanged) return {};
     this.isChanged = false;
+    return { notSimulated: [], ...this.view };
+  }
+
+  get view(): { readonly notSimulated?: readonly NotSimulatedView[] } {
+    if (this.records.size === 0) return {};
     const views = new Map<string, NotSimulatedView>();
     for (const { program, subject, settings } of this.records.values()) {
       const key = `${program}|${subject}`;

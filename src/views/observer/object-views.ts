@@ -3,23 +3,47 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import type { PodView, ViewUpdate } from '../views.ts';
+import type { CardView, OwnerView, PodView, ServiceView, ViewUpdate } from '../views.ts';
 import { cardView, isCard } from './card-view.ts';
 import { isMemberCluster } from './karmada-cards.ts';
 import { isOwner, ownerView, serviceView } from './owner-view.ts';
 import { ServiceSlices } from './service-slices.ts';
+import { ChangedKeys, type ViewChanges } from './view-changes.ts';
 
 /**
  * The maximum number of objects in one update. The rest follow, to keep the page's frames short.
  */
 const maxObjects = 300;
 
+export type ObjectView =
+  | { readonly pod: PodView }
+  | { readonly owner: OwnerView }
+  | { readonly service: ServiceView }
+  | { readonly card: CardView };
+
+/** Sorts views into the lists of an update. */
+export function groupObjectViews(
+  views: readonly ObjectView[],
+): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards'> {
+  const pods = [];
+  const owners = [];
+  const services = [];
+  const cards = [];
+  for (const view of views) {
+    if ('pod' in view) pods.push(view.pod);
+    else if ('owner' in view) owners.push(view.owner);
+    else if ('service' in view) services.push(view.service);
+    else cards.push(view.card);
+  }
+  return { pods, owners, services, ...(cards.length > 0 && { cards }) };
+}
+
 export class ObjectViews {
   private readonly state: ClusterState;
   private readonly openedAt: number;
   private readonly podViewOf: (pod: Pod) => PodView;
   private readonly endpoints = new ServiceSlices();
-  private readonly changed = new Set<string>();
+  private readonly changed = new ChangedKeys();
   private readonly removed = new Set<string>();
 
   /** @param openedAt the calendar time at which the world opens. */
@@ -35,10 +59,11 @@ export class ObjectViews {
 
   written(object: ApiObject, isGone: boolean, cluster: string | undefined): void {
     const { uid } = object.metadata;
+    this.changed.add(uid);
     if (isGone) {
       this.removed.add(uid);
       this.changed.delete(uid);
-    } else this.changed.add(uid);
+    }
     this.endpoints.take(object, isGone, cluster, this.changed);
   }
 
@@ -48,40 +73,46 @@ export class ObjectViews {
   }
 
   /** Returns the next changed objects. `reset` marks all as changed first. */
-  update(reset: boolean): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed'> {
+  update(reset: boolean, limit = maxObjects): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed'> {
     if (reset) {
       // Use creation order, whichever objects changed since the last update.
       this.changed.clear();
       this.markChanged(this.state.objects.keys());
     }
-    const pods = [];
-    const owners = [];
-    const services = [];
-    const cards = [];
+    const views: ObjectView[] = [];
     for (const uid of this.changed) {
-      if (pods.length + owners.length + services.length + cards.length >= maxObjects) break;
+      if (views.length >= limit) break;
       this.changed.delete(uid);
-      const object = this.state.objects.get(uid);
-      if (object === undefined) continue;
-      const cluster = this.state.clusterOf(object);
-      const placed = <View>(view: View): View => (cluster ? { ...view, cluster } : view);
-      if (object.kind === 'Pod') pods.push(placed(this.podViewOf(object as Pod)));
-      else if (isOwner(object)) owners.push(placed(ownerView(object)));
-      else if (object.kind === 'Service') {
-        const slices = this.endpoints.of(object, cluster);
-        services.push(placed(serviceView(object as Service, slices)));
-      } else if (isMemberCluster(object) || (this.isNew(object) && isCard(object)))
-        cards.push(placed(cardView(object)));
+      const view = this.viewOf(uid);
+      if (view !== undefined) views.push(view);
     }
     const removed = reset ? [] : [...this.removed];
     this.removed.clear();
-    return {
-      pods,
-      owners,
-      services,
-      ...(cards.length === 0 ? {} : { cards }),
-      removed,
+    return { ...groupObjectViews(views), removed };
+  }
+
+  reportChangesTo(changes: ViewChanges | undefined): void {
+    const { objects } = this.state;
+    const report = (uid: string): void => {
+      // Most writes are to these kinds, which have no view.
+      const kind = objects.get(uid)?.kind;
+      if (kind !== 'Lease' && kind !== 'Event') changes?.add('objects', uid);
     };
+    this.changed.listen(objects.keys(), changes && report);
+  }
+
+  /** Returns undefined for an object that is gone, or is not shown. */
+  viewOf(uid: string): ObjectView | undefined {
+    const object = this.state.objects.get(uid);
+    if (object === undefined) return undefined;
+    const cluster = this.state.clusterOf(object);
+    const placed = <View>(view: View): View => (cluster ? { ...view, cluster } : view);
+    if (object.kind === 'Pod') return { pod: placed(this.podViewOf(object as Pod)) };
+    if (isOwner(object)) return { owner: placed(ownerView(object)) };
+    if (object.kind === 'Service')
+      return { service: placed(serviceView(object as Service, this.endpoints.of(object, cluster))) };
+    const isShown = isMemberCluster(object) || (this.isNew(object) && isCard(object));
+    return isShown ? { card: placed(cardView(object)) } : undefined;
   }
 
   /** Whether an object was created after the world opened. Older ones are system objects. */

@@ -17,7 +17,7 @@ import { RequestTracker } from '../diagrams/request-path/tracker.ts';
 import { VisitorLog } from '../../trace/visitor-log.ts';
 import { IncidentLog } from '../incident/incident-log.ts';
 import { TrafficObserver } from '../traffic/traffic-observer.ts';
-import type { CurrentContext, PodView, ViewUpdate } from '../views.ts';
+import type { CurrentContext, MachineView, PodView, ViewUpdate } from '../views.ts';
 import { InFlightMessages } from './in-flight-messages.ts';
 import { BrowserObserver } from './browser.ts';
 import { CauseLog } from './cause-log.ts';
@@ -34,6 +34,7 @@ import { keyIn } from './service-slices.ts';
 import { Narrator } from './narrator.ts';
 import { Terminals } from './terminals.ts';
 import { TickLog, tickOf } from './ticks.ts';
+import { type Pane, panes, type ViewChanges } from './view-changes.ts';
 import type { MissingFileRecord } from '../../host/missing-files.ts';
 import type { MissingFile } from '../../lib/downloads.ts';
 
@@ -85,7 +86,7 @@ export class Observer {
   private readonly epoch: number;
   readonly runtime = new RuntimeObserver();
   private readonly machineObserver: MachineObserver;
-  private readonly objectViews: ObjectViews;
+  readonly objectViews: ObjectViews;
   readonly messages = new FlightReader((ip) => this.machineObserver.endpointOf(ip));
   private readonly inFlight = new InFlightMessages();
   private readonly ticks = new TickLog();
@@ -100,6 +101,7 @@ export class Observer {
   /** Created on the first page visit. */
   private browser: BrowserObserver | undefined;
   private readonly scoped = new Map<string, Observer>();
+  private changes: ViewChanges | undefined;
 
   constructor(definition: WorldDefinition, epoch: number) {
     this.definition = definition;
@@ -168,6 +170,8 @@ export class Observer {
     if (fields['type'] === 'transition' || fields['type'] === 'state') return;
     const request = this.visitorLog.take(entry);
     if (request !== undefined) this.traffic.add(request);
+    if (fields['type'] === 'visitor')
+      this.changes?.addPart('traffic');
     // Requests from `hey` are the learner's own.
     if (request && this.traffic.streams.get(request.stream)?.to) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);
@@ -217,13 +221,16 @@ export class Observer {
       case 'screen':
         return this.terminals.take(record);
       case 'prompt':
+        this.changes?.addPart('openFiles');
         this.openFiles.prompt(fields);
         return this.terminals.prompt(record);
       case 'input':
         return this.terminals.enter(record);
       case 'editing':
+        this.changes?.addPart('openFiles');
         return this.openFiles.take(fields);
       case 'not-simulated':
+        this.changes?.addPart('notSimulated');
         return this.notSimulated.take(record);
       case 'missing-file':
         this.missingFiles = [...this.missingFiles.slice(-20), record.file];
@@ -234,6 +241,7 @@ export class Observer {
       case 'flight':
         return this.flight(entry);
       case 'visit':
+        this.changes?.addPart('browser');
         return this.visit(entry);
       case 'hop':
         this.browser?.take(entry);
@@ -259,7 +267,7 @@ export class Observer {
    * Returns the changes since the last update; with `reset`, the whole state. If many objects
    * changed, the rest come with the following updates.
    */
-  update(now: Ms, reset: boolean): ViewUpdate {
+  update(now: Ms, reset: boolean, maxObjects?: number): ViewUpdate {
     const { panic, missingFiles } = this;
     this.missingFiles = [];
     this.panic = undefined;
@@ -268,7 +276,7 @@ export class Observer {
       now,
       reset,
       ...this.machineObserver.update(reset),
-      ...this.objectViews.update(reset),
+      ...this.objectViews.update(reset, maxObjects),
       flights: this.inFlight.update(now, reset),
       ticks: this.ticks.update(reset),
       ...(story.length === 0 ? {} : { story }),
@@ -281,6 +289,23 @@ export class Observer {
       ...(reset || missingFiles.length === 0 ? {} : { missingFiles }),
       ...(panic === undefined ? {} : { panic }),
     };
+  }
+
+  /** Lists all views in `changes` now, and each again when it changes. Updates are not affected. */
+  reportChangesTo(changes: ViewChanges | undefined): void {
+    this.changes = changes;
+    this.narrator.onChange = () => changes?.addPart('story');
+    for (const part of [...panes, 'story', 'traffic'] as const) changes?.addPart(part);
+    for (const source of [this.objectViews, this.machineObserver, this.terminals])
+      source.reportChangesTo(changes);
+  }
+
+  machineViewOf(name: string): MachineView {
+    return this.machineObserver.viewOf(name);
+  }
+
+  paneView(pane: Pane): Pick<ViewUpdate, Pane> | undefined {
+    return this[pane]?.view;
   }
 
   /** The newest version of an object, found by kind and key. */

@@ -29,6 +29,10 @@ export class OpenFiles {
   update(reset: boolean): { readonly openFiles?: readonly OpenFile[] } {
     if (!this.isChanged && !reset) return {};
     this.isChanged = false;
+    return this.view;
+  }
+
+  get view(): { readonly openFiles: readonly OpenFile[] } {
     return { openFiles: [...this.files.values()] };
   }
 }

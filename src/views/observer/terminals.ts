@@ -6,6 +6,7 @@ import type { ScreenRecord } from '../../host/screen-report.ts';
 import type { TerminalText } from '../views.ts';
 import { PagedOutput } from './paged-output.ts';
 import { RemoteEcho } from './remote-echo.ts';
+import type { ViewChanges } from './view-changes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -33,6 +34,12 @@ export class Terminals {
   private readonly notes = new ConsoleNotes();
   /** The terminal of the last command, which shows the notes. */
   private lastUsed: string | undefined;
+  private changes: ViewChanges | undefined;
+
+  reportChangesTo(changes: ViewChanges | undefined): void {
+    this.changes = changes;
+    for (const terminal of this.texts.keys()) changes?.addText(terminal, undefined);
+  }
 
   print(fields: Fields, at: Ms): void {
     const terminal = String(fields['terminal'] ?? '');
@@ -100,6 +107,7 @@ export class Terminals {
     this.printed.delete(terminal);
     this.screens.delete(terminal);
     this.closed.add(terminal);
+    this.changes?.addText(terminal, undefined);
   }
 
   find(terminal: string): TerminalText | undefined {
@@ -123,5 +131,6 @@ export class Terminals {
   private change(terminal: string, fields: Partial<TerminalText>, printed = ''): void {
     this.texts.set(terminal, { ...(this.find(terminal) ?? blank(terminal)), ...fields });
     this.printed.set(terminal, (this.printed.get(terminal) ?? '') + printed);
+    this.changes?.addText(terminal, printed);
   }
 }

@@ -10,8 +10,10 @@ import {
 } from '../../lib/visitors.ts';
 import { BucketSeries } from './bucket-series.ts';
 
-class LatestRequests {
+export class LatestRequests {
   readonly list: VisitorRequest[] = [];
+  /** The number of requests ever added. */
+  count = 0;
   private readonly limit: number;
   private unsentCount = 0;
 
@@ -20,6 +22,7 @@ class LatestRequests {
   }
 
   add(request: VisitorRequest): void {
+    this.count += 1;
     if (this.list.push(request) > this.limit) this.list.shift();
     this.unsentCount = Math.min(this.limit, this.unsentCount + 1);
   }
@@ -36,8 +39,8 @@ export class TrafficObserver {
   /** Called with each request when it ends. */
   onRequest: ((request: VisitorRequest) => void) | undefined;
   private readonly series = new BucketSeries();
-  private readonly ended = new LatestRequests(maxListedRequests);
-  private readonly failed = new LatestRequests(maxListedFailures);
+  readonly ended = new LatestRequests(maxListedRequests);
+  readonly failed = new LatestRequests(maxListedFailures);
   private sentStreams: readonly VisitorStream[] = [];
 
   /** @param streams a map that its owner keeps up to date. */

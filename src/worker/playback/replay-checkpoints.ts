@@ -29,6 +29,8 @@ const minSpacing: Ms = 20_000;
 const maxLag: Ms = 5_000;
 /** A history up to this length is quick to replay from the start. */
 const shortHistory: Ms = 5 * 60_000;
+/** The number of engines that seeks may add to the checkpoints. */
+const maxSurplus = 2;
 
 export class ReplayCheckpoints {
   private readonly engineOptions: (inputs: readonly TimelineEntry[]) => EngineOptions;
@@ -66,7 +68,7 @@ export class ReplayCheckpoints {
     if (best === undefined) return new InlineEngine(this.engineOptions(inputs));
     this.engines = this.engines.filter((engine) => engine !== best);
     if (this.building?.engine === best) this.building = undefined;
-    best.setInputs(inputs);
+    this.assign(best, inputs);
     return best;
   }
 
@@ -74,12 +76,20 @@ export class ReplayCheckpoints {
   keep(engine: InlineEngine): void {
     engine.onEntry = undefined;
     if (!this.engines.includes(engine)) this.engines.push(engine);
+    if (this.engines.length <= this.most + maxSurplus) return;
+    // Seeks in quick succession leave no idle time for `plan`. Drop the engine that saves the least.
+    const sorted = this.engines.filter((each) => each !== engine).sort((a, b) => a.now - b.now);
+    const savings = sorted.map(({ now }, i) => now - (sorted[i - 1]?.now ?? 0));
+    this.engines = [...sorted.toSpliced(savings.indexOf(Math.min(...savings)), 1), engine];
   }
 
   /** Prepares for a new session of the same world. Keeps only the engines without inputs. */
   resetForSession(lesson: Lesson | undefined): void {
     this.engines = this.engines.filter((engine) => engine.isUntouched);
-    for (const engine of this.engines) engine.setLesson(lesson);
+    for (const engine of this.engines) {
+      engine.setLesson(lesson);
+      engine.keepViews({});
+    }
     this.building = undefined;
   }
 
@@ -109,7 +119,7 @@ export class ReplayCheckpoints {
     if (building !== undefined && !building.engine.isPrefixOf(branch.inputs))
       this.building = undefined;
     else if (building !== undefined) {
-      building.engine.setInputs(branch.inputs);
+      this.assign(building.engine, branch.inputs);
       if (building.engine.replay(building.to, limits)) {
         this.engines.push(building.engine);
         this.building = undefined;
@@ -118,13 +128,19 @@ export class ReplayCheckpoints {
     }
     const { move, missing } = this.plan(branch);
     if (move !== undefined) {
-      move.engine.setInputs(branch.inputs);
+      this.assign(move.engine, branch.inputs);
       move.engine.replay(move.to, limits);
       return true;
     }
     if (missing === undefined) return false;
     this.building = { engine: new InlineEngine(this.engineOptions(branch.inputs)), to: missing };
     return true;
+  }
+
+  /** Makes an engine continue with a branch of the open session. */
+  private assign(engine: InlineEngine, inputs: readonly TimelineEntry[]): void {
+    engine.setInputs(inputs);
+    engine.keepViews(this.engineOptions(inputs));
   }
 
   /** Assigns engines to the ideal times, earliest first, because an engine cannot go back. */

@@ -5,16 +5,17 @@ import { defaultWorld } from '../../world/index.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import type { Engine, InlineEngine } from '../engine.ts';
 import type {
-  ClusterPreview,
   Lesson,
   ReplayProgress,
   RestoreOutcome,
   RestoreRequest,
   SessionDifference,
+  ViewUpdate,
 } from '../protocol.ts';
 import { BranchMigration } from '../sessions/branch-migration.ts';
 import { advanceInSlices, runInSlices } from './advance-in-slices.ts';
-import { previewAt } from './preview-at.ts';
+import { withEarned } from '../../lesson/progress/progress.ts';
+import { bookKey, KeptViews } from '../kept-views/kept-views.ts';
 import { ReplayCheckpoints } from './replay-checkpoints.ts';
 import { spareMs } from './time-budgets.ts';
 import { seekSlices, sliceLimits } from './time-slices.ts';
@@ -43,7 +44,8 @@ export class Replayer {
   lastDuration = 0;
   private readonly migration = new BranchMigration();
   private earned = new EarnedSteps();
-  private previews = 0;
+  /** The replay that is waiting between two slices. */
+  private replaying: { readonly engine: InlineEngine } | undefined;
 
   constructor(environment: DirectorEnvironment) {
     this.environment = environment;
@@ -61,7 +63,9 @@ export class Replayer {
     isCrashed: boolean,
   ): void {
     const isReusable = timeline.hasSameWorld(this.timeline) && !isCrashed;
+    this.keepInterrupted();
     this.timeline = timeline;
+    if (!this.environment.isForwardOnly) timeline.keptViews = new KeptViews();
     this.earned = new EarnedSteps();
     if (isReusable) this.checkpoints.resetForSession(lesson);
     else this.checkpoints = new ReplayCheckpoints(maxCheckpoints, this.engineOptions);
@@ -71,6 +75,7 @@ export class Replayer {
   async replayTo(wanted: Ms, options: ReplayOptions): Promise<void> {
     const { isWanted, isFar, onProgress, onArrival, onError } = options;
     const { environment, timeline } = this;
+    this.keepInterrupted();
     const began = environment.now();
     const { inputs } = timeline.current;
     const slices = seekSlices(environment, isWanted);
@@ -87,13 +92,16 @@ export class Replayer {
       lesson && timeline.earliest > 0
         ? await runInSlices(this.earned.verify(inputs, { ...slices, lesson, descriptions }), slices)
         : [];
-    if (earned === undefined) return;
+    if (earned === undefined || !isWanted()) return;
     const engine = this.checkpoints.take(until, inputs);
     try {
       while (!engine.replay(until, slices.limits())) {
         onProgress({ now: engine.now, until });
+        const replaying = (this.replaying = { engine });
         await environment.yieldToEvents();
-        if (!isWanted()) return this.checkpoints.keep(engine);
+        if (this.replaying !== replaying) return;
+        if (!isWanted()) return this.keepInterrupted();
+        this.replaying = undefined;
         if (!isFar(engine.now)) continue;
         timeline.current.until = engine.now;
         break;
@@ -138,22 +146,32 @@ export class Replayer {
   /** Returns an engine for an experiment. It is not used again afterwards. */
   async spareEngineAt(at: Ms): Promise<InlineEngine> {
     const engine = this.checkpoints.take(at, this.timeline.current.inputs);
+    engine.keepViews({});
     const slices = seekSlices(this.environment, () => true);
     await advanceInSlices(engine, at, slices);
     return engine;
   }
 
-  /** Returns a summary of the cluster at a time. A later preview cancels this one. */
-  preview(at: Ms, isWanted: () => boolean): Promise<ClusterPreview | undefined> {
-    const previews = (this.previews += 1);
-    const { inputs, until } = this.timeline.current;
-    return previewAt(this.checkpoints, Math.min(at, until), inputs, {
-      ...seekSlices(this.environment, () => isWanted() && this.previews === previews),
-      limits: () => sliceLimits(this.environment, spareMs),
-    });
+  /** Returns the kept views of the current branch at a time, or at the latest kept time before it. */
+  keptViewsAt(wanted: Ms): ViewUpdate | undefined {
+    const { keptViews, earliest, current } = this.timeline;
+    const { inputs, book, until, needsMigration } = current;
+    const earned = this.earned.verified(inputs);
+    if (needsMigration === true || earned === undefined) return undefined;
+    const at = Math.max(earliest, Math.min(wanted, until));
+    const views = keptViews?.viewsAt({ inputs, book: bookKey(book) }, at);
+    if (views === undefined || views.now < earliest) return undefined;
+    return views.lesson ? { ...views, lesson: withEarned(views.lesson, earned) } : views;
+  }
+
+  /** Makes the engine of a cancelled replay a checkpoint, from which the next one can continue. */
+  private keepInterrupted(): void {
+    if (this.replaying) this.checkpoints.keep(this.replaying.engine);
+    this.replaying = undefined;
   }
 
   workOnCheckpoints(openAt: Ms, real: number): void {
+    if (this.environment.isForwardOnly) return;
     const { isOver } = sliceLimits(this.environment, spareMs);
     this.checkpoints.workOn({ ...this.timeline.current, openAt }, real, isOver);
   }

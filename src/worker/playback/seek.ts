@@ -6,6 +6,7 @@ export class Seek {
   private generation = 0;
   private running: Promise<void> | undefined;
   private lastProgress: ReplayProgress | undefined;
+  private delayed: { readonly until: number; readonly resume: () => void } | undefined;
 
   get isRunning(): boolean {
     return this.running !== undefined;
@@ -30,12 +31,25 @@ export class Seek {
   /** Starts a seek. `task` should poll `isCurrent` and stop when it returns false. */
   async run(task: (isCurrent: () => boolean) => Promise<void>): Promise<void> {
     this.generation += 1;
+    this.resume();
     this.lastProgress = undefined;
     const isCurrent = this.currentCheck();
     const running = task(isCurrent);
     this.running = running;
     await running;
     if (isCurrent()) this.running = undefined;
+  }
+
+  /** Lets the running seek wait for a real time, for `resume`, or for the seek that cancels it. */
+  delay(until: number): Promise<void> {
+    return new Promise((resume) => (this.delayed = { until, resume }));
+  }
+
+  /** Ends the delay. With a real time, ends it only if it is over. */
+  resume(real = Infinity): void {
+    if (this.delayed === undefined || real < this.delayed.until) return;
+    this.delayed.resume();
+    this.delayed = undefined;
   }
 
   /** Resolves when no seek is running. */

@@ -11,6 +11,8 @@ export const restMs = 96;
 export const spareMs = 8;
 export const quietMs = 4;
 /** Real ms that a seek runs before it yields to other events. */
-export const seekMs = 24;
+export const seekMs = 12;
+/** Real ms after the last scrub at which the world starts to follow. */
+export const scrubRestMs = 300;
 /** Real ms after a worker's start in which it builds no checkpoints for a short history. */
 export const checkpointDelayMs = 20_000;

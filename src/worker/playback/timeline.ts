@@ -7,6 +7,7 @@ import { openingOf } from '../../session/session-clock.ts';
 import { branchViews, isPrefixOf, divergenceTime } from './branches.ts';
 import { describeInput } from '../../world/inputs/input.ts';
 import type { EngineOptions } from '../engine.ts';
+import type { KeptViews } from '../kept-views/kept-views.ts';
 import {
   type TimelineEntry,
   entriesUntilStep,
@@ -53,6 +54,8 @@ export class Timeline {
   readonly epoch: number;
   /** The session's lesson. Its data is stored separately from the session. */
   lesson: Lesson | undefined;
+  /** Set while the session is the one that is shown. Its engines then record their views. */
+  keptViews: KeptViews | undefined;
   readonly branches = new Map<string, BranchState>();
   current: BranchState;
   private lessonId: string | undefined;
@@ -98,11 +101,11 @@ export class Timeline {
     inputs: readonly TimelineEntry[],
     descriptions: NonNullable<EngineOptions['descriptions']>,
   ): EngineOptions {
-    const { world, seed, epoch, lesson } = this;
+    const { world, seed, epoch, lesson, keptViews } = this;
     const definition = worldByName(world);
     if (definition === undefined) throw new Error(`unknown world ${world}`);
     const { book } = this.current;
-    return { definition, seed, epoch, inputs, lesson, descriptions, book };
+    return { definition, seed, epoch, inputs, lesson, descriptions, book, keptViews };
   }
 
   /** Starts a new branch at `now` with the inputs up to that time. */

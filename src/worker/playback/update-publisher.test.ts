@@ -3,7 +3,7 @@ import type { Engine } from '../engine.ts';
 import type { Playback, ViewUpdate } from '../protocol.ts';
 import { UpdatePublisher } from './update-publisher.ts';
 
-const empty = { machines: [], pods: [], owners: [], services: [], removed: [] };
+const empty = { machines: [], pods: [], owners: [], services: [], removed: [], terminals: [] };
 const engine = {
   now: 5,
   observer: {

@@ -33,6 +33,9 @@ export class UpdatePublisher {
   private factor = 0;
   /** The real time before which only an urgent update is sent. */
   private heldUntil = 0;
+  /** The whole views that are shown in place of the engine's, until it has caught up. */
+  kept: ViewUpdate | undefined;
+  private isArriving = false;
 
   /** Sets the listener. Its first update contains the whole state. */
   setListener(listener: UpdateListener): void {
@@ -55,6 +58,19 @@ export class UpdatePublisher {
     this.markDirty();
   }
 
+  showKept(views: ViewUpdate): void {
+    this.kept = views;
+    this.markDirty();
+  }
+
+  /** Shows an engine that a seek has moved. After kept views, only the differences are sent. */
+  showEngine(): void {
+    if (this.kept === undefined) return this.reset();
+    this.kept = undefined;
+    this.isArriving = true;
+    this.markDirty();
+  }
+
   /** Whether playback is stopped or at real speed, and only the clock has changed for a while. */
   isQuiet(real: number): boolean {
     const isSteady = this.factor === 0 || this.factor === 1;
@@ -63,17 +79,24 @@ export class UpdatePublisher {
 
   /** Sends the changes, unless the page is still processing the last update. */
   publish(engine: Engine, playbackNow: () => Playback, real = 0): void {
-    const { listener } = this;
-    if (listener === undefined || !this.isDirty || this.isSending) return;
+    if (this.listener === undefined || !this.isDirty || this.isSending) return;
     if (!this.isUrgent && real < this.heldUntil) return;
+    if (this.kept !== undefined) {
+      const playback = playbackNow();
+      const { kept, sentViews } = this;
+      const update = this.isReset ? sentViews.omitKnown(kept) : sentViews.jumpTo(kept);
+      this.isDirty = false;
+      // During a drag, the next views follow as soon as the page has drawn these.
+      return this.send(update, playback, () => this.kept && this.publish(engine, playbackNow));
+    }
     const { observer, now, lesson } = engine;
     if (lesson?.isCausingIncident) return this.reset();
     followContext(engine);
     // Both calls may throw, so `isSending` is set only after them.
     const playback = playbackNow();
     const view = lesson?.view;
-    const isSent = view === undefined || (!this.isReset && view === this.sentLesson);
-    const changes = this.sentViews.omitKnown(observer.update(now, this.isReset));
+    const isSent = view === undefined || (!this.isReset && !this.isArriving && view === this.sentLesson);
+    const changes = this.isArriving && !this.isReset ? this.sentViews.jumpTo(observer.update(now, true, Infinity)) : this.sentViews.omitKnown(observer.update(now, this.isReset));
     const update = isSent ? changes : { ...changes, lesson: view };
     const isDue =
       this.isUrgent ||
@@ -89,14 +112,18 @@ export class UpdatePublisher {
     const isCrowd = hasChanges && speed >= 1 && observer.isCrowded && !observer.hasMore;
     this.heldUntil = isCrowd ? real + crowdIntervalMs : 0;
     this.last = { real, now, isAnimated: observer.isAnimated };
-    this.isUrgent = false;
     this.sentLesson = view;
     this.isDirty = observer.hasMore;
-    this.isReset = false;
+    this.send(update, playback);
+  }
+
+  private send(update: ViewUpdate, playback: Playback, onProcessed?: () => void): void {
+    this.isUrgent = this.isReset = this.isArriving = false;
     this.isSending = true;
-    const sent: unknown = listener(update, playback);
+    const sent: unknown = this.listener?.(update, playback);
     void Promise.resolve(sent).finally(() => {
       this.isSending = false;
+      onProcessed?.();
     });
   }
 }

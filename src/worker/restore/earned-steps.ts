@@ -22,6 +22,7 @@ const markedMoves: ReadonlySet<LessonMove['do']> = new Set(['begin', 'answer', '
 export class EarnedSteps {
   /** The steps that each attempt solves, by its JSON. */
   private readonly solved = new Map<string, readonly string[]>();
+  private readonly earned = new WeakMap<TimelineEntry, readonly string[]>();
 
   /** Returns the move that carries a session's credit to a working cluster. */
   carry(session: SessionFile, view: LessonView): RestoreMove {
@@ -45,13 +46,21 @@ export class EarnedSteps {
   /** Returns the steps that a branch's earlier attempts solve. Each attempt is replayed once. */
   *verify(entries: readonly TimelineEntry[], context: PlayContext): Sliced<readonly string[]> {
     const earned: string[] = [];
-    for (const attempt of restoreOf(entries)?.move.attempts ?? []) {
+    const restore = restoreOf(entries);
+    for (const attempt of restore?.move.attempts ?? []) {
       const key = JSON.stringify(attempt);
       const steps = this.solved.get(key) ?? (yield* replayAttempt(attempt, context));
       this.solved.set(key, steps);
       earned.push(...steps);
     }
+    if (restore) this.earned.set(restore, earned);
     return earned;
+  }
+
+  /** Returns the result of `verify`, if it is known without a replay. */
+  verified(entries: readonly TimelineEntry[]): readonly string[] | undefined {
+    const restore = restoreOf(entries);
+    return restore ? this.earned.get(restore) : [];
   }
 }
 

@@ -13,6 +13,7 @@ export class EngineHost {
   private readonly environment: DirectorEnvironment;
   private readonly onError: (error: unknown) => void;
   private readonly handover = new Handover();
+  private isReleased = false;
   private shardWorkers: ShardWorkers;
 
   constructor(environment: DirectorEnvironment, onError: (error: unknown) => void) {
@@ -30,9 +31,16 @@ export class EngineHost {
     return this.handover.isHolding;
   }
 
+  install(engine: Engine): void {
+    this.engine = engine;
+    this.isReleased = false;
+  }
+
   /** Stops the shards. Returns the engine if it can still serve as a checkpoint. */
   release(): InlineEngine | undefined {
     const { engine } = this;
+    if (this.isReleased) return undefined;
+    this.isReleased = true;
     if (engine instanceof ParallelEngine) engine.close();
     return engine instanceof InlineEngine ? engine : undefined;
   }

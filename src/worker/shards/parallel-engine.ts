@@ -125,14 +125,14 @@ export class ParallelEngine implements Engine {
   }
 
   async advance(until: Ms, limits: AdvanceLimits): Promise<boolean> {
-    this.recorder.startAdvance(limits.stopsAtInterest);
+    this.recorder.startAdvance(limits.stopsAtInterest, this.inputs);
     while (!this.isClosed) {
       if (this.show(until, limits)) return false;
       // Do not pass the earliest event that has yet to run.
       this.now = Math.max(this.now, Math.min(until, this.before - timeResolution));
       if (this.before > until) {
         this.now = Math.max(this.now, until);
-        this.lesson?.advanceTo(this.now);
+        this.recorder.advanceTo(this.now);
         return true;
       }
       if (limits.isOver()) return false;
