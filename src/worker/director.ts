@@ -98,6 +98,9 @@ import {
   whatIfInputs,
 } from './what-if/pending-what-if.ts';
 
+/** A seek shows a kept frame that is at most this many simulated ms before its time. */
+const maxFrameLag = 10_000;
+
 interface SeekOptions {
   /** The kept views, if the caller has looked them up. */
   readonly views?: ViewUpdate;
@@ -550,8 +553,9 @@ export class SessionDirector implements Director {
   private async goTo(wanted: number, options: SeekOptions = {}): Promise<void> {
     const { views = this.keptViewsAt(wanted), isFar = () => false, delayMs } = options;
     const shown = this.publisher.kept?.now ?? this.now ?? 0;
-    // A short seek ahead must not show an earlier frame first.
-    if (views && !(views.now < shown && shown <= wanted)) this.publisher.showKept(views);
+    // A frame is no help if it is long before the time, or if the views that are shown are closer.
+    const earliest = Math.max(wanted - maxFrameLag, shown <= wanted ? shown : 0);
+    if (views && views.now >= earliest) this.publisher.showKept(views);
     this.seekTarget = Math.max(wanted, this.timeline.earliest);
     this.player.pauseForSeek();
     this.isCrashed = false;

@@ -12,7 +12,8 @@ setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
 
 function heapBytes(): number {
-  collectGarbage();
+  // Weakly held objects need more than one collection.
+  for (let i = 0; i < 3; i++) collectGarbage();
   return process.memoryUsage().heapUsed;
 }
 
@@ -28,7 +29,7 @@ const changePod: Load = (i, { observer }) => {
   const name = `web-${i % 1_000}`;
   const metadata = { ...pod?.metadata, name, uid: name, labels: { change: `${i}` } };
   const object = { ...pod, metadata, spec: { ...pod?.spec, nodeName: 'other' } };
-  return { type: 'write', verb: 'update', object };
+  return { type: 'write', verb: 'update', by: 'test', user: 'test', object };
 };
 
 const visit: Load = (i, { observer }) => {

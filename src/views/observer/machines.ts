@@ -161,10 +161,8 @@ export class MachineObserver {
 
   /** Returns the machines that changed since the last update; with `reset`, all of them. */
   update(reset: boolean): Pick<ViewUpdate, 'machines' | 'hollowNodes'> {
-    if (reset) for (const name of this.machines.keys()) this.changed.add(name);
-    const machines = [...this.changed].map((name) =>
-      this.viewOf(name),
-    );
+    const names = reset ? this.machines.keys() : this.changed;
+    const machines = [...names].map((name) => this.viewOf(name));
     this.changed.clear();
     return { machines, ...this.hollow?.update(reset) };
   }

@@ -74,7 +74,7 @@ export class KeptViews {
       const { recordings } = this;
       const firstFrames = recordings.reduce((sum, { frames }) => sum + (frames[0]?.bytes ?? 0), 0);
       const hasTooMany = recordings.length > 1 && firstFrames > maxBytes / 3;
-      const removed = framesToRemove(hasTooMany ? [] : recordings, maxBytes / 6);
+      const removed = framesToRemove(hasTooMany ? [] : recordings, maxBytes / 4);
       if (removed.size > 0) for (const recording of recordings) recording.remove(removed);
       // A single state may be larger than the limit. The observer holds as much anyway.
       else if (recordings.length === 1) return;

@@ -22,9 +22,9 @@ export function framesToRemove(recordings: readonly Recording[], bytes: number):
   let saved = 0;
   for (const { frame, before, after, saving } of candidates.sort((a, b) => a.value - b.value)) {
     if (saved >= bytes) break;
-    if (removed.has(before) || removed.has(after)) continue;
-    removed.add(frame);
     saved += saving;
+    // Without its neighbor, a frame is worth more. The next call weighs it again.
+    if (!removed.has(before) && !removed.has(after)) removed.add(frame);
   }
   return removed;
 }
