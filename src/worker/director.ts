@@ -98,7 +98,7 @@ import {
   whatIfInputs,
 } from './what-if/pending-what-if.ts';
 
-/** A seek shows a kept frame that is at most this many simulated ms before its time. */
+/** A seek or a preview shows a kept frame that is at most this many simulated ms before its time. */
 const maxFrameLag = 10_000;
 
 interface SeekOptions {
@@ -389,7 +389,7 @@ export class SessionDirector implements Director {
 
   async preview(at: number): Promise<ClusterPreview | undefined> {
     const views = this.keptViewsAt(at);
-    return views && clusterPreviewOf(views);
+    return views && at - views.now <= maxFrameLag ? clusterPreviewOf(views) : undefined;
   }
 
   async diff(manifest: string): Promise<DiffView> {
@@ -618,14 +618,21 @@ export class SessionDirector implements Director {
 
   private publish(real: number): void {
     const { engine } = this.host;
-    void this.guarded(async () => engine && this.publisher.publish(engine, () => this.playback, real));
+    void this.guarded(
+      async () => engine && this.publisher.publish(engine, () => this.playback, real),
+    );
   }
 
   /** Plays a frame, and uses the time that is left for the next lesson or for checkpoints. */
   private advance(passed: number, real: number): void {
     const { host, player } = this;
     const { engine } = host;
-    if (engine !== undefined && player.isPlaying && !host.isHolding) {
+    if (
+      engine !== undefined &&
+      player.isPlaying &&
+      !host.isHolding &&
+      !this.publisher.hasPendingJump
+    ) {
       const isCurrent = (): boolean => host.engine === engine;
       const onAdvanced = (): void => this.afterFrame(engine);
       host.track(player.playFrame(engine, { real, passed, isCurrent, onAdvanced }));

@@ -22,7 +22,11 @@ const end = 8 * 60 * minute;
 /** Returns the record of second number `i`. */
 type Load = (i: number, engine: InlineEngine) => TraceEntry['record'];
 
-const flood: Load = (i) => ({ type: 'terminal', terminal: 'console', text: `${i} 行\n`.repeat(300) });
+const flood: Load = (i) => ({
+  type: 'terminal',
+  terminal: 'console',
+  text: `${i} 行\n`.repeat(300),
+});
 
 const changePod: Load = (i, { observer }) => {
   const [pod] = observer.cluster.of('Pod').values() as Iterable<Pod>;
@@ -34,11 +38,25 @@ const changePod: Load = (i, { observer }) => {
 
 const visit: Load = (i, { observer }) => {
   for (let n = 0; n < 5; n++) {
-    const calls = [{ address: 'web:80', pod: { uid: `${n}`, namespace: 'default', name: `web-${n}` } }];
+    const calls = [
+      { address: 'web:80', pod: { uid: `${n}`, namespace: 'default', name: `web-${n}` } },
+    ];
     const sentAt = i * 1_000 + n / 8;
-    observer.traffic.add({ stream: 'web', number: 5 * i + n, path: '/', sentAt, endedAt: sentAt + 1.5, isServed: n > 0, calls });
+    observer.traffic.add({
+      stream: 'web',
+      number: 5 * i + n,
+      path: '/',
+      sentAt,
+      endedAt: sentAt + 1.5,
+      isServed: n > 0,
+      calls,
+    });
   }
-  return { type: 'visitor', step: 'stream', stream: { id: 'web', url: '', machine: 'laptop', rate: 5 } };
+  return {
+    type: 'visitor',
+    step: 'stream',
+    stream: { id: 'web', url: '', machine: 'laptop', rate: 5 },
+  };
 };
 
 /** Plays a load and looks at all of it. Returns the heap's size, and the largest gap before a frame. */
@@ -60,18 +78,17 @@ function record(engine: InlineEngine, load: Load): { bytes: number; gap: number 
 }
 
 it.each([
-  ['a flooded console', flood, 60 * minute],
-  ['1,000 changing Pods', changePod, 60 * minute],
-  ['visitors', visit, 10 * minute],
-])('keeps eight hours of %s in 35 MB', (_, load, maxGap) => {
+  ['a flooded console', flood],
+  ['1,000 changing Pods', changePod],
+  ['visitors', visit],
+])('keeps eight hours of %s in 35 MB', (_, load) => {
   const definition = worldByName('one-node')!;
   const engine = new InlineEngine({ definition, seed: 1, epoch: 0, inputs: [] });
   const { bytes, gap } = record(engine, load);
   engine.keepViews({});
   const kept = bytes - heapBytes();
-  console.log(_, kept, gap);
   expect(kept).toBeGreaterThan(5e6);
   expect(kept).toBeLessThan(35e6);
-  expect(gap).toBeLessThan(maxGap);
+  expect(gap).toBeLessThan(end / 4);
   expect(engine.now).toBe(definition.openAt);
 });

@@ -12,7 +12,9 @@ import type { Input, OpenRequest, ViewUpdate } from '../../src/worker/protocol.t
 import { DirectorHarness } from '../../src/worker/testing.ts';
 
 const line = (text: string, terminal = 'console'): Input => ({ type: 'line', terminal, text });
-const create = line('kubectl create deploy web --image=nginx && kubectl expose deploy web --port=80');
+const create = line(
+  'kubectl create deploy web --image=nginx && kubectl expose deploy web --port=80',
+);
 
 /** Each is a few inputs that belong together. */
 const actions: readonly (readonly Input[])[] = [
@@ -63,15 +65,17 @@ function expectKeptToEqualReplayed(harness: DirectorHarness, random: SeededRando
     // Most changes closely follow an input.
     ...inputs.flatMap(({ at }) => [0, 100, 1_000].map((ms) => at + random.between(0, ms))),
   ].filter((at) => at <= until);
-  const gaps = times.sort((a, b) => a - b).map((at) => {
-    const kept = replayer.keptViewsAt(at) as ViewUpdate;
-    expect(kept?.now).toBeLessThanOrEqual(at);
-    engine.advance(kept.now, unlimited);
-    followContext(engine);
-    const replayed = engine.observer.update(engine.now, true, Infinity);
-    expect(kept).toEqual({ ...replayed, lesson: engine.lesson?.view, flights: [], ticks: [] });
-    return at - kept.now;
-  });
+  const gaps = times
+    .sort((a, b) => a - b)
+    .map((at) => {
+      const kept = replayer.keptViewsAt(at) as ViewUpdate;
+      expect(kept?.now).toBeLessThanOrEqual(at);
+      engine.advance(kept.now, unlimited);
+      followContext(engine);
+      const replayed = engine.observer.update(engine.now, true, Infinity);
+      expect(kept).toEqual({ ...replayed, lesson: engine.lesson?.view, flights: [], ticks: [] });
+      return at - kept.now;
+    });
   expect(harness.crashes).toEqual([]);
   return Math.max(...gaps);
 }
@@ -143,13 +147,20 @@ describe('scrubbing', () => {
   let harness: DirectorHarness;
   beforeAll(async () => {
     harness = await open({});
-    const inputs = [create, line('kubectl create cm a; touch b', 'console-2'), line('kubectl delete all --all')];
+    const inputs = [
+      create,
+      line('kubectl create cm a; touch b', 'console-2'),
+      line('kubectl delete all --all'),
+    ];
     await play(harness, inputs, 20_000);
   });
 
   const shownBy = (updates: readonly ViewUpdate[]) => {
-    const { now, machines, pods, owners, services, cards, story } = updates.reduce(applyUpdate, emptyModel());
-    return { now, machines, pods, owners, services, cards, story };
+    const { now, machines, pods, owners, services, cards, story } = updates.reduce(
+      applyUpdate,
+      emptyModel(),
+    );
+    return { now, story, views: [machines, pods, owners, services, cards].map((map) => [...map]) };
   };
 
   it('sends the differences at once, and does not move the world', async () => {
@@ -189,7 +200,9 @@ describe('scrubbing', () => {
     await director.scrub(150_000);
     await harness.pass(16);
     const undone = director.undo();
-    expect(harness.updates.at(-1)?.terminals).toMatchObject([{ terminal: 'console-2', isClosed: true }]);
+    expect(harness.updates.at(-1)?.terminals).toMatchObject([
+      { terminal: 'console-2', isClosed: true },
+    ]);
     expect(await undone).toMatchObject({ what: 'kubectl create cm a; touch b' });
   });
 });

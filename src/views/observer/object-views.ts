@@ -73,7 +73,10 @@ export class ObjectViews {
   }
 
   /** Returns the next changed objects. `reset` marks all as changed first. */
-  update(reset: boolean, limit = maxObjects): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed'> {
+  update(
+    reset: boolean,
+    limit = maxObjects,
+  ): Pick<ViewUpdate, 'pods' | 'owners' | 'services' | 'cards' | 'removed'> {
     if (reset) {
       // Use creation order, whichever objects changed since the last update.
       this.changed.clear();
@@ -110,7 +113,9 @@ export class ObjectViews {
     if (object.kind === 'Pod') return { pod: placed(this.podViewOf(object as Pod)) };
     if (isOwner(object)) return { owner: placed(ownerView(object)) };
     if (object.kind === 'Service')
-      return { service: placed(serviceView(object as Service, this.endpoints.of(object, cluster))) };
+      return {
+        service: placed(serviceView(object as Service, this.endpoints.of(object, cluster))),
+      };
     const isShown = isMemberCluster(object) || (this.isNew(object) && isCard(object));
     return isShown ? { card: placed(cardView(object)) } : undefined;
   }

@@ -170,8 +170,7 @@ export class Observer {
     if (fields['type'] === 'transition' || fields['type'] === 'state') return;
     const request = this.visitorLog.take(entry);
     if (request !== undefined) this.traffic.add(request);
-    if (fields['type'] === 'visitor')
-      this.changes?.addPart('traffic');
+    if (fields['type'] === 'visitor') this.changes?.addPart('traffic');
     // Requests from `hey` are the learner's own.
     if (request && this.traffic.streams.get(request.stream)?.to) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);

@@ -1,5 +1,11 @@
 /** The stored form of views: a flat table of cells, so that one rule applies and merges all changes. */
-import { maxListedFailures, maxListedRequests, type TrafficBucket, type VisitorRequest, type VisitorStream } from '../../lib/visitors.ts';
+import {
+  maxListedFailures,
+  maxListedRequests,
+  type TrafficBucket,
+  type VisitorRequest,
+  type VisitorStream,
+} from '../../lib/visitors.ts';
 import { groupObjectViews, type ObjectView } from '../../views/observer/object-views.ts';
 import type {
   Activity,
@@ -72,7 +78,10 @@ export function viewsOf(cells: Cells, now: number): ViewUpdate {
   const all = <Name extends Part>(part: Name) => (parts[part] ?? []) as CellValues[Name][];
   const textOf = (terminal: string, length: number): string => {
     const pieces = all('text').filter((piece) => piece.terminal === terminal);
-    return pieces.map(({ text }) => text).join('').slice(-length);
+    return pieces
+      .map(({ text }) => text)
+      .join('')
+      .slice(-length);
   };
   const [lesson] = all('lesson');
   const [streams = []] = all('streams');

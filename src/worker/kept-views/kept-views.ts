@@ -11,7 +11,7 @@ import { framesToRemove } from './thinning.ts';
 const defaultMaxBytes = 24e6;
 const maxRecordings = 200;
 /** The last frame of a recording stands in for this long after it, under its own time. */
-const maxOverhang: Ms = 1_000;
+export const maxOverhang: Ms = 1_000;
 
 /** Returns `HistoryKey.book`. An empty book gives the same history as none. */
 export const bookKey = (book: RecordedChoices | undefined): string => JSON.stringify(book ?? {});

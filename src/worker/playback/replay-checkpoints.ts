@@ -83,6 +83,13 @@ export class ReplayCheckpoints {
     this.engines = [...sorted.toSpliced(savings.indexOf(Math.min(...savings)), 1), engine];
   }
 
+  /** Makes it the next idle work to play this span of a branch. */
+  playNext(from: Ms, to: Ms, inputs: readonly TimelineEntry[]): void {
+    const engine = this.take(from, inputs);
+    if (this.building) this.keep(this.building.engine);
+    this.building = { engine, to };
+  }
+
   /** Prepares for a new session of the same world. Keeps only the engines without inputs. */
   resetForSession(lesson: Lesson | undefined): void {
     this.engines = this.engines.filter((engine) => engine.isUntouched);

@@ -1,7 +1,7 @@
 /** Provides an engine at any time of a session's current branch, by replaying from a checkpoint. */
 import { type Ms, timeResolution } from '../../kernel/index.ts';
 import type { TimelineEntry } from '../../session/timeline-entry.ts';
-import { defaultWorld } from '../../world/index.ts';
+import { defaultWorld, worldByName } from '../../world/index.ts';
 import type { DirectorEnvironment } from '../director-environment.ts';
 import type { Engine, InlineEngine } from '../engine.ts';
 import type {
@@ -15,7 +15,7 @@ import type {
 import { BranchMigration } from '../sessions/branch-migration.ts';
 import { advanceInSlices, runInSlices } from './advance-in-slices.ts';
 import { withEarned } from '../../lesson/progress/progress.ts';
-import { bookKey, KeptViews } from '../kept-views/kept-views.ts';
+import { bookKey, KeptViews, maxOverhang } from '../kept-views/kept-views.ts';
 import { ReplayCheckpoints } from './replay-checkpoints.ts';
 import { spareMs } from './time-budgets.ts';
 import { seekSlices, sliceLimits } from './time-slices.ts';
@@ -112,6 +112,7 @@ export class Replayer {
     }
     engine.lesson?.setEarned(earned);
     onArrival(engine);
+    this.keepViewsAfter(engine.now);
     this.lastDuration = environment.now() - began;
   }
 
@@ -162,6 +163,15 @@ export class Replayer {
     const views = keptViews?.viewsAt({ inputs, book: bookKey(book) }, at);
     if (views === undefined || views.now < earliest) return undefined;
     return views.lesson ? { ...views, lesson: withEarned(views.lesson, earned) } : views;
+  }
+
+  /** Records the rest of the branch in idle time, if no engine has played it, as after a reload. */
+  private keepViewsAfter(at: Ms): void {
+    const { keptViews, current, world } = this.timeline;
+    const { inputs, book, until } = current;
+    const from = Math.max(at, worldByName(world)?.openAt ?? 0);
+    const missing = keptViews?.firstMissing({ inputs, book: bookKey(book) }, from) ?? until;
+    if (until - missing > maxOverhang) this.checkpoints.playNext(missing, until, inputs);
   }
 
   /** Makes the engine of a cancelled replay a checkpoint, from which the next one can continue. */

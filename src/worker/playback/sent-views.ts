@@ -1,6 +1,13 @@
 /** Remembers the views that a page has, so that an update holds only what differs from them. */
 import { isDeepEqual } from '../../api/equal.ts';
-import type { Activity, ActivityChange, PodChange, PodView, TerminalText, ViewUpdate } from '../protocol.ts';
+import type {
+  Activity,
+  ActivityChange,
+  PodChange,
+  PodView,
+  TerminalText,
+  ViewUpdate,
+} from '../protocol.ts';
 
 /** The number of remembered sentences at which all are forgotten. Only recent ones are extended. */
 const maxSentences = 100;
@@ -25,7 +32,8 @@ export class SentViews {
   omitKnown(update: ViewUpdate): ViewUpdate {
     const { objects, hollowNodes, terminals } = this;
     this.jumpedTo = undefined;
-    if (update.reset) for (const known of [objects, this.machines, hollowNodes, terminals]) known.clear();
+    if (update.reset)
+      for (const known of [objects, this.machines, hollowNodes, terminals]) known.clear();
     for (const uid of update.removed) objects.delete(uid);
     for (const card of update.cards ?? []) objects.set(card.uid, card);
     for (const node of update.hollowNodes ?? []) hollowNodes.set(node.name, node);
@@ -70,7 +78,9 @@ export class SentViews {
     const isOther = (view: { readonly uid: string }): boolean => objects.get(view.uid) !== view;
     const otherCards = cards.filter((view) => !isSame(objects.get(view.uid), view));
     const otherNodes = hollowNodes.filter((view) => !isSame(this.hollowNodes.get(view.name), view));
+    const order = [...uids];
     const changes = this.omitKnown({
+      ...(order.some((uid) => !objects.has(uid)) && { order }),
       ...{ now, reset: false, flights, ticks },
       machines: whole.machines.filter((view) => this.machines.get(view.name) !== view),
       pods: pods.filter(isOther),
@@ -91,7 +101,10 @@ export class SentViews {
     const closed = [...this.terminals]
       .filter((name) => !terminals.some(({ terminal }) => terminal === name))
       .map((terminal): TerminalText => ({ terminal, text: '', isAtPrompt: false, isClosed: true }));
-    return [...closed, ...terminals.filter((view) => !known.some((each) => isDeepEqual(each, view)))];
+    return [
+      ...closed,
+      ...terminals.filter((view) => !known.some((each) => isDeepEqual(each, view))),
+    ];
   }
 
   /** Reduces each extended sentence to its changed fields, which is mostly its count. */
@@ -112,7 +125,11 @@ export class SentViews {
 }
 
 /** Stores a view, and returns the previous one. */
-function replace<View extends object>(known: Map<string, object>, key: string, view: View): View | undefined {
+function replace<View extends object>(
+  known: Map<string, object>,
+  key: string,
+  view: View,
+): View | undefined {
   const previous = known.get(key);
   known.set(key, view);
   return previous as View | undefined;
@@ -121,7 +138,8 @@ function replace<View extends object>(known: Map<string, object>, key: string, v
 /** Returns the parts that a jump replaces as a whole, without those that are known to be unchanged. */
 function changedPanes(before: ViewUpdate | undefined, after: ViewUpdate): Partial<ViewUpdate> {
   const { story = [], openFiles = [], notSimulated = [], browser = {}, traffic, lesson } = after;
-  const differs = (part: keyof ViewUpdate): boolean => !before || !isDeepEqual(before[part], after[part]);
+  const differs = (part: keyof ViewUpdate): boolean =>
+    !before || !isDeepEqual(before[part], after[part]);
   const noTraffic = { streams: [], buckets: [], requests: [], failures: [] };
   return {
     ...(differs('story') && { story: story.slice(-maxShownSentences) }),

@@ -58,6 +58,11 @@ export class UpdatePublisher {
     this.markDirty();
   }
 
+  /** Whether the jump from kept views to the engine is unsent. It would hide what happens meanwhile. */
+  get hasPendingJump(): boolean {
+    return this.isArriving && this.listener !== undefined;
+  }
+
   showKept(views: ViewUpdate): void {
     this.kept = views;
     this.markDirty();
@@ -95,8 +100,12 @@ export class UpdatePublisher {
     // Both calls may throw, so `isSending` is set only after them.
     const playback = playbackNow();
     const view = lesson?.view;
-    const isSent = view === undefined || (!this.isReset && !this.isArriving && view === this.sentLesson);
-    const changes = this.isArriving && !this.isReset ? this.sentViews.jumpTo(observer.update(now, true, Infinity)) : this.sentViews.omitKnown(observer.update(now, this.isReset));
+    const isSent =
+      view === undefined || (!this.isReset && !this.isArriving && view === this.sentLesson);
+    const changes =
+      this.isArriving && !this.isReset
+        ? this.sentViews.jumpTo(observer.update(now, true, Infinity))
+        : this.sentViews.omitKnown(observer.update(now, this.isReset));
     const update = isSent ? changes : { ...changes, lesson: view };
     const isDue =
       this.isUrgent ||

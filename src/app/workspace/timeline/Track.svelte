@@ -121,7 +121,7 @@
     previewTimer = setTimeout(() => {
       void world.director?.preview(at).then(
         (found) => {
-          if (peekX !== undefined && found !== undefined) preview = found;
+          if (peekX !== undefined) preview = found;
         },
         () => undefined,
       );
