@@ -16,6 +16,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   peer          100, 300 and 700 Pods (or --pods) here and in Webernetes; needs a clone
   pods          --pods on --nodes real machines
   reopen *      reopening the session on the page; needs npm run build and Chromium
+  seek *        clicks and a drag on the timeline after --minutes, and the memory; needs the same
   waits *       waits-lesson: the next lesson, a step's restart; waits-exam: the hand-in; needs the same
   crowd *       the page while 1000 Pods start; needs the same
   visitors      20 requests a second: visitors-speed, visitors-memory (for --minutes), visitors-frames
