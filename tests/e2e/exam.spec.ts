@@ -205,13 +205,16 @@ test('a task is scored when it is left, and again after a change', async ({ page
   await button('Start the exam').click();
   await expect(consoleField(page)).toBeFocused();
   const app = await page.locator('.body p:not(.host) code').first().innerText();
-  await run(page, 'ssh control-plane');
+  await startCommand(page, 'ssh control-plane');
+  await expect.poll(() => consoleText(page)).toContain('candidate@control-plane');
   await button('Next').click();
   await expect.poll(replaysOfFirst).toBe(1);
 
   await button('Previous').click();
   await expect.poll(() => consoleText(page)).toContain('candidate@control-plane');
-  await run(page, `echo ${app} is served by ${app}-5d8f7c9b6-x2k4q > /opt/answers/response.txt`);
+  const answer = `${app} is served by ${app}-5d8f7c9b6-x2k4q`;
+  await startCommand(page, `echo ${answer} | tee /opt/answers/response.txt`);
+  await expect.poll(() => consoleText(page)).toContain(`\n${answer}`);
   await button('Next').click();
   await expect.poll(replaysOfFirst).toBe(2);
 

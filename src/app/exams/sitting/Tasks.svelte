@@ -41,9 +41,9 @@
   const unopened = $derived(
     sitting.exam.tasks.find(({ id }, index) => index > sitting.index && !sitting.isStarted(id)),
   );
-  const unopenedWorld = $derived(unopened && runner.worldOf(unopened));
+  const worldName = $derived(unopened && runner.worldOf(unopened));
   $effect(
-    () => runner.ready && unopened && prepareLesson(unopened.module.lesson.id, unopenedWorld),
+    () => runner.ready && unopened && prepareLesson(unopened.module.lesson.id, { worldName }),
   );
   $effect(() => runner.ready && judgeLeftTasks(sitting, runner.ready));
   onMount(keepJudgeWorker);

@@ -8,10 +8,13 @@ import { fetchLesson } from './fetch-lesson.ts';
 /** Real ms in which the page can settle first. A screen that is left sooner prepares nothing. */
 const DELAY_MS = 2_000;
 
-interface Candidate {
-  readonly id: string;
-  readonly worldName: string | undefined;
+interface PrepareOptions {
+  /** The world, if the lesson will start anew even though it has a stored session. */
+  readonly worldName?: string | undefined;
+  readonly delayMs?: number;
 }
+
+type Candidate = PrepareOptions & { readonly id: string };
 
 /** Only the last one is prepared. */
 let candidates: readonly Candidate[] = [];
@@ -20,12 +23,11 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 /**
  * Prepares a lesson until the returned function is called. Use it in an effect. Never pass a pack's
  * lesson: a stranger's setup could stall the open session.
- * @param worldName the world, if the lesson will start anew even though it has a stored session.
  */
-export function prepareLesson(id: string, worldName?: string): (() => void) | undefined {
+export function prepareLesson(id: string, options?: PrepareOptions): (() => void) | undefined {
   // An opening drops what was prepared, so the effect runs again after it.
   if (isGuest() || isReview() || !world.isOpen || world.isOpening) return undefined;
-  const candidate = { id, worldName };
+  const candidate = { id, ...options };
   setCandidates([...candidates, candidate]);
   return () => setCandidates(candidates.filter((each) => each !== candidate));
 }
@@ -33,7 +35,8 @@ export function prepareLesson(id: string, worldName?: string): (() => void) | un
 function setCandidates(changed: readonly Candidate[]): void {
   candidates = changed;
   clearTimeout(timer);
-  timer = setTimeout(() => void prepareLast().catch(() => undefined), DELAY_MS);
+  const delayMs = changed.at(-1)?.delayMs ?? DELAY_MS;
+  timer = setTimeout(() => void prepareLast().catch(() => undefined), delayMs);
 }
 
 async function prepareLast(): Promise<void> {

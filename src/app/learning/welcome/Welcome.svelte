@@ -20,7 +20,7 @@
         () => undefined,
       );
   });
-  $effect(() => (upcoming === undefined ? undefined : prepareLesson(upcoming)));
+  $effect(() => (upcoming === undefined ? undefined : prepareLesson(upcoming, { delayMs: 0 })));
 
   async function start(): Promise<void> {
     isBeginning = true;
