@@ -109,7 +109,7 @@ class Page {
       if (status) this.pods.set(uid, `${this.pods.get(uid)?.split(' ')[0]} ${status}`);
     }
     for (const uid of update.removed) this.pods.delete(uid);
-    for (const { text } of update.terminals) this.text += text;
+    for (const { text } of update.terminals) this.text = update.isJump ? text : this.text + text;
   }
 
   has(pod: RegExp): boolean {
@@ -136,6 +136,11 @@ describe('a served simulation', () => {
     expect(bob.has(/^web /)).toBe(true);
     expect(anne.playback?.isPlaying).toBe(false);
     expect(anne.playback?.until).toBeGreaterThan(before);
+
+    await anne.call('scrub', world.now);
+    await until(() => anne.has(/^web /));
+    await anne.call('scrub', before);
+    await until(() => !anne.has(/^web /) && anne.playback?.isSeeking === false);
 
     // Seeking to the end that the page knows returns to the present, which has moved on.
     const end = anne.playback?.until ?? 0;

@@ -90,8 +90,8 @@ describe('kept views equal replayed ones', () => {
     const random = new SeededRandom(1, 'kept');
     const harness = await open({ lesson });
     const { director } = harness;
-    await play(harness, shuffledActions(random));
-    await director.scrub(harness.now - 30_000);
+    await play(harness, shuffledActions(random), 2_500);
+    await director.scrub(harness.now - 20_000);
     await play(harness, shuffledActions(random).slice(0, 4));
     expect(expectKeptToEqualReplayed(harness, random)).toBeLessThan(1_000);
     await director.switchBranch('b1', 140_000);
@@ -99,7 +99,10 @@ describe('kept views equal replayed ones', () => {
 
     const reloaded = await open({ lesson, session: await director.export() });
     reloaded.enableCheckpoints();
-    await reloaded.pass(32);
+    // Leave idle time only until the end is recorded, since each checkpoint would cost a replay.
+    reloaded.costMs = 0.05;
+    for (let i = 0; i < 1_000 && !reloaded.director.replayer.keptViewsAt(Infinity); i++)
+      await reloaded.pass(16);
     expect(reloaded.now).toBe(140_000);
     expect(expectKeptToEqualReplayed(reloaded, random)).toBeLessThan(1_000);
   });
@@ -117,6 +120,18 @@ describe('kept views equal replayed ones', () => {
     await play(harness, [line('kubectl delete svc web')], 500);
     expect(await director.completeWhatIf([])).toMatchObject({ is: 'done' });
     expect(expectKeptToEqualReplayed(harness, random)).toBeLessThan(1_000);
+  });
+
+  it('after a migration has given a Pod the name that was typed', async () => {
+    const original = await open({});
+    await play(original, [create]);
+    const { pods, now } = await original.snapshot();
+    const name = pods.at(-1)?.name.replace(/.{5}$/, 'bcdfg');
+    await play(original, [line(`kubectl delete pod ${name}`)]);
+    const { record: _, ...session } = await original.director.export();
+    const migrated = await open({ session });
+    expect(migrated.director.replayer.keptViewsAt(now)?.pods.at(-1)?.name).toBe(name);
+    expect(expectKeptToEqualReplayed(migrated, new SeededRandom(6, 'kept'))).toBeLessThan(1_000);
   });
 
   it('after thinning', async () => {

@@ -102,6 +102,16 @@ describe('a working cluster', { timeout: 120_000 }, () => {
     expect(await (await open(withRestore({ attempts: [bare] }))).reached()).toEqual([]);
   });
 
+  it.each([true, false])('has the same credit in its kept views (earned: %s)', async (isEarned) => {
+    const { harness, director, type } = await open(isEarned ? restored : withRestore({}));
+    await type('ls');
+    const { now, lesson: view } = await harness.snapshot();
+    expect(director.replayer.keptViewsAt(now)?.lesson).toEqual(view);
+    expect(director.replayer.keptViewsAt(0)?.now ?? now).toBeGreaterThanOrEqual(
+      harness.playback.openAt,
+    );
+  });
+
   it.each([{ attempts: 1 }, { attempts: [null] }, { moves: [null] }])('refuses %j', (fields) => {
     expect(readSession(withRestore(fields))).toMatchObject({ error: 'damaged' });
   });
