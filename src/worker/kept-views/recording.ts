@@ -12,7 +12,7 @@ export interface Frame {
   bytes: number;
 }
 
-/** What determines a history within one session. */
+/** The inputs and choices that determine a history within one session. */
 export interface HistoryKey {
   readonly inputs: readonly TimelineEntry[];
   /** The JSON of its recorded random choices. */
