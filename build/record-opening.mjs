@@ -19,7 +19,8 @@ runInThisContext(`'use strict'; {${workerData.code}\n}`, { filename: 'director.w
 
 const director = wrap(page);
 await director.subscribe(
-  proxy((update, playback) => parentPort.postMessage({ update, playback })),
+  // The page shows no narration until the world is open.
+  proxy((update, playback) => parentPort.postMessage({ update: { ...update, story: [] }, playback })),
   proxy((crash) => parentPort.postMessage({ crash })),
 );
 await director.setPace(workerData.pace);

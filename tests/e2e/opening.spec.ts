@@ -68,7 +68,7 @@ test('a command typed in the demo is kept, also when a starting point is opened'
   await expect(page.locator('.notice')).toContainText('The previous one is in the Session menu');
   await waitUntilStored(page, 'example-database');
   await reloadHeld(page);
-  await expect(readyPods(page, 'db-0')).toHaveCount(1);
+  await expect(inClusterView(page, /Pod db-0/).first()).toBeAttached();
   await expect(page.locator('.try')).toContainText('Redis keeps its data');
   await page.getByRole('button', { name: 'Session', exact: true }).click();
   await page.getByRole('button', { name: 'echo mine' }).click();

@@ -375,7 +375,10 @@ export class Sessions {
       isSandboxKey(previous.key) &&
       hasWork(previous.stored.session)
     )
-      this.#host.showNotice({ text: i18n.current.sessionBegun, kind: 'good' });
+      {
+      const action = { text: i18n.current.reopenPrevious, run: () => void this.openStored(previous.key) };
+      this.#host.showNotice({ text: i18n.current.sessionBegun, kind: 'good', action, closesOnInput: true });
+    }
     return isOpened;
   }
 

@@ -257,6 +257,8 @@ class World {
       this.#furthest = new FurthestTraffic();
       this.isOpening = false;
     } else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(playback);
+    // Ticks beyond the end are those of a recorded picture, or of a session that was left as it opened.
+    if (update.reset) this.model.ticks = this.model.ticks.filter(({ at }) => at <= playback.until);
     applyUpdate(this.model, update);
     this.traffic = updatedTraffic(this.traffic, update);
     this.furthestTraffic = this.#furthest.take(this.traffic, update.now, playback);

@@ -16,7 +16,7 @@
   import { messages } from '../lesson/messages.ts';
   import { minorOf } from '../../../lib/kubernetes/releases.ts';
   import VisitorsSuggestion from './VisitorsSuggestion.svelte';
-  import { applyCommandOf, startingPoints } from '../../../lib/starting-points.ts';
+  import { currentStart } from '../starting-points/current-start.ts';
   import { isSameWorld } from '../../../lib/kubernetes/world-name.ts';
   import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
   import { isEmbedded, isGuest } from '../../state/page-mode.ts';
@@ -66,16 +66,13 @@
   );
   const shown = $derived(isReplaced ? undefined : suggestion);
 
-  const actions = $derived.by(() => {
+  const isUntouched = $derived.by(() => {
     void world.version;
-    return world.model.ticks.filter(({ kind }) => kind === 'input' || kind === 'fault');
+    return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');
   });
-  /** The starting point whose manifest the session has applied. */
-  const start = $derived(
-    startingPoints.find((each) => actions.some(({ what }) => what === applyCommandOf(each))),
-  );
+  const start = $derived(currentStart());
   const offersStarts = $derived(
-    actions.length === 0 &&
+    isUntouched &&
       !isGuest() &&
       !isEmbedded() &&
       isSameWorld(world.playback.world ?? '', DEFAULT_WORLD),

@@ -142,7 +142,7 @@
       font-size: 14px;
     }
     .story {
-      min-height: 6.2em;
+      min-height: 6.5em;
     }
   }
 </style>

@@ -15,7 +15,7 @@ export const messages = {
   welcome: 'Learn Kubernetes by using it',
   welcomeWhat:
     'This page simulates a whole Kubernetes cluster. You type real commands and watch what the cluster does. There is nothing to install, and you need no experience.',
-  demoWhat: 'This cluster runs a website with visitors, in three copies called Pods.',
+  demoWhat: 'This simulated website runs as three copies, called Pods. The arrows bring visitors to them.',
   demoInvitation: 'What happens if you delete one?',
   demoDelete: 'Delete a Pod',
   demoAgain: 'Delete another Pod',
@@ -58,6 +58,7 @@ export const messages = {
   newWorld: 'Start a new session with',
   kubernetesVersion: 'Kubernetes version',
   startedWith: (release: string) => `This session started with Kubernetes ${release}`,
+  reopenPrevious: 'Reopen it',
   sessionBegun: 'New session started. The previous one is in the Session menu.',
   session: 'Session',
   share: 'Share',

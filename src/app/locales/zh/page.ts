@@ -40,7 +40,7 @@ export const messages: PageMessages = {
   welcome: '动手学 Kubernetes',
   welcomeWhat:
     '这个页面模拟了一个完整的 Kubernetes 集群。你输入真实的命令，观察集群如何响应。不用安装任何软件，零基础也能学。',
-  demoWhat: '这个集群运行着一个有访客的网站。网站有三个副本，每个副本叫作一个 Pod。',
+  demoWhat: '这个模拟的网站有三个副本，每个副本叫作一个 Pod。访客的请求沿着箭头到达它们。',
   demoInvitation: '删掉一个会怎样？',
   demoDelete: '删除一个 Pod',
   demoAgain: '再删除一个 Pod',
@@ -82,6 +82,7 @@ export const messages: PageMessages = {
   newWorld: '新建会话',
   kubernetesVersion: 'Kubernetes 版本',
   startedWith: (release) => `本会话的初始版本：Kubernetes ${release}`,
+  reopenPrevious: '回到之前的会话',
   sessionBegun: '新会话已开始。之前的会话可以从“会话”菜单打开。',
   session: '会话',
   share: '分享',

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The cluster view: the renderer, its camera, and pointer handling. */
-  import { onMount } from 'svelte';
+  import { untrack, onMount } from 'svelte';
   import type { Frame, CardArea } from '../../../scene/frame.ts';
   import { activeComponentCheck } from '../../../scene/active-component.ts';
   import { compose } from '../../../scene/compose.ts';
@@ -219,6 +219,12 @@
     void [settings.theme, settings.isMotionReduced];
     renderer?.restyle();
     requestDraw();
+  });
+
+  // The demo has another font size.
+  $effect(() => {
+    void world.sessions.isDemo;
+    untrack(resize);
   });
 
   for (const lazy of [setupOverlay, fleetView, clustersView]) {

@@ -111,6 +111,10 @@
   [data-area='inspector'] {
     border-left: 1px solid var(--hairline);
   }
+  /* The whole scene grows with its smallest text. */
+  .welcoming.tall :global(.stage) {
+    font-size: clamp(11px, min(1.1vw, 2.2vh), 22px);
+  }
 
   /* A phone has two panes. Their heights are fixed, so that the picture stays put when text changes. */
   .page:not(.tall) {
@@ -120,7 +124,7 @@
       'tabs' minmax(41px, auto) / minmax(0, 1fr);
   }
   .page.welcoming:not(.tall) {
-    --second: 280px;
+    --second: 288px;
   }
   .page.editing:not(.tall) {
     --second: 0.7fr;

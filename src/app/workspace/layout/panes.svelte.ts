@@ -2,6 +2,7 @@
 import { tick } from 'svelte';
 import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 import type { LessonPane } from '../../../worker/protocol.ts';
+import { currentStart } from '../../learning/starting-points/current-start.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
@@ -26,6 +27,9 @@ const parseView = (name: string | null | undefined): MainView | undefined =>
 const isClusterView = (view: MainView | undefined): view is 'nodes' | 'application' =>
   view === 'nodes' || view === 'application';
 
+/** The other starting points have add-ons, which would crowd the node view. */
+const viewOfStart = (): MainView => ((currentStart() ?? 'web') === 'web' ? 'nodes' : 'application');
+
 class Panes {
   isPresenting = $state(false);
   isEditorOpen = $state(false);
@@ -47,7 +51,7 @@ class Panes {
   readonly main = $derived.by((): MainView => {
     const { stepView, sandboxView } = settings;
     const chosen = stepView?.step === this.step ? parseView(stepView.view) : undefined;
-    const usual = this.#lesson ? this.#lesson.pane : parseView(sandboxView);
+    const usual = this.#lesson ? this.#lesson.pane : (parseView(sandboxView) ?? viewOfStart());
     const views = [this.#opened, this.#linked, chosen, usual];
     return views.find((view) => view && (view !== 'diagram' || this.hasDiagram)) ?? 'nodes';
   });
