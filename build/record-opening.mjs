@@ -20,7 +20,9 @@ runInThisContext(`'use strict'; {${workerData.code}\n}`, { filename: 'director.w
 const director = wrap(page);
 await director.subscribe(
   // The page shows no narration until the world is open.
-  proxy((update, playback) => parentPort.postMessage({ update: { ...update, story: [] }, playback })),
+  proxy((update, playback) =>
+    parentPort.postMessage({ update: { ...update, story: [] }, playback }),
+  ),
   proxy((crash) => parentPort.postMessage({ crash })),
 );
 await director.setPace(workerData.pace);

@@ -374,10 +374,17 @@ export class Sessions {
       previous?.stored &&
       isSandboxKey(previous.key) &&
       hasWork(previous.stored.session)
-    )
-      {
-      const action = { text: i18n.current.reopenPrevious, run: () => void this.openStored(previous.key) };
-      this.#host.showNotice({ text: i18n.current.sessionBegun, kind: 'good', action, closesOnInput: true });
+    ) {
+      const action = {
+        text: i18n.current.reopenPrevious,
+        run: () => void this.openStored(previous.key),
+      };
+      this.#host.showNotice({
+        text: i18n.current.sessionBegun,
+        kind: 'good',
+        action,
+        closesOnInput: true,
+      });
     }
     return isOpened;
   }

@@ -1,4 +1,8 @@
-import { applyCommandOf, type StartingPoint, startingPoints } from '../../../lib/starting-points.ts';
+import {
+  applyCommandOf,
+  type StartingPoint,
+  startingPoints,
+} from '../../../lib/starting-points.ts';
 import { world } from '../../state/world.svelte.ts';
 
 /** A starting point applies its manifest within this many inputs. */

@@ -15,7 +15,8 @@ export const messages = {
   welcome: 'Learn Kubernetes by using it',
   welcomeWhat:
     'This page simulates a whole Kubernetes cluster. You type real commands and watch what the cluster does. There is nothing to install, and you need no experience.',
-  demoWhat: 'This simulated website runs as three copies, called Pods. The arrows bring visitors to them.',
+  demoWhat:
+    'This simulated website runs as three copies, called Pods. The arrows bring visitors to them.',
   demoInvitation: 'What happens if you delete one?',
   demoDelete: 'Delete a Pod',
   demoAgain: 'Delete another Pod',
