@@ -1,6 +1,7 @@
 /** Opens sessions from the store, a link, a file or a lesson, and keeps the open one saved. */
 import type {
   Director,
+  Input,
   OpenRequest,
   SessionFile,
   SessionProblem,
@@ -155,8 +156,9 @@ export class Sessions {
   }
 
   /** Makes the demo, if it is open, a session of the visitor's own, so that their input is saved. */
-  keepDemo(): void {
-    if (!this.isDemo) return;
+  keepDemo(input: Input): void {
+    const isBlank = input.type === 'resize' || (input.type === 'line' && input.text.trim() === '');
+    if (!this.isDemo || isBlank) return;
     this.#setDemo(false);
     this.#use(newSlot());
   }

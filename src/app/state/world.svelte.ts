@@ -318,7 +318,7 @@ class World {
   async act(input: Input): Promise<void> {
     if (this.notice?.closesOnInput === true) this.notice = undefined;
     await this.opened;
-    this.sessions.keepDemo();
+    this.sessions.keepDemo(input);
     // Remove a share link from the address, since it is now out of date.
     showInAddress(this.lessonId);
     const acted = this.director?.act(input);

@@ -94,6 +94,7 @@
   }
   li {
     display: flex;
+    text-wrap: pretty;
     gap: 8px;
   }
   li::before {

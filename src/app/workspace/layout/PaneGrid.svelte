@@ -112,7 +112,7 @@
     border-left: 1px solid var(--hairline);
   }
   /* The whole scene grows with its smallest text. */
-  .welcoming.tall :global(.stage) {
+  .welcoming.tall:not(.presenting) :global(.stage) {
     font-size: clamp(11px, min(1.1vw, 2.2vh), 22px);
   }
 

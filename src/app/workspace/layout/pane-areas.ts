@@ -74,10 +74,11 @@ function phoneAreas(
 
 /** Without room for all, the inspector replaces the sandbox's panel, or a lesson's editor. */
 function desktopAreas(
-  { hasPanel, hasEditor, hasInspector, isInLesson }: Wishes,
+  { hasPanel, hasEditor, hasInspector, isInLesson, isDemo }: Wishes,
   room: number,
 ): Areas {
-  const isInPanel = hasInspector && hasPanel && room < (isInLesson ? TWO_PANES : THREE_PANES);
+  const isInPanel =
+    hasInspector && hasPanel && room < (isInLesson || isDemo ? TWO_PANES : THREE_PANES);
   const inspector = hasInspector && !isInPanel ? 'inspector' : undefined;
   const editor = hasEditor && (!inspector || room >= THREE_PANES) ? 'editor' : undefined;
   return {
