@@ -5,7 +5,14 @@ import { mount } from 'svelte';
 import App from './App.svelte';
 import { watchPageErrors } from './session/bug-report.ts';
 import { missingFileNotice } from './ui/notice.ts';
-import { isAudience, isBoard, isClassroom, isEmbedded, isHandout } from './state/page-mode.ts';
+import {
+  isAudience,
+  isBoard,
+  isClassroom,
+  isEmbedded,
+  isFigure,
+  isHandout,
+} from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
 import { setLanguage } from './locales/i18n.svelte.ts';
 import { watchProblems } from './storage/problems.ts';
@@ -31,6 +38,8 @@ void setLanguage(settings.language).then(async () => {
   if (isAudience()) mount((await import('./teaching/present/Audience.svelte')).default, { target });
   else if (isHandout())
     mount((await import('./teaching/handout/Handout.svelte')).default, { target });
+  else if (isFigure())
+    mount((await import('./teaching/figure/FigurePage.svelte')).default, { target });
   else if (!isBoard()) mount(App, { target });
   if (isClassroom()) await (await import('./teaching/classroom/start.ts')).default(target);
 });
@@ -52,7 +61,8 @@ watchProblems(
 );
 
 // An embedded page installs no service worker: its visitors did not ask to cache the app.
-const worker = import.meta.env.PROD && !isEmbedded() ? navigator.serviceWorker : undefined;
+const worker =
+  import.meta.env.PROD && !isEmbedded() && !isFigure() ? navigator.serviceWorker : undefined;
 // Load the fonts after the director, unless they are cached. Nothing waits for them.
 const canLoadFonts = worker?.controller ? Promise.resolve() : world.connected;
 void canLoadFonts.then(() => import('./ui/fonts.css'));

@@ -263,6 +263,8 @@ export interface TerminalText {
   readonly isAtPrompt: boolean;
   /** How many prompts the shell has shown: it grows by one when a command line has finished. */
   readonly prompts?: number;
+  /** The exit status at the last prompt, unless it was 0. */
+  readonly status?: number | undefined;
   /** The last line that was entered at the prompt. */
   readonly command?: string;
   /** Set when the terminal has closed. Its text is gone with it. */

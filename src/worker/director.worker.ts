@@ -82,7 +82,7 @@ function startDirector(): Director {
     every,
     yieldToEvents,
     cores: navigator.hardwareConcurrency,
-    startShard,
+    ...(self.name === 'figure' ? { isForwardOnly: true } : { startShard }),
     descriptions,
   });
 }

@@ -1,11 +1,15 @@
 /** Copies a link that contains the whole session to the clipboard. */
 import { copyText } from '../ui/clipboard.ts';
+import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { toFragment } from './share.ts';
 
 /** Discord's message limit. Older Microsoft programs allow hardly more in a link. */
 const LONG = 2_000;
+
+const makeFigure = async (): Promise<void> =>
+  (await import('../teaching/figure/open.ts')).openFigureDialog();
 
 export async function share(): Promise<void> {
   const session = await world.director?.export();
@@ -14,13 +18,17 @@ export async function share(): Promise<void> {
     return world.notify(i18n.current.shareTooLong, 'bad', world.exportAction);
   }
   const link = location.origin + location.pathname + fragment;
+  const offer = { text: i18n.current.makeFigure, run: () => void makeFigure() };
+  const notify = (text: string, action?: Notice['action']): void => {
+    world.notice = { text, kind: 'good', offer, ...(action && { action }) };
+  };
   if (await copyText(link)) {
     const { shareCopied, shareFromHere, shareLong } = i18n.current;
-    if (link.length > LONG) return world.notify(shareLong, 'good', world.exportAction);
-    world.notify(session?.at === undefined ? shareCopied : shareFromHere, 'good');
+    if (link.length > LONG) return notify(shareLong, world.exportAction);
+    notify(session?.at === undefined ? shareCopied : shareFromHere);
   } else {
     // Put the link in the address bar to be copied by hand. The next input removes it.
     history.replaceState(null, '', location.search + fragment);
-    world.notify(i18n.current.shareInAddress, 'good');
+    notify(i18n.current.shareInAddress);
   }
 }

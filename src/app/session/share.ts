@@ -21,7 +21,8 @@ export const isSessionLink = (hash: string): boolean => hash.startsWith(MARK);
 export const toFragment = (session: SessionFile): string | undefined =>
   fragmentOf(session) ?? fragmentOf(withoutEnd(session));
 
-function withoutEnd<T extends SavedBranch | SessionFile>(history: T): T {
+/** Returns a history without the record of its final state. */
+export function withoutEnd<T extends SavedBranch | SessionFile>(history: T): T {
   const { record, branches } = history as T & SessionFile;
   const { end: _, ...rest } = record ?? {};
   return {

@@ -7,7 +7,7 @@ import {
   remoteDirector,
 } from '../../worker/protocol.ts';
 import { newWorker } from './new-worker.ts';
-import { isServed } from './page-mode.ts';
+import { isFigure, isServed } from './page-mode.ts';
 import type { ConnectionListener } from './served.ts';
 import { Watchdog, type WorkerHandle } from './watchdog.ts';
 import { workerDownload } from './worker-download.svelte.ts';
@@ -21,7 +21,7 @@ function startWorker(onInput: (at: number) => void): WorkerHandle {
     new Promise<{ remote: Director }>((resolve, reject) => {
       if (isTerminated) return;
       worker?.terminate();
-      worker = newWorker();
+      worker = newWorker(isFigure() ? 'figure' : '');
       const remote = wrap<Director>(worker) as unknown as Director;
       worker.onerror = reject;
       worker.onmessage = ({ data }) => {

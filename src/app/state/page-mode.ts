@@ -14,6 +14,9 @@ export const isEmbedded = (): boolean => hasParameter('embed');
 /** Whether this is a printable handout, which plays a lesson to draw its picture. */
 export const isHandout = (): boolean => hasParameter('handout');
 
+/** Whether this is a live figure in another page: only a picture and a few buttons. */
+export const isFigure = (): boolean => hasParameter('figure');
+
 /** Whether this is the teacher's board of `kubarium classroom`, or a learner's copy on it. */
 export const isBoard = (): boolean => hasParameter('board');
 
@@ -21,7 +24,8 @@ export const isBoard = (): boolean => hasParameter('board');
 export const isClassroom = (): boolean => hasParameter('class') || isBoard();
 
 /** Whether the page shows a world that it neither opens nor saves itself. */
-export const isGuest = (): boolean => isServed() || isAudience() || isHandout() || isBoard();
+export const isGuest = (): boolean =>
+  isServed() || isAudience() || isHandout() || isBoard() || isFigure();
 
 /** Whether this is the frame in which a teacher looks at a learner's session. */
 export const isReview = (): boolean => hasParameter('review');
@@ -57,8 +61,8 @@ export const profile = (): string =>
   new URLSearchParams(location.search).get('profile') ??
   (isInClass() ? (classProfile ??= readClassProfile()) : '');
 
-/** Returns the key of a learner's stored data. A review stores nothing: there it throws, as blocked storage does. */
+/** Returns the key of a learner's stored data. A review or a figure stores nothing: there it throws, as blocked storage does. */
 export function storageKey(key: string, owner = profile()): string {
-  if (isReview()) throw new Error('no storage');
+  if (isReview() || isFigure()) throw new Error('no storage');
   return owner ? `${key}/${owner}` : key;
 }

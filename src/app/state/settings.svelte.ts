@@ -1,5 +1,5 @@
 /** The user's settings. They are stored in this browser and are not part of a session. */
-import { isAudience, isEmbedded, isHandout } from './page-mode.ts';
+import { isAudience, isEmbedded, isFigure, isHandout } from './page-mode.ts';
 import { NARROW } from '../workspace/layout/breakpoints.ts';
 import type { Shares } from '../workspace/layout/pane-sizes.ts';
 import { migrateStorage } from '../session/storage-format.ts';
@@ -39,7 +39,7 @@ const stored = new StoredValue<Partial<Settings> & { readonly dockShare?: number
 });
 
 /** Whether the user chooses the settings. In other modes they are neither saved nor followed. */
-const areOwn = (): boolean => !isAudience() && !isEmbedded() && !isHandout();
+const areOwn = (): boolean => !isAudience() && !isEmbedded() && !isHandout() && !isFigure();
 
 function initial(): Settings {
   const isLight = matchMedia('(prefers-color-scheme: light)').matches;
@@ -59,6 +59,7 @@ function initial(): Settings {
 }
 
 function read(): Partial<Settings> {
+  if (isFigure()) return {};
   try {
     migrateStorage(localStorage);
     const { language, dockShare = OLD_DOCK_SHARE, ...others } = stored.read();

@@ -12,7 +12,7 @@
     // A notice with an action stays until the user responds.
     if (notice === undefined || notice.action !== undefined || shell.refusedPaste !== undefined)
       return;
-    const timer = setTimeout(close, notice.kind === 'good' ? 6_000 : 20_000);
+    const timer = setTimeout(close, notice.kind === 'good' && !notice.offer ? 6_000 : 20_000);
     return () => clearTimeout(timer);
   });
 
@@ -34,17 +34,17 @@
       <span>{world.notice.text}</span>
       {#if shell.refusedPaste !== undefined}
         <button class="button strong" onclick={open}>{i18n.current.pasteToEditor}</button>
-      {:else if world.notice.action}
-        {@const action = world.notice.action}
-        <button
-          class="button strong"
-          onclick={() => {
-            action.run();
-            close();
-          }}
-        >
-          {action.text}
-        </button>
+      {:else}
+        {#each [world.notice.action, world.notice.offer].filter((each) => each !== undefined) as action (action)}
+          <button
+            class="button strong"
+            onclick={() => {
+              action.run();
+              close();
+            }}
+          >
+            {action.text}
+          </button>{/each}
       {/if}
       <button class="button" aria-label={i18n.current.dismiss} onclick={close}>
         <Icon name="close" />

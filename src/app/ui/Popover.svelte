@@ -36,7 +36,8 @@
     const left = Math.min(innerWidth - box.width - 8, Math.max(8, rect.right - box.width));
     const isLeftBound = side === 'below' && rect.left + box.width < innerWidth;
     sheet.style.left = `${isLeftBound ? rect.left : left}px`;
-    sheet.style.top = `${side === 'above' ? rect.top - box.height - 6 : rect.bottom + 6}px`;
+    const below = Math.min(rect.bottom + 6, innerHeight - box.height - 8);
+    sheet.style.top = `${side === 'above' ? rect.top - box.height - 6 : below}px`;
     sheet.querySelector<HTMLElement>('button, input, a')?.focus();
   }
 

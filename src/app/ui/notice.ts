@@ -6,6 +6,8 @@ export interface Notice {
   readonly kind: 'good' | 'bad';
   /** The notice's action button. */
   readonly action?: { readonly text: string; readonly run: () => void };
+  /** A button for something related. Unlike `action`, it does not keep the notice open. */
+  readonly offer?: Notice['action'];
   /** Whether the user's next input dismisses it. */
   readonly closesOnInput?: boolean;
 }

@@ -50,7 +50,7 @@ export interface ClassroomOptions {
 }
 
 /** Without one of these parameters, the page is opened as a learner's. */
-const pageModes = ['class', 'board', 'handout', 'audience', 'embed'];
+const pageModes = ['figure', 'class', 'board', 'handout', 'audience', 'embed'];
 
 export function classroomServer(options: ClassroomOptions): Server {
   const { host, store, files, now } = options;

@@ -25,6 +25,7 @@ import {
 } from '../bench/requests.ts';
 import { measureLessonChecks } from '../bench/lessons.ts';
 import { measureLessonLinks } from '../bench/lesson-links.ts';
+import { measureLiveFigures } from '../bench/live-figures.ts';
 import { measureReopening } from '../bench/reopen.ts';
 import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
@@ -61,6 +62,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'visitors-speed': (_, options) => measureVisitorSpeed(options),
   'visitors-memory': (_, options) => measureVisitorMemory(options),
   'visitors-frames': (_, options) => measureVisitorFrames(options),
+  'live-figures': (_, options) => measureLiveFigures(options),
   classroom: measureClassroom,
   frames: measureFrames,
   lessons: measureLessonChecks,

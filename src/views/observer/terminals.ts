@@ -99,10 +99,11 @@ export class Terminals {
     this.change(on.terminal, { command: what });
   }
 
-  prompt({ terminal, isAtPrompt, isClosed }: PromptRecord): void {
+  prompt({ terminal, isAtPrompt, isClosed, last }: PromptRecord): void {
     const prompts = (this.find(terminal)?.prompts ?? 0) + Number(isAtPrompt);
     if (isAtPrompt) this.screens.get(terminal)?.echo.dropComing();
-    if (!isClosed) return this.change(terminal, { isAtPrompt, prompts });
+    const status = last.status || undefined;
+    if (!isClosed) return this.change(terminal, { isAtPrompt, prompts, status });
     this.texts.delete(terminal);
     this.printed.delete(terminal);
     this.screens.delete(terminal);

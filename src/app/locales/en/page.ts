@@ -71,6 +71,7 @@ export const messages = {
   exportFile: 'Export to a file',
   importFile: 'Import a file…',
   makeAssignment: 'Make an assignment…',
+  makeFigure: 'Make a figure…',
   homeFolder: 'Home folder on the laptop',
   addFiles: 'Add files or a zip…',
   addFolder: 'Add a folder…',

@@ -94,6 +94,7 @@ export const messages: PageMessages = {
   exportFile: '导出为文件',
   importFile: '导入文件……',
   makeAssignment: '制作作业……',
+  makeFigure: '制作插图……',
   homeFolder: '笔记本电脑上的主目录',
   addFiles: '添加文件或 zip……',
   addFolder: '添加文件夹……',

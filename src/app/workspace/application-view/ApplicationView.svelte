@@ -18,6 +18,7 @@
   import { parseTaskName } from '../../../worker/for-lessons.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+  import { isFigure } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';
@@ -113,7 +114,10 @@
       { ...size, isDetailed: choices.isDetailed, messages: messages.current },
       previous,
     );
-    return previous;
+    if (previous.fits || !isFigure()) return previous;
+    // Scrolling in a figure would stop the article's.
+    const scale = Math.min(size.width / previous.width, size.height / previous.height);
+    return { ...previous, scale, fits: true };
   });
   const isAnimated = $derived(
     canAnimate &&

@@ -2,6 +2,7 @@
   /** The cluster view as text: a tree for arrow keys and screen readers. */
   import { enterInspector } from '../layout/focus-areas.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { isFigure } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from './render-loop.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
@@ -113,7 +114,7 @@
   class="tree unseen"
   class:crowded={rows.length > MANY_ROWS}
   role="tree"
-  aria-label="{i18n.current.stage}. {i18n.current.stageHelp}"
+  aria-label="{i18n.current.stage}. {isFigure() ? '' : i18n.current.stageHelp}"
   id="stage-tree"
   bind:this={list}
   onkeydown={press}

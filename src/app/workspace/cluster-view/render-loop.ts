@@ -31,6 +31,16 @@ let wake: (() => void) | undefined;
 let isKeyPending = false;
 /** Whether the next frame shows urgent work, such as a seek. It is neither delayed nor measured. */
 let isFrameUrgent = false;
+let isOutOfView = false;
+
+/** Whether the browser may give this page no animation frames. */
+const isHidden = (): boolean => document.hidden || isOutOfView;
+
+/** Tells the loop whether this page's iframe is scrolled out of view. Updates then wait for no draw. */
+export function setOutOfView(isOut: boolean): void {
+  isOutOfView = isOut;
+  if (isOut) runAll();
+}
 
 /** Whether this computer is too slow to draw on every frame. */
 export const isSlow = (): boolean => isBusy;
@@ -42,7 +52,7 @@ export const requestDraw = (): void => wake?.();
 export async function beforeNextDraw(isUrgent: boolean, work: () => void): Promise<void> {
   isFrameUrgent ||= isUrgent;
   requestDraw();
-  if (isUrgent || document.hidden || wake === undefined) {
+  if (isUrgent || isHidden() || wake === undefined) {
     runWaiting();
     return work();
   }
@@ -60,7 +70,7 @@ export async function beforeNextDraw(isUrgent: boolean, work: () => void): Promi
  */
 export const drawLater = (ms: number, work: () => void): ReturnType<typeof setTimeout> =>
   setTimeout(() => {
-    if (document.hidden || wake === undefined) return work();
+    if (isHidden() || wake === undefined) return work();
     delayed.push(work);
     setTimeout(() => delayed.includes(work) && requestDraw(), began + SHARE_MS - performance.now());
   }, ms);

@@ -79,6 +79,12 @@
     >
       {i18n.current.makeAssignment}
     </button>
+    <button
+      class="item"
+      onclick={async () => (await import('../../teaching/figure/open.ts')).openFigureDialog()}
+    >
+      {i18n.current.makeFigure}
+    </button>
     <hr />
     <h3>{messages.current.menu}</h3>
     {#each startingPoints as start (start)}

@@ -5,14 +5,14 @@ import {
   type VisitorStream,
   type VisitorTarget,
 } from '../../../lib/visitors.ts';
-import { isAudience, isBoard } from '../../state/page-mode.ts';
+import { isAudience, isBoard, isFigure } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { trafficMessages } from './messages.ts';
 import { rateProblem } from './rates.ts';
 
 /** Whether this page offers controls for visitors. */
 export const canSendVisitors = (): boolean =>
-  world.onExamInput === undefined && !isAudience() && !isBoard();
+  world.onExamInput === undefined && !isAudience() && !isBoard() && !isFigure();
 
 /** Returns the target for an object's uid, if it is a Service or an Ingress. */
 export function targetOf(uid: string): VisitorTarget | undefined {

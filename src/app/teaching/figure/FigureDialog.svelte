@@ -1,0 +1,233 @@
+<script lang="ts">
+  /** The dialog in which a teacher makes a figure. */
+  import { onMount } from 'svelte';
+  import { languages } from '../../../lib/languages.ts';
+  import type { SessionFile } from '../../../worker/protocol.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { copyText } from '../../ui/clipboard.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
+  import { panes } from '../../workspace/layout/panes.svelte.ts';
+  import ButtonFields from './ButtonFields.svelte';
+  import { draft } from './draft.svelte.ts';
+  import FigurePreview from './FigurePreview.svelte';
+  import { type Figure, figureFragment, iframeCode, sessionAsShown } from './link.ts';
+  import { subjectOfKey } from './lookups.ts';
+  import { messages } from './messages.ts';
+
+  let { session, onclose }: { session: SessionFile; onclose: () => void } = $props();
+
+  const SPEEDS = [0.25, 0.5, 1, 2, 5, 10, 60];
+  const LONG_HISTORY_MINUTES = 15;
+  const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname);
+
+  const views = new Map<'nodes' | 'application' | 'diagram', Figure['view']>([
+    ['nodes', 'nodes'],
+    ['application', 'application'],
+  ]);
+  if (world.selected !== undefined && shownDiagram.current) {
+    const { view, option } = shownDiagram.current;
+    views.set('diagram', {
+      kind: view.kind,
+      subject: subjectOfKey(world.selected, world.model),
+      option,
+    });
+  }
+
+  let dialog: HTMLDialogElement;
+  let view = $state([...views.keys()].find((name) => name === panes.main) ?? 'nodes');
+  /** The last text that the author asked to copy. */
+  let copy = $state.raw<{ text: string; isDone: boolean }>();
+
+  const words = $derived(messages.current);
+  const shown = $derived(sessionAsShown(session));
+  const minutes = $derived(Math.round(shown.until / 60_000));
+  const buttons = $derived(draft.buttons.filter(({ action }) => action.trim() !== ''));
+  const link = $derived.by(() => {
+    const { pace, language, theme } = draft;
+    const fragment = figureFragment({
+      session: shown,
+      view: views.get(view) ?? 'nodes',
+      expanded: [...world.expanded],
+      pace,
+      buttons,
+    });
+    const query = `?figure${language && `&lang=${language}`}${theme && `&theme=${theme}`}`;
+    return fragment && location.origin + location.pathname + query + fragment;
+  });
+  const code = $derived(link && iframeCode(link, words.frameTitle));
+  const isComplete = $derived(link !== undefined && buttons.length === draft.buttons.length);
+
+  async function copyOut(text = ''): Promise<void> {
+    copy = { text, isDone: await copyText(text) };
+  }
+
+  onMount(() => dialog.showModal());
+</script>
+
+<dialog class="make-figure" bind:this={dialog} aria-labelledby="figure-title" {onclose}>
+  <header>
+    <h2 id="figure-title">{words.title}</h2>
+    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
+      <Icon name="close" />
+    </button>
+  </header>
+  <div class="body">
+    <p class="about">{words.about}</p>
+    <div>
+      <div class="choices">
+        <label>
+          {words.view}
+          <select bind:value={view}>
+            {#each views.keys() as name (name)}<option value={name}>
+                {i18n.current.views[name]}
+              </option>{/each}
+          </select>
+        </label>
+        <label>
+          {i18n.current.speed}
+          <select bind:value={draft.pace}>
+            <option value="explain">{i18n.current.explainSpeed}</option>
+            {#each SPEEDS as speed (speed)}<option value={speed}>{speed}×</option>{/each}
+          </select>
+        </label>
+        <label>
+          {words.language}
+          <select bind:value={draft.language}>
+            {#each Object.entries(languages) as [value, { tag, name }] (value)}<option
+                {value}
+                lang={tag}
+              >
+                {name}
+              </option>{/each}
+            <option value="">{words.readers}</option>
+          </select>
+        </label>
+        <label>
+          {i18n.current.theme}
+          <select bind:value={draft.theme}>
+            <option value="chart">{words.light}</option>
+            <option value="abyss">{words.dark}</option>
+            <option value="">{words.readers}</option>
+          </select>
+        </label>
+      </div>
+      <ButtonFields {session} />
+    </div>
+    <div class="preview">
+      {words.preview}
+      {#if link}<FigurePreview {link} />{:else}<p class="warning" role="alert">
+          {words.tooLong}
+        </p>{/if}
+      {#if minutes >= LONG_HISTORY_MINUTES}<p class="warning">{words.longHistory(minutes)}</p>{/if}
+      {#if isLocal}<p>{words.localAddress}</p>{/if}
+    </div>
+  </div>
+  <footer>
+    <p role="status">
+      {#if copy && [link, code].includes(copy.text)}
+        {#if copy.isDone}{copy.text === link ? words.linkCopied : words.codeCopied}
+        {:else}<label>
+            {words.notCopied}<input
+              readonly
+              value={copy.text}
+              onfocus={(event) => event.currentTarget.select()}
+            />
+          </label>{/if}
+      {/if}
+    </p>
+    <button class="button" disabled={!isComplete} onclick={() => copyOut(link)}>
+      {words.copyLink}
+    </button>
+    <button class="button strong" disabled={!isComplete} onclick={() => copyOut(code)}>
+      {words.copyCode}
+    </button>
+  </footer>
+</dialog>
+
+<style>
+  dialog {
+    --side: 24px;
+    width: min(1120px, calc(100vw - 16px));
+    max-width: none;
+    max-height: calc(100dvh - 24px);
+    padding: 0;
+    border: 1px solid var(--hairline);
+    border-radius: 16px;
+    background: var(--raised);
+    color: var(--ink);
+  }
+  dialog[open] {
+    display: flex;
+    flex-direction: column;
+  }
+  dialog::backdrop {
+    background: var(--shade);
+  }
+  dialog :global(:is(input, select)) {
+    width: 100%;
+    height: 28px;
+    padding: 0 var(--s2);
+    border: 1px solid var(--rim);
+    border-radius: 6px;
+    background: var(--paper);
+  }
+  header,
+  footer {
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    gap: var(--s2);
+    padding: var(--s3) var(--side);
+  }
+  header {
+    padding-bottom: 0;
+  }
+  footer {
+    flex-wrap: wrap;
+    border-top: 1px solid var(--hairline);
+  }
+  footer .button {
+    border: 1px solid var(--hairline);
+  }
+  h2 {
+    margin: 0 auto 0 0;
+    font-size: 18px;
+  }
+  p {
+    margin: 0;
+    color: var(--quiet);
+  }
+  .body {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 640px;
+    gap: var(--s2) var(--side);
+    padding: 0 var(--side) var(--s3);
+    overflow-y: auto;
+  }
+  .about {
+    grid-column: 1 / -1;
+  }
+  .choices {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: var(--s1) var(--s2);
+  }
+  .preview p {
+    margin-top: var(--s1);
+    font-size: var(--type-small);
+  }
+  .warning {
+    color: var(--warning);
+  }
+  @media (max-width: 999px) {
+    dialog {
+      --side: 12px;
+      max-width: 666px;
+    }
+    .body {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

@@ -1,0 +1,237 @@
+<script lang="ts">
+  /** A figure: the picture, the author's buttons, and a line with the last result and the controls. */
+  import { onMount, untrack } from 'svelte';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { workerDownload } from '../../state/worker-download.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { ButtonError } from './button-error.ts';
+  import FigurePicture from './FigurePicture.svelte';
+  import { buttonText, type Figure } from './link.ts';
+  import { messages } from './messages.ts';
+  import type { FigurePlayer } from './player.svelte.ts';
+
+  let { figure, player }: { figure: Figure; player: FigurePlayer } = $props();
+
+  let element: HTMLElement;
+  let visibilityState = $state(document.visibilityState);
+
+  const words = $derived(messages.current);
+  const isOpen = $derived(player.state === 'open' && !world.isOpening);
+  const isPlaying = $derived(world.playback.isPlaying);
+  const shouldPlay = $derived(
+    player.isInView && visibilityState === 'visible' && !player.isPaused && !world.crash,
+  );
+  const pauseText = $derived(player.isPaused ? i18n.current.play : i18n.current.pause);
+  const alert = $derived.by((): FigurePlayer['failure'] => {
+    if (world.crash) return { title: words.crashed };
+    if (world.notice?.kind !== 'bad') return player.failure;
+    return { title: world.stall.isStalled ? words.stalled : world.notice.text };
+  });
+
+  onMount(() => player.observe(element));
+
+  $effect(() => {
+    // An opening or an input starts playback by itself.
+    void isPlaying;
+    if (!isOpen) return;
+    if (shouldPlay) world.play();
+    else world.pause();
+  });
+  $effect(() => {
+    if (world.isOpen) world.setPace(figure.pace);
+    world.expanded = new Set(figure.expanded);
+  });
+  $effect(() => {
+    if (world.openFiles.length > 0) untrack(() => player.fail(new ButtonError('editor')));
+  });
+
+  function startAgain(): void {
+    if (world.crash || world.notice?.kind === 'bad') location.reload();
+    else if (isOpen) void player.open();
+  }
+</script>
+
+<svelte:document bind:visibilityState />
+
+<div
+  class="figure"
+  data-state={isOpen ? (isPlaying ? 'playing' : 'paused') : 'waiting'}
+  bind:this={element}
+>
+  <div class="view">
+    {#if world.version > 0}<FigurePicture view={figure.view} />{/if}
+    {#if !isOpen}
+      <p class="starting">
+        {#if workerDownload.percent !== undefined}{i18n.current.downloading}
+          {workerDownload.percent}%
+        {:else if workerDownload.failures > 0}{i18n.current.downloadFailed}
+        {:else}{i18n.current.starting}{/if}
+      </p>
+    {/if}
+    {#if alert}
+      <div class="failure" role="alert">
+        <p><b>{alert.title}</b> {alert.detail}</p>
+        {#if alert === player.failure}
+          <button
+            class="button"
+            aria-label={i18n.current.dismiss}
+            onclick={() => (player.failure = undefined)}
+          >
+            <Icon name="close" />
+          </button>
+        {/if}
+      </div>
+    {/if}
+  </div>
+  <div class="actions">
+    {#each figure.buttons as button, i (i)}
+      <button
+        class="button strong"
+        title={`${button.label}\n${button.action}`.trim()}
+        disabled={!isOpen}
+        onclick={() => void player.press(button)}
+      >
+        <span>{buttonText(button)}</span>
+      </button>
+    {/each}
+  </div>
+  <p class="result" role="status" title={player.line}>
+    {#if player.isPaused}{words.paused}
+    {:else if figure.pace === 'explain' && player.line !== ''}
+      {#await import('./FigureSentence.svelte') then { default: FigureSentence }}<FigureSentence
+        />{/await}
+    {:else}<code>{player.line}</code>{/if}
+  </p>
+  <div class="controls">
+    <button
+      class="button"
+      aria-label={pauseText}
+      title={pauseText}
+      disabled={!isOpen}
+      onclick={() => (player.isPaused = !player.isPaused)}
+    >
+      <Icon name={player.isPaused ? 'play' : 'pause'} />
+    </button>
+    <button
+      class="button"
+      aria-label={words.startAgain}
+      title={words.startAgain}
+      onclick={startAgain}
+    >
+      <Icon name="undo" />
+    </button>
+    {#if player.fragment}
+      <a
+        class="button"
+        href={location.pathname + player.fragment}
+        target="_blank"
+        rel="noopener"
+        aria-label={words.openFull}
+        title={words.openFull}
+      >
+        <Icon name="external" />
+      </a>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .figure {
+    display: grid;
+    grid-template: 'view view' minmax(0, 1fr) 'actions controls' auto 'result result' 20px / minmax(
+        0,
+        1fr
+      ) auto;
+  }
+  p {
+    margin: 0;
+  }
+  .view {
+    position: relative;
+    grid-area: view;
+    margin-bottom: 5px;
+    border-bottom: 1px solid var(--hairline);
+    background: var(--sea);
+  }
+  .starting {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    place-items: center;
+    padding: var(--s4);
+    background: color-mix(in srgb, var(--paper) 85%, transparent);
+    color: var(--quiet);
+  }
+  .failure {
+    position: absolute;
+    inset: auto var(--s2) var(--s2);
+    display: flex;
+    max-height: 60%;
+    padding: var(--s1) var(--s1) var(--s1) var(--s3);
+    overflow: clip;
+    border: 1px solid var(--failed);
+    border-radius: var(--radius);
+    background: var(--raised);
+  }
+  .failure p {
+    flex: 1;
+    padding-block: var(--s1);
+    white-space: pre-line;
+    overflow-wrap: anywhere;
+  }
+  .actions {
+    display: flex;
+    grid-area: actions;
+    gap: 6px;
+    padding-inline: var(--s2);
+  }
+  .actions .button {
+    min-width: 64px;
+    height: auto;
+    min-height: 28px;
+    padding: 2px 10px;
+    line-height: 1.2;
+    white-space: normal;
+  }
+  .actions span,
+  .result {
+    display: -webkit-box;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines, 2);
+    line-clamp: var(--lines, 2);
+  }
+  .result {
+    --lines: 1;
+    grid-area: result;
+    align-self: center;
+    padding-inline: var(--s2);
+    color: var(--quiet);
+    font-size: 12px;
+    line-height: 1.25;
+  }
+  .controls {
+    display: flex;
+    grid-area: controls;
+    align-items: center;
+    padding-right: var(--s1);
+  }
+  @media (max-width: 520px) {
+    .figure {
+      grid-template: 'view view' minmax(
+          0,
+          1fr
+        ) 'actions actions' auto 'result controls' 36px / minmax(0, 1fr) auto;
+    }
+    .actions .button {
+      flex: 1;
+      min-height: 36px;
+      padding-inline: var(--s1);
+    }
+    .result {
+      --lines: 2;
+    }
+  }
+</style>

@@ -1,0 +1,25 @@
+/** Opens the dialog that makes a figure of the cluster as it is shown. */
+import { mount, unmount } from 'svelte';
+import { parseIncidentId } from '../../../lib/incident-name.ts';
+import { parseTaskName } from '../../../worker/for-lessons.ts';
+import { world } from '../../state/world.svelte.ts';
+import FigureDialog from './FigureDialog.svelte';
+import { messages } from './messages.ts';
+
+export async function openFigureDialog(): Promise<void> {
+  await world.opened;
+  const { lessonId = '' } = world;
+  // A figure has no lesson, and it is the lesson that hides its setup.
+  if (parseIncidentId(lessonId) || parseTaskName(lessonId))
+    return world.notify(messages.current.notFromTask, 'bad');
+  const session = await world.director?.export();
+  if (session === undefined || document.querySelector('dialog.make-figure') !== null) return;
+  // The preview needs the CPU, and the next figure can then start from the same moment.
+  const { isPlaying } = world.playback;
+  world.pause();
+  const onclose = (): void => {
+    void unmount(shown);
+    if (isPlaying) world.play();
+  };
+  const shown = mount(FigureDialog, { target: document.body, props: { session, onclose } });
+}
