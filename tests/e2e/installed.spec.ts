@@ -92,6 +92,12 @@ for (const [name, source] of [
     const replayed = execFileSync(process.execPath, replay, { cwd, encoding: 'utf8' });
     expect(replayed).toMatch(/\n[0-9a-f]{16}\n$/);
 
+    if (source === pack) {
+      const site = [program, 'site', 'www', '--url', 'https://example.org/k'];
+      execFileSync(process.execPath, site, { cwd });
+      expect(readFileSync(join(cwd, 'www/sitemap.xml'), 'utf8')).toContain('/k/learn/zh/ingress/');
+    }
+
     const args = [program, 'serve', '--http', '--port', '0', '--api-port', '0'];
     const serving = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     try {

@@ -40,15 +40,21 @@ function renderListing(block: Extract<Block, { listing: string }>): Markup {
     return markup`${block.listing}`;
   const lines = commands.map(
     ({ command, comment }) =>
-      markup`<span class="command"><span class="quiet"># ${comment}</span>\n${command}\n</span>`,
+      markup`<span class="command"><span class="quiet"># ${comment}</span>\n${renderCode(command)}\n</span>`,
   );
   return markup`${lines}`;
 }
 
+/** Keeps each flag on one line: after a line break, `--port` would read as `-- port`. */
+const renderCode = (code: string): (Markup | string)[] =>
+  code
+    .split(/(\s+)/)
+    .map((word) => (word.startsWith('-') ? markup`<span class="flag">${word}</span>` : word));
+
 function renderSpan(span: Span, names: Names): Markup {
   const text = withNames(textOfSpan(span), names);
   if (typeof span === 'string' || 'mention' in span) return markup`${text}`;
-  if (isCode(span)) return markup`<code>${text}</code>`;
+  if (isCode(span)) return markup`<code>${renderCode(text)}</code>`;
   if ('link' in span) return markup`<a href="${span.href}">${text}</a>`;
   return 'strong' in span ? markup`<strong>${text}</strong>` : markup`<em>${text}</em>`;
 }

@@ -51,6 +51,7 @@ li { margin: 6px 0; }
 code { font: 0.875rem/1.6 'JetBrains Mono', ui-monospace, Menlo, Consolas, var(--chinese), monospace; font-variant-ligatures: none; }
 :not(pre) > code { padding: 1px 4px; border-radius: 4px; background: var(--sunken); }
 pre { margin: 20px 0; padding: 16px; border-radius: 10px; background: var(--sunken); white-space: pre-wrap; }
+.flag { display: inline-block; }
 .command { display: block; }
 .command + .command { margin-top: 12px; }
 .contents { display: flex; flex-wrap: wrap; gap: 8px; margin-top: 32px; }
