@@ -8,6 +8,7 @@ import type { LessonLanguage } from '../../src/lib/languages.ts';
 import { HeldPage } from './held-page.ts';
 import { lessonText } from './lesson-text.ts';
 import { solveStep } from './solve-step.ts';
+import { within } from './time-limit.ts';
 
 export interface CaptureOptions {
   readonly read: ReadFile;
@@ -95,12 +96,4 @@ async function runJob(
       hasFailed = false;
     }
   }
-}
-
-/** Rejects if some work takes longer than `ms`. */
-function within(ms: number, work: Promise<void>): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error(`not finished after ${ms / 1_000} s`)), ms);
-    void work.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
 }

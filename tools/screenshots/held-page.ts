@@ -1,5 +1,6 @@
 /** The page with its clock held, driven through its test hooks and not through its markup. */
 import { writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, CDPSession, Page, ViewportSize } from '@playwright/test';
 import type {
   BrowserView,
@@ -45,9 +46,10 @@ const startMs = 10_000;
 export class HeldPage {
   /** The page's state after the last `advance`. */
   status: PageStatus = {};
-  private readonly page: Page;
-  private readonly devTools: CDPSession;
+  readonly page: Page;
+  readonly devTools: CDPSession;
   private downloads = 0;
+  private settledDownloads = 0;
 
   private constructor(page: Page, devTools: CDPSession) {
     this.page = page;
@@ -73,6 +75,26 @@ export class HeldPage {
       if (message.type() === 'error') onError(`page error: ${message.text()}`);
     });
     return new HeldPage(page, await page.context().newCDPSession(page));
+  }
+
+  /** Loads the page, and holds the clock before a session opens, so that no time has passed in it. */
+  async openHeld(url: URL): Promise<void> {
+    await this.page.addInitScript(() => {
+      function onAssigned<Value>(owner: object, key: string, use: (value: Value) => void): void {
+        const set = (value: Value): void => {
+          Object.defineProperty(owner, key, { value, writable: true });
+          use(value);
+        };
+        Object.defineProperty(owner, key, { configurable: true, set });
+      }
+      onAssigned(globalThis, 'kubarium', ({ world }: typeof kubarium) =>
+        onAssigned(world, 'director', (director: Director) => void director.setPace(1, 0)),
+      );
+    });
+    await this.page.goto(url.href);
+    await this.page.evaluate(() => kubarium.world.opened);
+    await this.advance(0);
+    await this.waitUntilDrawn();
   }
 
   /** Starts a lesson from its beginning. Only the first call loads the page. */
@@ -119,7 +141,7 @@ export class HeldPage {
       while (world.isOpening || world.playback.isSeeking || world.now < now + allowance - 0.001) {
         if (world.crash) throw new Error(`crashed: ${JSON.stringify(world.crash).slice(0, 200)}`);
         if (!world.playback.isPlaying) await director.play();
-        await new Promise((resolve) => setTimeout(resolve, 5));
+        await new Promise(requestAnimationFrame);
       }
       const { lesson, browser, isAtPrompt } = world;
       return { lesson, browser, prompts: isAtPrompt ? (kubarium.prompts ?? 0) : undefined };
@@ -145,13 +167,35 @@ export class HeldPage {
     await this.page.locator('.sheet[data-ready=false]').first().waitFor({ state: 'hidden' });
   }
 
+  /** Waits for the director's answers, for the next draw, and for the code that it loads. */
+  async waitUntilDrawn(): Promise<void> {
+    await this.page.evaluate(async () => {
+      await new Promise(requestAnimationFrame);
+      await kubarium.world.director.stats();
+      await new Promise(requestAnimationFrame);
+    });
+    if (this.settledDownloads === this.downloads) return;
+    await this.waitForDownloads();
+    await this.waitUntilDrawn();
+  }
+
+  private async waitForDownloads(): Promise<void> {
+    do {
+      this.settledDownloads = this.downloads;
+      await sleep(settleMs);
+      await this.page.evaluate(async () => void (await document.fonts.ready));
+    } while (this.settledDownloads !== this.downloads);
+  }
+
   async screenshot(path: string): Promise<void> {
-    for (let seen = -1; seen !== this.downloads;) {
-      seen = this.downloads;
-      await this.page.evaluate((ms) => new Promise((resolve) => setTimeout(resolve, ms)), settleMs);
-    }
+    await this.waitForDownloads();
+    writeFileSync(path, await this.capture());
+  }
+
+  /** Returns the page as it is now, as a PNG file. */
+  async capture(): Promise<Buffer> {
     const { data } = await this.devTools.send('Page.captureScreenshot', { optimizeForSpeed: true });
-    writeFileSync(path, data, 'base64');
+    return Buffer.from(data, 'base64');
   }
 
   close(): Promise<void> {
