@@ -1,8 +1,10 @@
 <script lang="ts">
-  /** The latest sentence of the narration, for which the speed “explain” waits. */
+  /** The latest sentence of the narration, for which the speed “explain” waits. Without a new one, the command's line. */
   import { world } from '../../state/world.svelte.ts';
   import { plain } from '../../workspace/narration/phrases.ts';
   import { sentences } from '../../workspace/narration/sentences.ts';
+
+  let { since, line }: { since: number; line: string } = $props();
 
   const activity = $derived.by(() => {
     void world.version;
@@ -10,4 +12,4 @@
   });
 </script>
 
-{#if activity}{plain(sentences.current[activity.did](activity).what)}{/if}
+{#if activity && activity.at >= since}{plain(sentences.current[activity.did](activity).what)}{:else}<code>{line}</code>{/if}

@@ -98,8 +98,8 @@
   </div>
   <p class="result" role="status" title={player.line}>
     {#if player.isPaused}{words.paused}
-    {:else if figure.pace === 'explain' && player.line !== ''}
-      {#await import('./FigureSentence.svelte') then { default: FigureSentence }}<FigureSentence
+    {:else if figure.pace === 'explain'}
+      {#await import('./FigureSentence.svelte') then { default: FigureSentence }}<FigureSentence since={player.pressedAt} line={player.line}
         />{/await}
     {:else}<code>{player.line}</code>{/if}
   </p>

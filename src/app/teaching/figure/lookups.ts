@@ -84,11 +84,11 @@ export function subjectOfKey(key: string, model: SceneModel): string {
   return other ? `${other.kind} ${referenceTo(other)}` : key;
 }
 
-/** Returns the current key for a result of `subjectOfKey`. */
+/** Returns the current key for a result of `subjectOfKey`. Among a workload's Pods, it is the newest. */
 export function keyOfSubject(subject: string, model: SceneModel): string | undefined {
   const [kind, reference] = subject.split(' ');
   if (reference === undefined) return subject;
-  if (kind === 'Pod') return podsOf(reference, model)[0]?.uid;
+  if (kind === 'Pod') return podsOf(reference, model).at(-1)?.uid;
   const keys = [...model.services.keys(), ...model.owners.keys(), ...model.cards.keys()];
   return keys.find((key) => subjectOfKey(key, model) === subject);
 }

@@ -19,6 +19,8 @@ export class FigurePlayer {
   isPaused = $state(false);
   /** The last action, or its latest line of output. */
   line = $state('');
+  /** The simulated time of the last press, or of the start. */
+  pressedAt = $state(0);
   failure = $state.raw<{ readonly title: string; readonly detail?: string }>();
   /** The share link's fragment for the session, up to the last press. */
   fragment = $state<string>();
@@ -62,6 +64,7 @@ export class FigurePlayer {
     this.line = '';
     this.failure = this.#lastPress = undefined;
     this.fragment = toFragment(session);
+    this.pressedAt = session.until;
     world.isOpening = true;
     this.refusal = await world.director?.open({ session });
     if (this.refusal !== undefined) return;
@@ -73,6 +76,7 @@ export class FigurePlayer {
     const press = (this.#lastPress = { button });
     this.failure = undefined;
     this.isPaused = false;
+    this.pressedAt = world.now;
     const ended = this.#runner.run(button.action, (line) => {
       if (press === this.#lastPress) this.line = line;
     });
