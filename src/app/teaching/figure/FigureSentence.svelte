@@ -12,4 +12,6 @@
   });
 </script>
 
-{#if activity && activity.at >= since}{plain(sentences.current[activity.did](activity).what)}{:else}<code>{line}</code>{/if}
+{#if activity && activity.at >= since}{plain(
+    sentences.current[activity.did](activity).what,
+  )}{:else}<code>{line}</code>{/if}

@@ -99,7 +99,9 @@
   <p class="result" role="status" title={player.line}>
     {#if player.isPaused}{words.paused}
     {:else if figure.pace === 'explain'}
-      {#await import('./FigureSentence.svelte') then { default: FigureSentence }}<FigureSentence since={player.pressedAt} line={player.line}
+      {#await import('./FigureSentence.svelte') then { default: FigureSentence }}<FigureSentence
+          since={player.pressedAt}
+          line={player.line}
         />{/await}
     {:else}<code>{player.line}</code>{/if}
   </p>
@@ -139,10 +141,9 @@
 <style>
   .figure {
     display: grid;
-    grid-template: 'view view' minmax(0, 1fr) 'actions controls' auto 'result result' 20px / minmax(
-        0,
-        1fr
-      ) auto;
+    grid-template:
+      'view view' minmax(0, 1fr) 'actions controls' auto 'result result' 20px / minmax(0, 1fr)
+      auto;
   }
   p {
     margin: 0;
@@ -220,10 +221,9 @@
   }
   @media (max-width: 520px) {
     .figure {
-      grid-template: 'view view' minmax(
-          0,
-          1fr
-        ) 'actions actions' auto 'result controls' 36px / minmax(0, 1fr) auto;
+      grid-template:
+        'view view' minmax(0, 1fr)
+        'actions actions' auto 'result controls' 36px / minmax(0, 1fr) auto;
     }
     .actions .button {
       flex: 1;

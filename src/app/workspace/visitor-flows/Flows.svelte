@@ -12,7 +12,7 @@
   } from '../../../scene/traffic/flows.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { isAudience } from '../../state/page-mode.ts';
+  import { isAudience, isFigure } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from '../cluster-view/render-loop.ts';
@@ -170,7 +170,7 @@
         class="flow-failures"
         title={label}
         aria-label={label}
-        disabled={isAudience()}
+        disabled={isAudience() || isFigure()}
         onclick={(event) => {
           event.stopPropagation();
           void showFailedRequest(failure);
