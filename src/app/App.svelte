@@ -146,10 +146,8 @@
     {/snippet}
     {#snippet editor()}<EditorPane />{/snippet}
     {#snippet main()}
-      <!-- Dimmed while only the saved snapshot is shown and the session is still replaying. -->
       <div
         id="pane-main"
-        class:waiting={!world.isOpen && world.playback.isSeeking}
         role="tabpanel"
         aria-labelledby="tab-{panes.main}"
       >
@@ -238,10 +236,6 @@
   }
   #pane-main {
     height: 100%;
-    transition: opacity 300ms ease-out;
-  }
-  .waiting {
-    opacity: 0.55;
   }
   .drop {
     position: fixed;

@@ -47,7 +47,6 @@ test('the editor completes and validates a manifest, keeps the draft, compares a
   // The unsaved draft survives a reload.
   await waitUntilStored(page, 'minReadx: 1');
   await reloadHeld(page);
-  await page.locator('#toggle-editor').click();
   await expect(lines).toContainText('Deployment');
   await lines.click();
   await page.keyboard.press(keys.end);
@@ -180,7 +179,6 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   // The draft is kept even if the user switches to another file immediately.
   await waitUntilStored(page, 'name: yes');
   await reloadHeld(page);
-  await page.locator('#toggle-editor').click();
   await page.locator('.editor select').first().selectOption('quota.yaml');
   await expect(lines).toContainText('kind: ResourceQuota');
 });
@@ -273,7 +271,8 @@ test('the console and the editor follow a theme change, even while hidden', asyn
 
 async function openEditor(page: Page): Promise<void> {
   await openHeld(page);
-  await page.locator('#toggle-editor').click();
+  // A second tab has it open from its start, if the first has stored that.
+  if (await page.locator('[data-pane=editor]').isHidden()) await page.locator('#toggle-editor').click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
 }
 
@@ -379,7 +378,6 @@ test("two tabs' drafts of one file are both kept", async ({ page, context }) => 
   const files = other.locator('.editor select').first();
   const copy = files.locator('option', { hasText: '.copy-' });
   await reloadHeld(other);
-  await other.locator('#toggle-editor').click();
   await files.selectOption(await copy.getAttribute('value'));
   await other.locator('.monaco-editor .view-lines').first().click();
   await other.keyboard.press(keys.end);

@@ -157,12 +157,12 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await page.reload();
   await expect(readyPods(page, 'mine')).toHaveCount(1);
   await expect(page.getByText('Replaying…', { exact: true })).toBeVisible();
-  await expect(page.locator('#pane-main')).toHaveClass(/waiting/);
+  await expect(page.locator('[data-open=false]')).toBeAttached();
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/mine created');
   await startCommand(page, 'echo typed meanwhile');
   release();
   await expect.poll(() => consoleText(page)).toMatch(/\ntyped meanwhile\s/);
-  await expect(page.locator('#pane-main')).not.toHaveClass(/waiting/);
+  await expect(page.locator('[data-open=true]')).toBeAttached();
   await expect(page.getByLabel('Speed')).toHaveValue('5');
 
   // A paused session stays paused.
@@ -201,4 +201,5 @@ test('a long replay shows its progress, echoes what is typed, and can be cancell
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(bar).toHaveCount(0);
   await expect.poll(() => consoleText(page)).not.toContain('typed meanwhile');
+  await expect(page.getByText('These commands did not run')).toContainText('echo typed meanwhile');
 });

@@ -3,7 +3,7 @@
  * two tabs change one session, the lock decides which keeps the key; without locks, the first write.
  */
 import { currentRelease } from '../../lib/release.ts';
-import type { Breakpoint, CountedSession, Pace, UpdateMessage } from '../../worker/protocol.ts';
+import type { Breakpoint, CountedSession, Pace } from '../../worker/protocol.ts';
 import { storageKey } from '../state/page-mode.ts';
 import { parseJson } from '../storage/stored-value.ts';
 import { isForeignKey, isSandboxKey, lessonOfKey, newKeyLike } from './session-keys.ts';
@@ -15,13 +15,10 @@ import { worldInAddress } from './address.ts';
 
 const TAB_KEY = 'kubarium.tab';
 const MOMENT_KEY = 'kubarium.moment';
-const PICTURE_KEY = 'kubarium.picture';
 /** The storage key for the last open session that is not a lesson. */
 const SANDBOX_KEY = 'kubarium.sandbox';
 /** The storage key for the world that this tab's address named when it was last loaded. */
 const ASKED_WORLD_KEY = 'kubarium.asked-world';
-/** The maximum length of a stored snapshot. A larger one takes too much of the storage quota. */
-const PICTURE_MAX = 600_000;
 /** How long to wait for the lock: a reloading page releases it shortly after the new one starts. */
 const LOCK_TIMEOUT_MS = 400;
 
@@ -46,9 +43,7 @@ export interface PlaybackPosition {
 export interface ResumedSession {
   readonly slot: SessionSlot;
   readonly session: unknown;
-  readonly left?: PlaybackPosition;
-  /** The last view, which is shown until the session has been replayed. */
-  readonly picture?: UpdateMessage;
+  readonly left?: StoredPosition;
 }
 
 export class SessionKeeper {
@@ -160,18 +155,12 @@ export class SessionKeeper {
     this.remember();
   }
 
-  /**
-   * Saves the playback state synchronously, since a closing page cannot wait.
-   * @param picture a snapshot of the view at that time.
-   */
-  savePosition(left: PlaybackPosition, picture?: UpdateMessage): void {
+  /** Saves the playback state synchronously, since a closing page cannot wait. */
+  savePosition(left: PlaybackPosition): void {
     const tab = this.slot?.key;
     if (tab === undefined) return;
-    writeBoth(MOMENT_KEY, JSON.stringify({ ...left, tab } satisfies StoredPosition));
-    if (picture === undefined) return;
-    const { now } = left;
-    const text = JSON.stringify({ ...picture, tab, now, program } satisfies StoredSnapshot);
-    if (text.length <= PICTURE_MAX) writeBoth(PICTURE_KEY, text);
+    const position: StoredPosition = { ...left, tab, savedAt: Date.now() };
+    writeBoth(MOMENT_KEY, JSON.stringify(position));
   }
 
   async earlier(): Promise<readonly EarlierSession[]> {
@@ -187,16 +176,9 @@ export class SessionKeeper {
 
 interface StoredPosition extends PlaybackPosition {
   readonly tab: string;
+  /** Real ms since 1970. Earlier releases did not store it. */
+  readonly savedAt?: number;
 }
-
-interface StoredSnapshot extends UpdateMessage {
-  readonly tab: string;
-  readonly now: number;
-  readonly program: string;
-}
-
-/** This chunk's URL. A snapshot is used only by the same build that saved it. */
-const program = import.meta.url;
 
 /**
  * Holds a lock until the returned function is called or the page closes. Returns undefined if another
@@ -226,9 +208,7 @@ function withSavedPosition(slot: SessionSlot): ResumedSession {
     if (left?.tab !== tab || left.pace === undefined || left.until < session.until) continue;
     const { now, until, isPaused } = left;
     const at = now < until || isPaused ? now : undefined;
-    const picture = parseJson(read(storage, PICTURE_KEY)) as StoredSnapshot | undefined;
-    const isOfThen = picture?.tab === tab && picture.now === now && picture.program === program;
-    return { slot, session: { ...session, until, at }, left, ...(isOfThen ? { picture } : {}) };
+    return { slot, session: { ...session, until, at }, left };
   }
   return { slot, session };
 }
@@ -237,7 +217,7 @@ function withSavedPosition(slot: SessionSlot): ResumedSession {
 const storageOf = (which: 'session' | 'local'): Storage =>
   which === 'session' ? sessionStorage : localStorage;
 
-function read(which: 'session' | 'local', key: string): string | undefined {
+export function read(which: 'session' | 'local', key: string): string | undefined {
   try {
     return storageOf(which).getItem(storageKey(key)) ?? undefined;
   } catch {
@@ -251,7 +231,7 @@ function writeBoth(key: string, text: string): void {
   write('local', key, text);
 }
 
-function write(which: 'session' | 'local', key: string, text: string): void {
+export function write(which: 'session' | 'local', key: string, text: string): void {
   try {
     storageOf(which).setItem(storageKey(key), text);
   } catch {

@@ -176,5 +176,9 @@ export async function removeSessions(
       await store.delete(key);
     }
   });
+  if (removed.size > 0)
+    void import('./snapshot-store.ts')
+      .then(({ removeSnapshots }) => removeSnapshots([...removed.keys()]))
+      .catch(() => undefined);
   return removed;
 }

@@ -33,6 +33,9 @@ import {
   slotOfLesson,
 } from '../session/session-slots.ts';
 import { hasUnstoredSessions } from '../session/store.ts';
+import type * as Reopening from '../session/reopening.ts';
+import type { ViewSnapshot } from '../session/view-snapshot.ts';
+import { HeldInputs } from './held-inputs.svelte.ts';
 import { continues, hasWork } from '../session/work.ts';
 import { download } from '../ui/download.ts';
 import type { Notice } from '../ui/notice.ts';
@@ -50,9 +53,11 @@ interface SessionHost {
   readonly director: () => Director | undefined;
   readonly showNotice: (notice: Notice) => void;
   /** Shows a recorded update until the director sends its first. */
-  readonly showPicture: (picture: UpdateMessage) => void;
+  readonly showPicture: (picture: UpdateMessage & Partial<ViewSnapshot>) => void;
   readonly restorePlayback: (position: PlaybackPosition) => void;
   readonly play: () => void;
+  readonly act: (input: Input) => Promise<void>;
+  readonly hasCrashed: () => boolean;
   readonly onOpening: (request: OpenRequest) => void;
   /** Called when the welcome screen's demo starts or ends. */
   readonly onDemo: (isDemo: boolean) => void;
@@ -66,6 +71,14 @@ export class Sessions {
   isOpen = $state(false);
   /** Whether another session was requested and its first update has not arrived. */
   isOpening = $state(false);
+  /** The slot of the stored session that is being replayed, and what is shown of it meanwhile. */
+  resumedSlot = $state.raw<SessionSlot>();
+  snapshot = $state.raw<ViewSnapshot>();
+  readonly held = new HeldInputs();
+  #reopening: typeof Reopening | undefined;
+  /** The number of changes to the session's work, and how many of them are saved. */
+  #changes = 0;
+  #savedChanges = 0;
   /** Whether the session is new, with no history to replay. */
   isNew = $state(true);
   /** Whether the session is the welcome screen's demo, which has no slot and is not saved. */
@@ -86,6 +99,7 @@ export class Sessions {
   readonly #saver = new AutoSaver(() => this.#save());
   /** The number of sessions that the director is opening. */
   #openings = 0;
+  #requested: OpenRequest | undefined;
   readonly #host: SessionHost;
 
   constructor(host: SessionHost) {
@@ -101,15 +115,34 @@ export class Sessions {
   async #save(): Promise<boolean> {
     const { slot } = this.keeper;
     if (slot === undefined || this.#openings > 0 || isGuest() || isReview()) return true;
+    const changes = this.#changes;
     const counted = await this.#host.director()?.exportCounted();
     // An export that overlaps an opening may be of either session.
     if (counted === undefined || slot !== this.keeper.slot || this.#openings > 0) return true;
     await this.keeper.save(counted);
+    this.#savedChanges = changes;
+    if (!this.hasUnsavedWork) this.held.unsaved = [];
     if (hasWork(counted.session)) this.#host.onWorkSaved();
     return !hasUnstoredSessions();
   }
 
+  get hasUnsavedWork(): boolean {
+    return this.#changes !== this.#savedChanges;
+  }
+
+  async #loadReopening(): Promise<typeof Reopening | undefined> {
+    return (this.#reopening ??= await import('../session/reopening.ts').catch(() => undefined));
+  }
+
+  /** Stores what the next opening of this session shows before its replay. */
+  saveView(isLeaving: boolean): void {
+    this.#reopening?.saveTabState();
+    this.#reopening?.saveSnapshot(isLeaving);
+  }
+
   markOpen(): void {
+    if (!isGuest()) void this.#loadReopening().then((loaded) => loaded?.restoreUnstored());
+    void this.held.release(this.#host.act);
     this.isOpen = true;
     this.#markOpened();
   }
@@ -185,8 +218,9 @@ export class Sessions {
     const saved = found.session;
     if (saved === undefined) return false;
     const session = checkSession(saved);
-    if (!isRefusal(session) && !this.isOpen) this.#showSnapshot(found);
-    const refusal = isRefusal(session) ? session : await this.openSaved(session, found.slot);
+    const refusal = isRefusal(session)
+      ? session
+      : await this.#reopen(session, found, (shown) => this.openSaved(shown, found.slot));
     if (refusal !== undefined) this.#reportUnopened(saved, refusal);
     return refusal === undefined;
   }
@@ -266,7 +300,7 @@ export class Sessions {
     if (wanted === undefined) await this.#open(fresh, slot);
     else {
       const session = checkSession(wanted);
-      const refusal = isRefusal(session) ? session : await this.#open({ session, lesson }, slot);
+      const refusal = isRefusal(session) ? session : await this.#reopen(session, { slot, session }, (shown) => this.#open({ session: shown, lesson }, slot));
       if (refusal !== undefined) {
         this.#reportUnopened(wanted, refusal);
         await this.#open(fresh, newSlot(slot.key));
@@ -291,12 +325,53 @@ export class Sessions {
     this.#host.onSwitched();
   }
 
-  /** Shows the saved snapshot and playback state until the replay catches up. */
-  #showSnapshot({ slot, session, left, picture }: ResumedSession): void {
-    this.#isForeign = isForeignKey(slot.key);
-    this.lessonId = lessonOf(session);
-    if (picture !== undefined) this.#host.showPicture(picture);
-    if (left !== undefined) this.#host.restorePlayback(left);
+  /** Shows a stored session's snapshot while `open` replays it. */
+  async #reopen(
+    stored: SessionFile,
+    found: ResumedSession,
+    open: (session: SessionFile) => Promise<SessionProblem | undefined>,
+  ): Promise<SessionProblem | undefined> {
+    const { slot, left } = found;
+    const reopening = await this.#loadReopening();
+    const { session = stored, snapshot } = (await reopening?.findSnapshot(stored, found)) ?? {};
+    this.saveView(true);
+    this.#stopResuming();
+    this.isOpening = true;
+    if (snapshot) this.#host.showPicture(snapshot);
+    // A picture counts as a session's first update.
+    this.isOpening = true;
+    this.isNew = false;
+    [this.resumedSlot, this.snapshot] = [slot, snapshot];
+    if (!this.isOpen) {
+      this.#isForeign = isForeignKey(slot.key);
+      this.lessonId = lessonOf(session);
+      if (left) this.#host.restorePlayback(left);
+      reopening?.restoreTabState(slot.key, session);
+    }
+    const refusal = await open(session);
+    if (refusal !== undefined) {
+      this.held.drop();
+      this.#stopResuming();
+    }
+    return refusal;
+  }
+
+  #stopResuming(): void {
+    this.resumedSlot = this.snapshot = undefined;
+  }
+
+  /** Waits for a session's first update, and then sends the inputs that have waited for it. */
+  async #finishOpening(isCurrent: () => boolean, isRefused: boolean): Promise<void> {
+    const { held } = this;
+    const { hasCrashed, act } = this.#host;
+    const isAwaited = !isRefused && (this.resumedSlot !== undefined || held.inputs.length > 0);
+    const isWaiting = (): boolean => isAwaited && this.isOpening && isCurrent() && !hasCrashed();
+    while (isWaiting()) await new Promise((resolve) => setTimeout(resolve, 10));
+    if (isAwaited) await held.dropForbidden(async (line) => this.#host.director()?.refusedIn(line));
+    if (!isCurrent()) return;
+    if (!this.isNew && (isRefused || hasCrashed())) held.drop();
+    this.#stopResuming();
+    if (this.isOpen || !isRefused) void held.release(act);
   }
 
   async #openLink(): Promise<boolean> {
@@ -321,6 +396,12 @@ export class Sessions {
   async #open(opening: OpenRequest, slot = newSlot()): Promise<SessionProblem | undefined> {
     const { lessonId, isDemo } = this;
     const previous = this.keeper.slot;
+    this.#reopening?.saveSnapshot(true);
+    if (slot !== this.resumedSlot) this.#stopResuming();
+    if (this.#openings > 0) this.held.drop();
+    this.held.unsaved = [];
+    this.held.isHolding ||= opening.session !== undefined;
+    this.#requested = opening;
     this.#wasForeign = this.isForeign;
     this.#setDemo(opening === DEMO);
     this.#use(this.isDemo ? undefined : slot);
@@ -341,6 +422,7 @@ export class Sessions {
     // An untouched first cluster is not worth storing.
     if (this.isOpen || opening.session || opening.lesson || opening.start) this.saveSoon();
     showInAddress(this.lessonId, this.isOpen && this.lessonId !== lessonId);
+    await this.#finishOpening(() => this.#requested === opening, refusal !== undefined);
     return refusal;
   }
 
@@ -421,7 +503,8 @@ export class Sessions {
   }
 
   /** A guest page does not save its world. */
-  saveSoon(): void {
+  saveSoon(hasNewWork = true): void {
+    if (hasNewWork) this.#changes += 1;
     if (!isGuest()) this.#saver.schedule();
   }
 }

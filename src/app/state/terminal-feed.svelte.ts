@@ -4,6 +4,8 @@ import type { TerminalText } from '../../worker/protocol.ts';
 
 export type TerminalListener = (text: TerminalText, isWhole: boolean) => void;
 
+const COMPARED_LENGTH = 50_000;
+
 export class TerminalFeed {
   readonly number: number;
   readonly terminal: string;
@@ -14,6 +16,7 @@ export class TerminalFeed {
   isAtPrompt = $state(false);
   /** The whole text of the terminal, for listeners that subscribe later. */
   transcript = '';
+  #prompts: number | undefined;
   readonly #listeners = new Set<TerminalListener>();
   readonly #onCommandEnd: () => void;
 
@@ -26,7 +29,8 @@ export class TerminalFeed {
 
   get whole(): TerminalText {
     const { terminal, transcript, isAtPrompt, command } = this;
-    return { terminal, text: transcript, isAtPrompt, command };
+    const prompts = this.#prompts;
+    return { terminal, text: transcript, isAtPrompt, command, ...(prompts !== undefined && { prompts }) };
   }
 
   /** Takes this terminal's part of an update. After a reset without one, it is closed. */
@@ -51,7 +55,24 @@ export class TerminalFeed {
     }
   }
 
+  /**
+   * Takes the whole text as a continuation of a snapshot's, which keeps the console's scroll position
+   * and selection. Returns false if it is none. Either text may lack its start.
+   */
+  continueWith(texts: readonly TerminalText[]): boolean {
+    const own = texts.find(({ terminal }) => terminal === this.terminal);
+    if (own === undefined) return !this.isOpen;
+    const end = this.transcript.slice(-COMPARED_LENGTH);
+    const at = end === '' ? -1 : own.text.lastIndexOf(end);
+    if (at < 0) return false;
+    const { parts: _parts, ...state } = own;
+    const text = own.text.slice(at + end.length);
+    if (text !== '' || own.isAtPrompt !== this.isAtPrompt) this.#take({ ...state, text }, false);
+    return true;
+  }
+
   #take(text: TerminalText, isWhole: boolean): void {
+    this.#prompts = text.prompts;
     this.isOpen = text.isClosed !== true;
     this.command = text.command ?? '';
     if (text.isAtPrompt && !this.isAtPrompt && !isWhole) this.#onCommandEnd();

@@ -31,7 +31,7 @@ import { showInAddress } from '../session/address.ts';
 import { offerBugReport } from '../session/bug-report.ts';
 import { isGuest, isServed } from './page-mode.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
-import { viewSnapshotOf } from '../session/view-snapshot.ts';
+import type { ViewSnapshot } from '../session/view-snapshot.ts';
 import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
 import { DEMO_PACE } from '../session/first-sessions.ts';
 import { Sessions } from './sessions.svelte.ts';
@@ -94,7 +94,12 @@ class World {
   readonly sessions: Sessions = new Sessions({
     director: () => this.director,
     showNotice: (notice) => (this.notice = notice),
-    showPicture: ({ update, playback }) => this.#onUpdate(update, playback),
+    showPicture: ({ update, playback, furthestTraffic }) => {
+      this.#onUpdate(update, playback, true);
+      if (furthestTraffic) this.furthestTraffic = furthestTraffic;
+    },
+    act: (input) => this.act(input),
+    hasCrashed: () => this.crash !== undefined,
     restorePlayback: ({ pace, breakpoints }) => {
       this.setPace(pace);
       this.setBreakpoints(breakpoints);
@@ -116,7 +121,7 @@ class World {
   /** One feed for each terminal that can be opened. */
   readonly feeds: readonly TerminalFeed[] = Array.from(
     { length: maxTerminals },
-    (_, index) => new TerminalFeed(index + 1, () => this.sessions.saveSoon()),
+    (_, index) => new TerminalFeed(index + 1, () => this.sessions.saveSoon(false)),
   );
   /** Terminal 1, which `terminal`, `isAtPrompt`, `transcript` and `onTerminal` refer to. */
   readonly #feed = this.feeds[0] as TerminalFeed;
@@ -149,6 +154,13 @@ class World {
   }
   set isOpening(isOpening: boolean) {
     this.sessions.isOpening = isOpening;
+  }
+  /** Whether a stored session is being replayed. Inputs wait, and queries are answered afterwards. */
+  get isResuming(): boolean {
+    return this.sessions.resumedSlot !== undefined;
+  }
+  get snapshot(): ViewSnapshot | undefined {
+    return this.sessions.snapshot;
   }
   get lessonId(): string | undefined {
     return this.sessions.lessonId;
@@ -189,13 +201,15 @@ class World {
       (crash) => (this.crash = crash),
     );
     void subscribed.then(this.#markConnected);
-    if (!isGuest()) await this.sessions.openFirst();
+    if (!isGuest()) {
+      addEventListener('pagehide', () => this.#savePage(true));
+      addEventListener('visibilitychange', () => this.#savePage(document.hidden));
+      setInterval(() => this.#savePage(false), 2_000);
+      await this.sessions.openFirst();
+    }
     await subscribed;
     this.sessions.markOpen();
     if (isGuest()) return;
-    addEventListener('pagehide', () => this.#savePosition(true));
-    addEventListener('visibilitychange', () => this.#savePosition());
-    setInterval(() => this.#savePosition(), 2_000);
     pauseWhenAway(document, {
       isPlaying: () => this.playback.isPlaying,
       isDemo: () => this.sessions.isDemo,
@@ -243,33 +257,35 @@ class World {
     if (request.shown === undefined) this.restores += 1;
     const outcome = await this.director?.restoreStep(request);
     showInAddress(this.lessonId);
+    this.sessions.saveSoon();
     void this.sessions.saveNow();
     return outcome ?? { is: 'cancelled' };
   }
 
-  #onUpdate(update: ViewUpdate, playback: Playback): void {
+  #onUpdate(update: ViewUpdate, playback: Playback, isSnapshot = false): void {
+    const snapshot = this.isOpening ? this.snapshot : undefined;
+    // This update is still of the session before.
+    if (snapshot && !update.reset) return;
+    /** Whether the world takes over from its snapshot, so that the page keeps what it shows. */
+    const isTakeover = snapshot !== undefined && update.now >= this.now;
     this.mirror?.({ update, playback });
     const isArrival = this.isKept && !playback.isKept && !update.reset;
     const isSeek = update.isJump ?? update.reset;
-    // A new session: drop the previous one's future ticks.
-    if (this.isOpening && update.reset) {
-      this.model.ticks = [];
-      this.#furthest = new FurthestTraffic();
-      this.isOpening = false;
-    } else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(playback);
+    if (this.isOpening && update.reset) this.#startSession(playback);
+    else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(playback);
     // Ticks beyond the end are those of a recorded picture, or of a session that was left as it opened.
     if (update.reset) this.model.ticks = this.model.ticks.filter(({ at }) => at <= playback.until);
     applyUpdate(this.model, update);
     this.traffic = updatedTraffic(this.traffic, update);
     this.furthestTraffic = this.#furthest.take(this.traffic, update.now, playback);
-    if (isSeek && !isArrival) this.resets += 1;
+    if (isSeek && !isArrival && !isTakeover) this.resets += 1;
     this.playback = playback;
     this.now = update.now;
     this.version = this.model.version;
     // Save the position after a seek, in case the page is closed right away.
-    if (isSeek && !this.isKept) this.#savePosition();
+    if (isSeek && !this.isKept && !isSnapshot) this.#savePosition();
     if (update.reset || update.lesson !== undefined) this.lesson = update.lesson;
-    if (!this.isPreviewing) this.#saveIfSolved();
+    if (!this.isPreviewing && !isSnapshot) this.#saveIfSolved();
     if (isSeek) this.missingFiles = [];
     if (update.missingFiles)
       this.missingFiles = [...this.missingFiles.slice(-20), ...update.missingFiles];
@@ -282,8 +298,18 @@ class World {
       offerBugReport(this, update.panic);
     for (const feed of this.feeds) {
       if (update.isJump) feed.jump(update.terminals, isArrival);
-      else feed.update(update.terminals, update.reset);
+      else if (!isTakeover || !feed.continueWith(update.terminals)) feed.update(update.terminals, update.reset);
     }
+  }
+
+  /** Drops the previous session's future ticks and traffic. Those of this one's snapshot stay. */
+  #startSession(playback: Playback): void {
+    const { snapshot } = this;
+    if (!snapshot) this.model.ticks = [];
+    this.#furthest = new FurthestTraffic();
+    if (snapshot?.furthestTraffic)
+      this.#furthest.take(snapshot.furthestTraffic, snapshot.until, { ...playback, isSeeking: false });
+    this.isOpening = false;
   }
 
   /** Saves a solved step at once, before an undo or a rewind can hide it. */
@@ -317,6 +343,7 @@ class World {
   /** Sends an input to the world. The session is saved within a second. */
   async act(input: Input): Promise<void> {
     if (this.notice?.closesOnInput === true) this.notice = undefined;
+    if (this.sessions.held.isHolding) return this.sessions.held.add(input);
     await this.opened;
     this.sessions.keepDemo(input);
     // Remove a share link from the address, since it is now out of date.
@@ -340,15 +367,17 @@ class World {
     if (session !== undefined) download('kubarium-session.json', JSON.stringify(session));
   }
 
-  /** Saves the playback position and, if the page may be about to close, a snapshot. */
-  #savePosition(isLeaving = document.hidden): void {
+  #savePosition(): void {
     if (!this.isOpen || this.isOpening || isGuest()) return;
-    if (isLeaving) this.sessions.flush();
+    this.sessions.keeper.savePosition(positionOf(this, this.#isAutoPaused));
+  }
+
+  /** @param isLeaving whether the page may be about to close. */
+  #savePage(isLeaving: boolean): void {
+    if (isLeaving && !this.isOpening) this.sessions.flush();
     else if (this.isScrubbing) return;
-    const picture = isLeaving
-      ? viewSnapshotOf(this.model, this.playback, this.terminalTexts, this.lesson)
-      : undefined;
-    this.sessions.keeper.savePosition(positionOf(this, this.#isAutoPaused), picture);
+    this.#savePosition();
+    this.sessions.saveView(isLeaving);
   }
 
   play = (): void => this.#report(this.director?.play());

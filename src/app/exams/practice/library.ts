@@ -11,6 +11,7 @@ import {
   type TaskName,
 } from '../../../worker/for-lessons.ts';
 import { runTask } from '../../state/run-task.ts';
+import { cachedExam } from './cached-exam.ts';
 
 const PARSE_LIMIT_MS = 120_000;
 
@@ -36,7 +37,8 @@ const keyOfExam = (id: string, seed: number, stored?: StoredPaper): string =>
  */
 export function loadExam(id: string, seed: number, stored?: StoredPaper): Promise<Exam> {
   const key = keyOfExam(id, seed, stored);
-  const exam = opened.get(key) ?? parseExam(id, seed, stored);
+  const parse = (): Promise<Exam> => parseExam(id, seed, stored);
+  const exam = opened.get(key) ?? (stored?.isRunning ? cachedExam(key, parse) : parse()).then(addTasks);
   opened.set(key, exam);
   exam.catch(() => opened.delete(key));
   return exam;
@@ -56,9 +58,12 @@ async function parseExam(id: string, seed: number, stored?: StoredPaper): Promis
   if (own === undefined) throw new Error(`there is no exam "${id}"`);
   // The worker does not need a result's sessions.
   const asked = stored && { paper: stored.paper, isRunning: stored.isRunning === true };
-  const exam = await runTask('openExam', [{ ...own, ...tasks }, id, seed, asked], PARSE_LIMIT_MS);
+  return runTask('openExam', [{ ...own, ...tasks }, id, seed, asked], PARSE_LIMIT_MS);
+}
+
+function addTasks(exam: Exam): Exam {
   // An attempt on an earlier release has that release's values in its tasks.
-  if (exam.kubernetes === examEntries.find((entry) => entry.id === id)?.kubernetes)
+  if (exam.kubernetes === examEntries.find((entry) => entry.id === exam.id)?.kubernetes)
     for (const task of exam.tasks) examTasks.set(task.module.lesson.id, task);
   return exam;
 }

@@ -6,6 +6,7 @@ import { lessonWorldAt, type Task } from '../../../worker/for-lessons.ts';
 import type { Breakpoint, Pace, SessionFile } from '../../../worker/protocol.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { inTurn } from '../../learning/lesson/route.svelte.ts';
+import { waitUntil } from '../../learning/lesson/perform.ts';
 import { removeDrafts } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';
@@ -61,19 +62,22 @@ export class TaskRunner {
     void inTurn(async () => {
       if (request !== this.#requests) return;
       await this.#close();
-      const inputs = await this.#load(task, isReset).catch(() => undefined);
+      const early = isReset ? undefined : await this.#resumedInputs(task).catch(() => undefined);
+      if (early) {
+        this.#takeConsole(early);
+        if (request === this.#requests) this.ready = task;
+      }
+      const inputs = await this.#load(task, isReset, early !== undefined).catch(() => undefined);
       const isOpen = inputs !== undefined;
       if (isOpen) {
         this.#open = task;
-        this.#outerHistory = shell.editor.history;
-        for (const { editor } of shell.all) editor.history = typedLines(inputs);
-        world.onExamInput = () => void this.#save(true);
+        if (!early) this.#takeConsole(inputs);
         await this.#save();
       }
       if (request !== this.#requests) return;
       this.hasFailed = !isOpen;
-      if (!isOpen) return;
-      for (const { editor } of shell.all) editor.set('');
+      if (!isOpen) return void (this.ready = undefined);
+      if (!early) for (const { editor } of shell.all) editor.set('');
       world.play();
       this.ready = task;
     });
@@ -85,6 +89,21 @@ export class TaskRunner {
     return lessonWorldAt(module.lesson.world, release);
   }
 
+  /** Returns the task's inputs, if the page was reloaded and is replaying the attempt's work. */
+  async #resumedInputs(task: Task): Promise<SessionFile['inputs'] | undefined> {
+    await waitUntil(() => world.isOpen || world.isResuming);
+    if (world.isOpen || world.snapshot === undefined || world.snapshot.at !== undefined) return undefined;
+    const resumed = world.sessions.resumedSlot?.stored?.session;
+    const saved = await loadTaskSession(this.#sitting.attempt, task.id);
+    return saved && isSameWork(resumed, saved) ? saved.inputs : undefined;
+  }
+
+  #takeConsole(inputs: SessionFile['inputs']): void {
+    this.#outerHistory = shell.editor.history;
+    for (const { editor } of shell.all) editor.history = typedLines(inputs);
+    world.onExamInput = () => void this.#save(true);
+  }
+
   async #close(): Promise<void> {
     await this.#save();
     this.#open = undefined;
@@ -94,7 +113,7 @@ export class TaskRunner {
   }
 
   /** Returns the inputs of the work so far; undefined if the task or that work cannot be opened. */
-  async #load(task: Task, isReset: boolean): Promise<SessionFile['inputs'] | undefined> {
+  async #load(task: Task, isReset: boolean, isResumed: boolean): Promise<SessionFile['inputs'] | undefined> {
     const { id } = task.module.lesson;
     const { attempt } = this.#sitting;
     await world.opened;
@@ -109,7 +128,8 @@ export class TaskRunner {
       await deleteDrafts(id);
       await world.sessions.startLessonIn(id, this.worldOf(task));
     } else {
-      if (world.lessonId === id && isSameWork(await exportSession(true), saved))
+      // A resumed session may already have the commands that were typed during its replay.
+      if (world.lessonId === id && ((isResumed && !world.sessions.isNew) || isSameWork(await exportSession(true), saved)))
         return saved.inputs;
       await world.openLesson(id, false, saved);
       // A new cluster in its place must not overwrite the saved one.

@@ -1,5 +1,6 @@
 /** Asks the director what the missed goals have found, while they are on the page. */
 import type { GoalFindings } from '../../../worker/for-lessons.ts';
+import { offerToSnapshot } from '../../session/snapshot-parts.ts';
 import { world } from '../../state/world.svelte.ts';
 import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
 
@@ -23,14 +24,16 @@ export function watchFindings(): { readonly current: GoalFindings } {
 
   $effect(() => {
     void [world.now, world.version];
-    if (world.isOpen && !world.isKept && world.lesson?.goals.some(({ isMet }) => !isMet))
-      timer ??= drawLater(POLL_MS + world.model.pods.size, () => void poll());
-    else latest = undefined;
+    if (world.snapshot) latest = { step: currentStep(), findings: world.snapshot.findings ?? {} };
+    else if (world.isKept || !world.lesson?.goals.some(({ isMet }) => !isMet)) latest = undefined;
+    else if (world.isOpen) timer ??= drawLater(POLL_MS + world.model.pods.size, () => void poll());
   });
   $effect(() => () => clearTimeout(timer));
+  const current = (): GoalFindings => (latest?.step === currentStep() ? latest.findings : {});
+  $effect(() => offerToSnapshot(() => ({ findings: current() })));
   return {
     get current() {
-      return latest?.step === currentStep() ? latest.findings : {};
+      return current();
     },
   };
 }

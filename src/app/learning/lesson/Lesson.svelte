@@ -80,11 +80,14 @@
   $effect(() => {
     if (file === undefined) return undefined;
     void fileStep;
+    // After a reload, the learner may have another file open.
+    const shown = untrack(() => world.snapshot?.editor);
+    const path = shown?.isVisible ? shown.path : file;
     untrack(() =>
       onact({
         id: 'lesson',
         text: file,
-        editor: { path: file, terms: step && quotedTerms(step), staysHidden: isNarrow() },
+        editor: { path, terms: shown ? undefined : step && quotedTerms(step), staysHidden: isNarrow() },
       }),
     );
     return () => {

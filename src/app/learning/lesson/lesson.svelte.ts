@@ -214,6 +214,7 @@ class OpenLesson {
 
   get isInPast(): boolean {
     const { until, isPlaying, isSeeking } = world.playback;
+    if (world.snapshot) return until - (world.snapshot.at ?? until) > PRESENT_MS;
     if (world.isScrubbing) return true;
     return (
       (world.isKept || !isSeeking) && until - world.now > (isPlaying ? PLAYING_MS : PRESENT_MS)

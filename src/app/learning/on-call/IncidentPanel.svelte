@@ -2,6 +2,7 @@
   /** The lesson panel during an incident: the symptom, hints on request, and the way to the report. */
   import '../lesson/lesson.css';
   import { untrack } from 'svelte';
+  import { offerToSnapshot } from '../../session/snapshot-parts.ts';
   import type { Action } from '../../state/actions.ts';
   import { isGuest, isReview } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -30,10 +31,12 @@
   const open = new OpenIncident(untrack(() => id));
   const words = $derived(messages.current);
   const isLoaded = $derived(lesson.module?.lesson.id === id);
-  const step = $derived(isLoaded && open.phase ? lesson.step : undefined);
+  const title = $derived(isLoaded ? lesson.words?.title : world.snapshot?.incident?.title);
+  const step = $derived(open.phase && (isLoaded ? lesson.step : world.snapshot?.incident?.step));
   let isConfirming = $state(false);
 
   $effect(() => void lesson.fetch(id));
+  $effect(() => offerToSnapshot(() => ({ incident: { title, step } })));
 
   function giveUp({ detail }: MouseEvent): void {
     // A double click on "Give up" is no confirmation.
@@ -44,7 +47,7 @@
 </script>
 
 <header class="head">
-  <h2>{(isLoaded && lesson.words?.title) || '…'}</h2>
+  <h2>{title || '…'}</h2>
   <div class="row">
     <PanelPlace back={words.title} onback={() => showCatalogue('on-call')} />
     <button class="button link" onclick={() => void copyIncidentLink(id)}>{words.copyLink}</button>

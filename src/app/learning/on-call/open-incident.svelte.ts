@@ -16,11 +16,12 @@ export class OpenIncident {
   #endedBranch = $state<string>();
   /** Undefined until the incident has begun. */
   readonly phase = $derived(
-    !world.isOpening && world.lesson?.id === this.#id ? incidentPhase(world.lesson) : undefined,
+    (!world.isOpening || world.snapshot) && world.lesson?.id === this.#id ? incidentPhase(world.lesson) : undefined,
   );
   readonly #isOwn = $derived(
     this.phase !== undefined &&
       world.isOpen &&
+      !world.isOpening &&
       !world.sessions.isForeign &&
       !isGuest() &&
       !isReview(),
@@ -39,7 +40,7 @@ export class OpenIncident {
   constructor(id: string) {
     this.#id = id;
     $effect(() => {
-      if (this.phase === 'over') this.#endedBranch = world.playback.branch;
+      if (this.phase === 'over' && !world.isOpening) this.#endedBranch = world.playback.branch;
     });
     const ownPhase = $derived.by(world.holdWhileScrubbing(() => this.#isOwn && this.phase));
     $effect(() => {

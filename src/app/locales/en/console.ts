@@ -10,6 +10,9 @@ export const messages = {
   hasNews: ', new output',
   runIn: (number: number) => `Run in terminal ${number}`,
   runInNew: 'Run in a new terminal',
+  held: (count: number) =>
+    `${count === 1 ? '1 command waits' : `${count} commands wait`} for the cluster. Ctrl+C cancels.`,
+  dropped: 'These commands did not run. Press ↑ to enter them again.',
   opensTerminal: 'opens a second terminal',
   leaves: 'leaves the console',
   ctrlW:

@@ -123,6 +123,7 @@ export const messages = {
   line: (number: number) => `Line ${number}:`,
   closeEditor: 'Close the editor',
   emptyFile: 'This file is empty. Write your manifest here.',
+  savesLater: 'The file is saved when the cluster is ready.',
   applying: 'Applying…',
   revert: 'Revert',
   revertHint: 'Loads the saved file. Ctrl+Z brings your text back.',

@@ -11,6 +11,8 @@ export const messages: typeof english = {
   hasNews: '，有新输出',
   runIn: (number) => `在终端 ${number} 中运行`,
   runInNew: '在新终端中运行',
+  held: (count) => `${count} 条命令正在等待集群就绪。按 Ctrl+C 取消。`,
+  dropped: '这些命令没有执行。按 ↑ 可以重新输入。',
   opensTerminal: '再开一个终端',
   leaves: '离开控制台',
   ctrlW: '在浏览器里，Ctrl+W 会关闭标签页。请改用 Ctrl+Alt+W；在 nano 里搜索可以用 Ctrl+F。',

@@ -111,6 +111,7 @@ export const messages: LessonMessages = {
   line: (number) => `第 ${number} 行：`,
   closeEditor: '关闭编辑器',
   emptyFile: '文件是空的，请在这里编写清单。',
+  savesLater: '集群就绪后会保存文件。',
   applying: '正在应用……',
   revert: '还原',
   revertHint: '载入已保存的文件。按 Ctrl+Z 可以找回你写的内容。',

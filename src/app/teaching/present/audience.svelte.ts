@@ -6,7 +6,7 @@ import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import { panes } from '../../workspace/layout/panes.svelte.ts';
 import { help } from '../../learning/diagnosis/help.svelte.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-import { viewSnapshotOf } from '../../session/view-snapshot.ts';
+import { wholeUpdateOf } from '../../session/view-snapshot.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -127,17 +127,7 @@ class Audience {
 
 /** Returns the whole state as one update, for a window that has just connected. */
 function fullUpdate(): UpdateMessage {
-  const { model, playback, terminalTexts, browser, traffic } = world;
-  const { update } = viewSnapshotOf(model, playback, terminalTexts, world.lesson);
-  return {
-    update: {
-      ...update,
-      flights: model.flights,
-      ...(browser && { browser }),
-      ...(traffic.streams.length > 0 && { traffic }),
-    },
-    playback,
-  };
+  return { update: wholeUpdateOf(world), playback: world.playback };
 }
 
 function readChannelName(): string | undefined {

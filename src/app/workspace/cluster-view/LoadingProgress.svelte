@@ -4,7 +4,6 @@
    * already type in the console, and no input is lost.
    */
   import type { ReplayProgress } from '../../../worker/protocol.ts';
-  import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { workerDownload } from '../../state/worker-download.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -21,7 +20,7 @@
     workerDownload.percent !== undefined || workerDownload.failures > 0,
   );
   /** A new session has nothing to replay, so it shows only that it is starting. */
-  const isStarting = $derived(isLong && isLoading && (world.sessions.isNew || isDownloading));
+  const isStarting = $derived(isLong && isLoading && (world.snapshot ? workerDownload.failures > 0 : world.sessions.isNew || isDownloading));
 
   $effect(() => {
     if (!isBusy) return;
@@ -79,25 +78,9 @@
   {/if}
 </div>
 {#if progress && !isStarting}
-  {@const text = i18n.current.replayed(formatClock(progress.now), formatClock(progress.until))}
-  <div class="way number" class:reopening={isLoading}>
-    <div
-      role="progressbar"
-      aria-label={i18n.current.seeking}
-      aria-valuemin="0"
-      aria-valuemax={Math.round(progress.until)}
-      aria-valuenow={Math.round(progress.now)}
-      aria-valuetext={text}
-    >
-      {text}
-      <div class="rail"><div style:width="{(100 * progress.now) / progress.until}%"></div></div>
-    </div>
-    {#if isLoading}<p aria-hidden="true">{i18n.current.startingType}</p>{/if}
-    {#if world.stall.canCancel && progress}
-      <button class="button" onclick={world.stall.cancelOpening}>{i18n.current.cancel}</button>
-    {/if}
-  </div>
-{:else if world.version === 0 && !isStarting}
+  {#await import('./ReplayLine.svelte') then { default: ReplayLine }}<ReplayLine {progress} />{/await}
+{/if}
+{#if world.version === 0 && !isStarting}
   <div class="opening">{i18n.current.loading}</div>
 {/if}
 

@@ -76,6 +76,7 @@ class Console implements SharedState {
   }
 
   dropSent(): void {
+    world.sessions.held.drop();
     for (const each of this.all) each.dropSent();
   }
 

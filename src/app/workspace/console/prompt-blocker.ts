@@ -18,7 +18,7 @@ export function promptBlocker(feed: Feed = world): PromptBlocker {
   if (feed.isAtPrompt) return last === '> ' ? 'unfinished' : 'running';
   // The prompt of `ssh` or of `kubectl exec -it`.
   if (/[$#] $/.test(last.replaceAll(ESCAPES, ''))) return 'shell';
-  return world.playback.isPlaying ? 'running' : 'paused';
+  return world.playback.isPlaying || world.isResuming ? 'running' : 'paused';
 }
 
 /** Takes the action that brings the prompt back. An open editor is closed without saving. */

@@ -134,6 +134,7 @@ export class ConsoleTerminal {
         this.#prompts = undefined;
         this.sent = [];
       }
+      if (isWhole && world.sessions.held.dropped.length > 0 && !world.isResuming) this.sent = [];
       const hasPrompted = prompts !== this.#prompts && this.feed.isAtPrompt;
       if (this.feed.isAtPrompt) this.#prompts = prompts;
       // After a seek or a new session, the waiting commands no longer apply.
@@ -273,8 +274,15 @@ export class ConsoleTerminal {
     if (action.do === 'send') return this.#send(action.lines);
     if (action.do === 'redraw') this.view?.redraw();
     if (action.do === 'clear') this.view?.clear();
-    if (action.do === 'complete') void this.#completeInOrder();
+    // A replay answers too late for the next keys to wait.
+    if (action.do === 'complete') void (world.isResuming ? this.#complete() : this.#completeInOrder());
     const { terminal } = this.feed;
+    const { held } = world.sessions;
+    if (action.do === 'interrupt' && !world.stall.isStalled && held.cancel(held.linesOf(terminal))) {
+      this.sent = [];
+      this.#finish(undefined);
+      return this.view?.redraw();
+    }
     if (action.do === 'interrupt' || action.do === 'end-of-file') {
       this.view?.redraw();
       const type = action.do;
@@ -290,6 +298,8 @@ export class ConsoleTerminal {
   }
 
   #send(lines: readonly string[], job?: ClickedCommand): void {
+    // The output of a command that is typed ahead cannot be told from that of the one before.
+    if (this.#running) job?.resolve(undefined);
     if (this.feed.isAtPrompt) this.#running ??= { job, output: '' };
     // A shell at its prompt echoes pasted lines one by one, as it reaches them.
     this.sent = [...this.sent, ...(this.feed.isAtPrompt ? lines.slice(0, 1) : lines)];
@@ -303,18 +313,23 @@ export class ConsoleTerminal {
 
   /** Sends a line, unless the lesson forbids it. A forbidden line still enters the history. */
   async #enter(text: string): Promise<void> {
-    const refused = world.lesson?.isRestricted && (await world.director?.refusedIn(text));
+    const check = () => world.lesson?.isRestricted && world.director?.refusedIn(text);
+    // During a replay the line takes its place in the queue first, and is checked there.
+    const { isResuming } = world;
+    let refused = isResuming ? undefined : await check();
     if (refused === undefined) {
       this.#prepared = this.#prepared.then(this.#shared.beforeLine).catch(console.warn);
       await this.#prepared;
       const columns = this.#shared.shown.length > 1 ? (this.view?.columns ?? 0) : 0;
-      return world.act({
+      await world.act({
         type: 'line',
         terminal: this.feed.terminal,
         text,
         ...(columns > 0 && { columns }),
       });
+      if (isResuming) refused = await check();
     }
+    if (refused === undefined) return;
     if (this.feed.isAtPrompt) this.#finish(undefined);
     this.sent = [];
     this.view?.redraw();
@@ -378,9 +393,12 @@ export class ConsoleTerminal {
 
   #next(): void {
     const [job, ...others] = this.waiting;
-    if (job === undefined || !this.#isFree) return;
+    // During a replay, clicked and typed commands wait in one queue.
+    const isHeld = world.isResuming && this.feed.isAtPrompt;
+    if (job === undefined || !(this.#isFree || isHeld)) return;
     this.waiting = others;
     this.#type(job);
+    if (isHeld) this.#finishTyping();
   }
 
   /** Types a command slowly enough to be read. What the learner had typed comes back after it. */

@@ -7,7 +7,7 @@
 
   let { hasSchema = true, children }: { hasSchema?: boolean; children: Snippet } = $props();
 
-  const files = $derived(world.isOpening ? [] : world.openFiles);
+  const files = $derived(world.isOpening && !world.snapshot ? [] : world.openFiles);
   const shown = $derived(shell.active.file ?? files.at(-1));
 </script>
 

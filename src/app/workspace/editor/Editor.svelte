@@ -8,6 +8,7 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { watchDrafts } from '../../session/drafts.ts';
+  import { offerToSnapshot } from '../../session/snapshot-parts.ts';
   import { world } from '../../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand } from './apply.ts';
   import { examEditor } from './exam-editor.svelte.ts';
@@ -39,13 +40,20 @@
 
   /** Real ms between two reads of the file on the laptop. */
   const REFRESH_MS = 700;
+  /** Real ms that the other panes get to show a resumed session, before Monaco blocks the page. */
+  const MONACO_DELAY_MS = 600;
 
   const files = new EditorFiles();
   let host: HTMLElement;
   let compareHost: HTMLElement;
   let editor = $state.raw<ManifestEditor | undefined>();
   let hasFailed = $state(false);
-  let isLoaded = $state(false);
+  let hasDrafts = $state(false);
+  /** Whether a text field has the file until Monaco has loaded. */
+  let hasField = $state(world.isResuming);
+  let field = $state<HTMLTextAreaElement>();
+  let hasSession = $state(world.isResuming);
+  let isComposing = $state(false);
   let message = $state('');
   /** The first syntax error in kubectl's words, where errors are not explained. */
   let diagnostic = $state.raw<Diagnostic | undefined>();
@@ -67,9 +75,13 @@
   /** The terms to scroll to, as soon as their file is in view. */
   let subject = $state.raw<EditorRequest | undefined>();
 
-  const isReady = $derived(isLoaded && (editor !== undefined || hasFailed));
+  const isReady = $derived(hasDrafts && hasSession && (editor !== undefined || hasFailed || hasField));
   const key = $derived(files.key);
   const text = $derived(files.text);
+  const status = $derived.by(() => {
+    if (world.sessions.held.inputs.some(({ type }) => type === 'file')) return messages.current.savesLater;
+    return isApplying ? messages.current.applying : message;
+  });
   const isHelping = $derived(!examEditor.isOn && help.level !== 'none');
   const format = $derived.by((): Format => {
     const found = isOtherText ? 'plaintext' : yamlFormatOf(files.path, text ?? '');
@@ -84,13 +96,15 @@
 
   onMount(() => {
     let isGone = false;
-    void Promise.all([files.load(), world.opened]).then(() => (isLoaded = true));
+    void files.load().then(() => (hasDrafts = true));
+    void world.opened.then(() => (hasSession = true));
     void start().catch((problem: unknown) => {
       hasFailed = true;
       console.warn('the editor could not be loaded', problem);
     });
 
     async function start(): Promise<void> {
+      if (hasField) await new Promise((resolve) => setTimeout(resolve, MONACO_DELAY_MS));
       const { createManifestEditor } = await loadMonaco();
       if (isGone) return;
       editor = createManifestEditor(host, {
@@ -120,13 +134,22 @@
   });
 
   $effect(() => {
+    if (world.sessions.held.dropped.length > 0) message = '';
+  });
+
+  $effect(() => {
     if (world.restores > 0) files.forgetSaved();
+  });
+
+  $effect(() => offerToSnapshot(() => files.toSnapshot(isVisible)));
+  $effect(() => {
+    if (hasDrafts && world.snapshot) files.showSnapshot(world.snapshot);
   });
 
   // Each session has its own files.
   $effect(() => {
     if (world.isOpening) return files.forgetSaved();
-    if (!isReady) return;
+    if (!isReady || world.isResuming) return;
     const before = opened;
     void untrack(() => files.list()).then(() => {
       const isRequested = requested?.path === files.path && requested.lesson === world.lessonId;
@@ -146,7 +169,7 @@
 
   $effect(() => {
     void [key, world.feeds.map((feed) => feed.isAtPrompt), world.resets, world.lesson?.step];
-    if (!isReady || world.isPreviewing) return undefined;
+    if (!isReady || world.isPreviewing || world.isResuming) return undefined;
     const refresh = (): void => void files.refresh();
     untrack(refresh);
     const timer = isVisible ? setInterval(refresh, REFRESH_MS) : undefined;
@@ -164,10 +187,16 @@
     if (isReady && text !== undefined) editor?.open(key, text, files.isReadOnly, format);
   });
 
+  $effect(() => {
+    if (!hasField || !editor || isComposing) return;
+    if (field) editor.takeOver(field);
+    hasField = false;
+  });
+
   $effect(() => editor?.mark(isHelping || examEditor.isOn ? problems.diagnostics : undefined));
 
   $effect(() => {
-    if (!isVisible || text === undefined || subject?.path !== files.path) return;
+    if (!isVisible || !editor || text === undefined || subject?.path !== files.path) return;
     const { terms = [] } = subject;
     subject = undefined;
     void tick().then(() => editor?.scrollToTerms(terms));
@@ -177,7 +206,7 @@
   $effect(() => {
     if (!wantsFocus || !isReady || text === undefined) return;
     wantsFocus = false;
-    void tick().then(() => editor?.focus());
+    void tick().then(() => (field ?? editor)?.focus());
   });
 
   const focus = (): void => void (wantsFocus = true);
@@ -206,7 +235,8 @@
   }
 
   async function save(): Promise<void> {
-    await files.save();
+    if (!world.isResuming) await files.save();
+    else void files.save();
     message = messages.current.saved;
   }
 
@@ -230,7 +260,7 @@
   }
 
   async function apply(): Promise<void> {
-    if (isApplying) return;
+    if (isApplying && !world.isResuming) return;
     isApplying = true;
     answer = undefined;
     leaveComparison();
@@ -277,7 +307,7 @@
   $effect(() => watchDrafts(() => void files.load()));
 </script>
 
-<svelte:window onpagehide={files.store} />
+<svelte:window onpagehide={files.rescue} />
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <section class="editor" aria-label={i18n.current.editor} onkeydown={press}>
@@ -348,20 +378,24 @@
     </button>
   </div>
   <div class="sheets">
-    {#if hasFailed}
+    {#if hasFailed || (hasField && isReady && text !== undefined)}
       <textarea
+ bind:this={field}
+ oncompositionstart={() => (isComposing = true)}
+ oncompositionend={() => (isComposing = false)}
         aria-label="YAML"
         value={text ?? ''}
         readonly={files.isReadOnly}
         spellcheck="false"
         oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
-    {:else if editor === undefined}<p class="opening" role="status">
+    {:else if editor === undefined || (world.isResuming && text === undefined)}<p class="opening" role="status">
         {messages.current.openingEditor}
       </p>{/if}
     <div
       class="sheet"
       bind:this={host}
-      data-ready={isReady && text !== undefined}
+      data-ready={isReady && text !== undefined && (!hasField || hasFailed)}
+      style:visibility={world.isResuming && text === undefined ? 'hidden' : undefined}
       hidden={comparison !== undefined}
     ></div>
     <div class="sheet" bind:this={compareHost} hidden={comparison === undefined}></div>
@@ -372,7 +406,7 @@
   <Status
     {files}
     {answer}
-    message={isApplying ? messages.current.applying : message}
+    message={status}
     slip={comparison ? undefined : isHelping ? problems.diagnostics[0] : diagnostic}
     onfix={editor && problems.fix && !files.isReadOnly ? () => void fix() : undefined}
     ongo={(found) => editor?.goTo(found)}

@@ -3,7 +3,8 @@
  * stored in this browser at once, separately for each lesson, and saved before each command.
  */
 import { SvelteMap } from 'svelte/reactivity';
-import { loadDrafts, saveDraft } from '../../session/drafts.ts';
+import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
+import type { SnapshotParts } from '../../session/snapshot-parts.ts';
 import { world } from '../../state/world.svelte.ts';
 
 const FIRST = 'nginx-deployment.yaml';
@@ -96,6 +97,16 @@ export class EditorFiles {
     return this.#drafts.has(this.#prefix + path);
   }
 
+  /** Returns what a snapshot needs to show the file again. */
+  toSnapshot(isVisible: boolean): SnapshotParts {
+    return { editor: { isVisible, path: this.path, names: this.names, read: this.#read } };
+  }
+
+  /** Takes the laptop's file from a snapshot, until it can be read. Call it after `load`. */
+  showSnapshot({ editor }: SnapshotParts): void {
+    if (editor) ({ path: this.path, names: this.names, read: this.#read } = editor);
+  }
+
   /** Reads the stored drafts. Another tab changes neither the shown text nor a file edited here. */
   async load(): Promise<void> {
     const found = await loadDrafts().catch(() => new Map<string, string>());
@@ -112,7 +123,7 @@ export class EditorFiles {
 
   /** Lists the editable files on the laptop, and the drafts. */
   async list(): Promise<void> {
-    const found = (await world.director?.files()) ?? [];
+    const found = (world.isResuming ? world.snapshot?.editor?.names : await world.director?.files()) ?? [];
     this.names = [...new Set([...found, ...this.#draftPaths])].toSorted();
   }
 
@@ -201,7 +212,9 @@ export class EditorFiles {
   /** Writes the file to the laptop. The draft goes when `refresh` finds it there. */
   async save(): Promise<void> {
     const { path, text } = this;
-    if (text === undefined || this.isReadOnly || text === this.onLaptop) return;
+    if (text === undefined || this.isReadOnly) return;
+    if (world.isResuming) return this.#sendLater(path, text);
+    if (text === this.onLaptop) return;
     await this.#send(path, text);
     await this.refresh();
   }
@@ -212,11 +225,15 @@ export class EditorFiles {
    */
   async saveAll(isInView: boolean): Promise<SaveReport> {
     const report: SaveReport = { saved: [], replaced: [], conflicts: [] };
-    if (world.lesson?.isShown === true || world.isOpening) return report;
+    if (world.lesson?.isShown === true) return report;
+    const paths = (): string[] =>
+      this.#draftPaths.filter((path) => this.#typed.has(this.#prefix + path) || (isInView && path === this.path));
+    if (world.isResuming)
+      for (const path of paths()) void this.#sendLater(path, this.#drafts.get(this.#prefix + path) ?? '');
+    if (world.isResuming || world.isOpening) return report;
     await this.#confirmWrites();
-    for (const path of this.#draftPaths) {
+    for (const path of paths()) {
       const key = this.#prefix + path;
-      if (!this.#typed.has(key) && !(isInView && key === this.key)) continue;
       const found = await world.director?.readFile(path);
       const text = this.#drafts.get(key);
       const pending = this.#pending.get(key);
@@ -233,9 +250,18 @@ export class EditorFiles {
     return report;
   }
 
+  /** Adds a write to the inputs that wait for a replay, unless the file will have that text anyway. */
+  async #sendLater(path: string, text: string): Promise<void> {
+    const last = world.sessions.held.inputs.findLast((each) => each.type === 'file' && each.path === path);
+    const known = path === this.path ? this.onLaptop : undefined;
+    if (text !== (last?.type === 'file' ? last.text : known)) await this.#send(path, text);
+  }
+
   async #send(path: string, text: string): Promise<void> {
     const key = this.#prefix + path;
-    await world.act({ type: 'file', path, text });
+    const input = { type: 'file', path, text } as const;
+    await world.act(input);
+    if (world.sessions.held.dropped.includes(input)) return;
     this.#inherited.delete(key);
     this.#pending.set(key, { path, text, at: await simulatedTime(), resets: world.resets });
   }
@@ -246,6 +272,15 @@ export class EditorFiles {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(this.store, STORE_AFTER_MS);
   }
+
+  /** Stores the drafts while the page closes. */
+  rescue = (): void => {
+    for (const key of this.#unstored) {
+      const text = this.#drafts.get(key);
+      if (text !== undefined) rescueDraft(key, text);
+    }
+    this.store();
+  };
 
   store = (): void => {
     for (const key of this.#unstored) {

@@ -9,13 +9,15 @@ export async function loadMonaco(): Promise<typeof import('./monaco.ts')> {
   // Monaco's menus use the language pack that is loaded before it.
   const packs = import.meta.glob('../../locales/*/monaco.ts');
   await packs[`../../locales/${settings.language}/monaco.ts`]?.();
+  // The editor does not wait for a replay. It gets its schema afterwards.
+  const { isResuming } = world;
   const [module, first] = await Promise.all([
     import('./monaco.ts'),
-    world.director?.schema(),
-    world.opened,
+    isResuming ? undefined : world.opened.then(() => world.director?.schema()),
   ]);
   let release = first?.release;
   module.configure(first?.schema, async () => {
+    await world.opened;
     // If the simulation does not respond, the editor keeps its schema.
     const changed = await world.director?.schema(release).catch(() => undefined);
     release = changed?.release ?? release;

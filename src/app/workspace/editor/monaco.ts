@@ -57,12 +57,13 @@ export function configure(schema: unknown, changedSchema: () => Promise<unknown>
     isKubernetes: true,
     enableSchemaRequest: false,
     format: { enable: false },
-    schemas: schemaSettings(schema),
+    schemas: schema === undefined ? [] : schemaSettings(schema),
   });
   const refresh = async (): Promise<void> => {
     const changed = await changedSchema();
     if (changed !== undefined) await languageServer?.update({ schemas: schemaSettings(changed) });
   };
+  if (schema === undefined) void refresh();
   monaco.editor.onDidCreateEditor((editor) => editor.onDidFocusEditorText(() => void refresh()));
 }
 
@@ -90,6 +91,8 @@ export interface ManifestEditor {
   leaveComparison(): void;
   restyle(): void;
   focus(): void;
+  /** Takes the selection, the scroll position and the focus of a text field with the same text. */
+  takeOver(field: HTMLTextAreaElement): void;
   scrollToTerms(terms: readonly string[]): void;
   /** Moves the cursor to an error. */
   goTo(diagnostic: Diagnostic): void;
@@ -246,6 +249,7 @@ export function createManifestEditor(
     leaveComparison,
     restyle: () => restyle(host),
     focus: () => editor.focus(),
+    takeOver: (field) => takeOver(editor, field),
     scrollToTerms(terms) {
       editor.layout();
       const rows = Math.floor(editor.getLayoutInfo().height / EDITOR_OPTIONS.lineHeight);
@@ -300,6 +304,18 @@ export function createManifestEditor(
       for (const model of models.values()) model.dispose();
     },
   };
+}
+
+function takeOver(editor: monaco.editor.IStandaloneCodeEditor, field: HTMLTextAreaElement): void {
+  const model = editor.getModel();
+  if (model === null) return;
+  const start = model.getPositionAt(field.selectionStart);
+  const end = model.getPositionAt(field.selectionEnd);
+  const [anchor, cursor] = field.selectionDirection === 'backward' ? [end, start] : [start, end];
+  editor.layout();
+  editor.setSelection(monaco.Selection.fromPositions(anchor, cursor));
+  editor.setScrollTop(field.scrollTop);
+  if (document.activeElement === field) editor.focus();
 }
 
 /** Returns the language server's most severe diagnostic, and among those the first in the file. */

@@ -88,6 +88,7 @@ class TypeAhead implements EditorInput {
     clearInterval(this.#timer);
     let [waited, settled] = [0, 0];
     this.#timer = setInterval(() => {
+      if (world.isResuming) return;
       if (world.isOpening) this.#held = [];
       if (this.#hasFile) return;
       waited += POLL_MS;

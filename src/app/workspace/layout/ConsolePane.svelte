@@ -3,6 +3,7 @@
   import { type Snippet, tick } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { shell } from '../console/console.svelte.ts';
   import TerminalConsole from '../console/TerminalConsole.svelte';
@@ -25,6 +26,7 @@
   /** The width in pixels from which two terminals fit side by side. */
   const SPLIT_WIDTH = 800;
 
+  const { held } = world.sessions;
   let plainButton: HTMLElement;
   let width = $state(0);
   $effect(() => {
@@ -96,6 +98,11 @@
         </div>
       {/snippet}
     </TerminalGrid>
+    <div aria-live="polite">
+      {#if (world.isResuming && held.inputs.length > 0) || held.dropped.length > 0}
+        {#await import('../console/HeldCommands.svelte') then { default: HeldCommands }}<HeldCommands />{/await}
+      {/if}
+    </div>
   </div>
 </section>
 

@@ -125,7 +125,7 @@
       <Track onredraw={(drawn) => (axis = drawn)} />
     {/await}
     <div class="narration">
-      {#if !isPresenting && !world.sessions.isDemo && (world.isOpen || world.lesson !== undefined)}
+      {#if !isPresenting && !world.sessions.isDemo && (world.isOpen || world.snapshot || world.lesson)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}
           <Narration bind:isOpen={isListOpen} {isSmall} />
         {/await}

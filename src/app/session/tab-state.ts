@@ -1,0 +1,76 @@
+/** Keeps over a reload what is not in the session yet: unfinished lines, waiting inputs and the open file. */
+import type { Line } from '../../lib/tab-completion.ts';
+import type { Input, SessionFile } from '../../worker/protocol.ts';
+import { world } from '../state/world.svelte.ts';
+import { shell } from '../workspace/console/console.svelte.ts';
+import { isNarrow } from '../workspace/layout/breakpoints.ts';
+import { panes } from '../workspace/layout/panes.svelte.ts';
+import { read, write } from './session-keeper.ts';
+import { collectSnapshotParts } from './snapshot-parts.ts';
+import { decodeChecked, encodeChecked, historyHash } from './view-snapshot.ts';
+
+const KEY = 'kubarium.tab-state';
+const FORMAT = '1';
+
+interface TabState {
+  /** The stored session's key. An untouched cluster is not stored. */
+  readonly key: string | undefined;
+  /** The inputs that it lacks, and its `historyHash` without them. */
+  readonly inputs: readonly Input[];
+  readonly history: number | undefined;
+  /** The line of each terminal, and the terminals' order. */
+  readonly lines: readonly Line[];
+  readonly order: readonly number[];
+  readonly editor: { readonly isVisible: boolean; readonly path?: string | undefined };
+}
+
+export function saveTabState(): void {
+  const { resumedSlot, keeper, held } = world.sessions;
+  const { key, stored } = resumedSlot ?? keeper.slot ?? {};
+  if (stored === undefined && !world.isOpen) return;
+  const inputs = [...held.unsaved, ...held.inputs];
+  const path = panes.editorRequest?.path ?? collectSnapshotParts().editor?.path;
+  const state: TabState = {
+    key: stored && key,
+    inputs,
+    history: stored && inputs.length > 0 ? historyHash(stored.session) : undefined,
+    lines: shell.all.map(({ editor }) => editor.line),
+    order: shell.order,
+    editor: { isVisible: panes.isEditorOpen && world.openFiles.length === 0, path },
+  };
+  write('session', KEY, encodeChecked(state, FORMAT));
+}
+
+/** Restores the state after a reload of an untouched cluster, which has started again. */
+export function restoreUnstored(): void {
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  if (navigation?.type === 'reload' && world.sessions.isNew) restoreTabState();
+}
+
+/** Restores the state that this tab had with a session. A new tab opens the snapshot's file. */
+export function restoreTabState(key?: string, session?: SessionFile): void {
+  const found = decodeChecked(read('session', KEY), FORMAT) as TabState | undefined;
+  const state = found?.key === key ? found : undefined;
+  const { path, isVisible } = (state ?? world.snapshot)?.editor ?? {};
+  // On a phone, the editor would cover the picture.
+  if (isVisible && !isNarrow()) {
+    panes.editorRequest = path === undefined ? {} : { path };
+    panes.isEditorOpen = true;
+  }
+  if (state === undefined) return;
+  const inputs = session && state.history === historyHash(session) ? state.inputs : [];
+  const { held } = world.sessions;
+  held.inputs = [...inputs, ...held.inputs];
+  // The session has changed: by these inputs, or in another tab.
+  if (inputs !== state.inputs) held.dropped = state.inputs.filter((each) => !session || !hasInput(session, each));
+  shell.order = state.order;
+  for (const [index, { text, cursor }] of state.lines.entries()) {
+    const terminal = shell.terminal(index + 1);
+    if (terminal.editor.line.text === '') terminal.editor.set(text, cursor);
+    if (inputs.length > 0) terminal.sent = held.linesOf(terminal.feed.terminal).map((each) => each.text);
+    terminal.view?.redraw();
+  }
+}
+
+const hasInput = ({ inputs }: SessionFile, wanted: Input): boolean =>
+  inputs.some(({ input }) => JSON.stringify(input) === JSON.stringify(wanted));

@@ -1,0 +1,58 @@
+/** The inputs that wait, in order, while a session opens. They never go to another session. */
+import type { Input } from '../../worker/protocol.ts';
+
+type LineInput = Extract<Input, { type: 'line' }>;
+
+export class HeldInputs {
+  isHolding = true;
+  inputs = $state.raw<readonly Input[]>([]);
+  /** The inputs that were released, until the session is saved with them. */
+  unsaved: readonly Input[] = [];
+  /** The inputs that did not run, as when their session did not open. */
+  dropped = $state.raw<readonly Input[]>([]);
+  readonly #waiting: (() => void)[] = [];
+
+  /** Resolves when the input has been sent or dropped. */
+  add(input: Input): Promise<void> {
+    this.inputs = [...this.inputs, input];
+    return new Promise((resolve) => this.#waiting.push(resolve));
+  }
+
+  linesOf(terminal: string): LineInput[] {
+    return this.inputs.filter(
+      (each): each is LineInput => each.type === 'line' && each.terminal === terminal,
+    );
+  }
+
+  /** Takes inputs back. Returns whether there were any. */
+  cancel(inputs: readonly Input[]): boolean {
+    this.inputs = this.inputs.filter((each) => !inputs.includes(each));
+    return inputs.length > 0;
+  }
+
+  drop(): void {
+    if (this.inputs.length > 0) this.dropped = this.inputs;
+    this.inputs = [];
+  }
+
+  /** Drops the lines that the lesson's step does not allow, also those that arrive meanwhile. */
+  async dropForbidden(refusedIn: (line: string) => Promise<string | undefined>): Promise<void> {
+    const { inputs } = this;
+    for (const input of inputs) {
+      if (input.type !== 'line' || (await refusedIn(input.text)) === undefined) continue;
+      this.cancel([input]);
+      this.dropped = [...this.dropped, input];
+    }
+    if (inputs !== this.inputs) await this.dropForbidden(refusedIn);
+  }
+
+  /** Sends all inputs at once, so that a save has all or none of them. */
+  async release(send: (input: Input) => Promise<void>): Promise<void> {
+    if (!this.isHolding) return;
+    const waiting = this.#waiting.splice(0);
+    this.isHolding = false;
+    [this.unsaved, this.inputs] = [this.inputs, []];
+    await Promise.all(this.unsaved.map(send));
+    for (const resolve of waiting) resolve();
+  }
+}

@@ -1,0 +1,46 @@
+<script lang="ts">
+  /** Says that commands wait for the session, or lists those that did not run. It takes no row. */
+  import type { Input } from '../../../worker/protocol.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { messages } from './messages.ts';
+
+  const { held } = world.sessions;
+  const commandsIn = (inputs: readonly Input[]): string[] =>
+    inputs.flatMap((each) => (each.type === 'line' && each.text.trim() ? [each.text] : []));
+  const count = $derived(commandsIn(held.inputs).length);
+  const dropped = $derived(commandsIn(held.dropped));
+</script>
+
+{#if count > 0}
+  <div class="held">{messages.current.held(count)}</div>
+{:else if dropped.length > 0}
+  <div class="held">
+    {messages.current.dropped}
+    <button class="button" onclick={() => (held.dropped = [])}>{i18n.current.close}</button>
+    <pre>{dropped.join('\n')}</pre>
+  </div>
+{/if}
+
+<style>
+  .held {
+    position: absolute;
+    top: 4px;
+    right: 16px;
+    max-width: calc(100% - 28px);
+    max-height: 60%;
+    padding: 3px 10px;
+    overflow: auto;
+    border: 1px solid var(--hairline);
+    border-left: 3px solid var(--warning);
+    background: var(--raised);
+    font-size: var(--type-small);
+    z-index: 12;
+  }
+  pre {
+    margin: 0;
+    font-family: var(--mono);
+    white-space: pre-wrap;
+    user-select: text;
+  }
+</style>
