@@ -15,6 +15,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   idle-fleet    memory and speed of 50 times --nodes
   peer          100, 300 and 700 Pods (or --pods) here and in Webernetes; needs a clone
   pods          --pods on --nodes real machines
+  reload *      until each pane is readable after a reload; needs npm run build and Chromium
   reopen *      reopening the session on the page; needs npm run build and Chromium
   seek *        clicks and a drag on the timeline after --minutes, and the memory; needs the same
   waits *       waits-lesson: the next lesson, a step's restart; waits-exam: the hand-in; needs the same

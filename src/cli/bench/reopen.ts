@@ -34,7 +34,7 @@ export function measureReopening(
     const page = await context.newPage();
     // The page plays the session once, and stores it with its own record.
     await openStoredSession(page, url, typedSession(minutes));
-    while (!(await page.evaluate(hasRecord, tab))) await page.waitForTimeout(500);
+    await waitForRecord(page);
     const times: number[] = [];
     for (let i = 0; i < reloads; i += 1) times.push(await reloadMs(page));
     const name = `reopen ${minutes} min on the page`;
@@ -52,6 +52,11 @@ export async function openStoredSession(
   await page.goto(`${url}sw.js`);
   await page.evaluate(store, { tab, session: session as unknown });
   await page.goto(`${url}?lang=en`);
+}
+
+/** Waits until the page has replayed that session and stored it again. */
+export async function waitForRecord(page: Page): Promise<void> {
+  while (!(await page.evaluate(hasRecord, tab))) await page.waitForTimeout(500);
 }
 
 /** Returns a session in which the commands are typed into the console. */

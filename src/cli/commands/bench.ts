@@ -26,6 +26,7 @@ import {
 import { measureLessonChecks } from '../bench/lessons.ts';
 import { measureLessonLinks } from '../bench/lesson-links.ts';
 import { measureLiveFigures } from '../bench/live-figures.ts';
+import { measureReload } from '../bench/reload.ts';
 import { measureReopening } from '../bench/reopen.ts';
 import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
@@ -71,6 +72,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'first Pod': (bareMs) => measureFirstPod('dist', bareMs),
   seek: (_, options) => measureSeek(options),
   axe: () => measureAccessibility('dist'),
+  reload: (_, options) => measureReload(options),
   reopen: async (_, { baseline, minutes, runs: reloads }) =>
     withBaselineRows(
       await measureReopening('.', { minutes, reloads }),
