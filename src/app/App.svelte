@@ -146,11 +146,7 @@
     {/snippet}
     {#snippet editor()}<EditorPane />{/snippet}
     {#snippet main()}
-      <div
-        id="pane-main"
-        role="tabpanel"
-        aria-labelledby="tab-{panes.main}"
-      >
+      <div id="pane-main" role="tabpanel" aria-labelledby="tab-{panes.main}">
         <MainPane
           bind:this={mainPane}
           view={panes.main}

@@ -272,7 +272,8 @@ test('the console and the editor follow a theme change, even while hidden', asyn
 async function openEditor(page: Page): Promise<void> {
   await openHeld(page);
   // A second tab has it open from its start, if the first has stored that.
-  if (await page.locator('[data-pane=editor]').isHidden()) await page.locator('#toggle-editor').click();
+  if (await page.locator('[data-pane=editor]').isHidden())
+    await page.locator('#toggle-editor').click();
   await expect(page.locator('.sheets .sheet').first()).toHaveAttribute('data-ready', 'true');
 }
 

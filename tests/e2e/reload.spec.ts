@@ -46,7 +46,7 @@ test('what is typed during a replay survives another reload, and runs once and i
   await page.keyboard.press('Control+c');
   await startCommand(page, 'echo one >> log');
   await field.fill('{apiVersion: v1, kind: ConfigMap, metadata: {name: meanwhile}}');
-  await page.getByRole('button', { name: 'Apply' }).click();
+  await page.getByRole('button', { name: 'Apply', exact: true }).click();
   await startCommand(page, 'kubectl get configmap meanwhile -o name >> log');
   await page.keyboard.insertText('echo $(cat');
   await expect(page.getByText('3 commands wait')).toBeVisible();
@@ -54,7 +54,8 @@ test('what is typed during a replay survives another reload, and runs once and i
   await page.reload();
   await expect(page.getByText('3 commands wait')).toBeVisible();
   await expectConsole('echo $(cat');
-  await field.press('End');
+  await field.press('ControlOrMeta+a');
+  await field.press('ArrowRight');
   await page.keyboard.insertText(' # a');
   startMonaco();
   await expect(page.locator('.monaco-editor.focused')).toBeVisible();

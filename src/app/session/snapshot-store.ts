@@ -9,7 +9,9 @@ const READ_LIMIT_MS = 1_000;
 
 let opening: Promise<IDBPDatabase> | undefined;
 
-async function run<Result>(use: (db: IDBPDatabase) => Promise<Result>): Promise<Result | undefined> {
+async function run<Result>(
+  use: (db: IDBPDatabase) => Promise<Result>,
+): Promise<Result | undefined> {
   try {
     opening ??= openDB(storageKey('kubarium.snapshots'), 1, {
       upgrade: (db) => void db.createObjectStore(STORE).createIndex('savedAt', 'savedAt'),

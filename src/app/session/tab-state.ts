@@ -62,12 +62,14 @@ export function restoreTabState(key?: string, session?: SessionFile): void {
   const { held } = world.sessions;
   held.inputs = [...inputs, ...held.inputs];
   // The session has changed: by these inputs, or in another tab.
-  if (inputs !== state.inputs) held.dropped = state.inputs.filter((each) => !session || !hasInput(session, each));
+  if (inputs !== state.inputs)
+    held.dropped = state.inputs.filter((each) => !session || !hasInput(session, each));
   shell.order = state.order;
   for (const [index, { text, cursor }] of state.lines.entries()) {
     const terminal = shell.terminal(index + 1);
     if (terminal.editor.line.text === '') terminal.editor.set(text, cursor);
-    if (inputs.length > 0) terminal.sent = held.linesOf(terminal.feed.terminal).map((each) => each.text);
+    if (inputs.length > 0)
+      terminal.sent = held.linesOf(terminal.feed.terminal).map((each) => each.text);
     terminal.view?.redraw();
   }
 }

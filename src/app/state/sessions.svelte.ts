@@ -300,7 +300,11 @@ export class Sessions {
     if (wanted === undefined) await this.#open(fresh, slot);
     else {
       const session = checkSession(wanted);
-      const refusal = isRefusal(session) ? session : await this.#reopen(session, { slot, session }, (shown) => this.#open({ session: shown, lesson }, slot));
+      const refusal = isRefusal(session)
+        ? session
+        : await this.#reopen(session, { slot, session }, (shown) =>
+            this.#open({ session: shown, lesson }, slot),
+          );
       if (refusal !== undefined) {
         this.#reportUnopened(wanted, refusal);
         await this.#open(fresh, newSlot(slot.key));

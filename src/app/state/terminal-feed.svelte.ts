@@ -30,7 +30,13 @@ export class TerminalFeed {
   get whole(): TerminalText {
     const { terminal, transcript, isAtPrompt, command } = this;
     const prompts = this.#prompts;
-    return { terminal, text: transcript, isAtPrompt, command, ...(prompts !== undefined && { prompts }) };
+    return {
+      terminal,
+      text: transcript,
+      isAtPrompt,
+      command,
+      ...(prompts !== undefined && { prompts }),
+    };
   }
 
   /** Takes this terminal's part of an update. After a reset without one, it is closed. */

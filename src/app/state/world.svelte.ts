@@ -298,7 +298,8 @@ class World {
       offerBugReport(this, update.panic);
     for (const feed of this.feeds) {
       if (update.isJump) feed.jump(update.terminals, isArrival);
-      else if (!isTakeover || !feed.continueWith(update.terminals)) feed.update(update.terminals, update.reset);
+      else if (!isTakeover || !feed.continueWith(update.terminals))
+        feed.update(update.terminals, update.reset);
     }
   }
 
@@ -308,7 +309,10 @@ class World {
     if (!snapshot) this.model.ticks = [];
     this.#furthest = new FurthestTraffic();
     if (snapshot?.furthestTraffic)
-      this.#furthest.take(snapshot.furthestTraffic, snapshot.until, { ...playback, isSeeking: false });
+      this.#furthest.take(snapshot.furthestTraffic, snapshot.until, {
+        ...playback,
+        isSeeking: false,
+      });
     this.isOpening = false;
   }
 

@@ -26,7 +26,10 @@ const sandboxParts: Parts = {
   typing: ['.xterm-rows', letter],
   open: ['[data-open=true]', ''],
 };
-const partsOf = { sandbox: sandboxParts, lesson: { task: ['.goals li', ''], ...sandboxParts } } as const;
+const partsOf = {
+  sandbox: sandboxParts,
+  lesson: { task: ['.goals li', ''], ...sandboxParts },
+} as const;
 
 export async function measureReload(options: BenchOptions): Promise<readonly Measurement[]> {
   const rows: Measurement[] = [];
@@ -78,7 +81,9 @@ async function startLesson(browser: Browser, url: string): Promise<SessionFile> 
   const page = await newPage(browser);
   await page.goto(`${url}?lang=en#lesson=${lesson}`);
   await page.locator('[data-open=true]').waitFor({ state: 'attached' });
-  const json = await page.evaluate(async () => JSON.stringify(await kubarium.world.director.export()));
+  const json = await page.evaluate(async () =>
+    JSON.stringify(await kubarium.world.director.export()),
+  );
   await page.close();
   const { record: _record, at: _at, ...session } = JSON.parse(json) as SessionFile;
   return session;
@@ -88,8 +93,15 @@ async function startLesson(browser: Browser, url: string): Promise<SessionFile> 
 function withWork(work: SessionFile, start: SessionFile | undefined): SessionFile {
   const from = (work.inputs[0]?.at ?? 0) - 1_000;
   const shift = Math.max(0, (start?.until ?? 0) - from);
-  const added = [{ at: from, input: file }, ...work.inputs].map((each) => ({ ...each, at: each.at + shift }));
-  return { ...(start ?? work), inputs: [...(start?.inputs ?? []), ...added], until: work.until + shift };
+  const added = [{ at: from, input: file }, ...work.inputs].map((each) => ({
+    ...each,
+    at: each.at + shift,
+  }));
+  return {
+    ...(start ?? work),
+    inputs: [...(start?.inputs ?? []), ...added],
+    until: work.until + shift,
+  };
 }
 
 /** Opens the editor, unless the page has opened it itself. */
@@ -100,7 +112,8 @@ async function showEditor(page: Page): Promise<void> {
 }
 
 async function reload(page: Page, parts: readonly string[]): Promise<Record<string, number>> {
-  const waitFor = (part: string) => page.waitForFunction((name) => name in shownAt, part, { polling: 20 });
+  const waitFor = (part: string) =>
+    page.waitForFunction((name) => name in shownAt, part, { polling: 20 });
   // The session is saved, and the computer comes to rest.
   await page.waitForTimeout(3_000);
   await page.reload({ waitUntil: 'commit' });

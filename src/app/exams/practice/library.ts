@@ -38,7 +38,8 @@ const keyOfExam = (id: string, seed: number, stored?: StoredPaper): string =>
 export function loadExam(id: string, seed: number, stored?: StoredPaper): Promise<Exam> {
   const key = keyOfExam(id, seed, stored);
   const parse = (): Promise<Exam> => parseExam(id, seed, stored);
-  const exam = opened.get(key) ?? (stored?.isRunning ? cachedExam(key, parse) : parse()).then(addTasks);
+  const exam =
+    opened.get(key) ?? (stored?.isRunning ? cachedExam(key, parse) : parse()).then(addTasks);
   opened.set(key, exam);
   exam.catch(() => opened.delete(key));
   return exam;

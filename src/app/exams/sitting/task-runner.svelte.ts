@@ -92,7 +92,8 @@ export class TaskRunner {
   /** Returns the task's inputs, if the page was reloaded and is replaying the attempt's work. */
   async #resumedInputs(task: Task): Promise<SessionFile['inputs'] | undefined> {
     await waitUntil(() => world.isOpen || world.isResuming);
-    if (world.isOpen || world.snapshot === undefined || world.snapshot.at !== undefined) return undefined;
+    if (world.isOpen || world.snapshot === undefined || world.snapshot.at !== undefined)
+      return undefined;
     const resumed = world.sessions.resumedSlot?.stored?.session;
     const saved = await loadTaskSession(this.#sitting.attempt, task.id);
     return saved && isSameWork(resumed, saved) ? saved.inputs : undefined;
@@ -113,7 +114,11 @@ export class TaskRunner {
   }
 
   /** Returns the inputs of the work so far; undefined if the task or that work cannot be opened. */
-  async #load(task: Task, isReset: boolean, isResumed: boolean): Promise<SessionFile['inputs'] | undefined> {
+  async #load(
+    task: Task,
+    isReset: boolean,
+    isResumed: boolean,
+  ): Promise<SessionFile['inputs'] | undefined> {
     const { id } = task.module.lesson;
     const { attempt } = this.#sitting;
     await world.opened;
@@ -129,7 +134,10 @@ export class TaskRunner {
       await world.sessions.startLessonIn(id, this.worldOf(task));
     } else {
       // A resumed session may already have the commands that were typed during its replay.
-      if (world.lessonId === id && ((isResumed && !world.sessions.isNew) || isSameWork(await exportSession(true), saved)))
+      if (
+        world.lessonId === id &&
+        ((isResumed && !world.sessions.isNew) || isSameWork(await exportSession(true), saved))
+      )
         return saved.inputs;
       await world.openLesson(id, false, saved);
       // A new cluster in its place must not overwrite the saved one.

@@ -87,7 +87,11 @@
       onact({
         id: 'lesson',
         text: file,
-        editor: { path, terms: shown ? undefined : step && quotedTerms(step), staysHidden: isNarrow() },
+        editor: {
+          path,
+          terms: shown ? undefined : step && quotedTerms(step),
+          staysHidden: isNarrow(),
+        },
       }),
     );
     return () => {

@@ -16,7 +16,9 @@ export class OpenIncident {
   #endedBranch = $state<string>();
   /** Undefined until the incident has begun. */
   readonly phase = $derived(
-    (!world.isOpening || world.snapshot) && world.lesson?.id === this.#id ? incidentPhase(world.lesson) : undefined,
+    (!world.isOpening || world.snapshot) && world.lesson?.id === this.#id
+      ? incidentPhase(world.lesson)
+      : undefined,
   );
   readonly #isOwn = $derived(
     this.phase !== undefined &&

@@ -20,7 +20,11 @@
     workerDownload.percent !== undefined || workerDownload.failures > 0,
   );
   /** A new session has nothing to replay, so it shows only that it is starting. */
-  const isStarting = $derived(isLong && isLoading && (world.snapshot ? workerDownload.failures > 0 : world.sessions.isNew || isDownloading));
+  const isStarting = $derived(
+    isLong &&
+      isLoading &&
+      (world.snapshot ? workerDownload.failures > 0 : world.sessions.isNew || isDownloading),
+  );
 
   $effect(() => {
     if (!isBusy) return;
@@ -78,7 +82,9 @@
   {/if}
 </div>
 {#if progress && !isStarting}
-  {#await import('./ReplayLine.svelte') then { default: ReplayLine }}<ReplayLine {progress} />{/await}
+  {#await import('./ReplayLine.svelte') then { default: ReplayLine }}<ReplayLine
+      {progress}
+    />{/await}
 {/if}
 {#if world.version === 0 && !isStarting}
   <div class="opening">{i18n.current.loading}</div>

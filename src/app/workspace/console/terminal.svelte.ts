@@ -275,10 +275,15 @@ export class ConsoleTerminal {
     if (action.do === 'redraw') this.view?.redraw();
     if (action.do === 'clear') this.view?.clear();
     // A replay answers too late for the next keys to wait.
-    if (action.do === 'complete') void (world.isResuming ? this.#complete() : this.#completeInOrder());
+    if (action.do === 'complete')
+      void (world.isResuming ? this.#complete() : this.#completeInOrder());
     const { terminal } = this.feed;
     const { held } = world.sessions;
-    if (action.do === 'interrupt' && !world.stall.isStalled && held.cancel(held.linesOf(terminal))) {
+    if (
+      action.do === 'interrupt' &&
+      !world.stall.isStalled &&
+      held.cancel(held.linesOf(terminal))
+    ) {
       this.sent = [];
       this.#finish(undefined);
       return this.view?.redraw();

@@ -75,11 +75,14 @@
   /** The terms to scroll to, as soon as their file is in view. */
   let subject = $state.raw<EditorRequest | undefined>();
 
-  const isReady = $derived(hasDrafts && hasSession && (editor !== undefined || hasFailed || hasField));
+  const isReady = $derived(
+    hasDrafts && hasSession && (editor !== undefined || hasFailed || hasField),
+  );
   const key = $derived(files.key);
   const text = $derived(files.text);
   const status = $derived.by(() => {
-    if (world.sessions.held.inputs.some(({ type }) => type === 'file')) return messages.current.savesLater;
+    if (world.sessions.held.inputs.some(({ type }) => type === 'file'))
+      return messages.current.savesLater;
     return isApplying ? messages.current.applying : message;
   });
   const isHelping = $derived(!examEditor.isOn && help.level !== 'none');
@@ -380,15 +383,18 @@
   <div class="sheets">
     {#if hasFailed || (hasField && isReady && text !== undefined)}
       <textarea
- bind:this={field}
- oncompositionstart={() => (isComposing = true)}
- oncompositionend={() => (isComposing = false)}
+        bind:this={field}
+        oncompositionstart={() => (isComposing = true)}
+        oncompositionend={() => (isComposing = false)}
         aria-label="YAML"
         value={text ?? ''}
         readonly={files.isReadOnly}
         spellcheck="false"
         oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
-    {:else if editor === undefined || (world.isResuming && text === undefined)}<p class="opening" role="status">
+    {:else if editor === undefined || (world.isResuming && text === undefined)}<p
+        class="opening"
+        role="status"
+      >
         {messages.current.openingEditor}
       </p>{/if}
     <div

@@ -123,7 +123,8 @@ export class EditorFiles {
 
   /** Lists the editable files on the laptop, and the drafts. */
   async list(): Promise<void> {
-    const found = (world.isResuming ? world.snapshot?.editor?.names : await world.director?.files()) ?? [];
+    const found =
+      (world.isResuming ? world.snapshot?.editor?.names : await world.director?.files()) ?? [];
     this.names = [...new Set([...found, ...this.#draftPaths])].toSorted();
   }
 
@@ -227,9 +228,12 @@ export class EditorFiles {
     const report: SaveReport = { saved: [], replaced: [], conflicts: [] };
     if (world.lesson?.isShown === true) return report;
     const paths = (): string[] =>
-      this.#draftPaths.filter((path) => this.#typed.has(this.#prefix + path) || (isInView && path === this.path));
+      this.#draftPaths.filter(
+        (path) => this.#typed.has(this.#prefix + path) || (isInView && path === this.path),
+      );
     if (world.isResuming)
-      for (const path of paths()) void this.#sendLater(path, this.#drafts.get(this.#prefix + path) ?? '');
+      for (const path of paths())
+        void this.#sendLater(path, this.#drafts.get(this.#prefix + path) ?? '');
     if (world.isResuming || world.isOpening) return report;
     await this.#confirmWrites();
     for (const path of paths()) {
@@ -252,7 +256,9 @@ export class EditorFiles {
 
   /** Adds a write to the inputs that wait for a replay, unless the file will have that text anyway. */
   async #sendLater(path: string, text: string): Promise<void> {
-    const last = world.sessions.held.inputs.findLast((each) => each.type === 'file' && each.path === path);
+    const last = world.sessions.held.inputs.findLast(
+      (each) => each.type === 'file' && each.path === path,
+    );
     const known = path === this.path ? this.onLaptop : undefined;
     if (text !== (last?.type === 'file' ? last.text : known)) await this.#send(path, text);
   }

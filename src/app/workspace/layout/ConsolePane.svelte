@@ -100,7 +100,8 @@
     </TerminalGrid>
     <div aria-live="polite">
       {#if (world.isResuming && held.inputs.length > 0) || held.dropped.length > 0}
-        {#await import('../console/HeldCommands.svelte') then { default: HeldCommands }}<HeldCommands />{/await}
+        {#await import('../console/HeldCommands.svelte') then { default: HeldCommands }}<HeldCommands
+          />{/await}
       {/if}
     </div>
   </div>

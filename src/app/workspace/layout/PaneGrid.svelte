@@ -4,7 +4,6 @@
   import { world } from '../../state/world.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import { isNarrow } from './breakpoints.ts';
-  import Divider from './Divider.svelte';
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
 
@@ -30,7 +29,7 @@
     {@render content[pane]()}
   </div>
   {#if pane !== 'main' && areas[pane] && !isNarrow() && !(panes.isPresenting && pane === 'console')}
-    <Divider {pane} />
+    {#await import('./Divider.svelte') then { default: Divider }}<Divider {pane} />{/await}
   {/if}
 {/snippet}
 
