@@ -52,11 +52,16 @@ export class SessionKeeper {
   #lock: { readonly key: string; readonly held: ReturnType<typeof lock> } | undefined;
   #saving: Promise<unknown> = Promise.resolve();
 
+  /** Whether this browser has had a session before. */
+  get isReturning(): boolean {
+    return (read('session', TAB_KEY) ?? read('local', MOMENT_KEY)) !== undefined;
+  }
+
   /** Returns the session to resume, at the time at which it was left. */
   async find(): Promise<ResumedSession | undefined> {
     const ownKey = read('session', TAB_KEY);
     // A first visit: there is no need to wait for the store.
-    if (ownKey === undefined && read('local', MOMENT_KEY) === undefined) return undefined;
+    if (!this.isReturning) return undefined;
     const own = ownKey === undefined ? undefined : await slotOf(ownKey);
     if (own?.stored !== undefined) return withSavedPosition(own);
     const [key, stored] = [...(await loadSessions())].find(([each]) => !isForeignKey(each)) ?? [];

@@ -149,6 +149,7 @@ export class Sessions {
 
   /** Opens the session from the address or the store, or else a new one. */
   async openFirst(): Promise<void> {
+    if (this.keeper.isReturning) void this.#loadReopening();
     const found = await this.keeper.find();
     const asked = this.keeper.newlyAskedWorld();
     if (location.hash.startsWith('#s=') && (await this.#openLink())) return;

@@ -249,6 +249,7 @@ class World {
   }
 
   async restartStep(): Promise<void> {
+    await this.opened;
     await this.director?.restartStep();
     this.sessions.saveSoon();
   }
@@ -409,6 +410,7 @@ class World {
   undo = async (): Promise<void> => {
     const { playback, now } = this;
     if (!playback.canUndo || this.sessions.isDemo) return;
+    await this.opened;
     const undone = await this.director?.undo();
     this.sessions.saveSoon();
     if (undone === undefined) return;

@@ -88,5 +88,6 @@ export class OpenIncident {
 }
 
 async function returnToPresent(): Promise<void> {
+  await world.opened;
   if (lesson.isInPast) await world.director?.seek(Infinity);
 }
