@@ -39,7 +39,7 @@ function synchronize(page: Page): Promise<Status> {
     const { world } = kubarium;
     await world.opened;
     // Until the world has caught up with kept views, `stats` has the time that was left.
-    while (world.playback.isKept) await pause();
+    while (world.playback.isKept && world.playback.isSeeking) await pause();
     const { resets } = world;
     const { now = 0 } = await world.director.stats();
     const isBehind = (): boolean => world.now < now && world.resets === resets;
@@ -81,7 +81,8 @@ export async function advance(page: Page, ms: number): Promise<void> {
 async function play(page: Page, ms: number): Promise<void> {
   await page.evaluate(async (allowed) => {
     const { world } = kubarium;
-    while (world.playback.isKept) await new Promise((resolve) => setTimeout(resolve, 10));
+    while (world.playback.isKept && world.playback.isSeeking)
+      await new Promise((resolve) => setTimeout(resolve, 10));
     const { resets, playback, director } = world;
     const { now = 0 } = await director.stats();
     // In this order: a breakpoint that is hit between the two calls must not be resumed.

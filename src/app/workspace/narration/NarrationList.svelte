@@ -18,6 +18,8 @@
 
   /** The minimum interval between updates in real ms, so that bursts do not render every frame. */
   const REFRESH_MS = 80;
+  /** The same during a drag of the timeline, where each update replaces most sentences. */
+  const SCRUB_MS = 120;
   /** With many Pods the counts change all the time, so each Pod adds to it, up to this much. */
   const CROWD_MS = 400;
   /**
@@ -34,17 +36,20 @@
   const newestOfCluster = $derived(activities.findLast(({ by }) => by !== 'visitors'));
   let timer: ReturnType<typeof setTimeout> | undefined;
   $effect(() => {
-    void world.version;
-    void world.lesson;
-    if (world.isPreviewing) {
-      activities = visibleNarration().slice(-PREVIEWED);
-      return;
-    }
-    timer ??= drawLater(REFRESH_MS + Math.min(CROWD_MS, world.model.pods.size), () => {
+    void [world.version, world.lesson, world.isPreviewing];
+    const interval = world.isScrubbing ? SCRUB_MS : REFRESH_MS;
+    // A click on the timeline is shown at once.
+    if (world.isKept && !world.isScrubbing) refresh();
+    timer ??= drawLater(interval + Math.min(CROWD_MS, world.model.pods.size), () => {
       timer = undefined;
-      if (!world.isPreviewing) activities = visibleNarration();
+      refresh();
     });
   });
+
+  function refresh(): void {
+    const all = visibleNarration();
+    activities = world.isPreviewing ? all.slice(-PREVIEWED) : all;
+  }
 
   let list = $state<HTMLElement>();
   /** Whether the list follows new sentences. False once the user scrolls back. */
