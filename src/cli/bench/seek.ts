@@ -1,5 +1,4 @@
 /** Measures clicks and a drag on the page's timeline after a long session, and the page's memory. */
-import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright';
 import type { Director, Playback } from '../../worker/protocol.ts';
