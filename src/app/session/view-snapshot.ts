@@ -1,4 +1,4 @@
-/** What the page showed of a session. A returning user reads it while the session is replayed. */
+/** A snapshot of a session's views. A returning user reads it while the session is replayed. */
 import { fnv1a } from '../../kernel/fnv.ts';
 import type { SceneModel } from '../../scene/model.ts';
 import type {

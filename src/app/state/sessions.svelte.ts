@@ -33,7 +33,6 @@ import {
   slotOfLesson,
 } from '../session/session-slots.ts';
 import { hasUnstoredSessions } from '../session/store.ts';
-import type * as Reopening from '../session/reopening.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
 import { HeldInputs } from './held-inputs.svelte.ts';
 import { continues, hasWork } from '../session/work.ts';
@@ -67,6 +66,18 @@ interface SessionHost {
   readonly onWorkSaved: () => void;
 }
 
+/** The code that stores and restores the page's views. It loads on demand. */
+interface Reopening {
+  findSnapshot(
+    session: SessionFile,
+    found: ResumedSession,
+  ): Promise<{ readonly session: SessionFile; readonly snapshot: ViewSnapshot } | undefined>;
+  saveSnapshot(isLeaving: boolean): void;
+  saveTabState(): void;
+  restoreTabState(key: string, session: SessionFile): void;
+  restoreUnstored(): void;
+}
+
 export class Sessions {
   isOpen = $state(false);
   /** Whether another session was requested and its first update has not arrived. */
@@ -75,7 +86,7 @@ export class Sessions {
   resumedSlot = $state.raw<SessionSlot>();
   snapshot = $state.raw<ViewSnapshot>();
   readonly held = new HeldInputs();
-  #reopening: typeof Reopening | undefined;
+  #reopening: Reopening | undefined;
   /** The number of changes to the session's work, and how many of them are saved. */
   #changes = 0;
   #savedChanges = 0;
@@ -130,7 +141,7 @@ export class Sessions {
     return this.#changes !== this.#savedChanges;
   }
 
-  async #loadReopening(): Promise<typeof Reopening | undefined> {
+  async #loadReopening(): Promise<Reopening | undefined> {
     return (this.#reopening ??= await import('../session/reopening.ts').catch(() => undefined));
   }
 

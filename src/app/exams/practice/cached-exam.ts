@@ -3,7 +3,7 @@ import { fnv1a } from '../../../kernel/fnv.ts';
 import type { Exam } from '../../../worker/for-lessons.ts';
 import { loadSnapshot, storeSnapshot } from '../../session/snapshot-store.ts';
 
-/** It covers this chunk's URL, so that another build parses the exam itself. */
+/** The checksum covers this chunk's URL, so that another build parses the exam itself. */
 const checksumOf = (exam: Exam): number => fnv1a(import.meta.url + JSON.stringify(exam));
 
 export async function cachedExam(key: string, parse: () => Promise<Exam>): Promise<Exam> {

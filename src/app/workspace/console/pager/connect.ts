@@ -6,13 +6,16 @@ import type { ConsoleTerminal } from '../terminal.svelte.ts';
 import { tintLabels } from '../tint.ts';
 import { Paging } from './paging.ts';
 
+/** After a reload, writing more characters than this would delay the other panes. */
+const LONG_TEXT = 20_000;
+
 const tint = (text: string): string => tintLabels(text, world.model.pods.values());
 
 export const connectPaging = (terminal: ConsoleTerminal, screen: Screen): Paging =>
   new Paging({
     size: () => screen,
     write(text, isWhole) {
-      if (isWhole && world.isPreviewing)
+      if (isWhole && (world.isPreviewing || (!world.isOpen && text.length > LONG_TEXT)))
         screen.preview(tint(lastLines(text, screen.rows)), () => tint(text));
       else screen.write(tint(text), isWhole);
       terminal.view?.redraw();
