@@ -246,6 +246,7 @@ class World {
     this.#report(moved);
     await moved?.catch(() => undefined);
     this.sessions.saveSoon();
+    this.sessions.flush();
   }
 
   async restartStep(): Promise<void> {

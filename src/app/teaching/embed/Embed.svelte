@@ -112,6 +112,8 @@
           return world.sessions.isForeign
             ? 'the open session is not the learner’s own'
             : 'no lesson is open';
+        // The host may close the frame now, and expects this browser to have the same work.
+        await world.sessions.saveNow();
         postResult(result);
       }
     }
