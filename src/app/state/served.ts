@@ -6,6 +6,7 @@ import {
   type ServedMessage,
   remoteDirector,
 } from '../../worker/protocol.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
 
 /** Called with false when the connection is lost, and with true when it is restored. */
 export type ConnectionListener = (isConnected: boolean) => void;
@@ -40,7 +41,7 @@ export function connectServed(onConnection: ConnectionListener): Director {
   }
 
   function onClose(): void {
-    for (const { reject } of waiting.values()) reject(new Error('the served world was lost'));
+    for (const { reject } of waiting.values()) reject(new Error(i18n.current.servedLost));
     waiting.clear();
     if (!isLost) onConnection(false);
     isLost = true;
