@@ -92,9 +92,9 @@ class Scenario {
   }
 
   /** Reports that the API server's process has started or stopped. */
-  setApiServer(isRunning: boolean): this {
+  setApiServer(isRunning: boolean, site = 0): this {
     const record = { type: 'daemon', name: 'kube-apiserver', isRunning };
-    this.watchdog.sink({ at: this.at, site: 0, record });
+    this.watchdog.sink({ at: this.at, site, record });
     return this;
   }
 
@@ -340,6 +340,20 @@ describe('no false alarms', () => {
     scenario.write(object('ReplicaSet', 'web', { spec: { replicas: 1 }, status: {} }));
     expect(messagesOf(scenario.wait(170_000))).not.toContain('ReplicaSet default/web');
     expect(messagesOf(scenario.wait(10_000))).toContain('ReplicaSet default/web');
+  });
+
+  it.each([
+    [[0], true],
+    [[0, 1], false],
+  ])('one restart allows two back-offs only among several API servers: %j', (sites, isLate) => {
+    const scenario = new Scenario();
+    for (const site of sites) scenario.setApiServer(true, site);
+    scenario.setApiServer(false).wait(170_000);
+    scenario.setApiServer(true);
+    scenario.write(pod('a', {}, {}, { deletionTimestamp: '2026-01-05T08:00:00Z' }));
+    const message = 'Pod default/a was deleted but still exists';
+    expect(messagesOf(scenario.wait(120_000)).includes(message)).toBe(isLate);
+    expect(messagesOf(scenario.wait(90_000))).toContain(message);
   });
 
   it('the scheduler may miss a taint after an API server outage between two health checks', () => {

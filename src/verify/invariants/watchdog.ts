@@ -25,7 +25,8 @@ const maxViolations = 20;
 /**
  * A reflector's backoff grows to a minute, and resets only after two. If an API server starts twice
  * in that time, a controller may wait once to watch, get "too old resource version", and wait again
- * to list.
+ * to list. With several API servers, one restart is enough: the others go on writing, and a control
+ * plane node's kubelet uses only its own.
  */
 const backOffMemoryMs = 120_000;
 const twoBackOffsMs = 120_000;
@@ -83,7 +84,8 @@ export class Watchdog {
   private noteStart({ at, site, record }: TraceEntry): void {
     if (record['name'] !== 'kube-apiserver' || record['isRunning'] !== true) return;
     const before = this.serverStarts.get(site) ?? -Infinity;
-    if (at - before < backOffMemoryMs) this.caughtUpAt = at + twoBackOffsMs;
+    const isBehindOthers = this.serverStarts.has(site) && this.serverStarts.size > 1;
+    if (isBehindOthers || at - before < backOffMemoryMs) this.caughtUpAt = at + twoBackOffsMs;
     this.serverStarts.set(site, at);
   }
 
