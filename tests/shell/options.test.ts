@@ -107,3 +107,15 @@ test('no command declares a name twice', () => {
   });
   expect(twice).toEqual([]);
 });
+
+test.each([
+  ['obase=2;5', 'an obase other than 10 is not simulated'],
+  ['4*a(1)', 'a(...) is not simulated'],
+  ['obase=10;sqrt(144)', '12\n'],
+])('bc ignores no base and no function: %s', (line, expected) => {
+  const stdout = new Collector();
+  const program = worker.programs.get('bash') as Program;
+  worker.spawn({ program, args: ['bash', '-c', `echo '${line}' | bc`], stdout });
+  player.advance(1000);
+  expect(stdout.text).toContain(expected);
+});

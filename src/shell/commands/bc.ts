@@ -5,7 +5,7 @@
  */
 import { checkLimit, Nesting } from '../../kernel/limits.ts';
 import { type Program, normalizePath } from '../../host/index.ts';
-import { command, forEachInputLine, splitLines } from '../command.ts';
+import { command, forEachInputLine, notSimulatedError, splitLines } from '../command.ts';
 import { UsageError } from '../numbers.ts';
 
 /** A fixed-point number: `scale` of its `digits` are after the decimal point. */
@@ -93,6 +93,8 @@ class Calculator {
     const value = operator === '=' ? given : this.apply(operator.slice(0, 1), before, given);
     if (name === 'scale' && (value.digits < 0n || value.digits > 1000n))
       throw new UsageError('scale out of range');
+    if (/^[io]base$/.test(name) && formatDecimal(value) !== '10')
+      throw notSimulatedError(`an ${name} other than 10`);
     this.variables.set(name, value);
     return value;
   }
@@ -155,6 +157,8 @@ class Calculator {
       const scale = Math.max(this.scale, inner.scale);
       return { digits: root(rescale(inner, 2 * scale)), scale };
     }
+    if (/^[a-z]/.test(token) && this.tokens[this.position] === '(')
+      throw notSimulatedError(`${token}(...)`);
     if (/^[a-z]\w*$/.test(token)) return this.variables.get(token) ?? fromBoolean(false);
     throw new UsageError('syntax error');
   }
