@@ -109,6 +109,7 @@ test('a failed action gives its reason, and the next one works', async () => {
     ['kubectl delete pod {pod:db}', 'noPod', 'db'],
     ['echo {replicas+1:db}', 'noWorkload', 'db'],
     ['power-off worker-9', 'noMachine', 'worker-9'],
+    ['stop-unit worker-1 kublet', 'faultForm', 'ssh worker-1 sudo systemctl stop kublet'],
     ['power-off', 'faultForm', 'power-off MACHINE'],
     ['kill-container {pod:web} redis', 'notRunning', 'redis'],
   ] as const) {

@@ -20,6 +20,11 @@ export function faultIn(line: string, model: SceneModel): Fault | undefined {
     const found = model.machines.get(machine) ?? model.hollowNodes.get(machine);
     if (found === undefined && !isZone) throw new ButtonError('noMachine', machine);
     if ('unit' in fault && found?.isOn === false) throw new ButtonError('notRunning', machine);
+    // The views have no other units, and only a command can report one that does not exist.
+    if ('unit' in fault && !/^(kubelet|containerd)$/.test(fault.unit)) {
+      const verb = fault.do.replace('-unit', '');
+      throw new ButtonError('faultForm', `ssh ${machine} sudo systemctl ${verb} ${fault.unit}`);
+    }
     return fault;
   }
   const named = [...model.pods.values()].filter(({ name }) => name === fault.pod);
