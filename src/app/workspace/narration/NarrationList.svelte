@@ -19,7 +19,7 @@
   /** The minimum interval between updates in real ms, so that bursts do not render every frame. */
   const REFRESH_MS = 80;
   /** The same during a drag of the timeline, where each update replaces most sentences. */
-  const SCRUB_MS = 120;
+  const SCRUB_MS = 250;
   /** With many Pods the counts change all the time, so each Pod adds to it, up to this much. */
   const CROWD_MS = 400;
   /**

@@ -74,10 +74,13 @@
   }
 
   const room = $derived(Math.max(40, width - 2 * PAD));
-  const others = $derived(
-    world.playback.branches
-      .filter((branch) => branch.id !== world.playback.branch)
-      .slice(-MAX_BRANCH_LINES),
+  // Each update has a new list, from which the scale and all ticks would be worked out again.
+  const others = $derived.by(
+    world.holdWhileScrubbing(() =>
+      world.playback.branches
+        .filter((branch) => branch.id !== world.playback.branch)
+        .slice(-MAX_BRANCH_LINES),
+    ),
   );
   /** The right end of the scale. Other branches may be longer than this one. */
   const end = $derived(Math.max(until, ...others.map((branch) => branch.until)));

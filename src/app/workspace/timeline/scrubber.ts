@@ -1,4 +1,4 @@
-/** Turns a drag of the timeline into calls to the director, no faster than it answers them. */
+/** Turns a drag of the timeline into calls to the director, no faster than it answers and the page draws. */
 
 export interface ScrubbedWorld {
   isScrubbing: boolean;
@@ -45,7 +45,10 @@ export class Scrubber {
     let sent: number | undefined;
     while (this.#world.isScrubbing && sent !== this.#target) {
       sent = this.#target;
-      await this.#world.moveInTime('scrub', sent);
+      await Promise.all([
+        this.#world.moveInTime('scrub', sent),
+        new Promise(requestAnimationFrame),
+      ]);
     }
     this.#isSending = false;
   }
