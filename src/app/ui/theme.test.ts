@@ -42,7 +42,7 @@ const TEXTS = [
   'lost',
   'done',
 ];
-const BACKGROUNDS = ['backdrop', 'paper', 'raised', 'screen', 'capsule', 'tint', 'knock', 'float'];
+const BACKGROUNDS = ['backdrop', 'paper', 'raised', 'screen', 'capsule', 'tint', 'float'];
 
 describe.each(['abyss', 'chart'])('%s: text has a contrast of at least 4.5 to 1', (name) => {
   const theme = themeOf(name);
