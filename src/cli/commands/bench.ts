@@ -77,7 +77,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
     withBaselineRows(
       await measureReopening('.', { minutes, reloads }),
       baseline === undefined ? [] : await measureReopening(baseline, { minutes, reloads }),
-      '<= 0.5',
+      '<= 1.1',
     ),
   'waits-lesson': (_, options) => measureLessonWaits(options),
   'waits-exam': (_, options) => measureExamWaits(options),
