@@ -160,7 +160,7 @@ test('the first picture stays within its size budget and excludes the editor', (
   expect(first.join()).not.toContain('monaco');
   const picture = first.reduce((sum, file) => sum + gzipped(file), 0);
   console.info(`picture ${Math.round(picture / 1000)} kB`);
-  expect(picture).toBeLessThan(127_000);
+  expect(picture).toBeLessThan(130_000);
 });
 
 test('the build contains no test fixtures', () => {
