@@ -1,21 +1,15 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Scrubber } from './scrubber.ts';
 
 test.each([
   [
     'skips the positions that pass while the director is busy',
-    '1 2 frame 3 answer',
+    '1 2 3 answer',
     'scrub 1, scrub 3',
     3,
   ],
-  ['sends a resting position once', '1 answer frame 1 answer', 'scrub 1', 1],
-  ['sends one position per frame', '1 answer 2 3 frame', 'scrub 1, scrub 3', 3],
-  [
-    'seeks at once on release, and scrubs no more',
-    '1 2 release frame answer',
-    'scrub 1, seek 2',
-    2,
-  ],
+  ['sends a resting position once', '1 answer 1 answer', 'scrub 1', 1],
+  ['seeks at once on release, and scrubs no more', '1 2 release answer', 'scrub 1, seek 2', 2],
   [
     'forgets the target when the world is there',
     '1 release answer answer',
@@ -24,7 +18,7 @@ test.each([
   ],
   [
     'keeps the target of a drag that interrupts a seek',
-    '1 answer frame release 2 answer',
+    '1 answer release 2 answer',
     'scrub 1, seek 1, scrub 2',
     2,
   ],
@@ -37,16 +31,12 @@ test.each([
     calls.push(`${method} ${at}`);
     return new Promise((resolve) => void answers.push(resolve));
   };
-  const frames: (() => void)[] = [];
-  vi.stubGlobal('requestAnimationFrame', (callback: () => void) => frames.push(callback));
   const scrubber = new Scrubber({ isScrubbing: false, moveInTime }, (at) => (target = at));
   for (const step of steps.split(' ')) {
     if (step === 'answer') answers.shift()?.();
-    else if (step === 'frame') frames.shift()?.();
     else if (step === 'release') scrubber.release();
     else scrubber.moveTo(Number(step));
-    await new Promise((resolve) => setTimeout(resolve));
+    await Promise.resolve();
   }
-  vi.unstubAllGlobals();
   expect([calls.join(', '), target]).toEqual([expectedCalls, expectedTarget]);
 });

@@ -1,4 +1,4 @@
-/** Turns a drag of the timeline into calls to the director, no faster than it answers and the page draws. */
+/** Turns a drag of the timeline into calls to the director, no faster than it answers them. */
 
 export interface ScrubbedWorld {
   isScrubbing: boolean;
@@ -45,10 +45,7 @@ export class Scrubber {
     let sent: number | undefined;
     while (this.#world.isScrubbing && sent !== this.#target) {
       sent = this.#target;
-      await Promise.all([
-        this.#world.moveInTime('scrub', sent),
-        new Promise(requestAnimationFrame),
-      ]);
+      await this.#world.moveInTime('scrub', sent);
     }
     this.#isSending = false;
   }
