@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { percentOf } from './result-summary.ts';
-import { parseAttempt } from './running.ts';
+import { parseAttempt, readAttempt, takeOverAttempt } from './running.ts';
 
 /** An attempt as the first release with exams stored it. */
 const recorded = `{"version":1,"exam":"kcna","seed":3,"isPractice":false,"startedAt":1798348083872,
@@ -20,6 +20,20 @@ test.each([{ version: 2 }, { clock: {} }, { seed: '3' }, { flagged: null }, { an
     expect(parseAttempt({ ...JSON.parse(recorded), ...damage })).toBeUndefined();
   },
 );
+
+test('a tab that reads a later takeover before its stamp does not take the exam back', () => {
+  const key = 'kubarium.exam.kcna';
+  const items = new Map([[key, recorded]]);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.stubGlobal('location', new URL('http://localhost/'));
+  vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+  const owner = takeOverAttempt(readAttempt('kcna')!);
+  expect(items.get(key)).toContain(owner);
+
+  items.set(key, items.get(key)!.replace(owner, 'other-tab'));
+  expect(readAttempt('kcna')?.owner).toBe('other-tab');
+  expect(takeOverAttempt(readAttempt('kcna')!)).not.toBe(owner);
+});
 
 const six = { points: 6, goals: [] };
 

@@ -93,6 +93,19 @@ export function startAttempt(drawn: Exam, isPractice: boolean): void {
   updateAttempt(exam, (running) => running ?? attempt);
 }
 
+/**
+ * Gives an attempt a new owner, and returns that owner. `StoredValue` may apply the change again, which
+ * must not undo another tab's later takeover. So it replaces only the owner that this page has seen, and
+ * no owner is used twice.
+ */
+export function takeOverAttempt(seen: Attempt): string {
+  const owner = Math.random().toString(36).slice(2);
+  updateAttempt(seen.exam, (found) =>
+    found?.startedAt === seen.startedAt && found.owner === seen.owner ? { ...found, owner } : found,
+  );
+  return owner;
+}
+
 /** Returns an attempt's clock as it is now. */
 export const currentClock = ({ clock, isPractice }: Attempt, openMs = 0): ExamClock =>
   advanceClock(clock, { wallTime: Date.now(), openMs }, isPractice);

@@ -8,7 +8,14 @@ import { world } from '../../state/world.svelte.ts';
 import { addressOfResult } from './attempts.ts';
 import { msLeft } from './clock.ts';
 import { messages } from './messages.ts';
-import { type Attempt, currentClock, handIn, readAttempt, updateAttempt } from './running.ts';
+import {
+  type Attempt,
+  currentClock,
+  handIn,
+  readAttempt,
+  takeOverAttempt,
+  updateAttempt,
+} from './running.ts';
 
 /** Another tab has the exam open if it has read the clock within this many ms. */
 const ALIVE_MS = 5_000;
@@ -22,7 +29,7 @@ export class Sitting {
   phase = $state<Phase>('elsewhere');
   /** Stores the open task's session. Set while a task is shown. */
   saveTask: (() => Promise<void>) | undefined;
-  readonly #owner = Math.random().toString(36).slice(2);
+  #owner: string | null = null;
   #readAt = performance.now();
   #isOpen = true;
   #hasWarned = false;
@@ -55,9 +62,7 @@ export class Sitting {
   takeOver(): void {
     const stored = this.#read();
     if (stored === undefined) return;
-    updateAttempt(this.exam.id, (found) =>
-      found?.startedAt === stored.startedAt ? { ...found, owner: this.#owner } : found,
-    );
+    this.#owner = takeOverAttempt(stored);
     this.#readAt = performance.now();
     this.phase = 'working';
     this.update();
@@ -86,7 +91,7 @@ export class Sitting {
     this.attempt = hasTime ? { ...timed, ...change?.(timed) } : timed;
     const { attempt } = this;
     const isStored = updateAttempt(this.exam.id, (found) =>
-      found?.owner === this.#owner ? attempt : found,
+      found?.owner === attempt.owner ? attempt : found,
     );
     if (!isStored) this.reportUnstored();
     if (!hasTime) void this.finish(progress.name);
