@@ -56,6 +56,17 @@ test('a first visitor deletes a Pod before the worker has loaded, and nothing is
   expect(errors).toEqual([]);
 });
 
+test('the demo does not speak of visitors at a time before they came', async ({ page }) => {
+  await page.goto('./?lang=en');
+  await holdClock(page);
+  await page.getByRole('slider', { name: 'Position on the timeline' }).press('Home');
+  const story = page.locator('[data-healing]');
+  await expect(story).toContainText('no visitors yet');
+  await story.getByRole('button', { name: 'Skip to the running website' }).click();
+  await story.getByRole('button', { name: 'Delete a Pod' }).click();
+  await advanceUntil(page, story.getByText('No visitor got an error'));
+});
+
 test('a command typed in the demo is kept, also when a starting point is opened', async ({
   page,
 }) => {

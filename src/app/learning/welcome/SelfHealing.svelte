@@ -14,6 +14,10 @@
     return healingOf(world.model, world.traffic);
   });
   const command = $derived(healing?.command);
+  /** Whether the visitor has gone back to before the website had visitors. */
+  const isTooEarly = $derived(
+    world.traffic.streams.length === 0 && world.now < world.playback.until,
+  );
   const phase = $derived.by(() => {
     if (clicked !== undefined) return 'waiting';
     if (healing === undefined) return 'ready';
@@ -34,9 +38,7 @@
   async function deletePod(): Promise<void> {
     if (isBusy) return world.play();
     const text = deleteCommand(world.model);
-    // The visitor has gone back to before the website was running.
-    if (text === undefined || world.traffic.streams.length === 0)
-      return world.replay(world.playback.until);
+    if (text === undefined || isTooEarly) return world.replay(world.playback.until);
     clicked = text;
     await world.opened;
     // `world.act` would make the session the visitor's own.
@@ -48,6 +50,7 @@
 <div class="healing" data-healing={phase}>
   <div class="story" aria-live="polite">
     {#if clicked !== undefined && !world.isOpen}<p>{words.demoWaiting}</p>
+    {:else if isTooEarly}<p>{words.demoTooEarly}</p>
     {:else if healing === undefined}
       <p>{words.demoWhat}</p>
       <p><b>{words.demoInvitation}</b></p>
@@ -63,6 +66,7 @@
   </div>
   <button aria-disabled={isBusy} onclick={() => void deletePod()}>
     {#if isBusy}<code>{clicked ?? command}</code>
+    {:else if isTooEarly}{words.demoSkip}
     {:else}{healing ? words.demoAgain : words.demoDelete}{/if}
   </button>
 </div>

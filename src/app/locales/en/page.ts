@@ -21,6 +21,8 @@ export const messages = {
   demoDelete: 'Delete a Pod',
   demoAgain: 'Delete another Pod',
   demoWaiting: 'The simulation is still loading. Your command runs as soon as it is ready.',
+  demoTooEarly: 'You have gone back in time. The website has no visitors yet.',
+  demoSkip: 'Skip to the running website',
   demoStopping: 'The Pod is shutting down…',
   demoGone: 'The Pod is gone.',
   demoReplacing: 'Kubernetes sees that one is missing, and starts a new Pod…',

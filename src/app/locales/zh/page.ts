@@ -45,6 +45,8 @@ export const messages: PageMessages = {
   demoDelete: '删除一个 Pod',
   demoAgain: '再删除一个 Pod',
   demoWaiting: '模拟器还在加载，就绪后会立即执行你的命令。',
+  demoTooEarly: '你回到了过去，这时网站还没有访客。',
+  demoSkip: '跳到网站运行的时候',
   demoStopping: '这个 Pod 正在停止……',
   demoGone: '这个 Pod 已被删除。',
   demoReplacing: 'Kubernetes 发现少了一个，正在启动新的 Pod……',
