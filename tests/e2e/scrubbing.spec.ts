@@ -54,6 +54,24 @@ test('a drag moves the picture and the console, and keeps the typed line and the
   expect(errors).toEqual([]);
 });
 
+test('text from an input method arrives once while the console is being replaced', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await advance(page, 2_000);
+  await run(page, 'echo later');
+  await moveTo(page, 'end');
+  await page.mouse.down();
+  await moveTo(page, 'start');
+  await expect(page.locator('.xterm-accessibility-tree')).toHaveCount(0);
+  await consoleField(page).focus();
+  await page.keyboard.insertText('echo once');
+  await page.keyboard.type(' only');
+  await page.mouse.up();
+  await expect.poll(() => consoleText(page)).toContain('only');
+  expect(await consoleText(page)).toContain('$ echo once only');
+});
+
 test('a held key moves through time, and closes an editor only when it is released', async ({
   page,
 }) => {

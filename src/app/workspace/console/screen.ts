@@ -292,14 +292,17 @@ function handleKeylessInput(terminal: Terminal, handlers: ScreenHandlers): void 
     isTyped = !isTaken && key.length === 1 && !metaKey && (!ctrlKey || altKey);
   });
   field?.addEventListener('keyup', () => (isTyped = false));
-  field?.addEventListener('input', (event) => {
+  const onInput = (event: Event): void => {
+    // xterm would send the text too while screen reader mode is off, as it is during a seek.
+    event.stopPropagation();
     const { inputType, data } = event as InputEvent;
     if (unsent !== '' && inputType === 'insertText') unsent += data ?? '';
     if (isComposing) return;
     if (inputType === 'insertText' && data && !isTyped) handlers.data(data);
     if (inputType === 'deleteContentBackward' && isTaken) handlers.data('\x7f');
     isTyped = false;
-  });
+  };
+  terminal.element?.addEventListener('input', onInput, { capture: true });
 }
 
 /** Returns xterm's key filter, which leaves Tab navigation, copying and pasting to the page. */
