@@ -68,7 +68,7 @@ function rowsOf(world: string, samples: readonly PodStartFigures[]): Measurement
 async function measureRun(browser: Browser, url: string): Promise<PodStartFigures> {
   const page = await browser.newPage({ viewport: { width: 1_440, height: 900 } });
   try {
-    await page.goto(`${url}?empty`);
+    await page.goto(url);
     await page.locator('div.screen[data-ready=true]').waitFor({ timeout });
     // The console takes input before the world has booted.
     await page.locator('[data-open=true]').waitFor({ state: 'attached', timeout });

@@ -34,8 +34,8 @@ export function measureSlowLaptop(root: string): Promise<readonly Measurement[]>
     // At explain speed the cluster view pauses on purpose, so count updates at a steady speed.
     const steady: Sample[] = [];
     for (let run = 0; run < runs; run += 1) {
-      samples.push(await watch(browser, `${url}?lang=en`, 'explain'));
-      steady.push(await watch(browser, `${url}?lang=en`, '0.5'));
+      samples.push(await watch(browser, url, 'explain'));
+      steady.push(await watch(browser, url, '0.5'));
     }
     const aSecond = (count: number): number => (1_000 * count) / watchedMs;
     const row = (
@@ -66,7 +66,7 @@ async function watch(browser: Browser, url: string, pace: string): Promise<Sampl
   try {
     const client = await page.context().newCDPSession(page);
     await client.send('Performance.enable');
-    await page.goto(`${url}?empty`);
+    await page.goto(`${url}?lang=en&empty`);
     await page.locator('[data-open=true]').waitFor({ state: 'attached' });
     await page.getByLabel('Speed').selectOption(pace);
     await page.waitForTimeout(settledMs);
@@ -79,6 +79,10 @@ async function watch(browser: Browser, url: string, pace: string): Promise<Sampl
     await typeFor(page, watchedMs);
     const script = (await scriptSeconds(client)) - before;
     const counted = await counters.jsonValue();
+    // The figures mean nothing if the command has failed.
+    await page
+      .locator('.xterm-rows', { hasText: /replicas=12\s*deployment.apps\/web created/ })
+      .waitFor();
     return { ...counted, scriptMs: (1_000 * script) / counted.frames };
   } finally {
     await page.close();
