@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { collectErrors, openHeld, run } from './page.ts';
 
@@ -25,6 +26,12 @@ test('Share makes a figure with a live preview, and a failed command says so', a
   await preview.getByRole('button', { name: '<b>Look</b>' }).click();
   await expect(preview.getByRole('alert')).toContainText('“<b>Look</b>” failed. Error from server');
   await expect(preview.locator('.application')).toContainText('notes');
+  // A figure is part of an article, which has the main heading.
+  const { violations } = await new AxeBuilder({ page })
+    .include('dialog[open]')
+    .disableRules('page-has-heading-one')
+    .analyze();
+  expect(violations).toEqual([]);
   await click('Copy the HTML code');
   await expect(page.getByText('Copied. Paste')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(

@@ -90,7 +90,7 @@
 </script>
 
 <dialog aria-labelledby="stored-work-title" bind:this={dialog} {onclose}>
-  <header>
+  <header role="none">
     <h2 id="stored-work-title">{words.title}</h2>
     <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
       <Icon name="close" />

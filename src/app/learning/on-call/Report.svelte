@@ -53,7 +53,7 @@
 <svelte:window onhashchange={() => dialog.close()} />
 
 <dialog aria-labelledby="incident-report-title" bind:this={dialog} {onclose}>
-  <header>
+  <header role="none">
     <h2 id="incident-report-title">{words.report(incidentCodeOf(incident.name))}</h2>
     <span class="verdict" class:solved={!report.isGivenUp}>
       {words.outcomes[report.isGivenUp ? 'given-up' : 'solved']}

@@ -80,7 +80,7 @@
         <li><Icon name="tick" />{titleOf(id)}</li>
       {/each}
     </ol>
-    <footer>
+    <footer role="none">
       <span>{messages.current.stepsOf(reached.length, steps.length)}</span><span>{day}</span>
     </footer>
   </article>

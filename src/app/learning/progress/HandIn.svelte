@@ -47,7 +47,7 @@
 
 <!-- There is no form, because a sandboxed frame may forbid forms. -->
 <dialog aria-labelledby="hand-in-title" bind:this={dialog} {onclose}>
-  <header>
+  <header role="none">
     <h2 id="hand-in-title">{messages.current.handIn}</h2>
     <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
       <Icon name="close" />

@@ -23,7 +23,7 @@
 </script>
 
 <dialog class="assignment" bind:this={dialog} aria-labelledby="assignment-title" {onclose}>
-  <header>
+  <header role="none">
     <h2 id="assignment-title">{words.title}</h2>
     <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
       <Icon name="close" />

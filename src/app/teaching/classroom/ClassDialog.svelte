@@ -72,7 +72,7 @@
   onkeydown={(event) => event.stopPropagation()}
 >
   {#if isOpen}
-    <header>
+    <header role="none">
       <h2 id="class-title">{titles[view]}</h2>
       <LookButtons />
     </header>
@@ -91,7 +91,7 @@
         {:else if reporter.isTooLarge}<p class="problem">{words.sessionTooLarge}</p>
         {:else}<p>{reporter.isAllSent ? words.allSent : words.sending}</p>{/if}
       {/if}
-      <footer>
+      <footer role="none">
         {#if view === 'member'}
           <button class="button first" onclick={() => (chosen = 'leave')}>{words.leave}</button>
         {/if}

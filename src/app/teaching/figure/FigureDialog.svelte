@@ -67,7 +67,7 @@
 </script>
 
 <dialog class="make-figure" bind:this={dialog} aria-labelledby="figure-title" {onclose}>
-  <header>
+  <header role="none">
     <h2 id="figure-title">{words.title}</h2>
     <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
       <Icon name="close" />
@@ -124,7 +124,7 @@
       {#if isLocal}<p>{words.localAddress}</p>{/if}
     </div>
   </div>
-  <footer>
+  <footer role="none">
     <p role="status">
       {#if copy && [link, code].includes(copy.text)}
         {#if copy.isDone}{copy.text === link ? words.linkCopied : words.codeCopied}

@@ -56,7 +56,7 @@
   {onclose}
   onkeydown={(event) => event.stopPropagation()}
 >
-  <header>
+  <header role="none">
     <button class="button strong" onclick={() => dialog.close()}>
       <Icon name="left" />{words.back}
     </button>

@@ -43,7 +43,7 @@
   {onclose}
   onkeydown={(event) => event.key === 'Escape' && event.stopPropagation()}
 >
-  <header>
+  <header role="none">
     <h2>{data.owner.name}</h2>
     <button class="button" aria-label={playLabel} title={playLabel} onclick={world.toggle}>
       <Icon name={isPlaying ? 'pause' : 'play'} />

@@ -48,7 +48,7 @@
   aria-labelledby="what-if-title"
   onclose={() => whatIf.close()}
 >
-  <header>
+  <header role="none">
     <h2 id="what-if-title" tabindex="-1" bind:this={heading}>
       {titles[whatIf.screen ?? 'moments']}
     </h2>
