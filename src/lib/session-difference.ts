@@ -37,6 +37,7 @@ export type CorrectedTopic =
   | 'env-file'
   | 'wildcard-names'
   | 'etcd-address'
+  | 'text-tools'
   | 'cookies';
 
 export type SessionDifference =
@@ -123,6 +124,8 @@ export const englishDifferences: DifferenceWords = {
     'old-debian': 'apt-get update now fails in debian:10, whose real repositories are closed.',
     'daemonset-surge':
       'A DaemonSet with maxSurge now keeps an old Pod until its new one is available.',
+    'text-tools':
+      'sed, awk and jq now read a script from standard input. sed now applies every -f file, and the flag m.',
     cookies: 'The laptop’s browser now keeps cookies, and sends them back.',
   },
 };

@@ -119,3 +119,20 @@ test.each([
   player.advance(1000);
   expect(stdout.text).toContain(expected);
 });
+
+test.each([
+  ['sed s/1/date/e', "the flag `e' of `s' is not simulated"],
+  ['sed "s/1/2/w out"', "the flag `w' of `s' is not simulated"],
+  ['sed "1e date"', "the command `e' is not simulated"],
+  ['sed k', "unknown command: `k'"],
+  ['jq tostream', 'tostream/0 is not simulated'],
+  ['jq "try mktime"', 'mktime/0 is not simulated'],
+  ['jq lenght', 'lenght/0 is not defined'],
+])('%s fails with: %s', (line, expected) => {
+  const stdout = new Collector();
+  const program = worker.programs.get('bash') as Program;
+  const process = worker.spawn({ program, args: ['bash', '-c', `echo 1 | ${line}`], stdout });
+  player.advance(1000);
+  expect(stdout.text).toContain(expected);
+  expect(process.exitCode).toBeGreaterThan(0);
+});

@@ -28,6 +28,10 @@ test.each([
   ['echo overlay >> /etc/modules', 4, []],
   ['kubectl apply -f https://docs.projectcalico.org/manifests/calico.yaml', 4, ['calico']],
   ['rm /etc/cni/net.d/10-calico.conflist', 4, []],
+  ['echo 1d | sed -f - a', 4, ['text-tools']],
+  ['sed -f a -f b c', 4, ['text-tools']],
+  ["sed 'N;s/^/#/mg' a", 4, ['text-tools']],
+  ["sed 's/a/b/g' a | kubectl apply -f - ", 4, []],
   ['docker run debian:10 apt-get update', 4, ['old-debian']],
 ])('%j from revision %i is told about %j', (text, revision, topics) => {
   expect(topicsFor(text, revision)).toEqual(topics);

@@ -164,6 +164,13 @@ const corrections = (): readonly Correction[] => [
     since: 5,
     signs: [/https?:\S*(?:calico|tigera)|--cni[= ]calico|\bcalico\/node:/],
   },
+  {
+    topic: 'text-tools',
+    since: 5,
+    signs: [
+      /\b(?:sed|awk|jq) [^\n|;]{0,80}(?:f|file \w+) (?:-\s|\/dev\/stdin)|\bsed [^\n|]{0,200}(?:-f \S+ -f |\/g?mg?['";])/,
+    ],
+  },
   { topic: 'old-debian', since: 5, signs: [/\bdebian:(?:10|buster)/, /\bapt(?:-get)? /] },
   { topic: 'minikube-size', since: 5, signs: [/minikube start[^\n;|]*--(?:cpus|memory)/] },
   { topic: 'hpa-example', since: 5, signs: [/hpa-example|php-apache/, /\bwhile\b/] },

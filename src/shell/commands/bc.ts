@@ -4,9 +4,10 @@
  * Simplified (Other commands): `bc` has no functions or loops, and works only in base ten.
  */
 import { checkLimit, Nesting } from '../../kernel/limits.ts';
-import { type Program, normalizePath } from '../../host/index.ts';
+import type { Program } from '../../host/index.ts';
 import { command, forEachInputLine, notSimulatedError, splitLines } from '../command.ts';
 import { UsageError } from '../numbers.ts';
+import { readScriptFile } from './script-file.ts';
 
 /** A fixed-point number: `scale` of its `digits` are after the decimal point. */
 interface Decimal {
@@ -242,9 +243,10 @@ export const bc: Program = command(
       }
       return !isOver;
     };
-    for (const path of words.operands)
-      for (const line of splitLines(process.files.read(normalizePath(path, process.cwd)) ?? ''))
-        run(line);
+    for (const path of words.operands) {
+      const text = yield* readScriptFile(process, path, () => `File ${path} is unavailable.`, 1);
+      for (const line of splitLines(text)) run(line);
+    }
     if (!isOver) yield* forEachInputLine(process, run);
     return 0;
   },

@@ -50,6 +50,8 @@ export const messages: typeof english = {
     calico: 'Calico 现在可以安装了。安装后，它会为新的 Pod 配置网络，并执行 NetworkPolicy。',
     'old-debian': 'debian:10 的真实软件源已经关闭，因此其中的 apt-get update 现在会失败。',
     'daemonset-surge': '设置了 maxSurge 的 DaemonSet 现在会保留旧 Pod，直到新 Pod 可用。',
+    'text-tools':
+      'sed、awk 和 jq 现在可以从标准输入读取脚本。sed 现在会执行每个 -f 文件，m 标志也会生效。',
     cookies: '笔记本电脑的浏览器现在会保存 Cookie，并在请求中发送。',
   },
 };

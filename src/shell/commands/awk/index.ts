@@ -4,9 +4,10 @@
  * Simplified (Text tools): `awk` runs `system()` and output pipes after its program ends, and
  * cannot read a command's output. In `BEGIN`, `getline` reads only named files.
  */
-import { type Process, normalizePath } from '../../../host/index.ts';
+import type { Process } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { failWith, forEachLine, readOperand, command } from '../../command.ts';
+import { readScriptFile } from '../script-file.ts';
 import { AwkInterpreter } from './interpreter.ts';
 import type { Script } from './ast.ts';
 import { parseAwk } from './parser.ts';
@@ -30,9 +31,11 @@ export const awk = command(
     const separator = value('F');
     if (separator !== undefined)
       assignments.unshift(['FS', separator === 't' ? '\t' : unescaped(separator)]);
-    const programs = values('f').map(
-      (path) => process.files.read(normalizePath(path, process.cwd)) ?? '',
-    );
+    const programs: string[] = [];
+    for (const path of values('f'))
+      programs.push(
+        yield* readScriptFile(process, path, (why) => `cannot open ${path} (${why})`, 2),
+      );
     const rest = [...operands];
     if (programs.length === 0) {
       const program = rest.shift();

@@ -1,15 +1,26 @@
 /**
  * The jq 1.6 command line.
  *
- * Simplified (Text tools): `jq` has no modules, streaming or colours.
+ * Simplified (Text tools): `jq` has no modules, streaming or colours, and few mathematical and date
+ * functions. `debug` prints nothing.
  */
 import { checkDepth } from '../../../lib/depth.ts';
 import { checkWhole } from './limits.ts';
 import { type Json, isObject, isList } from '../../../lib/json.ts';
-import { type Process, normalizePath } from '../../../host/index.ts';
-import { splitLines, readInput, readOperand, command, type ParsedArgs } from '../../command.ts';
+import type { Process } from '../../../host/index.ts';
+import {
+  splitLines,
+  readInput,
+  readOperand,
+  command,
+  notSimulatedError,
+  type ParsedArgs,
+} from '../../command.ts';
 import { countSteps, throttle } from '../../step-limits.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import { readScriptFile } from '../script-file.ts';
+import { UsageError } from '../../numbers.ts';
+import { unsimulatedBuiltins } from './unsimulated.ts';
 import { JqInterpreter, UnknownFunctionError } from './run.ts';
 import type { Scope } from './scope.ts';
 import type { Filter } from './filter.ts';
@@ -47,8 +58,27 @@ function joinBindings(args: readonly string[]): readonly string[] {
   return words;
 }
 
+/** Reads the value of `--rawfile` or `--slurpfile`. Throws a UsageError. */
+function* readVariableFile(
+  process: Process,
+  kind: string,
+  name: string,
+  path: string,
+): Coroutine<Json> {
+  const prefix = `Bad JSON in --${kind} ${name} ${path}`;
+  const describe = (why: string): string => `${prefix}: Could not open ${path}: ${why}`;
+  const text = yield* readScriptFile(process, path, describe, 2);
+  try {
+    return kind === 'rawfile' ? text : parseDocuments(text);
+  } catch (problem) {
+    throw problem instanceof SyntaxError
+      ? new UsageError(`${prefix}: Invalid literal`, 2)
+      : problem;
+  }
+}
+
 /** Reads the variables and the output format. Throws a SyntaxError for invalid JSON. */
-function parseOptions({ files, cwd }: Process, given: ParsedArgs): Options {
+function* parseOptions(process: Process, given: ParsedArgs): Coroutine<Options> {
   const flags = new Set(given.given);
   const operands = [...given.operands];
   let scope: Scope | undefined;
@@ -61,9 +91,8 @@ function parseOptions({ files, cwd }: Process, given: ParsedArgs): Options {
   for (const kind of bindings) {
     for (const word of given.values(kind)) {
       const [key = '', value = ''] = word.split(/=(.*)/s);
-      const text = kind.endsWith('file') ? (files.read(normalizePath(value, cwd)) ?? '') : value;
-      if (kind === 'slurpfile') bind(key, parseDocuments(text));
-      else bind(key, kind === 'argjson' ? (JSON.parse(text) as Json) : text);
+      if (kind.endsWith('file')) bind(key, yield* readVariableFile(process, kind, key, value));
+      else bind(key, kind === 'argjson' ? (JSON.parse(value) as Json) : value);
     }
   }
   const words = flags.has('args') || flags.has('jsonargs') ? operands.splice(1) : [];
@@ -134,7 +163,7 @@ export const jq = command('jq', spec, function* (process, words) {
   let filter: Filter;
   let paths: readonly string[];
   try {
-    options = parseOptions(process, words);
+    options = yield* parseOptions(process, words);
     const needsFilter =
       options.flags.has('f') || (isStdinTerminal(process) && isStdoutTerminal(process));
     const [given = needsFilter ? undefined : '.', ...files] = options.operands;
@@ -146,7 +175,7 @@ export const jq = command('jq', spec, function* (process, words) {
     }
     paths = files;
     const script = options.flags.has('f')
-      ? (process.files.read(normalizePath(given, process.cwd)) ?? '')
+      ? yield* readScriptFile(process, given, (why) => `Could not open ${given}: ${why}`, 2)
       : given;
     filter = parseFilter(script);
   } catch (problem) {
@@ -220,6 +249,7 @@ export const jq = command('jq', spec, function* (process, words) {
       }
   } catch (problem) {
     if (!(problem instanceof UnknownFunctionError)) throw problem;
+    if (unsimulatedBuiltins.includes(problem.message)) throw notSimulatedError(problem.message, 3);
     return fail(
       `error: ${problem.message} is not defined at <top-level>, line 1:\n${options.operands[0]}\njq: 1 compile error`,
       3,

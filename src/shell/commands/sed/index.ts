@@ -1,13 +1,15 @@
 /**
  * sed, following GNU sed 4.9.
  *
- * Simplified (Text tools): `sed` has no `e` command, and does not run `#!` scripts.
+ * Simplified (Text tools): `sed` has no `e`, `F`, `R`, `v` or `W` command, no `s///e` or `s///w`, and
+ * does not run `#!` scripts. With the flag `M`, a carriage return also ends a line.
  */
 import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { failWith, command } from '../../command.ts';
+import { failWith, command, notSimulatedError } from '../../command.ts';
 import { errnoMessage } from '../../streams.ts';
 import { isGnu, gnuOrBusybox } from '../gnu.ts';
+import { readScriptFile } from '../script-file.ts';
 import { SedInterpreter } from './interpreter.ts';
 import { LineReader } from './lines.ts';
 import { type Command, SedScriptError, parseScript } from './script.ts';
@@ -30,9 +32,11 @@ export const sed = command(
     const suffix = words.value('i') ?? '';
     const end = words.has('z') ? '\0' : '\n';
     const operands = [...words.operands];
-    const file = words.value('f');
-    if (file !== undefined)
-      scripts.push(process.files.read(normalizePath(file, process.cwd)) ?? '');
+    for (const path of words.values('f')) {
+      const describe = (why: string): string =>
+        `${gnuOrBusybox(process, `couldn't open file ${path}`, `can't open '${path}'`)}: ${why}`;
+      scripts.push(yield* readScriptFile(process, path, describe, isGnu(process) ? 4 : 1));
+    }
     if (scripts.length === 0) {
       const first = operands.shift();
       if (first === undefined) {
@@ -48,6 +52,9 @@ export const sed = command(
       if (problem instanceof SedScriptError) return failWith(process, problem.message);
       throw problem;
     }
+    // The parser accepts this flag for vim, in which it only hides "Pattern not found".
+    if (commands.some(({ flags }) => flags.includes('e')))
+      throw notSimulatedError("the flag `e' of `s'");
     const isQuiet = words.has('n');
     if (!words.has('i')) {
       const streams =

@@ -77,14 +77,18 @@ class Reader {
     throw this.fail(problem);
   }
 
-  /** Compiles a regular expression; an empty one reuses the last. Throws a SedScriptError. */
-  expression(written: string, flags: string): RegExp {
+  /** Compiles an expression with sed's flags. An empty one reuses the last. Throws a SedScriptError. */
+  expression(written: string, flags: string, isGlobal = false): RegExp {
     const source = written || this.lastExpression;
     this.lastExpression = source;
     try {
       const expanded = expandCharacterEscapes(source);
       // With the flag s, a dot also matches a carriage return and a newline.
-      return linearRegExp(posixToRegExpSource(expanded, this.isExtended), `${flags}s`);
+      const mode = (/m/i.test(flags) ? 'm' : 's') + (/i/i.test(flags) ? 'i' : '');
+      return linearRegExp(
+        posixToRegExpSource(expanded, this.isExtended),
+        isGlobal ? `g${mode}` : mode,
+      );
     } catch (problem) {
       const isGroup = /group|parenthes/i.test((problem as Error).message);
       throw this.fail(isGroup ? 'Unmatched ( or \\(' : 'Invalid preceding regular expression');
@@ -106,7 +110,7 @@ function address(reader: Reader): Address | undefined {
   const opener = reader.skip(/\/|\\./);
   if (opener === '') return undefined;
   const source = reader.until(opener.slice(-1), 'unterminated address regex');
-  const flags = reader.skip(/I/).toLowerCase();
+  const flags = reader.skip(/[IM]*/);
   return { type: 'match', pattern: reader.expression(source, flags) };
 }
 
@@ -125,9 +129,10 @@ function substitution(reader: Reader): Partial<Command> {
     }
   }
   reader.at += 1;
-  const flags = reader.skip(/[gpiIme\d]*/);
+  const flags = reader.skip(/[gpiImMe\d]*/);
+  if (reader.next === 'w') throw reader.fail("the flag `w' of `s' is not simulated in Kubarium");
   if (!/^[\s;}#]?$/.test(reader.next)) throw reader.fail("unknown option to `s'");
-  const pattern = reader.expression(source, /i/i.test(flags) ? 'gi' : 'g');
+  const pattern = reader.expression(source, flags, true);
   return { text: expandCharacterEscapes(text, true), flags, pattern };
 }
 
@@ -184,6 +189,8 @@ export function parseScript(text: string, isExtended: boolean): readonly Command
     reader.at += 1;
     const rest = parts[name];
     if (name === '') throw reader.fail('missing command');
+    if ('eFRvW'.includes(name))
+      throw reader.fail(`the command \`${name}' is not simulated in Kubarium`);
     if (rest === undefined) throw reader.fail(`unknown command: \`${name}'`);
     const command: Command = {
       name,
