@@ -15,7 +15,7 @@ export function measureLessonLinks(root: string, bareMs: number): Promise<readon
   return measureBuiltPage(root, async (browser, url) => {
     const openLesson = (id: string): Promise<number> =>
       timeVisit(browser, `${url}?lang=en#lesson=${id}`, firstStepShown);
-    const pageMs = await medianOf(() => timeVisit(browser, `${url}?lang=en`, clusterRunning));
+    const pageMs = await medianOf(() => timeVisit(browser, `${url}?lang=en&empty`, clusterRunning));
     const { lessons, challenges } = contentsOf('lessons');
     const times: { id: string; ms: number }[] = [];
     for (const id of [...lessons, ...challenges]) times.push({ id, ms: await openLesson(id) });
