@@ -6,5 +6,5 @@ export interface Addon {
   readonly images: readonly ImageDefinition[];
   /** Returns the manifest if `url` is one of the add-on's real download addresses. An earlier
    * release's recorded choices can select the manifest that it served. */
-  manifestAt(url: string, choices?: Choices): string | undefined;
+  manifestAt(url: string, choices?: Choices, revision?: number): string | undefined;
 }

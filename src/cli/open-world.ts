@@ -11,12 +11,12 @@ import {
   suggestWorldNames,
   worldByName,
 } from '../world/index.ts';
-import { openingOf } from '../session/session-clock.ts';
 import {
   describeSessionProblem,
   isSessionProblem,
   parseSession,
   type SessionFile,
+  sessionHeader,
   unknownWorld,
 } from '../session/session-file.ts';
 import { readText, describeSystemError } from './files.ts';
@@ -64,9 +64,7 @@ export function sessionOf(
   inputs: readonly TimedInput[],
   until: number,
 ): SessionFile {
-  const world = definition.name;
-  const head = { format: 'kubarium-session', version: 1, world, seed, epoch } as const;
-  return { ...head, ...openingOf(world), inputs, until, ...(book === undefined ? {} : { book }) };
+  return { ...sessionHeader(definition.name), seed, epoch, inputs, until, ...(book && { book }) };
 }
 
 /** Reads a session file. Throws a readable error if it is invalid. */

@@ -9,6 +9,7 @@ import type { NetNamespace } from './socket.ts';
 import { MachineFiles } from './machine-files.ts';
 import { CallTracer } from './net/call-tracer.ts';
 import { Downloads } from './downloads.ts';
+import { currentRevision } from '../lib/corrections.ts';
 
 /** A machine's name, addresses and hardware. */
 export interface MachineDescription {
@@ -57,6 +58,8 @@ export class Machine {
   /** Returns Kubarium's note, as a line, if a URL names a version that is not simulated. */
   downloadNote: (url: string) => string | undefined = () => undefined;
   readonly downloads = new Downloads();
+  /** The revision of the simulation that its history follows: see `hasCorrection`. */
+  revision = currentRevision;
   /** Returns the content at a URL on the simulated internet. */
   web: (url: string, choices?: Site['choices']) => string | undefined = () => undefined;
   /**

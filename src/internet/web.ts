@@ -19,6 +19,8 @@ import { programAddons } from '../programs/index.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
 import { downloadedFile } from './downloads.ts';
 import { originalUrl } from '../lib/mirror-urls.ts';
+import { currentRevision } from '../lib/corrections.ts';
+import { earlierFile } from './earlier-files.ts';
 
 const examples = documentation as unknown as Readonly<
   Record<string, readonly JsonObject[] | undefined>
@@ -59,21 +61,25 @@ const isFlannel =
 const isYq =
   /^https:\/\/github\.com\/mikefarah\/yq\/releases\/(latest\/download|download\/v4[\d.]+)\/yq_linux_amd64$/;
 
-/** Returns the content at a URL, or undefined if there is none. */
+/** Returns the content at a URL in a revision of the simulation, or undefined if there is none. */
 export function webPage(
   url: string,
   choices?: Choices,
   worldRelease = baseRelease,
+  revision = currentRevision,
 ): string | undefined {
-  const original = originalUrl(url);
-  const text = builtInFile(url, choices, worldRelease);
-  return text ?? (original === url ? undefined : builtInFile(original, choices, worldRelease));
+  for (const each of new Set([url, originalUrl(url)])) {
+    const text = builtInFile(each, choices, worldRelease, revision);
+    if (text !== undefined) return earlierFile(each, revision) ?? text;
+  }
+  return undefined;
 }
 
 function builtInFile(
   url: string,
-  choices?: Choices,
-  worldRelease = baseRelease,
+  choices: Choices | undefined,
+  worldRelease: string,
+  revision: number,
 ): string | undefined {
   if (/^http:\/\/info\.cern\.ch\/?$/.test(url)) return firstSite;
   if (/^https?:\/\/www\.cloudflare\.com\/cdn-cgi\/trace$/.test(url)) return cloudflareTrace;
@@ -96,7 +102,7 @@ function builtInFile(
   const downloaded = downloadedFile(url, worldRelease);
   if (downloaded !== undefined) return downloaded;
   for (const addon of [...addons, ...programAddons]) {
-    const manifest = addon.manifestAt(url, choices);
+    const manifest = addon.manifestAt(url, choices, revision);
     if (manifest !== undefined) return manifest;
   }
   const path = exampleUrls

@@ -1,8 +1,7 @@
 /** The differences that appear when this release replays a session saved by another release. */
 
-/** An area in which an earlier release gave wrong answers (`session/migration/corrections.ts`). */
+/** An area in which an earlier release gave wrong answers (`session/migration/guessed-differences.ts`). */
 export type CorrectedTopic =
-  | 'examples'
   | 'iptables'
   | 'ingress'
   | 'listen'
@@ -25,7 +24,6 @@ export type CorrectedTopic =
   | 'rule-cost'
   | 'modules'
   | 'subnet'
-  | 'chart-values'
   | 'minikube-size'
   | 'hpa-example'
   | 'calico'
@@ -41,14 +39,16 @@ export type CorrectedTopic =
   | 'cookies';
 
 export type SessionDifference =
-  /** A command that used to succeed and now fails. */
-  | { readonly what: 'fails'; readonly command: string }
+  /** A command that now fails, succeeds, or prints something else. */
+  | { readonly what: 'fails' | 'succeeds' | 'output'; readonly command: string }
   /** A typed name that no object has now. */
   | { readonly what: 'unassigned'; readonly word: string }
   /** An object, such as `Deployment default/web`, that is now missing, changed or extra. */
   | { readonly what: 'missing' | 'changed' | 'extra'; readonly object: string }
   /** An object that the replay did not create, and that was restored from the session's record. */
   | { readonly what: 'restored'; readonly object: string }
+  /** An object or a file that the replay left different, and that got its recorded content back. */
+  | { readonly what: 'reverted'; readonly object: string }
   /** The world is too large now, so it has hollow nodes. `object` is the last of them. */
   | { readonly what: 'hollow'; readonly object: string }
   /** The path of a file whose content differs. */
@@ -67,18 +67,21 @@ export interface DifferenceWords extends Readonly<
 /** The English sentences, which the page and the command line share. */
 export const englishDifferences: DifferenceWords = {
   fails: (command) => `“${command}” worked then and fails now.`,
+  succeeds: (command) => `“${command}” failed then and works now.`,
+  output: (command) => `“${command}” prints something else now.`,
   unassigned: (word) => `Nothing is called ${word} any more.`,
   missing: (object) => `${object} is missing.`,
   changed: (object) => `${object} has changed.`,
-  extra: (object) => `${object} should not be there.`,
+  extra: (object) => `${object} exists now, but did not then.`,
   restored: (object) =>
     `Your commands no longer create ${object}. It was restored from the session.`,
+  reverted: (object) =>
+    `Your commands now give ${object} different content. The saved content was restored.`,
   file: (path) => `The file ${path} has different content.`,
   hollow: (last) =>
     `This cluster is too large to simulate every machine. It now has worker-1, worker-2, and the hollow nodes worker-3 to ${last}, which accept Pods but run no containers.`,
   notReady: (pod) => `${pod} is not ready. `,
   corrected: {
-    examples: 'Some files of k8s.io/examples now have the images and names of the current pages.',
     iptables: 'iptables in a Pod now needs NET_ADMIN, and changes only the rules of that Pod.',
     ingress:
       'ingress-nginx now follows annotations for authentication, redirects, canaries and more.',
@@ -107,7 +110,6 @@ export const englishDifferences: DifferenceWords = {
       'A CustomResourceDefinition is now rejected if a validation rule is far too expensive.',
     subnet:
       'The machines’ network is now a /24, so the laptop does not reach MetalLB addresses outside it.',
-    'chart-values': 'The built-in Helm charts now apply more of the values that you set.',
     modules: 'The kernel modules in /etc/modules are now loaded at boot.',
     'laptop-owners':
       'On the laptop, files that a container or chown gives to another user are now protected.',
@@ -134,7 +136,9 @@ export const englishDifferences: DifferenceWords = {
 export function describeDifference(difference: SessionDifference, words: DifferenceWords): string {
   switch (difference.what) {
     case 'fails':
-      return words.fails(difference.command);
+    case 'succeeds':
+    case 'output':
+      return words[difference.what](difference.command);
     case 'unassigned':
       return words.unassigned(difference.word);
     case 'corrected': {

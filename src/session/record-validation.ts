@@ -1,8 +1,15 @@
 /** Validates the record in an untrusted session. */
 import { isObject } from '../lib/json.ts';
+import { revisionOf } from '../lib/corrections.ts';
+import type { RecordedChoices } from '../kernel/index.ts';
 
 const areTexts = (value: unknown): boolean =>
   isObject(value) && Object.values(value).every((text) => typeof text === 'string');
+
+const isBook = (value: unknown): boolean =>
+  areTexts(value) && Number.isInteger(revisionOf(value as RecordedChoices));
+
+const areTimes = (value: unknown): boolean => Array.isArray(value) && value.every(Number.isFinite);
 
 const isObjectRecord = (value: unknown): boolean =>
   isObject(value) &&
@@ -13,20 +20,26 @@ const isObjectRecord = (value: unknown): boolean =>
 
 /** Returns an error message if the `record` or `book` of a session or branch is invalid. */
 export function recordProblem({ record, book }: Record<string, unknown>): string | undefined {
-  if (book !== undefined && !areTexts(book)) return '"book" is invalid';
+  if (book !== undefined && !isBook(book)) return '"book" is invalid';
   if (record === undefined) return undefined;
   if (!isObject(record)) return '"record" is invalid';
-  const { mark, failed, end, revision = 0 } = record;
+  const { mark, failed, running = [], outputs = [], end, revision = 0 } = record;
   if (!Number.isInteger(revision)) return '"record" is invalid';
   const isMarked =
     isObject(mark) && Number.isFinite(mark['at']) && typeof mark['hash'] === 'string';
-  const areMoments = Array.isArray(failed) && failed.every(Number.isFinite);
+  const areOutputs = Array.isArray(outputs) && outputs.every((each) => typeof each === 'string');
   const isWhole =
     end === undefined ||
     (isObject(end) &&
       Array.isArray(end['objects']) &&
       end['objects'].every(isObjectRecord) &&
       areTexts(end['files']));
-  const isRight = isMarked && areTexts(record['book']) && areMoments && isWhole;
+  const isRight =
+    isMarked &&
+    isBook(record['book']) &&
+    areTimes(failed) &&
+    areTimes(running) &&
+    areOutputs &&
+    isWhole;
   return isRight ? undefined : '"record" is invalid';
 }

@@ -66,4 +66,5 @@ const shiftedRecord = (record: SessionRecord, shift: number): SessionRecord => (
   ...record,
   mark: { ...record.mark, at: record.mark.at + shift },
   failed: record.failed.map((at) => at + shift),
+  ...(record.running && { running: record.running.map((at) => at + shift) }),
 });

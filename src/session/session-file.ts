@@ -5,7 +5,7 @@ import type { ApiObject } from '../api/object.ts';
 import { parseLenientJson } from '../api/lenient-json.ts';
 import type { RecordedChoices } from '../kernel/index.ts';
 import { isObject } from '../lib/json.ts';
-import { shiftToCurrentOpening } from './session-clock.ts';
+import { openingOf, shiftToCurrentOpening } from './session-clock.ts';
 import { recordProblem } from './record-validation.ts';
 import { type TimedInput, isInput } from '../world/inputs/input.ts';
 import {
@@ -16,6 +16,8 @@ import {
   worldOfStoredSession,
 } from '../world/definition.ts';
 import { missingReleaseText, versionOfWorld } from '../lib/kubernetes/world-name.ts';
+import { currentRevision } from '../lib/corrections.ts';
+import { pinRevisions } from './session-revision.ts';
 
 /** A learner's action in a lesson that does not affect the cluster. */
 export type LessonMove =
@@ -67,16 +69,20 @@ export interface HistoryMark {
 
 /**
  * A record of a history when it was saved. With it, a later release checks whether its replay is
- * the same, and replays the recorded random choices if not.
+ * the same, and replays the recorded random choices if not. It says nothing about the inputs after its mark.
  */
 export interface SessionRecord {
   readonly mark: HistoryMark;
-  /** The `simulationRevision` of the release that last opened it. Absent means 0. */
+  /** The revision of the release that made the record. Absent means 0. */
   readonly revision?: number;
   readonly book: RecordedChoices;
-  /** The times of the commands that failed. All others succeeded. */
+  /** The times of the commands that failed. */
   readonly failed: readonly number[];
-  /** The final state. It is omitted where space is short, as in a link. */
+  /** The times of the commands that were still running. Releases up to 1.0.0 stored none. */
+  readonly running?: readonly number[];
+  /** For each typed line and script, its `OutputDigest`, or '' if its output is not compared. */
+  readonly outputs?: readonly string[];
+  /** The state at the mark. It and `outputs` are omitted where space is short, as in a link. */
   readonly end?: {
     /** The user's objects as manifests, without the fields that the cluster adds. */
     readonly objects: readonly RecordedObject[];
@@ -92,6 +98,8 @@ export type RecordedObject = ApiObject & { readonly cluster?: string };
 export interface SessionFile {
   readonly format: 'kubarium-session';
   readonly version: 1;
+  /** The revision of the release that saved the file: see session-revision.ts. */
+  readonly revision?: number;
   readonly world: string;
   readonly seed: number;
   /** Milliseconds between 1970-01-01 UTC and the world's time 0. */
@@ -108,7 +116,7 @@ export interface SessionFile {
   /** The session's lesson and the learner's moves. They do not affect the world. */
   readonly lesson?: { readonly id: string; readonly moves: readonly TimedMove[] };
   readonly record?: SessionRecord;
-  /** The random choices of the release that started this history, which this release replays. */
+  /** The revision and the random choices of the release that started this history. */
   readonly book?: RecordedChoices;
 }
 
@@ -136,6 +144,17 @@ export interface SessionProblem {
   readonly place?: { readonly line: number; readonly column: number };
 }
 
+/** Returns the first fields of a session that this release saves. */
+export const sessionHeader = (
+  world: string,
+): Pick<SessionFile, 'format' | 'version' | 'revision' | 'world' | 'openAt'> => ({
+  format: 'kubarium-session',
+  version: 1,
+  revision: currentRevision,
+  world,
+  ...openingOf(world),
+});
+
 /** Validates an untrusted session from a file, a link or a store. */
 export function readSession(value: unknown): SessionFile | SessionProblem {
   if (!isObject(value)) return damaged('not a JSON object');
@@ -152,7 +171,7 @@ export function readSession(value: unknown): SessionFile | SessionProblem {
   const world = worldOfStoredSession(value['world'] as string);
   const given = { ...value, version: 1, world } as unknown as SessionFile;
   if (isWorldTooLarge(given.world)) return unknownWorld(given.world);
-  const session = shiftToCurrentOpening(given);
+  const session = pinRevisions(shiftToCurrentOpening(given));
   return sizeProblem(given) ?? sizeProblem(session) ?? session;
 }
 
@@ -190,6 +209,7 @@ function problemOf(value: Record<string, unknown>): string | undefined {
     if (!Number.isFinite(value[field])) return `"${field}" must be a number`;
   }
   if (value['at'] !== undefined && !Number.isFinite(value['at'])) return '"at" must be a number';
+  if (!Number.isInteger(value['revision'] ?? 0)) return '"revision" must be a whole number';
   const openAt = value['openAt'];
   if (openAt !== undefined && !Number.isFinite(openAt)) return '"openAt" must be a number';
   const problem = inputsProblem(value['inputs']) ?? recordProblem(value);

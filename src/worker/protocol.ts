@@ -209,7 +209,7 @@ export interface Director {
   open(opening: OpenRequest): Promise<SessionProblem | undefined>;
   /** Sets a lesson up in idle time, for an `open` with the same request. Drops the previous one. */
   prepare(start?: LessonStart): Promise<void>;
-  /** Returns how the open session differs from its saved state. */
+  /** Returns how the branches that were opened so far differ from their saved state. */
   differences(): Promise<readonly SessionDifference[]>;
   /** Calls the listener at most 60 times a second, when the state or the time has changed. */
   subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void): Promise<void>;

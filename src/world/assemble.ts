@@ -86,6 +86,7 @@ import { microdnf } from '../shell/commands/packages/microdnf.ts';
 import { packagedNginxVersions } from '../shell/commands/packages/nginx.ts';
 import { Visitors } from './visitors/visitors.ts';
 import { originalUrl } from '../lib/mirror-urls.ts';
+import { revisionOf } from '../lib/corrections.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -229,8 +230,9 @@ function install(
   installHugePageFiles(machine);
   machine.files.link(localZonePath, utcZonePath);
   if (description.role === 'workstation') machine.files.link('/var/run', '/run');
+  machine.revision = revisionOf(shard.plan.book);
   machine.web = (url, choices) =>
-    machine.downloads.get(url) ?? webPage(url, choices, definition.release);
+    machine.downloads.get(url) ?? webPage(url, choices, definition.release, machine.revision);
   machine.downloadNote = (url) => downloadNote(originalUrl(url));
   machine.kubernetesRelease =
     description.role === 'workstation' ? laptopRelease(definition) : definition.release;

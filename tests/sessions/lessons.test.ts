@@ -15,9 +15,9 @@ import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { solvedStepsOf, type ResultFile } from '../../src/lesson/results/result.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
-import type { SessionFile } from '../../src/session/session-file.ts';
+import { parseSession, type SessionFile } from '../../src/session/session-file.ts';
 import { printedOutcomeOf } from './printed-outcome.ts';
-import { migrated } from './recorded.ts';
+import { migrated, withChangedHash } from './recorded.ts';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { isPaper, paperOf } from '../../src/lesson/exam/paper.ts';
 import { readExam, valueOf } from '../../src/lesson/exam/read/read-exam.ts';
@@ -25,7 +25,7 @@ import { isInLessonWorld } from '../../src/lesson/lesson-world.ts';
 import { latestRelease } from '../../src/lib/kubernetes/releases.ts';
 
 const pathOf = (file: string): string => join(import.meta.dirname, file);
-const read = <T>(file: string): T => JSON.parse(readFileSync(pathOf(file), 'utf8')) as T;
+const read = <T>(file: string): T => parseSession(readFileSync(pathOf(file), 'utf8')) as T;
 const formats = '63f09cf5/formats';
 const lessonOf = (session: SessionFile): Lesson =>
   loadLesson('lessons', session.lesson?.id ?? '').lesson;
@@ -35,7 +35,7 @@ describe('a lesson that was finished with cd656bc still has all its steps solved
     const session = read<ResultFile>(`cd656bc/finished/${file}`);
     const lesson = lessonOf(session);
     expect(isInLessonWorld(session, lesson.world)).toBe(true);
-    const reached = verifySolvedSteps(session, lesson, descriptions);
+    const reached = verifySolvedSteps(withChangedHash(session), lesson, descriptions);
     expect(session.result.reached.filter((step) => !reached.includes(step))).toEqual([]);
   });
 });
@@ -67,6 +67,14 @@ describe('`lesson results --verify` gives the same mark', () => {
     [[`${formats}/kcna.exam.json`], /^Learner 甲 +kcna +4 of 60 /m],
     [[`${inClass}/helm.json`], / helm +5 of \d+ /],
     [[`${inClass}/scale-web.json`, pack], / scale-web +1 of 1 /],
+    [['b20d641b/formats/restored.result.json'], / persistent-volumes +3 of 5 /],
+    [['b20d641b/formats/incident.result.json'], / incident-1-1-42 +1 of 1 /],
+    [['b20d641b/formats/given-up.result.json'], / incident-1-2-monday +0 of 1 /],
+    [['b20d641b/formats/cka-3.exam.json'], / cka-3 +7 of 100 /],
+    [
+      ['b20d641b/formats/no-outage.result.json', 'b20d641b/formats/pack.json'],
+      / no-outage +1 of 1 /,
+    ],
   ])('%j', async (files, row) => {
     expect(await verifiedResults(...files)).toMatch(row);
   });

@@ -7,9 +7,10 @@ import {
   parseSession,
   type SessionFile,
 } from '../../src/session/session-file.ts';
-import { migrateSession } from '../../src/worker/sessions/migrate-session.ts';
+import { migrateSession, restoreSession } from '../../src/worker/sessions/migrate-session.ts';
 import { outcomeOf, type SessionOutcome, readState } from '../../tools/sessions/outcome.ts';
 import { type PrintedOutcome, printedOutcomeOf, readPrinted } from './printed-outcome.ts';
+import { descriptions } from '../../src/cli/descriptions.ts';
 
 type Outcome = SessionOutcome | PrintedOutcome;
 
@@ -46,6 +47,21 @@ export function readRecorded(release: string, name: string): RecordedSession {
 
 export const migrated = (session: SessionFile): SessionFile =>
   migrateSession(session, (history) => new HeadlessEngine(history)).session;
+
+/** Returns a session as a release with another history finds it. */
+export const withChangedHash = ({ record, ...session }: SessionFile): SessionFile => ({
+  ...session,
+  ...(record && { record: { ...record, mark: { ...record.mark, hash: 'changed' } } }),
+});
+
+/** Opens a session with a changed hash, as the page does. Its differences leave out the guessed ones. */
+export function openInLaterRelease(session: SessionFile) {
+  const opened = restoreSession(
+    withChangedHash(session),
+    (history) => new HeadlessEngine({ ...history, descriptions }),
+  );
+  return { ...opened, differences: opened.differences.filter(({ what }) => what !== 'corrected') };
+}
 
 /** Removes the details of an outcome that may differ between releases. */
 export function comparable({ commands, objects, ...rest }: Outcome, typedIn: SessionFile): Outcome {

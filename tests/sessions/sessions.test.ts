@@ -7,22 +7,17 @@
  * If there is a `NAME.after.sh`, the state is what `state.sh` printed in the simulated shell, for the
  * current context. `NAME.after.sh` then looked at the rest, and printed `NAME.after.txt`.
  */
-import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { comparable, migrated, readRecorded, releases, sessionsOf } from './recorded.ts';
+import { comparable, openInLaterRelease, readRecorded, releases, sessionsOf } from './recorded.ts';
 
 describe.each(releases)('sessions of %s', (release) => {
   test.each(sessionsOf(release))(
-    '%s replays to its recorded exit codes, objects and files',
+    '%s opens with a changed hash, and has its recorded exit codes, objects and files',
     (name) => {
       const { session, outcome, play } = readRecorded(release, name);
-      const before = comparable(outcome, session);
-      const now = comparable(play(session), session);
-      // A replay that draws other random values than the recorded release did needs the migration.
-      const opened = isDeepStrictEqual(now, before)
-        ? now
-        : comparable(play(migrated(session)), session);
-      expect(opened).toEqual(before);
+      const opened = openInLaterRelease(session);
+      expect(opened.differences).toEqual([]);
+      expect(comparable(play(opened.session), session)).toEqual(comparable(outcome, session));
     },
   );
 });

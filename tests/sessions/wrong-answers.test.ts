@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { describeDifference, englishDifferences } from '../../src/lib/session-difference.ts';
-import { nameOf } from '../../src/session/migration/session-record.ts';
+import { nameOf } from '../../src/session/migration/compare-states.ts';
 import { parseSession, type SessionFile } from '../../src/session/session-file.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 
@@ -19,20 +19,15 @@ test('a session that relied on wrong answers keeps its objects and files, and sa
   expect(differences.map((one) => describeDifference(one, englishDifferences)))
     .toMatchInlineSnapshot(`
       [
+        "Your commands no longer create Secret default/mismatched. It was restored from the session.",
+        "Your commands now give /home/learner/ann.crt different content. The saved content was restored.",
         "ingress-nginx now follows annotations for authentication, redirects, canaries and more.",
         "A certificate now works only with its own private key.",
         "Pod default/web is not ready. httpd and the databases now check their permissions and data folders.",
-        "Your commands no longer create Ingress default/second. It was restored from the session.",
-        "Your commands no longer create Secret default/mismatched. It was restored from the session.",
       ]
     `);
 
   const [before, after] = [session, await director.export()].map(({ record }) => record!.end!);
   expect(after.files).toEqual(before.files);
-  expect(after.objects.map(nameOf)).toEqual(
-    expect.arrayContaining([
-      ...before.objects.map(nameOf),
-      'ValidatingWebhookConfiguration ingress-nginx-admission',
-    ]),
-  );
+  expect(after.objects.map(nameOf).toSorted()).toEqual(before.objects.map(nameOf).toSorted());
 });

@@ -6,6 +6,7 @@ import { assert } from '../../kernel/assert.ts';
 import type { Choices } from '../../kernel/choices.ts';
 import { admissionManifest } from './admission-manifest.ts';
 import { type IngressRelease, ingressReleases } from './releases.ts';
+import { currentRevision, hasCorrection } from '../../lib/corrections.ts';
 
 const name = 'ingress-nginx';
 const controllerName = `${name}-controller`;
@@ -16,11 +17,16 @@ const urlPattern =
   /^https:\/\/raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/(main|controller-(v[\d.]+))\/deploy\/static\/provider\/(baremetal|cloud|kind)\/deploy\.yaml$/;
 
 /** Returns the manifest at a URL, or undefined if there is none. */
-export function ingressNginxManifest(url: string, choices?: Choices): string | undefined {
+export function ingressNginxManifest(
+  url: string,
+  choices?: Choices,
+  revision = currentRevision,
+): string | undefined {
   const [, branch = '', version = latest, provider = ''] = urlPattern.exec(url) ?? [];
   const release = ingressReleases.find(({ controller }) => controller === version);
   if (branch === '' || release === undefined) return undefined;
-  // Earlier releases of Kubarium served a manifest without the webhook, and their sessions keep it.
+  if (!hasCorrection(revision, 'ingressWebhook')) return manifest(release, provider, false);
+  // Releases up to 1.0.0 saved such a session with their own revision, so only its Services show its age.
   const wasCreated = (service: string) =>
     choices?.isRecorded(`address Service ${name}/${service}`) === true;
   const hasWebhook = !wasCreated(controllerName) || wasCreated(`${controllerName}-admission`);

@@ -21,10 +21,10 @@ export const isSessionLink = (hash: string): boolean => hash.startsWith(MARK);
 export const toFragment = (session: SessionFile): string | undefined =>
   fragmentOf(session) ?? fragmentOf(withoutEnd(session));
 
-/** Returns a history without the record of its final state. */
+/** Returns a history without the record of its final state and of its outputs. */
 export function withoutEnd<T extends SavedBranch | SessionFile>(history: T): T {
   const { record, branches } = history as T & SessionFile;
-  const { end: _, ...rest } = record ?? {};
+  const { end: _end, outputs: _outputs, ...rest } = record ?? {};
   return {
     ...history,
     ...(record === undefined ? {} : { record: rest }),

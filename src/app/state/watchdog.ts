@@ -179,7 +179,7 @@ export class Watchdog {
 function sessionBefore(session: SessionFile, end: number): SessionFile {
   // The saved time and the record belong to the old end. The record's choices still apply.
   const { at: _at, record, lesson, ...rest } = session;
-  const book = session.book ?? record?.book;
+  const book = record ? { ...session.book, ...record.book } : session.book;
   const isEarlier = ({ at }: { readonly at: number }) => at < end;
   return {
     ...rest,

@@ -5,12 +5,11 @@ import { parseTerminalComment, terminalName } from '../../lib/terminal-name.ts';
 import type { VisitRequest } from '../../programs/browser/browser.ts';
 import { actionText } from '../course.ts';
 import type { Lesson, LessonMove, LessonView, Visitors } from '../lesson.ts';
-import type { SessionFile } from '../../session/session-file.ts';
+import { type SessionFile, sessionHeader } from '../../session/session-file.ts';
 import { type PlacedAction, namesIn, withNames } from '../read/index.ts';
 import { beginMove } from '../results/editions.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import { type Input, mainTerminal, type World } from '../../world/index.ts';
-import { openingOf } from '../../session/session-clock.ts';
 import { Player, stillRunning } from '../../session/player.ts';
 import { setupInputs, stepSetupInputs, stepSetupLimit } from '../setup-inputs.ts';
 import { defaultEpoch } from '../../world/definition.ts';
@@ -147,7 +146,7 @@ export class Learner {
   get session(): SessionFile {
     const { id, world } = this.lesson;
     return {
-      ...{ format: 'kubarium-session', version: 1, world: world.name, ...openingOf(world.name) },
+      ...sessionHeader(world.name),
       ...{ seed: this.world.plan.seed, epoch: defaultEpoch, until: this.now },
       inputs: this.player.inputs.toSorted((a, b) => a.at - b.at),
       lesson: { id, moves: this.recording.items.filter((item) => 'move' in item) },

@@ -1,29 +1,137 @@
-/** Tracks which typed commands and scripts failed, from the trace. */
+/** Tracks how typed lines and scripts end and what they print, from the trace. */
+import type { ScreenRecord } from '../../host/screen-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { recordOf } from '../../trace/records.ts';
+import type { TimedInput } from '../../world/inputs/input.ts';
+import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
+import { OutputDigest } from './output-digest.ts';
+
+export interface CommandOutcome extends TimedInput {
+  /** Always false for a line in `ssh` or in another program, whose exit code is not known. */
+  readonly hasFailed: boolean;
+  /** A remote shell that waits at its prompt is not running anything. */
+  readonly isRunning: boolean;
+  /** Its digest. Empty if it is running or was interrupted, and for a hidden script such as a setup. */
+  readonly output: string;
+}
+
+/** What a terminal showed from the echo of a line to that of the next. */
+interface Section {
+  readonly at: Ms;
+  readonly output: OutputDigest;
+  isInterrupted: boolean;
+}
+
+class TerminalLog {
+  readonly sections: Section[] = [];
+  /** When the running command of its own shell was typed. */
+  typedAt: Ms | undefined;
+  isAtPrompt = true;
+  remotePrompt: string | undefined;
+
+  get isWaiting(): boolean {
+    const { isAtPrompt, remotePrompt, sections } = this;
+    const lastLine = sections.at(-1)?.output.lastLine ?? '';
+    return isAtPrompt || (remotePrompt !== undefined && lastLine.endsWith(remotePrompt));
+  }
+
+  show(at: Ms, text: string, isEcho: boolean): void {
+    if (isEcho) this.sections.push({ at, output: new OutputDigest(), isInterrupted: false });
+    else if (text === '^C\n') this.interrupt();
+    else this.sections.at(-1)?.output.write(text);
+  }
+
+  interrupt(): void {
+    const section = this.sections.at(-1);
+    if (section !== undefined) section.isInterrupted = true;
+  }
+}
+
+interface ScriptLog {
+  readonly output: OutputDigest;
+  /** A lesson's setups share a run number, so it may end several times. */
+  endedAt: Ms;
+  hasFailed: boolean;
+}
 
 export class CommandOutcomes {
   /** The times at which the failed commands were typed. */
   readonly failed = new Set<Ms>();
-  /** The run numbers of the failed scripts. */
-  readonly failedRuns = new Set<number>();
-  /** When the running command in each terminal was typed. */
-  private readonly typed = new Map<string, Ms>();
-
-  /** Whether no typed command is running. */
-  get isIdle(): boolean {
-    return this.typed.size === 0;
-  }
+  private readonly terminals = new Map<string, TerminalLog>();
+  private readonly scripts = new Map<number, ScriptLog>();
 
   handleEntry(entry: TraceEntry): void {
-    if (entry.record.type === 'ran' && entry.record['code'] !== 0)
-      this.failedRuns.add(Number(entry.record['run']));
+    const { at, record: fields } = entry;
     const record = recordOf(entry);
-    if (record?.type === 'input') this.typed.set(record.on.terminal, entry.at);
-    else if (record?.type === 'prompt' && record.isAtPrompt) {
-      const typed = this.typed.get(record.terminal);
-      this.typed.delete(record.terminal);
-      if (typed !== undefined && record.last.status !== 0) this.failed.add(typed);
+    if (record?.type === 'input') this.terminal(record.on.terminal).typedAt = at;
+    else if (record?.type === 'prompt') {
+      const log = this.terminal(record.terminal);
+      log.isAtPrompt = record.isAtPrompt;
+      if (!record.isAtPrompt) return;
+      if (record.isClosed) log.interrupt();
+      if (log.typedAt !== undefined && record.last.status !== 0) this.failed.add(log.typedAt);
+      log.typedAt = undefined;
+    } else if (fields.type === 'terminal') {
+      const { isEcho = false } = (fields['source'] ?? {}) as { readonly isEcho?: boolean };
+      this.terminal(String(fields['terminal'])).show(at, String(fields['text']), isEcho);
+    } else if (fields.type === 'screen') {
+      const { terminal, event } = fields as ScreenRecord;
+      if (event.is === 'remote-prompt') this.terminal(terminal).remotePrompt = event.text;
+      if (event.is === 'remote-line') this.terminal(terminal).remotePrompt = undefined;
+    } else if (fields.type === 'output') {
+      this.script(Number(fields['run'])).output.write(String(fields['text']));
+    } else if (fields.type === 'ran') {
+      const log = this.script(Number(fields['run']));
+      log.endedAt = at;
+      log.hasFailed ||= fields['code'] !== 0;
     }
+  }
+
+  /** Returns the outcome of each line and script of a history that has been played up to `now`. */
+  of(entries: readonly TimelineEntry[], now: Ms): CommandOutcome[] {
+    const outcomes: CommandOutcome[] = [];
+    // From the end, each line takes the sections since it was typed. Pasted lines have several.
+    const untaken = new Map<string, Section[]>();
+    for (const { at, input } of inputsOf(entries).toReversed()) {
+      if (at > now) continue;
+      if (input.type === 'script') {
+        const { output, endedAt, hasFailed } = this.script(input.run);
+        const isRunning = endedAt < at;
+        const isCompared = !isRunning && input.run > 0;
+        outcomes.push({
+          at,
+          input,
+          hasFailed,
+          isRunning,
+          output: isCompared ? OutputDigest.of([output]) : '',
+        });
+      } else if (input.type === 'line') {
+        const log = this.terminal(input.terminal);
+        const isRunning = !untaken.has(input.terminal) && !log.isWaiting;
+        const sections = untaken.get(input.terminal) ?? [...log.sections];
+        untaken.set(input.terminal, sections);
+        const own = sections.splice(sections.findLastIndex((each) => each.at < at) + 1);
+        const isCompared = !isRunning && !own.some(({ isInterrupted }) => isInterrupted);
+        const output = isCompared ? OutputDigest.of(own.map((each) => each.output)) : '';
+        outcomes.push({ at, input, hasFailed: this.failed.has(at), isRunning, output });
+      }
+    }
+    return outcomes.toReversed();
+  }
+
+  private terminal(name: string): TerminalLog {
+    const log = this.terminals.get(name) ?? new TerminalLog();
+    this.terminals.set(name, log);
+    return log;
+  }
+
+  private script(run: number): ScriptLog {
+    const log = this.scripts.get(run) ?? {
+      output: new OutputDigest(),
+      endedAt: -1,
+      hasFailed: false,
+    };
+    this.scripts.set(run, log);
+    return log;
   }
 }

@@ -5,13 +5,7 @@ import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import { InputAdapter } from './input-adapter.ts';
 import { NameAssignment } from './name-assignment.ts';
 import type { ReplayEngine } from './replay-engine.ts';
-import { isTypo, stemOf, typedWords } from './typed-words.ts';
-
-/** A typed word that may have been generated randomly. */
-interface TypedWord {
-  readonly at: Ms;
-  readonly word: string;
-}
+import { isTypo, stemOf, type TypedWord, typedWords } from './typed-words.ts';
 
 export class InputChecks {
   /** Choices that would give the first missing name to an object. */
@@ -19,7 +13,7 @@ export class InputChecks {
   /** The number of choices known to match the original history. */
   proven: number;
   /** Typed names that could not be assigned to any object. */
-  readonly unassigned: string[] = [];
+  readonly unassigned: TypedWord[] = [];
   private readonly from: number;
   private readonly names: NameAssignment;
   private readonly adapter: InputAdapter;
@@ -54,7 +48,7 @@ export class InputChecks {
       if (place !== undefined) this.proven = Math.max(this.proven, place + 1);
       else if (!names.isInUse(word) && !isMistyped(word, at, this.typed)) {
         const found = names.choicesFor(word, this.from, (value) => this.words.has(value));
-        if (found === undefined && stemOf(word) !== undefined) this.unassigned.push(word);
+        if (found === undefined && stemOf(word) !== undefined) this.unassigned.push({ at, word });
         this.more ??= found;
       }
     }

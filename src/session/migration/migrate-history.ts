@@ -1,35 +1,43 @@
-/** Opens a history that another release saved: replays it, restores what is missing, and compares. */
+/**
+ * Opens a history that another release saved: replays it, compares it with its record at the record's
+ * own time, and restores there what was lost. So a record never overrules a later input.
+ */
 import type { Pod } from '../../api/types.gen.ts';
-import { type Ms, minute } from '../../kernel/index.ts';
+import type { Ms, RecordedChoices } from '../../kernel/index.ts';
+import { revisionOf } from '../../lib/corrections.ts';
 import type { SessionDifference } from '../../lib/session-difference.ts';
 import type { SessionRecord } from '../session-file.ts';
-import { inputsOf, nextInputTime, type TimelineEntry } from '../timeline-entry.ts';
-import { correctedDifferences, correctionsFor } from './corrections.ts';
+import { revisionOfRecord } from '../session-revision.ts';
+import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
+import { compareCommands } from './compare-commands.ts';
+import { compareStates, type StateDifference } from './compare-states.ts';
 import { dependsOnHistory } from './depends-on-history.ts';
-import {
-  type ReplayDriver,
-  type ReplayedHistory,
-  type ReplayEngine,
-  goTo,
-} from './replay-engine.ts';
+import { guessedDifferences, guessesFor } from './guessed-differences.ts';
+import { type Observation, replayAndObserve } from './observed-replay.ts';
+import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { replayHistory } from './replay-history.ts';
-import { restoreInputs } from './restore-inputs.ts';
-import { differencesFrom, usersManifests } from './session-record.ts';
+import { restoreState } from './restore-state.ts';
 
-/** The simulated time that restored objects get to appear. */
-const restoreTimeoutMs: Ms = 2 * minute;
+/** A running command may be this much further in a replay than it was when it was recorded. */
+const maxLeadMs: Ms = 30_000;
 
 export interface MigratedHistory<Engine> extends ReplayedHistory<Engine> {
   readonly differences: readonly SessionDifference[];
-  /** Whether inputs were added at the end, to restore objects or files. */
+  /** Whether inputs were added, to restore objects or files. */
   readonly isRestored: boolean;
 }
 
+interface SavedHistory {
+  readonly inputs: readonly TimelineEntry[];
+  readonly record?: SessionRecord | undefined;
+  readonly book?: RecordedChoices | undefined;
+}
+
 /** Whether a history must be replayed to find out how it differs in this release. */
-export const mayDiffer = (inputs: readonly TimelineEntry[], record?: SessionRecord): boolean =>
+export const mayDiffer = ({ inputs, record, book }: SavedHistory): boolean =>
   record !== undefined ||
   inputsOf(inputs).some(dependsOnHistory) ||
-  correctionsFor(inputs).length > 0;
+  guessesFor(inputs, revisionOf(book)).length > 0;
 
 /** Returns the time up to which a migration replays. */
 export const endOfHistory = (inputs: readonly TimelineEntry[], record?: SessionRecord): Ms =>
@@ -40,32 +48,66 @@ export function* migrateHistory<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   record: SessionRecord | undefined,
 ): Generator<Ms, MigratedHistory<Engine>> {
-  const until = endOfHistory(driver.inputs, record);
-  const replayed = { ...(yield* replayHistory(driver, until, record)), isRestored: false };
-  const { engine, inputs, unassigned } = replayed;
-  if (replayed.isUnchanged) return { ...replayed, differences: [] };
-  const pods = [...engine.observer.cluster.of<Pod>('Pod').values()];
-  const corrected = correctedDifferences(correctionsFor(inputs, record?.revision), pods);
   if (record === undefined) {
-    const lost = unassigned.map((word) => ({ what: 'unassigned', word }) as const);
-    return { ...replayed, differences: [...lost, ...corrected] };
+    const replayed = yield* replayHistory(driver, endOfHistory(driver.inputs));
+    return { ...replayed, differences: unrecordedDifferences(replayed), isRestored: false };
   }
-  const differences = differencesFrom(record, engine, inputs);
-  const restoring =
-    record.end === undefined ? [] : restoreInputs(record.end, usersManifests(engine), differences);
-  if (restoring.length === 0) return { ...replayed, differences: [...differences, ...corrected] };
-  const at = nextInputTime(engine.now);
-  const extended = [...inputs, ...restoring.map((input) => ({ at, input }))];
-  engine.setInputs(extended);
-  yield* goTo(driver, engine, at + restoreTimeoutMs);
-  const left = differencesFrom(record, engine, inputs);
-  const stillMissing = new Set(missingIn(left));
-  const restored = missingIn(differences)
-    .filter((object) => !stillMissing.has(object))
-    .map((object) => ({ what: 'restored', object }) as const);
-  const all = [...left, ...corrected, ...restored];
-  return { ...replayed, inputs: extended, differences: all, isRestored: true };
+  const { at } = record.mark;
+  const [replayed, [earlier, atMark]] = yield* replayAndObserve(driver, record, [
+    at - maxLeadMs,
+    at,
+  ]);
+  if (replayed.isUnchanged) return { ...replayed, differences: [], isRestored: false };
+
+  // This release may create more objects by itself, for example as part of an add-on.
+  const typed = wordsIn(driver.inputs);
+  const states = record.end
+    ? compareStates(record.end, atMark, ({ metadata }) => !typed.has(metadata.name))
+    : [];
+  const isBusy = record.running !== undefined || atMark.commands.some(({ isRunning }) => isRunning);
+  const restored = yield* restoreState(
+    driver,
+    record,
+    isBusy ? withoutRecent(states, earlier, atMark) : states,
+  );
+  const history = restored ?? replayed;
+  const differences = [
+    ...states.map((each) => restored?.reports.get(each) ?? each),
+    ...compareCommands(record, atMark.commands),
+    ...unrecordedDifferences(history, record),
+  ];
+  return { ...history, differences, isRestored: restored !== undefined };
 }
 
-const missingIn = (differences: readonly SessionDifference[]): string[] =>
-  differences.flatMap((one) => (one.what === 'missing' ? one.object : []));
+/** Leaves out what has just changed in the replay, because that may be a running command's work. */
+function withoutRecent(
+  differences: readonly StateDifference[],
+  earlier: Observation,
+  now: Observation,
+): StateDifference[] {
+  const changes = [...compareStates(earlier, now), ...compareStates(now, earlier)];
+  const recent = new Set(changes.map(({ object }) => object));
+  return differences.filter(({ object }) => !recent.has(object));
+}
+
+/** Returns the differences that can be found where no record says what happened. */
+function unrecordedDifferences(
+  { engine, inputs, book, unassigned }: ReplayedHistory<ReplayEngine>,
+  record?: SessionRecord,
+): SessionDifference[] {
+  const guesses = guessesFor(inputs, record ? revisionOfRecord(record) : revisionOf(book));
+  return [
+    ...unassigned
+      .filter(({ at }) => at > (record?.mark.at ?? 0))
+      .map(({ word }) => ({ what: 'unassigned', word }) as const),
+    ...guessedDifferences(guesses, [...engine.observer.cluster.of<Pod>('Pod').values()]),
+  ];
+}
+
+/** Returns the words of all commands and saved files. */
+const wordsIn = (inputs: readonly TimelineEntry[]): ReadonlySet<string> =>
+  new Set(
+    inputsOf(inputs).flatMap(({ input }) =>
+      JSON.stringify(input).split(/\\[nt]|[^\w.:-]|:(?![\w])/),
+    ),
+  );

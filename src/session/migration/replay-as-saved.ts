@@ -15,6 +15,8 @@ import {
   type ReplayEngine,
   goTo,
 } from './replay-engine.ts';
+import { currentRevision } from '../../lib/corrections.ts';
+import { revisionOfRecord } from '../session-revision.ts';
 
 /** A failing request releases its choices. After this time, it has ended. */
 const longestRequestMs: Ms = 65_000;
@@ -25,9 +27,10 @@ const workersChoice = /^(?:id|address Pod) /;
 export function* replayAsSaved<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   until: Ms,
-  { mark, book: recorded }: Pick<SessionRecord, 'mark' | 'book'>,
+  record: SessionRecord,
 ): Generator<Ms, ReplayedHistory<Engine> | undefined> {
   const { inputs, book } = driver;
+  const { mark, book: recorded } = record;
   const engine = driver.open(book);
   const comparison = new ChoiceComparison(engine.world.shard.choices, book, recorded);
   const checks = new InputChecks(engine, inputs, { ...book, ...recorded });
@@ -35,6 +38,8 @@ export function* replayAsSaved<Engine extends ReplayEngine>(
   let doInputsFit = true;
   let isBeforeMark = true;
   let isUnchanged = false;
+  const fits = (timed: TimedInput) =>
+    checks.check(timed) === timed.input && checks.more === undefined;
   const needsMigration = () => !doInputsFit || comparison.wouldBookMatter;
   do {
     const next: TimedInput | undefined = doInputsFit ? unchecked.at(-1) : undefined;
@@ -47,12 +52,20 @@ export function* replayAsSaved<Engine extends ReplayEngine>(
     }
     if (next !== undefined && engine.now >= checkAt) {
       unchecked.pop();
-      doInputsFit = checks.check(next) === next.input && checks.more === undefined;
+      doInputsFit = fits(next);
     }
     if (engine.now >= comparison.nextAt) comparison.update(engine.now);
     const isChanged = !isUnchanged && (!isBeforeMark || comparison.isContradicted);
     if (isChanged && needsMigration()) return undefined;
   } while (!isUnchanged && (isBeforeMark || engine.now < until));
+  // The hash covers nothing after the mark, where another revision may draw other names.
+  if (isUnchanged && revisionOfRecord(record) !== currentRevision) {
+    checks.more = undefined;
+    for (const later of unchecked.filter(({ at }) => at > mark.at).toReversed()) {
+      yield* goTo(driver, engine, later.at - timeResolution);
+      if (!fits(later)) return undefined;
+    }
+  }
   engine.onEntry = undefined;
   yield* goTo(driver, engine, until);
   return { engine, inputs, book, isUnchanged, unassigned: [] };

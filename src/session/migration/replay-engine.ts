@@ -5,6 +5,7 @@ import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { World, WorldDefinition } from '../../world/index.ts';
 import type { TimelineEntry } from '../timeline-entry.ts';
 import type { CommandOutcomes } from './command-outcomes.ts';
+import type { TypedWord } from './typed-words.ts';
 
 /** The state of a world that a session's record is taken from. */
 export interface ObservedWorld {
@@ -26,7 +27,7 @@ export interface ReplayEngine extends ObservedWorld {
 /** Creates and advances the engines of one history. */
 export interface ReplayDriver<Engine extends ReplayEngine> {
   readonly inputs: readonly TimelineEntry[];
-  /** The choices that the history was saved with, if it had been migrated before. */
+  /** The history's earlier revision, and its choices if it had been migrated before. */
   readonly book: RecordedChoices | undefined;
   /** Returns a new engine at time 0 that makes the given random choices. */
   open(book: RecordedChoices | undefined): Engine;
@@ -44,7 +45,7 @@ export interface ReplayedHistory<Engine> {
   /** Whether the replay reached the recorded hash. */
   readonly isUnchanged: boolean;
   /** Typed names that could not be assigned to any object. */
-  readonly unassigned: readonly string[];
+  readonly unassigned: readonly TypedWord[];
 }
 
 /** Advances an engine to `until`, and yields the time reached after each slice. */

@@ -15,6 +15,8 @@ import {
   type ReplayEngine,
   goTo,
 } from './replay-engine.ts';
+import { revisionKey } from '../../lib/corrections.ts';
+import type { TypedWord } from './typed-words.ts';
 
 /** The maximum number of replays. Names that are still missing then stay missing. */
 const maxRounds = 40;
@@ -27,7 +29,7 @@ interface Round<Engine> {
   /** The number of choices known to match the original history. */
   readonly proven: number;
   /** Typed names that could not be assigned to any object. */
-  readonly unassigned: readonly string[];
+  readonly unassigned: readonly TypedWord[];
 }
 
 /**
@@ -41,24 +43,27 @@ export function* replayHistory<Engine extends ReplayEngine>(
 ): Generator<Ms, ReplayedHistory<Engine>> {
   const asSaved = record && (yield* replayAsSaved(driver, until, record));
   if (asSaved !== undefined) return asSaved;
-  const recorded = record ? { ...driver.book, ...record.book } : driver.book;
-  let book: RecordedChoices = recorded ?? {};
+  let book: RecordedChoices = { ...driver.book, ...record?.book };
+  const isRecorded = record !== undefined || hasChoices(book);
   // If a typed name exists, all choices up to it match the original history.
   let proven = 0;
   for (let turn = 1; ; turn++) {
     const round: Round<Engine> = yield* playRound(driver, book, until, proven);
-    const isFirst = turn === 1 && recorded === undefined;
+    const isFirst = turn === 1 && !isRecorded;
     if (round.more === undefined || turn === maxRounds) {
       const { engine, inputs, unassigned } = round;
-      const isPlain = recorded === undefined && Object.keys(book).length === 0;
+      const isPlain = !isRecorded && !hasChoices(book);
       return isPlain
-        ? { engine, inputs, book: undefined, isUnchanged: false, unassigned: [] }
+        ? { engine, inputs, book: driver.book, isUnchanged: false, unassigned: [] }
         : { engine, inputs, book, isUnchanged: false, unassigned };
     }
     if (isFirst && round.proven > 0) proven = round.proven;
     else book = { ...book, ...round.more };
   }
 }
+
+const hasChoices = (book: RecordedChoices): boolean =>
+  Object.keys(book).some((key) => key !== revisionKey);
 
 function* playRound<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
@@ -68,7 +73,7 @@ function* playRound<Engine extends ReplayEngine>(
 ): Generator<Ms, Round<Engine>> {
   const engine = driver.open(book);
   const checks = new InputChecks(engine, driver.inputs, book, from);
-  const isPlain = Object.keys(book).length === 0 && from === 0;
+  const isPlain = !hasChoices(book) && from === 0;
   const inputs = [...driver.inputs];
   for (const [i, played] of driver.inputs.entries()) {
     if (isMove(played) || played.at > until || !dependsOnHistory(played)) continue;

@@ -3,6 +3,7 @@ import '../../world/index.ts';
 import { expect, test } from 'vitest';
 import { Choices } from '../../kernel/index.ts';
 import { restoreInputs } from './restore-inputs.ts';
+import { compareStates } from './compare-states.ts';
 
 test('each cluster gets its recorded name again, whichever asks first', () => {
   const what = 'name Pod default/web-';
@@ -17,8 +18,11 @@ test('a missing object is restored only in its own cluster', () => {
   const metadata = { name: 'web', namespace: 'default', uid: '' };
   const manifest = { apiVersion: 'v1', kind: 'ConfigMap', metadata };
   const objects = ['a', 'b'].map((cluster) => ({ ...manifest, cluster }));
-  const missing = { what: 'missing', object: 'ConfigMap default/web (b)' } as const;
-  expect(restoreInputs({ objects, files: {} }, objects.slice(0, 1), [missing])).toMatchObject([
+  const [inA, inB] = objects.map((object) => ({ objects: [object], files: {} }));
+  expect(compareStates({ objects, files: {} }, inA)).toEqual([
+    { what: 'missing', object: 'ConfigMap default/web (b)' },
+  ]);
+  expect(restoreInputs(inB)).toMatchObject([
     { type: 'file', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [manifest] }) },
     { type: 'script', script: expect.stringMatching(/^kubectl='kubectl --context=b'\n.* apply /) },
   ]);

@@ -1,6 +1,13 @@
 /** Finds typed words that may be randomly generated names, addresses, ports or ids. */
 import { suffixAlphabet } from '../../api/names.ts';
 import type { Input } from '../../world/inputs/input.ts';
+import type { Ms } from '../../kernel/index.ts';
+
+/** A typed word that may have been generated randomly. */
+export interface TypedWord {
+  readonly at: Ms;
+  readonly word: string;
+}
 
 /** Matches a generated name, and captures its stem: `web-7f8c-` of `web-7f8c-x2k9p`. */
 const generated = new RegExp(`^(.+-)[${suffixAlphabet}]{5}$`);

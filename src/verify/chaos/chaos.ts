@@ -21,7 +21,7 @@ import {
   type WatchedCluster,
   nameOf,
 } from '../invariants/index.ts';
-import type { SessionFile } from '../../session/session-file.ts';
+import { type SessionFile, sessionHeader } from '../../session/session-file.ts';
 import type { TimedInput } from '../../world/inputs/input.ts';
 import { World } from '../../world/world.ts';
 import {
@@ -236,5 +236,5 @@ function sessionOf(
   until: Ms,
 ): SessionFile {
   const world = definition.name;
-  return { format: 'kubarium-session', version: 1, world, seed, epoch, inputs, until };
+  return { ...sessionHeader(world), seed, epoch, inputs, until };
 }

@@ -67,6 +67,7 @@ export class Replayer {
     this.timeline = timeline;
     if (!this.environment.isForwardOnly) timeline.keptViews = new KeptViews();
     this.earned = new EarnedSteps();
+    this.migration.differences = [];
     if (isReusable) this.checkpoints.resetForSession(lesson);
     else this.checkpoints = new ReplayCheckpoints(maxCheckpoints, this.engineOptions);
   }

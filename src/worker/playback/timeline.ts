@@ -3,7 +3,6 @@ import { parseIncidentId } from '../../lib/incident-name.ts';
 import { errorDetails } from '../../lib/error-details.ts';
 import { type RecordedChoices, timeResolution } from '../../kernel/index.ts';
 import { worldByName } from '../../world/index.ts';
-import { openingOf } from '../../session/session-clock.ts';
 import { branchViews, isPrefixOf, divergenceTime } from './branches.ts';
 import { describeInput } from '../../world/inputs/input.ts';
 import type { EngineOptions } from '../engine.ts';
@@ -30,6 +29,7 @@ import type {
   UndoneInput,
 } from '../protocol.ts';
 import { isRestore, restoreOf } from '../../session/own-work.ts';
+import { sessionHeader } from '../../session/session-file.ts';
 
 /** The start time of a new session. It is fixed so that the same seed gives the same world. */
 const defaultEpoch = Date.UTC(2026, 0, 5, 8, 0, 0);
@@ -41,7 +41,7 @@ export interface BranchState {
   until: number;
   /** The record from when the branch was last saved. */
   record?: SessionRecord | undefined;
-  /** The random choices of the release that created the branch. */
+  /** The revision and the random choices of the release that created the branch. */
   book?: RecordedChoices | undefined;
   /** Whether it was loaded from a file and this release has not played it yet. */
   needsMigration?: boolean;
@@ -245,12 +245,9 @@ export class Timeline {
     const lesson = this.lesson?.id ?? this.lessonId;
     const others = [...this.branches.values()].filter((branch) => branch !== current);
     return {
-      format: 'kubarium-session',
-      version: 1,
-      world,
+      ...sessionHeader(world),
       seed,
       epoch,
-      ...openingOf(world),
       inputs: inputsOf(current.inputs),
       until: current.until,
       ...(at < current.until ? { at } : {}),

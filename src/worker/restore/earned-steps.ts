@@ -15,6 +15,7 @@ import { Timeline } from '../playback/timeline.ts';
 import { inlineDriver } from '../sessions/inline-driver.ts';
 import type { PlayContext, Sliced } from './solution-player.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
+import { pinRevisions } from '../../session/session-revision.ts';
 
 /** The moves that a mark reads. */
 const markedMoves: ReadonlySet<LessonMove['do']> = new Set(['begin', 'answer', 'quiz']);
@@ -85,11 +86,11 @@ export function* replayAttempt(
   { lesson, descriptions, limits }: PlayContext,
 ): Sliced<readonly string[]> {
   if (attempt.lesson?.id !== lesson.id || !isInLessonWorld(attempt, lesson.world)) return [];
-  const timeline = Timeline.fromSession(shiftToCurrentOpening(attempt));
+  const timeline = Timeline.fromSession(pinRevisions(shiftToCurrentOpening(attempt)));
   timeline.lesson = lesson;
   const { inputs, record, book, until } = timeline.current;
   const driver = inlineDriver(timeline.engineOptions(inputs, descriptions), limits);
-  const engine = mayDiffer(inputs, record)
+  const engine = mayDiffer(timeline.current)
     ? (yield* replayHistory(driver, endOfHistory(inputs, record), record)).engine
     : driver.open(book);
   yield* goTo(driver, engine, until);

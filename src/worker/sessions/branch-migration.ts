@@ -16,7 +16,7 @@ export interface MigrationContext {
 }
 
 export class BranchMigration {
-  /** The differences found in the branch that was migrated last. */
+  /** The differences found in the session's branches so far. */
   differences: readonly SessionDifference[] = [];
   private book: RecordedChoices | undefined;
 
@@ -32,10 +32,8 @@ export class BranchMigration {
     const { current } = timeline;
     this.useChoices(current.book, checkpoints);
     if (current.needsMigration !== true) return until;
-    // Clear the differences of the previous session.
-    this.differences = [];
     const { record, inputs } = current;
-    if (!mayDiffer(inputs, record)) {
+    if (!mayDiffer(current)) {
       current.needsMigration = false;
       return until;
     }
@@ -45,7 +43,7 @@ export class BranchMigration {
       onProgress({ now: Math.min(now, end), until: end }),
     );
     if (migrated === undefined) return undefined;
-    this.differences = migrated.differences;
+    this.differences = [...this.differences, ...migrated.differences];
     this.useChoices(current.book, checkpoints);
     checkpoints.keep(migrated.engine);
     return migrated.isRestored ? current.until : until;

@@ -4,7 +4,7 @@ import type { InlineEngine, EngineOptions } from '../engine.ts';
 import type { AdvanceOptions } from '../playback/advance-in-slices.ts';
 import type { BranchState } from '../playback/timeline.ts';
 import { type MigratedHistory, migrateHistory } from '../../session/migration/migrate-history.ts';
-import { buildSessionRecord, simulationRevision } from '../../session/migration/session-record.ts';
+import { buildSessionRecord } from '../../session/migration/session-record.ts';
 import { inlineDriver } from './inline-driver.ts';
 
 /**
@@ -28,15 +28,11 @@ export async function migrateBranch(
   }
   const migrated = step.value;
   const { engine } = migrated;
-  const mark = await engine.mark();
   inputs.splice(0, inputs.length, ...migrated.inputs);
   branch.needsMigration = false;
   branch.book = migrated.book;
-  // Corrections are reported only once.
-  if (record !== undefined) branch.record = { ...record, revision: simulationRevision };
   // With a record of this release, the next opening is one replay and finds no differences.
-  if (record !== undefined && !migrated.isUnchanged && mark && engine.outcomes.isIdle)
-    branch.record = buildSessionRecord(engine, inputs, mark);
+  branch.record = buildSessionRecord(engine, inputs, { at: engine.now, hash: engine.world.hash });
   if (migrated.isRestored) branch.until = Math.max(branch.until, engine.now);
   return migrated;
 }

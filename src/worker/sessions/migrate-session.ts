@@ -70,8 +70,8 @@ export function restoreSession<Engine extends SynchronousEngine>(
   return { session: { ...withHistory(session, migrated), until }, engine, differences };
 }
 
-const needsMigration = ({ book, inputs, record }: SessionFile): boolean =>
-  book !== undefined || mayDiffer(inputs, record);
+const needsMigration = (session: SessionFile): boolean =>
+  session.book !== undefined || mayDiffer(session);
 
 function driverFor<Engine extends SynchronousEngine>(
   { world, seed, epoch, book }: SessionFile,

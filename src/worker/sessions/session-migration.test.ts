@@ -87,7 +87,7 @@ describe('a session saved by the page', () => {
     expect(await bench.director.differences()).toEqual([]);
   });
 
-  test('restores missing objects and files, and deletes extra objects', async () => {
+  test('restores missing objects and files, keeps extra objects, and reports each', async () => {
     const { session } = await saved('kubectl create configmap extra', 'echo hello > notes.txt');
     const end = {
       objects: [
@@ -105,10 +105,95 @@ describe('a session saved by the page', () => {
     expect(await bench.director.differences()).toEqual([
       { what: 'restored', object: 'Namespace team' },
       { what: 'restored', object: 'ConfigMap team/settings' },
+      { what: 'extra', object: 'ConfigMap default/extra' },
+      { what: 'reverted', object: '/home/learner/notes.txt' },
     ]);
     expect(await bench.director.readFile('notes.txt')).toBe('good morning\n');
     const { record } = await bench.director.export();
-    expect(record?.end?.objects.map(({ metadata }) => metadata.name)).toEqual(['team', 'settings']);
+    expect(record?.end?.objects.map(({ metadata }) => metadata.name)).toEqual([
+      'extra',
+      'team',
+      'settings',
+    ]);
+  });
+
+  test('reports a command that prints something else or works now, also inside ssh', async () => {
+    const { session } = await saved('ls notes.txt', 'ssh worker-1', 'echo a', 'hostname');
+    const bench = await opened(retyped(session, { 'ls notes.txt': 'ls', 'echo a': 'echo b' }));
+    expect(await bench.director.differences()).toEqual([
+      { what: 'succeeds', command: 'ls' },
+      { what: 'output', command: 'echo b' },
+    ]);
+  });
+
+  test('reports no output that differs only in its ids and times', async () => {
+    const { session } = await saved(
+      ...shop,
+      'kubectl get all -o wide',
+      'kubectl get pods -o yaml',
+      'kubectl describe service web',
+      'kubectl logs deploy/web',
+      'ping -c 2 worker-1',
+    );
+    drawOneMore();
+    expect(await (await opened(session)).director.differences()).toEqual([]);
+  });
+
+  describe('whose first command no longer creates its Deployment', () => {
+    const scale = (at) => ({
+      at,
+      input: {
+        type: 'line',
+        terminal: 'console',
+        text: 'kubectl scale deployment web --replicas=5',
+      },
+    });
+    async function openWithInputAfter(ms) {
+      const session = retyped((await saved(shop[0])).session, {
+        [shop[0]]: 'echo deployment.apps/web created',
+      });
+      const at = Math.ceil(session.until + ms);
+      const { director } = await opened({
+        ...session,
+        inputs: [...session.inputs, scale(at)],
+        until: at + 5_000,
+      });
+      return { differences: await director.differences(), ...(await director.export()) };
+    }
+
+    test('gets it back before an input that came after the record', async () => {
+      const { differences, record } = await openWithInputAfter(3_000);
+      expect(differences).toEqual([{ what: 'restored', object: 'Deployment default/web' }]);
+      expect(record.end.objects).toMatchObject([{ spec: { replicas: 5 } }]);
+    });
+
+    test('only reports it if restoring would overlap that input', async () => {
+      const { differences, inputs } = await openWithInputAfter(2);
+      expect(differences).toEqual([{ what: 'missing', object: 'Deployment default/web' }]);
+      expect(inputs).toHaveLength(2);
+    });
+  });
+
+  test('keeps the work of a running command that is further than it was', async () => {
+    const slow = 'sleep 20; kubectl scale deployment web --replicas=5; kubectl delete service web';
+    const { session } = await saved(...shop, slow);
+    const { director } = await opened(retyped(session, { [slow]: slow.replace('20', '10') }));
+    expect((await director.export()).record.end.objects).toMatchObject([{ spec: { replicas: 5 } }]);
+  });
+
+  test('of an earlier revision finds a name that was typed after an unchanged record', async () => {
+    const { session } = await saved('echo hi');
+    const later = [shop[0], 'kubectl delete pod web-796cf5c97c-2btpz'].map((text, i) => ({
+      at: Math.ceil(session.until) + 1_000 + i * 10_000,
+      input: { type: 'line', terminal: 'console', text },
+    }));
+    const { director } = await opened({
+      ...session,
+      record: { ...session.record, revision: 4 },
+      inputs: [...session.inputs, ...later],
+      until: session.until + 30_000,
+    });
+    expect((await director.export()).record).toMatchObject({ failed: [], outputs: { length: 3 } });
   });
 });
 
@@ -139,6 +224,15 @@ describe('a session of the first release, which has no record', () => {
     drawOneMore();
     expect(migrated().book).toEqual({ 'name Pod default/web-796cf5c97c- 1': typed });
   });
+});
+
+/** Returns a session as if some of its commands had another effect in this release. */
+const retyped = (session: SessionFile, lines: Record<string, string>): SessionFile => ({
+  ...session,
+  inputs: session.inputs.map(({ at, input }) => ({
+    at,
+    input: { ...input, text: lines[input.text] ?? input.text },
+  })),
 });
 
 /** Returns a session as if saved by a release with a different history. */

@@ -8,8 +8,7 @@ import { buildSessionRecord } from '../../session/migration/session-record.ts';
 const refreshWindowMs = 10 * minute;
 
 /**
- * Updates a branch's record, but only at its end and while no command runs, when the state is
- * comparable. An exam's task is done inside `ssh`, so it gets a record without a final state meanwhile.
+ * Updates a branch's record, if the engine is at its end.
  * @param markOf gets the engine's mark while nothing else runs.
  */
 export async function updateRecord(
@@ -20,14 +19,13 @@ export async function updateRecord(
   const { inputs, until, record } = branch;
   const last = inputs.at(-1)?.at;
   if (last === undefined || engine.now < until - timeResolution) return;
-  const { isIdle } = engine.outcomes;
-  if (!isIdle && engine.lesson?.isTask !== true) return;
   const isOld = record === undefined || record.mark.at <= last;
   if (!isOld && engine.now > last + refreshWindowMs) return;
   const mark = await markOf(engine);
   if (mark !== undefined && branch.inputs.at(-1)?.at === last) {
     const whole = buildSessionRecord(engine, inputs, mark);
     const { end: _, ...withoutEnd } = whole;
-    branch.record = isIdle ? whole : withoutEnd;
+    // The narration may be holding back a running command's write, which the objects then lack.
+    branch.record = engine.isBeforeSentence && whole.running ? withoutEnd : whole;
   }
 }

@@ -26,7 +26,7 @@ export async function playableBranch(
   branch: BranchState,
   context: RunContext,
 ): Promise<BranchState> {
-  if (branch.needsMigration !== true || !mayDiffer(branch.inputs, branch.record)) return branch;
+  if (branch.needsMigration !== true || !mayDiffer(branch)) return branch;
   const copy = { ...branch, inputs: [...branch.inputs] };
   const options = context.timeline.engineOptions(copy.inputs, context.descriptions);
   await migrateBranch(copy, { ...options, book: copy.book }, context, () => undefined);

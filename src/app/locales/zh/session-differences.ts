@@ -2,19 +2,22 @@ import type { messages as english } from '../en/session-differences.ts';
 
 export const messages: typeof english = {
   head: '这个会话由早期版本保存，以下内容与当时不同：',
+  headWithOriginal: '这个会话由早期版本保存，原始会话保留在“已保存的内容”中。以下内容与当时不同：',
   more: (count) => `另有 ${count} 处。`,
   fails: (command) => `“${command}”当时成功，现在失败。`,
+  succeeds: (command) => `“${command}”当时失败，现在成功。`,
+  output: (command) => `“${command}”现在的输出不同。`,
   unassigned: (word) => `已没有名为 ${word} 的对象。`,
   missing: (object) => `缺少 ${object}。`,
   changed: (object) => `${object} 已改变。`,
   extra: (object) => `多出了 ${object}。`,
   restored: (object) => `你的命令不再创建 ${object}，已从会话中恢复。`,
+  reverted: (object) => `你的命令现在使 ${object} 的内容不同，已恢复为保存时的内容。`,
   file: (path) => `文件 ${path} 的内容不同。`,
   hollow: (last) =>
     `这个集群太大，无法模拟每一台机器。它现在有 worker-1、worker-2，以及空心节点 worker-3 到 ${last}。空心节点接受 Pod，但不运行容器。`,
   notReady: (pod) => `${pod} 未就绪。`,
   corrected: {
-    examples: 'k8s.io/examples 中的一些文件已改用当前文档页面中的镜像和名称。',
     iptables: 'Pod 中的 iptables 现在需要 NET_ADMIN，而且只修改这个 Pod 的规则。',
     ingress: 'ingress-nginx 现在会执行认证、重定向、金丝雀等注解。',
     listen: '监听 127.0.0.1 的服务现在只能从它所在的 Pod 内访问。',
@@ -37,7 +40,6 @@ export const messages: typeof english = {
     'certificate-fields': 'openssl 生成的证书现在会保留完整的主体、颁发者和密钥用途。',
     'rule-cost': '如果校验规则的开销远超预算，CustomResourceDefinition 现在会被拒绝。',
     subnet: '机器所在的网络现在是 /24，笔记本电脑无法访问这个网段之外的 MetalLB 地址。',
-    'chart-values': '内置的 Helm Chart 现在支持更多配置值，你设置的一些值开始生效。',
     modules: '/etc/modules 中的内核模块现在会在启动时加载。',
     'laptop-owners': '在笔记本电脑上，由容器或 chown 交给其他用户的文件现在受权限保护。',
     packages: '在容器中，Kubarium 没有的软件包不再导致安装失败。',

@@ -42,7 +42,7 @@ export function sessionAsShown(whole: SessionFile): SessionFile {
   if (at === undefined) return session;
   // The record belongs to the old end, but its choices still apply.
   const { record, ...rest } = session;
-  const book = session.book ?? record?.book;
+  const book = record ? { ...session.book, ...record.book } : session.book;
   const inputs = session.inputs.filter((input) => input.at <= at);
   return { ...rest, inputs, until: at, ...(book && { book }) };
 }

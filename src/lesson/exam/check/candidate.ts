@@ -1,8 +1,7 @@
 /** A simulated candidate, who works on one task in a new cluster. */
 import type { Ms, TraceEntry } from '../../../kernel/index.ts';
 import { Player } from '../../../session/player.ts';
-import { openingOf } from '../../../session/session-clock.ts';
-import type { SessionFile } from '../../../session/session-file.ts';
+import { type SessionFile, sessionHeader } from '../../../session/session-file.ts';
 import { defaultEpoch } from '../../../world/definition.ts';
 import { mainTerminal } from '../../../world/index.ts';
 import { type Habit, pauseBefore } from '../../check/gates/habits.ts';
@@ -42,7 +41,7 @@ export class Candidate {
   get session(): SessionFile {
     const { id, world } = this.task.module.lesson;
     return {
-      ...{ format: 'kubarium-session', version: 1, world: world.name, ...openingOf(world.name) },
+      ...sessionHeader(world.name),
       ...{ seed: world.seed, epoch: defaultEpoch, until: this.player.world.now },
       inputs: this.player.inputs,
       lesson: {

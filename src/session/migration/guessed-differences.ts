@@ -1,35 +1,27 @@
 /**
- * Wrong answers of earlier releases that are corrected now. A saved session does not record what its
- * commands printed or which Pods were ready, so its inputs are searched for signs of each one.
+ * Wrong answers that were corrected up to 1.0.0. Older sessions did not record what their commands
+ * printed, so their inputs are searched for signs of each one. The list is closed: today's sessions
+ * record their outputs, and `lib/corrections.ts` has the corrections that would change their objects.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import { inputsOf, type TimelineEntry } from '../timeline-entry.ts';
 import type { CorrectedTopic, SessionDifference } from '../../lib/session-difference.ts';
-import { nameOf } from './session-record.ts';
+import { nameOf } from './compare-states.ts';
 
-interface Correction {
+interface Guess {
   readonly topic: CorrectedTopic;
-  /** The first `simulationRevision` with the right answer. */
-  readonly since: number;
+  /** The first revision with the right answer. */
+  readonly since: 1 | 2 | 3 | 4 | 5;
   /** A session may have met the wrong answer if its commands and files match all of these. */
   readonly signs: readonly RegExp[];
-  /** If set, the correction counts only for Pods that are not ready now, and whose spec matches. */
+  /** If set, the guess counts only for Pods that are not ready now, and whose spec matches. */
   readonly pod?: RegExp;
 }
 
 const servers = /httpd|mysql|mariadb|postgres|redis|wordpress|cassandra|memcached|curlimages/;
 
-/** Matches the paths of the documentation's examples whose content was outdated. */
-const correctedExamples =
-  /dnsutils|sched\/pod|cassandra-statefulset|redis-leader-dep|mysql\/mysql-dep|web\/web|conflict-with|controllers\/(?:daemonset\.|fluentd|frontend|hpa-rs)|config\/redis-pod|inject\/dapi|pod-(?:\w+-)?configmap|with-(?:node|pod)-affinity|(?:exec|http)-liveness|hello-app\w+|security-context\.|pv-duplicate|load-balancer-example|(?:default|example|minimal)-ingress/;
-
-const corrections = (): readonly Correction[] => [
-  {
-    topic: 'examples',
-    since: 5,
-    signs: [/\.io\/(?:[a-z-]+\/)?examples\/|\/content\/en\/examples\//, correctedExamples],
-  },
+const guesses = (): readonly Guess[] => [
   { topic: 'iptables', since: 1, signs: [/\b(?:iptables|conntrack)\b/, /netshoot|NET_ADMIN/] },
   {
     topic: 'ingress',
@@ -119,14 +111,6 @@ const corrections = (): readonly Correction[] => [
     signs: [/x-kubernetes-validations/, /\.(?:all|exists|exists_one|filter|map)\(/],
   },
   { topic: 'subnet', since: 5, signs: [/IPAddressPool/, /\b192\.168\.(?!56\.|49\.|0\.0\/16)\d/] },
-  {
-    topic: 'chart-values',
-    since: 5,
-    signs: [
-      /\bhelm (?:install|upgrade)\b[^\n]*(?:nginx|apache|node)\b/,
-      /\bcontroller(?:\.|:\n[^"]{0,500}?)(?:kind|hostPort|nodeSelector|tolerations|extraArgs|ingressClassResource\.name|(?:service\.)?(?:external|loadBalancerIP))|serverBlock|autoscaling(?:\.|:\s+)enabled/,
-    ],
-  },
   { topic: 'modules', since: 4, signs: [/\/etc\/modules(?![\w.-])/] },
   {
     topic: 'etcd-address',
@@ -177,12 +161,9 @@ const corrections = (): readonly Correction[] => [
   { topic: 'daemonset-surge', since: 5, signs: [/updateStrategy[^]{0,120}maxSurge\W+[1-9]/] },
 ];
 
-/** Returns the corrections since `revision` whose signs are in a history's inputs. */
-export function correctionsFor(
-  inputs: readonly TimelineEntry[],
-  revision = 0,
-): readonly Correction[] {
-  const newer = corrections().filter(({ since }) => since > revision);
+/** Returns the guesses since `revision` whose signs are in a history's inputs. */
+export function guessesFor(inputs: readonly TimelineEntry[], revision: number): readonly Guess[] {
+  const newer = guesses().filter(({ since }) => since > revision);
   if (newer.length === 0) return [];
   const typed = inputsOf(inputs)
     .map(({ input }) => JSON.stringify(input).replaceAll('\\n', '\n').replaceAll('\\"', '"'))
@@ -190,9 +171,9 @@ export function correctionsFor(
   return newer.filter(({ signs }) => signs.every((sign) => sign.test(typed)));
 }
 
-/** Turns corrections into differences, given the cluster's Pods at the end of the history. */
-export const correctedDifferences = (
-  found: readonly Correction[],
+/** Turns guesses into differences, given the cluster's Pods at the end of the history. */
+export const guessedDifferences = (
+  found: readonly Guess[],
   pods: readonly Pod[],
 ): SessionDifference[] =>
   found.flatMap(({ topic, pod }): SessionDifference[] =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { correctionsFor } from './corrections.ts';
+import { guessesFor } from './guessed-differences.ts';
 
 const topicsFor = (text: string, revision: number) =>
-  correctionsFor([{ at: 0, input: { type: 'file', path: 'a', text } }], revision).map(
+  guessesFor([{ at: 0, input: { type: 'file', path: 'a', text } }], revision).map(
     ({ topic }) => topic,
   );
 
@@ -40,6 +40,6 @@ test.each([
 test('a session is told about cookies only if it used the browser', () => {
   const file = { at: 0, input: { type: 'file', path: 'a', text: 'affinity: cookie' } } as const;
   const visit = { at: 1, input: { type: 'visit', url: 'http://shop.example.com' } } as never;
-  expect(correctionsFor([file], 3)).toEqual([]);
-  expect(correctionsFor([file, visit], 3)).toMatchObject([{ topic: 'cookies' }]);
+  expect(guessesFor([file], 3)).toEqual([]);
+  expect(guessesFor([file, visit], 3)).toMatchObject([{ topic: 'cookies' }]);
 });

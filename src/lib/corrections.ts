@@ -1,0 +1,38 @@
+/**
+ * The corrections to the simulation that would change a stored session's objects or its mark, each
+ * with the release of Kubarium that made it. A history that is older keeps the earlier behaviour.
+ */
+import type { RecordedChoices } from '../kernel/choices.ts';
+
+/** The revision of each release's simulation. Sessions store these numbers. */
+export const revisions = { '37c7164': -1, cd656bc: 0, '63f09cf5': 4, '1.0.0': 5 } as const;
+
+export const currentRevision: number = Math.max(...Object.values(revisions));
+
+/** Each entry keeps earlier code or data for good. A correction that only changes output needs none. */
+export const corrections = {
+  /** The manifest of metrics-server has HTTPS probes. */
+  metricsServerProbes: 'cd656bc',
+  /** The manifest of ingress-nginx has its admission webhook. */
+  ingressWebhook: '63f09cf5',
+  /** The manifest of the local path provisioner has a teardown script. */
+  localPathTeardown: '63f09cf5',
+  /** The documentation's examples have the images and names of the current pages. */
+  currentExamples: '1.0.0',
+  /** The built-in Helm charts apply more values. */
+  chartValues: '1.0.0',
+  /** dl.k8s.io serves the version that a URL names. */
+  versionedBinaries: '1.0.0',
+} as const satisfies Record<string, keyof typeof revisions>;
+
+export type Correction = keyof typeof corrections;
+
+/** @param revision that of a history, as in `Machine.revision`. */
+export const hasCorrection = (revision: number, correction: Correction): boolean =>
+  revision >= revisions[corrections[correction]];
+
+/** The key under which a history's book names its revision, unless that is the current one. */
+export const revisionKey = 'revision';
+
+export const revisionOf = (book: RecordedChoices | undefined): number =>
+  Number(book?.[revisionKey] ?? currentRevision);

@@ -1,0 +1,57 @@
+/** Restores what a replay lacks at a record's mark, before any later input runs. */
+import { type Ms, minute, timeResolution } from '../../kernel/index.ts';
+import type { SessionDifference } from '../../lib/session-difference.ts';
+import type { SessionRecord } from '../session-file.ts';
+import { inputsOf, mergeEntries, movesOf, nextInputTime } from '../timeline-entry.ts';
+import { compareStates, nameOf, type StateDifference } from './compare-states.ts';
+import { replayAndObserve } from './observed-replay.ts';
+import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
+import { restoreInputs } from './restore-inputs.ts';
+
+/** The simulated time that restored objects get to appear. */
+const restoreTimeoutMs: Ms = 2 * minute;
+
+export interface RestoredHistory<Engine> extends ReplayedHistory<Engine> {
+  /** What to report instead of each difference that is gone. */
+  readonly reports: ReadonlyMap<StateDifference, SessionDifference>;
+}
+
+/**
+ * Replays a history with inputs at the mark that undo some differences. Returns undefined if they
+ * undo none, or would still be running at the user's next input.
+ */
+export function* restoreState<Engine extends ReplayEngine>(
+  driver: ReplayDriver<Engine>,
+  record: SessionRecord,
+  differences: readonly StateDifference[],
+): Generator<Ms, RestoredHistory<Engine> | undefined> {
+  const { mark, end } = record;
+  const lost = differences.filter(({ what }) => what !== 'extra');
+  const own = inputsOf(driver.inputs);
+  const next = own.find(({ at, input }) => at > mark.at && input.type !== 'resize');
+  const at = nextInputTime(mark.at);
+  const deadline = Math.min(at + restoreTimeoutMs, (next?.at ?? Infinity) - timeResolution);
+  if (end === undefined || lost.length === 0 || deadline < at) return undefined;
+
+  const names = new Set(lost.map(({ object }) => object));
+  const added = restoreInputs({
+    objects: end.objects.filter((object) => names.has(nameOf(object))),
+    files: Object.fromEntries(Object.entries(end.files).filter(([path]) => names.has(path))),
+  });
+  const inputs = mergeEntries(
+    [...own, ...added.map((input) => ({ at, input }))],
+    movesOf(driver.inputs),
+  );
+  const [replayed, [after]] = yield* replayAndObserve({ ...driver, inputs }, record, [deadline]);
+  if (after.commands.some(({ input, isRunning }) => isRunning && added.includes(input)))
+    return undefined;
+
+  const left = new Set(compareStates(end, after).map(({ what, object }) => `${what} ${object}`));
+  const reports = new Map<StateDifference, SessionDifference>();
+  for (const difference of lost) {
+    const { what, object } = difference;
+    if (!left.has(`${what} ${object}`))
+      reports.set(difference, { what: what === 'missing' ? 'restored' : 'reverted', object });
+  }
+  return reports.size === 0 ? undefined : { ...replayed, reports };
+}
