@@ -101,6 +101,16 @@ test('a class of 63f09cf5 keeps its learner, with their answer and sessions', as
   }
 });
 
+test('a class of 1.0.0 keeps its learner, with their marks', async ({ page }) => {
+  const stored = 'tests/sessions/b20d641b/formats';
+  cpSync(`${stored}/classroom`, test.info().outputPath('class'), { recursive: true });
+  await page.goto((await start('0', [`${stored}/pack.json`])).href);
+  await expect(page.locator('.board li a strong')).toHaveCount(1);
+  expect((await marksOn(page)).toSorted().join()).toMatch(
+    /incident-1-1-42 1,.*incident-1-2-monday 0,.*no-outage 1,.*persistent-volumes 3/,
+  );
+});
+
 test("a second tab, a restart and a classmate's link change no mark", async ({ page, context }) => {
   const address = await start('0');
   const errors = collectExceptions(page);

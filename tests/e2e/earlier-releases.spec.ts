@@ -208,6 +208,108 @@ test.describe('stored by 63f09cf5', () => {
   });
 });
 
+test.describe('stored by 1.0.0', () => {
+  const formats = 'b20d641b/formats';
+  const readJson = (file: string) => JSON.parse(read(formats, file));
+
+  async function downloadJson(page: Page, button: Locator) {
+    const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
+    return JSON.parse(readFileSync(await download.path(), 'utf8'));
+  }
+
+  /** Expects that the open catalogue exports everything that a progress file has. */
+  async function expectProgress(page: Page, file: string): Promise<void> {
+    await expect(catalogueEntry(page, 'finished', 'no-outage')).toBeVisible();
+    const exported = await downloadJson(
+      page,
+      page.getByRole('button', { name: 'Export progress' }),
+    );
+    const { steps, finished, incidents, packs, exams, runningExams, sessions } = readJson(file);
+    expect(exported).toMatchObject({ steps, finished, incidents, packs, exams });
+    expect(exported.runningExams).toHaveLength(runningExams.length);
+    for (const [key, { reached, session }] of Object.entries(sessions))
+      expect(exported.sessions[key], key).toMatchObject({
+        reached,
+        session: { inputs: expect.arrayContaining(session.inputs) },
+      });
+  }
+
+  for (const file of ['progress.json', 'progress-in-exam.json']) {
+    test(`${file} brings its lessons, incidents, pack and exam`, async ({ page }) => {
+      await page.goto('./#lessons');
+      await holdClock(page);
+      await page.getByLabel('Import progress').setInputFiles(join(all, formats, file));
+      await expect(page.locator('.notice')).toContainText('was added to yours.');
+      await expectProgress(page, file);
+    });
+  }
+
+  test('browser storage has the same work', async ({ page }) => {
+    await restoreStorage(page, readJson('browser-stores.json'));
+    await page.goto('./#lessons');
+    await holdClock(page);
+    await expectProgress(page, 'progress-in-exam.json');
+  });
+
+  test("a figure's button still scales its Deployment", async ({ page }) => {
+    await page.goto(`./${read(formats, 'figure.txt').trim()}`);
+    await expect(page.locator('.figure')).toHaveAttribute('data-state', 'playing');
+    await page.getByRole('button', { name: 'Scale web up' }).click();
+    await expect(page.locator('.application')).toContainText(/4(\/| of )4/);
+  });
+
+  /** Returns a history whose record has a ConfigMap that no command creates. */
+  function withLostObject(history) {
+    const lost = {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'lost', namespace: 'default' },
+    };
+    const { mark, end } = history.record;
+    const changed = {
+      mark: { ...mark, hash: 'changed' },
+      end: { ...end, objects: [...end.objects, lost] },
+    };
+    return { ...history, record: { ...history.record, ...changed } };
+  }
+
+  async function downloadOriginal(page: Page) {
+    await expect(page.locator('.notice')).toContainText(
+      /The original is kept.*ConfigMap default\/lost/s,
+    );
+    await page.evaluate(() => kubarium.world.sessions.saveNow());
+    await page.getByRole('button', { name: 'Session', exact: true }).click();
+    await page.getByRole('button', { name: 'Stored work…' }).click();
+    const row = page.locator('dialog li', { hasText: 'Original, from before an update' });
+    return downloadJson(page, row.getByRole('button', { name: 'Download' }));
+  }
+
+  test('a lesson that differs now says so, and its original stays stored', async ({ page }) => {
+    const storage = readJson('browser-stores.json');
+    const { keys, values } = storage.databases.kubarium.stores.sessions;
+    const stored = values[keys.indexOf('lesson/persistent-volumes')];
+    stored.session = withLostObject(stored.session);
+    await restoreStorage(page, storage);
+    await page.goto('./#lesson=persistent-volumes');
+    await holdClock(page);
+    expect(await downloadOriginal(page)).toEqual(stored.session);
+  });
+
+  test('another branch reports its differences when it is shown', async ({ page }) => {
+    const session = JSON.parse(read('b20d641b/what-if.json'));
+    const branch = withLostObject(session.branches[0]);
+    await page.goto(`./${toFragment({ ...session, branches: [branch] })}`);
+    await holdClock(page);
+    await page.evaluate(async () => {
+      await kubarium.world.sessions.saveNow();
+      await kubarium.world.switchBranch('b2');
+    });
+    expect((await downloadOriginal(page)).branches).toMatchObject([
+      { inputs: branch.inputs, record: branch.record },
+    ]);
+  });
+});
+
 test('a session that now replays differently shows a notice and can be downloaded unchanged', async ({
   page,
 }) => {

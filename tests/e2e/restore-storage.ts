@@ -9,15 +9,17 @@ interface RecordedDatabase {
 }
 
 interface RecordedStorage extends Pick<BrowserStore, 'local'> {
+  readonly session?: BrowserStore['local'];
   readonly databases: Readonly<Record<string, RecordedDatabase>>;
 }
 
-/** Writes recorded data to localStorage and IndexedDB, from an empty page. */
+/** Writes recorded data to local storage, session storage and IndexedDB, from an empty page. */
 export async function restoreStorage(page: Page, storage: RecordedStorage): Promise<void> {
   await page.route('**/before', (route) => route.fulfill({ contentType: 'text/html', body: '' }));
   await page.goto('./before');
-  await page.evaluate(async ({ databases, local }) => {
+  await page.evaluate(async ({ databases, local, session = {} }) => {
     for (const [key, value] of Object.entries(local)) localStorage.setItem(key, value);
+    for (const [key, value] of Object.entries(session)) sessionStorage.setItem(key, value);
     for (const [database, { version, stores }] of Object.entries(databases)) {
       const request = indexedDB.open(database, version);
       request.addEventListener('upgradeneeded', () => {

@@ -11,24 +11,26 @@ const differenceMessages = translated(
   import.meta.glob('../locales/*/session-differences.ts', { eager: true }),
 );
 
-/** The number of differences that the notice has room for. */
-const MAX_SHOWN = 5;
+/** The notice scrolls, but nobody reads more differences than these. */
+const MAX_SHOWN = 200;
 
 /** Shows the differences, and offers the original session for download. */
 export function showDifferences(
   differences: readonly SessionDifference[],
   session: SessionFile,
+  isKept: boolean,
 ): void {
   const run = (): void => download('kubarium-session.json', JSON.stringify(session));
-  world.notify(describeAll(differences), 'bad', { text: i18n.current.download, run });
+  world.notify(describeAll(differences, isKept), 'bad', { text: i18n.current.download, run });
 }
 
 /** Lists the first differences, one on each line, and counts the others. */
-function describeAll(differences: readonly SessionDifference[]): string {
+function describeAll(differences: readonly SessionDifference[], isKept: boolean): string {
   const messages = differenceMessages.current;
   const shown = differences
     .slice(0, MAX_SHOWN)
     .map((one) => `• ${describeDifference(one, messages)}`);
   const more = differences.length - shown.length;
-  return [messages.head, ...shown, ...(more === 0 ? [] : [messages.more(more)])].join('\n');
+  const head = isKept ? messages.headWithOriginal : messages.head;
+  return [head, ...shown, ...(more === 0 ? [] : [messages.more(more)])].join('\n');
 }

@@ -12,7 +12,7 @@ function isRedundant(key: string, all: StoredSessions): boolean {
   const stored = all.get(key);
   if (stored === undefined || Date.now() - stored.savedAt < MIN_AGE_MS) return false;
   const { session, workedAt } = stored;
-  if (isRefusal(checkSession(session))) return false;
+  if (stored.isOriginal || isRefusal(checkSession(session))) return false;
   if (isSandboxKey(key)) return !hasWork(session);
   if (isBestKey(key) || isUncounted(key, stored) || session.branches?.length) return false;
   return [...all].some(

@@ -8,7 +8,7 @@ import { storageKey } from '../state/page-mode.ts';
 import { parseJson } from '../storage/stored-value.ts';
 import { isForeignKey, isSandboxKey, lessonOfKey, newKeyLike } from './session-keys.ts';
 import { newSlot, type SessionSlot, slotOf, slotOfLesson } from './session-slots.ts';
-import { loadSessions, saveSession, solvedCount } from './store.ts';
+import { loadSessions, markOriginal, saveSession, solvedCount } from './store.ts';
 import { hasWork, isSameWork, lastCommand } from './work.ts';
 import { isSameWorld } from '../../lib/kubernetes/world-name.ts';
 import { worldInAddress } from './address.ts';
@@ -115,6 +115,14 @@ export class SessionKeeper {
   /** Saves under a new key from now on, leaving the stored session as it is. */
   fork(): void {
     this.use(newSlot(this.slot?.key));
+  }
+
+  /** Forks, and marks the stored session as an original. Returns false if none is stored. */
+  keepOriginal(): boolean {
+    if (this.slot?.stored === undefined) return false;
+    void markOriginal(this.slot.key).catch(() => undefined);
+    this.fork();
+    return true;
   }
 
   /** Saves the open session, after the saves that were requested before. */

@@ -12,6 +12,8 @@ export interface StoredSession extends CountedSession {
   readonly savedAt: number;
   /** When its work last changed. A tab that is only looked at changes `savedAt` alone. */
   readonly workedAt: number;
+  /** Set if a later release replayed it differently, and continued in a copy. */
+  readonly isOriginal?: true;
 }
 
 export type StoredSessions = ReadonlyMap<string, StoredSession>;
@@ -159,6 +161,12 @@ export const saveCount = (key: string, counted: StoredSession): Promise<void> =>
     if ((await get(store, key))?.savedAt !== counted.savedAt) return;
     await store.put(counted, key);
     await offerBest(store, key, counted);
+  });
+
+export const markOriginal = (key: string): Promise<void> =>
+  database.change('sessions', async (store) => {
+    const found = await get(store, key);
+    if (found !== undefined) await store.put({ ...found, isOriginal: true }, key);
   });
 
 /** Deletes the sessions that `isRemoved` selects, and returns them. */

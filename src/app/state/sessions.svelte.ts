@@ -3,6 +3,7 @@ import type {
   Director,
   Input,
   OpenRequest,
+  SessionDifference,
   SessionFile,
   SessionProblem,
   UpdateMessage,
@@ -111,6 +112,8 @@ export class Sessions {
   /** The number of sessions that the director is opening. */
   #openings = 0;
   #requested: OpenRequest | undefined;
+  /** The open session as it was saved, and its differences that were shown, as JSON. */
+  #original: { readonly session: SessionFile; readonly reported: Set<string> } | undefined;
   readonly #host: SessionHost;
 
   constructor(host: SessionHost) {
@@ -127,9 +130,15 @@ export class Sessions {
     const { slot } = this.keeper;
     if (slot === undefined || this.#openings > 0 || isGuest() || isReview()) return true;
     const changes = this.#changes;
-    const counted = await this.#host.director()?.exportCounted();
+    const director = this.#host.director();
+    const [counted, differences] = await Promise.all([
+      director?.exportCounted(),
+      director?.differences(),
+    ]);
     // An export that overlaps an opening may be of either session.
     if (counted === undefined || slot !== this.keeper.slot || this.#openings > 0) return true;
+    // Another branch is migrated only when it is shown.
+    this.#reportDifferences(differences);
     await this.keeper.save(counted);
     this.#savedChanges = changes;
     if (!this.hasUnsavedWork) this.held.unsaved = [];
@@ -244,7 +253,7 @@ export class Sessions {
     this.#host.showNotice({ text, kind: 'bad', action: { text: i18n.current.download, run } });
   }
 
-  /** Opens a session with its lesson. Shows a notice if it replays differently now. */
+  /** Opens a session with its lesson. */
   async openSaved(
     session: SessionFile,
     slot = this.keeper.slot ?? newSlot(),
@@ -252,13 +261,20 @@ export class Sessions {
     const id = lessonOf(session);
     const found = id === undefined ? undefined : await fetchLesson(id);
     if (id && !found) return { error: 'damaged', detail: `there is no lesson ${id}` };
-    const refusal = await this.#open({ session, ...(found && { lesson: found.lesson }) }, slot);
-    const differences =
-      refusal === undefined ? await this.#host.director()?.differences() : undefined;
-    if (!differences?.length) return refusal;
-    this.keeper.fork();
-    (await import('../session/differences.ts')).showDifferences(differences, session);
-    return undefined;
+    return this.#open({ session, ...(found && { lesson: found.lesson }) }, slot);
+  }
+
+  /** Shows the differences that the learner has not seen, and keeps the stored session as it is. */
+  #reportDifferences(all: readonly SessionDifference[] = []): void {
+    if (this.#original === undefined) return;
+    const { session, reported } = this.#original;
+    const differences = all.filter((each) => !reported.has(JSON.stringify(each)));
+    if (differences.length === 0) return;
+    for (const each of differences) reported.add(JSON.stringify(each));
+    const isKept = this.keeper.keepOriginal();
+    void import('../session/differences.ts').then(({ showDifferences }) =>
+      showDifferences(differences, session, isKept),
+    );
   }
 
   async #openNew(): Promise<void> {
@@ -433,12 +449,17 @@ export class Sessions {
       this.lessonId = lessonId;
       this.#setDemo(isDemo);
       this.#use(previous);
+    } else if (this.#requested === opening) {
+      const session = opening.session as SessionFile | undefined;
+      this.#original = session && { session, reported: new Set() };
     }
     if (!isGuest()) this.keeper.remember();
     // An untouched first cluster is not worth storing.
     if (this.isOpen || opening.session || opening.lesson || opening.start) this.saveSoon();
     showInAddress(this.lessonId, this.isOpen && this.lessonId !== lessonId);
     await this.#finishOpening(() => this.#requested === opening, refusal !== undefined);
+    const differences = this.#original && (await this.#host.director()?.differences());
+    if (this.#requested === opening) this.#reportDifferences(differences);
     return refusal;
   }
 

@@ -18,6 +18,7 @@
   } from '../session/store.ts';
   import { continues, hasWork, lastCommand } from '../session/work.ts';
   import { world } from '../state/world.svelte.ts';
+  import { download } from '../ui/download.ts';
   import Icon from '../ui/Icon.svelte';
   import { storageMessages } from './messages.ts';
   import ProgressButtons from './ProgressButtons.svelte';
@@ -58,6 +59,7 @@
   function factsOf(key: string, stored: StoredSession): string {
     const facts = [
       isBestKey(key) && words.bestResult,
+      stored.isOriginal && words.original,
       isForeignKey(key) && words.fromLink,
       solvedCount(stored) > 0 && words.solved(solvedCount(stored)),
       `Kubernetes ${minorOfWorld(String(stored.session?.world))}`,
@@ -113,6 +115,14 @@
           <button class="button" disabled={!isStored} onclick={() => open(key, stored)}>
             {words.open}
           </button>
+          {#if stored.isOriginal}
+            <button
+              class="button"
+              onclick={() => download('kubarium-session.json', JSON.stringify(stored.session))}
+            >
+              {i18n.current.download}
+            </button>
+          {/if}
           {#if !isBestKey(key)}
             <button class="button" onclick={() => toggle(key, stored)}>
               {isStored ? words.delete : i18n.current.undo}

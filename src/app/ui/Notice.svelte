@@ -80,6 +80,8 @@
     flex: none;
   }
   span {
+    max-height: 40dvh;
+    overflow-y: auto;
     white-space: pre-line;
     overflow-wrap: anywhere;
   }

@@ -43,6 +43,7 @@ export const messages = {
   none: 'No session is stored yet.',
   ownCluster: 'Your own cluster',
   bestResult: 'Best result',
+  original: 'Original, from before an update',
   fromLink: 'From a link or file',
   solved: (count: number) => `${count} ${count === 1 ? 'step' : 'steps'} solved`,
   isOpen: 'In this tab',

@@ -36,6 +36,7 @@ export const messages: typeof english = {
   none: '还没有保存任何会话。',
   ownCluster: '你自己的集群',
   bestResult: '最好成绩',
+  original: '更新前的原始会话',
   fromLink: '来自链接或文件',
   solved: (count) => `已完成 ${count} 步`,
   isOpen: '当前会话',
