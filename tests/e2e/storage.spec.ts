@@ -203,3 +203,21 @@ test('a long replay shows its progress, echoes what is typed, and can be cancell
   await expect.poll(() => consoleText(page)).not.toContain('typed meanwhile');
   await expect(page.getByText('These commands did not run')).toContainText('echo typed meanwhile');
 });
+
+test('only a button asks for persistent storage, and the answer is shown', async ({ page }) => {
+  await page.addInitScript(() => {
+    // The first request is refused, and the second is granted.
+    let requests = 0;
+    navigator.storage.persist = async () => ++requests > 1;
+  });
+  await openHeld(page);
+  await create(page, 'mine');
+  await page.getByRole('button', { name: 'Session', exact: true }).click();
+  await page.getByRole('button', { name: 'Stored work' }).click();
+  const warning = page.locator('.storage-warning');
+  const ask = warning.getByRole('button', { name: 'Ask the browser to keep my work' });
+  await ask.click();
+  await expect(warning).toContainText(/Home Screen.*did not agree/s);
+  await ask.click();
+  await expect(warning).toHaveText(/^\s*The browser has agreed/);
+});

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Says that the browser does not save the learner's work, or may delete it. It covers nothing. */
+  /** Says that the browser does not save the learner's work, or may delete it, and offers to ask for persistent storage. */
   import { storageMessages } from './messages.ts';
   import { storageProblems } from './problems.ts';
 
@@ -9,16 +9,33 @@
   const problem = [...storageProblems].at(-1);
   // Without TLS, a page cannot ask for persistent storage.
   const persisted = Promise.resolve(navigator.storage?.persisted?.()).catch(() => false);
+  const canAsk = problem === undefined && navigator.storage?.persist !== undefined;
+  let answer = $state<'unasked' | 'granted' | 'refused'>('unasked');
+
+  /** Firefox shows a permission prompt for this, so only a button calls it. */
+  async function requestPersistence(): Promise<void> {
+    answer = (await navigator.storage.persist().catch(() => false)) ? 'granted' : 'refused';
+  }
 </script>
 
 {#await persisted then isPersistent}
   {#if problem !== undefined || !isPersistent}
     <p class="storage-warning">
-      {problem === undefined ? words.notPersistent : words.problems[problem]}
+      {#if answer !== 'granted'}
+        {problem === undefined ? words.notPersistent : words.problems[problem]}
+      {/if}
       {#if hasButton}
         <button onclick={async () => (await import('./progress-file.ts')).exportProgress()}>
           {words.exportProgress}
         </button>
+      {/if}
+      {#if canAsk}
+        <span class="request">
+          {#if answer !== 'granted'}
+            <button onclick={requestPersistence}>{words.persist}</button>
+          {/if}
+          <span aria-live="polite">{words.persistence[answer]}</span>
+        </span>
       {/if}
     </p>
   {/if}
@@ -31,6 +48,12 @@
     color: var(--quiet);
     font-size: 13px;
     line-height: 1.5;
+  }
+  .request {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    column-gap: 8px;
   }
   button {
     min-height: 24px;

@@ -1,4 +1,4 @@
-/** Tidies the stores, asks the browser to keep them, and shows their problems. */
+/** Tidies the stores, and shows their problems. */
 import { pruneSessions } from '../session/prune.ts';
 import { isEmbedded } from '../state/page-mode.ts';
 import { world } from '../state/world.svelte.ts';
@@ -9,8 +9,6 @@ const PRUNE_AFTER_MS = 20_000;
 
 export function startUpkeep(): void {
   setTimeout(() => void pruneSessions().catch(() => undefined), PRUNE_AFTER_MS);
-  // StorageWarning.svelte shows a refusal.
-  void navigator.storage?.persist?.().catch(() => undefined);
 }
 
 export async function showProblem(problem: StorageProblem): Promise<void> {

@@ -11,7 +11,13 @@ export const messages = {
       'A newer version of Kubarium has stored data here, so this page cannot save all your work. Export your progress, and then reload the page.',
   },
   notPersistent:
-    'This browser may delete your work when disk space is low or a private window closes. Safari also deletes it after 7 days without a visit. Export your progress to keep a copy.',
+    'This browser may delete your work when disk space is low or a private window closes. Safari also deletes it after 7 days without a visit, unless you work in the app that “Add to Home Screen” creates. Export your progress to keep a copy, or to move it to that app.',
+  persist: 'Ask the browser to keep my work',
+  persistence: {
+    unasked: 'Your browser may ask for your permission.',
+    granted: 'The browser has agreed to keep your work, even when disk space is low.',
+    refused: 'The browser did not agree. Export your progress instead.',
+  },
   exportProgress: 'Export progress',
   importProgress: 'Import progress…',
   exportIncomplete:
