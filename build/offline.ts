@@ -1,50 +1,43 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Plugin, ResolvedConfig } from 'vite';
+import type { Plugin } from 'vite';
 
-/**
- * Emits `sw.js`: the service worker's source with the list of every built and public file in it,
- * and a hash of their contents as the version, so that a new build replaces the old cache.
- */
+/** Adds the service worker to the build. It runs on the written files, whose bytes are final. */
 export function offline(source: string): Plugin {
-  let config: ResolvedConfig;
   return {
     name: 'offline',
     apply: 'build',
-    enforce: 'post',
-    configResolved(resolved) {
-      config = resolved;
-    },
-    generateBundle: {
-      order: 'post',
-      handler(_options, bundle) {
-        if (this.environment.name !== 'client') return;
-        const files = publicFiles(config.publicDir);
-        // A teacher edits this list, so it must come from the web server.
-        files.delete('packs.json');
-        for (const part of Object.values(bundle)) {
-          files.set(part.fileName, part.type === 'chunk' ? part.code : part.source);
-        }
-        const names = [...files.keys()].filter((name) => !name.endsWith('.map')).toSorted();
-        const hash = createHash('sha256');
-        for (const name of names) hash.update(name).update(files.get(name) ?? '');
-        const urls = names.map((name) => (name === 'index.html' ? './' : name));
-        const worker = readFileSync(join(config.root, source), 'utf8')
-          .replace('__VERSION__', () => JSON.stringify(hash.digest('hex').slice(0, 16)))
-          .replace('__FILES__', () => JSON.stringify(urls));
-        this.emitFile({ type: 'asset', fileName: 'sw.js', source: worker });
-      },
+    writeBundle({ dir }) {
+      const { name, config } = this.environment;
+      if (name === 'client' && dir) addServiceWorker(dir, join(config.root, source));
     },
   };
 }
 
-function publicFiles(folder: string): Map<string, string | Uint8Array> {
-  const files = new Map<string, string | Uint8Array>();
-  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile()) continue;
-    const path = join(entry.parentPath, entry.name);
-    files.set(relative(folder, path).replaceAll('\\', '/'), readFileSync(path));
-  }
-  return files;
+/** The page is verified by its id. A teacher edits packs.json, so it must come from the web server. */
+const unlisted = /^(index\.html|sw\.js|packs\.json)$|\.map$|(^|\/)\./;
+
+/** Writes `sw.js` with the hashes of a folder's files, and gives it and the page the same build id. */
+export function addServiceWorker(folder: string, source: string): void {
+  const hashes: Record<string, string> = {};
+  for (const name of listFiles(folder).filter((each) => !unlisted.test(each)))
+    hashes[name] = shortHash(readFileSync(join(folder, name)), 'base64');
+  const page = readFileSync(join(folder, 'index.html'), 'utf8');
+  const worker = readFileSync(source, 'utf8');
+  const id = shortHash(JSON.stringify([hashes, page, worker]), 'hex');
+  // The id comes last, so a truncated page lacks it.
+  const marked = page.replace('</body>', `<template data-build="${id}"></template></body>`);
+  writeFileSync(join(folder, 'index.html'), marked);
+  const script = worker.replace('__BUILD__', () => JSON.stringify({ id, hashes }));
+  writeFileSync(join(folder, 'sw.js'), script);
 }
+
+const shortHash = (content: string | Uint8Array, encoding: 'base64' | 'hex'): string =>
+  createHash('sha256').update(content).digest(encoding).slice(0, 16);
+
+const listFiles = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
+    .toSorted();

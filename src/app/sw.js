@@ -1,33 +1,102 @@
-// Caches every file on install and serves from the cache first, so that the page works offline.
-const FOLDER = new URL('./', location).href;
-// Copies of the site in other folders of this host use the same cache storage.
-const CACHE = `kubarium-${__VERSION__} ${FOLDER}`;
-const FILES = __FILES__;
+/**
+ * The service worker: keeps one release in a cache, so that the page works offline. Any server or cache
+ * may have a wrong file, so every file is verified before it is stored, and again before it is served.
+ */
 
-/** Downloads the files that this release's cache lacks: all of them, or none if one fails. */
+/**
+ * Written by build/offline.ts. `hashes` has the start of each file's SHA-256, except the page's.
+ * @type {{ id: string, hashes: Record<string, string> }}
+ */
+const BUILD = __BUILD__;
+const PAGE = './';
+const FILES = [...Object.keys(BUILD.hashes), PAGE];
+const FOLDER = new URL(PAGE, location).href;
+// Copies of the site in other folders of this host use the same cache storage.
+const CACHE = `kubarium-${BUILD.id} ${FOLDER}`;
+/** An empty cache entry, which exists while no file is known to be missing. */
+const COMPLETE = 'sw.js?complete';
+const PARALLEL_DOWNLOADS = 16;
+
+/** @type {(file: string) => boolean} */
+const isAsset = (file) => file.startsWith('assets/');
+
+/**
+ * Returns whether a browser accepts the response's content type for this file.
+ * @type {(file: string, response: Response) => boolean}
+ */
+function hasUsableType(file, { headers }) {
+  const wanted = file === PAGE ? 'html' : { js: 'script', css: 'css' }[file.split('.').at(-1)];
+  return new RegExp(wanted ?? '', 'i').test(headers.get('content-type') ?? '');
+}
+
+/**
+ * Returns whether a response is this release's file. A site may add tags to the page, so the page only
+ * needs the build's id, which is in its last element.
+ * @type {(file: string, response: Response) => Promise<boolean>}
+ */
+async function verify(file, response) {
+  if (response.status !== 200 || !hasUsableType(file, response)) return false;
+  if (file === PAGE) return (await response.clone().text()).includes(BUILD.id);
+  const digest = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
+  return btoa(String.fromCharCode(...new Uint8Array(digest))).startsWith(BUILD.hashes[file]);
+}
+
+/**
+ * Reads a file from one cache, or from any. Some servers answer `Vary: Origin`, which would miss.
+ * @type {(file: string, cacheName?: string) => Promise<Response | undefined>}
+ */
+const readCache = (file, cacheName) => caches.match(file, { cacheName, ignoreVary: true });
+
+/**
+ * Waits for a response. Returns undefined if it fails or is not this release's file.
+ * @type {(file: string, pending: Promise<Response | undefined>) => Promise<Response | undefined>}
+ */
+async function keepVerified(file, pending) {
+  try {
+    const response = await pending;
+    return response && (await verify(file, response)) ? response : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Gets a file from an earlier release's cache, the HTTP cache or the server. Throws if none has it.
+ * @type {(file: string) => Promise<Response>}
+ */
+async function download(file) {
+  const response =
+    (await keepVerified(file, readCache(file))) ??
+    (await keepVerified(file, fetch(file))) ??
+    (await keepVerified(file, fetch(file, { cache: 'reload' })));
+  if (!response) throw new Error(`${new URL(file, FOLDER)} is missing, changed or out of date`);
+  // Browsers refuse a redirected response for a navigation.
+  return response.redirected ? new Response(response.body, response) : response;
+}
+
+/** Adds the files that the cache lacks. After a failure, the next call continues. */
 async function fillCache() {
   const cache = await caches.open(CACHE);
   const cached = new Set((await cache.keys()).map(({ url }) => url));
-  // File names in assets/ contain a hash, so the HTTP cache's copies are never stale.
-  const cacheModeOf = (file) => (file.startsWith('assets/') ? 'default' : 'no-cache');
-  const requests = FILES.map((file) => new Request(file, { cache: cacheModeOf(file) }));
-  await cache.addAll(requests.filter(({ url }) => !cached.has(url)));
+  const missing = FILES.filter((file) => !cached.has(new URL(file, FOLDER).href));
+  if (missing.length > 0) await cache.delete(COMPLETE);
+  // All releases use these names, so these files are the likeliest to be stale: get them first. Store
+  // them last, because the worker of 1.0.0 serves whatever the newest cache has.
+  const unhashed = missing.filter((file) => !isAsset(file));
+  const responses = await Promise.all(unhashed.map(download));
+  const assets = missing.filter(isAsset).values();
+  const storeAssets = async () => {
+    for (const file of assets) await cache.put(file, await download(file));
+  };
+  await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, storeAssets));
+  for (const [index, file] of unhashed.entries()) await cache.put(file, responses[index]);
+  await cache.put(COMPLETE, new Response());
 }
 
-self.addEventListener('install', (event) => event.waitUntil(fillCache()));
-
-// Some servers answer `Vary: Origin`, which would miss for crossorigin scripts.
-const findIn = (cacheName, request) => caches.match(request, { cacheName, ignoreVary: true });
-
-/** Whether a cache is from a release whose copies on one host all used the same name. */
-const isShared = (name) => /^kubarium-\S+$/.test(name);
-const isOwn = (name) => name.startsWith('kubarium-') && name.endsWith(` ${FOLDER}`);
-
-/** Returns the names of the caches that may have this folder's releases, newest first. */
-const releases = async () =>
-  (await caches.keys()).filter((name) => isOwn(name) || isShared(name)).reverse();
-
-/** Deletes this copy's files from a shared cache, and the cache if no other copy uses it. */
+/**
+ * Deletes this copy's files from a cache that all copies on the host shared, as early releases did.
+ * @type {(name: string) => Promise<void>}
+ */
 async function leaveSharedCache(name) {
   const cache = await caches.open(name);
   const all = await cache.keys();
@@ -38,44 +107,81 @@ async function leaveSharedCache(name) {
   else await Promise.all(own.map((request) => cache.delete(request)));
 }
 
-async function dropOldCaches() {
-  for (const name of await releases()) {
-    // A cache without this page is still being filled, or belongs to a copy in another folder.
-    if (name === CACHE || !(await findIn(name, './'))) continue;
-    await (isShared(name) ? leaveSharedCache(name) : caches.delete(name));
+/**
+ * Deletes the caches of earlier releases, unless a tab other than the opening one may need them.
+ * @type {(openingId: string) => Promise<void>}
+ */
+async function dropOldCaches(openingId) {
+  // This waits until the opening page has replaced the previous one in its tab.
+  await self.clients.get(openingId);
+  const tabs = await self.clients.matchAll();
+  if (tabs.some(({ id }) => id !== openingId) || self.registration.installing) return;
+  for (const name of await caches.keys()) {
+    // The names are in the order of creation, so the rest are unfinished downloads of later releases.
+    if (name === CACHE) return;
+    if (/^kubarium-\S+$/.test(name)) await leaveSharedCache(name);
+    else if (name.startsWith('kubarium-') && name.endsWith(` ${FOLDER}`)) await caches.delete(name);
   }
-  await self.clients.claim();
 }
-
-self.addEventListener('activate', (event) => event.waitUntil(dropOldCaches()));
-
-// The service workers of earlier releases send this on a reload, and wait until it is done.
-self.addEventListener('message', ({ data }) => {
-  if (data === 'take over') self.skipWaiting();
-});
 
 /**
- * A newer worker waits until all tabs are closed, but its files are here already: a reload gets them,
- * and a tab that stays open still finds the chunks of its own release.
+ * Returns one of this release's files, and replaces a cached copy that is missing or damaged.
+ * @type {(file: string) => Promise<Response>}
  */
-async function respond(request, isPage) {
-  for (const name of await releases()) {
-    const cached = await findIn(name, isPage ? './' : request);
-    if (cached) return cached;
+async function serveFile(file) {
+  const cached = await keepVerified(file, readCache(file, CACHE));
+  if (cached) return cached;
+  const cache = await caches.open(CACHE);
+  try {
+    const response = await download(file);
+    await cache.put(file, response.clone());
+    return response;
+  } catch (error) {
+    await Promise.all([cache.delete(file), cache.delete(COMPLETE)]);
+    throw error;
   }
-  return fetch(request);
 }
 
+/**
+ * Returns the page or a file beside it. While files are missing it prefers the server's, which may
+ * have a later release.
+ * @type {(file: string, request: Request) => Promise<Response>}
+ */
+async function serveUnhashed(file, request) {
+  if (await readCache(COMPLETE, CACHE)) return serveFile(file);
+  const response = await fetch(request).catch(() => undefined);
+  return response && response.status < 400 ? response : serveFile(file);
+}
+
+/** @type {(file: string, request: Request) => Promise<Response>} */
+async function serve(file, request) {
+  if (!isAsset(file)) return serveUnhashed(file, request);
+  if (FILES.includes(file)) return serveFile(file);
+  // A tab that stayed open during an update needs the assets of its own release.
+  const cached = await readCache(file);
+  if (cached && hasUsableType(file, cached)) return cached;
+  throw new Error(`${file} is not cached`);
+}
+
+// If the install fails, the previous worker stays, and the browser tries again on the next visit.
+self.addEventListener('install', (event) =>
+  event.waitUntil(fillCache().then(() => void self.skipWaiting())),
+);
+
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+
 self.addEventListener('fetch', (event) => {
-  const { request } = event;
+  const { request, resultingClientId } = event;
   if (request.method !== 'GET' || !request.url.startsWith(FOLDER)) return;
-  const file = request.url.slice(FOLDER.length).replace(/[?#].*/, '');
-  const isPage = file === '' || file === 'index.html';
-  // Other files in the folder are lesson pages or a teacher's own. `assets/` may be another release's.
-  if (isPage || file.startsWith('assets/') || FILES.includes(file)) {
-    const response = respond(request, isPage);
-    event.respondWith(response);
-    // The cache may have been emptied. Without a connection, the next visit tries again.
-    if (isPage) event.waitUntil(response.then(fillCache).catch(() => undefined));
-  }
+  const path = request.url.slice(FOLDER.length).replace(/[?#].*/, '');
+  const file = path === '' || path === 'index.html' ? PAGE : path;
+  // Other files in the folder are lesson pages or a teacher's own.
+  if (!isAsset(file) && !FILES.includes(file)) return;
+  // The last resort is what a page without a worker would get. It is never stored.
+  const response = serve(file, request).catch(() => fetch(request));
+  event.respondWith(response);
+  if (file !== PAGE || request.mode !== 'navigate') return;
+  const upkeep = response.then(fillCache).then(() => dropOldCaches(resultingClientId));
+  // Without a connection, the next visit tries again.
+  event.waitUntil(upkeep.catch(() => undefined));
 });

@@ -1,70 +1,204 @@
-/** The service worker's caches, with two copies of a small site on one host. */
-import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { expect, test } from '@playwright/test';
-import { waitForServiceWorker } from './page.ts';
+/** The service worker's installs and repairs, with releases of a small site. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { addServiceWorker } from '../../build/offline.ts';
+import {
+  type Answer,
+  cacheNames,
+  fileIn,
+  installWorker,
+  type StaticHost,
+  test,
+} from './static-host.ts';
 
-test.use({ serviceWorkers: 'allow' });
+/** Builds a release whose page, unhashed script and hashed script each show its name. */
+function build(name: string, folder = test.info().outputPath(name)): string {
+  const script = `document.body.append(' ${name}');`;
+  const files = {
+    'index.html': `<body>${name}<script src="public.js"></script><script src="assets/${name}.js"></script></body>`,
+    'public.js': script,
+    [`assets/${name}.js`]: script,
+    [`assets/lazy-${name}.js`]: name,
+    'assets/shared.js': 'shared',
+  };
+  mkdirSync(join(folder, 'assets'), { recursive: true });
+  for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
+  addServiceWorker(folder, 'src/app/sw.js');
+  return folder;
+}
 
-let server: Server | undefined;
-test.afterEach(() => server?.close().closeAllConnections());
+const fetchText = (page: Page, file: string): Promise<string> =>
+  page.evaluate(async (url) => (await fetch(url)).text(), file);
 
-const workerOf = (version: string): string =>
-  readFileSync('src/app/sw.js', 'utf8')
-    .replace('__VERSION__', JSON.stringify(version))
-    .replace('__FILES__', '["./"]');
+const isCached = (page: Page, file: string): Promise<boolean> =>
+  page.evaluate(async (url) => (await caches.match(url)) !== undefined, file);
 
-test('an update leaves other copies of the site cached, and an emptied cache refills', async ({
-  page,
-}) => {
-  const versions = { a: 'one', b: 'one' };
-  let isUnreachable = false;
-  server = createServer(({ url = '' }, out) => {
-    if (isUnreachable) return void out.destroy();
-    const [, folder, file] = url.split('/');
-    const type = file === 'sw.js' ? 'text/javascript' : 'text/html';
-    out.writeHead(200, { 'content-type': type, 'cache-control': 'no-store' });
-    out.end(file === 'sw.js' ? workerOf(versions[folder]) : `${folder} ${versions[folder]}`);
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const isCached = (url: string, cacheName?: string) =>
-    page.evaluate(async (asked) => (await caches.match(asked.url, asked)) !== undefined, {
-      url,
-      cacheName,
-    });
-  async function expectOffline(folder: string): Promise<void> {
-    isUnreachable = true;
-    await page.goto(`${origin}/${folder}/`);
-    await expect(page.locator('body')).toHaveText(`${folder} ${versions[folder]}`);
-    isUnreachable = false;
-  }
-
-  for (const folder of ['b', 'a']) {
-    await page.goto(`${origin}/${folder}/`);
-    await page.evaluate(() => navigator.serviceWorker.register('sw.js'));
-    await waitForServiceWorker(page);
-  }
-  // Copies of earlier releases shared one cache.
-  await page.evaluate(async () => (await caches.open('kubarium-old')).addAll(['/a/', '/a/c/']));
-  versions.a = 'two';
-  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  await expect(async () => {
-    await page.evaluate(async () =>
-      (await navigator.serviceWorker.ready).waiting?.postMessage('take over'),
-    );
-    expect(await isCached('/a/', 'kubarium-old')).toBe(false);
-  }).toPass();
-  expect(await isCached('/a/c/')).toBe(true);
-  await expectOffline('a');
-  await expectOffline('b');
-
-  await page.evaluate(async () =>
-    Promise.all((await caches.keys()).map((name) => caches.delete(name))),
-  );
+async function expectOffline(page: Page, host: StaticHost, name: string): Promise<void> {
+  host.isUnreachable = true;
   await page.reload();
-  await expect.poll(() => isCached('/b/')).toBe(true);
-  await expectOffline('b');
+  await expect(page.locator('body')).toHaveText(`${name} ${name} ${name}`);
+  expect(await fetchText(page, `assets/lazy-${name}.js`)).toBe(name);
+  host.isUnreachable = false;
+}
+
+/** Retries, because the browser's own attempt may have started before the host was repaired. */
+const expectInstall = (page: Page): Promise<void> =>
+  expect.poll(() => installWorker(page)).toBe(true);
+
+/** Overwrites a file in every cache, or deletes it if there is no text. */
+const damage = (page: Page, file: string, text?: string): Promise<void> =>
+  page.evaluate(
+    async ({ file, text }) => {
+      for (const name of await caches.keys()) {
+        const cache = await caches.open(name);
+        if (text === undefined) await cache.delete(file);
+        else await cache.put(file, new Response(text, await cache.match(file)));
+      }
+    },
+    { file, text },
+  );
+
+test.beforeEach(async ({ page, host }) => {
+  host.folder = build('one');
+  await page.goto('./');
+  await expectInstall(page);
+});
+
+const html = { 'content-type': 'text/html' };
+const forever = { 'cache-control': 'max-age=31536000, immutable' };
+const faults: Record<string, (one: string, two: string) => [string, Answer]> = {
+  'a stale page': (one) => ['index.html', fileIn(one, 'index.html')],
+  'a truncated page': (_, two) => [
+    'index.html',
+    { body: String(fileIn(two, 'index.html').body).slice(0, 82) },
+  ],
+  'a stale public file': (one) => ['public.js', fileIn(one, 'public.js')],
+  'a missing asset': () => ['assets/lazy-two.js', { status: 404 }],
+  'HTML in place of an asset': () => ['assets/two.js', { headers: html, body: '<h1>Home</h1>' }],
+  'a truncated asset that stays in the HTTP cache': () => [
+    'assets/two.js',
+    { headers: forever, body: 'document' },
+  ],
+  'a wrong content type': (_, two) => [
+    'assets/two.js',
+    { ...fileIn(two, 'assets/two.js'), headers: html },
+  ],
+  'a redirect to a login page': () => [
+    'index.html',
+    { status: 302, headers: { location: 'login.html' } },
+  ],
+};
+
+for (const [name, fault] of Object.entries(faults)) {
+  test(`an update with ${name} is installed only after the host is repaired`, async ({
+    page,
+    host,
+  }) => {
+    const two = build('two');
+    host.answers.set('login.html', { body: 'Log in' }).set(...fault(host.folder, two));
+    host.folder = two;
+    expect(await installWorker(page)).toBe(false);
+    // The worker of 1.0.0 would serve these from the unfinished cache.
+    const unhashed = await page.evaluate(async () => {
+      const requests = await (await caches.open((await caches.keys())[1]!)).keys();
+      return requests.map(({ url }) => url).filter((url) => !url.includes('/assets/'));
+    });
+    expect(unhashed).toEqual([]);
+    await expectOffline(page, host, 'one');
+    host.answers.clear();
+    await expectInstall(page);
+    await expectOffline(page, host, 'two');
+  });
+}
+
+test('a page with added tags is installed, also behind a redirect', async ({ page, host }) => {
+  host.folder = build('two');
+  const body = `<title>Class 7b</title>${String(fileIn(host.folder, 'index.html').body)}`;
+  host.answers.set('home.html', { body });
+  host.answers.set('index.html', { status: 302, headers: { location: 'home.html' } });
+  await expectInstall(page);
+  await expectOffline(page, host, 'two');
+  await expect(page).toHaveTitle('Class 7b');
+});
+
+test('an update reuses unchanged files, and can be rolled back', async ({ page, host }) => {
+  const one = host.folder;
+  host.folder = build('two');
+  host.answers.set('assets/shared.js', { status: 500 });
+  await expectInstall(page);
+  host.folder = one;
+  await expectInstall(page);
+  await expectOffline(page, host, 'one');
+});
+
+test('an update does not copy a damaged file from an earlier cache', async ({ page, host }) => {
+  await damage(page, 'assets/shared.js', 'damaged');
+  host.folder = build('two');
+  await expectInstall(page);
+  host.isUnreachable = true;
+  expect(await fetchText(page, 'assets/shared.js')).toBe('shared');
+});
+
+test('damaged, evicted and deleted caches are repaired', async ({ page, host }) => {
+  await damage(page, './', 'another page');
+  await damage(page, 'assets/one.js', '');
+  await damage(page, 'assets/lazy-one.js');
+  await page.reload();
+  await expect(page.locator('body')).toHaveText('one one one');
+  await expect.poll(() => isCached(page, 'assets/lazy-one.js')).toBe(true);
+  await expectOffline(page, host, 'one');
+
+  await page.evaluate(async () => caches.delete((await caches.keys())[0]!));
+  await page.reload();
+  await expect.poll(() => isCached(page, './')).toBe(true);
+  await expectOffline(page, host, 'one');
+});
+
+test("a stale worker keeps its release, and shows the host's once that cannot be repaired", async ({
+  page,
+  host,
+}) => {
+  host.answers.set('sw.js', fileIn(host.folder, 'sw.js'));
+  host.folder = build('two');
+  await page.reload();
+  await expect(page.locator('body')).toHaveText('one one one');
+  await damage(page, 'assets/one.js');
+  await expect(async () => {
+    await page.reload();
+    expect(await page.locator('body').innerText()).toBe('two two two');
+  }).toPass({ timeout: 60_000 });
+});
+
+test('an open tab keeps the assets of its release until it is closed', async ({ page, host }) => {
+  host.folder = build('two');
+  await expectInstall(page);
+  const other = await page.context().newPage();
+  await other.goto('./');
+  await expectOffline(other, host, 'two');
+  expect(await fetchText(page, 'assets/lazy-one.js')).toBe('one');
+  await page.close();
+  await expect(async () => {
+    await other.reload();
+    expect(await cacheNames(other)).toHaveLength(1);
+  }).toPass({ timeout: 60_000 });
+});
+
+test('an update leaves other copies of the site cached', async ({ page, host }) => {
+  build('copy', join(host.folder, 'copy'));
+  await page.goto('copy/');
+  await expectInstall(page);
+  await page.goto('./');
+  // Copies of early releases shared one cache.
+  await page.evaluate(async () => {
+    const shared = await caches.open('kubarium-old');
+    for (const url of ['assets/old.js', 'early/']) await shared.put(url, new Response());
+  });
+  host.folder = build('two');
+  await expectInstall(page);
+  await expectOffline(page, host, 'two');
+  await expect.poll(() => isCached(page, 'assets/old.js')).toBe(false);
+  expect(await isCached(page, 'early/')).toBe(true);
+  await page.goto('copy/');
+  await expectOffline(page, host, 'copy');
 });
