@@ -1,6 +1,6 @@
 /**
- * Shows a message instead of a blank page if the app cannot run here. This script runs before the
- * app, and uses only syntax that old browsers can parse.
+ * Shows a message instead of a blank page if the app cannot load or run here. This script runs
+ * before the app, and uses only syntax that old browsers can parse.
  */
 (function () {
   function supportsModuleWorkers() {
@@ -29,18 +29,53 @@
     }
   }
 
+  /** @param {string} html */
+  function showMessage(html) {
+    var page = document.getElementById('app');
+    var message = document.createElement('div');
+    message.setAttribute('role', 'alert');
+    message.style.cssText =
+      'max-width: 32em; margin: 15% auto; padding: 0 1em; font: 18px/1.7 system-ui, sans-serif';
+    message.innerHTML = html;
+    page.parentNode.replaceChild(message, page);
+    return message;
+  }
+
+  /** Replaces the HTTP cache's copies of the page's files, which a reload alone would use again. */
+  function reloadFiles() {
+    var tags = document.querySelectorAll('script[src], link[href*="assets/"]');
+    var downloads = Array.from(tags, function (tag) {
+      return fetch(tag.src || tag.href, { cache: 'reload' }).then(function (response) {
+        return response.blob();
+      });
+    });
+    void Promise.allSettled(downloads).then(function () {
+      location.reload();
+    });
+  }
+
+  /** @param {ErrorEvent} event a failed download of a script, or an exception in one. */
+  function onStartError(event) {
+    var script = event.filename || event.target.src || '';
+    var page = document.querySelector('#app:empty');
+    if (!page || !script.startsWith(new URL('assets/', location).href)) return;
+    var html =
+      '<p lang="en">Kubarium could not be loaded. You may be offline, or the site is being updated. Try again in a few minutes. Do not clear this site’s data: that would delete your work.</p>' +
+      '<p lang="zh-CN">Kubarium 加载失败，可能是网络已断开，或网站正在更新。请过几分钟再试。不要清除本站数据，否则学习记录会被删除。</p>' +
+      '<button style="padding: 6px 16px; border: 1px solid; border-radius: 8px; background: none; color: inherit; font: inherit; cursor: pointer">Try again · <span lang="zh-CN">重试</span></button>';
+    showMessage(html).querySelector('button').addEventListener('click', reloadFiles);
+  }
+
   /** True in a sandboxed frame or on a file: URL, where scripts cannot be fetched. */
   var hasOpaqueOrigin = self.origin === 'null';
-  if (isBrowserSupported() && !hasOpaqueOrigin) return;
-  var page = document.getElementById('app');
-  var message = document.createElement('div');
-  message.setAttribute('role', 'alert');
-  message.style.cssText =
-    'max-width: 32em; margin: 15% auto; padding: 0 1em; font-size: 18px; line-height: 1.7';
-  message.innerHTML = hasOpaqueOrigin
+  if (isBrowserSupported() && !hasOpaqueOrigin) {
+    addEventListener('error', onStartError, true);
+    return;
+  }
+  var reason = hasOpaqueOrigin
     ? '<p lang="en">Kubarium needs a web server; and in a frame with <code>sandbox</code>, the words <code>allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-modals</code>.</p>' +
       '<p lang="zh-CN">Kubarium 需要由网页服务器提供；框架若带有 <code>sandbox</code>，还要写上 <code>allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-modals</code>。</p>'
     : '<p lang="en">Kubarium needs a newer browser: Chrome or Edge 109, Firefox 115, Safari 16.4, or later.</p>' +
       '<p lang="zh-CN">你的浏览器版本太旧，无法运行 Kubarium。请使用 Chrome 或 Edge 109、Firefox 115、Safari 16.4 或更新的版本。</p>';
-  page.parentNode.replaceChild(message, page);
+  showMessage(reason);
 })();
