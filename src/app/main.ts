@@ -11,7 +11,9 @@ import {
   isClassroom,
   isEmbedded,
   isFigure,
+  isGuest,
   isHandout,
+  isReview,
 } from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
 import { setLanguage } from './locales/i18n.svelte.ts';
@@ -77,3 +79,12 @@ function cacheWhenQuiet(checks = 20, seen = -1): void {
   else setTimeout(cacheWhenQuiet, 3_000, checks - 1, version);
 }
 void world.opened.then(() => setTimeout(cacheWhenQuiet, 3_000));
+
+function checkRelease(): void {
+  if (worker?.controller && !isGuest() && !isReview())
+    void import('./updates/reload-offer.svelte.ts').then((offer) => offer.offerNewerRelease());
+}
+void world.opened.then(() => {
+  checkRelease();
+  worker?.addEventListener('controllerchange', checkRelease);
+});

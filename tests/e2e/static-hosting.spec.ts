@@ -1,93 +1,40 @@
+/** The built page on a static web server: offline use, a newer release, and files that do not load. */
 import { readFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { extname, join, posix } from 'node:path';
-import { expect, test } from '@playwright/test';
-import { CSP } from '../../build/csp.ts';
+import { expect } from '@playwright/test';
 import {
   advanceUntil,
   collectErrors,
   consoleText,
+  holdClock,
   openHeld,
   readyPods,
   reloadHeld,
   run,
   waitForServiceWorker,
 } from './page.ts';
+import { type Answer, installWorker, scriptIn, type StaticHost, test } from './static-host.ts';
 
-const types: Readonly<Record<string, string>> = {
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.txt': 'text/plain',
-  '.json': 'application/json',
-  '.webmanifest': 'application/manifest+json',
-  '.svg': 'image/svg+xml',
-  '.woff2': 'font/woff2',
-};
-const folder = '/class/7b/kubarium/';
-
-/** Files of a newer release, served instead of the built ones. */
-const newer = new Map<string, string>();
-/** While it is set, the server drops every connection. */
-let isUnreachable = false;
-
-/** Creates a plain static file server that serves the build from a subfolder. */
-const host = (): Server =>
-  createServer(({ url = '/' }, out) => {
-    if (isUnreachable) return void out.destroy();
-    const { pathname } = new URL(url, 'http://localhost');
-    const file = posix.normalize(pathname.slice(folder.length) || 'index.html');
-    try {
-      if (!pathname.startsWith(folder)) throw new Error('outside');
-      const text = newer.get(file) ?? readFileSync(join('dist', file));
-      // With `npm start`, the service worker is subject to this policy too.
-      if (file === 'sw.js') out.setHeader('Content-Security-Policy', CSP);
-      out.writeHead(200, { 'content-type': types[extname(file)] ?? 'application/octet-stream' });
-      out.end(text);
-    } catch {
-      out.writeHead(404).end();
-    }
-  });
-
-let server: Server;
-test.beforeAll(async () => {
-  // Playwright would record each of the service worker's hundreds of requests. No test reads them.
-  process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'] = '1';
-  server = host();
-  await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
-});
-test.afterAll(() => {
-  delete process.env['PLAYWRIGHT_DISABLE_SERVICE_WORKER_NETWORK'];
-  server.close();
-});
-
-test.afterEach(() => {
-  isUnreachable = false;
-  newer.clear();
-});
-
-test.use({ serviceWorkers: 'allow' });
+/** Publishes the same build under another id. */
+function publish(host: StaticHost, id: string): void {
+  const built = /data-build="(\w+)"/.exec(readFileSync('dist/index.html', 'utf8'))![1]!;
+  for (const file of ['index.html', 'sw.js'])
+    host.answers.set(file, { body: readFileSync(`dist/${file}`, 'utf8').replace(built, id) });
+}
 
 test.describe('hosted in a subfolder of a static web server', () => {
-  test('the page runs a Pod without errors', async ({ browser }) => {
-    const { port } = server.address() as AddressInfo;
-    const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}${folder}` });
-    const page = await context.newPage();
+  test('the page runs a Pod without errors', async ({ page }) => {
     const errors = collectErrors(page);
     await openHeld(page);
     await run(page, 'kubectl run web --image=nginx');
     await advanceUntil(page, readyPods(page, 'web'));
     expect(errors).toEqual([]);
-    await context.close();
   });
 
   test("the page works offline, a teacher's files stay visible, and a new lesson loads the newer release", async ({
-    browser,
+    page,
+    context,
+    host,
   }) => {
-    const { port } = server.address() as AddressInfo;
-    const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}${folder}` });
-    const page = await context.newPage();
     await openHeld(page);
     await waitForServiceWorker(page);
     expect(readFileSync('dist/sw.js', 'utf8')).not.toContain('.map"');
@@ -97,7 +44,7 @@ test.describe('hosted in a subfolder of a static web server', () => {
       await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
       await context.setOffline(true);
       // `setOffline` does not reach a service worker whose requests are not recorded.
-      isUnreachable = true;
+      host.isUnreachable = true;
       // Programs that were never used work, both before and after a reload.
       await run(page, `awk 'BEGIN { print 6 * 7 }'`);
       await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
@@ -128,32 +75,113 @@ test.describe('hosted in a subfolder of a static web server', () => {
       await licences.close();
       await page.keyboard.press('Escape');
     });
-    isUnreachable = false;
+    host.isUnreachable = false;
     await context.setOffline(false);
 
-    newer.set('week1/notes.html', '<h1>Week 1</h1>');
+    host.answers.set('week1/notes.html', { body: '<h1>Week 1</h1>' });
     const notes = await context.newPage();
     await notes.goto('week1/notes.html');
     await expect(notes.locator('h1')).toHaveText('Week 1');
     await notes.close();
 
-    // Another release has another script. A longer path to this one makes it look new. Its URL must
-    // stay the same, or a chunk that imports it would start the app a second time.
-    const index = readFileSync('dist/index.html', 'utf8');
-    const changed = index.replace(/(<script type="module"[^>]* src=")/, '$1./');
-    newer.set('index.html', changed.replace('<title>', '<meta name="release"><title>'));
-    const worker = readFileSync('dist/sw.js', 'utf8');
-    newer.set('sw.js', worker.replace(/kubarium-\$\{"\w+"\}/, 'kubarium-next'));
+    publish(host, 'second-build');
     const reloaded = page.waitForEvent('request', {
       predicate: (request) => request.isNavigationRequest(),
       timeout: 200_000,
     });
     await page.evaluate(() => void (location.hash = 'lesson=brand-new'));
     await reloaded;
-    await expect(page.locator('meta[name="release"]')).toBeAttached();
+    await expect(page.locator('[data-build=second-build]')).toBeAttached();
     // The address was kept, and the newest release does not reload again.
     await expect(page.locator('.notice')).toContainText('There is no lesson “brand-new”');
     await expect(page.locator('[data-tree="machine/worker-1"]')).toBeAttached();
-    await context.close();
   });
+});
+
+test('a new release is offered outside exams and embeds, and reloads only with the work saved', async ({
+  page,
+  host,
+}) => {
+  const notice = page.locator('.notice');
+  const reload = notice.getByRole('button', { name: 'Reload the page' });
+  await openHeld(page);
+  expect(await installWorker(page)).toBe(true);
+  const embed = await page.context().newPage();
+  await embed.goto('./?embed&lang=en&profile=other');
+  await holdClock(embed);
+  await page.bringToFront();
+  await expect(notice).toHaveCount(0);
+  publish(host, 'second-build');
+  expect(await installWorker(page)).toBe(true);
+  await expect(notice).toContainText('A new version of Kubarium is ready');
+
+  await test.step('an exam hides the offer until the learner leaves it', async () => {
+    await page.evaluate(() => (location.hash = 'exam=kcna&seed=7'));
+    await page.getByRole('button', { name: 'Start the exam' }).click();
+    await expect(page.getByRole('timer')).toBeVisible();
+    await expect(notice).toHaveCount(0);
+    await page.evaluate(() => (location.hash = ''));
+    await expect(reload).toBeVisible();
+  });
+  await expect(embed.locator('.notice')).toHaveCount(0);
+  await embed.close();
+
+  await test.step('the button keeps the last command', async () => {
+    await run(page, 'kubectl run web --image=nginx');
+    await expect(page.locator('[data-build=second-build]')).toHaveCount(0);
+    await reload.click();
+    await expect(page.locator('[data-build=second-build]')).toBeAttached();
+    await holdClock(page);
+    await advanceUntil(page, readyPods(page, 'web'));
+    await expect(notice).toHaveCount(0);
+  });
+
+  await test.step('the offer waits for another notice, and unsaved work stops the reload', async () => {
+    await page.evaluate(() => {
+      IDBObjectStore.prototype.put = () => {
+        throw new DOMException('full', 'QuotaExceededError');
+      };
+    });
+    await run(page, 'echo unsaved');
+    await expect(notice).toContainText('storage is full');
+    publish(host, 'third-build');
+    expect(await installWorker(page)).toBe(true);
+    await notice.getByRole('button').last().click();
+    await reload.click();
+    await expect(notice).toContainText('The page was not reloaded');
+    await notice.getByRole('button').last().click();
+    await expect(notice).toHaveCount(0);
+  });
+});
+
+const brokenScripts: Record<string, Answer> = {
+  missing: { status: 404 },
+  'an HTML page': { headers: { 'content-type': 'text/html' }, body: '<h1>Home</h1>' },
+  'truncated in the HTTP cache': {
+    headers: { 'cache-control': 'max-age=31536000, immutable' },
+    body: 'function start() {',
+  },
+};
+
+for (const [name, answer] of Object.entries(brokenScripts)) {
+  test(`a page whose script is ${name} says so, and can try again`, async ({ page, host }) => {
+    host.answers.set(scriptIn('dist'), answer);
+    await page.goto('./?lang=en&empty');
+    await expect(page.getByRole('alert')).toContainText('Kubarium could not be loaded');
+    host.answers.clear();
+    await page.getByRole('button', { name: 'Try again' }).click();
+    await expect(page.getByRole('button', { name: 'Help and shortcuts' })).toBeVisible();
+  });
+}
+
+test('a page without any script shows a text after a while', async ({ page, host }) => {
+  for (const file of ['browser-check.js', scriptIn('dist')])
+    host.answers.set(file, { status: 404 });
+  await page.goto('./');
+  const shownText = (): Promise<string> =>
+    page.locator('#app').evaluate((app) => {
+      const { visibility, content } = getComputedStyle(app, '::before');
+      return visibility === 'visible' ? content : '';
+    });
+  await expect.poll(shownText).toContain('Kubarium has not loaded yet');
 });

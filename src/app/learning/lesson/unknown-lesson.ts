@@ -8,7 +8,8 @@ import { lessonInAddress } from '../../session/address.ts';
 import { hasLesson } from '../../state/lessons.ts';
 import type { Notice } from '../../ui/notice.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
-import { downloadNewerRelease } from './newer-release.ts';
+import { downloadNewerRelease } from '../../updates/newer-release.ts';
+import { saveAndReload } from '../../updates/save-and-reload.ts';
 
 /**
  * Reloads the page if a newer release has been published, and otherwise returns the notice to show.
@@ -26,7 +27,8 @@ export async function handleUnknownLesson(
   if (incident && incident.edition <= newestIncidentEdition) return undefined;
   if (hasLesson(id) || (await hasTask(id).catch(() => true))) return undefined;
   if ((await downloadNewerRelease(notify)) && lessonInAddress() === id) {
-    location.reload();
+    const problem = await saveAndReload();
+    if (problem !== undefined) return problem;
     // Going on would replace the lesson in the address before the page is unloaded.
     await new Promise(() => undefined);
   }

@@ -306,6 +306,9 @@ export const messages = {
   download: 'Download',
   dismiss: 'Dismiss',
   downloadingRelease: 'Downloading a newer version of Kubarium…',
+  releaseReady: 'A new version of Kubarium is ready. Reloading keeps your work.',
+  notReloaded:
+    'The page was not reloaded, because this browser could not save your work. Export your progress, and then reload the page to get the new version.',
   openInNewWindow: 'Open in a new window',
 };
 
