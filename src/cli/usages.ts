@@ -40,6 +40,7 @@ const lessonDetails = `  new        create a small lesson that works
   record     print a draft step from an exported session
   sync       record that both languages match
   coverage   print the concepts and exam topics that the lessons cover
+  freeze     record today's goals, so that later edits do not change stored marks
   pack       write lessons into one file for a class
   scorm      write lessons or mock exams into a package for a learning platform
   results    list the marks in learners' files; --verify replays them
@@ -109,6 +110,7 @@ export const usages = {
       'lesson coverage',
       'lesson new ID',
       'lesson preview ID [--port P]',
+      'lesson freeze RELEASE',
       'lesson pack ID... [--out FILE]',
       `lesson scorm ID... [--out FILE] [--lang ${languageCodes.join('|')}]`,
       'lesson record SESSION',

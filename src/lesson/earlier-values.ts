@@ -2,7 +2,7 @@
 import type { LessonWorld } from './lesson-world.ts';
 
 /**
- * Applies the `replace` of one of a lesson's `earlierVersions` to every text in a part of that
+ * Applies a lesson's replacements for a release of Kubernetes to every text in a part of that
  * lesson: its goals, setup, words or solutions. The lesson's `world` stays as it is.
  */
 export function withEarlierValues<Part>(part: Part, world: LessonWorld, release = ''): Part {

@@ -5,7 +5,7 @@ import {
   withoutVersion,
   worldAt,
 } from '../lib/kubernetes/world-name.ts';
-import { minorOf } from '../lib/kubernetes/releases.ts';
+import { minorOf, releases } from '../lib/kubernetes/releases.ts';
 
 export interface LessonWorld {
   /** The world of a new session, with its exact release. */
@@ -19,6 +19,10 @@ export interface LessonWorld {
 
 const acceptsRelease = ({ name, otherReleases = [] }: LessonWorld, release = ''): boolean =>
   release === releaseOfWorld(name) || otherReleases.includes(release);
+
+/** Returns the releases whose sessions count, the oldest first. */
+export const acceptedReleases = (world: LessonWorld): string[] =>
+  releases.filter((release) => acceptsRelease(world, release));
 
 /** Whether a session ran in a lesson's world, on a release that the lesson accepts. */
 export const isInLessonWorld = (

@@ -8,12 +8,20 @@ import { catalogueEntryOf } from './catalogue-entry.ts';
 import { checkExpressions } from './check/expressions.ts';
 import { Findings } from './check/findings.ts';
 import type { CatalogueEntry, LessonModule, Solutions } from './course.ts';
+import { formatIndex, frozenPath, indexFile, readIndex } from './frozen/frozen-index.ts';
 import { moduleOf, solutionsOf } from './page-parts.ts';
-import { formatProblem, type LessonSource, type ReadFile, readLesson } from './read/index.ts';
+import {
+  formatProblem,
+  type LessonSource,
+  Problems,
+  type ReadFile,
+  readLesson,
+} from './read/index.ts';
 
 export interface LessonPack {
   readonly format: 'kubarium-lessons';
-  readonly version: 1;
+  /** 2 if it has frozen editions, which a reader of version 1 would ignore. */
+  readonly version: 1 | 2;
   /** The ids of its lessons, in order. */
   readonly lessons: readonly string[];
   /** Texts by their path. A lesson's folder is named after its id. */
@@ -37,7 +45,7 @@ const maxLessons = 200;
 const maxSteps = 50;
 const maxStepLength = 40_000;
 
-/** Version 1 of the format has challenges in `broken`. */
+/** A pack has challenges in `broken`. */
 const pathInPack = (path: string): string => path.replace(/^challenges\//, 'broken/');
 
 /** Returns a pack with the files that the lessons read. */
@@ -53,7 +61,11 @@ export function createPack(read: ReadFile, ids: readonly string[]): LessonPack {
     return bytes;
   };
   for (const id of ids) readLesson(recorded, id);
-  return { format: 'kubarium-lessons', version: 1, lessons: ids, files: Object.fromEntries(files) };
+  const frozen = readIndex(read, new Problems()).filter((line) => files.has(frozenPath(line)));
+  if (frozen.length > 0) files.set(indexFile, formatIndex(frozen));
+  else files.delete(indexFile);
+  const version = frozen.length > 0 ? 2 : 1;
+  return { format: 'kubarium-lessons', version, lessons: ids, files: Object.fromEntries(files) };
 }
 
 /** Parses the text of a pack. Returns its lessons, or the first problem. */
@@ -106,7 +118,7 @@ function parsePack(text: string): LessonPack | string {
   }
   if (value?.format !== 'kubarium-lessons') return 'it is not a lesson pack';
   const { version, lessons, files } = value;
-  if (version !== 1) return 'it is from a newer version of Kubarium';
+  if (version !== 1 && version !== 2) return 'it is from a newer version of Kubarium';
   const isId = (id: unknown): boolean =>
     typeof id === 'string' && /^[a-z0-9-]{1,63}$/.test(id) && !(id in {});
   if (!Array.isArray(lessons) || lessons.length === 0 || !lessons.every(isId))
@@ -121,7 +133,10 @@ function excessOf({ lesson, words }: LessonSource): string | undefined {
   if (lesson.steps.length > maxSteps) return `the limit for a lesson is ${maxSteps} steps`;
   const parts = [words.en, words.zh].flatMap(({ steps, terms: _, ...rest }) => [
     rest,
-    ...Object.values(steps),
+    ...Object.values(steps).flatMap(({ earlierEditions = [], ...today }) => [
+      today,
+      ...earlierEditions,
+    ]),
   ]);
   return parts.some((part) => JSON.stringify(part).length > maxStepLength)
     ? `the text of a step is too long; the limit is about ${maxStepLength / 2} characters`

@@ -55,15 +55,20 @@ export interface LessonWords {
   readonly terms?: Readonly<Record<string, Term>>;
 }
 
-export interface StepWords {
-  /** The step's instructions. */
-  readonly task: readonly Block[];
-  readonly predict?: QuestionWords;
+export interface GoalWords {
   readonly goals: Readonly<Record<string, readonly Span[]>>;
   /**
    * The author's message for each unmet goal. `{actual}` and `{want}` come from `valuesOf`.
    */
   readonly fails: Readonly<Record<string, readonly Span[]>>;
+}
+
+export interface StepWords extends GoalWords {
+  /** The step's instructions. */
+  readonly task: readonly Block[];
+  readonly predict?: QuestionWords;
+  /** The texts of the goals of its earlier editions, the first edition first. */
+  readonly earlierEditions?: readonly GoalWords[];
   readonly hints: Readonly<Record<string, readonly Block[]>>;
   readonly quiz?: QuizWords;
   /** The questions of a question-only step, by id. */

@@ -27,7 +27,7 @@ export async function startInChromium(): Promise<Checker> {
     'glossary.yaml',
     ...courses.map((id) => `courses/${id}.yaml`),
     ...['shared', ...folder.ids('challenges')].map((id) => `challenges/${id}.yaml`),
-    ...['practice', 'incidents', ...folder.ids('lessons')].flatMap((id) =>
+    ...['practice', 'incidents', 'released', ...folder.ids('lessons')].flatMap((id) =>
       readdirSync(folder.locate(id), { recursive: true, encoding: 'utf8' }).map(
         (name) => `${id}/${normalizePath(name)}`,
       ),

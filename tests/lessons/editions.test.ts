@@ -83,8 +83,10 @@ rejects: {}`,
 describe('a task', () => {
   const parse = (points) =>
     readTask(
-      () =>
-        bytesOf(`
+      (path) =>
+        path !== 'practice/tasks/map.yaml'
+          ? undefined
+          : bytesOf(`
 minutes: 1
 lesson: your-first-pod
 vary: {name: [a, b]}

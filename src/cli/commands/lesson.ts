@@ -9,6 +9,7 @@ import { checkFolder } from '../lesson/check-folder.ts';
 import type { TimedVerdict } from '../lesson/timed-check.ts';
 import { bundledLessons, type FolderContents, contentsOf, LessonFolder } from '../lesson/folder.ts';
 import { coverageOf } from '../lesson/author/coverage.ts';
+import { freezeRelease } from '../lesson/author/freeze.ts';
 import { createLesson } from '../lesson/author/new-lesson.ts';
 import { loadLesson } from '../lesson/author/playthrough.ts';
 import { writePack } from '../lesson/author/pack.ts';
@@ -58,6 +59,10 @@ export async function run(args: ParsedArguments): Promise<number> {
       const guided = requested.length === 0 ? contents(folder).lessons : resolveIds(folder, ids);
       return guided.map((each) => syncLesson(folder, each, isAccepted)).includes(false) ? 1 : 0;
     }
+    case 'freeze':
+      if (requested.length !== 1)
+        throw new UsageError('usage: kubarium lesson freeze RELEASE [--folder lessons]');
+      return freezeRelease(folder, requested[0] ?? '');
     case 'record':
       process.stdout.write(draftStep(await readSessionFile(requested[0] ?? '-')));
       return 0;

@@ -7,7 +7,7 @@ import { lessonSets } from '../../lesson/check/guessing/question-sets.ts';
 import { LessonFolder } from './folder.ts';
 import { lockProblem } from '../../lesson/check/gates/translation.ts';
 
-/** Returns the problems of a folder's courses, articles, translation locks and guessable questions. */
+/** Returns the problems of a folder's courses, articles, frozen files, translation locks and guessable questions. */
 export function checkFolder(root: string): readonly Finding[] {
   const folder = new LessonFolder(root);
   const { read } = folder;
@@ -22,6 +22,7 @@ export function checkFolder(root: string): readonly Finding[] {
   const guessingProblems = lessonSets(lessons).flatMap(checkGuessing);
   return [
     ...folder.duplicates(({ kind }) => kind === 'courses'),
+    ...folder.frozen.unlisted(),
     ...courseProblems,
     ...readArticles(read).problems,
     ...guessingProblems.map((problem) => ({ ...problem, gate: 'G6' as const })),

@@ -2,12 +2,15 @@
  * Finds lessons, challenges and courses on disk. The parser and the checker name a file by its id
  * (see `ReadFile`); only this module knows in which folder it is.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { frozenFolder, indexFile } from '../../lesson/frozen/frozen-index.ts';
 import { formatProblem, type Problem, Problems } from '../../lesson/read/problems.ts';
 import { notFound, openText, type ReadFile } from '../../lesson/read/text.ts';
 import { parseYamlFile } from '../../lesson/read/yaml-part.ts';
+import { pathsIn, readIfPresent } from './disk.ts';
+import { FrozenFiles } from './frozen-files.ts';
 
 /** Returns the folder of the lessons that ship with the program. */
 export const bundledLessons = (): string =>
@@ -33,17 +36,20 @@ const collections = new Map<string, FolderEntry['kind']>([
 /** The index of a lessons folder, as it is when the index is created. */
 export class LessonFolder {
   readonly entries: readonly FolderEntry[];
+  readonly frozen: FrozenFiles;
   private readonly root: string;
   private readonly bundledRoot: string;
-  private bundled: LessonFolder | undefined;
+  private bundledFolder: LessonFolder | undefined;
 
   constructor(root: string, bundledRoot: string = bundledLessons()) {
     this.root = root;
     this.bundledRoot = bundledRoot;
     this.entries = foldersIn(root).flatMap(entriesIn);
+    this.frozen = new FrozenFiles(root, bundledRoot, (path) => this.isBundled(path));
   }
 
-  readonly read: ReadFile = (path) => readIfPresent(this.locate(path));
+  readonly read: ReadFile = (path) =>
+    path === indexFile ? this.frozen.readIndex() : readIfPresent(this.locate(path));
 
   /** Returns the sorted ids of one kind. */
   ids(kind: FolderEntry['kind']): string[] {
@@ -68,10 +74,9 @@ export class LessonFolder {
    * `incidents` that the folder lacks is looked up in the bundled lessons.
    */
   locate(path: string): string {
-    const own = this.locateOwn(path);
-    if (own !== undefined) return own;
-    this.bundled ??= new LessonFolder(this.bundledRoot);
-    return this.bundled.locateOwn(path) ?? join(this.root, path);
+    if (path.split('/')[0] === frozenFolder && !this.has(frozenFolder))
+      return this.frozen.locate(path);
+    return this.locateOwn(path) ?? this.bundled.locateOwn(path) ?? join(this.root, path);
   }
 
   /** Formats a problem with the paths that its files have on disk. */
@@ -98,6 +103,17 @@ export class LessonFolder {
   /** Returns a path on disk relative to the folder, with forward slashes. */
   nameOf(file: string): string {
     return relative(this.root, file).replaceAll(sep, '/');
+  }
+
+  private get bundled(): LessonFolder {
+    return (this.bundledFolder ??= new LessonFolder(this.bundledRoot));
+  }
+
+  /** Whether a file is the bundled one, or has the same text. */
+  private isBundled(path: string): boolean {
+    const textIn = ({ read }: LessonFolder): string | undefined =>
+      openText(read, path, new Problems());
+    return this.locateOwn(path) === undefined || textIn(this) === textIn(this.bundled);
   }
 
   /** Returns an entry. A folder that is named after the id comes before a copy of it. */
@@ -149,6 +165,7 @@ function entriesIn(folder: string): FolderEntry[] {
   const course = join(folder, 'course.yaml');
   const inner = foldersIn(folder);
   if (existsSync(course)) return [entryOf('courses', course), ...inner.map(lessonIn)];
+  if (basename(folder) === frozenFolder) return inner.filter(isLesson).map(lessonIn);
   // Any other folder counts as a lesson, so that the checker reports its missing file.
   return (inner.some(isLesson) ? inner : [folder]).map(lessonIn);
 }
@@ -169,21 +186,3 @@ function entryOf(kind: FolderEntry['kind'], file: string): FolderEntry {
 /** Returns the subfolders that are not empty. */
 const foldersIn = (folder: string): string[] =>
   pathsIn(folder).filter((path) => pathsIn(path).length > 0);
-
-/** Returns a folder's paths without the hidden ones; none if it is not a readable folder. */
-function pathsIn(folder: string): string[] {
-  try {
-    const names = readdirSync(folder).filter((name) => !name.startsWith('.'));
-    return names.toSorted().map((name) => join(folder, name));
-  } catch {
-    return [];
-  }
-}
-
-function readIfPresent(file: string): Buffer | undefined {
-  try {
-    return readFileSync(file);
-  } catch {
-    return undefined;
-  }
-}

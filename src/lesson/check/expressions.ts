@@ -15,8 +15,9 @@ import {
   type Problems,
 } from '../read/index.ts';
 import { keyedEditions } from '../read/earlier-goals.ts';
+import { hideableTypes } from '../goals/hideable-variables.ts';
 import { resourceTypes } from '../goals/resources.ts';
-import { customUse, fileUse, hideableTypes, LessonScope, pathsIn } from '../goals/scope.ts';
+import { customUse, fileUse, LessonScope, pathsIn } from '../goals/scope.ts';
 import { clusterNamesOf, suggestWorldNames, worldByName } from '../../world/definition.ts';
 import { isWatchablePath } from '../../trace/watch-records.ts';
 import { argumentProblems } from './arguments.ts';

@@ -15,7 +15,7 @@ import { machineValue } from '../goals/machine-value.ts';
 import { suggestName } from '../read/index.ts';
 import { emptyRequest } from '../goals/requests.ts';
 import { kindOfVariable, resourceTypes } from '../goals/resources.ts';
-import { hideableTypes } from '../goals/scope.ts';
+import { hideableTypes } from '../goals/hideable-variables.ts';
 import { noVisitors } from '../goals/visitors/visitor-count.ts';
 
 const exampleContainer = {

@@ -2,6 +2,7 @@
 import { CelScope } from '../../api/cel/index.ts';
 import { addLessonFunctions, callsIn } from './functions/index.ts';
 import type { FunctionContext } from './functions/lesson-function.ts';
+import { hideableTypes } from './hideable-variables.ts';
 import { shortenComparedImages } from './image-names.ts';
 import type { Expression } from '../lesson.ts';
 import {
@@ -22,20 +23,6 @@ const builtInTypes = {
   machines: 'map<string, dyn>',
   typed: 'list<string>',
   answer: 'dyn',
-} as const;
-
-/** Variables that a lesson's name may shadow, so that older lessons stay valid. */
-export const hideableTypes = {
-  files: 'map<string, dyn>',
-  containers: 'list<dyn>',
-  dockerContainers: 'list<dyn>',
-  requests: 'list<dyn>',
-  custom: 'map<string, dyn>',
-  builds: 'list<dyn>',
-  pages: 'list<dyn>',
-  writes: 'list<dyn>',
-  visitors: 'dyn',
-  clusters: 'map<string, dyn>',
 } as const;
 
 /** The key under which a `LookUp` returns its `FunctionContext`; no variable can have this name. */

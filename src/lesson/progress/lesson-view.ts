@@ -23,6 +23,8 @@ export interface LessonView {
   readonly visitors?: readonly VisitorTarget[];
   /** The goals of the current step. */
   readonly goals: readonly GoalView[];
+  /** The edition of those goals, if it is not the newest. */
+  readonly earlierEdition?: number;
   readonly prediction?: PredictionView;
   readonly quiz?: QuizView;
   /** The questions of a question-only step, in order. Each is answered with the move `quiz`. */

@@ -413,6 +413,7 @@ export class Progress {
     const cue = current?.scene.cue;
     const diagram = current?.step.scene.diagram?.show;
     const visitors = lockedTargets(this.compiled.lesson, current?.step.id);
+    const earlierEdition = current ? current.step.earlierGoals.indexOf(current.step.goals) + 1 : 0;
     const faultTimes = steps.flatMap(({ scene }) => scene.faultTimes);
     return {
       id: this.compiled.lesson.id,
@@ -439,6 +440,7 @@ export class Progress {
       ...((allow ?? deny) === undefined ? {} : { isRestricted: true }),
       ...(visitors.length > 0 && { visitors }),
       goals: current?.goals ?? [],
+      ...(earlierEdition > 0 && { earlierEdition }),
       ...(prediction === undefined ? {} : { prediction }),
       ...(quiz === undefined ? {} : { quiz }),
       ...(questions.length === 0 ? {} : { questions }),

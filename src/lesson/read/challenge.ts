@@ -21,6 +21,7 @@ import type { LessonSource, ParseResult } from './read-lesson.ts';
 import { readSetupRun } from './setup-part.ts';
 import { readSyllabus, syllabusKeys } from './syllabus.ts';
 import { openText, type ReadFile } from './text.ts';
+import type { WordsFile } from './words-file.ts';
 import { parseYamlFile, type YamlPart } from './yaml-part.ts';
 import type { LessonLanguage } from '../../lib/languages.ts';
 import { readWorld, versionKeys } from './world-part.ts';
@@ -160,6 +161,19 @@ class ChallengeParser {
     };
     const both = { en: words('en'), zh: words('zh') };
     const { places } = this;
+    const fileIn = (language: LessonLanguage): WordsFile => ({
+      words: both[language],
+      places,
+      markdown: new Map(
+        everyGoal.flatMap(({ goal, texts }) => [
+          [`${step}/goal/${goal.id}`, texts[language].text()],
+          [`${step}/fail/${goal.id}`, ''],
+        ]),
+      ),
+    });
+    const conditions = [...earlier, goals].map((edition) =>
+      edition.map(({ condition }) => condition),
+    );
     const solutions = this.repairs(fields.repairs);
     return {
       lesson,
@@ -167,7 +181,8 @@ class ChallengeParser {
       ...(onlyLanguage && { onlyLanguage }),
       par: parOf({ solutions }),
       places,
-      files: { en: { words: both.en, places }, zh: { words: both.zh, places } },
+      goalParts: new Map([[step, conditions]]),
+      files: { en: fileIn('en'), zh: fileIn('zh') },
       proofs: {
         waits: { [step]: fields.wait?.duration() ?? defaultWaitMs },
         waivers: fields.waive === undefined ? {} : readWaivers(fields.waive),
@@ -204,13 +219,19 @@ class ChallengeParser {
   private goal(
     part: YamlPart,
     earlierEdition?: number,
-  ): { goal: Goal; said: Bilingual<readonly Span[]> } {
+  ): {
+    goal: Goal;
+    condition: YamlPart;
+    texts: Bilingual<YamlPart>;
+    said: Bilingual<readonly Span[]>;
+  } {
     const isOwn = part.entries().some(([key]) => key === 'id');
     const { name, value } = isOwn
       ? { name: '', value: part.data() }
       : this.shared.instantiate('goals', part);
-    const { en, zh, ...condition } = value as Record<string, unknown>;
-    const goal = readGoal(part.withData({ id: name, ...condition }));
+    const { en, zh, ...rest } = value as Record<string, unknown>;
+    const condition = part.withData({ id: name, ...rest });
+    const goal = readGoal(condition);
     const key = earlierEdition
       ? earlierGoalKey(step, earlierEdition, goal.id)
       : `${step}/goal/${goal.id}`;
@@ -219,6 +240,8 @@ class ChallengeParser {
     const said = bilingualFields(part.withData({ en, zh }), this.onlyLanguage);
     return {
       goal,
+      condition,
+      texts: said,
       said: { en: readSentence(said.en, this.problems), zh: readSentence(said.zh, this.problems) },
     };
   }

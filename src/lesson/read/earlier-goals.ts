@@ -1,4 +1,4 @@
-/** Parses `earlierGoals`: the goals that a step, a challenge or a task had in earlier editions. */
+/** Parses `earlierGoals`, in which a teacher's file may list earlier editions instead of freezing them. */
 import type { Goal, Step } from '../lesson.ts';
 import { suggestName } from './problems.ts';
 import type { YamlPart } from './yaml-part.ts';
@@ -42,14 +42,14 @@ export function earlierGoalParts(
 
 function findGoal(reference: YamlPart, goals: readonly YamlPart[]): YamlPart[] {
   const id = reference.text();
-  const found = goals.find((goal) => idOf(goal) === id);
+  const found = goals.find((goal) => goalIdOf(goal) === id);
   if (found !== undefined) return [found];
-  reference.report(`the next edition has no goal "${id}"${suggestName(id, goals.map(idOf))}`);
+  reference.report(`the next edition has no goal "${id}"${suggestName(id, goals.map(goalIdOf))}`);
   return [];
 }
 
 /** Returns a goal's id. A challenge's shared goal has it as its only key. */
-function idOf(goal: YamlPart): string {
+export function goalIdOf(goal: YamlPart): string {
   const fields = (goal.data() ?? {}) as { readonly id?: string | number };
   return String(fields.id ?? Object.keys(fields)[0] ?? '');
 }

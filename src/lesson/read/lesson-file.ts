@@ -19,6 +19,8 @@ export interface LessonFile {
    * `STEP/fault/NUMBER`, `solutions/NAME`, `rejects/NAME`.
    */
   readonly places: ReadonlyMap<string, SourceLocation>;
+  /** The YAML of each step's goals, by edition. It is kept until the frozen editions are added. */
+  readonly goalParts?: ReadonlyMap<string, readonly (readonly YamlPart[])[]> | undefined;
 }
 
 /** The keys that a lesson needs and a sandbox must not have. */
@@ -82,6 +84,7 @@ export function readLessonFile(
     lesson: { ...lesson, steps: withPanes(lesson.steps, fields.pane, proofs) },
     proofs,
     places,
+    goalParts: new Map(steps.map(({ step, goalParts }) => [step.id, goalParts])),
   };
 }
 

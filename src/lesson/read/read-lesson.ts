@@ -1,5 +1,7 @@
 /** Reads a lesson from its folder: `lesson.yaml`, its texts in one or both languages, and other files. */
 import type { LessonModule } from '../course.ts';
+import type { Unfrozen } from '../frozen/frozen-file.ts';
+import { readLessonEditions } from '../frozen/lesson-editions.ts';
 import { readIncident } from '../incident/read-incident.ts';
 import { isIncident } from '../incident/selection.ts';
 import type { LessonWords } from '../words.ts';
@@ -29,6 +31,8 @@ export interface LessonSource extends LessonModule, LessonFile {
   readonly files: { readonly en: WordsFile; readonly zh: WordsFile };
   /** Set if it is written in one language. `words` and `files` then have that text twice. */
   readonly onlyLanguage?: LessonLanguage | undefined;
+  /** Set if it differs from its frozen releases. */
+  readonly unfrozen?: Unfrozen | undefined;
 }
 
 /** The build, the courses and the checker all read the same lessons. */
@@ -53,12 +57,14 @@ function parseLesson(read: ReadFile, id: string): ParseResult<LessonSource> {
       `"${required}" is not the id of another lesson`,
     );
   }
+  const entry = `${isChallenge ? 'challenges' : 'lessons'}/${id}`;
+  const editions = readLessonEditions(read, entry, source, problems);
   const glossaries = readGlossary(read, problems);
   if (problems.found.length > 0) return { problems: problems.found };
   const linked = (language: LessonLanguage): LessonWords =>
-    linkTerms(source.words[language], glossaries[source.onlyLanguage ?? language]);
+    linkTerms(editions.words[language], glossaries[source.onlyLanguage ?? language]);
   const words = { en: linked('en'), zh: linked('zh') };
-  return { value: { ...source, words }, problems: [] };
+  return { value: { ...source, ...editions, words, goalParts: undefined }, problems: [] };
 }
 
 function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {

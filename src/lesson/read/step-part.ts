@@ -22,7 +22,7 @@ export function readStep(
   part: YamlPart,
   places: SourceLocations,
   readBeside: ReadBeside,
-): { step: Step; waitMs: number; outcome: string | undefined } {
+): { step: Step; waitMs: number; outcome: string | undefined; goalParts: YamlPart[][] } {
   const fields = part.fields(
     ['id'],
     [
@@ -55,7 +55,8 @@ export function readStep(
   const { predict, outcome } = (fields.predict && readPrediction(fields.predict, id, places)) ?? {};
   const goalParts = fields.goals?.items() ?? [];
   const goals = goalParts.map((each) => read(each, 'goal', readGoal));
-  const earlierGoals = earlierGoalParts(fields.earlierGoals, goalParts).map((parts, i) =>
+  const earlierParts = earlierGoalParts(fields.earlierGoals, goalParts);
+  const earlierGoals = earlierParts.map((parts, i) =>
     parts.map((each) => {
       const goal = readGoal(each);
       claim(places, earlierGoalKey(id, i + 1, goal.id), each, 'goal');
@@ -102,6 +103,7 @@ export function readStep(
     step: { ...step, ...(pane && { pane }) },
     waitMs: fields.wait?.duration() ?? defaultWaitMs,
     outcome,
+    goalParts: [...earlierParts, goalParts],
   };
 }
 

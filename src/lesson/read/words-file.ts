@@ -5,7 +5,7 @@ import { type Line, readBlocks } from './blocks.ts';
 import { readOptions } from './options.ts';
 import type { SourceLocation, Problems } from './problems.ts';
 import { readSections, type Section } from './sections.ts';
-import { decodeReferences } from './spans.ts';
+import { decodeReferences, joinLines } from './spans.ts';
 
 export interface WordsFile {
   readonly words: LessonWords;
@@ -17,6 +17,8 @@ export interface WordsFile {
    * `STEP/feedback/ID.OPTION`.
    */
   readonly places: ReadonlyMap<string, SourceLocation>;
+  /** The unparsed text of each `STEP/goal/ID` and `STEP/fail/ID`, which a release freezes. */
+  readonly markdown?: ReadonlyMap<string, string>;
 }
 
 /** The step that is being parsed. */
@@ -53,6 +55,7 @@ export function readWordsFile(file: string, text: string, problems: Problems): W
 class WordsFileParser {
   private readonly problems: Problems;
   private readonly places = new Map<string, SourceLocation>();
+  private readonly markdown = new Map<string, string>();
   private readonly steps: Record<string, StepWords> = {};
   private step: OpenStep | undefined;
   private end: readonly Block[] = [];
@@ -77,7 +80,7 @@ class WordsFileParser {
       end: this.end,
       ...(this.recap && { recap: this.recap }),
     };
-    return { words, places: this.places };
+    return { words, places: this.places, markdown: this.markdown };
   }
 
   private parseSection(section: Section): void {
@@ -123,6 +126,8 @@ class WordsFileParser {
   private parsePart({ id: step, words }: OpenStep, what: Part, id: string, section: Section): void {
     const { lines, place } = section;
     this.claim(`${step}/${what}/${id}`, section);
+    if (what === 'goal' || what === 'fail')
+      this.markdown.set(`${step}/${what}/${id}`, joinLines(lines.map(({ text }) => text)).trim());
     switch (what) {
       case 'predict':
       case 'quiz': {

@@ -44,17 +44,19 @@ export function readWorld(
 function readEarlierVersion(part: YamlPart): { version: string; replace: [string, string][] } {
   if (!isObject(part.data())) return { version: readVersion(part), replace: [] };
   const { version, replace } = part.fields(['version', 'replace']);
-  const entries = replace.entries();
+  return { version: readVersion(version), replace: readReplacements(replace) };
+}
+
+/** Parses `replace`: today's version numbers, each with the earlier one. */
+export function readReplacements(part: YamlPart): [string, string][] {
+  const entries = part.entries();
   for (const [today, earlier] of entries) {
     if (!/^v?\d+(\.\d+)+$/.test(today))
       earlier.report(`"${today}" is not a version number, such as 2.4`);
     if (entries.some(([other]) => other === earlier.text()))
       earlier.report(`"${earlier.text()}" is both today's value and an earlier one`);
   }
-  return {
-    version: readVersion(version),
-    replace: entries.map(([today, earlier]) => [today, earlier.text()]),
-  };
+  return entries.map(([today, earlier]) => [today, earlier.text()]);
 }
 
 /** Returns a version as it is written, and reports it if it is not simulated. */

@@ -12,7 +12,9 @@ import {
   type Node,
   type Pair,
   parseDocument,
+  YAMLMap,
 } from 'yaml';
+import { flowNode } from './flow-yaml.ts';
 import { suggestName, type SourceLocation, type Problems } from './problems.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 
@@ -194,6 +196,19 @@ export class YamlPart {
   /** Returns a node with other data at the same location. */
   withData(data: unknown): YamlPart {
     return new YamlPart(this.source, this.source.document.createNode(data), this.name, this.offset);
+  }
+
+  /** Returns a mapping without some of its keys. */
+  without(keys: readonly string[]): YamlPart {
+    if (!isMap(this.node)) return this;
+    const rest = new YAMLMap();
+    rest.items = this.node.items.filter(({ key }) => !keys.includes(String(key)));
+    return new YamlPart(this.source, rest, this.name, this.offset);
+  }
+
+  /** Returns the node as one line of YAML. */
+  toFlow(): string {
+    return flowNode(this.node, this.source.document);
   }
 
   /** Returns the node as plain JavaScript data. */

@@ -37,6 +37,13 @@ class OpenLesson {
   source = $state.raw<LessonModule | undefined>();
   readonly #release = $derived(world.playback.world && releaseOfWorld(world.playback.world));
   readonly module = $derived(this.forSession(this.source));
+  readonly #newestWords = $derived.by(() => this.words?.steps[world.lesson?.step ?? '']);
+  readonly #earlierEdition = $derived(world.lesson?.earlierEdition ?? 0);
+  /** The step's texts, if it began with an earlier edition of its goals. */
+  readonly #earlierWords = $derived.by(() => {
+    const earlier = this.#newestWords?.earlierEditions?.[this.#earlierEdition - 1];
+    return earlier && this.#newestWords && { ...this.#newestWords, ...earlier };
+  });
   hasFailed = $state(false);
   /** Whether the learner has finished the last step. */
   isAtEnd = $state(false);
@@ -176,7 +183,7 @@ class OpenLesson {
   }
 
   get step(): StepWords | undefined {
-    return this.words?.steps[world.lesson?.step ?? ''];
+    return this.#earlierWords ?? this.#newestWords;
   }
 
   /** The cost of this step. Known once it is solved. */

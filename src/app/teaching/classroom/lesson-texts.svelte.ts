@@ -56,7 +56,10 @@ export function sentenceOf(id: string, spans: readonly Span[], names: Position['
 
 export function goalTextOf({ lesson, step, goal = '', names }: Position): string {
   const words = stepWordsOf(lesson, step);
-  const spans = own(words?.goals, goal) ?? (own(words?.questions, goal) ?? words?.quiz)?.question;
+  const edition = [...(words?.earlierEditions ?? []), words].findLast((each) =>
+    own(each?.goals, goal),
+  );
+  const spans = own(edition?.goals, goal) ?? (own(words?.questions, goal) ?? words?.quiz)?.question;
   return sentenceOf(lesson, spans ?? [goal], names);
 }
 

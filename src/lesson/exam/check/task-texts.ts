@@ -31,7 +31,7 @@ export function checkTaskTexts(read: ReadFile, source: TaskSource, findings: Fin
     findings.report('G12', at('text'), 'use Chinese punctuation in the Chinese text');
 }
 
-function lessonOfAllEditions(task: Task): Lesson {
+export function lessonOfAllEditions(task: Task): Lesson {
   const lesson = judgedLesson(task);
   const earlierGoals = task.earlierEditions.map((edition) =>
     judgedLesson({ ...task, ...edition }).steps.flatMap(({ goals }) => goals),

@@ -194,7 +194,8 @@ export function examSources(read: ReadFile, id: string): ParseResult<SourceFiles
   const files: Record<string, string> = {};
   const collect: ReadFile = (path) => {
     const bytes = read(path);
-    if (bytes !== undefined && !path.startsWith('practice/tasks/')) files[path] = textOf(bytes);
+    if (bytes !== undefined && !/^(practice\/tasks|released)\//.test(path))
+      files[path] = textOf(bytes);
     return bytes;
   };
   const { value, problems } = readExam(collect, id, 1);

@@ -1,25 +1,32 @@
 /** Reads a task of an exam or a drill of the daily review, with the names and numbers of a seed. */
+import type { Unfrozen } from '../../frozen/frozen-file.ts';
+import { type EntryName, sourcePath } from '../../frozen/frozen-index.ts';
+import { type FrozenRelease, joinHistory } from '../../frozen/history.ts';
 import type { Lesson } from '../../lesson.ts';
 import { readBlocks, readParagraph } from '../../read/blocks.ts';
-import { earlierGoalKey, earlierGoalParts } from '../../read/earlier-goals.ts';
+import { earlierGoalKey } from '../../read/earlier-goals.ts';
 import { Problems, type SourceLocation } from '../../read/problems.ts';
 import { type Proofs, readWaivers } from '../../read/proofs.ts';
 import type { ParseResult } from '../../read/read-lesson.ts';
 import { readSyllabus } from '../../read/syllabus.ts';
 import { openText, type ReadFile } from '../../read/text.ts';
-import { parseYamlFile, type YamlPart } from '../../read/yaml-part.ts';
+import type { YamlPart } from '../../read/yaml-part.ts';
 import type { Block, LessonWords } from '../../words.ts';
 import { conditionSetup } from '../condition-setup.ts';
 import { allConditions } from '../conditions.ts';
 import { drillSet, lessonIdOfTask, type Task, type TaskName, taskStep } from '../exam.ts';
 import { readTaskDocs } from './task-docs.ts';
-import { type ParsedGoal, readTaskGoals } from './task-goal.ts';
+import {
+  checkVariablesKept,
+  frozenTaskEditions,
+  ownTaskEditions,
+  type TaskEdition,
+} from './task-editions.ts';
+import type { ParsedGoal } from './task-goal.ts';
 import { readTaskSetup, setupKeys } from './task-setup.ts';
-import { substituteVariables } from './variables.ts';
+import { drawerOf, parseTemplate, type Template } from './variables.ts';
 import type { LessonLanguage } from '../../../lib/languages.ts';
 import { readWorld, versionKeys } from '../../read/world-part.ts';
-
-const defaultSettleMs = 60_000;
 
 /** An action of a solution or a wrong attempt. */
 export type TaskAction = { readonly command: string } | { readonly waitMs: number };
@@ -41,18 +48,25 @@ export interface TaskSource {
   readonly undo: TaskAttempt;
   readonly waivers: Proofs['waivers'];
   readonly places: ReadonlyMap<string, SourceLocation>;
+  /** Set if it differs from its frozen releases. */
+  readonly unfrozen: Unfrozen | undefined;
 }
 
-export const taskFile = ({ set, id }: Pick<TaskName, 'set' | 'id'>): string =>
-  `practice/${set === drillSet ? 'drills' : 'tasks'}/${id}.yaml`;
+const entryOf = ({ set, id }: Pick<TaskName, 'set' | 'id'>): EntryName =>
+  `${set === drillSet ? 'drills' : 'tasks'}/${id}`;
+
+export const taskFile = (name: Pick<TaskName, 'set' | 'id'>): string => sourcePath(entryOf(name));
 
 export function readTask(read: ReadFile, name: TaskName): ParseResult<TaskSource> {
   const problems = new Problems();
   const file = taskFile(name);
-  const template = openText(read, file, problems);
-  const text = substituteVariables(file, template ?? '{}', name.seed, problems);
+  const draw = drawerOf(file, name.seed);
+  const template = parseTemplate(file, openText(read, file, problems) ?? '{}', draw, problems);
+  for (const [placeholder, part] of template.unused) part.report(`${placeholder} is not used`);
   if (problems.found.length > 0) return { problems: problems.found };
-  const value = parseTask(parseYamlFile(file, text, problems), name, problems);
+  const value = parseTask(template, name, problems, (lessonId) =>
+    frozenTaskEditions(read, entryOf(name), draw, lessonId, problems),
+  );
   return problems.found.length > 0 ? { problems: problems.found } : { value, problems: [] };
 }
 
@@ -63,7 +77,13 @@ export function readTaskToCheck(read: ReadFile, name: TaskName): ParseResult<Tas
   return hasDocs ? readTask(read, { ...name, conditions: allConditions }) : relaxed;
 }
 
-function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSource {
+function parseTask(
+  template: Template,
+  name: TaskName,
+  problems: Problems,
+  readFrozen: (lessonId: string) => FrozenRelease<TaskEdition>[],
+): TaskSource {
+  const whole = template.filled;
   const fields = whole.fields(
     [
       ...(['minutes', 'lesson', 'vary', 'title', 'text', 'goals', 'explanation'] as const),
@@ -87,23 +107,30 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
   if (name.set === drillSet) fields.docs?.report('a drill shows no docs');
   const lessonId = fields.lesson.id();
   const host = fields.host?.text() ?? (name.set === drillSet ? undefined : 'control-plane');
-  const goalParts = fields.goals.items();
-  const parsed = readTaskGoals(goalParts, lessonId);
-  for (const { goal, place } of parsed) places.set(`${taskStep}/goal/${goal.id}`, place);
-  const points = pointsOf(parsed);
-  const earlier = earlierGoalParts(fields.earlierGoals, goalParts).map((parts, i) => {
-    const goals = readTaskGoals(parts, lessonId);
+  const own = {
+    world: readWorld(fields.world?.text() ?? 'three-nodes', 1, fields),
+    steps: new Map([[taskStep, ownTaskEditions(template, lessonId)]]),
+  };
+  const frozen = readFrozen(lessonId);
+  const { world, steps, unfrozen } = joinHistory(own, frozen, whole.place, problems);
+  const earlier = [...(steps.get(taskStep) ?? [])];
+  const today = earlier.pop() as TaskEdition;
+  for (const { goal, place } of today.goals) places.set(`${taskStep}/goal/${goal.id}`, place);
+  const points = pointsOf(today.goals);
+  for (const [i, { goals }] of earlier.entries()) {
     for (const { goal, place } of goals)
       places.set(earlierGoalKey(taskStep, i + 1, goal.id), place);
     if (pointsOf(goals) !== points) {
-      fields.earlierGoals?.report(
+      (fields.earlierGoals ?? fields.goals).report(
         `edition ${i + 1} has ${pointsOf(goals)} points, but the task has ${points}`,
       );
     }
-    return goals;
-  });
+  }
+  checkVariablesKept(
+    template,
+    frozen.filter((release) => release.world.name === world.name),
+  );
   const { conditions = [] } = name;
-  const world = readWorld(fields.world?.text() ?? 'three-nodes', 1, fields);
   const lesson: Lesson = {
     id: lessonIdOfTask(name),
     kind: 'task',
@@ -129,7 +156,8 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
     };
     return { title: title.text(), about: '', steps: { [taskStep]: step }, end: [] };
   };
-  const editionWith = (goals: readonly ParsedGoal[]): Pick<Task, 'goals' | 'module'> => ({
+  const editionWith = ({ goals, settleMs }: TaskEdition): Task['earlierEditions'][number] => ({
+    settleMs,
     goals: goals.map(({ goal }) => goal),
     module: { lesson, words: { en: wordsIn('en', goals), zh: wordsIn('zh', goals) }, par: {} },
   });
@@ -142,15 +170,22 @@ function parseTask(whole: YamlPart, name: TaskName, problems: Problems): TaskSou
   const task: Task = {
     ...{ id: name.id, lessonId, host, conditions, points },
     docs: readTaskDocs(fields.docs),
-    ...editionWith(parsed),
+    ...editionWith(today),
     edition: earlier.length + 1,
     earlierEditions: earlier.map(editionWith),
     bullets: readSyllabus(fields.bullets ? { bullets: fields.bullets } : {}, places).bullets ?? [],
-    settleMs: fields.wait?.duration() ?? defaultSettleMs,
     solutions: solutions.map(({ actions }) => ({ [taskStep]: actions })),
   };
   const waivers = fields.waive === undefined ? {} : readWaivers(fields.waive);
-  return { task, solutions, wrong, waivers, undo: attempt('undo', fields.undo, 0), places };
+  return {
+    task,
+    solutions,
+    wrong,
+    waivers,
+    undo: attempt('undo', fields.undo, 0),
+    places,
+    unfrozen,
+  };
 }
 
 const pointsOf = (goals: readonly ParsedGoal[]): number =>

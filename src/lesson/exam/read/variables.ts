@@ -5,21 +5,37 @@ import { drawNumber } from '../shuffle.ts';
 
 const placeholder = /__([a-z][a-zA-Z0-9]*(?:\.[a-z][a-zA-Z0-9]*)?)__/g;
 
-export function substituteVariables(
+/** A file with its placeholders, and with a seed's values in their place. */
+export interface Template {
+  readonly written: YamlPart;
+  readonly filled: YamlPart;
+  /** The placeholders that `vary` defines and the file does not use, each with its definition. */
+  readonly unused: ReadonlyMap<string, YamlPart>;
+}
+
+/** Returns a function that draws the number which chooses the value of a task's variable. */
+export const drawerOf =
+  (taskFile: string, seed: number) =>
+  (variable: string): number =>
+    drawNumber(seed, `${taskFile}/${variable}`);
+
+export function parseTemplate(
   file: string,
   text: string,
-  seed: number,
+  draw: (variable: string) => number,
   problems: Problems,
-): string {
-  const vary = new Map(parseYamlFile(file, text, problems).entries()).get('vary');
+): Template {
+  const written = parseYamlFile(file, text, problems);
   const values = new Map<string, string>();
-  for (const [name, part] of vary?.entries() ?? []) {
-    for (const [key, value] of choose(name, part, drawNumber(seed, `${file}/${name}`))) {
+  const unused = new Map<string, YamlPart>();
+  for (const [name, part] of new Map(written.entries()).get('vary')?.entries() ?? []) {
+    for (const [key, value] of choose(name, part, draw(name))) {
       values.set(key, value);
-      if (!text.includes(`__${key}__`)) part.report(`__${key}__ is not used`);
+      if (!text.includes(`__${key}__`)) unused.set(`__${key}__`, part);
     }
   }
-  return fillVariables(file, text, values, 'vary', problems);
+  const filled = fillVariables(file, text, values, 'vary', problems);
+  return { written, unused, filled: parseYamlFile(file, filled, problems) };
 }
 
 /** @param key where a missing variable should have been defined, for the error message. */

@@ -1,0 +1,13 @@
+/** Variables that a lesson's name may shadow, so that older lessons stay valid. */
+export const hideableTypes = {
+  files: 'map<string, dyn>',
+  containers: 'list<dyn>',
+  dockerContainers: 'list<dyn>',
+  requests: 'list<dyn>',
+  custom: 'map<string, dyn>',
+  builds: 'list<dyn>',
+  pages: 'list<dyn>',
+  writes: 'list<dyn>',
+  visitors: 'dyn',
+  clusters: 'map<string, dyn>',
+} as const;
