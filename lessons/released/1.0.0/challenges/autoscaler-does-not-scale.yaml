@@ -1,0 +1,10 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+editions:
+  mend/1:
+  - {id: can-scale, cel: 'hpa["web"].spec.scaleTargetRef.name == "web" && hpa["web"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")', en: 'The autoscaler `web` can add Pods, and has a measurement to scale by (allow a minute)', zh: 'HPA `web` 可以增加 Pod，并得到了可用于扩缩的测量值（可能需要一分钟）', enFail: '', zhFail: ''}
+  - {id: nothing-removed, cel: 'size(deploy["web"].spec.template.spec.containers) + size(deploy["web"].spec.template.spec.initContainers) == 2', en: 'Nothing was removed from the application', zh: '应用的各个部分都还在', enFail: '', zhFail: ''}
+  mend/2:
+  - {id: can-scale, cel: 'hpa["web"].spec.scaleTargetRef.name == "web" && hpa["web"].spec.maxReplicas > hpa["web"].spec.minReplicas && hpa["web"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")', en: 'The autoscaler `web` can add Pods, and has a measurement to scale by (allow a minute)', zh: 'HPA `web` 可以增加 Pod，并得到了可用于扩缩的测量值（可能需要一分钟）', enFail: '', zhFail: ''}
+  - {id: nothing-removed, cel: 'podSpecOf(start.deploy["web"]).containers.all(s, (podSpecOf(deploy["web"]).containers + podSpecOf(deploy["web"]).initContainers.filter(c, c.restartPolicy == "Always")) .exists(c, c.image.split(":")[0] == s.image.split(":")[0] && c.command + c.args == s.command + s.args))', en: 'Nothing was removed from the application', zh: '应用的各个部分都还在', enFail: '', zhFail: ''}
+  - {id: matches-template, cel: '!isReady(deploy["web"]) || podsOf(deploy["web"]).all(p, podSpecOf(deploy["web"]).containers.all(c, containerOf(p, c.name).image == c.image && [containerOf(p, c.name).resources].all(r, c.resources.limits.all(k, r.limits[k] == c.resources.limits[k]) && c.resources.requests.all(k, r.requests[k] == c.resources.requests[k]) && (size(limitranges) > 0 || r.requests.all(k, k in c.resources.requests || k in c.resources.limits)))))', en: 'The Pods of `web` were not changed by hand, so new Pods will behave the same', zh: '`web` 的 Pod 没有被手动修改，新建的 Pod 也会有同样的表现', enFail: '', zhFail: ''}

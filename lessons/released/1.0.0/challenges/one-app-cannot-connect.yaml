@@ -1,0 +1,9 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+editions:
+  mend/1:
+  - {id: ready, cel: 'deploy["reports"].spec.replicas == 1 && deploy["reports"].status.replicas == 1 && deploy["reports"].status.updatedReplicas == 1 && deploy["reports"].status.readyReplicas == 1', holdFor: '4s', en: '`reports` is ready: `1/1`', zh: '`reports` 已就绪：`1/1`', enFail: '', zhFail: ''}
+  - {id: by-name, cel: 'deploy["reports"].spec.template.spec.containers.exists(c, c.readinessProbe.exec.command.exists(a, a.startsWith("http://web")))', en: '`reports` still checks `web` by its name, with no fixed IP address', zh: '`reports` 仍然通过名字检查 `web`，没有写死 IP 地址', enFail: '', zhFail: ''}
+  mend/2:
+  - ready
+  - {id: by-name, cel: 'size(podSpecOf(deploy["reports"]).hostAliases) == 0 && commandOf(deploy["reports"]) == commandOf(start.deploy["reports"]) && containerOf(deploy["reports"]).readinessProbe.exec.command.join(" ") .matches("wget .* (http://)?web([.]default([.]svc([.]cluster[.]local[.]?)?)?)?(:80)?/?$") && (!isReady(deploy["reports"]) || changes(start.deploy["reports"]).exists(c, c.contains("spec.dns")))', en: '`reports` still checks `web` by its name, with no fixed IP address', zh: '`reports` 仍然通过名字检查 `web`，没有写死 IP 地址', enFail: '', zhFail: ''}

@@ -1,0 +1,27 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+names:
+  stray: 'pods.filter(p, size(p.metadata.ownerReferences) == 0 && p.metadata.generateName != "")'
+  faulty: 'pods.filter(p, p.metadata.generateName.startsWith("shop-"))'
+editions:
+  set-one-adrift/1:
+  - {id: one-is-adrift, cel: 'pods.filter(p, size(p.metadata.ownerReferences) == 0 && p.metadata.generateName != "").size() == 1', en: 'One Pod has left the ReplicaSet', zh: '一个 Pod 脱离了 ReplicaSet', enFail: 'Exactly one Pod must lose the label `app=web`.', zhFail: '要有且只有一个 Pod 不再带标签 `app=web`。'}
+  - {id: replicaset-is-content, cel: 'pods.filter(p, size(p.metadata.ownerReferences) > 0 && p.status.containerStatuses.exists(c, c.ready)).size() == 3', en: 'The ReplicaSet has enough ready Pods', zh: 'ReplicaSet 有足够的就绪 Pod', enFail: 'A new Pod needs a few seconds. `kubectl get replicasets` shows how many are ready.', zhFail: '新的 Pod 需要几秒钟。用 `kubectl get replicasets` 可以查看有几个已经就绪。'}
+  lose-the-family/1:
+  - {id: deployment-is-gone, cel: 'size(deployments) == 0', en: 'The Deployment is deleted', zh: 'Deployment 已删除', enFail: 'The Deployment `web` still exists.', zhFail: 'Deployment `web` 还在。'}
+  - {id: who-had-to-go-is-gone, cel: 'pods.all(p, size(p.metadata.ownerReferences) == 0) && size(replicasets) == 0', en: 'The cluster has finished cleaning up', zh: '集群清理完毕', enFail: 'After you delete the Deployment, this takes a few seconds.', zhFail: '删除 Deployment 后，还要等几秒钟。'}
+  - {id: hands-off-the-stray, cel: 'start.stray.metadata.name in po', en: 'You did not delete the changed Pod', zh: '你没有删除改过标签的 Pod', enFail: 'It was deleted. Press *Restart this step*.', zhFail: '它被删除了。请点“重做这一步”。'}
+  find-a-home/1:
+  - {id: it-has-an-owner, cel: 'start.pods.exists(s, s.metadata.name in po && size(po[s.metadata.name].metadata.ownerReferences) > 0)', en: 'Your Pod has an owner again', zh: '你的 Pod 又有了属主', enFail: 'It needs the label `app=web`, and the Deployment must exist.', zhFail: '它要带有标签 `app=web`，而且 Deployment 必须存在。'}
+  - {id: three-serve, cel: 'size(pods) == 3 && pods.all(p, p.status.containerStatuses.exists(c, c.ready))', en: 'Exactly three Pods exist, all ready', zh: '正好三个 Pod，全部就绪', enFail: 'Change the label, apply the file, and wait a few seconds.', zhFail: '修改标签，应用文件，再等几秒钟。'}
+  one-is-enough/1:
+  - {id: one-is-left, cel: 'deploy["web"].spec.replicas == 1 && size(pods) == 1', en: 'One Pod is left', zh: '只剩一个 Pod', enFail: 'Set `replicas` to 1, then wait a few seconds.', zhFail: '把 `replicas` 设为 1，再等几秒钟。'}
+  select-by-label/1:
+  - {id: test-blogs-are-gone, cel: '!("blog-2" in po) && !("blog-3" in po)', en: 'The blog''s test Pods are deleted', zh: '博客的测试 Pod 已删除', enFail: 'Pods with both `app=blog` and `env=test` still exist.', zhFail: '还有同时带 `app=blog` 和 `env=test` 的 Pod。'}
+  - {id: others-stay, cel: 'pods.filter(p, p.metadata.name in ["blog-1", "wiki-1"] && !has(p.metadata.deletionTimestamp)).size() == 2', en: 'The other Pods still run', zh: '其他 Pod 仍在运行', enFail: 'You deleted too many. Press *Restart this step*.', zhFail: '删多了。请点“重做这一步”。'}
+  your-turn/1:
+  - {id: selects-the-shop, cel: 'svc["shop"].spec.selector == start.deploy["shop"].spec.selector.matchLabels && fromYaml(files["shop-service.yaml"]).exists(d, d.spec.selector.app == "shop" && d.spec.selector.env == "prod")', en: 'The Service selects only the `shop` Pods', zh: 'Service 只选中 `shop` 的 Pod', enFail: 'The file and the Service need a selector that fits every `shop` Pod, old or new, and no other. Keep its ports, and keep `preview` and `blog` running.', zhFail: '文件和 Service 里的选择算符要匹配 `shop` 现在和将来的所有 Pod，且不匹配其他 Pod。端口不要改，`preview` 和 `blog` 也要继续运行。'}
+  - {id: faulty-is-isolated, cel: 'pods.exists(p, p.metadata.uid == start.faulty.metadata.uid && size(p.metadata.ownerReferences) == 0 && !has(p.metadata.deletionTimestamp)) && deploy["shop"].status.readyReplicas == 2', en: 'The faulty Pod is replaced, and still runs', zh: '故障 Pod 有了替补，自己仍在运行', enFail: 'It must run without an owner and outside the Service, while `shop` has two other ready Pods.', zhFail: '它必须继续运行，没有属主，也不被 Service 选中；同时 `shop` 要有另外两个就绪的 Pod。'}
+  your-turn/2:
+  - {id: selects-the-shop, cel: 'selects(svc["shop"].spec.selector, deploy["shop"].spec.template) && ["preview", "blog"].all(n, isReady(deploy[n]) && !selects(svc["shop"].spec.selector, deploy[n].spec.template)) && changes(start.svc["shop"], ["metadata", "spec.selector", "spec.ports[*].name"]) == [] && fromYaml(files["shop-service.yaml"]).exists(d, d.metadata.name == "shop" && d.spec.selector == svc["shop"].spec.selector)', en: 'The Service selects only the `shop` Pods', zh: 'Service 只选中 `shop` 的 Pod', enFail: 'The file and the Service need a selector that fits every `shop` Pod, old or new, and no other. Keep its ports, and keep `preview` and `blog` running.', zhFail: '文件和 Service 里的选择算符要匹配 `shop` 现在和将来的所有 Pod，且不匹配其他 Pod。端口不要改，`preview` 和 `blog` 也要继续运行。'}
+  - {id: faulty-is-isolated, cel: 'pods.exists(p, p.metadata.uid == start.faulty.metadata.uid && size(p.metadata.ownerReferences) == 0 && isReady(p) && !selects(svc["shop"].spec.selector, p)) && isReady(deploy["shop"], 2)', en: 'The faulty Pod is replaced, and still runs', zh: '故障 Pod 有了替补，自己仍在运行', enFail: 'It must run without an owner and outside the Service, while `shop` has two other ready Pods.', zhFail: '它必须继续运行，没有属主，也不被 Service 选中；同时 `shop` 要有另外两个就绪的 Pod。'}

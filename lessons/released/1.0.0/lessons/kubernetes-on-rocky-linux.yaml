@@ -1,0 +1,27 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'bare-rocky@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4], replace: {v1.33.0: {v1.37: v1.33}, v1.33.1: {v1.37: v1.33}}}
+names:
+  box: 'machines["control-plane"]'
+  worker: 'machines["worker-1"]'
+editions:
+  install-with-dnf/1:
+  - {id: installed, cel: '["kubelet", "kubeadm", "kubectl"].all(p, p in box.packages)', en: '`kubelet`, `kubeadm` and `kubectl` are installed on `control-plane`', zh: '`control-plane` 上已安装 `kubelet`、`kubeadm` 和 `kubectl`', enFail: 'Install all three. If dnf reports `Unable to find a match`, check the names, and whether the packages are excluded.', zhFail: '三个都要安装。如果 dnf 提示 `Unable to find a match`，请检查包名，以及这些软件包是否被排除了。'}
+  selinux-and-the-kubelet/1:
+  - {id: permissive-now, cel: 'box.selinux.matches("(?i)permissive|disabled")', en: 'SELinux is not enforcing now', zh: 'SELinux 当前不是 enforcing 模式', enFail: '`setenforce 0` must run on `control-plane`.', zhFail: '`setenforce 0` 要在 `control-plane` 上执行。'}
+  - {id: permissive-at-boot, cel: 'box.files["/etc/selinux/config"].matches("\nSELINUX=(permissive|disabled)")', en: 'It will not be enforcing after a reboot', zh: '重启后也不会是 enforcing 模式', enFail: 'Change the line that starts with `SELINUX=`, and save the file.', zhFail: '修改以 `SELINUX=` 开头的那一行，并保存文件。'}
+  - {id: kubelet-enabled, cel: '"/etc/systemd/system/multi-user.target.wants/kubelet.service" in box.files', en: 'The kubelet is enabled', zh: 'kubelet 已设为开机启动', enFail: '`systemctl status kubelet` on `control-plane` must show `enabled`.', zhFail: '在 `control-plane` 上，`systemctl status kubelet` 必须显示 `enabled`。'}
+  open-the-ports/1:
+  - {id: cluster-created, cel: '"addon" in box.kubeadm.done', en: '`kubeadm init` has finished', zh: '`kubeadm init` 已完成', enFail: '`kubeadm init` must run on `control-plane`, and end without an error.', zhFail: '`kubeadm init` 要在 `control-plane` 上执行，并且顺利结束。'}
+  - {id: ports-saved, cel: 'box.units["firewalld"] == "active" && ["6443", "10250"].all(p, box.files["/etc/firewalld/zones/public.xml"].matches("port=." + p + "(-[0-9]+)?. protocol=.tcp"))', en: 'firewalld runs, with saved rules for 6443 and 10250', zh: 'firewalld 正在运行，并保存了 6443 和 10250 的规则', enFail: 'Add each port on `control-plane`, with `--permanent`.', zhFail: '在 `control-plane` 上添加这两个端口，要带 `--permanent`。'}
+  - {id: api-server-answers, answer: {type: text, cel: 'answer.matches("(?i)^ok$")'}, en: 'What does the API server answer to `worker-1`?', zh: 'API 服务器给 `worker-1` 的回答是什么？', enFail: 'If curl still cannot connect, reload the firewall. The answer is one word.', zhFail: '如果 curl 仍然连不上，请重新加载防火墙规则。回答只有一个单词。'}
+  your-turn/1:
+  - {id: joined, cel: '"worker-1" in no', en: '`worker-1` is a node of the cluster', zh: '`worker-1` 已成为集群的节点', enFail: 'Install the packages, then join. The node does not have to be `Ready`.', zhFail: '先安装软件包，再加入集群。节点不必是 `Ready`。'}
+  - {id: worker-permissive, cel: 'worker.selinux.matches("(?i)permissive|disabled") && worker.files["/etc/selinux/config"].matches("\nSELINUX=(permissive|disabled)")', en: 'SELinux is permissive there, now and after a reboot', zh: '它的 SELinux 现在和重启后都是 permissive 模式', enFail: 'Change both the current mode and the file.', zhFail: '当前模式和配置文件都要修改。'}
+  - {id: worker-enabled, cel: '"/etc/systemd/system/multi-user.target.wants/kubelet.service" in worker.files', en: 'Its kubelet starts at boot', zh: '它的 kubelet 会开机启动', enFail: 'Joining does not enable the service.', zhFail: '加入集群不会把这个服务设为开机启动。'}
+  - {id: worker-port, cel: 'worker.units["firewalld"] == "active" && worker.files["/etc/firewalld/zones/public.xml"].matches("port=.10250(-[0-9]+)?. protocol=.tcp")', en: 'Its firewall runs and starts at boot, with a saved rule for 10250', zh: '它的防火墙正在运行、会开机启动，并保存了 10250 的规则', enFail: 'Add the port on `worker-1` with `--permanent`, then reload.', zhFail: '在 `worker-1` 上用 `--permanent` 添加这个端口，再重新加载规则。'}
+  your-turn/2:
+  - joined
+  - {id: worker-permissive, cel: 'worker.selinux == "permissive" && lines(worker.files["/etc/selinux/config"]).exists(l, l.matches("(?i)^SELINUX=.?permissive.?$")) && !lines(worker.files["/etc/selinux/config"]).exists(l, l.matches("(?i)^SELINUX=.?(enforcing|disabled)"))', en: 'SELinux is permissive there, now and after a reboot', zh: '它的 SELinux 现在和重启后都是 permissive 模式', enFail: 'Change both the current mode and the file.', zhFail: '当前模式和配置文件都要修改。'}
+  - worker-enabled
+  - {id: worker-port, cel: 'worker.units["firewalld"] == "active" && "/etc/systemd/system/multi-user.target.wants/firewalld.service" in worker.files && lines(worker.files["/etc/firewalld/zones/public.xml"]).exists(l, l.matches("<service name=.(kubelet|kube-worker). */>") || l.matches("<port .*protocol=.tcp") && l.split("\"").exists(p, p == "10250" || p.matches("^[0-9]+-[0-9]+$") && int(p.split("-")[0]) <= 10250 && int(p.split("-")[1]) >= 10250))', en: 'Its firewall runs and starts at boot, with a saved rule for 10250', zh: '它的防火墙正在运行、会开机启动，并保存了 10250 的规则', enFail: 'Add the port on `worker-1` with `--permanent`, then reload.', zhFail: '在 `worker-1` 上用 `--permanent` 添加这个端口，再重新加载规则。'}
+  - {id: port-is-open, request: {to: 'https://worker-1:10250/pods', from: machine/control-plane, status: 401}, en: '`control-plane` can reach that port now', zh: '`control-plane` 现在就能访问该端口', enFail: 'A saved rule applies only after `firewall-cmd --reload`. The kubelet then answers 401, because this test has no credentials.', zhFail: '保存的规则要在 `firewall-cmd --reload` 之后才生效。届时 kubelet 会返回 401，因为这个测试不带凭据。'}

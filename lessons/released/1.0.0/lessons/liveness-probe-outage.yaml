@@ -1,0 +1,14 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+editions:
+  stop-the-cart/1:
+  - {id: cart-is-down, cel: 'deploy["cart"].spec.replicas == 0', holdFor: '40s', en: '`cart` has had 0 replicas for 40 seconds', zh: '`cart` 的副本数为 0，并已持续 40 秒'}
+  check-only-yourself/1:
+  - {id: own-health, cel: 'containerOf(deploy["web"]).livenessProbe.httpGet.path.endsWith("healthz") || containerOf(deploy["web"]).livenessProbe.exec.command.exists(w, w.contains("/healthz"))', en: 'The liveness probe requests `/healthz`', zh: '存活探针请求的是 `/healthz`'}
+  - {id: other-pages-work, cel: 'deploy["cart"].spec.replicas == 0 && isReady(deploy["web"]) && visitors.recent.served > 2 * visitors.recent.failed', holdFor: '20s', en: 'The other pages have worked for 20 seconds without `cart`', zh: '`cart` 停止后，其他页面已正常工作 20 秒', enFail: '`cart` must have 0 replicas, while all Pods of `web` stay ready.', zhFail: '`cart` 的副本数必须是 0，同时 `web` 的所有 Pod 保持就绪。'}
+  a-real-hang/1:
+  - {id: restarted, eventually: 'podsOf(deploy["web"]).exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && !c.ready))', en: 'The kubelet has restarted the stuck container', zh: 'kubelet 重启了卡死的容器', enFail: 'That happens after a program hangs and fails three probes.', zhFail: '程序卡死、连续三次探测失败之后，才会重启。'}
+  - {id: recovered, needs: [restarted], cel: 'isReady(deploy["web"]) && podsOf(deploy["web"]).all(p, isReady(p)) && visitors.secondsWithoutFailure >= 5', en: 'All Pods are ready, and every request has been served for 5 seconds', zh: '所有 Pod 已就绪，请求已连续 5 秒全部成功'}
+  your-turn/1:
+  - {id: notices-a-hang, cel: 'podSpecOf(deploy["search"]).containers.exists(c, (has(c.livenessProbe.httpGet) || c.livenessProbe.exec.command.exists(w, w.contains(":8080"))) && c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold <= 30 && c.livenessProbe.timeoutSeconds * c.livenessProbe.failureThreshold <= 30)', en: 'A program that hangs is restarted within 30 seconds', zh: '卡死的程序会在 30 秒内被重启', enFail: 'Keep a liveness probe that requests a page on port 8080. `periodSeconds` × `failureThreshold` may be at most 30, and so may `timeoutSeconds` × `failureThreshold`.', zhFail: '请保留存活探针，让它请求 8080 端口的页面。`periodSeconds` × `failureThreshold` 和 `timeoutSeconds` × `failureThreshold` 都不能超过 30。'}
+  - {id: stays-up, cel: 'envOf(deploy["search"]) == envOf(start.deploy["search"]) && isReady(deploy["search"]) && visitors.secondsWithoutFailure > 0 && podSpecOf(deploy["search"]).containers.all(c, !has(c.livenessProbe.httpGet) || c.livenessProbe.timeoutSeconds > 1 || c.livenessProbe.httpGet.path.matches("^/?(healthz|readyz)$"))', holdFor: '40s', en: 'The cause is fixed, and every request has been served for 40 seconds', zh: '故障已排除，请求已连续 40 秒全部成功', enFail: 'A healthy Pod must pass all its probes, with the same `env`. The time counts from the end of the rollout.', zhFail: '在 `env` 不变的前提下，正常的 Pod 必须能通过所有探测。从更新结束时开始计时。'}

@@ -1,0 +1,19 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4]}
+names:
+  starts: 'size(files["web.log"].split("Configuration complete")) - 1'
+editions:
+  log-of-a-deployment/1:
+  - {id: log-saved, cel: 'starts > 0', en: 'The log is in `web.log`', zh: '日志已保存到 `web.log`', enFail: 'Run `kubectl logs deployment/web > web.log`.', zhFail: '请执行 `kubectl logs deployment/web > web.log`。'}
+  search-all-replicas/1:
+  - {id: missing-page, answer: {type: text, cel: 'answer.matches("^(GET )?/?prices[.]html( HTTP/1.1)?$")'}, en: 'Which page did the visitor ask for?', zh: '这位访客请求的是哪个页面？', enFail: 'In the line with `404`, copy the path after `GET`.', zhFail: '在带有 `404` 的那一行里，复制 `GET` 后面的路径。'}
+  previous-container/1:
+  - {id: crash-saved, cel: 'files["crash.log"].contains("FATAL parcel 7312")', en: '`crash.log` shows why the container crashed', zh: '`crash.log` 里有容器崩溃的原因', enFail: 'The file must have the last lines that the crashed container wrote.', zhFail: '文件里应当有崩溃的容器最后输出的几行。'}
+  read-events/1:
+  - {id: which-image, answer: {type: text, cel: 'answer.matches("^\"?(docker.io/library/)?postgres:71\"?$")'}, en: 'Which image, with its version, did `backup` ask for?', zh: '`backup` 要使用的是哪个镜像（含版本）？', enFail: 'Copy the name after `Failed to pull image`, in the form `NAME:VERSION`.', zhFail: '复制 `Failed to pull image` 后面的名字，格式是 `NAME:VERSION`。'}
+  fix-the-empty-log/1:
+  - {id: logs-to-stdout, cel: 'containers.filter(c, c.namespace == "finance" && c.name == "billing" && (!("/tmp/billing.log" in c.files) && (!("LOG_FILE" in c.env) || c.env["LOG_FILE"].matches("^/(tmp/billing.log|dev/std(out|err)|(dev|proc/(1|self))/fd/[12])$")) || allPods.exists(p, p.metadata.name == c.pod && p.spec.containers[0].command.exists(a, a.matches("\\b(tee|tail) "))))).size() >= 2', en: '`billing.yaml` is fixed, and both Pods write to their container log', zh: '`billing.yaml` 已修好，两个 Pod 都写入容器日志', enFail: 'The Deployment must match the saved file, and `kubectl logs` must show the output of both Pods.', zhFail: 'Deployment 要与保存的文件一致，并且 `kubectl logs` 要能显示两个 Pod 的输出。'}
+  - {id: errors-saved, cel: '!files["errors.txt"].contains("INFO") && allPods.filter(p, p.metadata.namespace == "finance" && files["errors.txt"].contains("ERROR " + p.metadata.name)).size() >= 2', en: '`errors.txt` has only the errors, from both Pods', zh: '`errors.txt` 里只有错误，并且来自两个 Pod', enFail: 'The file needs the `ERROR` line of each current Pod, and no other lines.', zhFail: '文件里要有当前每个 Pod 的 `ERROR` 行，不能有其他行。'}
+  fix-the-empty-log/2:
+  - {id: logs-to-stdout, cel: '[allDeployments.byName("finance", "billing")].all(d, isReady(d, 2) && (runningContainersOf(d).all(c, !("/tmp/billing.log" in c.files) && (!("LOG_FILE" in c.env) || c.env["LOG_FILE"].matches("^/(tmp/billing.log|dev/std(out|err)|(dev|proc/(1|self))/fd/[12])$"))) || (podSpecOf(d).containers + podSpecOf(d).initContainers).exists(c, (c.command + c.args).exists(w, w.matches("\\b(tee|tail|ln)\\b")))) && fromYaml(files["billing.yaml"]).exists(f, podSpecOf(d).containers.all(c, envOf(f, c.name) == envOf(d, c.name) && commandOf(f, c.name) == commandOf(d, c.name))))', en: '`billing.yaml` is fixed, and both Pods write to their container log', zh: '`billing.yaml` 已修好，两个 Pod 都写入容器日志', enFail: 'The Deployment must match the saved file, and `kubectl logs` must show the output of both Pods.', zhFail: 'Deployment 要与保存的文件一致，并且 `kubectl logs` 要能显示两个 Pod 的输出。'}
+  - {id: errors-saved, cel: 'lines(files["errors.txt"]).all(l, l.contains("ERROR")) && podsOf(allDeployments.byName("finance", "billing")).filter(p, files["errors.txt"].contains("ERROR " + p.metadata.name)).size() >= 2', en: '`errors.txt` has only the errors, from both Pods', zh: '`errors.txt` 里只有错误，并且来自两个 Pod', enFail: 'The file needs the `ERROR` line of each current Pod, and no other lines.', zhFail: '文件里要有当前每个 Pod 的 `ERROR` 行，不能有其他行。'}

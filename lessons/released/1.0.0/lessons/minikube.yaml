@@ -1,0 +1,24 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'minikube@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4], replace: {v1.33.0: {'1.30': '1.27'}, v1.33.1: {'1.30': '1.27'}}}
+editions:
+  start-the-cluster/1:
+  - {id: cluster-runs, cel: 'files[".kube/config"].contains("current-context: minikube") && allPods.exists(p, p.metadata.name == "storage-provisioner")', en: 'The cluster runs, and the current context is `minikube`', zh: '集群正在运行，当前上下文是 `minikube`', enFail: 'Run `minikube start`, and wait for `Done!`. If you interrupted it, run it again.', zhFail: '运行 `minikube start`，等到出现 `Done!`。如果中断了它，请再运行一次。'}
+  - {id: server-address, needs: [cluster-runs], answer: {type: text, cel: 'answer.matches("^(server: *)?(https://)?192[.]168[.]49[.]2(:8443/?)?$")'}, en: 'At which address does kubectl reach the API server?', zh: 'kubectl 通过哪个地址访问 API 服务器？', enFail: 'Copy the value of `server` from the kubeconfig.', zhFail: '请复制 kubeconfig 中 `server` 的值。'}
+  ask-for-a-load-balancer/1:
+  - {id: web-exposed, cel: 'svc["web"].spec.type == "LoadBalancer" && deploy["web"].status.readyReplicas > 0', holdFor: '10s', en: 'The Service `web` has type `LoadBalancer`, and has had a ready Pod for 10 seconds', zh: 'Service `web` 的类型是 `LoadBalancer`，并且已有 Pod 持续就绪 10 秒', enFail: 'This needs both the Deployment and the Service from the task. Then wait.', zhFail: '任务里的 Deployment 和 Service 都要创建，然后等一会儿。'}
+  open-the-service/1:
+  - {id: page-loaded, traffic: {to: svc/web, success: '>0'}, en: 'The Service `web` has answered a request', zh: 'Service `web` 响应了一次请求', enFail: 'Open the URL of `web`.', zhFail: '请打开 `web` 的 URL。'}
+  run-the-tunnel/1:
+  - {id: has-address, eventually: 'size(svc["web"].status.loadBalancer.ingress) > 0', en: '`web` has an external IP address', zh: '`web` 有了外部 IP 地址', enFail: 'Start the tunnel.', zhFail: '请启动隧道。'}
+  - {id: reached-by-address, eventually: 'requests.exists(r, r.status == 200 && r.from == "laptop" && r.host.startsWith(svc["web"].spec.clusterIP))', en: 'The laptop has loaded the page from that address', zh: '笔记本电脑通过这个地址加载了页面', enFail: 'Use the address under `EXTERNAL-IP`, without a port, while the tunnel runs.', zhFail: '在隧道运行期间，访问 `EXTERNAL-IP` 列的地址，不用加端口。'}
+  stop-and-start/1:
+  - {id: was-stopped, eventually: '!machines["minikube"].isOn', en: 'The machine has been off', zh: '机器关闭过', enFail: 'Run `minikube stop`.', zhFail: '请运行 `minikube stop`。'}
+  - {id: web-is-back, needs: [was-stopped], cel: 'files[".kube/config"].contains("current-context: minikube") && "kube-apiserver" in machines["minikube"].daemons && containers.exists(c, c.labels["app"] == "web")', en: 'The cluster runs again, and so does `web`', zh: '集群和 `web` 都重新运行起来了', enFail: 'Start the cluster with the same command as the first time.', zhFail: '用第一次启动时的命令启动集群。'}
+  a-clean-cluster/1:
+  - {id: new-cluster, cel: 'no["minikube"].metadata.uid != start.no["minikube"].metadata.uid', en: 'The cluster is a new one', zh: '集群是全新的', enFail: 'The node is still the old one, or the new cluster has not started yet.', zhFail: '节点还是原来那个，或者新集群还没有启动。'}
+  - {id: demo-runs, assert: {kind: Deployment, metadata: {name: demo}, spec: {template: {spec: {containers: [{image: 'httpd:2.4'}]}}}, status: {readyReplicas: 1}}, en: 'The Deployment `demo` has one ready Pod with the image `httpd:2.4`', zh: 'Deployment `demo` 有一个就绪的 Pod，镜像是 `httpd:2.4`', enFail: 'Create the Deployment in the new cluster, and wait for its Pod.', zhFail: '在新集群里创建 Deployment，并等待它的 Pod 就绪。'}
+  - {id: demo-answers, eventually: '"demo" in svc && requests.exists(r, r.from == "laptop" && r.status == 200 && (r.service == "demo" || r.body.contains("It works")))', en: 'The laptop has loaded the page of the Service `demo`', zh: '笔记本电脑打开了 Service `demo` 的页面', enFail: 'Expose the Deployment, and open the Service''s URL once its Pod runs.', zhFail: '为 Deployment 创建 Service，等 Pod 运行后打开它的 URL。'}
+  a-clean-cluster/2:
+  - new-cluster
+  - {id: demo-runs, cel: 'isReady(deploy["demo"], 1) && containerOf(deploy["demo"]).image == "httpd:2.4"', en: 'The Deployment `demo` has one ready Pod with the image `httpd:2.4`', zh: 'Deployment `demo` 有一个就绪的 Pod，镜像是 `httpd:2.4`', enFail: 'Create the Deployment in the new cluster, and wait for its Pod.', zhFail: '在新集群里创建 Deployment，并等待它的 Pod 就绪。'}
+  - {id: demo-answers, cel: 'selects(svc["demo"].spec.selector, deploy["demo"].spec.template) && svc["demo"].spec.ports.exists(p, portOf(deploy["demo"], p.targetPort) == 80) && requests.exists(r, r.from == "laptop" && r.status == 200 && (r.service == "demo" && podsOf(deploy["demo"]).exists(p, p.metadata.name == r.pod) || r.service != "demo" && r.body.contains("It works")))', en: 'The laptop has loaded the page of the Service `demo`', zh: '笔记本电脑打开了 Service `demo` 的页面', enFail: 'Expose the Deployment, and open the Service''s URL once its Pod runs.', zhFail: '为 Deployment 创建 Service，等 Pod 运行后打开它的 URL。'}

@@ -1,0 +1,32 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'federation@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4], replace: {v1.33.0: {'1.30': '1.27', '1.31': '1.28'}, v1.33.1: {'1.30': '1.27', '1.31': '1.28'}}}
+names:
+  web1: 'clusters["member1"].deployments.filter(d, d.metadata.name == "web")'
+  web2: 'clusters["member2"].deployments.filter(d, d.metadata.name == "web")'
+  shop1: 'clusters["member1"].deployments.filter(d, d.metadata.name == "shop")'
+  shop2: 'clusters["member2"].deployments.filter(d, d.metadata.name == "shop")'
+editions:
+  switch-contexts/1:
+  - {id: service-address, answer: {type: text, cel: 'answer.trim() == clusters["member2"].svc["kubernetes"].spec.clusterIP'}, en: 'What is the ClusterIP of the Service `kubernetes` in `member2`?', zh: '`member2` 中 Service `kubernetes` 的 ClusterIP 是什么？', enFail: 'Each cluster gives another answer. Ask `member2`.', zhFail: '每个集群的答案都不一样。请查询 `member2`。'}
+  create-the-original/1:
+  - {id: web-stored, cel: 'deploy["web"].spec.replicas == 3', en: 'Karmada has the Deployment `web`, with 3 replicas', zh: 'Karmada 中有 Deployment `web`，副本数为 3', enFail: 'Create it in the context `karmada-apiserver`.', zhFail: '请在上下文 `karmada-apiserver` 中创建它。'}
+  - {id: members-empty, cel: '!["member1", "member2"].exists(m, clusters[m].deployments.exists(d, d.metadata.name == "web" && !("karmada.io/managed" in d.metadata.labels)))', en: 'You have not created `web` in a member cluster', zh: '你没有在成员集群中创建 `web`', enFail: 'Delete it there, with that member''s context.', zhFail: '请用那个成员的上下文把它删除。'}
+  spread-it/1:
+  - {id: four-in-member1, cel: 'deploy["web"].spec.replicas == 6 && web1.status.readyReplicas == 4', en: '`member1` runs 4 of the 6 replicas', zh: '6 个副本中有 4 个运行在 `member1`', enFail: 'Apply the policy, and scale the original to 6.', zhFail: '请应用策略，并把原件扩容到 6 个副本。'}
+  - {id: two-in-member2, cel: 'deploy["web"].spec.replicas == 6 && web2.status.readyReplicas == 2', en: '`member2` runs the other 2', zh: '其余 2 个运行在 `member2`', enFail: 'Keep the weights 2 and 1, and wait for the Pods.', zhFail: '请保持权重为 2 和 1，并等待 Pod 就绪。'}
+  override-a-copy/1:
+  - {id: new-in-member2, cel: 'size(custom["OverridePolicy"]) > 0 && web2.spec.template.spec.containers[0].image == "nginx:1.31" && web2.status.updatedReplicas == web2.status.replicas && web2.status.readyReplicas == 2', en: 'An OverridePolicy makes `member2` run `nginx:1.31`', zh: 'OverridePolicy 让 `member2` 运行 `nginx:1.31`', enFail: 'Apply `override.yaml`, and wait for the new Pods.', zhFail: '请应用 `override.yaml`，并等待新的 Pod 就绪。'}
+  - {id: old-in-member1, cel: 'web1.spec.template.spec.containers[0].image == "nginx:1.30"', en: '`member1` still runs `nginx:1.30`', zh: '`member1` 仍然运行 `nginx:1.30`', enFail: 'Keep `nginx:1.30` in the original.', zhFail: '原件中的镜像应保持为 `nginx:1.30`。'}
+  lose-karmada/1:
+  - {id: pods-deleted, eventually: '!machines["karmada"].isOn && web2.status.readyReplicas < 2', en: 'You deleted the Pods in `member2` while `karmada` was off', zh: '在 `karmada` 关机期间删除了 `member2` 中的 Pod', enFail: 'Power off `karmada` first, then delete the Pods.', zhFail: '请先关闭 `karmada`，再删除 Pod。'}
+  - {id: stays-off, needs: [pods-deleted], cel: '!machines["karmada"].isOn', holdFor: '10s', en: '`karmada` stays off for 10 more seconds', zh: '`karmada` 继续保持关机 10 秒', enFail: 'Leave it off, and watch the members.', zhFail: '请不要开机，先观察两个成员。'}
+  your-turn/1:
+  - {id: shop-divided, cel: 'deploy["shop"].status.readyReplicas == 4 && shop1.status.readyReplicas == 1 && shop2.status.readyReplicas == 3', en: '`shop` has 1 ready replica in `member1`, and 3 in `member2`', zh: '`shop` 在 `member1` 中有 1 个就绪副本，在 `member2` 中有 3 个', enFail: 'A PropagationPolicy must divide the 4 replicas of the original.', zhFail: '需要用 PropagationPolicy 拆分原件的 4 个副本。'}
+  - {id: shop-overridden, cel: 'shop1.metadata.labels["karmada.io/managed"] == "true" && shop1.spec.template.spec.containers[0].image == "nginx:1.31" && shop2.spec.template.spec.containers[0].image == "nginx:1.30"', holdFor: '2s', en: 'Only the copy in `member1` has `nginx:1.31`', zh: '只有 `member1` 中的拷贝使用 `nginx:1.31`', enFail: '`member1` needs an override. `member2` must keep `nginx:1.30`.', zhFail: '`member1` 需要一个 OverridePolicy，`member2` 必须仍用 `nginx:1.30`。'}
+  - {id: shop-reachable, cel: '["member1", "member2"].all(m, clusters[m].svc["shop"].metadata.labels["karmada.io/managed"] == "true")', en: 'The name `shop` works in both member clusters', zh: '名字 `shop` 在两个成员集群中都能使用', enFail: 'Both members need a copy of the Service from Karmada, with its selector and ports, and a ready Pod.', zhFail: '两个成员集群都需要 Karmada 分发的 Service（选择算符和端口保持不变），以及就绪的 Pod。'}
+  - {id: web-unchanged, cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.30" && web2.spec.template.spec.containers[0].image == "nginx:1.31"', en: '`web` is unchanged', zh: '`web` 没有变化', enFail: 'Apply the original `policy.yaml` and `override.yaml` again.', zhFail: '请重新应用原来的 `policy.yaml` 和 `override.yaml`。'}
+  your-turn/2:
+  - {id: shop-divided, cel: 'deploy["shop"].spec.replicas == 4 && deploy["shop"].status.readyReplicas == 4 && isReady(shop1, 1) && isReady(shop2, 3)', en: '`shop` has 1 ready replica in `member1`, and 3 in `member2`', zh: '`shop` 在 `member1` 中有 1 个就绪副本，在 `member2` 中有 3 个', enFail: 'A PropagationPolicy must divide the 4 replicas of the original.', zhFail: '需要用 PropagationPolicy 拆分原件的 4 个副本。'}
+  - shop-overridden
+  - {id: shop-reachable, cel: '["member1", "member2"].all(m, clusters[m].svc["shop"].metadata.labels["karmada.io/managed"] == "true" && selects(clusters[m].svc["shop"].spec.selector, deploy["shop"].spec.template) && clusters[m].svc["shop"].spec.ports.exists(p, p.port == 80 && portOf(deploy["shop"], p.targetPort) == 80))', en: 'The name `shop` works in both member clusters', zh: '名字 `shop` 在两个成员集群中都能使用', enFail: 'Both members need a copy of the Service from Karmada, with its selector and ports, and a ready Pod.', zhFail: '两个成员集群都需要 Karmada 分发的 Service（选择算符和端口保持不变），以及就绪的 Pod。'}
+  - {id: web-unchanged, cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.30" && web2.spec.template.spec.containers[0].image == "nginx:1.31" && changes(start.deploy["web"], ["metadata"]) == []', en: '`web` is unchanged', zh: '`web` 没有变化', enFail: 'Apply the original `policy.yaml` and `override.yaml` again.', zhFail: '请重新应用原来的 `policy.yaml` 和 `override.yaml`。'}

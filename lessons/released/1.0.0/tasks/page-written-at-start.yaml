@@ -1,0 +1,17 @@
+# Written by `kubarium lesson freeze`. Do not edit.
+world: {name: 'three-nodes@1.37.4', seed: 1, accepts: [v1.33.0, v1.33.1, v1.37.0, v1.37.1, v1.37.2, v1.37.3, v1.37.4], replace: {v1.33.0: {'1.30': '1.27'}, v1.33.1: {'1.30': '1.27'}}}
+vary:
+  ns: [campaigns, outreach, newsroom]
+  app: [landing, teaser, signup]
+  words: ['Served by', 'Hello from', 'Rendered on']
+wait: '30s'
+editions:
+  task/1:
+  - {id: volume, points: 2, cel: 'allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.volumes.filter(v, v.name == "site" && has(v.emptyDir)).map(v, v.name) == ["site"] && allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].volumeMounts .filter(m, m.mountPath.matches("^/usr/share/nginx/html/?$")).map(m, m.name) == ["site"]', en: '`nginx` mounts the `emptyDir` volume `site` at `/usr/share/nginx/html`', zh: '`nginx` 把 `emptyDir` 卷 `site` 挂载在 `/usr/share/nginx/html`'}
+  - {id: init-container, points: 2, assert: {kind: Deployment, metadata: {name: __app__, namespace: __ns__}, spec: {template: {spec: {initContainers: [{name: render, image: 'busybox:1.36', volumeMounts: [{name: site}]}]}}}, status: {replicas: 2, updatedReplicas: 2, readyReplicas: 2}}, en: '2 Pods are ready with the init container `render`, which runs `busybox:1.36` and mounts `site`', zh: '2 个 Pod 已就绪，其 Init 容器 `render` 运行 `busybox:1.36` 并挂载了 `site`'}
+  - {id: page, points: 2, needs: [init-container], cel: 'containers.filter(c, c.namespace == "__ns__" && c.name == "nginx").map(c, c.files["/usr/share/nginx/html/index.html"].trim()) == containers.filter(c, c.namespace == "__ns__" && c.name == "nginx").map(c, "__words__ " + c.pod)', en: 'In each Pod, `index.html` has `__words__` and the Pod''s name', zh: '每个 Pod 的 `index.html` 中都是 `__words__` 加上该 Pod 的名称'}
+  task/2:
+  - {id: volume, points: 2, cel: 'mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html", "nginx").name == "site" && mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html", "nginx").sources == ["emptyDir"] && mountAt(allDeployments.byName("__ns__", "__app__"), "/usr/share/nginx/html", "nginx").mountPath == "/usr/share/nginx/html"', en: '`nginx` mounts the `emptyDir` volume `site` at `/usr/share/nginx/html`', zh: '`nginx` 把 `emptyDir` 卷 `site` 挂载在 `/usr/share/nginx/html`'}
+  - init-container
+  - {id: new-pod, points: 0, run: "kubectl -n __ns__ rollout restart deployment __app__ >/dev/null &&\nkubectl -n __ns__ rollout status deployment __app__ --timeout=40s >/dev/null && sleep 3 &&\nkubectl -n __ns__ exec deployment/__app__ -c nginx -- curl -sS -m 3 127.0.0.1\n", prints: '^__words__ __app__-[a-z0-9]+-[a-z0-9]{5}$', en: 'A new Pod serves a page with its name', zh: '新建的 Pod 能提供带有自己名称的网页'}
+  - {id: page, points: 2, needs: [init-container, new-pod], cel: 'podSpecOf(allDeployments.byName("__ns__", "__app__")).containers.all(c, !has(c.lifecycle) || !has(c.lifecycle.postStart)) && !commandOf(allDeployments.byName("__ns__", "__app__"), "nginx").join(" ").contains("index.html") && runningContainersOf(allDeployments.byName("__ns__", "__app__")).filter(c, c.name == "nginx").all(c, c.files["/usr/share/nginx/html/index.html"].trim() == "__words__ " + c.pod)', en: 'In each Pod, the init container has written `__words__` and the Pod''s name to `index.html`', zh: '在每个 Pod 中，Init 容器都已把 `__words__` 加上该 Pod 的名称写入 `index.html`'}
