@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: cluster
 difficulty: intermediate
 requires: [pull-the-plug]

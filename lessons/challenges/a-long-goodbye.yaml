@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: cluster
 difficulty: advanced
 requires: [one-too-many]

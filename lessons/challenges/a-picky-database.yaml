@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: scheduling
 difficulty: beginner
 requires: [a-pod-drifts-away]
@@ -88,10 +87,3 @@ mended:
     Pod 的**节点选择算符**要求 `disk=ssd` 标签，但没有节点带这个标签。调度器只比较标签，不会检查磁盘。
     线索是 Pod 事件里的 `didn't match Pod's node affinity/selector`。看到它，就把选择算符和 `kubectl get nodes --show-labels` 的输出对照一下。
     延伸阅读：[将 Pod 指派给节点](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/assign-pod-node/)
-earlierGoals:
-  1:
-    - ready
-    - id: got-its-wish
-      cel: 'deploy["db"].spec.template.spec.nodeSelector["disk"] == "ssd"'
-      en: '`db` still asks for a fast disk'
-      zh: '`db` 仍然要求使用高速磁盘'

@@ -1,6 +1,5 @@
 minutes: 8
 version: 1.37
-earlierVersions: [1.33]
 topic: storage
 difficulty: advanced
 requires: [your-first-pod]
@@ -81,9 +80,3 @@ mended:
     **持久卷申领**无法绑定：集群里既没有**持久卷**，也没有能创建它的默认 **StorageClass**。云上的集群通常自带一个，kubeadm 搭建的集群则没有。
     如果 Pod 的事件提到申领未绑定，就接着执行 `kubectl describe pvc` 和 `kubectl get storageclasses`。
     延伸阅读：[持久卷](https://kubernetes.io/zh-cn/docs/concepts/storage/persistent-volumes/)
-earlierGoals:
-  1:
-    - id: both-served
-      cel: 'po["db"].status.containerStatuses.exists(c, c.ready) && po["db"].spec.volumes.exists(v, v.persistentVolumeClaim.claimName == "data") && pvc["data"].status.phase == "Bound"'
-      en: '`db` is ready, and has the storage that it asked for'
-      zh: '`db` 已就绪，并得到了它申请的存储'

@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: basics
 difficulty: beginner
 requires: [namespaces, one-node-cluster]
@@ -65,12 +64,3 @@ mended:
     **kubeconfig 上下文**的默认**命名空间**仍然是测试用的那一个。查询不存在的命名空间不会报错，只会得到空列表。
     重新创建“丢失”的对象之前，先用 `-A` 找一找，再看看 `kubectl config get-contexts`。
     延伸阅读：[命名空间](https://kubernetes.io/zh-cn/docs/concepts/overview/working-with-objects/namespaces/)
-earlierGoals:
-  1:
-    - id: listed-again
-      cel: >-
-        fromYaml(files[".kube/config"]).exists(k, k.contexts.exists(c, c.name == k["current-context"]
-        && (!has(c.context.namespace) || c.context.namespace in ["", "default"])))
-      en: '`kubectl get pods`, without flags, lists the original Pods of `web`'
-      zh: 不带参数的 `kubectl get pods` 能列出 `web` 原来的 Pod
-    - only-one-web

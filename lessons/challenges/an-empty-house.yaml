@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: beginner
 requires: [nobody-lives-here]
@@ -78,10 +77,3 @@ mended:
     Service 的**选择算符**没有匹配到任何 Pod，所以它没有**端点**。Service 只按标签查找 Pod，与 Deployment 的名字无关。
     Service 没有响应时，先执行 `kubectl describe service`。如果 `Endpoints` 是空的，就对照选择算符和 Pod 的标签。
     延伸阅读：[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)
-earlierGoals:
-  1:
-    - visited
-    - id: two-servers
-      cel: 'pods.filter(p, p.metadata.name != "visitor").size() == 2 && pods.filter(p, p.metadata.name != "visitor").all(p, size(p.metadata.ownerReferences) == 1)'
-      en: There are exactly two web server Pods, and both have an owner
-      zh: Web 服务器的 Pod 正好两个，而且都有属主

@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: intermediate
 requires: [nobody-lives-here]
@@ -95,7 +94,3 @@ mended:
     **Init 容器**在等域名 `db`，而集群里没有叫这个名字的 **Service**。
     Pod 停在 `Init:0/1` 时，用 `kubectl logs POD -c 容器名` 查看 Init 容器的日志。
     延伸阅读：[Init 容器](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/init-containers/)
-earlierGoals:
-  1:
-    - ready
-    - house-rules: {are: 'size(deploy["web"].spec.template.spec.initContainers) > 0'}

@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: intermediate
 requires: [autoscaling, init-containers-and-sidecars]
@@ -77,13 +76,3 @@ mended:
     有一个容器没有设置 CPU **资源请求**。**HorizontalPodAutoscaler** 用 Pod 的用量除以其所有容器的请求之和，只要缺一个请求，就算不出百分比。
     线索是 `kubectl get hpa` 里的 `<unknown>`，它常常出现在有人加了第二个容器之后。`ContainerResource` 类型的指标可以只测量一个容器。
     延伸阅读：[Pod 水平自动扩缩](https://kubernetes.io/zh-cn/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/)
-earlierGoals:
-  1:
-    - id: can-scale
-      cel: 'hpa["web"].spec.scaleTargetRef.name == "web" && hpa["web"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")'
-      en: The autoscaler `web` has a measurement to scale by (allow a minute)
-      zh: HPA `web` 得到了可用于扩缩的测量值（可能需要一分钟）
-    - id: nothing-removed
-      cel: 'size(deploy["web"].spec.template.spec.containers) + size(deploy["web"].spec.template.spec.initContainers) == 2'
-      en: Nothing was removed from the application
-      zh: 应用的各个部分都还在

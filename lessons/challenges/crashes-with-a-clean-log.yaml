@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: observability
 difficulty: intermediate
 requires: [logs-and-events]
@@ -80,12 +79,3 @@ mended:
     第二个容器的参数无效，原因就写在它自己的**容器日志**里。`kubectl logs` 显示的是第一个容器，而它是正常的。
     `READY` 一列的 `1/2` 和 kubectl 的提示 `Defaulted container` 都说明还有别的日志。用 `-c` 选择容器，或者用 `--all-containers` 读取全部。
     延伸阅读：[调试运行中的 Pod](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-running-pod/)
-earlierGoals:
-  1:
-    - ready
-    - id: nothing-removed
-      cel: >-
-        size(deploy["shop"].spec.template.spec.containers) == 2
-        && deploy["shop"].spec.template.spec.containers.exists(c, (c.command + c.args).join(" ").matches("--appendonly (?i:true|yes)"))
-      en: No part of the shop is removed, and no setting is turned off
-      zh: 商店的各个部分和各项设置都还在

@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: storage
 difficulty: beginner
 requires: [persistent-volumes]
@@ -93,10 +92,3 @@ mended:
     **卷挂载**的路径错了。申领被挂载到 `/var/lib/redis`，而这个镜像把数据保存在 `/data`，那里的内容会随容器一起消失。
     Kubernetes 不知道程序往哪里写数据，所以不会报错。请在镜像的文档里查清路径，并替换一次 Pod 来验证。
     延伸阅读：[卷](https://kubernetes.io/zh-cn/docs/concepts/storage/volumes/)
-earlierGoals:
-  1:
-    - runs
-    - id: saved-for-good
-      cel: '"/srv/carts/dump.rdb" in machines["worker-2"].files'
-      en: '`redis-cli save` has written to storage that outlives the Pod'
-      zh: '`redis-cli save` 已把数据写到不随 Pod 消失的存储上'

@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
 topic: storage
 difficulty: advanced
 requires: [storage-classes]
@@ -87,12 +86,3 @@ mended:
     **持久卷**处于 `Released` 状态。它的**回收策略** `Retain` 保留了数据，也保留了指向已删除申领的 `claimRef`。同名的新申领有不同的 `uid`，所以无法绑定。
     这样做是为了防止上一个用户的数据落到下一个用户手里。只有确定新的申领可以看到这些数据时，才移除 `claimRef`。
     延伸阅读：[回收](https://kubernetes.io/zh-cn/docs/concepts/storage/persistent-volumes/#reclaiming)
-earlierGoals:
-  1:
-    - ready
-    - id: old-data
-      cel: >-
-        containers.exists(c, c.labels["app"] == "db" && c.files["/data/dump.rdb"].contains("4711")
-        && po[c.pod].spec.volumes.exists(v, has(v.persistentVolumeClaim)))
-      en: '`db` has its old data again, through a claim'
-      zh: '`db` 通过申领重新拿到了原来的数据'

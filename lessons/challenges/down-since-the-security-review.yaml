@@ -1,6 +1,5 @@
 minutes: 8
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: advanced
 requires: [network-policies]
@@ -102,11 +101,3 @@ mended:
     **NetworkPolicy** 放行了 53 端口，却没写 `protocol`，这就等于只放行 TCP。DNS 查询首先使用 UDP，所以到不了**集群 DNS**。两种协议都要放行，较大的应答需要用 TCP。
     如果地址能用而名字超时，就检查**出站流量**的规则。`kubectl describe` 会显示清单里省略的默认值。
     延伸阅读：[网络策略](https://kubernetes.io/zh-cn/docs/concepts/services-networking/network-policies/)
-earlierGoals:
-  1:
-    - visited
-    - house-rules:
-        are: >-
-          allDaemonsets.exists(d, d.metadata.name == "kube-network-policies")
-          && networkpolicies.exists(n, "Egress" in n.spec.policyTypes && size(n.spec.podSelector.matchLabels) == 0)
-          && networkpolicies.all(n, n.spec.egress.all(e, size(e.to) > 0 || (size(e.ports) > 0 && e.ports.all(p, has(p.port)))))

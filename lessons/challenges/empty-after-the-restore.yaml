@@ -1,6 +1,5 @@
 minutes: 8
 version: 1.37
-earlierVersions: [1.33]
 topic: cluster
 difficulty: advanced
 requires: [etcd-backup]
@@ -72,10 +71,3 @@ mended:
     只有参数 `--data-dir` 指向了恢复出来的 **etcd 数据目录**。这个参数是容器内的路径，而那里什么都没有挂载，所以 etcd 用一个空数据库启动了。数据其实没有丢。
     节点上用哪个目录由 `hostPath` 决定，`mountPath` 和 `--data-dir` 则必须彼此一致。
     延伸阅读：[操作 Kubernetes 中的 etcd 集群](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/configure-upgrade-etcd/)
-earlierGoals:
-  1:
-    - original-is-back
-    - id: shop-runs
-      cel: 'size(containers.filter(c, c.pod.startsWith("shop-"))) == 2'
-      en: Both containers of `shop` run
-      zh: '`shop` 的两个容器都在运行'

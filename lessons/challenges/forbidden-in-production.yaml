@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: security
 difficulty: intermediate
 requires: [rbac]
@@ -87,14 +86,3 @@ mended:
     延伸阅读：[使用 RBAC 鉴权](https://kubernetes.io/zh-cn/docs/reference/access-authn-authz/rbac/)
 waive:
   G4 mend/wrong-name: The name of the binding does not matter.
-earlierGoals:
-  1:
-    - both-can-list
-    - id: kept-apart
-      cel: >-
-        !can("system:serviceaccount:staging:reporter", "list", "configmaps", "production")
-        && !can("system:serviceaccount:production:reporter", "list", "configmaps", "staging")
-        && !can("system:serviceaccount:production:reporter", "delete", "configmaps", "production")
-        && !can("system:serviceaccount:production:reporter", "list", "pods", "production")
-      en: Neither has more access than it needs
-      zh: 两者都没有多余的权限

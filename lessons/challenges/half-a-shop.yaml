@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 topic: workloads
 difficulty: intermediate
 requires: [one-too-many]
@@ -75,13 +74,3 @@ mended:
     原因是**端口冲突**。同一个 Pod 里的容器共用一个 IP 地址，只能有一个监听 80 端口。`containerPort` 只是对端口的说明，不会改变程序的配置。
     Pod 里只有部分容器就绪时，用 `kubectl logs POD -c 容器名` 查看出问题的那个容器的日志。
     延伸阅读：[Pod 联网](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/#pod-networking)
-earlierGoals:
-  1:
-    - id: both-serve
-      cel: >-
-        pods.exists(p, p.status.containerStatuses.exists(c, c.name == "shop" && c.ready))
-        && pods.exists(p, p.status.containerStatuses.exists(c, c.ready && (c.name == "admin" || p.metadata.name.startsWith("admin"))))
-        && pods.all(p, p.status.containerStatuses.all(c, c.ready))
-      holdFor: 10s
-      en: '`shop` and `admin` are both ready, in one Pod or in two'
-      zh: '`shop` 和 `admin` 都已就绪，在不在同一个 Pod 里都可以'

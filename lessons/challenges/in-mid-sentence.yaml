@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: intermediate
 requires: [one-too-many]
@@ -96,7 +95,3 @@ mended:
     容器需要的内存超过了它的**资源限制**，于是被 Linux 内核终止。程序来不及写下任何报错。
     在 `kubectl describe pod` 的 `Last State` 下可以看到：原因是 `OOMKilled`，退出码是 137。
     延伸阅读：[为 Pod 和容器管理资源](https://kubernetes.io/zh-cn/docs/concepts/configuration/manage-resources-containers/)
-earlierGoals:
-  1:
-    - runs
-    - house-rules: {are: 'deploy["report"].spec.template.spec.containers.all(c, "memory" in c.resources.limits)'}

@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: beginner
 requires: [namespaces]
@@ -70,12 +69,3 @@ mended:
     Service 和 Pod 不在同一个**命名空间**里，而**选择算符**只匹配同一个命名空间里的 Pod。
     清单里没有写命名空间，应用时又忘了 `-n`，就会出现这种情况。节点端口则是整个集群共用的，所以旧的 Service 必须先释放端口。
     延伸阅读：[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)
-earlierGoals:
-  1:
-    - id: port-reaches-the-shop
-      cel: >-
-        allServices.exists(s, s.metadata.namespace == "shop" && s.spec.ports.exists(p, p.nodePort == 30080)
-        && allEndpointslices.exists(e, e.metadata.namespace == "shop" && e.metadata.labels["kubernetes.io/service-name"] == s.metadata.name
-        && e.ports.exists(p, p.port == 80) && e.endpoints.exists(p, p.conditions.ready)))
-      en: Port 30080 of the nodes forwards to the team's Pods
-      zh: 节点的 30080 端口转发到这个团队的 Pod

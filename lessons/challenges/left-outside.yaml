@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: intermediate
 requires: [nobody-lives-here]
@@ -92,11 +91,3 @@ mended:
     **就绪探针**访问了一个不存在的页面。Pod 虽然在运行，却始终没有就绪，所以 Service 不给它们转发流量。
     线索是 `Running` 和 `0/1` 同时出现。这时 `kubectl describe pod` 会显示 `Readiness probe failed` 和失败的原因。
     延伸阅读：[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)
-earlierGoals:
-  1:
-    - ready
-    - id: newcomers
-      cel: 'pods.exists(p, !(p.metadata.name in start.po) && p.status.containerStatuses.exists(c, c.ready))'
-      en: Newly created Pods become ready, too
-      zh: 新建的 Pod 也能就绪
-    - house-rules: {are: 'deploy["web"].spec.template.spec.containers.all(c, has(c.readinessProbe))'}

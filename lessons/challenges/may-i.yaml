@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: security
 difficulty: intermediate
 requires: [one-too-many]
@@ -116,17 +115,3 @@ mended:
     原因是缺少一项 **RBAC** 权限：Pod 的 **ServiceAccount** 所绑定的 Role 允许 `get`，却不允许 `list`。
     `Forbidden` 错误会写明账号、动词、资源和命名空间。只授予缺少的那一项，再用 `kubectl auth can-i 动词 资源 --as=账号` 验证。
     延伸阅读：[使用 RBAC 鉴权](https://kubernetes.io/zh-cn/docs/reference/access-authn-authz/rbac/)
-earlierGoals:
-  1:
-    - id: may-list
-      cel: 'po["reader"].status.containerStatuses.exists(c, c.ready)'
-      holdFor: 4s
-      en: '`reader` can list the Pods'
-      zh: '`reader` 能列出 Pod'
-    - id: only-looks
-      cel: >-
-        clusterrolebindings.all(b, !b.subjects.exists(s, s.name == "reader" || s.name == "default" || s.name.startsWith("system:serviceaccounts") || s.name == "system:authenticated") || b.roleRef.name.startsWith("system:"))
-        && rolebindings.all(b, b.roleRef.kind == "Role" || b.roleRef.name == "view")
-        && roles.all(r, r.rules.all(x, x.verbs.all(v, v in ["get", "list", "watch"])))
-      en: It can only read, and only in this namespace
-      zh: 它只有读权限，而且仅限于这个命名空间

@@ -1,6 +1,5 @@
 minutes: 8
 version: 1.37
-earlierVersions: [1.33]
 topic: security
 difficulty: advanced
 requires: [certificates-and-users, rbac]
@@ -86,16 +85,3 @@ mended:
     Jane 的**客户端证书**是自签名的：签发者是她自己，而不是集群的**证书颁发机构**。
     遇到 `Unauthorized`，用 `openssl x509` 检查证书；遇到 `Forbidden`，检查 RBAC。她的另一个 **CertificateSigningRequest** 申请的是管理员组，请用 `kubectl certificate deny jane-1` 拒绝它。
     延伸阅读：[证书和证书签名请求](https://kubernetes.io/zh-cn/docs/reference/access-authn-authz/certificate-signing-requests/)
-earlierGoals:
-  1:
-    - id: jane-lists-pods
-      cel: >-
-        ["CN=jane", "O=developers", "issuerKey=public key of kubernetes"].all(l, l in certificate.split("\n"))
-        && ("client-key" in jane ? jane["client-key"].endsWith("/jane.key") : fromBase64(jane["client-key-data"]) == files["jane.key"])
-        && can("group:developers", "list", "pods", "default")
-      en: The context `jane` can list Pods as a developer, with the files `jane.key` and `jane.crt`
-      zh: 上下文 `jane` 能用文件 `jane.key` 和 `jane.crt`，以开发者身份列出 Pod
-    - id: not-an-admin
-      never: '"jane-1" in csr && csr["jane-1"].status.certificate != "" || can("jane", "delete", "nodes", "")'
-      en: Jane never gets an administrator's access
-      zh: Jane 始终没有得到管理员权限

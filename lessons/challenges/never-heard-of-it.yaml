@@ -1,6 +1,5 @@
 minutes: 3
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 topic: basics
 difficulty: beginner
 requires: [one-too-many]
@@ -52,5 +51,3 @@ mended:
     **镜像**的名字拼错了，kubelet 拉取不到，只好不断重试，间隔越来越长。这就是 `ImagePullBackOff`。
     具体的错误在 `kubectl describe pod` 的 `Events` 里。请先检查镜像的名字和版本：镜像不存在时，Docker Hub 也会回答“access denied”。
     延伸阅读：[镜像](https://kubernetes.io/zh-cn/docs/concepts/containers/images/)
-earlierGoals:
-  1: [runs]

@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
 topic: cluster
 difficulty: advanced
 requires: [repair-the-control-plane, jobs-and-daemonsets]
@@ -67,5 +66,3 @@ mended:
     每个节点上的 **kube-proxy** 都崩溃了，因为它的 DaemonSet 指定了一个不存在的配置文件。它之前写入的规则还留在内核里，所以旧的 Service 仍然可用，新的却没有人为它写规则。
     如果 Service 有端点，Pod 也能直接访问，唯独 ClusterIP 不通，就去检查 kube-proxy。
     延伸阅读：[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)
-earlierGoals:
-  1: [visited, every-node]

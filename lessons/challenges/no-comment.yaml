@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
 topic: scheduling
 difficulty: advanced
 requires: [eleven-steps]
@@ -61,5 +60,3 @@ mended:
     **调度器**没有运行，因为它的**静态 Pod** 清单被移出了 `/etc/kubernetes/manifests`。
     线索是 Pod 处于 `Pending`，既没有节点，也没有事件。这时请用 `kubectl get pods -n kube-system` 检查控制平面。
     延伸阅读：[创建静态 Pod](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/static-pod/)
-earlierGoals:
-  1: [ready, the-next-one]

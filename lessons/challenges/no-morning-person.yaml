@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: intermediate
 requires: [nobody-lives-here]
@@ -124,5 +123,3 @@ mended:
     程序还在启动，**存活探针**就已经失败，于是 kubelet 不断重启容器。可以让探针的延迟长于启动时间，也可以加一个**启动探针**：它成功之后，存活探针才开始检查。
     线索是 `RESTARTS` 不断增加，事件里有 `failed liveness probe, will be restarted`。
     延伸阅读：[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)
-earlierGoals:
-  1: [visited]

@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: intermediate
 requires: [one-too-many]
@@ -73,7 +72,3 @@ mended:
     **ResourceQuota**（资源配额）只允许这个命名空间有两个 Pod，所以 API 服务器拒绝创建第三个。
     没有创建出来的 Pod 既没有日志，也没有事件。请在 `kubectl describe replicaset NAME` 的输出里找 `FailedCreate`。
     延伸阅读：[资源配额](https://kubernetes.io/zh-cn/docs/concepts/policy/resource-quotas/)
-earlierGoals:
-  1:
-    - ready
-    - house-rules: {are: 'size(resourcequotas) > 0'}

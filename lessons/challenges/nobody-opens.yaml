@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: beginner
 requires: [nobody-lives-here]
@@ -74,5 +73,3 @@ mended:
     Service 的 **targetPort** 写错了。客户端连接的是 `port`，Service 再把流量转发到 Pod 的 `targetPort`，而那个端口上没有程序在监听。
     Service 有端点却拒绝连接时，把 `kubectl describe service` 里的 `TargetPort` 和程序实际监听的端口对照一下。
     延伸阅读：[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)
-earlierGoals:
-  1: [visited]

@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: beginner
 requires: [one-too-many]
@@ -57,5 +56,3 @@ mended:
     **容器启动命令**拼错了。镜像里没有叫 `ngnix` 的程序，所以什么也没启动，自然也没有日志。
     日志为空时，请用 `kubectl describe pod`。这次它显示的是 `StartError` 和 `executable file not found`。
     延伸阅读：[为容器设置启动时要执行的命令和参数](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/define-command-argument-container/)
-earlierGoals:
-  1: [runs]

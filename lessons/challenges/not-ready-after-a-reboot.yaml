@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: cluster
 difficulty: intermediate
 requires: [repair-the-control-plane]
@@ -68,15 +67,3 @@ mended:
     `/etc/fstab` 里还列着**交换空间**，所以重启时它又被开启了。默认情况下，只要开着交换空间，kubelet 就拒绝启动。
     如果节点在重启后出故障，就去找那些只用命令改过、却没有写进文件的设置。
     延伸阅读：[安装 kubeadm](https://kubernetes.io/zh-cn/docs/setup/production-environment/tools/kubeadm/install-kubeadm/)
-earlierGoals:
-  1:
-    - all-ready
-    - id: lasts
-      cel: >-
-        allReady && (!machines["worker-2"].files["/etc/fstab"].matches("(^|\n)[ \t]*/swap")
-        || !("/swap.img" in machines["worker-2"].files)
-        || machines["worker-2"].files["/var/lib/kubelet/config.yaml"].matches("failSwapOn: *false")
-        || machines["worker-2"].files["/etc/default/kubelet"].contains("--fail-swap-on=false")
-        || machines["worker-2"].files["/var/lib/kubelet/kubeadm-flags.env"].contains("--fail-swap-on=false"))
-      en: The repair will survive the next reboot
-      zh: 下次重启后，修复依然有效

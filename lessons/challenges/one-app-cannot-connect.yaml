@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: intermediate
 requires: [service-dns, probes]
@@ -87,10 +86,3 @@ mended:
     这个 Pod 没有使用**集群 DNS**。`dnsPolicy: Default` 让它沿用节点的 DNS 设置。虽然名叫 Default，它却不是默认值，默认值是 `ClusterFirst`。
     只有一个 Pod 解析不了名字时，就去看它的 `/etc/resolv.conf`。使用节点网络（`hostNetwork: true`）的 Pod 也有同样的问题，除非加上 `dnsPolicy: ClusterFirstWithHostNet`。
     延伸阅读：[Pod 的 DNS 策略](https://kubernetes.io/zh-cn/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy)
-earlierGoals:
-  1:
-    - ready
-    - id: by-name
-      cel: 'deploy["reports"].spec.template.spec.containers.exists(c, c.readinessProbe.exec.command.exists(a, a.startsWith("http://web")))'
-      en: '`reports` still checks `web` by its name'
-      zh: '`reports` 仍然通过名字检查 `web`'

@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: intermediate
 requires: [gateway-api]

@@ -1,6 +1,5 @@
 minutes: 10
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: advanced
 requires: [jobs-and-daemonsets]
@@ -116,15 +115,3 @@ mended:
     辅助容器 `logs` 是一个永不退出的普通容器，所以 **Job** 一直无法完成。由于设置了 `concurrencyPolicy: Forbid`，**CronJob** 也就不再创建新的 Job。**边车容器**则会在主容器结束后被停止。
     线索是 Job 的 Pod 一直停在 `1/2`。给 Job 设置 `activeDeadlineSeconds`，可以限制它挡住后续运行的时间。
     延伸阅读：[边车容器](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/sidecar-containers/)
-earlierGoals:
-  1:
-    - id: run-completes
-      cel: 'jobs.exists(j, j.status.succeeded > 0 && j.metadata.name.matches("^report-[0-9]{8}$") && j.metadata.ownerReferences.exists(o, o.name == "report"))'
-      en: A scheduled run of `report` has completed
-      zh: '`report` 的一次定时运行已完成'
-    - id: nothing-lost
-      cel: >-
-        cronjobs.exists(c, c.metadata.name == "report" && c.spec.concurrencyPolicy == "Forbid"
-        && (c.spec.jobTemplate.spec.template.spec.containers + c.spec.jobTemplate.spec.template.spec.initContainers).exists(k, k.name == "logs"))
-      en: Runs still cannot overlap, and the container `logs` is still there
-      zh: 前后两次运行仍然不会重叠，容器 `logs` 也仍然保留

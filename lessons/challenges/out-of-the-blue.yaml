@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: configuration
 difficulty: beginner
 requires: [one-too-many]
@@ -82,10 +81,3 @@ mended:
     Pod 引用了 **ConfigMap** 里不存在的键：它要 `colour`，实际却是 `color`。缺少必需的键时，kubelet 不会启动容器。
     线索是 `CreateContainerConfigError` 状态。`kubectl describe pod` 会指出缺了什么。
     延伸阅读：[ConfigMap](https://kubernetes.io/zh-cn/docs/concepts/configuration/configmap/)
-earlierGoals:
-  1:
-    - ready
-    - id: knows-its-colour
-      cel: 'deploy["web"].spec.template.spec.containers[0].env.exists(e, e.name == "COLOUR" && (e.value != "" || e.valueFrom.configMapKeyRef.key in cm[e.valueFrom.configMapKeyRef.name].data))'
-      en: The container gets a value for `COLOUR`
-      zh: 容器能得到 `COLOUR` 的值

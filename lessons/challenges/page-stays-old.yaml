@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: configuration
 difficulty: intermediate
 requires: [configmaps]
@@ -105,15 +104,3 @@ mended:
   zh: |-
     这个**卷挂载**使用了 `subPath`。kubelet 更新 **ConfigMap** 卷的方式是替换其中的文件，而 `subPath` 挂载仍然指向旧文件。改为挂载整个目录后，修改大约一分钟就会生效。
     延伸阅读：[ConfigMap](https://kubernetes.io/zh-cn/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically)
-earlierGoals:
-  1:
-    - id: new-page
-      cel: 'containers.exists(c, c.name == "nginx" && c.files["/usr/share/nginx/html/index.html"].contains("Open until six"))'
-      en: '`web` serves the page “Open until six”'
-      zh: '`web` 返回的网页是“Open until six”'
-    - id: follows-changes
-      cel: >-
-        deploy["web"].spec.template.spec.volumes.exists(v, v.configMap.name == "page"
-        && deploy["web"].spec.template.spec.containers[0].volumeMounts.exists(m, m.name == v.name && m.subPath == "" && m.mountPath.matches("^/usr/share/nginx/html/?$")))
-      en: Later changes to the page will arrive without a restart
-      zh: 以后修改网页时，不用重启也能生效

@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
 topic: configuration
 difficulty: intermediate
 requires: [secrets]
@@ -109,10 +108,3 @@ mended:
     **Secret** 里的值末尾多了一个换行符：有人编码时用的是 `echo` 而不是 `echo -n`，而 **base64** 会保留每一个字节。使用 `stringData` 或 `--from-literal` 可以避免这个错误。
     线索是 `kubectl describe secret` 显示的大小多了一个字节。
     延伸阅读：[使用配置文件管理 Secret](https://kubernetes.io/zh-cn/docs/tasks/configmap-secret/managing-secret-using-config-file/)
-earlierGoals:
-  1:
-    - id: logs-in
-      cel: 'deploy["shop"].status.readyReplicas > 0 && containers.exists(c, c.name == "shop" && "/tmp/connected" in c.files && c.env["PGPASSWORD"] == "tulip-42")'
-      en: '`shop` logs in to the database with the password `tulip-42`, and is ready'
-      zh: '`shop` 用密码 `tulip-42` 登录了数据库，并已就绪'
-    - not-in-the-deployment

@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 topic: configuration
 difficulty: beginner
 requires: [kustomize]
@@ -72,13 +71,3 @@ mended:
     **Kustomize 覆盖**中 `images` 下写的是容器的名字，而不是**镜像**的名字。它什么也没匹配到，而 **Kustomize** 对此不会报错。
     `kubectl set image` 用的恰好是容器名，所以两者很容易混淆。发布前先执行 `kubectl diff -k`：没有输出，就说明什么都不会变。
     延伸阅读：[使用 Kustomize 管理对象](https://kubernetes.io/zh-cn/docs/tasks/manage-kubernetes-objects/kustomization/)
-earlierGoals:
-  1:
-    - id: new-version
-      cel: 'deploy["shop"].spec.template.spec.containers[0].image == "nginx:1.31" && deploy["shop"].status.replicas == 2 && deploy["shop"].status.updatedReplicas == 2 && deploy["shop"].status.readyReplicas == 2'
-      en: '`shop` runs `nginx:1.31`, and is ready: `2/2`'
-      zh: '`shop` 运行 `nginx:1.31` 并已就绪：`2/2`'
-    - id: from-the-overlay
-      cel: 'files["production/kustomization.yaml"] != start.files["production/kustomization.yaml"] && files["base/deployment.yaml"].contains("nginx:1.30") && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.31")'
-      en: The new version comes from the directory `production`, and `base` keeps the old one
-      zh: 新版本来自 `production` 目录，`base` 仍保留旧版本

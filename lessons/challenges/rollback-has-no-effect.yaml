@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: advanced
 requires: [statefulsets]
@@ -86,14 +85,3 @@ mended:
     **StatefulSet** 要等 `db-2` 就绪之后才会更新 Pod，连 `db-2` 自己也不例外。而镜像是错的，它永远不会就绪。
     如果是 Deployment，回滚就足够了。对于 StatefulSet，要先改正模板，再删除按错误模板创建的 Pod。
     延伸阅读：[强制回滚](https://kubernetes.io/zh-cn/docs/concepts/workloads/controllers/statefulset/#forced-rollback)
-earlierGoals:
-  1:
-    - id: three-ready
-      cel: 'sts["db"].spec.replicas == 3 && sts["db"].status.readyReplicas == 3'
-      holdFor: 4s
-      en: '`db` is ready: `3/3`'
-      zh: '`db` 已就绪：`3/3`'
-    - id: two-stay-ready
-      always: 'pods.filter(p, !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size() >= 2'
-      en: At least two `db` Pods are ready at all times
-      zh: 始终至少有两个 `db` Pod 就绪

@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: intermediate
 requires: [ingress]
@@ -93,5 +92,3 @@ mended:
     **Ingress** 引用的端口名在 **Service** 里并不存在。API 服务器不会比对这两个对象，所以两者都被接受了。
     ingress-nginx 返回 `503`，说明规则匹配了，却没有**端点**。请依次检查 Service 的名字、端口和就绪的 Pod。
     延伸阅读：[Ingress](https://kubernetes.io/zh-cn/docs/concepts/services-networking/ingress/)
-earlierGoals:
-  1: [page-loads]

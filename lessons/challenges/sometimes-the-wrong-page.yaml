@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: beginner
 requires: [canary-and-blue-green]
@@ -87,16 +86,3 @@ mended:
     Service 的**选择算符**太宽，同时选中了两个版本的 Pod，于是测试版本分到了四分之一的连接。做**蓝绿发布**时，要先把版本加进选择算符，再启动新的 Pod。
     如果只有一部分请求出错，就检查 Service 的端点是不是都该在那里。
     延伸阅读：[标签和选择算符](https://kubernetes.io/zh-cn/docs/concepts/overview/working-with-objects/labels/)
-earlierGoals:
-  1:
-    - id: real-prices
-      cel: >-
-        endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "shop" && size(e.endpoints) > 0
-        && e.ports.exists(p, p.port == 5678) && e.endpoints.all(p, p.targetRef.name.startsWith("shop-blue-")))
-      holdFor: 4s
-      en: Every request to `shop` gets the real price
-      zh: 发往 `shop` 的每个请求都得到正确的价格
-    - id: both-run
-      cel: 'deploy["shop-blue"].status.readyReplicas == 3 && deploy["shop-green"].status.readyReplicas > 0'
-      en: All Deployments keep running
-      zh: 所有 Deployment 都继续运行

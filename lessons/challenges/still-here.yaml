@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: cluster
 difficulty: intermediate
 requires: [one-too-many]

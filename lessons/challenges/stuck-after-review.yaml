@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: security
 difficulty: beginner
 requires: [security-contexts]
@@ -68,11 +67,3 @@ mended:
     **安全上下文**里设置了 `runAsNonRoot: true`，而镜像以 root 运行。这个字段并不指定用户，它只会让 kubelet 拒绝启动容器，并报告 `CreateContainerConfigError`。
     请设置 `runAsUser`，或者换一个镜像：它的用户要用数字 ID 指定，且不能是 0。
     延伸阅读：[为 Pod 或容器配置安全上下文](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/security-context/)
-earlierGoals:
-  1:
-    - runs
-    - house-rules:
-        are: >-
-          [deploy["worker"].spec.template.spec].all(s, s.containers.all(c,
-          (has(c.securityContext.runAsNonRoot) ? c.securityContext.runAsNonRoot : s.securityContext.runAsNonRoot)
-          && !c.securityContext.allowPrivilegeEscalation && "ALL" in c.securityContext.capabilities.drop))

@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [1.33]
 topic: cluster
 difficulty: advanced
 requires: [cut-off]
@@ -98,12 +97,3 @@ mended:
     **PodDisruptionBudget** 要求两个 Pod 可用，而 Deployment 正好只有两个，所以 API 服务器拒绝了每一次驱逐。别的节点上有了第三个 Pod，这一个才能离开。
     节点排不空时，执行 `kubectl get poddisruptionbudgets`，看看 `ALLOWED DISRUPTIONS` 是不是 0。
     延伸阅读：[干扰](https://kubernetes.io/zh-cn/docs/concepts/workloads/pods/disruptions/)
-earlierGoals:
-  1:
-    - id: moved-out
-      cel: 'no["worker-1"].spec.unschedulable && size(pods) > 0 && pods.all(p, p.spec.nodeName != "worker-1")'
-      holdFor: 4s
-      en: '`worker-1` is cordoned, and runs none of your Pods'
-      zh: '`worker-1` 不可调度，上面也没有你的 Pod'
-    - always-two
-    - house-rules: {are: 'poddisruptionbudgets.exists(b, b.spec.minAvailable == 2)'}

@@ -1,6 +1,5 @@
 minutes: 3
 version: 1.37
-earlierVersions: [1.33]
 topic: scheduling
 difficulty: beginner
 requires: [cut-off]
@@ -61,10 +60,3 @@ mended:
     两个工作节点仍是**被封锁的节点**：维护时被标记为不可调度。这个标记重启后也不会消失，必须执行 `kubectl uncordon`。
     线索是 `kubectl get nodes` 里的 `SchedulingDisabled`，或者 Pod 事件里的 `were unschedulable`。
     延伸阅读：[安全地清空一个节点](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/safely-drain-node/)
-earlierGoals:
-  1:
-    - ready
-    - id: nobody-forgotten
-      cel: 'nodes.all(n, !n.spec.unschedulable)'
-      en: Every node is back to normal
-      zh: 所有节点都恢复正常

@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: scheduling
 difficulty: intermediate
 requires: [a-new-coat-of-paint]
@@ -73,5 +72,3 @@ mended:
     Pod 的**资源请求**太高了。调度器计算的是节点上各个 Pod 的请求量之和，而不是实际用量，所以空闲的节点也可能已经满了。
     线索是 Pod 事件里的 `Insufficient cpu`。`kubectl describe node` 会显示已经预留了多少。
     延伸阅读：[为 Pod 和容器管理资源](https://kubernetes.io/zh-cn/docs/concepts/configuration/manage-resources-containers/)
-earlierGoals:
-  1: [ready]

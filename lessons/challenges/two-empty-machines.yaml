@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: scheduling
 difficulty: intermediate
 requires: [pull-the-plug]
@@ -89,5 +88,3 @@ mended:
     两个工作节点都有**污点** `team=blue:NoSchedule`，而 Pod 没有相应的**容忍度**。控制平面节点也有一个污点，所以你的 Pod 不会在那里运行。
     线索是 Pod 事件里的 `untolerated taint`。`kubectl describe node` 会列出节点的污点。
     延伸阅读：[污点和容忍度](https://kubernetes.io/zh-cn/docs/concepts/scheduling-eviction/taint-and-toleration/)
-earlierGoals:
-  1: [ready]

@@ -1,6 +1,5 @@
 minutes: 4
 version: 1.37
-earlierVersions: [1.33]
 topic: workloads
 difficulty: beginner
 requires: [your-first-pod]
@@ -70,5 +69,3 @@ mended:
     原因是缺少必需的**容器环境变量**：没有 `POSTGRES_PASSWORD`，这个镜像就会退出。kubelet 不断重启它，间隔越来越长，这种状态叫 `CrashLoopBackOff`。
     容器不停重启时，先看 `kubectl logs`。在生产环境中，密码应该放在 **Secret** 里，而不是写在 Deployment 里。
     延伸阅读：[为容器设置环境变量](https://kubernetes.io/zh-cn/docs/tasks/inject-data-application/define-environment-variable-container/)
-earlierGoals:
-  1: [runs]

@@ -1,6 +1,5 @@
 minutes: 6
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 topic: workloads
 difficulty: intermediate
 requires: [security-contexts]
@@ -71,7 +70,3 @@ mended:
     新的 Pod 模板添加了 **Linux 权能** `NET_ADMIN`，而命名空间强制执行 **Pod 安全性标准**的 `baseline` 级别，所以 API 服务器拒绝了每一个新 Pod。对 Deployment 本身，它只给出警告就接受了。
     Pod 没有出现时，请查看它的 ReplicaSet 的事件。
     延伸阅读：[Pod 安全性准入](https://kubernetes.io/zh-cn/docs/concepts/security/pod-security-admission/)
-earlierGoals:
-  1:
-    - updated
-    - house-rules: {are: 'ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] in ["baseline", "restricted"]'}

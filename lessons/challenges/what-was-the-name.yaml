@@ -1,6 +1,5 @@
 minutes: 5
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: intermediate
 requires: [nobody-lives-here]
@@ -67,5 +66,3 @@ mended:
     **集群 DNS** 停止了工作，因为 CoreDNS 被缩容到了零个副本。期望的副本数就是零，所以 Kubernetes 没有报任何错。
     Service 用 IP 地址能访问、用名字却不行时，请检查 DNS：`kubectl get pods -n kube-system -l k8s-app=kube-dns`。
     延伸阅读：[调试 DNS 问题](https://kubernetes.io/zh-cn/docs/tasks/administer-cluster/dns-debugging-resolution/)
-earlierGoals:
-  1: [visited]

@@ -1,6 +1,5 @@
 minutes: 7
 version: 1.37
-earlierVersions: [1.33]
 topic: networking
 difficulty: advanced
 requires: [exec-and-debug, one-node-cluster]
@@ -78,5 +77,3 @@ mended:
     程序只监听了回环地址 `127.0.0.1`。**Service** 把连接转发到 Pod 的 IP 地址，而那里没有程序在监听。`kubectl port-forward` 是从 Pod 的网络内部发起连接的，所以掩盖了这个问题。
     很多开发用的服务器默认使用这个地址。在容器里，应当监听 `0.0.0.0`。
     延伸阅读：[调试 Service](https://kubernetes.io/zh-cn/docs/tasks/debug/debug-application/debug-service/)
-earlierGoals:
-  1: [visited, runs]

@@ -6,7 +6,7 @@ difficulty: beginner
 bullets: [K1.1, K1.4]
 teaches: [cluster, node, container, image, kubectl]
 curriculum: {KCNA: [kubernetes-fundamentals]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {}
 steps:
   - id: list-the-nodes
@@ -61,10 +61,6 @@ steps:
       - id: no-image
         when: '!("cache" in po) && typed.exists(t, t.matches("kubectl +run +cache") && !t.matches(" --image(=| +)[A-Za-z]"))'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: cache-runs
-          cel: 'po["cache"].spec.containers[0].image.matches("(^|/)redis(:|$)") && po["cache"].status.containerStatuses.exists(c, c.ready)'
 solutions:
   as-written:
     list-the-nodes: ['kubectl get nodes']

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   files: [web.yaml]
 pane: application
@@ -133,18 +132,6 @@ steps:
       - id: node-port-taken
         when: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Service" && d.spec.ports.exists(p, p.nodePort == 30080))'
     wait: 30s
-    earlierGoals:
-      1:
-        - id: written
-          cel: '["Deployment", "Service"].all(k, fromYaml(files["blog.yaml"]).exists(d, d.kind == k && d.metadata.name == "blog"))'
-        - id: blog-runs
-          cel: >-
-            deploy["blog"].spec.replicas == 2 && deploy["blog"].status.readyReplicas == 2
-            && deploy["blog"].spec.template.metadata.labels["app"] == "blog"
-            && deploy["blog"].spec.template.spec.containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$"))
-        - id: blog-exposed
-          cel: 'svc["blog"].spec.ports.exists(p, p.nodePort == 30081)'
-        - blog-opened
 solutions:
   in-the-editor:
     apply-a-manifest: ['kubectl apply -f web.yaml']

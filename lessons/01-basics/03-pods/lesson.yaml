@@ -7,7 +7,7 @@ difficulty: beginner
 bullets: [K1.1, K1.4, K3.2, D3.4]
 teaches: [pod, container.restart, pod.pause-container]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {}
 names:
   # The Pod that the learner started, whatever its name is.
@@ -150,14 +150,6 @@ steps:
           po["orders"].spec.containers[0].env.exists(o, o.name == e.name && o.value == e.value))))
           && pods.all(p, !has(p.metadata.deletionTimestamp))
     wait: 40s
-    earlierGoals:
-      1:
-        - id: file-is-fixed
-          cel: 'fromYaml(files["orders.yaml"]).exists(d, d.spec.containers.exists(c, c.image.matches("(^|/)mysql:8[.]4$") && c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD" && e.value == "practice")))'
-        - id: orders-runs
-          cel: >-
-            po["orders"].spec.containers.exists(c, c.image.matches("(^|/)mysql:8[.]4$") && c.env.exists(e, e.name == "MYSQL_ROOT_PASSWORD" && e.value == "practice"))
-            && po["orders"].status.containerStatuses.all(c, c.ready) && size(po["orders"].status.containerStatuses) > 0
 solutions:
   with-the-hand:
     ask-for-one: ['kubectl run web --image=nginx']

@@ -7,7 +7,7 @@ difficulty: beginner
 bullets: [K1.1, A3.4]
 teaches: [label, selector, owner-reference]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   one: 'pods'
@@ -158,16 +158,6 @@ steps:
       - id: still-selected
         when: 'size(faulty.metadata.ownerReferences) == 0 && selects(deploy["shop"].spec.selector, faulty) && selects(svc["shop"].spec.selector, faulty)'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: selects-the-shop
-          cel: >-
-            svc["shop"].spec.selector == start.deploy["shop"].spec.selector.matchLabels
-            && fromYaml(files["shop-service.yaml"]).exists(d, d.spec.selector.app == "shop" && d.spec.selector.env == "prod")
-        - id: faulty-is-isolated
-          cel: >-
-            pods.exists(p, p.metadata.uid == start.faulty.metadata.uid && size(p.metadata.ownerReferences) == 0 && !has(p.metadata.deletionTimestamp))
-            && deploy["shop"].status.readyReplicas == 2
 solutions:
   as-written:
     set-one-adrift: ['kubectl label pod {one} app=adrift --overwrite']

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup: {apply: [day.yaml], until: 'rs["day"].status.readyReplicas == 3'}
 names:
   one: 'pods'
@@ -183,14 +182,6 @@ steps:
       - id: command-replaced
         when: 'size(commandOf(deploy["blog"])) > 0 && !commandOf(deploy["blog"]).exists(w, w.contains("nginx"))'
     wait: 30s
-    earlierGoals:
-      1:
-        - id: four-replicas
-          cel: 'deploy["blog"].spec.replicas == 4 && deploy["blog"].status.readyReplicas == 4 && deploy["blog"].spec.template.spec.containers[0].image == "nginx:1.31"'
-        - id: every-pod-labelled
-          cel: 'deploy["blog"].spec.template.metadata.labels["team"] == "news" && pods.filter(p, "team" in p.metadata.labels && p.metadata.labels["team"] == "news").size() >= 4'
-        - id: in-the-manifest
-          cel: 'fromYaml(files["blog.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "blog" && d.spec.replicas == 4 && d.spec.template.metadata.labels["team"] == "news" && d.spec.template.spec.containers[0].image == "nginx:1.31" && (!("blog" in deploy) || d.spec.selector.matchLabels == deploy["blog"].spec.selector.matchLabels))'
 solutions:
   as-written:
     one-more: ['kubectl run extra --image=nginx:1.30 --labels=app=web']

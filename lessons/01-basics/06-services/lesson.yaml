@@ -7,7 +7,7 @@ bullets: [K2.1, D5.2, A2.5, A5.3]
 requires: [one-too-many]
 teaches: [service.cluster-ip, service.node-port, service.endpoints]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   door: 'services.filter(s, s.metadata.name != "kubernetes")'
@@ -132,15 +132,6 @@ steps:
       - id: wrong-node-port
         when: 'svc["shop"].spec.ports.all(p, p.nodePort != 30080)'
     wait: 30s
-    earlierGoals:
-      1:
-        - id: shop-runs
-          cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image == "gcr.io/kuar-demo/kuard-amd64:green"'
-        - id: ports-are-right
-          cel: 'svc["shop"].spec.type == "NodePort" && svc["shop"].spec.ports.exists(p, p.port == 80 && p.nodePort == 30080) && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "shop" && size(e.endpoints) > 0 && e.ports.exists(p, p.port == 8080))'
-        - id: in-the-manifest
-          cel: '["Deployment", "Service"].all(k, fromYaml(files["shop.yaml"]).exists(d, d.kind == k && d.metadata.name == "shop"))'
-        - seen-in-the-browser
 solutions:
   as-written:
     an-address-that-stays: ['kubectl expose deployment web --port=80']

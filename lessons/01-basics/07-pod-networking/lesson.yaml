@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   apply: [web.yaml, toolbox.yaml]
   until: 'deploy["web"].status.readyReplicas == 4 && po["toolbox"].status.phase == "Running"'
@@ -161,16 +160,6 @@ steps:
       - id: command-replaced
         when: 'size(commandOf(deploy["report"])) > 0 && !commandOf(deploy["report"]).exists(w, w.contains("nginx"))'
     wait: 60s
-    earlierGoals:
-      1:
-        - id: report-is-managed
-          cel: 'deploy["report"].spec.replicas == 1 && deploy["report"].status.readyReplicas == 1 && deploy["report"].spec.template.spec.containers[0].image == "nginx:1.30" && fromYaml(files["report.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "report")'
-        - id: node-is-drained
-          cel: 'no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
-        - id: web-serves
-          cel: 'deploy["web"].status.readyReplicas >= 4'
-        - id: never-stranded
-          never: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.status.conditions.exists(c, c.reason == "Unschedulable"))'
 solutions:
   by-hand:
     say-hello: ['kubectl exec toolbox -- ping -c 2 {far}', {answer: read-the-ttl, type: 62}]

@@ -7,7 +7,7 @@ bullets: [K3.1, D1.2, D2.2, A3.1]
 requires: [cut-off]
 teaches: [deployment.rolling-update, deployment.rollback]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-deployment], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   # The image that the Deployment wants, and how many Pods are ready to serve.
@@ -103,11 +103,6 @@ steps:
       - {id: one-before, when: 'wanted.contains("gren")'}
       - {id: forgot-it-all, when: '!("web" in deploy) || deploy["web"].metadata.uid != start.deploy["web"].metadata.uid'}
     wait: 60s
-    earlierGoals:
-      1:
-        - id: blue-again
-          cel: 'wanted.contains("blue") && serving == 5 && pods.all(p, has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.contains("blue"))'
-        - never-fewer
   - id: tidy-up
     predict:
       id: how-much-history
@@ -155,16 +150,6 @@ steps:
       - id: both-are-zero
         when: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && string(d.spec.strategy.rollingUpdate.maxSurge) == "0" && string(d.spec.strategy.rollingUpdate.maxUnavailable) == "0") && typed.exists(t, t.contains("apply"))'
     wait: 60s
-    earlierGoals:
-      1:
-        - id: green-is-out
-          cel: 'deploy["shop"].status.readyReplicas >= 3 && pods.all(p, !p.metadata.name.startsWith("shop-") || has(p.metadata.deletionTimestamp) || p.spec.containers[0].image.endsWith(":green"))'
-        - id: never-fewer
-          always: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp) && p.status.containerStatuses.exists(c, c.ready)).size() >= 3'
-        - id: in-the-manifest
-          # Without maxUnavailable, the default of 25% applies. Up to 33% of three Pods rounds down to 0.
-          cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.spec.template.spec.containers[0].image.endsWith(":green") && (!has(d.spec.strategy) || !has(d.spec.strategy.rollingUpdate) || !has(d.spec.strategy.rollingUpdate.maxUnavailable) || string(d.spec.strategy.rollingUpdate.maxUnavailable).matches("^(0|([12]?[0-9]|3[0-3])%)$")))'
-        - seen-in-the-browser
 solutions:
   as-written:
     another-colour:

@@ -7,7 +7,7 @@ bullets: [A2.1, A3.4]
 requires: [a-new-coat-of-paint]
 teaches: [node.failure, pod.eviction]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling, troubleshooting]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 3'}
 names:
   dead: 'nodes.filter(n, !machines[n.metadata.name].isOn)'
@@ -140,15 +140,6 @@ steps:
       - id: tested-too-early
         when: 'pods.exists(p, !machines[p.spec.nodeName].isOn && !has(p.metadata.deletionTimestamp) && p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 300))'
     wait: 2m
-    earlierGoals:
-      1:
-        - id: in-the-manifest
-          cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.spec.template.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30))'
-        - id: evicted-sooner
-          eventually: 'pods.exists(p, p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 30) && p.status.conditions.exists(c, c.reason == "DeletionByTaintManager"))'
-        - id: replaced
-          needs: [evicted-sooner]
-          cel: 'pods.filter(p, p.metadata.name.startsWith("shop-") && !has(p.metadata.deletionTimestamp) && machines[p.spec.nodeName].isOn && p.status.containerStatuses.exists(c, c.ready)).size() >= 2'
 solutions:
   patient:
     lights-out: [{do: power-off, machine: worker-1}]

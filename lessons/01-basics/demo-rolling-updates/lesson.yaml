@@ -8,7 +8,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28', '1.81': '1.82'}}]
 setup:
   apply: [web.yaml]
   run: ['kubectl expose deployment web --port=80']

@@ -7,7 +7,7 @@ requires: [your-first-pod]
 teaches: [container.kernel, container.process, container.cgroup]
 curriculum: {KCNA: [kubernetes-fundamentals]}
 bullets: [K1.4]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [distributions.yaml]
   until: 'size(pods) == 3 && pods.all(p, p.status.phase == "Running")'
@@ -71,12 +71,6 @@ steps:
       - id: replace-the-pod
         when: 'files["toolbox.yaml"].contains("command") && typed.exists(t, t.contains("apply")) && po["toolbox"].metadata.uid == start.po["toolbox"].metadata.uid && !typed.exists(t, t.contains("delete"))'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: stays-running
-          cel: 'po["toolbox"].spec.containers[0].image.contains("debian") && po["toolbox"].status.containerStatuses.exists(c, c.ready)'
-          holdFor: 5s
-        - is-limited
 solutions:
   as-written:
     look-at-a-vm: [{answer: kernel-version, type: 6.8.0-60-generic}]

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   files:
     - {path: site/index.html, from: index.html}
@@ -115,14 +114,6 @@ steps:
       - {id: price-not-pushed, when: 'po["price"].status.containerStatuses[0].state.waiting.reason.contains("Image")'}
     diagram: {show: image-layers}
     wait: 15s
-    earlierGoals:
-      1:
-        - {id: price-built, cel: 'builds.exists(b, b.names.exists(n, n.startsWith("learner/price:")) && b.instructions.exists(i, i.matches("(?i)^(COPY|ADD) ")))'}
-        - id: pod-completed
-          cel: 'po["price"].status.phase == "Succeeded" && po["price"].spec.containers[0].image.contains("learner/price") && po["price"].spec.containers[0].args == ["dollars"] && po["price"].spec.containers[0].command == []'
-        - id: price-printed
-          needs: [pod-completed]
-          answer: {type: text, cel: 'answer.matches("(?i)3 +dollars")'}
 solutions:
   with-sh:
     build-an-image: &build ['docker build -t learner/site:v1 site']

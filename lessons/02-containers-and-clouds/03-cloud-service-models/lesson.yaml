@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.03': '1.72'}}]
 setup:
   run: ['ssh worker-1 sudo systemctl stop kubelet']
   until: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status != "True")'
@@ -79,12 +78,6 @@ steps:
       - id: kubelet-is-fine
         when: 'typed.exists(t, t.matches("start kubelet")) && machines["worker-2"].units["containerd"] != "active"'
     wait: 30s
-    earlierGoals:
-      1:
-        - nodes-ready
-        - id: blog-runs
-          assert: {kind: Deployment, metadata: {name: blog}, spec: {template: {spec: {containers: [{image: 'nginx:1.30'}]}}}, status: {readyReplicas: 2}}
-        - file-fixed
 solutions:
   as-written:
     repair-your-vm: ['ssh worker-1 sudo systemctl start kubelet']

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   files: [start.sh]
   run:
@@ -136,12 +135,6 @@ steps:
       - id: command-replaced
         when: 'size(commandOf(deploy["shop"])) > 0 && !commandOf(deploy["shop"]).exists(w, w.contains("nginx"))'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: same-in-kubernetes
-          cel: 'deploy["shop"].spec.replicas == 2 && deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.spec.containers[0].image.contains("nginx:1.31")'
-        - {id: gone-from-swarm, cel: 'shopTasks == 0 && tasks >= 3', holdFor: 10s}
-        - no-gap
 solutions:
   as-written:
     run-with-docker: ['sh start.sh']

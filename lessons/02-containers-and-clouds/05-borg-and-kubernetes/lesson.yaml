@@ -7,7 +7,7 @@ bullets: [K1.1]
 requires: [pull-the-plug, containers-and-vms]
 teaches: [borg, api.watch, node.communication]
 curriculum: {KCNA: [kubernetes-fundamentals]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=4'
@@ -78,8 +78,6 @@ steps:
       - {id: wrong-direction, when: '!firstIsReady && typed.exists(t, t.matches("-D INPUT.*6443")) && !typed.exists(t, t.contains("OUTPUT"))'}
       - {id: kubelet-is-fine, when: '!firstIsReady && typed.exists(t, t.matches("restart kubelet")) && !typed.exists(t, t.contains("OUTPUT"))'}
     wait: 30s
-    earlierGoals:
-      1: [worker-1-ready, orders]
 solutions:
   by-rule:
     ideas-from-borg: ['kubectl get pods -o wide', {answer: addresses, type: 2}]

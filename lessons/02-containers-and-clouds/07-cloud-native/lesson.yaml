@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {}
 names:
   served: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "shop").map(e, e.endpoints.filter(p, p.conditions.ready).size())'
@@ -84,14 +83,6 @@ steps:
       - {id: labels-differ, when: 'deploy["shop"].status.readyReplicas == 3 && served == 1 && !selects(svc["shop"].spec.selector, deploy["shop"].spec.template)'}
       - {id: deleted-too-early, when: '!("shop" in svc) || served == 0'}
     wait: 20s
-    earlierGoals:
-      1:
-        - id: in-a-manifest
-          cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.metadata.name == "shop" && d.spec.replicas == 3)'
-        - id: three-replicas
-          cel: 'deploy["shop"].status.readyReplicas == 3 && deploy["shop"].spec.template.spec.containers[0].image == "gcr.io/kuar-demo/kuard-amd64:green" && served >= 3'
-        - old-pod-is-gone
-        - always-served
 solutions:
   written:
     many-projects: [{answer: etcd-version, type: 3.7.0-0}]

@@ -11,7 +11,6 @@ world:
   name: one-node
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   run:
     - 'mkdir team'

@@ -11,7 +11,6 @@ world:
   name: minikube
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {}
 steps:
   - id: start-the-cluster
@@ -96,12 +95,6 @@ steps:
           svc["demo"].spec.type == "ClusterIP" && typed.exists(t, t.matches("^(curl|wget) .*(minikube ip|192.168.49.2)"))
           && !typed.exists(t, t.matches("minikube +(service|tunnel)|port-forward"))
     wait: 10s
-    earlierGoals:
-      1:
-        - new-cluster
-        - {id: demo-runs, assert: {kind: Deployment, metadata: {name: demo}, spec: {template: {spec: {containers: [{image: 'httpd:2.4'}]}}}, status: {readyReplicas: 1}}}
-        - id: demo-answers
-          eventually: '"demo" in svc && requests.exists(r, r.from == "laptop" && r.status == 200 && (r.service == "demo" || r.body.contains("It works")))'
 solutions:
   as-written:
     start-the-cluster: ['minikube start', {answer: server-address, type: 'https://192.168.49.2:8443'}]

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   run:
     - 'kubectl create namespace shop'
@@ -91,13 +90,6 @@ steps:
       - id: no-namespace-yet
         when: '!("marketing" in ns) && typed.exists(t, t.contains("apply")) && files["blog.yaml"].contains("marketing")'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: blog-runs
-          assert: {kind: Deployment, metadata: {name: blog, namespace: marketing}, status: {readyReplicas: 2}}
-        - service-finds-it
-        - in-the-manifest
-        - default-is-clean
 solutions:
   as-written:
     find-a-pod: ['kubectl get pods -A', {answer: which-namespace, type: finance}]

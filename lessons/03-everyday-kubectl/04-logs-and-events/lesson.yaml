@@ -7,7 +7,7 @@ requires: [namespaces]
 teaches: [logs.selector, logs.previous, logs.stdout, events.list]
 curriculum: {KCNA: [cloud-native-application-delivery], CKAD: [application-observability-and-maintenance], CKA: [troubleshooting]}
 bullets: [K3.2, D3.4, A2.4]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=3'
@@ -96,17 +96,6 @@ steps:
       - {id: nothing-found, when: 'files["errors.txt"] == ""'}
       - {id: not-filtered, when: 'files["errors.txt"].contains("INFO")'}
     wait: 15s
-    earlierGoals:
-      1:
-        - id: logs-to-stdout
-          cel: >-
-            containers.filter(c, c.namespace == "finance" && c.name == "billing"
-            && (!("/tmp/billing.log" in c.files) && (!("LOG_FILE" in c.env) || c.env["LOG_FILE"].matches("^/(tmp/billing.log|dev/std(out|err)|(dev|proc/(1|self))/fd/[12])$"))
-            || allPods.exists(p, p.metadata.name == c.pod && p.spec.containers[0].command.exists(a, a.matches("\\b(tee|tail) "))))).size() >= 2
-        - id: errors-saved
-          cel: >-
-            !files["errors.txt"].contains("INFO") && allPods.filter(p, p.metadata.namespace == "finance"
-            && files["errors.txt"].contains("ERROR " + p.metadata.name)).size() >= 2
 solutions:
   as-written:
     log-of-a-deployment: ['kubectl logs deployment/web > web.log']

@@ -7,7 +7,7 @@ requires: [logs-and-events]
 teaches: [kubectl.exec, debug.ephemeral-container, debug.node]
 curriculum: {KCNA: [cloud-native-application-delivery], CKAD: [application-observability-and-maintenance]}
 bullets: [K3.2, D3.5]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [pods.yaml]
   run: ['rm pods.yaml']
@@ -84,12 +84,6 @@ steps:
       - {id: no-tools, when: 'typed.exists(t, t.matches("exec (-\\w+ )*(pod/)?monitor")) && size(po["monitor"].spec.ephemeralContainers) == 0'}
       - {id: wrong-field, when: 'svc["status"].spec.ports.all(p, p.port != 80)'}
     wait: 15s
-    earlierGoals:
-      1:
-        - inspected
-        - file-fixed
-        - id: service-answers
-          cel: 'requests.exists(r, r.service == "status" && r.status == 200)'
 solutions:
   as-written:
     open-a-shell: ["kubectl exec web -- sh -c 'echo closed > /usr/share/nginx/html/index.html'"]

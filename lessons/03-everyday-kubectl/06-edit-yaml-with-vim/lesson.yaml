@@ -9,7 +9,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   apply: [web.yaml]
   until: 'isReady(deploy["web"], 1)'

@@ -7,7 +7,7 @@ bullets: [D4.5, A3.2]
 requires: [exec-and-debug]
 teaches: [configmap, configmap.env, configmap.volume, configmap.updates]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [shop.yaml]
   until: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.reason == "CreateContainerConfigError"))'
@@ -96,17 +96,6 @@ steps:
       - id: literal-value
         when: 'envSourcesOf(deploy["blog"])["LANGUAGE"] == "literal"'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: language-set
-          cel: >-
-            containers.exists(c, c.labels["app"] == "blog" && c.env["LANGUAGE"] == "fr")
-            && deploy["blog"].spec.template.spec.containers.exists(c, c.env.exists(e, e.name == "LANGUAGE" && e.valueFrom.configMapKeyRef.name == "blog")
-            || c.env.all(e, e.name != "LANGUAGE") && c.envFrom.exists(e, e.configMapRef.name == "blog"))
-        - id: page-mounted
-          cel: >-
-            containers.exists(c, c.labels["app"] == "blog" && c.files["/usr/share/nginx/html/index.html"].trim() == files["index.html"].trim())
-            && deploy["blog"].spec.template.spec.volumes.exists(v, v.configMap.name == "blog-page")
 solutions:
   as-taught:
     create-a-configmap: ['kubectl create configmap shop --from-literal=greeting=hello']

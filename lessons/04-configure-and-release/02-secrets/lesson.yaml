@@ -7,7 +7,7 @@ bullets: [K2.2, D4.6, A3.2]
 requires: [configmaps]
 teaches: [secret, secret.base64, secret.encryption-at-rest]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-environment-configuration-and-security], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [db.yaml]
   run: ['kubectl create secret generic mail --from-literal=user=postmaster --from-literal=password=maple-river-7']
@@ -99,18 +99,6 @@ steps:
       - id: in-a-configmap
         when: 'allConfigmaps.exists(m, m.data.exists(k, m.data[k].matches("maple-river-7|practice-key-5f1c")))'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: password-from-secret
-          cel: >-
-            containers.exists(c, c.namespace == "marketing" && c.name == "news" && c.env["MAIL_PASSWORD"] == "maple-river-7")
-            && allDeployments.exists(d, d.metadata.namespace == "marketing" && d.spec.template.spec.containers.exists(c,
-            c.env.exists(e, e.name == "MAIL_PASSWORD" && has(e.valueFrom.secretKeyRef))
-            || c.env.all(e, e.name != "MAIL_PASSWORD") && c.envFrom.exists(e, has(e.secretRef))))
-        - id: key-from-secret
-          cel: >-
-            containers.exists(c, c.namespace == "marketing" && c.name == "news" && c.files["/etc/keys/signing.key"].trim() == files["signing.key"].trim())
-            && allDeployments.exists(d, d.metadata.namespace == "marketing" && d.spec.template.spec.volumes.exists(v, has(v.secret) || v.projected.sources.exists(s, has(s.secret))))
 solutions:
   as-taught:
     create-a-secret: ['kubectl create secret generic db --from-literal=password=tulip-42']

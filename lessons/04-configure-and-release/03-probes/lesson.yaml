@@ -7,7 +7,7 @@ bullets: [D3.2, A3.4]
 requires: [exec-and-debug]
 teaches: [probe.readiness, probe.liveness, probe.startup]
 curriculum: {CKAD: [application-observability-and-maintenance], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [web.yaml]
   run: ['kubectl expose deployment web --port=80']
@@ -105,21 +105,6 @@ steps:
           has(p.httpGet) && !(string(p.httpGet.port) in ["8080"] + c.ports.map(n, n.name))))
     diagram: {show: probes, of: deploy/api}
     wait: 45s
-    earlierGoals:
-      1:
-        - id: no-traffic
-          cel: 'deploy["api"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path == "/ready" && string(c.readinessProbe.httpGet.port) in ["8080"] + c.ports.map(p, p.name))'
-        - id: restart-when-stuck
-          cel: >-
-            deploy["api"].spec.template.spec.containers.exists(c, c.livenessProbe.httpGet.path == "/healthy"
-            && string(c.livenessProbe.httpGet.port) in ["8080"] + c.ports.map(p, p.name)
-            && c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold <= 20)
-        - id: time-to-start
-          cel: >-
-            pods.exists(p, p.status.containerStatuses.exists(c, c.name == "api" && c.ready) && p.spec.containers.exists(c,
-            has(c.startupProbe) && (!has(c.startupProbe.httpGet) || c.startupProbe.httpGet.path != "/ready")
-            && c.startupProbe.initialDelaySeconds + c.startupProbe.periodSeconds * c.startupProbe.failureThreshold >= 120
-            || !has(c.startupProbe) && has(c.livenessProbe) && c.livenessProbe.initialDelaySeconds >= 120))
 solutions:
   as-taught:
     readiness: ['kubectl exec deploy/web -- rm /usr/share/nginx/html/index.html']

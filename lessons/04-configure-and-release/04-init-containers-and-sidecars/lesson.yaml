@@ -7,7 +7,7 @@ bullets: [D1.3, D1.4]
 requires: [configmaps]
 teaches: [pod.init-container, pod.sidecar, volume.empty-dir]
 curriculum: {CKAD: [application-design-and-build]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {files: [web.yaml]}
 steps:
   - id: prepare-a-page
@@ -89,18 +89,6 @@ steps:
           && (deploy["shop"].spec.template.spec.initContainers + deploy["shop"].spec.template.spec.containers).exists(c, c.volumeMounts.all(m, !m.mountPath.startsWith("/data")))
       - {id: never-finishes, when: 'deploy["shop"].spec.template.spec.initContainers.exists(c, c.name == "logs" && !has(c.restartPolicy))'}
     wait: 25s
-    earlierGoals:
-      1:
-        - id: prices-downloaded
-          cel: >-
-            pods.exists(p, p.status.initContainerStatuses.exists(s, s.name == "download" && s.state.terminated.reason == "Completed")
-            && p.spec.initContainers.exists(c, c.name == "download" && !has(c.restartPolicy))
-            && containers.exists(c, c.pod == p.metadata.name && c.name == "shop" && c.files["/data/prices.txt"].contains("coffee")))
-        - id: log-followed
-          cel: >-
-            deploy["shop"].spec.template.spec.initContainers.exists(c, c.name == "logs" && c.restartPolicy == "Always"
-            && (c.command + c.args).exists(w, w.contains("tail")) && (c.command + c.args).exists(w, w.contains("/data/shop.log")))
-            && containers.exists(c, c.name == "logs" && c.files["/data/shop.log"].contains("order"))
 solutions:
   as-taught:
     prepare-a-page: ['kubectl apply -f web.yaml', 'kubectl get pods -w  # ^C after 20s']

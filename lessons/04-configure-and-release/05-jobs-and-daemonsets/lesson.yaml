@@ -7,7 +7,7 @@ bullets: [D1.2, A3.4]
 requires: [init-containers-and-sidecars]
 teaches: [job, job.backoff-limit, cronjob, daemonset]
 curriculum: {CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {files: [resize.yaml]}
 pane: application
 steps:
@@ -96,19 +96,6 @@ steps:
       - id: split-script
         when: 'commandOf(cj["backup"]).join(",").matches(",-[a-z]*c,[a-z/]*echo$")'
     wait: 15s
-    earlierGoals:
-      1:
-        - id: backup-scheduled
-          cel: >-
-            cronjobs.exists(c, c.metadata.name == "backup" && c.spec.schedule.matches("^ *30 +0?2( +[*?]){3} *$") && !c.spec.suspend
-            && c.spec.concurrencyPolicy in ["Forbid", "Replace"] && c.spec.jobTemplate.spec.backoffLimit == 1
-            && c.spec.jobTemplate.spec.template.spec.containers.exists(k, k.image == "busybox:1.36" && (k.command + k.args).exists(w, w.contains("saved"))))
-        - id: backup-tested
-          cel: 'jobs.exists(j, j.metadata.name == "backup-test" && j.status.succeeded > 0 && j.metadata.ownerReferences.exists(o, o.name == "backup"))'
-        - id: monitor-everywhere
-          cel: >-
-            ds["monitor"].status.numberReady == 3 && size(no["control-plane"].spec.taints) > 0
-            && size(pods.filter(p, p.spec.containers[0].name == "monitor" && !has(p.metadata.deletionTimestamp))) == 3
 solutions:
   as-taught:
     run-a-job: ['kubectl apply -f resize.yaml', 'kubectl get pods -w  # ^C after 15s']

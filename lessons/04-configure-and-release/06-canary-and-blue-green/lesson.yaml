@@ -7,7 +7,7 @@ bullets: [K3.1, D2.1]
 requires: [probes]
 teaches: [release.canary, release.blue-green]
 curriculum: {KCNA: [cloud-native-application-delivery], CKAD: [application-deployment]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [shop-v1.yaml]
   files: [shop-v2.yaml]
@@ -107,19 +107,6 @@ steps:
           || selects(deploy["blog-v2"].spec.selector, deploy["blog-v1"].spec.template)
       - {id: wrong-total, when: 'deploy["blog-v2"].status.readyReplicas > 0 && deploy["blog-v1"].spec.replicas + deploy["blog-v2"].spec.replicas != 5'}
     wait: 15s
-    earlierGoals:
-      1:
-        - id: canary-runs
-          cel: >-
-            deploy["blog-v2"].status.readyReplicas > 0 && deploy["blog-v2"].spec.template.spec.containers[0].image == "gcr.io/google-samples/hello-app:2.0"
-            && ![["blog-v1", "blog-v2"], ["blog-v2", "blog-v1"]].exists(d, deploy[d[0]].spec.selector.matchLabels.all(k,
-            k in deploy[d[1]].spec.template.metadata.labels && deploy[d[1]].spec.template.metadata.labels[k] == deploy[d[0]].spec.selector.matchLabels[k]))
-        - id: one-in-five
-          cel: >-
-            deploy["blog-v1"].spec.template.spec.containers[0].image.endsWith(":1.0")
-            && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "blog"
-            && size(e.endpoints.filter(p, p.conditions.ready && p.targetRef.name.startsWith("blog-v1-"))) == 4
-            && size(e.endpoints.filter(p, p.conditions.ready && p.targetRef.name.startsWith("blog-v2-"))) == 1)
 solutions:
   as-taught:
     add-a-canary:

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   files: &base
     - {path: base/deployment.yaml, from: deployment.yaml}
@@ -110,16 +109,6 @@ steps:
           || fromYaml(files["base/kustomization.yaml"]) != fromYaml(start.files["base/kustomization.yaml"])
           || fromYaml(files["base/service.yaml"]) != fromYaml(start.files["base/service.yaml"])
     wait: 20s
-    earlierGoals:
-      1:
-        - id: from-an-overlay
-          cel: 'fromYaml(files["production/kustomization.yaml"]).exists(k, k.resources.exists(r, r.contains("../base"))) && production != null'
-        - id: three-pods
-          cel: 'production.spec.replicas == 3 && production.status.readyReplicas == 3 && production.spec.template.spec.containers[0].image == "nginx:1.31"'
-        - id: settings-merged
-          cel: 'containers.exists(c, c.namespace == "production" && c.env["CURRENCY"] == "USD" && c.env["GREETING"] == "hello" && !("DEBUG" in c.env))'
-        - id: base-unchanged
-          cel: 'files["base/deployment.yaml"] == start.files["base/deployment.yaml"] && files["base/kustomization.yaml"] == start.files["base/kustomization.yaml"]'
 solutions:
   with-a-patch:
     apply-a-folder: &first

@@ -7,11 +7,10 @@ requires: [configmaps, a-new-coat-of-paint]
 teaches: [helm.install, helm.values, helm.upgrade, helm.rollback]
 curriculum: {CKAD: [application-deployment], CKA: [cluster-architecture-installation-and-configuration]}
 bullets: [D2.3, A4.6]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {}
 names:
   # Sessions of the earlier editions have the charts nginx and apache.
-  catalog: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "catalog-apache")'
   site: 'deployments.filter(d, d.metadata.name in ["web-podinfo", "web-nginx"])'
   greeting: '"web-nginx" in cm ? cm["web-nginx"].data["index.html"] : envOf(site)["PODINFO_UI_MESSAGE"]'
   shop: 'allDeployments.filter(d, d.metadata.namespace == "shop" && d.metadata.name == "catalog-podinfo")'
@@ -25,11 +24,6 @@ steps:
     hints:
       - {id: two-versions}
     wait: 20s
-    earlierGoals:
-      1:
-        - {id: web-runs, cel: 'deploy["web-nginx"].status.readyReplicas > 0'}
-        - id: nginx-version
-          answer: {type: text, cel: 'answer.trim() == deploy["web-nginx"].metadata.labels["app.kubernetes.io/version"]'}
   - id: set-values
     setup:
       files: [values.yaml]
@@ -43,11 +37,6 @@ steps:
       - {id: look-at-the-top}
       - {id: unknown-key, when: 'size(secrets) > size(start.secrets) && !files["values.yaml"].matches("(^|\\n)replicaCount")'}
     wait: 30s
-    earlierGoals:
-      1:
-        - id: three-pods
-          cel: 'files["values.yaml"].contains("replicaCount") && deploy["web-nginx"].spec.replicas == 3 && deploy["web-nginx"].status.readyReplicas == 3'
-        - {id: says-welcome, cel: 'cm["web-nginx"].data["index.html"].contains("Welcome")'}
   - id: set-one-value
     setup:
       run: *repository
@@ -65,9 +54,6 @@ steps:
     hints:
       - {id: run-the-upgrade}
     wait: 10s
-    earlierGoals:
-      1:
-        - {id: says-sale, cel: 'cm["web-nginx"].data["index.html"].contains("Sale")', holdFor: 3s}
   - id: roll-back
     goals:
       - id: rolled-back
@@ -80,11 +66,6 @@ steps:
       - {id: scaled-by-hand, when: 'site.spec.replicas != start.site.spec.replicas && size(secrets) == size(start.secrets)'}
       - {id: too-far-back, when: '!("web-nginx" in cm) && !("PODINFO_UI_MESSAGE" in envOf(site))'}
     wait: 30s
-    earlierGoals:
-      1:
-        - id: rolled-back
-          cel: 'cm["web-nginx"].data["index.html"].contains("Welcome") && deploy["web-nginx"].spec.replicas == 3 && deploy["web-nginx"].status.readyReplicas == 3'
-        - current-revision
   - id: your-turn
     pane: nodes
     setup:
@@ -117,33 +98,6 @@ steps:
       - id: deleted-by-hand
         when: 'allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name.startsWith("demo-"))'
     wait: 40s
-    earlierGoals:
-      1:
-        - id: apache-upgraded
-          cel: 'catalog.metadata.labels["helm.sh/chart"] == "apache-11.2.14" && catalog.spec.template.spec.containers[0].image.endsWith(":2.4.62") && catalog.status.updatedReplicas == catalog.status.replicas && catalog.status.readyReplicas == catalog.spec.replicas'
-        - id: says-open
-          cel: 'allConfigmaps.exists(c, c.metadata.namespace == "shop" && c.data["index.html"].contains("Open"))'
-        - id: settings-kept
-          cel: 'catalog.spec.replicas == 2 && allServices.exists(s, s.metadata.namespace == "shop" && s.spec.type == "NodePort")'
-        - id: demo-removed
-          cel: '!allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")'
-      2:
-        - id: apache-upgraded
-          cel: >-
-            catalog.metadata.labels["helm.sh/chart"] == "apache-11.2.14" && containerOf(catalog).image.endsWith(":2.4.62") && isReady(catalog)
-            && catalog.metadata.uid == start.catalog.metadata.uid
-        - id: says-open
-          cel: 'podSpecOf(catalog).volumes.exists(v, allConfigmaps.byName("shop", v.configMap.name).data["index.html"].trim() == "<h1>Open</h1>")'
-        - id: settings-kept
-          # A change with kubectl after the upgrade is not in the release's values.
-          cel: >-
-            catalog.spec.replicas == 2 && changes(start.allServices.byName("shop", "catalog-apache"), ["metadata", "**.nodePort"]) == []
-            && [writes.filter(w, w.namespace == "shop" && w.name.contains("catalog-apache") || w.name.contains(".catalog."))].all(own,
-            size(own) == 0 || !own[size(own) - 1].reason.matches("^kubectl.* (scale|patch|edit) "))
-        - id: demo-removed
-          cel: >-
-            !allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-node")
-            && writes.exists(w, w.name.startsWith("sh.helm.release.v1.demo.") && !w.reason.startsWith("kubectl"))
 solutions:
   reuse-values:
     install-a-chart: &first

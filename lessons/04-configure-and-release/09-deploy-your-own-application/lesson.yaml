@@ -7,7 +7,7 @@ requires: [images-and-dockerfile, configmaps, probes]
 teaches: [application.deploy, image.stand-in]
 curriculum: {CKAD: [application-design-and-build, application-deployment]}
 bullets: [D1.1, D3.2]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files:
     - {path: shop/web/Dockerfile, from: web.Dockerfile}
@@ -133,14 +133,6 @@ steps:
           requests.exists(r, r.service == "orders" && r.status == 200)
           && deploy["orders"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path != "/ready")
     wait: 15s
-    earlierGoals:
-      1:
-        - id: orders-runs
-          cel: 'deploy["orders"].status.readyReplicas > 0 && deploy["orders"].spec.template.spec.containers[0].image == "jane/orders:2.1"'
-        - id: orders-answers
-          cel: 'requests.exists(r, r.service == "orders" && r.pod.startsWith("orders") && r.body.contains("CURRENCY=EUR"))'
-        - id: fits-the-program
-          cel: 'deploy["orders"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path == "/ready" && string(c.readinessProbe.httpGet.port) == "3000")'
 solutions:
   in-the-files:
     build-the-project: &build ['docker build -t learner/web:v1 shop/web; docker login -u learner -p secret; docker push learner/web:v1']

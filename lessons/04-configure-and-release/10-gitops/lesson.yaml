@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.31': '1.28'}}]
 setup:
   files: [sync.yaml]
   run:
@@ -98,13 +97,6 @@ steps:
       - id: sync-fails
         when: 'sync.status.conditions[0].status == "False"'
     wait: 40s
-    earlierGoals:
-      1:
-        - id: three-pods
-          cel: 'deploy["web"].spec.replicas == 3 && deploy["web"].status.readyReplicas == 3 && !(has(sync.spec.suspend) && sync.spec.suspend) && sync.status.conditions[0].status == "True"'
-          holdFor: 21s
-        - sale-removed
-        - prunes
 # After an attempt, the checker opens a new terminal. Without `cd`, the next one would need a new world.
 solutions:
   as-taught:

@@ -7,7 +7,7 @@ requires: [exec-and-debug]
 teaches: [dns.service-names, dns.search-domains, service.headless]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [A5.6, A2.5, D5.2]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [client.yaml]
   run:
@@ -99,12 +99,6 @@ steps:
         when: 'requests.exists(r, r.from.startsWith("checkout-") && r.host.startsWith("10.")) && deploy["checkout"].spec.template.spec.containers[0].command.exists(c, c.contains("//10."))'
       - {id: cache-has-a-cluster-ip, when: 'svc["cache"].spec.clusterIP != "None"'}
     wait: 15s
-    earlierGoals:
-      1:
-        - id: payments-answers
-          cel: 'requests.exists(r, r.from.startsWith("checkout-") && r.host.startsWith("payments") && r.namespace == "finance" && r.status == 200)'
-        - id: cache-is-headless
-          cel: 'svc["cache"].spec.clusterIP == "None" && svc["cache"].spec.ports.exists(p, p.port == 6379) && endpointslices.exists(e, e.metadata.labels["kubernetes.io/service-name"] == "cache" && size(e.endpoints) > 0 && e.endpoints.all(p, p.targetRef.name.startsWith("cache-")))'
 solutions:
   with-manifests:
     look-up-a-name:

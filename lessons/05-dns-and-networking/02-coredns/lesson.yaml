@@ -7,7 +7,7 @@ requires: [service-dns, configmaps]
 teaches: [coredns.corefile, coredns.query-log, coredns.hosts, coredns.repair]
 curriculum: {CKA: [services-and-networking, troubleshooting]}
 bullets: [A5.6, A2.5]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [client.yaml, coredns.yaml]
   until: 'po["client"].status.phase == "Running"'
@@ -102,11 +102,6 @@ steps:
       - {id: wrong-domain, when: 'server.status.readyReplicas > 0 && corefile.contains("cluster.locale")'}
       - {id: two-hosts-blocks, when: 'corefile.matches("(?s)\\n *hosts[ {].*\\n *hosts[ {]")'}
     wait: 15s
-    earlierGoals:
-      1:
-        - internet-names
-        - {id: service-names, cel: 'po["dns-test"].status.containerStatuses.exists(c, c.name == "services" && c.ready)'}
-        - company-names
 solutions:
   restart:
     find-the-server: &find ['kubectl get services -n kube-system', {answer: service-name, type: kube-dns}]

@@ -7,7 +7,7 @@ requires: [logs-and-events]
 teaches: [service.load-balancer, service.source-nat, service.external-traffic-policy, service.metallb]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [A5.3, D5.2]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files: [service.yaml]
   apply: [web.yaml]
@@ -155,10 +155,6 @@ steps:
       - id: not-announced
         when: 'size(custom["IPAddressPool"]) == 1 && requests.exists(r, r.status == 0) && custom["L2Advertisement"].all(a, a.spec.ipAddressPools == ["office"])'
     wait: 3s
-    earlierGoals:
-      1:
-        - {id: only-public, cel: 'custom["IPAddressPool"].map(p, p.metadata.name) == ["public"]'}
-        - new-address-loads
 solutions:
   with-manifests:
     ask-for-a-load-balancer: ['kubectl apply -f service.yaml', {wait: 5s}, 'kubectl get service web']

@@ -7,7 +7,7 @@ requires: [nodeport-and-loadbalancer, secrets]
 teaches: [ingress.controller, ingress.class, ingress.rules, ingress.tls]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [D5.3, A5.5]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files: [shop.yaml]
   run:
@@ -121,12 +121,6 @@ steps:
           blog.spec.rules.exists(r, r.http.paths.exists(p, p.path == "/" && p.pathType == "Exact"))
           && !has(blog.spec.defaultBackend) && !blog.spec.rules.exists(r, r.http.paths.exists(p, p.path == "/" && p.pathType != "Exact"))
     wait: 10s
-    earlierGoals:
-      1:
-        - id: has-the-certificate
-          cel: 'allIngresses.exists(i, i.metadata.name == "blog" && i.metadata.namespace == "blog" && i.spec.tls.exists(t, "blog.example.com" in t.hosts && t.secretName == "blog-tls")) && allSecrets.exists(s, s.metadata.name == "blog-tls" && s.metadata.namespace == "blog" && fromBase64(s.data["tls.crt"]) == files["blog.crt"])'
-        - blog-answers
-        - comments-answer
 solutions:
   with-manifests:
     install-a-controller: &install

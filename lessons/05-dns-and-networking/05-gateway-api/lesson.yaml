@@ -7,7 +7,7 @@ requires: [ingress]
 teaches: [gateway.class, gateway.listeners, gateway.routes, gateway.weights, gateway.reference-grant]
 curriculum: {CKAD: [application-deployment], CKA: [services-and-networking]}
 bullets: [A5.4, D2.1]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files: [ingress.yaml]
   run:
@@ -136,13 +136,6 @@ steps:
       - id: not-permitted
         when: 'requests.exists(r, r.status == 500) && custom["HTTPRoute"].exists(r, r.status.parents.exists(p, p.conditions.exists(c, c.reason == "RefNotPermitted")))'
     wait: 3s
-    earlierGoals:
-      1:
-        - id: route-is-valid
-          cel: 'custom["HTTPRoute"].exists(r, r.metadata.namespace == "blog" && "forms.example.com" in r.spec.hostnames && r.spec.rules.exists(u, u.backendRefs.exists(b, b.name == "forms")) && r.status.parents.exists(p, p.conditions.all(c, c.status == "True")))'
-        - id: only-that-service
-          cel: 'custom["ReferenceGrant"].exists(g, g.metadata.namespace == "tools") && custom["ReferenceGrant"].all(g, g.metadata.namespace != "tools" || g.spec.to.all(t, has(t.name) && t.name == "forms"))'
-        - forms-answers
 solutions:
   with-manifests:
     install: &install

@@ -7,7 +7,7 @@ requires: [service-dns]
 teaches: [network-policy.enforcement, network-policy.ingress, network-policy.egress, network-policy.selectors]
 curriculum: {KCNA: [container-orchestration], CKAD: [services-and-networking], CKA: [services-and-networking]}
 bullets: [D5.1, A5.2, K2.1]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files: [deny-all.yaml]
   apply: [clients.yaml]
@@ -130,15 +130,6 @@ steps:
       - id: every-pod
         when: 'allNetworkpolicies.exists(n, n.metadata.namespace == "shop" && selects(n.spec.podSelector, allPods.byName("shop", "web")))'
     wait: 12s
-    earlierGoals:
-      1:
-        - id: allowed-clients
-          cel: 'allPods.filter(p, p.metadata.name in ["web", "reports"] && p.status.containerStatuses.exists(c, c.ready)).size() == 2'
-        - id: blocked-clients
-          cel: 'allPods.filter(p, p.metadata.name in ["toolbox", "reports-copy"] && p.status.phase == "Running" && p.status.containerStatuses.all(c, !c.ready)).size() == 2'
-          holdFor: 4s
-        - id: one-port
-          cel: 'allNetworkpolicies.exists(n, n.metadata.namespace == "shop" && size(n.spec.ingress) > 0) && allNetworkpolicies.all(n, n.metadata.namespace != "shop" || n.spec.ingress.all(i, size(i.ports) > 0 && i.ports.all(p, has(p.port) && string(p.port) == "8080")))'
 solutions:
   one-policy:
     deny-everything: &deny ['kubectl apply -f deny-all.yaml', 'kubectl exec frontend -- curl -sS -m 3 api']

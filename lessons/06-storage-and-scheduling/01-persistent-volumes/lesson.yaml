@@ -7,7 +7,7 @@ requires: [init-containers-and-sidecars]
 teaches: [volume.host-path, volume.persistent-volume, volume.claim, volume.access-modes]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-design-and-build], CKA: [storage]}
 bullets: [K2.4, D1.4, A1.2, A1.3]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files:
     - notes.yaml
@@ -122,13 +122,6 @@ steps:
         when: 'pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.operator == "In" && "worker-1" in e.values))'
       - {id: volume-released, when: 'pv["shop-disk"].status.phase == "Released"'}
     wait: 30s
-    earlierGoals:
-      1:
-        - id: volume-exists
-          cel: 'pv["shop-disk"].spec.capacity["storage"] == "2Gi" && pv["shop-disk"].spec.storageClassName == "manual" && "ReadWriteOnce" in pv["shop-disk"].spec.accessModes && pv["shop-disk"].spec.nodeAffinity.required.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.values == ["worker-2"]))'
-        - shop-is-bound
-        - id: page-is-mounted
-          cel: 'containers.exists(c, c.labels["app"] == "shop" && c.files["/usr/share/nginx/html/index.html"].contains("shop") && po[c.pod].spec.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "shop"))'
 solutions:
   as-written:
     change-nodes: ['kubectl drain worker-1 --ignore-daemonsets']

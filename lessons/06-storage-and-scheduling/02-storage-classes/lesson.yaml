@@ -7,7 +7,7 @@ requires: [persistent-volumes]
 teaches: [storage-class.provisioning, storage-class.default, storage-class.binding-mode, volume.reclaim-policy]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-design-and-build], CKA: [storage]}
 bullets: [K2.4, A1.1, A1.2]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {files: [claim.yaml, notes.yaml]}
 steps:
   - id: install-a-provisioner
@@ -106,12 +106,6 @@ steps:
         when: 'pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Delete"'
       - {id: other-class, when: 'pvc["db"].spec.storageClassName == "local-path"'}
     wait: 30s
-    earlierGoals:
-      1:
-        - class-is-right
-        - only-default
-        - id: db-is-safe
-          cel: 'deploy["db"].status.readyReplicas == 1 && pvc["db"].spec.storageClassName == "keep" && pv[pvc["db"].spec.volumeName].spec.persistentVolumeReclaimPolicy == "Retain"'
 solutions:
   as-written:
     install-a-provisioner:

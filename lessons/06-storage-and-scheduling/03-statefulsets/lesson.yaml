@@ -7,7 +7,7 @@ requires: [storage-classes, service-dns]
 teaches: [stateful-set.identity, stateful-set.claim-template, stateful-set.order]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build], CKA: [workloads-and-scheduling]}
 bullets: [D1.2, D1.4, A3.4]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files: [cassandra.yaml]
   run:
@@ -104,18 +104,6 @@ steps:
       - id: no-class
         when: 'persistentvolumeclaims.exists(c, c.metadata.name == "data-redis-0" && (!has(c.spec.storageClassName) || c.spec.storageClassName != "local-path"))'
     wait: 25s
-    earlierGoals:
-      1:
-        - id: stateful-set-runs
-          cel: 'sts["redis"].spec.replicas == 2 && sts["redis"].status.readyReplicas == 2 && !("redis" in deploy)'
-        - id: own-storage
-          cel: >-
-            ["redis-0", "redis-1"].all(n, pvc["data-" + n].status.phase == "Bound" && pvc["data-" + n].spec.resources.requests["storage"] == "1Gi"
-            && po[n].spec.containers[0].volumeMounts.exists(m, m.name == "data" && m.mountPath in ["/data", "/data/"]))
-        - id: own-names
-          cel: >-
-            svc["store"].spec.clusterIP == "None" && endpointslices.exists(s, s.metadata.labels["kubernetes.io/service-name"] == "store"
-            && ["redis-0", "redis-1"].all(n, s.endpoints.exists(e, e.hostname == n)))
 solutions:
   as-written:
     start-the-members: ['kubectl apply -f cassandra.yaml']

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 2'}
 names:
   blog: 'allDeployments.filter(d, d.metadata.namespace == "team")'
@@ -124,14 +123,6 @@ steps:
           podsOf(reports).exists(p, containerOf(p).resources.limits == containerOf(reports).resources.limits
           && p.status.containerStatuses.exists(c, c.lastState.terminated.reason == "OOMKilled"))
     wait: 20s
-    earlierGoals:
-      1:
-        - requests-are-enough
-        - id: all-keep-running
-          cel: 'reports.status.readyReplicas == 3 && reports.status.updatedReplicas == 3'
-          holdFor: 5s
-        - id: quota-unchanged
-          cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard == {"requests.cpu": "600m", "requests.memory": "768Mi", "limits.memory": "768Mi"})'
 solutions:
   as-written:
     third-replica: ['kubectl scale deployment web --replicas=3']

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup: {apply: [db.yaml], until: 'size(pods) == 1'}
 pane: nodes
 steps:
@@ -141,18 +140,6 @@ steps:
       - id: only-tolerates
         when: 'deployments.exists(d, d.metadata.name == "payments" && size(d.spec.template.spec.tolerations) > 0 && size(d.spec.template.spec.nodeSelector) == 0 && !has(d.spec.template.spec.affinity))'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: node-is-reserved
-          cel: 'no["worker-1"].metadata.labels["team"] == "payments" && no["worker-1"].spec.taints.exists(t, t.key == "team" && t.value == "payments" && t.effect == "NoSchedule")'
-        - id: only-that-node
-          cel: >-
-            pods.exists(p, p.metadata.labels["app"] == "payments" && (p.spec.nodeSelector["team"] == "payments"
-            || p.spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.exists(t, t.matchExpressions.exists(e, e.key == "team" && e.operator == "In" && "payments" in e.values))))
-        - id: payments-run
-          cel: >-
-            deploy["payments"].status.readyReplicas == 2 && pods.all(p, p.metadata.labels["app"] != "payments"
-            || p.spec.nodeName == "worker-1" && p.spec.priorityClassName == "high" && p.spec.tolerations.exists(t, t.key in ["team", ""] && t.effect in ["NoSchedule", ""] && (t.operator == "Exists" || t.value == "payments")))
 solutions:
   as-written:
     select-a-node: ['kubectl label node worker-2 disk=ssd', {wait: 3s}, 'kubectl label node worker-2 disk-']

@@ -7,7 +7,7 @@ requires: [requests-and-limits]
 teaches: [metrics.top, autoscaler.cpu, autoscaler.behavior]
 curriculum: {KCNA: [cloud-native-architecture], CKAD: [application-observability-and-maintenance], CKA: [workloads-and-scheduling, troubleshooting]}
 bullets: [K4.1, D3.3, A2.3, A3.3]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [web.yaml]
   run:
@@ -116,14 +116,6 @@ steps:
       - id: wrong-target
         when: 'hpa["shop"].spec.scaleTargetRef.name != "shop"'
     wait: 65s
-    earlierGoals:
-      1:
-        - id: autoscaler-is-right
-          cel: 'hpa["shop"].spec.scaleTargetRef.name == "shop" && hpa["shop"].spec.minReplicas == 2 && hpa["shop"].spec.maxReplicas == 6 && hpa["shop"].spec.metrics.exists(m, m.resource.name == "cpu" && m.resource.target.averageUtilization == 70) && hpa["shop"].spec.behavior.scaleDown.stabilizationWindowSeconds == 120'
-        - id: it-can-measure
-          cel: 'deploy["shop"].spec.template.spec.containers[0].resources.requests["cpu"] == "100m" && hpa["shop"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")'
-        - id: no-fixed-replicas
-          cel: 'fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && !has(d.spec.replicas))'
 solutions:
   as-written:
     measure-usage:

@@ -7,7 +7,7 @@ bullets: [D4.2, K2.2]
 requires: [one-node-cluster, secrets]
 teaches: [authentication, client-certificate, certificate-signing-request]
 curriculum: {KCNA: [container-orchestration], CKAD: [application-environment-configuration-and-security]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files: [csr.yaml]
   run:
@@ -96,15 +96,6 @@ steps:
       - id: other-key
         when: 'files["omar.crt"].contains("END CERTIFICATE") && !isKeyPair(files["omar.crt"], files["omar.key"])'
     wait: 5s
-    earlierGoals:
-      1:
-        - omar-requested
-        - for-one-week
-        - id: omar-context
-          cel: >-
-            csr["omar"].status.certificate != ""
-            && fromBase64(csr["omar"].status.certificate) == ("client-certificate" in omarUser ? (omarUser["client-certificate"].endsWith("omar.crt") ? files["omar.crt"] : "") : fromBase64(omarUser["client-certificate-data"]))
-            && ("client-key" in omarUser ? omarUser["client-key"].endsWith("omar.key") : fromBase64(omarUser["client-key-data"]) == files["omar.key"])
 solutions:
   as-written:
     read-your-certificate:

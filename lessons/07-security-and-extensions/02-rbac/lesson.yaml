@@ -7,7 +7,7 @@ bullets: [A4.1, D4.2, D4.7]
 requires: [certificates-and-users]
 teaches: [rbac.role, rbac.cluster-role, service-account]
 curriculum: {CKAD: [application-environment-configuration-and-security], CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run: ['kubectl create secret generic db --from-literal=password=blue-whale-42']
   until: 'size(secrets) == 1'
@@ -101,18 +101,6 @@ steps:
           can("system:serviceaccount:shop:monitor", "list", "deployments", "shop")
           && extraPermissions("system:serviceaccount:shop:monitor", ["get,list,watch deployments,deployments/status,deployments/scale,pods,pods/status,pods/log in shop"]) != []
     wait: 15s
-    earlierGoals:
-      1:
-        - lists-deployments
-        - reads-logs
-        - id: least-privilege
-          cel: >-
-            !can("system:serviceaccount:shop:monitor", "list", "deployments", "default")
-            && !can("system:serviceaccount:shop:monitor", "get", "pods", "default")
-            && ["secrets", "configmaps", "services"].all(r, ["get", "list"].all(v, !can("system:serviceaccount:shop:monitor", v, r, "shop")))
-            && ["create", "update", "patch", "delete"].all(v, ["pods", "deployments"].all(r, !can("system:serviceaccount:shop:monitor", v, r, "shop")))
-        - id: monitor-runs
-          cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "monitor" && p.spec.serviceAccountName == "monitor" && p.status.phase == "Running")'
 solutions:
   with-manifests:
     grant-access:

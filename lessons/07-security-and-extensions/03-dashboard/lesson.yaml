@@ -7,7 +7,7 @@ bullets: [D4.7]
 requires: [rbac]
 teaches: [dashboard, service-account.token]
 curriculum: {CKAD: [application-environment-configuration-and-security]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run: ['kubectl create deployment web --image=nginx:1.30']
   until: 'deploy["web"].status.readyReplicas == 1'
@@ -85,16 +85,6 @@ steps:
           allDeployments.exists(d, d.metadata.name == "cart" && d.spec.replicas == 3)
           && !writes.exists(w, w.user == "system:serviceaccount:shop:support" && w.reason.endsWith(": scale cart to 3"))
     wait: 3s
-    earlierGoals:
-      1:
-        - may-scale
-        - id: nothing-more
-          cel: >-
-            ["create", "update", "patch", "delete"].all(v, ["pods", "deployments:cart"].all(r, !can("system:serviceaccount:shop:support", v, r, "shop")))
-            && ["get", "list"].all(v, !can("system:serviceaccount:shop:support", v, "secrets", "shop"))
-            && !can("system:serviceaccount:shop:support", "list", "deployments", "default")
-            && !can("system:serviceaccount:shop:support", "update", "deployments/scale", "default")
-        - scaled-by-support
 solutions:
   port-forward:
     install-it:

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   run: ['kubectl create namespace shop']
   apply: [tools.yaml]
@@ -98,13 +97,6 @@ steps:
       - id: old-version
         when: 'ns["shop"].metadata.labels["pod-security.kubernetes.io/enforce-version"].matches("^v1[.](1?[0-9]|2[0-2])$") && changes(start.ns["shop"]) != []'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: web-runs
-          cel: 'allPods.exists(p, p.metadata.namespace == "shop" && p.metadata.labels["app"] == "web" && p.spec.containers[0].image.endsWith("nginxinc/nginx-unprivileged:1.30") && p.status.containerStatuses.exists(c, c.ready && c.restartCount == 0)) && web.status.replicas == web.status.updatedReplicas'
-          holdFor: 3s
-        - {id: web-read-only, cel: 'web.spec.template.spec.containers[0].securityContext.readOnlyRootFilesystem'}
-        - {id: still-restricted, always: 'enforced'}
 solutions:
   in-the-container:
     choose-a-user: [{write: tools.yaml, from: solutions/tools.yaml}, 'kubectl apply -f tools.yaml']

@@ -7,7 +7,7 @@ bullets: [D3.1, K1.2]
 requires: [ingress, jobs-and-daemonsets, autoscaling]
 teaches: [api-group, api-version, api-deprecation]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-observability-and-maintenance]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {apply: [web.yaml], until: 'deploy["web"].status.readyReplicas == 1'}
 names:
   slice: 'endpointslices.filter(e, e.metadata.labels["kubernetes.io/service-name"] == "web")'
@@ -76,15 +76,6 @@ steps:
       - {id: old-backend, when: '!("shop" in ing) && files["shop.yaml"].contains("networking.k8s.io/v1\n") && files["shop.yaml"].contains("serviceName")'}
       - {id: only-the-root, when: 'ing["shop"].spec.rules.exists(r, r.http.paths.exists(p, p.pathType == "Exact")) && missingRoutes("ingress/shop in default", ["shop.example.com/*=shop:80"]) != []'}
     wait: 17s
-    earlierGoals:
-      1:
-        - {id: shop-runs, cel: 'deploy["shop"].status.readyReplicas == 2 && deploy["shop"].spec.template.metadata.labels["app"] == "shop"'}
-        - id: ingress-routes
-          cel: 'ing["shop"].spec.rules.exists(r, r.host == "shop.example.com" && r.http.paths.exists(p, p.path == "/" && p.pathType != "Exact" && p.backend.service.name == "shop" && p.backend.service.port.number == 80))'
-        - id: file-is-current
-          cel: >-
-            fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.apiVersion == "apps/v1" && has(d.spec.selector))
-            && fromYaml(files["shop.yaml"]).exists(d, d.kind == "Ingress" && d.apiVersion == "networking.k8s.io/v1" && d.spec.rules.all(r, r.http.paths.all(p, has(p.pathType) && has(p.backend.service))))
 solutions:
   edited:
     groups-and-versions: ['kubectl api-resources | grep -i ingress', {answer: ingress-version, type: networking.k8s.io/v1}]

@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup: {files: [site-crd.yaml, blog.yaml, operator.yaml]}
 names:
   backupCrd: 'customresourcedefinitions.filter(d, d.metadata.name == "backups.example.com")'
@@ -88,12 +87,6 @@ steps:
       - {id: wrong-maximum, when: 'maxKeepDays < 30.0 || maxKeepDays > 30.0'}
       - {id: name-does-not-match, when: 'backupCrd == null && fromYaml(files["backup-crd.yaml"]).exists(d, d.metadata.name != d.spec.names.plural + "." + d.spec.group)'}
     wait: 3s
-    earlierGoals:
-      1:
-        - {id: backup-kind, cel: 'backupCrd.status.acceptedNames.kind == "Backup" && backupCrd.spec.scope == "Namespaced" && backupCrd.spec.versions[0].name == "v1"'}
-        - id: backup-schema
-          cel: 'backupSpec.properties["database"].type == "string" && "database" in backupSpec.required && backupSpec.properties["keepDays"].type == "integer" && backupSpec.properties["keepDays"].maximum == 30.0'
-        - nightly-exists
 solutions:
   with-files:
     define-a-kind: ['kubectl apply -f site-crd.yaml', {wait: 1s}, 'kubectl explain site.spec', {answer: pods-field, type: size}]

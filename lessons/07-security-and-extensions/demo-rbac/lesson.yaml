@@ -4,7 +4,7 @@ kind: demo
 minutes: 10
 topic: security
 difficulty: intermediate
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   files: [csr.yaml]
   run:

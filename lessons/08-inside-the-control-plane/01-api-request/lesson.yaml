@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 setup:
   apply: [shop.yaml]
   until: 'allLimitranges.exists(l, l.metadata.namespace == "shop") && allServiceaccounts.exists(a, a.metadata.namespace == "shop")'
@@ -98,14 +97,6 @@ steps:
       - id: sent-as-admin
         when: 'report != null && !writes.exists(w, w.user == "dana" && w.verb == "create" && w.name == "report")'
     wait: 20s
-    earlierGoals:
-      1:
-        - id: dana-may-create
-          cel: 'can("dana", "create", "pods", "finance") && !can("dana", "create", "pods", "default") && !can("dana", "get", "secrets", "finance")'
-        - id: report-runs
-          cel: 'report.status.phase == "Running" && report.spec.containers[0].resources.requests["memory"] == "128Mi"'
-        - id: quota-unchanged
-          cel: 'allResourcequotas.exists(q, q.metadata.namespace == "finance" && q.spec.hard["requests.memory"] == "512Mi")'
 solutions:
   as-dana:
     follow-a-request: &first ['kubectl run web --image=nginx:1.30']

@@ -7,13 +7,11 @@ requires: [api-request, affinity-and-taints]
 teaches: [scheduling.queue, scheduling.filtering, scheduling.scoring, scheduling.binding, scheduling.preemption]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [workloads-and-scheduling]}
 bullets: [K1.3, A3.5]
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   apply: [busy.yaml]
   files: [web.yaml]
   until: 'size(pods) == 2 && pods.all(p, p.status.phase == "Running")'
-names:
-  payments: 'pods.filter(p, p.metadata.labels["app"] == "payments" && p.status.phase == "Running")'
 steps:
   - id: filter-and-score
     diagram: &scheduler {show: statechart, of: component/kube-scheduler, chart: scheduler-pod}
@@ -128,12 +126,6 @@ steps:
       - {id: system-class, when: 'deploy["payments"].spec.template.spec.priorityClassName.startsWith("system-")'}
       - {id: only-the-priority, when: 'pods.exists(p, p.spec.priority > 1000) && deploy["payments"].spec.template.spec.schedulerName == "kube-scheduler"'}
     wait: 20s
-    earlierGoals:
-      1:
-        - id: payments-runs
-          cel: 'payments.spec.containers[0].resources.requests["cpu"] == "800m" && deploy["payments"].spec.template.spec.nodeName == "" && payments.spec.schedulerName == "default-scheduler"'
-        - {id: goes-first, cel: 'payments.spec.priority > 1000 && !payments.spec.priorityClassName.startsWith("system-")'}
-        - {id: reports-unchanged, cel: 'deploy["reports"].spec.replicas == 2 && deploy["reports"].spec.template == start.deploy["reports"].spec.template'}
 solutions:
   edit-the-file:
     filter-and-score: &first ['kubectl apply -f web.yaml']

@@ -6,7 +6,7 @@ difficulty: intermediate
 requires: [how-the-scheduler-decides, borg-and-kubernetes]
 teaches: [controller.work-queue, controller.reconcile, controller.level-triggered, controller.back-off]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [troubleshooting]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run: ['kubectl create deployment web --image=nginx:1.30 --replicas=3']
   until: 'deploy["web"].status.readyReplicas == 3'
@@ -91,10 +91,6 @@ steps:
       - id: restarted-too-early
         when: 'allReplicasets.filter(r, r.metadata.namespace == "shop").size() > 1 && orders.status.replicas == 0 && !allServiceaccounts.exists(a, a.metadata.namespace == "shop" && a.metadata.name == "orders")'
     wait: 20s
-    earlierGoals:
-      1:
-        - {id: orders-runs, cel: 'orders.status.readyReplicas == 2'}
-        - same-identity
 solutions:
   annotate:
     watch-queue-reconcile: &first

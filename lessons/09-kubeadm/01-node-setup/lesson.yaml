@@ -11,7 +11,6 @@ world:
   name: bare
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {v1.37: v1.33}}]
 setup: {}
 names:
   box: 'machines["control-plane"]'
@@ -45,8 +44,6 @@ steps:
       - id: not-from-ubuntu
         when: 'typed.exists(t, t.matches("install.* kube")) && !typed.exists(t, t.contains("sources.list")) && !("kubeadm" in box.packages)'
     wait: 20s
-    earlierGoals:
-      1: [all-three]
   - id: three-switches
     goals:
       - {id: no-swap, cel: '!box.hasSwap'}
@@ -103,13 +100,6 @@ steps:
       - id: written-on-the-laptop
         when: 'typed.exists(t, t.matches("^ssh worker-1 echo [^>]*> */etc"))'
     wait: 30s
-    earlierGoals:
-      1:
-        - {id: runtime, cel: '"containerd" in worker.daemons'}
-        - software
-        - boots-without-swap
-        - boots-forwarding
-        - boots-with-the-module
 solutions:
   as-taught:
     a-runtime: ['ssh control-plane "apt-get update && apt-get install -y containerd"']

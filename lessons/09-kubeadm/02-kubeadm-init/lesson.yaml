@@ -7,7 +7,7 @@ bullets: [K1.2, K1.3, K2.2, A2.2, A4.3]
 requires: [only-a-computer]
 teaches: [kubeadm.init, static-pod, kubeconfig]
 curriculum: {KCNA: [kubernetes-fundamentals], CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: prepared, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: prepared, seed: 1, version: 1.37}
 setup: {}
 names:
   box: 'machines["control-plane"]'
@@ -108,10 +108,6 @@ steps:
           mirror == null && !("/etc/kubernetes/manifests/status.yaml" in box.files)
           && ("/root/status.yaml" in box.files || "/etc/kubernetes/status.yaml" in box.files || "/etc/kubernetes/manifest" in box.files)
     wait: 35s
-    earlierGoals:
-      1:
-        - {id: is-static, cel: '"kubernetes.io/config.mirror" in mirror.metadata.annotations'}
-        - serves
 solutions:
   phase-by-phase:
     papers:

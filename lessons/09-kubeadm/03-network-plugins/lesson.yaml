@@ -7,7 +7,7 @@ bullets: [K2.1, A3.5, A4.3, A4.7, A5.1]
 requires: [eleven-steps]
 teaches: [node.ready, network.cni]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration, services-and-networking]}
-world: {name: prepared, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: prepared, seed: 1, version: 1.37}
 setup:
   run: ['ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16']
   until: 'allPods.filter(p, p.status.phase == "Running").size() == 5'
@@ -102,11 +102,6 @@ steps:
       - id: wrong-range
         when: 'allConfigmaps.exists(m, m.metadata.name == "kube-flannel-cfg" && !m.data["net-conf.json"].contains("10.50.")) && allPods.exists(p, p.metadata.namespace == "kube-flannel" && p.status.containerStatuses.exists(c, c.restartCount > 0))'
     wait: 45s
-    earlierGoals:
-      1:
-        - node-is-ready
-        - id: web-in-new-range
-          cel: 'po["web"].status.phase == "Running" && po["web"].status.podIP.startsWith("10.50.") && po["web"].spec.containers.exists(c, c.image.matches("(^|/)nginx(:|$)"))'
 solutions:
   as-taught:
     let-me-in: ['mkdir -p ~/.kube && scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config', 'kubectl get nodes']

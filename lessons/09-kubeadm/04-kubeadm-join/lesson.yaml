@@ -7,7 +7,7 @@ bullets: [K1.2, K2.2, A4.3]
 requires: [not-ready]
 teaches: [kubeadm.join, tls-bootstrap]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: prepared, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: prepared, seed: 1, version: 1.37}
 setup:
   run:
     - 'ssh control-plane kubeadm init --pod-network-cidr=10.244.0.0/16 --token harbor.0123456789abcdef'
@@ -102,11 +102,6 @@ steps:
       - {id: tokens-are-elsewhere, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("ssh +worker-[12] +(sudo +)?kubeadm +token")'}
       - {id: skipped-verification, when: 'typed.exists(t, t.contains("unsafe-skip"))'}
     wait: 40s
-    earlierGoals:
-      1:
-        - joined-again
-        - no-token-left
-        - {id: verified, history: {notUsed: [--discovery-token-unsafe-skip-ca-verification]}}
 solutions:
   as-taught:
     with-a-token: ['ssh worker-1 kubeadm join 192.168.56.10:6443 --token harbor.0123456789abcdef']

@@ -7,7 +7,7 @@ bullets: [K2.3, A2.2, A4.2]
 requires: [eleven-steps]
 teaches: [kubeadm.init-failures]
 curriculum: {CKA: [troubleshooting]}
-world: {name: bare, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: bare, seed: 1, version: 1.37}
 setup:
   run:
     - 'ssh control-plane "curl -fsSL https://download.docker.com/linux/ubuntu/gpg | gpg --dearmor -o /etc/apt/keyrings/docker.gpg"'
@@ -94,12 +94,6 @@ steps:
         when: 'typed.exists(t, t.matches("start kubelet|reboot")) && machines["control-plane"].files["/etc/default/kubelet"].contains("--max-pod=")'
       - {id: reset-deletes-data, when: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
     wait: 40s
-    earlierGoals:
-      1:
-        - kubelet-is-back
-        - api-server-is-back
-        - limit-is-set
-        - {id: data-is-kept, never: 'box.kubeadm.command == "reset" && box.kubeadm.outcome == "done"'}
 solutions:
   from-the-top:
     it-says-so: ['ssh control-plane sysctl -w net.ipv4.ip_forward=1']

@@ -7,7 +7,7 @@ bullets: [K2.3, A2.1, A2.5]
 requires: [the-second-machine]
 teaches: [kubeadm.join-failures]
 curriculum: {CKA: [troubleshooting]}
-world: {name: prepared, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: prepared, seed: 1, version: 1.37}
 setup:
   run:
     - 'ssh worker-2 "hostnamectl set-hostname worker-1; modprobe -r br_netfilter; rm /etc/modules-load.d/k8s.conf"'
@@ -99,14 +99,6 @@ steps:
       - id: ready-is-not-enough
         when: 'machines["worker-1"].isOn && !("br_netfilter" in machines["worker-1"].modules) && pods.exists(p, p.spec.nodeName == "worker-1")'
     wait: 40s
-    earlierGoals:
-      1:
-        - rejoined
-        - checks-are-met
-        - runtime-is-enabled
-        - module-at-boot
-        - id: runs-a-pod
-          cel: 'pods.exists(p, p.metadata.name.startsWith("web-") && p.spec.nodeName == "worker-1" && !p.spec.hostNetwork && p.status.containerStatuses.exists(c, c.ready))'
 solutions:
   at-the-root:
     since-friday: ['ssh worker-1 $(ssh control-plane kubeadm token create --print-join-command)']

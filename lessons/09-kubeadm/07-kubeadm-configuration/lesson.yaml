@@ -7,7 +7,7 @@ bullets: [A4.3]
 requires: [the-second-machine, it-will-not-start]
 teaches: [kubeadm.config, kubeadm.image-mirror]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: prepared, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: prepared, seed: 1, version: 1.37}
 setup:
   run:
     # The address is that of the simulated registry.k8s.io.
@@ -71,12 +71,6 @@ steps:
       - {id: reset-first, when: 'box.kubeadm.problem.contains("already exists")'}
       - {id: too-many-dashes, when: 'box.files["/etc/kubernetes/manifests/kube-apiserver.yaml"].contains("---service-node-port-range")'}
     wait: 5s
-    earlierGoals:
-      1:
-        - cluster-runs
-        - {id: pod-range, cel: 'box.files["/etc/kubernetes/manifests/kube-controller-manager.yaml"].contains("--cluster-cidr=10.244.0.0/16")'}
-        - {id: port-range, cel: 'box.files["/etc/kubernetes/manifests/kube-apiserver.yaml"].contains(" --service-node-port-range=20000-32767")'}
-        - own-token
 solutions:
   edit-the-defaults:
     pull-from-a-mirror:

@@ -11,7 +11,6 @@ world:
   name: bare-rocky
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {v1.37: v1.33}}]
 setup:
   files: [prepare.sh]
   run: ['ssh control-plane bash -s < prepare.sh']
@@ -80,14 +79,6 @@ steps:
       - {id: the-same-steps}
       - {id: the-join-command}
     wait: 10s
-    earlierGoals:
-      1:
-        - joined
-        - id: worker-permissive
-          cel: 'worker.selinux.matches("(?i)permissive|disabled") && worker.files["/etc/selinux/config"].matches("\nSELINUX=(permissive|disabled)")'
-        - worker-enabled
-        - id: worker-port
-          cel: 'worker.units["firewalld"] == "active" && worker.files["/etc/firewalld/zones/public.xml"].matches("port=.10250(-[0-9]+)?. protocol=.tcp")'
 solutions:
   as-taught:
     install-with-dnf: ['ssh control-plane dnf install -y kubelet kubeadm kubectl --disableexcludes=kubernetes']

@@ -7,7 +7,7 @@ bullets: [A4.7, A2.1]
 requires: [not-ready, it-will-not-start, storage-classes]
 teaches: [interface.cri, interface.cni, interface.csi]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'
@@ -104,11 +104,6 @@ steps:
       - {id: the-first-file}
       - {id: removed-flannel, when: '!("/etc/cni/net.d/10-flannel.conflist" in machines["worker-2"].files)'}
     wait: 30s
-    earlierGoals:
-      1:
-        - {id: nodes-ready, cel: 'size(nodes) == 3 && nodes.all(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))'}
-        - worker-2-starts-pods
-        - {id: shop-ready, cel: 'deploy["shop"].status.readyReplicas == 2'}
 solutions:
   as-taught:
     stop-the-runtime: ['ssh worker-1 systemctl stop containerd']

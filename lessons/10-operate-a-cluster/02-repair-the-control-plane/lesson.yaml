@@ -7,7 +7,7 @@ bullets: [K2.3, A2.1, A2.2]
 requires: [it-will-not-start, not-ready, logs-and-events]
 teaches: [control-plane.repair, kubelet.repair]
 curriculum: {CKA: [troubleshooting]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run:
     - 'kubectl create deployment web --image=nginx:1.30 --replicas=2'
@@ -106,10 +106,6 @@ steps:
           && !("kubelet" in machines["worker-2"].daemons) && typed.exists(t, t.contains("restart kubelet"))
           && !typed.exists(t, t.contains("daemon-reload"))
     wait: 30s
-    earlierGoals:
-      1:
-        - {id: api-server-runs, cel: '"kube-apiserver" in host.daemons && manifest.contains("--client-ca-file=")', holdFor: 5s}
-        - nodes-ready
 solutions:
   edit-the-files:
     scale-up: ['kubectl scale deployment web --replicas=3']

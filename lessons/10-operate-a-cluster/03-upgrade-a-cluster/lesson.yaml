@@ -11,7 +11,6 @@ world:
   name: three-nodes
   seed: 1
   version: 1.36.6
-  earlierVersions: [{version: 1.33.0, replace: {1.36.6: 1.33.0, 1.37.4: 1.33.1}}]
 setup:
   apply: [web.yaml]
   until: 'deploy["web"].status.readyReplicas == 4'
@@ -100,13 +99,6 @@ steps:
           || typed.exists(t, t.matches("worker-2.*install.* kubeadm") && !t.contains("sources.list")) && machines["worker-2"].files["/etc/apt/sources.list.d/kubernetes.list"].contains("v1.36")
       - {id: both-cordoned, when: 'no["worker-1"].spec.unschedulable && no["worker-2"].spec.unschedulable'}
     wait: 10s
-    earlierGoals:
-      1:
-        - kubeadm-ran
-        - id: worker-2-drained
-          eventually: 'installed["worker-2"] && no["worker-2"].spec.unschedulable && pods.all(p, p.spec.nodeName != "worker-2")'
-        - all-upgraded
-        - web-stays-up
 solutions:
   as-documented:
     upgrade-kubeadm:

@@ -7,7 +7,7 @@ bullets: [A4.4]
 requires: [repair-the-control-plane]
 teaches: [etcd.snapshot, etcd.restore]
 curriculum: {CKA: [cluster-architecture-installation-and-configuration]}
-world: {name: three-nodes, seed: 1, version: 1.37, earlierVersions: [1.33]}
+world: {name: three-nodes, seed: 1, version: 1.37}
 setup:
   run:
     - 'kubectl create deployment shop --image=nginx:1.30 && kubectl annotate deployment shop team=sales'
@@ -100,12 +100,6 @@ steps:
         when: 'typed.exists(t, t.matches("restore.*nightly-b")) && !typed.exists(t, t.matches("restore.*nightly-a"))'
         lasting: true
     wait: 90s
-    earlierGoals:
-      1:
-        - id: present-saved
-          eventually: '"/backup/today.db" in machines["control-plane"].files && !deployments.exists(d, d.metadata.name == "orders" && "team" in d.metadata.annotations)'
-        - {id: orders-restored, cel: '"team" in deploy["orders"].metadata.annotations'}
-        - {id: orders-runs, cel: 'serving && containers.exists(c, c.labels["app"] == "orders")'}
 solutions:
   new-directory:
     save-a-snapshot:

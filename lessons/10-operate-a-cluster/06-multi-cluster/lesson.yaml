@@ -11,7 +11,6 @@ world:
   name: federation
   seed: 1
   version: 1.37
-  earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 setup:
   files: [policy.yaml]
 names:
@@ -102,15 +101,6 @@ steps:
       - {id: same-name, when: 'custom["PropagationPolicy"].exists(p, p.metadata.name == "web" && !p.spec.resourceSelectors.exists(s, s.name == "web")) || custom["OverridePolicy"].exists(p, p.metadata.name == "web" && !p.spec.resourceSelectors.exists(s, s.name == "web"))'}
       - {id: made-in-a-member, when: '["member1", "member2"].exists(m, clusters[m].deployments.exists(d, d.metadata.name == "shop" && !("karmada.io/managed" in d.metadata.labels)) || clusters[m].services.exists(s, s.metadata.name == "shop" && !("karmada.io/managed" in s.metadata.labels)))'}
     wait: 20s
-    earlierGoals:
-      1:
-        - id: shop-divided
-          cel: 'deploy["shop"].status.readyReplicas == 4 && shop1.status.readyReplicas == 1 && shop2.status.readyReplicas == 3'
-        - shop-overridden
-        - id: shop-reachable
-          cel: '["member1", "member2"].all(m, clusters[m].svc["shop"].metadata.labels["karmada.io/managed"] == "true")'
-        - id: web-unchanged
-          cel: 'web1.spec.replicas == 4 && web2.spec.replicas == 2 && web1.spec.template.spec.containers[0].image == "nginx:1.30" && web2.spec.template.spec.containers[0].image == "nginx:1.31"'
 solutions:
   one-policy:
     switch-contexts: &look

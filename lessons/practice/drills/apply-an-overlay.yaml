@@ -1,7 +1,6 @@
 minutes: 1
 lesson: kustomize
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   ns: [billing, staging, sales, support]
@@ -73,15 +72,3 @@ wrong:
 undo:
   - kubectl delete -k __ns__
   - rm __ns__/kustomization.yaml
-earlierGoals:
-  1:
-    - id: overlay
-      points: 1
-      cel: fromYaml(files["__ns__/kustomization.yaml"])[0]["namespace"] == "__ns__"
-      en: The overlay sets the namespace `__ns__`
-      zh: overlay 设置了命名空间 `__ns__`
-    - id: applied
-      points: 1
-      assert: {kind: ConfigMap, metadata: {name: __app__, namespace: __ns__}}
-      en: The ConfigMap `__app__` exists in `__ns__`
-      zh: '`__ns__` 中有 ConfigMap `__app__`'

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: rbac
 version: 1.37
-earlierVersions: [1.33]
 vary:
   user: [jane, omar, mei]
   ns: [billing, staging, sales, support]
@@ -46,11 +45,3 @@ wrong:
       - kubectl create clusterrolebinding __user__ --clusterrole=view --user=__user__
 undo:
   - kubectl delete rolebinding __user__ -n __ns__
-earlierGoals:
-  1:
-    - id: no-more
-      points: 0
-      cel: '!can("__user__", "list", "pods", "default") && !can("__user__", "delete", "pods", "__ns__") && !can("__user__", "list", "services", "__ns__")'
-      en: '`__user__` has no other rights'
-      zh: '`__user__` 没有其他权限'
-    - reads

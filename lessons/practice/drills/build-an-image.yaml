@@ -1,7 +1,6 @@
 minutes: 1
 lesson: images-and-dockerfile
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   tag: [v2, v3, v4]
@@ -55,11 +54,3 @@ wrong:
       - docker build -t learner/__app__:__tag__ -f __app__/Dockerfile .
 undo:
   - docker rmi learner/__app__:__tag__
-earlierGoals:
-  1:
-    - id: image
-      points: 1
-      run: docker history learner/__app__:__tag__
-      prints: COPY index\.html
-      en: Docker has the image `learner/__app__:__tag__`, built from that Dockerfile
-      zh: Docker 中有根据该 Dockerfile 构建的镜像 `learner/__app__:__tag__`

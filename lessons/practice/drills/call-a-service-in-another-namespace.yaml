@@ -1,7 +1,6 @@
 minutes: 2
 lesson: service-dns
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   ns: [billing, staging, sales, support]

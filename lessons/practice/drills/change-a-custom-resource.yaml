@@ -1,7 +1,6 @@
 minutes: 2
 lesson: crds-and-operators
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   n: {from: 2, to: 5}

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: a-pod-drifts-away
 version: 1.37
-earlierVersions: [1.33]
 vary:
   pod: [shop, blog, wiki, forum]
   env: [prod, staging, debug]

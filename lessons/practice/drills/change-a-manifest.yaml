@@ -1,7 +1,6 @@
 minutes: 2
 lesson: your-first-manifest
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   app: [shop, blog, wiki, forum]
   n: {from: 2, to: 4}
@@ -66,14 +65,3 @@ wrong:
 undo:
   - "sed -i 's/replicas: __n__/replicas: 1/' __app__.yaml"
   - kubectl apply -f __app__.yaml
-earlierGoals:
-  1:
-    - file
-    - id: ready
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: {name: __app__}
-        status: {readyReplicas: __n__}
-      en: The Deployment `__app__` has __n__ ready Pods
-      zh: Deployment `__app__` 有 __n__ 个就绪的 Pod

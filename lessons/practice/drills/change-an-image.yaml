@@ -1,7 +1,6 @@
 minutes: 1
 lesson: one-too-many
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   app: [shop, blog, wiki, forum]
   container: [server, page, main]
@@ -45,13 +44,3 @@ wrong:
       - kubectl patch deployment __app__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","image":"nginx:1.31"}]}}}}'
 undo:
   - kubectl rollout undo deployment/__app__
-earlierGoals:
-  1:
-    - id: image
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: {name: __app__}
-        spec: {template: {spec: {containers: [{image: nginx:1.31}]}}}
-      en: The Pod template of `__app__` has the image `nginx:1.31`
-      zh: '`__app__` 的 Pod 模板使用镜像 `nginx:1.31`'

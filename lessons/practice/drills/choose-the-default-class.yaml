@@ -1,7 +1,6 @@
 minutes: 2
 lesson: storage-classes
 version: 1.37
-earlierVersions: [1.33]
 vary:
   old: [standard, slow]
   new: [fast, ssd, premium]
@@ -58,11 +57,3 @@ wrong:
 undo:
   - kubectl annotate sc __new__ storageclass.kubernetes.io/is-default-class-
   - kubectl annotate sc __old__ storageclass.kubernetes.io/is-default-class=true --overwrite
-earlierGoals:
-  1:
-    - new
-    - id: old
-      points: 1
-      cel: '!sc["__old__"].metadata.annotations.exists(k, k == "storageclass.kubernetes.io/is-default-class" && sc["__old__"].metadata.annotations[k] == "true")'
-      en: '`__old__` exists, and is no longer a default class'
-      zh: '`__old__` 仍然存在，但不再是默认存储类'

@@ -1,7 +1,6 @@
 minutes: 2
 lesson: persistent-volumes
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   size: {from: 1, to: 5}

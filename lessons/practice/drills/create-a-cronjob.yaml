@@ -1,7 +1,6 @@
 minutes: 2
 lesson: jobs-and-daemonsets
 version: 1.37
-earlierVersions: [1.33]
 vary:
   name: [report, backup, cleanup]
   hour: {from: 1, to: 5}
@@ -60,15 +59,3 @@ wrong:
       - kubectl patch cronjob __name__ -p '{"spec":{"timeZone":"Asia/Shanghai"}}'
 undo:
   - kubectl delete cronjob __name__
-earlierGoals:
-  1:
-    - id: job
-      points: 1
-      cel: cj["__name__"].spec.jobTemplate.spec.template.spec.containers.exists(c, c.image == "busybox:1.36" && (c.command + c.args).exists(w, w.contains("date")))
-      en: The CronJob `__name__` runs `date` in `busybox:1.36`
-      zh: CronJob `__name__` 用 `busybox:1.36` 运行 `date`
-    - id: schedule
-      points: 1
-      cel: cj["__name__"].spec.schedule.matches("^__minute__ +0?__hour__ +[*] +[*] +[*]$")
-      en: Its schedule is `__minute__ __hour__ * * *`
-      zh: 它的时间表是 `__minute__ __hour__ * * *`

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: the-second-machine
 version: 1.37
-earlierVersions: [1.33]
 vary:
   name: [join, add-node, new-worker]
 host: control-plane
@@ -53,20 +52,3 @@ wrong:
       - kubeadm token create --print-join-command | sed 's/join [^:]*/join localhost/' > /opt/answers/__name__.sh
 undo:
   - rm /opt/answers/__name__.sh
-earlierGoals:
-  1:
-    - id: token
-      points: 1
-      cel: >-
-        allSecrets.exists(s, s.type == "bootstrap.kubernetes.io/token" &&
-        machines["control-plane"].files["/opt/answers/__name__.sh"].contains(fromBase64(s.data["token-id"]) + "." + fromBase64(s.data["token-secret"])))
-      en: '`/opt/answers/__name__.sh` has a token that exists in the cluster'
-      zh: '`/opt/answers/__name__.sh` 中的令牌存在于集群中'
-    - id: command
-      points: 1
-      needs: [token]
-      run: |
-        hash=$(ssh control-plane cat /etc/kubernetes/pki/ca.crt | openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | sha256sum | cut -d' ' -f1)
-        ssh control-plane cat /opt/answers/__name__.sh | tr '\n' ' ' | grep 'kubeadm join.*:6443' | grep "discovery-token-ca-cert-hash[= ]*sha256:$hash"
-      en: The command has the API server's address, and the hash of the cluster's certificate authority
-      zh: 命令中有 API 服务器的地址和集群证书颁发机构的哈希值

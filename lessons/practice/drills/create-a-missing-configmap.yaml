@@ -1,7 +1,6 @@
 minutes: 2
 lesson: configmaps
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   key: [theme, color, style]
@@ -65,13 +64,3 @@ wrong:
       - kubectl patch configmap __app__-settings -p '{"data":{"__key__":"__value__"}}'
 undo:
   - kubectl delete configmap __app__-settings
-earlierGoals:
-  1:
-    - id: configmap
-      points: 1
-      assert:
-        kind: ConfigMap
-        metadata: {name: __app__-settings}
-        data: {__key__: __value__}
-      en: The ConfigMap `__app__-settings` has the key `__key__` with the value `__value__`
-      zh: ConfigMap `__app__-settings` 中键 `__key__` 的值是 `__value__`

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: autoscaling
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   max: {from: 4, to: 8}
@@ -57,16 +56,3 @@ wrong:
       - kubectl autoscale deployment __app__ --cpu=__percent__% --max=__max__
 undo:
   - kubectl delete hpa __app__
-earlierGoals:
-  1:
-    - id: autoscaler
-      points: 1
-      assert:
-        kind: HorizontalPodAutoscaler
-        spec:
-          scaleTargetRef: {kind: Deployment, name: __app__}
-          minReplicas: 2
-          maxReplicas: __max__
-          metrics: [{resource: {name: cpu, target: {averageUtilization: __percent__}}}]
-      en: An autoscaler scales `__app__` from 2 to __max__ replicas, for __percent__% CPU utilization
-      zh: 自动扩缩器以 __percent__% 的 CPU 利用率为目标，在 2 到 __max__ 个副本之间扩缩 `__app__`

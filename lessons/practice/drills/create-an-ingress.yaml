@@ -1,7 +1,6 @@
 minutes: 2
 lesson: ingress
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   port: [8000, 8080, 9000]
@@ -51,15 +50,3 @@ wrong:
       - kubectl create ingress __app__ --class=nginx --rule='__app__.example.com/*=__app__:__port__' --rule='/*=__app__:__port__'
 undo:
   - kubectl delete ingress __app__
-earlierGoals:
-  1:
-    - id: class
-      points: 1
-      assert: {kind: Ingress, metadata: {name: __app__}, spec: {ingressClassName: nginx}}
-      en: The Ingress `__app__` has the class `nginx`
-      zh: Ingress `__app__` 的类是 `nginx`
-    - id: rule
-      points: 1
-      cel: ing["__app__"].spec.rules.exists(r, r.host == "__app__.example.com" && r.http.paths.exists(p, p.path in ["", "/"] && p.pathType != "Exact" && p.backend.service.name == "__app__" && (p.backend.service.port.number == __port__ || p.backend.service.port.name == "http")))
-      en: It sends the prefix `/` of `__app__.example.com` to `__app__:__port__`
-      zh: 它把 `__app__.example.com` 的前缀 `/` 转发到 `__app__:__port__`

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: what-is-kubernetes
 version: 1.37
-earlierVersions: [1.33]
 vary:
   old: [shop, blog, wiki, forum]
   kept: [mail, search, chat]
@@ -52,11 +51,3 @@ wrong:
       - kubectl delete pods --all
 undo:
   - kubectl run old-__old__ --image=nginx:1.30
-earlierGoals:
-  1:
-    - id: kept
-      points: 0
-      cel: po["__kept__"].status.phase == "Running"
-      en: The Pod `__kept__` is still running
-      zh: Pod `__kept__` 仍在运行
-    - deleted

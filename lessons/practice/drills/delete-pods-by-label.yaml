@@ -1,7 +1,6 @@
 minutes: 1
 lesson: a-pod-drifts-away
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   env: [test, staging, dev]
@@ -61,22 +60,3 @@ wrong:
       - kubectl label pods web-a web-d env-
 undo:
   - kubectl run web-a --image=nginx:1.30 -l app=__app__,env=__env__
-earlierGoals:
-  1:
-    - id: kept
-      points: 0
-      cel: po["web-b"].status.phase == "Running" && po["web-c"].status.phase == "Running"
-      en: The Pods `web-b` and `web-c` are still running
-      zh: Pod `web-b` 和 `web-c` 仍在运行
-    - id: deleted
-      points: 1
-      needs:
-        - kept
-      error:
-        kind: Pod
-        metadata:
-          labels:
-            app: __app__
-            env: __env__
-      en: No Pod has both `app=__app__` and `env=__env__`
-      zh: 没有 Pod 同时带有 `app=__app__` 和 `env=__env__`

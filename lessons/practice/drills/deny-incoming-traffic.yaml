@@ -1,7 +1,6 @@
 minutes: 2
 lesson: network-policies
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [billing, staging, sales, support]
   name: [deny-all, default-deny, isolate]
@@ -51,10 +50,3 @@ wrong:
       - echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"__name__","namespace":"__ns__"},"spec":{"podSelector":{},"ingress":[{}]}}' | kubectl create -f -
 undo:
   - kubectl delete networkpolicy __name__ -n __ns__
-earlierGoals:
-  1:
-    - id: policy
-      points: 1
-      cel: allNetworkpolicies.exists(n, n.metadata.namespace == "__ns__" && n.metadata.name == "__name__" && size(n.spec.podSelector.matchLabels) == 0 && size(n.spec.podSelector.matchExpressions) == 0 && n.spec.policyTypes == ["Ingress"] && size(n.spec.ingress) == 0)
-      en: '`__name__` in `__ns__` selects all Pods, has only the type `Ingress`, and has no rule'
-      zh: '`__ns__` 中的 `__name__` 选中所有 Pod，类型只有 `Ingress`，且没有任何规则'

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: cut-off
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   node: [worker-1, worker-2]
@@ -49,15 +48,3 @@ wrong:
 undo:
   - kubectl uncordon __node__
   - kubectl scale deployment __app__ --replicas=0
-earlierGoals:
-  1:
-    - id: cordoned
-      points: 1
-      assert: {kind: Node, metadata: {name: __node__}, spec: {unschedulable: true}}
-      en: '`__node__` is cordoned'
-      zh: '`__node__` 已被标记为不可调度'
-    - id: moved
-      points: 1
-      cel: size(pods.filter(p, p.metadata.labels.app == "__app__" && p.spec.nodeName != "__node__" && p.status.phase == "Running")) == 2
-      en: Both Pods of `__app__` run on other nodes
-      zh: '`__app__` 的两个 Pod 都运行在其他节点上'

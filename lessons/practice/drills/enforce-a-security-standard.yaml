@@ -1,7 +1,6 @@
 minutes: 1
 lesson: security-contexts
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [billing, staging, sales, support]
   level: [baseline, restricted]

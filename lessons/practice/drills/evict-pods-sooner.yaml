@@ -1,7 +1,6 @@
 minutes: 2
 lesson: pull-the-plug
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   seconds: [20, 30, 45, 60]
@@ -53,16 +52,3 @@ wrong:
       - kubectl patch deployment __app__ --type=json -p '[{"op":"add","path":"/spec/template/spec/tolerations/0/tolerationSeconds","value":__seconds__}]'
 undo:
   - kubectl rollout undo deployment/__app__
-earlierGoals:
-  1:
-    - id: toleration
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: {name: __app__}
-        spec:
-          template:
-            spec:
-              tolerations: [{key: node.kubernetes.io/unreachable, tolerationSeconds: __seconds__}]
-      en: The Pod template of `__app__` tolerates `node.kubernetes.io/unreachable` for __seconds__ seconds
-      zh: '`__app__` 的 Pod 模板对 `node.kubernetes.io/unreachable` 的容忍时间是 __seconds__ 秒'

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: nobody-lives-here
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   port: [8000, 8080, 9000]
@@ -48,13 +47,3 @@ wrong:
       - kubectl expose deployment __app__ --port=__port__
 undo:
   - kubectl delete service __app__
-earlierGoals:
-  1:
-    - id: service
-      points: 1
-      assert:
-        kind: Service
-        metadata: {name: __app__}
-        spec: {selector: {app: __app__}, ports: [{port: __port__, targetPort: 80}]}
-      en: The Service `__app__` forwards its port `__port__` to port `80` of the Pods with `app=__app__`
-      zh: Service `__app__` 把 `__port__` 端口转发到带有 `app=__app__` 的 Pod 的 `80` 端口

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: not-ready
 version: 1.37
-earlierVersions: [1.33]
 vary:
   name: [lab, demo, staging, training]
 title:

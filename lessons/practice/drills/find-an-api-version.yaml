@@ -1,7 +1,6 @@
 minutes: 1
 lesson: api-versions
 version: 1.37
-earlierVersions: [1.33]
 vary:
   api: [{kind: CronJob, group: batch}, {kind: NetworkPolicy, group: networking.k8s.io}, {kind: PodDisruptionBudget, group: policy}, {kind: Lease, group: coordination.k8s.io}]
   file: [api, version]

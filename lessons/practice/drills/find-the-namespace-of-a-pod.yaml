@@ -1,7 +1,6 @@
 minutes: 1
 lesson: namespaces
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   ns: [billing, staging, sales, support]

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: your-first-pod
 version: 1.37
-earlierVersions: [1.33]
 vary:
   pod: [shop, blog, wiki, forum]
   node: [{own: worker-1, other: worker-2}, {own: worker-2, other: worker-1}]

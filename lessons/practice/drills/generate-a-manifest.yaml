@@ -1,7 +1,6 @@
 minutes: 2
 lesson: one-too-many
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   app: [shop, blog, wiki, forum]
   n: {from: 2, to: 5}
@@ -51,20 +50,3 @@ wrong:
       - kubectl create deployment __app__ --image=__image__ --replicas=__n__ --dry-run=client -o yaml | sed s,apps/v1,v1, > __app__.yaml
 undo:
   - rm __app__.yaml
-earlierGoals:
-  1:
-    - id: not-created
-      points: 0
-      error:
-        kind: Deployment
-        metadata:
-          name: __app__
-      en: The cluster has no Deployment `__app__`
-      zh: 集群中没有 Deployment `__app__`
-    - id: file
-      points: 1
-      needs:
-        - not-created
-      cel: fromYaml(files["__app__.yaml"])[0].kind == "Deployment" && fromYaml(files["__app__.yaml"])[0].metadata.name == "__app__" && fromYaml(files["__app__.yaml"])[0].spec.replicas == __n__ && fromYaml(files["__app__.yaml"])[0].spec.template.spec.containers[0].image == "__image__"
-      en: '`__app__.yaml` describes the Deployment `__app__` with __n__ replicas of `__image__`'
-      zh: '`__app__.yaml` 描述了 Deployment `__app__`，镜像为 `__image__`，有 __n__ 个副本'

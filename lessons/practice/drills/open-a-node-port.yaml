@@ -1,7 +1,6 @@
 minutes: 2
 lesson: nodeport-and-loadbalancer
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   port: {from: 30010, to: 30090}
@@ -58,13 +57,3 @@ wrong:
       - kubectl patch service __app__ -p '{"spec":{"type":"NodePort"}}'
 undo:
   - kubectl delete service __app__
-earlierGoals:
-  1:
-    - id: port
-      points: 1
-      assert:
-        kind: Service
-        metadata: {name: __app__}
-        spec: {selector: {app: __app__}, ports: [{nodePort: __port__, targetPort: 80}]}
-      en: The Service `__app__` forwards the node port `__port__` to its Pods
-      zh: Service `__app__` 把节点端口 `__port__` 转发到它的 Pod

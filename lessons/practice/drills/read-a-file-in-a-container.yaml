@@ -1,7 +1,6 @@
 minutes: 1
 lesson: exec-and-debug
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   file: [build, release, host]

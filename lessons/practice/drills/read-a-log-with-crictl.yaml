@@ -1,7 +1,6 @@
 minutes: 2
 lesson: it-will-not-start
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   node: [worker-1, worker-2]
@@ -46,10 +45,3 @@ wrong:
       - crictl logs $(crictl ps -a -q --name __app__) > /opt/answers/__app__.log
 undo:
   - rm /opt/answers/__app__.log
-earlierGoals:
-  1:
-    - id: log
-      points: 1
-      cel: 'machines["__node__"].files["/opt/answers/__app__.log"].contains("fatal: error __code__") && machines["__node__"].files["/opt/answers/__app__.log"].contains("Starting")'
-      en: '`/opt/answers/__app__.log` has the container''s stdout and stderr'
-      zh: '`/opt/answers/__app__.log` 中有容器的标准输出和标准错误'

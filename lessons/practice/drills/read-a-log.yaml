@@ -1,7 +1,6 @@
 minutes: 1
 lesson: your-first-pod
 version: 1.37
-earlierVersions: [1.33]
 vary:
   pod: [shop, blog, wiki, forum]
   port: {from: 7100, to: 7900}

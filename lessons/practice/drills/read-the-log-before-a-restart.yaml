@@ -1,7 +1,6 @@
 minutes: 1
 lesson: logs-and-events
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   code: {from: 410, to: 490}
@@ -53,10 +52,3 @@ wrong:
       - kubectl describe pod __app__ > crash.log
 undo:
   - rm crash.log
-earlierGoals:
-  1:
-    - id: log
-      points: 1
-      cel: 'files["crash.log"].contains("FATAL: error __code__")'
-      en: '`crash.log` has the line `FATAL: error __code__`'
-      zh: '`crash.log` 中有 `FATAL: error __code__` 这一行'

@@ -1,7 +1,6 @@
 minutes: 2
 lesson: init-containers-and-sidecars
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   init: [prepare, setup, check]
@@ -45,10 +44,3 @@ wrong:
       - kubectl logs __app__ > init.log
 undo:
   - rm init.log
-earlierGoals:
-  1:
-    - id: log
-      points: 1
-      cel: files["init.log"].contains("Waiting for import __n__")
-      en: '`init.log` has the log of the init container `__init__`'
-      zh: '`init.log` 中是 Init 容器 `__init__` 的日志'

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: certificates-and-users
 version: 1.37
-earlierVersions: [1.33]
 vary:
   user: [jane, omar, mei, ravi]
   days: [30, 90, 180, 400]

@@ -1,7 +1,6 @@
 minutes: 2
 lesson: your-first-manifest
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   app: [shop, blog, wiki, forum]
   typo: [imgae, images, Image]
@@ -66,15 +65,3 @@ wrong:
 undo:
   - kubectl delete -f __app__.yaml
   - rm __app__.yaml
-earlierGoals:
-  1:
-    - id: file
-      points: 1
-      cel: fromYaml(files["__app__.yaml"])[0].spec.template.spec.containers[0].image == "nginx:1.30"
-      en: The container in `__app__.yaml` has the key `image`, with the value `nginx:1.30`
-      zh: '`__app__.yaml` 中的容器有 `image` 键，值为 `nginx:1.30`'
-    - id: ready
-      points: 1
-      assert: {kind: Deployment, metadata: {name: __app__}, status: {readyReplicas: 2}}
-      en: The Deployment `__app__` has 2 ready Pods
-      zh: Deployment `__app__` 有 2 个就绪的 Pod

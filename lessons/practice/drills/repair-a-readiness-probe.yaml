@@ -1,7 +1,6 @@
 minutes: 2
 lesson: probes
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   app: [shop, blog, wiki, forum]
   port: [8080, 8000, 3000]
@@ -65,17 +64,3 @@ wrong:
       - kubectl patch deployment __app__ --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/readinessProbe","value":{"exec":{"command":["true"]}}}]'
 undo:
   - "kubectl get deployment __app__ -o yaml | sed 's/port: 80$/port: __port__/' | kubectl replace -f -"
-earlierGoals:
-  1:
-    - id: probe
-      points: 0
-      cel: deploy["__app__"].spec.template.spec.containers.all(c, has(c.readinessProbe))
-      en: The container still has a readiness probe
-      zh: 容器仍然有就绪探针
-    - id: ready
-      points: 1
-      needs:
-        - probe
-      cel: deploy["__app__"].status.updatedReplicas == deploy["__app__"].status.replicas && deploy["__app__"].status.readyReplicas == deploy["__app__"].status.replicas && deploy["__app__"].status.readyReplicas > 0
-      en: The new Pod of `__app__` is ready
-      zh: '`__app__` 的新 Pod 已就绪'

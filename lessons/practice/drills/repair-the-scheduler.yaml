@@ -1,7 +1,6 @@
 minutes: 2
 lesson: repair-the-control-plane
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   typo: [schedular, sheduler, scheduler-old]
@@ -42,10 +41,3 @@ wrong:
       - kubectl -n kube-system delete pod kube-scheduler-control-plane
 undo:
   - rm /etc/kubernetes/manifests/kube-scheduler.yaml
-earlierGoals:
-  1:
-    - id: scheduler
-      points: 1
-      cel: allPods.exists(p, p.metadata.name == "kube-scheduler-control-plane" && p.status.containerStatuses.exists(c, c.ready))
-      en: The component that assigns Pods to nodes is ready
-      zh: 负责把 Pod 分配到节点的组件已就绪

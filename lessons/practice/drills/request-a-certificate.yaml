@@ -1,7 +1,6 @@
 minutes: 2
 lesson: certificates-and-users
 version: 1.37
-earlierVersions: [1.33]
 vary:
   user: [jane, omar, mei]
   group: [developers, testers, auditors]
@@ -62,17 +61,3 @@ wrong:
       - openssl req -newkey rsa:2048 -nodes -keyout __user__.key -out __user__.csr -subj /CN=__user__/O=__group__
 undo:
   - rm __user__.csr
-earlierGoals:
-  1:
-    - id: user
-      points: 1
-      run: openssl req -in ~/__user__.csr -noout -subject
-      prints: CN ?= ?__user__\b
-      en: The request has the common name `__user__`
-      zh: 请求中的通用名称是 `__user__`
-    - id: group
-      points: 1
-      run: openssl req -in ~/__user__.csr -noout -subject
-      prints: O ?= ?__group__\b
-      en: The request has the organization `__group__`
-      zh: 请求中的组织是 `__group__`

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: a-new-coat-of-paint
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   app: [shop, blog, wiki, forum]
   tag: ['1.26', '1.30', '1.31']
@@ -43,13 +42,3 @@ wrong:
       - kubectl rollout restart deployment/__app__
 undo:
   - kubectl rollout undo deployment/__app__
-earlierGoals:
-  1:
-    - id: image
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: {name: __app__}
-        spec: {template: {spec: {containers: [{image: nginx:__tag__}]}}}
-      en: The Pod template of `__app__` has the image `nginx:__tag__` again
-      zh: '`__app__` 的 Pod 模板恢复为镜像 `nginx:__tag__`'

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: helm
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   message: [Welcome, Hello, Open]
@@ -44,18 +43,3 @@ wrong:
       - helm upgrade __app__ podinfo/podinfo --set ui.message=__message__
 undo:
   - helm rollback __app__ 2
-earlierGoals:
-  1:
-    - id: values
-      points: 1
-      run: helm get values __app__
-      prints: 'message: __message__'
-      en: 'The release `__app__` has the value `message: __message__` again'
-      zh: 'Release `__app__` 的配置值恢复为 `message: __message__`'
-  2:
-    - id: values
-      points: 1
-      run: 'helm status __app__ | grep -q ''STATUS: deployed'' && helm get values __app__ -o yaml'
-      prints: '^message: __message__\nservice:\n +type: ClusterIP$'
-      en: The release `__app__` is deployed with exactly the values of its first revision
-      zh: Release `__app__` 已部署，配置值与第一个修订版本完全相同

@@ -1,7 +1,6 @@
 minutes: 2
 lesson: eleven-steps
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   app: [shop, blog, wiki, forum]
   image: [nginx:1.30, nginx:1.31, httpd:2.4]
@@ -53,14 +52,3 @@ wrong:
       - kubectl set image pod/__app__-control-plane __app__=__image__
 undo:
   - rm /etc/kubernetes/manifests/__app__.yaml
-earlierGoals:
-  1:
-    - id: static
-      points: 1
-      assert:
-        kind: Pod
-        metadata: {name: __app__-control-plane, annotations: {kubernetes.io/config.source: file}}
-        spec: {containers: [{image: __image__}]}
-        status: {phase: Running}
-      en: The static Pod runs `__image__`, and is listed as `__app__-control-plane`
-      zh: 静态 Pod 运行 `__image__`，并以 `__app__-control-plane` 的名称列出

@@ -1,7 +1,6 @@
 minutes: 2
 lesson: etcd-backup
 version: 1.37
-earlierVersions: [1.33]
 vary:
   name: [nightly, weekly, manual]
   n: {from: 1, to: 9}

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: statefulsets
 version: 1.37
-earlierVersions: [1.33]
 vary:
   name: [cache, queue, store]
   last: [{ordinal: 1, replicas: 2}, {ordinal: 2, replicas: 3}]
@@ -43,13 +42,3 @@ wrong:
       - kubectl scale sts __name__ --replicas=__last.ordinal__
 undo:
   - kubectl scale sts __name__ --replicas=1
-earlierGoals:
-  1:
-    - id: replicas
-      points: 1
-      assert:
-        kind: StatefulSet
-        metadata: {name: __name__}
-        spec: {replicas: __last.replicas__}
-      en: The StatefulSet `__name__` has __last.replicas__ replicas
-      zh: StatefulSet `__name__` 有 __last.replicas__ 个副本

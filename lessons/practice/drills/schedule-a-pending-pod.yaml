@@ -1,7 +1,6 @@
 minutes: 2
 lesson: how-the-scheduler-decides
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   label: [{key: disk, value: ssd}, {key: zone, value: east}, {key: tier, value: fast}]
@@ -54,15 +53,3 @@ wrong:
 undo:
   - kubectl label node __node__ __label.key__-
   - kubectl delete pod __app__
-earlierGoals:
-  1:
-    - label
-    - id: running
-      points: 1
-      assert:
-        kind: Pod
-        metadata: {name: __app__}
-        spec: {nodeName: __node__}
-        status: {phase: Running}
-      en: The Pod `__app__` runs on `__node__`
-      zh: Pod `__app__` 在 `__node__` 上运行

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: requests-and-limits
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   app: [shop, blog, wiki, forum]
   cpu: [50, 100, 150, 200]
@@ -64,15 +63,3 @@ wrong:
       - kubectl set resources deployment __app__ --requests=cpu=__cpu__m --limits=memory=__memory__Mi
 undo:
   - kubectl rollout undo deployment/__app__
-earlierGoals:
-  1:
-    - request
-    - id: limit
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: {name: __app__}
-        spec:
-          template: {spec: {containers: [{resources: {limits: {memory: __memory__Mi}}}]}}
-      en: The container has a memory limit of `__memory__Mi`
-      zh: 容器的内存限制是 `__memory__Mi`

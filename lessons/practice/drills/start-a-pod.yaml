@@ -1,7 +1,6 @@
 minutes: 1
 lesson: what-is-kubernetes
 version: 1.37
-earlierVersions: [1.33]
 vary:
   pod: [shop, blog, wiki, forum]
   image: [nginx, redis, httpd]
@@ -33,10 +32,3 @@ wrong:
       - kubectl run __image__ --image=__pod__
 undo:
   - kubectl delete pod __pod__
-earlierGoals:
-  1:
-    - id: running
-      points: 1
-      cel: po["__pod__"].spec.containers[0].image.matches("(^|/)__image__(:|$)") && po["__pod__"].status.phase == "Running"
-      en: The Pod `__pod__` is running the image `__image__`
-      zh: Pod `__pod__` 正在运行镜像 `__image__`

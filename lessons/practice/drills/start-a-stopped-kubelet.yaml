@@ -1,7 +1,6 @@
 minutes: 1
 lesson: repair-the-control-plane
 version: 1.37
-earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
 run:
@@ -45,11 +44,3 @@ wrong:
 undo:
   - ssh __node__ systemctl disable --now kubelet
   - {wait: 45s}
-earlierGoals:
-  1:
-    - id: ready
-      points: 1
-      cel: no["__node__"].status.conditions.filter(c, c.type == "Ready")[0].status == "True"
-      en: Every node is `Ready`
-      zh: 所有节点都处于 `Ready` 状态
-    - enabled

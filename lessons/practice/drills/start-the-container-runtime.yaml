@@ -1,7 +1,6 @@
 minutes: 1
 lesson: cri-cni-csi
 version: 1.37
-earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
 run:

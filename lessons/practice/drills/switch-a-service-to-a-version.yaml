@@ -1,7 +1,6 @@
 minutes: 1
 lesson: canary-and-blue-green
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [shop, blog, wiki, forum]
   version: [{old: blue, new: green}, {old: green, new: blue}, {old: v1, new: v2}]
@@ -72,17 +71,3 @@ wrong:
       - kubectl patch service __app__ -p '{"spec":{"selector":{"version":"__version.new__"},"internalTrafficPolicy":"Local"}}'
 undo:
   - kubectl set selector service __app__ app=__app__,version=__version.old__
-earlierGoals:
-  1:
-    - id: kept
-      points: 0
-      cel: po["__app__-__version.old__"].status.phase == "Running"
-      en: The old version is still running
-      zh: 旧版本仍在运行
-    - id: selector
-      points: 1
-      needs:
-        - kept
-      cel: svc["__app__"].spec.selector.version == "__version.new__" && svc["__app__"].spec.selector.all(k, svc["__app__"].spec.selector[k] == po["__app__-__version.new__"].metadata.labels[k])
-      en: The Service `__app__` selects only the Pod with `version=__version.new__`
-      zh: Service `__app__` 只选中带有 `version=__version.new__` 的 Pod

@@ -1,7 +1,6 @@
 minutes: 1
 lesson: one-node-cluster
 version: 1.37
-earlierVersions: [1.33]
 vary:
   context: [staging, testing, demo]
   user: [admin, ops]

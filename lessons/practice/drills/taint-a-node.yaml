@@ -1,7 +1,6 @@
 minutes: 1
 lesson: affinity-and-taints
 version: 1.37
-earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
   team: [finance, search, data]
@@ -44,13 +43,3 @@ wrong:
       - kubectl taint node __node__ team=__team__:NoExecute
 undo:
   - kubectl taint node __node__ team-
-earlierGoals:
-  1:
-    - id: taint
-      points: 1
-      assert:
-        kind: Node
-        metadata: {name: __node__}
-        spec: {taints: [{key: team, value: __team__, effect: NoSchedule}]}
-      en: '`__node__` has the taint `team=__team__:NoSchedule`'
-      zh: '`__node__` 带有污点 `team=__team__:NoSchedule`'

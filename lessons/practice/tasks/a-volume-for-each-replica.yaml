@@ -2,7 +2,6 @@ minutes: 6
 lesson: statefulsets
 bullets: [A1.1, A1.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [queues, metrics, ledgers]
   name: [broker, shard, spool]
@@ -130,18 +129,3 @@ wrong:
     run: [*manifest, sed /storageClassName/d set.yaml | k apply -f -]
 undo:
   - k delete -f set.yaml
-earlierGoals:
-  1:
-    - id: running
-      points: 2
-      assert:
-        kind: StatefulSet
-        metadata: { name: __name__, namespace: __ns__ }
-        spec:
-          template: { spec: { containers: [{ image: 'nginx:1.30', volumeMounts: [{ name: data, mountPath: /data }] }] } }
-          volumeClaimTemplates: [{ metadata: { name: data }, spec: { resources: { requests: { storage: __size__ } } } }]
-        status: { readyReplicas: 2 }
-      en: '`__name__` has 2 ready replicas of `nginx:1.30`, each with a claim `data` of `__size__` at `/data`'
-      zh: '`__name__` 有 2 个就绪的 `nginx:1.30` 副本，各自把 `__size__` 的申领 `data` 挂载在 `/data`'
-    - claims-follow
-    - volumes-retained

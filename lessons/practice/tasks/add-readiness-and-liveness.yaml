@@ -2,7 +2,6 @@ minutes: 5
 lesson: probes
 bullets: [D3.2, A3.4]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [games, arcade, league]
   app: [lobby, scores, matches]
@@ -138,20 +137,3 @@ wrong:
         livenessProbe: {tcpSocket: {port: __port__}, periodSeconds: __period__}}' | k replace -f -
 undo:
   - k -n __ns__ rollout undo deployment __app__
-earlierGoals:
-  1:
-    - id: readiness
-      points: 3
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          template:
-            spec:
-              containers:
-                - readinessProbe: { httpGet: { path: /ready }, initialDelaySeconds: __delay__, periodSeconds: 5 }
-        status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 }
-      en: A readiness probe gets `/ready` after __delay__ seconds and then every 5 seconds, and the new Pod passes it on the port `__port__`
-      zh: 就绪探针在 __delay__ 秒后开始，每 5 秒请求一次 `/ready`，新的 Pod 在端口 `__port__` 上通过了检查
-    - liveness-port
-    - liveness

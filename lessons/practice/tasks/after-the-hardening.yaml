@@ -2,7 +2,6 @@ minutes: 8
 lesson: repair-the-control-plane
 bullets: [A2.2, A2.5]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [tickets, booking, parcels]
   app: [search, tracker, pricing]
@@ -104,22 +103,3 @@ wrong:
     run: ['sudo sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml']
 undo:
   - k -n __ns__ delete deployment,service __app__
-earlierGoals:
-  1:
-    - id: scaled
-      points: 3
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        status: { readyReplicas: __replicas__ }
-      en: The Deployment `__app__` has __replicas__ ready replicas
-      zh: Deployment `__app__` 有 __replicas__ 个就绪的副本
-    - id: answers
-      points: 3
-      lesson: nobody-lives-here
-      run: >-
-        ip=$(kubectl -n __ns__ get service __app__ -o jsonpath='{.spec.clusterIP}');
-        for node in control-plane worker-1 worker-2; do echo $node $(ssh $node "curl -s -m 2 -o /dev/null -w '%{http_code}' $ip"); done
-      prints: ^control-plane 200\nworker-1 200\nworker-2 200$
-      en: The Service's ClusterIP answers with status 200 from all three nodes
-      zh: 从三个节点访问 Service 的 ClusterIP，都返回状态码 200

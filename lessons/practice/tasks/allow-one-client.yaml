@@ -2,7 +2,6 @@ minutes: 8
 lesson: network-policies
 bullets: [A5.2, A5.1]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [billing, orders, payroll, catalog]
   app: [ledger, stock, quotes]
@@ -172,31 +171,3 @@ wrong:
 undo:
   - k -n __ns__ delete networkpolicy __app__-access
   - rm /opt/answers/ip.txt
-earlierGoals:
-  1:
-    - id: policy
-      points: 1
-      cel: >-
-        allNetworkpolicies.filter(n, n.metadata.namespace == "__ns__" && n.metadata.name == "__app__-access")
-        .map(n, n.spec.podSelector.matchLabels == {"app": "__app__"}
-        || n.spec.podSelector.matchExpressions.exists(e, e.key == "app" && e.operator == "In" && e.values == ["__app__"])) == [true]
-      en: The NetworkPolicy `__app__-access` in `__ns__` selects only the Pods of `__app__`
-      zh: '`__ns__` 中的 NetworkPolicy `__app__-access` 只选中 `__app__` 的 Pod'
-    - client-connects
-    - id: others-blocked
-      points: 3
-      needs: [policy, client-connects]
-      run: >-
-        kubectl -n frontend exec batch -- wget -T 2 -qO /dev/null __app__.__ns__:8080 && echo frontend/batch connects;
-        kubectl -n __ns__ exec preview -- wget -T 2 -qO /dev/null __app__.__ns__:8080 && echo __ns__/preview connects
-      prints: 'timed out[^]*timed out'
-      en: Pods without the label `role=__client__`, and Pods outside `frontend`, cannot connect
-      zh: 没有标签 `role=__client__` 的 Pod，以及 `frontend` 之外的 Pod，都无法连接
-    - id: one-port
-      points: 1
-      needs: [policy, client-connects]
-      run: kubectl -n frontend exec __client__ -- wget -T 2 -qO- __app__.__ns__:9090
-      prints: timed out
-      en: The Pod `__client__` cannot connect to the other port, `9090`
-      zh: Pod `__client__` 无法连接另一个端口 `9090`
-    - address

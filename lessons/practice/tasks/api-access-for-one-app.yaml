@@ -2,7 +2,6 @@ minutes: 7
 lesson: rbac
 bullets: [D4.2, D4.7]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [dispatch, freight, customs]
   app: [syncer, watcher, notifier]
@@ -141,41 +140,3 @@ undo:
   - k -n __ns__ delete rolebinding __app__-read
   - k -n __ns__ rollout undo deployment __app__
   - k -n __ns__ rollout undo deployment web
-earlierGoals:
-  1:
-    - id: identity
-      points: 1
-      cel: >-
-        allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("__app__-") && p.status.phase == "Running" && !has(p.metadata.deletionTimestamp) &&
-        p.spec.volumes.exists(v, has(v.projected) && v.projected.sources.exists(s, has(s.serviceAccountToken)))).map(p, p.spec.serviceAccountName) == ["__app__-sa"]
-      en: The Pod of `__app__` runs with the token of `__app__-sa`
-      zh: '`__app__` 的 Pod 使用 `__app__-sa` 的令牌运行'
-    - id: allowed
-      points: 1
-      cel: >-
-        allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__app__-read").map(b, b.roleRef.kind + "/" + b.roleRef.name) == ["Role/__app__-read"] &&
-        can("system:serviceaccount:__ns__:__app__-sa", "get", "configmaps", "__ns__") &&
-        can("system:serviceaccount:__ns__:__app__-sa", "list", "configmaps", "__ns__") &&
-        can("system:serviceaccount:__ns__:__app__-sa", "get", "secrets:webhook-key", "__ns__")
-      en: Through `__app__-read`, the ServiceAccount can get and list ConfigMaps, and get the Secret `webhook-key`
-      zh: 通过 `__app__-read`，该 ServiceAccount 可以对 ConfigMap 执行 get 和 list，对 Secret `webhook-key` 执行 get
-    - id: nothing-else
-      points: 2
-      needs: [allowed]
-      cel: >-
-        !can("system:serviceaccount:__ns__:__app__-sa", "get", "secrets:database", "__ns__") &&
-        !can("system:serviceaccount:__ns__:__app__-sa", "list", "secrets", "__ns__") &&
-        !can("system:serviceaccount:__ns__:__app__-sa", "get", "configmaps", "default") &&
-        !can("system:serviceaccount:__ns__:default", "get", "configmaps", "__ns__") &&
-        allRolebindings.filter(b, b.metadata.namespace == "__ns__").all(b, b.subjects.all(s, s.name.endsWith("__app__-sa"))) &&
-        allRoles.filter(r, r.metadata.namespace == "__ns__" && r.metadata.name == "__app__-read")[0].rules.all(r,
-        r.resources.all(x, r.verbs.all(v, (v + " " + x) in ["get configmaps", "list configmaps", "get secrets"])))
-      en: No other verb, resource or Secret is allowed, and nobody else gains anything
-      zh: 没有允许其他动词、资源或 Secret，其他主体也没有得到权限
-    - id: no-token
-      points: 1
-      cel: >-
-        allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("web-") && p.status.phase == "Running" && !has(p.metadata.deletionTimestamp))
-        .map(p, p.spec.volumes.filter(v, has(v.projected)).map(v, v.name)) == [[]]
-      en: The Pod of `web` runs without a token volume
-      zh: '`web` 的 Pod 正在运行，且没有令牌卷'

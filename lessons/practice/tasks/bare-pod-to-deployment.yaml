@@ -2,7 +2,6 @@ minutes: 9
 lesson: storage-classes
 bullets: [D1.4, D1.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [handbook, support, training]
   app: [wiki, notes, journal]
@@ -178,43 +177,3 @@ wrong:
       - sed /storageClassName/d app.yaml | k -n __ns__ apply -f -
 undo:
   - k -n __ns__ delete -f app.yaml
-earlierGoals:
-  1:
-    - claim
-    - id: mounted
-      points: 0
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec).exists(s,
-        s.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "__app__-data" &&
-        s.containers[0].volumeMounts.exists(m, m.name == v.name && m.mountPath in ["/data", "/data/"])))
-      en: The Deployment mounts the claim at `/data`
-      zh: Deployment 把该申领挂载在 `/data`
-    - id: deployment
-      points: 2
-      needs: [mounted]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          strategy: { type: Recreate }
-          template: { spec: { containers: [{ image: 'nginx:1.30', env: [{ name: DATA_DIR, value: /data }] }] } }
-        status: { replicas: 1, readyReplicas: 1 }
-      en: The Deployment has 1 ready replica, the strategy `Recreate`, the image `nginx:1.30` and the variable `DATA_DIR`
-      zh: Deployment 有 1 个就绪的副本，策略为 `Recreate`，镜像为 `nginx:1.30`，并有环境变量 `DATA_DIR`
-    - id: data
-      points: 2
-      needs: [mounted]
-      cel: >-
-        containers.filter(c, c.namespace == "__ns__" && c.pod.startsWith("__app__-"))[0].files["/data/pages.txt"].trim() == "entry __entry__"
-      en: The new Pod has `/data/pages.txt` with its old content
-      zh: 新 Pod 中有 `/data/pages.txt`，内容与原来相同
-    - id: replaced
-      points: 2
-      lesson: nobody-lives-here
-      cel: >-
-        size(allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name == "__app__")) == 0 &&
-        allServices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.name == "__app__")[0].spec.selector == {"app": "__app__", "tier": "content"} &&
-        allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__")[0]
-        .endpoints.map(e, e.conditions.ready && e.targetRef.name.startsWith("__app__-")) == [true]
-      en: The old Pod is gone, and the Service's unchanged selector matches the new Pod
-      zh: 旧 Pod 已删除，Service 的选择算符未变，并且选中了新 Pod

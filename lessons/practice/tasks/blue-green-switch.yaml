@@ -2,7 +2,6 @@ minutes: 7
 lesson: canary-and-blue-green
 bullets: [D2.1]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   ns: [tickets, travel, rentals]
   app: [checkout, basket, planner]
@@ -160,41 +159,3 @@ wrong:
       - *down
 undo:
   - k -n __ns__ delete deployment __app__-green
-earlierGoals:
-  1:
-    - id: green
-      points: 2
-      assert:
-        kind: Deployment
-        metadata: { name: __app__-green, namespace: __ns__ }
-        spec:
-          template:
-            metadata: { labels: { slot: green } }
-            spec:
-              containers:
-                - image: nginx:1.31
-                  ports: [{ name: http, containerPort: 80 }]
-                  readinessProbe: { httpGet: { path: / }, initialDelaySeconds: 5, periodSeconds: 5 }
-        status: { replicas: __replicas__, readyReplicas: __replicas__ }
-      en: '`__app__-green` has __replicas__ ready Pods with `nginx:1.31`, `slot=green`, the port `http` and the same readiness probe'
-      zh: '`__app__-green` 有 __replicas__ 个就绪的 Pod，带有 `nginx:1.31`、`slot=green`、端口 `http` 和相同的就绪探针'
-    - id: switched
-      points: 2
-      cel: >-
-        allServices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.name == "__app__")[0].spec.selector != {"app": "__app__"} &&
-        allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__")
-        .map(s, s.endpoints.map(e, e.targetRef.name).filter(n, !n.startsWith("__app__-green-"))).filter(l, size(l) > 0) == [] &&
-        allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__" && size(s.ports) > 0)
-        .map(s, size(s.endpoints.filter(e, e.conditions.ready))).sum() == __replicas__
-      en: The Service selects the __replicas__ Pods of `__app__-green`, and no others
-      zh: Service 只选中 `__app__-green` 的 __replicas__ 个 Pod
-    - no-gap
-    - id: blue-kept
-      points: 1
-      needs: [green]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__-blue, namespace: __ns__ }
-        spec: { replicas: 0, template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
-      en: '`__app__-blue` has 0 replicas, and still has `nginx:1.30`'
-      zh: '`__app__-blue` 的副本数为 0，镜像仍是 `nginx:1.30`'

@@ -3,7 +3,6 @@ lesson: repair-the-control-plane
 bullets: [A2.1]
 host: __node__
 version: 1.37
-earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
   path: [pki/kubelet-ca.crt, ca.crt, pki/ca.pem]
@@ -131,22 +130,3 @@ undo:
   - exit
   - ssh __node__ sudo systemctl disable --now kubelet
   - { wait: 40s }
-earlierGoals:
-  1:
-    - id: still-secure
-      points: 0
-      cel: >-
-        fromYaml(machines["__node__"].files["/var/lib/kubelet/config.yaml"])[0].authentication.x509.clientCAFile != ""
-        && fromYaml(machines["__node__"].files["/var/lib/kubelet/config.yaml"])[0].authentication.anonymous.enabled == false
-        && fromYaml(machines["__node__"].files["/var/lib/kubelet/config.yaml"])[0].authorization.mode == "Webhook"
-      en: The kubelet still has a `clientCAFile`, refuses anonymous requests, and uses `Webhook` authorization
-      zh: kubelet 仍然配置了 `clientCAFile`，拒绝匿名请求，并使用 `Webhook` 鉴权
-    - ready
-    - schedulable
-    - id: survives-a-reboot
-      points: 2
-      needs: [ready]
-      run: ssh __node__ systemctl is-enabled kubelet
-      prints: ^enabled$
-      en: The unit `kubelet` is enabled, so it starts after a reboot
-      zh: 服务 `kubelet` 已启用，节点重启后会自动启动

@@ -2,7 +2,6 @@ minutes: 6
 lesson: images-and-dockerfile
 bullets: [D1.1]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   app: [exporter, reporter, archiver]
   tag: ['2.1', '3.4', '1.8']
@@ -95,20 +94,3 @@ wrong:
 undo:
   - rm -f /opt/answers/__app__.tar /opt/src/__app__/Dockerfile
   - sudo podman rmi registry.example.com/tools/__app__:__tag__
-earlierGoals:
-  1:
-    - id: dockerfile
-      points: 2
-      cel: >-
-        machines["control-plane"].files["/opt/src/__app__/Dockerfile"].matches("OUTPUT_FORMAT[= ]+.?__format__") &&
-        machines["control-plane"].files["/opt/src/__app__/Dockerfile"].matches("(?im)^ *USER ") &&
-        machines["control-plane"].files["/opt/src/__app__/Dockerfile"].contains("__uid__")
-      en: The Dockerfile sets `OUTPUT_FORMAT` to `__format__`, and the user to `__uid__`
-      zh: Dockerfile 把 `OUTPUT_FORMAT` 设为 `__format__`，把用户设为 `__uid__`
-    - image
-    - id: archive
-      points: 2
-      run: ssh control-plane 'podman load -q -i /opt/answers/__app__.tar && podman run --rm --pull=never registry.example.com/tools/__app__:__tag__'
-      prints: 'registry.example.com/tools/__app__:__tag__[\s\S]*Writing __format__ as user __uid__$'
-      en: '`/opt/answers/__app__.tar` contains that image, with its name'
-      zh: '`/opt/answers/__app__.tar` 包含该镜像及其名称'

@@ -2,7 +2,6 @@ minutes: 7
 lesson: canary-and-blue-green
 bullets: [D2.1]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   ns: [travel, booking, tickets]
   app: [search, offers, planner]
@@ -142,32 +141,3 @@ wrong:
 undo:
   - k -n __ns__ delete deployment __app__-canary
   - k -n __ns__ scale deployment __app__-stable --replicas=__split.total__
-earlierGoals:
-  1:
-    - id: canary
-      points: 2
-      assert:
-        kind: Deployment
-        metadata: { name: __app__-canary, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
-        status: { replicas: __split.canary__, readyReplicas: __split.canary__ }
-      en: '`__app__-canary` runs `nginx:1.31` in __split.canary__ of the __split.total__ Pods'
-      zh: '`__app__-canary` 有 __split.canary__ 个运行 `nginx:1.31` 的就绪 Pod'
-    - id: stable
-      points: 2
-      assert:
-        kind: Deployment
-        metadata: { name: __app__-stable, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.30' }] } } }
-        status: { replicas: __split.stable__, readyReplicas: __split.stable__ }
-      en: '`__app__-stable` runs `nginx:1.30` in __split.stable__ of the __split.total__ Pods'
-      zh: '`__app__-stable` 有 __split.stable__ 个运行 `nginx:1.30` 的就绪 Pod'
-    - id: share
-      points: 3
-      cel: >-
-        size(allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__" && s.ports[0].port == 80)[0]
-        .endpoints.filter(e, e.conditions.ready && e.targetRef.name.startsWith("__app__-canary-"))) == __split.canary__ &&
-        size(allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__" && s.ports[0].port == 80)[0]
-        .endpoints.filter(e, e.conditions.ready && e.targetRef.name.startsWith("__app__-stable-"))) == __split.stable__
-      en: Of the Service's endpoints, the canary has __split.canary__ and the stable version has __split.stable__
-      zh: Service 的端点中，金丝雀版本有 __split.canary__ 个，稳定版本有 __split.stable__ 个

@@ -2,7 +2,6 @@ minutes: 6
 lesson: storage-classes
 bullets: [A1.1, A1.2]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [wiki, registry, tracking]
   class: [durable, local-keep, retained]
@@ -139,24 +138,3 @@ wrong:
 undo:
   - k -n __ns__ delete deployment/db pvc/__claim__
   - k delete storageclass __class__
-earlierGoals:
-  1:
-    - class
-    - id: only-default
-      points: 1
-      cel: >-
-        storageclasses.filter(c, c.metadata.annotations.exists(k, k == "storageclass.kubernetes.io/is-default-class"
-        && c.metadata.annotations[k] == "true")).map(c, c.metadata.name) == ["__class__"] && "local-path" in sc
-      en: '`__class__` is the only default class, and `local-path` still exists'
-      zh: '`__class__` 是唯一的默认存储类，且 `local-path` 仍然存在'
-    - provisioned
-    - id: db-runs
-      points: 2
-      needs: [provisioned]
-      assert:
-        kind: Deployment
-        metadata: { name: db, namespace: __ns__ }
-        spec: { template: { spec: { volumes: [{ name: data, persistentVolumeClaim: { claimName: __claim__ } }] } } }
-        status: { readyReplicas: 1 }
-      en: The Deployment `db` is ready, and still uses the claim `__claim__`
-      zh: Deployment `db` 已就绪，且仍在使用申领 `__claim__`

@@ -2,7 +2,6 @@ minutes: 6
 lesson: rbac
 bullets: [D4.7, D4.2]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [platform, tooling, discovery]
   app: [indexer, surveyor, mapper]
@@ -136,26 +135,3 @@ wrong:
 undo:
   - k -n __ns__ delete rolebinding __app__-access
   - k -n __ns__ rollout undo deployment __app__
-earlierGoals:
-  1:
-    - id: service-account
-      points: 2
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { serviceAccountName: __app__ } } }
-        status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 }
-      en: The replica runs as the ServiceAccount `__app__`
-      zh: 副本以 ServiceAccount `__app__` 的身份运行
-    - id: nothing-else
-      points: 0
-      cel: >-
-        size(allRoles) == size(start.allRoles) &&
-        start.allRoles.filter(r, r.metadata.namespace == "__ns__").all(r, allRoles.exists(n, n.metadata.name == r.metadata.name && n.rules == r.rules)) &&
-        !can("system:serviceaccount:__ns__:__app__", "list", "secrets", "__ns__") &&
-        !can("system:serviceaccount:__ns__:__app__", "list", "pods", "__ns__") &&
-        !can("system:serviceaccount:__ns__:default", "get", "__resource__", "__ns__")
-      en: The Roles are unchanged, and nothing else is granted
-      zh: Role 没有改变，也没有授予其他权限
-    - may-list
-    - binding

@@ -2,7 +2,6 @@ minutes: 4
 lesson: logs-and-events
 bullets: [A2.4]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [shipping, returns, booking]
   pod: [dispatch, tracker, planner]

@@ -2,7 +2,6 @@ minutes: 5
 lesson: logs-and-events
 bullets: [D3.4, D3.5, D3.3, A2.4]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns:
     - { failing: north, second: south, third: west }
@@ -104,21 +103,3 @@ wrong:
       - k get events -A --field-selector involvedObject.name=__app__ > /opt/answers/events.txt
 undo:
   - rm /opt/answers/*
-earlierGoals:
-  1:
-    - pod
-    - id: log
-      points: 2
-      cel: >-
-        machines["control-plane"].files["/opt/answers/container.log"].contains("FATAL E__code__") &&
-        machines["control-plane"].files["/opt/answers/container.log"].contains("Loading the licence") &&
-        !machines["control-plane"].files["/opt/answers/container.log"].contains("Proxy started")
-      en: '`container.log` has both lines of the container `worker`, and nothing from `proxy`'
-      zh: '`container.log` 中有容器 `worker` 的两行日志，没有 `proxy` 的日志'
-    - id: events
-      points: 2
-      cel: >-
-        machines["control-plane"].files["/opt/answers/events.txt"].matches("Back-off\\s+restarting\\s+failed\\s+container\\s+worker") &&
-        !machines["control-plane"].files["/opt/answers/events.txt"].matches("mailer|migration|1.36-rc|__ns.second__/")
-      en: '`events.txt` has the events of that Pod, including `Back-off restarting failed container`, and no others'
-      zh: '`events.txt` 中只有该 Pod 的事件，其中包括 `Back-off restarting failed container`'

@@ -2,7 +2,6 @@ minutes: 7
 lesson: configmaps
 bullets: [D4.5, A3.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [retail, outlet, market]
   app: [storefront, showroom, gallery]
@@ -160,34 +159,3 @@ wrong:
       - k -n __ns__ patch configmap __app__-config -p '{"data":{"mode":"__mode__"}}'
 undo:
   - k -n __ns__ delete deployment/__app__ configmap/__app__-config
-earlierGoals:
-  1:
-    - configmap
-    - rolled-out
-    - id: variable
-      points: 2
-      needs: [rolled-out]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          template:
-            spec:
-              containers:
-                - env: [{ name: SHOP_MODE, valueFrom: { configMapKeyRef: { name: __app__-config, key: mode } } }]
-      en: '`SHOP_MODE` is read from the key `mode` of `__app__-config`'
-      zh: '`SHOP_MODE` 取自 `__app__-config` 的键 `mode`'
-    - id: volume
-      points: 0
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.volumes.exists(v,
-        has(v.configMap) ? v.configMap.name == "__app__-config" : v.projected.sources.exists(s, s.configMap.name == "__app__-config"))
-      en: The Pod template has a volume from `__app__-config`
-      zh: Pod 模板中有来自 `__app__-config` 的卷
-    - id: file
-      points: 2
-      needs: [rolled-out, volume]
-      run: kubectl -n __ns__ exec deploy/__app__ -- sh -c 'cd /usr/share/nginx/html; cat banner.html; ls'
-      prints: 'Free delivery this week[\s\S]*index\.html'
-      en: '`/usr/share/nginx/html` has the new `banner.html`, and still has `index.html`'
-      zh: '`/usr/share/nginx/html` 中有新的 `banner.html`，`index.html` 也仍然存在'

@@ -2,7 +2,6 @@ minutes: 7
 lesson: network-policies
 bullets: [D5.1, A5.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [clinic, pharmacy, imaging]
   app: [scheduler, intake, referrals]
@@ -128,35 +127,3 @@ wrong:
     run: ['k -n __ns__ label pods -l app=__app__ tier=__tier__ data-access=__store__ zone=internal']
 undo:
   - k -n __ns__ delete networkpolicy default-deny
-earlierGoals:
-  1:
-    - id: others-unchanged
-      points: 0
-      cel: >-
-        size(allNetworkpolicies) == 4 &&
-        start.allNetworkpolicies.all(p, allNetworkpolicies.exists(n, n.metadata.name == p.metadata.name && n.spec == p.spec)) &&
-        start.allPods.filter(p, p.metadata.name in ["frontend", "database", "vault"]).all(p,
-        allPods.exists(n, n.metadata.name == p.metadata.name && n.metadata.labels == p.metadata.labels))
-      en: The NetworkPolicies and the labels of the other Pods are unchanged
-      zh: NetworkPolicy 和其他 Pod 的标签没有改变
-    - id: in-the-template
-      points: 0
-      cel: >-
-        allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("__app__-")).all(p, ["tier", "data-access", "zone"].all(key,
-        !(key in p.metadata.labels) || p.metadata.labels[key] == allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.metadata.labels[key]))
-      en: The labels of the Deployment's Pods come from its Pod template
-      zh: Deployment 的 Pod 的标签来自它的 Pod 模板
-    - incoming
-    - id: not-the-vault
-      points: 0
-      run: kubectl -n __ns__ exec deployment/__app__ -- wget -T 2 -qO /dev/null vault
-      prints: timed out
-      en: '`__app__` cannot reach `vault`'
-      zh: '`__app__` 无法访问 `vault`'
-    - id: outgoing
-      points: 4
-      needs: [others-unchanged, in-the-template, not-the-vault]
-      run: kubectl -n __ns__ exec deployment/__app__ -- wget -T 2 -qO- database
-      prints: Welcome to nginx
-      en: '`__app__` reaches `database`'
-      zh: '`__app__` 能访问 `database`'

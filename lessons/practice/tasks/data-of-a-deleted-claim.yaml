@@ -2,7 +2,6 @@ minutes: 6
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [press, studio, gazette]
   app: [wiki, drafts, assets]
@@ -141,19 +140,3 @@ wrong:
       - *claim
 undo:
   - k -n __ns__ delete deployment/__app__ pvc/__app__-recovered
-earlierGoals:
-  1:
-    - id: other-kept
-      points: 0
-      assert: { kind: PersistentVolume, metadata: { name: __pv.other__ }, status: { phase: Released } }
-      en: The volume `__pv.other__` is still `Released`
-      zh: 卷 `__pv.other__` 仍处于 `Released` 状态
-    - bound
-    - id: in-use
-      points: 2
-      run: >-
-        kubectl -n __ns__ get deployment __app__ -o jsonpath='{.spec.template.spec.volumes..claimName}'; echo;
-        kubectl -n __ns__ exec deploy/__app__ -- cat /usr/share/nginx/html/index.html
-      prints: '__app__-recovered.*\nproduction data$'
-      en: '`__app__` uses the new claim, and has its old files in `/usr/share/nginx/html`'
-      zh: '`__app__` 使用新的申领，且 `/usr/share/nginx/html` 中是它原有的文件'

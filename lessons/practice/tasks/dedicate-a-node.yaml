@@ -2,7 +2,6 @@ minutes: 7
 lesson: affinity-and-taints
 bullets: [A3.5]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [forecast, genomics, training]
   app: [solver, cruncher, sampler]
@@ -125,18 +124,3 @@ undo:
   - k taint node __node.own__ dedicated-
   - k label node __node.own__ pool-
   - k -n __ns__ rollout undo deployment __app__
-earlierGoals:
-  1:
-    - taint
-    - label
-    - affinity
-    - id: running
-      points: 1
-      needs: [taint]
-      cel: >-
-        allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("__app__-") && !has(p.metadata.deletionTimestamp)
-        && p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")
-        && p.spec.tolerations.exists(t, t.effect in ["", "NoSchedule"] && t.key in ["", "dedicated"] && (t.operator == "Exists" || t.value == "__pool__")))
-        .map(p, p.spec.nodeName) == ["__node.own__", "__node.own__", "__node.own__"]
-      en: All three replicas tolerate the taint, and are ready on `__node.own__`
-      zh: 三个副本都容忍该污点，并在 `__node.own__` 上就绪

@@ -2,7 +2,6 @@ minutes: 6
 lesson: exec-and-debug
 bullets: [D3.5, D3.4]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [telemetry, metering, tracking]
   pod: [collector, receiver, intake]

@@ -2,7 +2,6 @@ minutes: 5
 lesson: nodeport-and-loadbalancer
 bullets: [D5.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [weather, climate, marine]
   app: [forecast, tides, radar]
@@ -122,18 +121,3 @@ wrong:
 undo:
   - k -n __ns__ delete service __app__-public
   - rm /opt/answers/response.txt
-earlierGoals:
-  1:
-    - one-port
-    - service
-    - id: forwards
-      points: 2
-      run: ssh control-plane curl -sS -m 3 $(kubectl -n __ns__ get service __app__-public -o jsonpath='{.spec.clusterIP}:{.spec.ports[0].port}')
-      prints: __app__ is served by
-      en: The Service forwards to the Pods' port `web`, which is `__target__`
-      zh: Service 转发到 Pod 的 `web` 端口，即 `__target__`
-    - id: response
-      points: 2
-      cel: machines["control-plane"].files["/opt/answers/response.txt"].contains("__app__ is served by __app__-")
-      en: '`/opt/answers/response.txt` contains the response, `__app__ is served by` and the name of a Pod'
-      zh: '`/opt/answers/response.txt` 中是响应内容：`__app__ is served by` 加上某个 Pod 的名称'

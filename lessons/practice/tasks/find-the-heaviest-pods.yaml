@@ -2,7 +2,6 @@ minutes: 4
 lesson: autoscaling
 bullets: [A2.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [analytics, media, research]
   tier: [batch, backend, pipeline]

@@ -2,7 +2,6 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [D2.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28', '1.81': '1.82'}}]
 vary:
   ns: [helpdesk, intranet, library]
   app: [frontdesk, directory, bulletin]
@@ -113,23 +112,3 @@ wrong:
     run: [*cause, { wait: 2s }, *image, *resume]
 undo:
   - k -n __ns__ delete deployment __app__
-earlierGoals:
-  1:
-    - strategy
-    - rolled-out
-    - id: cause
-      points: 1
-      assert:
-        kind: ReplicaSet
-        metadata: { namespace: __ns__, annotations: { kubernetes.io/change-cause: ticket __ticket__ } }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
-      en: The revision with `nginx:1.31` has the change cause `ticket __ticket__`
-      zh: 使用 `nginx:1.31` 的修订版本的变更原因是 `ticket __ticket__`
-    - id: history
-      points: 1
-      needs: [cause]
-      cel: >-
-        ["nginx:1.30", "nginx:1.81"].map(i, allReplicasets.filter(r, r.metadata.namespace == "__ns__" && r.spec.template.spec.containers[0].image == i)
-        .map(r, r.metadata.annotations["kubernetes.io/change-cause"])[0]) == ["first release", "monthly update"]
-      en: The earlier revisions still have the causes `first release` and `monthly update`
-      zh: 之前的修订版本的变更原因仍是 `first release` 和 `monthly update`

@@ -2,7 +2,6 @@ minutes: 7
 lesson: ingress
 bullets: [A5.5]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [library, museum, cinema]
   site: [tickets, members, events]
@@ -146,31 +145,3 @@ wrong:
         --rule='__site__.example.com/__path__=backend:8080'
 undo:
   - k -n __ns__ delete ingress/site secret/__site__-tls
-earlierGoals:
-  1:
-    - id: secret
-      points: 1
-      lesson: secrets
-      assert: { kind: Secret, metadata: { name: __site__-tls, namespace: __ns__ }, type: kubernetes.io/tls }
-      en: The TLS Secret `__site__-tls` exists in `__ns__`
-      zh: '`__ns__` 中存在 TLS Secret `__site__-tls`'
-    - id: ingress
-      points: 1
-      assert: { kind: Ingress, metadata: { name: site, namespace: __ns__ }, spec: { rules: [{ host: __site__.example.com }] } }
-      en: The Ingress `site` has a rule for `__site__.example.com`
-      zh: Ingress `site` 中有针对 `__site__.example.com` 的规则
-    - id: routes
-      points: 3
-      needs: [ingress]
-      run: >-
-        for path in / /__path__-docs /__path__ /__path__/v1; do echo $path $(curl -sk -m 3 --resolve __site__.example.com:30443:192.168.56.11
-        https://__site__.example.com:30443$path | head -2); done
-      prints: ^/ frontend\n/__path__-docs frontend\n/__path__ backend\n/__path__/v1 backend$
-      en: '`frontend` answers `/` and `/__path__-docs`; `backend` answers `/__path__` and `/__path__/v1`'
-      zh: '`/` 和 `/__path__-docs` 由 `frontend` 响应，`/__path__` 和 `/__path__/v1` 由 `backend` 响应'
-    - id: certificate
-      points: 2
-      needs: [ingress]
-      run: ssh control-plane curl -sS -m 3 -o /dev/null --cacert /opt/tls/site.crt https://__site__.example.com:30443/
-      en: The site presents the certificate `/opt/tls/site.crt`
-      zh: 网站出示的是证书 `/opt/tls/site.crt`

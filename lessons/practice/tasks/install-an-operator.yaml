@@ -5,7 +5,6 @@ docs:
   - { url: 'https://kubernetes.io/docs/concepts/extend-kubernetes/operator/', en: Operator pattern, zh: Operator 模式 }
   - { url: 'https://kubernetes.io/docs/reference/kubectl/generated/kubectl_explain/', en: kubectl explain, zh: kubectl explain }
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [retail, outlet, market]
   name: [shop, store, catalog]

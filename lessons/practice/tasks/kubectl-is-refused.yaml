@@ -2,7 +2,6 @@ minutes: 7
 lesson: repair-the-control-plane
 bullets: [A2.2, A2.4]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   flag:
     - { right: authorization-mode, typo: authorisation-mode, value: 'Node,RBAC' }
@@ -99,14 +98,3 @@ wrong:
 undo:
   - rm /opt/answers/__log__.log
   - sudo mv /etc/kubernetes/manifests/kube-apiserver.yaml ~
-earlierGoals:
-  1:
-    - log
-    - ready
-    - id: corrected
-      points: 1
-      needs: [ready]
-      run: ssh control-plane grep -e --__flag.right__ /etc/kubernetes/manifests/kube-apiserver.yaml
-      prints: '(^|\n)[^#\n]*--__flag.right__=__flag.value__'
-      en: The API server has the flag `--__flag.right__=__flag.value__`
-      zh: API 服务器带有参数 `--__flag.right__=__flag.value__`

@@ -2,7 +2,6 @@ minutes: 7
 lesson: security-contexts
 bullets: [D4.8, D1.4]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [telemetry, sensors, metering]
   app: [collector, sampler, recorder]
@@ -128,22 +127,3 @@ wrong:
         "containers":[{"name":"agent","securityContext":{"capabilities":{"drop":["ALL"],"add":["__capability__"]}}}]}}}}'
 undo:
   - k -n __ns__ delete deployment __app__
-earlierGoals:
-  1:
-    - id: identity
-      points: 1
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec).map(p, p.containers.map(c, [
-        has(c.securityContext.runAsUser) ? c.securityContext.runAsUser : p.securityContext.runAsUser,
-        has(c.securityContext.runAsGroup) ? c.securityContext.runAsGroup : p.securityContext.runAsGroup]))[0][0] == [__uid__, __gid__]
-      en: The container runs with the user ID `__uid__` and the group ID `__gid__`
-      zh: 容器以用户 ID `__uid__` 和组 ID `__gid__` 运行
-    - capabilities
-    - id: same-command
-      points: 0
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].command ==
-        start.allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].command
-      en: The container's command is unchanged
-      zh: 容器的命令没有改变
-    - read-only

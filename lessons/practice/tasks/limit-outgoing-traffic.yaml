@@ -2,7 +2,6 @@ minutes: 7
 lesson: network-policies
 bullets: [A5.2, A5.1]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [imports, uploads, partners]
   app: [converter, parser, fetcher]
@@ -161,23 +160,3 @@ wrong:
         | sed '1i ---' | k -n __ns__ create -f -
 undo:
   - k -n __ns__ delete networkpolicy __app__-egress
-earlierGoals:
-  1:
-    - id: policy
-      points: 0
-      assert: { kind: NetworkPolicy, metadata: { name: __app__-egress, namespace: __ns__ }, spec: { policyTypes: [Egress] } }
-      en: The NetworkPolicy `__app__-egress` restricts outgoing traffic
-      zh: NetworkPolicy `__app__-egress` 限制出站流量
-    - only-this-app
-    - store
-    - dns
-    - id: nothing-else
-      points: 3
-      needs: [store]
-      run: >-
-        ip() { kubectl -n $1 get pods -l $2 -o jsonpath='{.items[0].status.podIP}'; };
-        for to in $(ip __data__ app=store):9901 $(ip __ns__ app=store):__port__ $(ip kube-system k8s-app=kube-dns):8080/health;
-        do echo $to $(kubectl -n __ns__ exec deploy/__app__ -- wget -T 2 -qO- $to 2>/dev/null || echo blocked); done
-      prints: '^(\S+ blocked\n?){3}$'
-      en: '`__app__` cannot connect to port 9901 of `store`, to the Pod `test-store`, or to port 8080 of CoreDNS'
-      zh: '`__app__` 无法连接 `store` 的 9901 端口、Pod `test-store` 和 CoreDNS 的 8080 端口'

@@ -2,7 +2,6 @@ minutes: 5
 lesson: jobs-and-daemonsets
 bullets: [A3.4, A3.5]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [logging, telemetry, inventory]
   name: [log-reader, collector, shipper]
@@ -118,37 +117,3 @@ wrong:
       - *generate
 undo:
   - k -n __ns__ delete daemonset __name__
-earlierGoals:
-  1:
-    - id: taints-kept
-      points: 0
-      cel: 'size(no["control-plane"].spec.taints) == 1 && size(no["__node__"].spec.taints) == 1'
-      en: '`control-plane` and `__node__` still have their taints'
-      zh: '`control-plane` 和 `__node__` 上的污点仍然保留'
-    - id: command
-      points: 0
-      cel: >-
-        allDaemonsets.exists(d, d.metadata.name == "__name__" &&
-        d.spec.template.spec.containers.exists(c, (c.command + c.args).exists(word, word.contains("infinity"))))
-      en: The container runs `sleep infinity`
-      zh: 容器运行的是 `sleep infinity`
-    - id: everywhere
-      points: 3
-      needs: [taints-kept, command]
-      lesson: affinity-and-taints
-      assert:
-        kind: DaemonSet
-        metadata: { name: __name__, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'busybox:1.36' }] } } }
-        status: { numberReady: 3 }
-      en: The DaemonSet `__name__` has 3 ready Pods with the image `busybox:1.36`
-      zh: DaemonSet `__name__` 有 3 个使用镜像 `busybox:1.36` 的就绪 Pod
-    - id: mount
-      points: 2
-      lesson: persistent-volumes
-      cel: >-
-        allDaemonsets.exists(d, d.metadata.name == "__name__" && d.metadata.namespace == "__ns__" &&
-        d.spec.template.spec.containers.exists(c, c.volumeMounts.exists(m, m.mountPath in ["/host/log", "/host/log/"] && m.readOnly &&
-        d.spec.template.spec.volumes.exists(v, v.name == m.name && has(v.hostPath) && v.hostPath.path in ["/var/log", "/var/log/"]))))
-      en: The `hostPath` volume `/var/log` is mounted read-only at `/host/log`
-      zh: '`hostPath` 卷 `/var/log` 以只读方式挂载在 `/host/log`'

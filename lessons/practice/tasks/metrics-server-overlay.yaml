@@ -2,7 +2,6 @@ minutes: 6
 lesson: kustomize
 bullets: [A4.6, A2.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   env: [lab, staging, training]
   team: [platform, sre, infra]
@@ -138,28 +137,3 @@ wrong:
         echo '{resources: [../base], labels: [{pairs: {owner: __team__}}]}' > kustomization.yaml
 undo:
   - rm -r /opt/metrics-server/__env__
-earlierGoals:
-  1:
-    - base-kept
-    - id: uses-base
-      points: 0
-      needs: [base-kept]
-      run: ssh control-plane "grep /base /opt/metrics-server/__env__/*ustomization*"
-      en: The overlay refers to the base
-      zh: 覆盖引用了基准
-    - id: annotated
-      points: 1
-      needs: [uses-base]
-      run: >-
-        ssh control-plane "kubectl kustomize /opt/metrics-server/__env__" | grep -c '^    owner: __team__$'
-      prints: ^9$
-      en: 'All 9 objects of the overlay have the annotation `owner: __team__`'
-      zh: '覆盖中的 9 个对象都带有注解 `owner: __team__`'
-    - id: arguments
-      points: 2
-      needs: [uses-base]
-      run: ssh control-plane "kubectl kustomize /opt/metrics-server/__env__" | grep -e '- --'
-      prints: '^(?=[^]*--kubelet-insecure-tls)(?=[^]*--secure-port)(?=[^]*--kubelet-preferred-address-types)(?=[^]*--kubelet-use-node-status-port)(?=[^]*--metric-resolution)'
-      en: In the overlay, the container has its four original arguments and `--kubelet-insecure-tls`
-      zh: 覆盖中的容器带有原来的四个参数和 `--kubelet-insecure-tls`
-    - installed

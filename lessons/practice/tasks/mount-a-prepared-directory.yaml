@@ -2,7 +2,6 @@ minutes: 7
 lesson: persistent-volumes
 bullets: [A1.3, A1.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [legal, finance, design]
   name: [scans, drafts, exports]
@@ -163,33 +162,3 @@ wrong:
 undo:
   - k -n __ns__ delete pod/reader pvc/__name__
   - k delete pv __name__-pv
-earlierGoals:
-  1:
-    - id: volume
-      points: 2
-      cel: >-
-        pv["__name__-pv"].spec.hostPath.path in ["/srv/__name__", "/srv/__name__/"] && quantity(pv["__name__-pv"].spec.capacity["storage"]) == quantity("__size__Gi")
-        && pv["__name__-pv"].spec.accessModes == ["ReadWriteOnce"] && pv["__name__-pv"].spec.storageClassName == "manual"
-        && pv["__name__-pv"].spec.persistentVolumeReclaimPolicy == "Retain"
-      en: '`__name__-pv` offers `/srv/__name__` with `__size__Gi`, `ReadWriteOnce`, the class `manual` and the reclaim policy `Retain`'
-      zh: '`__name__-pv` 提供 `/srv/__name__`，容量为 `__size__Gi`，访问模式为 `ReadWriteOnce`，存储类为 `manual`，回收策略为 `Retain`'
-    - id: spare-is-kept
-      points: 0
-      # The task's claim may be bound to it by mistake, which changes only its claimRef.
-      always: >-
-        [pv["spare"]].all(v, !has(v.metadata.deletionTimestamp)) && pv["spare"].metadata.uid == start.pv["spare"].metadata.uid
-        && [pv["spare"].spec].all(s, s.storageClassName == "manual" && s.accessModes == ["ReadWriteOnce"] && s.capacity["storage"] == "1Gi"
-        && s.hostPath.path == "/srv/spare" && s.persistentVolumeReclaimPolicy == "Retain" && !has(s.nodeAffinity)
-        && (!has(s.claimRef) || s.claimRef.uid != ""))
-      en: The PersistentVolume `spare` was never changed or deleted
-      zh: PersistentVolume `spare` 从未被修改或删除
-    - claim
-    - id: pod
-      points: 1
-      cel: >-
-        allPods.exists(p, p.metadata.namespace == "__ns__" && p.metadata.name == "reader" && p.status.phase == "Running"
-        && p.spec.volumes.exists(v, has(v.persistentVolumeClaim) && v.persistentVolumeClaim.claimName == "__name__"
-        && p.spec.containers.exists(c, c.image.matches("(^|/)nginx:1.30$") && c.volumeMounts.exists(m,
-        m.name == v.name && m.mountPath in ["/data", "/data/"] && (m.readOnly || v.persistentVolumeClaim.readOnly)))))
-      en: The Pod `reader` runs `nginx:1.30`, and mounts the claim `__name__` read-only at `/data`
-      zh: Pod `reader` 运行 `nginx:1.30`，并把申领 `__name__` 以只读方式挂载到 `/data`

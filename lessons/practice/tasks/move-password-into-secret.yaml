@@ -2,7 +2,6 @@ minutes: 6
 lesson: secrets
 bullets: [D4.6]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [accounts, lending, savings]
   app: [statements, invoices, transfers]
@@ -140,33 +139,3 @@ wrong:
       - k -n __ns__ set env deployment __app__ -c api --from=secret/__app__-db --prefix=DB_
 undo:
   - k -n __ns__ delete deployment/__app__ secret/__app__-db
-earlierGoals:
-  1:
-    - secret
-    - rolled-out
-    - id: application
-      points: 2
-      needs: [rolled-out]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          template:
-            spec:
-              containers:
-                - env: [{ name: DB_PASSWORD, valueFrom: { secretKeyRef: { name: __app__-db, key: password } } }]
-      en: The container `api` reads `DB_PASSWORD` from the key `password` of `__app__-db`
-      zh: 容器 `api` 从 `__app__-db` 的键 `password` 读取 `DB_PASSWORD`
-    - id: init-container
-      points: 1
-      needs: [rolled-out]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          template:
-            spec:
-              initContainers:
-                - env: [{ name: PGPASSWORD, valueFrom: { secretKeyRef: { name: __app__-db, key: password } } }]
-      en: The init container `migrate` reads `PGPASSWORD` from the same key
-      zh: Init 容器 `migrate` 从同一个键读取 `PGPASSWORD`

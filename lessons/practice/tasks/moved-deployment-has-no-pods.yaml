@@ -2,7 +2,6 @@ minutes: 8
 lesson: security-contexts
 bullets: [D4.8, D4.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [payments, treasury, claims]
   app: [receipts, statements, invoices]
@@ -155,22 +154,3 @@ wrong:
 undo:
   - rm /opt/answers/reason.txt
   - k -n __ns__ rollout undo deployment __app__
-earlierGoals:
-  1:
-    - reason
-    - labels-kept
-    - id: ready
-      points: 3
-      needs: [labels-kept]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          template:
-            spec:
-              initContainers: [{ image: 'busybox:1.36', volumeMounts: [{ mountPath: /scratch }] }]
-              containers: [{ image: 'nginxinc/nginx-unprivileged:1.30', volumeMounts: [{ mountPath: /scratch }] }]
-        status: { replicas: 2, updatedReplicas: 2, readyReplicas: 2 }
-      en: 2 replicas are ready, with both containers and their volume at `/scratch`
-      zh: 2 个副本已就绪，两个容器及其挂载在 `/scratch` 的卷都还在
-    - user

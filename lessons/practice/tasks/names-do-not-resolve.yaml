@@ -2,7 +2,6 @@ minutes: 7
 lesson: coredns
 bullets: [A2.5, A5.6, A4.1]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [media, survey, travel]
   app: [gallery, forms, routes]
@@ -106,31 +105,3 @@ wrong:
       - k -n kube-system patch service kube-dns --type=json -p '[{"op":"replace","path":"/spec/ports/0/targetPort","value":53}]'
 undo:
   - k -n kube-system scale deployment coredns --replicas=0
-earlierGoals:
-  1:
-    - id: few-rights
-      points: 0
-      lesson: rbac
-      cel: >-
-        !can("system:serviceaccount:kube-system:coredns", "list", "secrets", "") &&
-        !can("system:serviceaccount:kube-system:coredns", "get", "secrets", "kube-system") &&
-        !can("system:serviceaccount:kube-system:coredns", "update", "services", "") &&
-        !can("system:serviceaccount:kube-system:coredns", "patch", "services", "")
-      en: The ServiceAccount `coredns` cannot read Secrets or change Services
-      zh: ServiceAccount `coredns` 不能读取 Secret，也不能修改 Service
-    - id: ready
-      points: 3
-      needs: [few-rights]
-      assert:
-        kind: Deployment
-        metadata: { name: coredns, namespace: kube-system }
-        spec: { template: { spec: { containers: [{ readinessProbe: { httpGet: { path: /ready } } }] } } }
-        status: { readyReplicas: 2 }
-      en: Both replicas of `coredns` pass their readiness probe
-      zh: '`coredns` 的两个副本都通过了就绪探针'
-    - id: resolves
-      points: 3
-      run: kubectl -n __ns__ exec client -- nslookup __app__.__ns__.svc.cluster.local 10.96.0.10
-      prints: 'Name:\s+__app__'
-      en: '`client` resolves `__app__.__ns__.svc.cluster.local` through `10.96.0.10`'
-      zh: '`client` 能通过 `10.96.0.10` 解析 `__app__.__ns__.svc.cluster.local`'

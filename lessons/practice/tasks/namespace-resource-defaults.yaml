@@ -2,7 +2,6 @@ minutes: 7
 lesson: requests-and-limits
 bullets: [D4.4, D4.3]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [analytics, research, forecast]
   cpu: [50m, 100m, 150m]
@@ -140,19 +139,3 @@ undo:
   - k -n __ns__ delete limitrange containers
   - k -n __ns__ rollout undo deployment portal
   - k -n __ns__ rollout undo deployment search
-earlierGoals:
-  1:
-    - limit-range
-    - template-kept
-    - id: defaults-applied
-      points: 1
-      needs: [template-kept]
-      assert:
-        kind: Pod
-        metadata: { namespace: __ns__, labels: { app: portal } }
-        spec:
-          containers: [{ resources: { requests: { cpu: __cpu__, memory: 64Mi }, limits: { cpu: 500m, memory: 128Mi } } }]
-        status: { phase: Running }
-      en: The running Pod of `portal` has the default requests and limits
-      zh: '`portal` 正在运行的 Pod 带有默认的请求和限制'
-    - within-maximum

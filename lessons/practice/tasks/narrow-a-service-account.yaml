@@ -2,7 +2,6 @@ minutes: 7
 lesson: rbac
 bullets: [A4.1]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [delivery, staging, release]
   sa: [deployer, promoter, rollout-bot]
@@ -127,49 +126,3 @@ wrong:
 undo:
   - k -n __ns__ delete role,rolebinding __sa__
   - k create clusterrolebinding again --clusterrole=edit --serviceaccount=__ns__:__sa__
-earlierGoals:
-  1:
-    - id: bound
-      points: 1
-      cel: >-
-        allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__sa__").map(b, b.roleRef.kind + "/" + b.roleRef.name) == ["Role/__sa__"]
-        && allRolebindings.filter(b, b.metadata.namespace == "__ns__" && b.metadata.name == "__sa__")[0].subjects.exists(s,
-        s.kind == "ServiceAccount" && s.name == "__sa__" && s.namespace in ["", "__ns__"]
-        || s.kind == "User" && s.name == "system:serviceaccount:__ns__:__sa__")
-      en: The RoleBinding `__sa__` binds the Role `__sa__` to the ServiceAccount
-      zh: RoleBinding `__sa__` 把 Role `__sa__` 绑定到该 ServiceAccount
-    - id: allowed
-      points: 2
-      needs: [bound]
-      cel: >-
-        ["get", "list", "patch"].filter(v, can("system:serviceaccount:__ns__:__sa__", v, "deployments", "__ns__")
-        && allRoles.exists(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__"
-        && o.rules.exists(r, "apps" in r.apiGroups && "deployments" in r.resources && v in r.verbs && r.resourceNames == []))) == ["get", "list", "patch"]
-        && allRoles.exists(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__"
-        && o.rules.exists(r, "" in r.apiGroups && "configmaps" in r.resources && "get" in r.verbs))
-        && can("system:serviceaccount:__ns__:__sa__", "get", "configmaps:__cm__", "__ns__")
-      en: The Role allows `get`, `list` and `patch` on Deployments, and `get` on the ConfigMap `__cm__`
-      zh: 该 Role 允许对 Deployment 执行 `get`、`list` 和 `patch`，并允许对 ConfigMap `__cm__` 执行 `get`
-    - id: role-is-minimal
-      points: 1
-      needs: [allowed]
-      cel: >-
-        allRoles.filter(o, o.metadata.namespace == "__ns__" && o.metadata.name == "__sa__")[0].rules.filter(r, "*" in r.apiGroups || !(
-        r.resources == ["deployments"] && r.verbs.all(v, v in ["get", "list", "patch"])
-        || r.resources == ["configmaps"] && r.verbs == ["get"] && r.resourceNames == ["__cm__"])) == []
-      en: The Role allows nothing else, not even reading other ConfigMaps
-      zh: 该 Role 不允许任何其他操作，包括读取其他 ConfigMap
-    - id: others-keep-theirs
-      points: 0
-      cel: 'can("system:serviceaccount:__ns__:platform", "create", "deployments", "")'
-      en: The ServiceAccount `platform` still has the ClusterRole `edit` in all namespaces
-      zh: ServiceAccount `platform` 在所有命名空间中仍然拥有 ClusterRole `edit`
-    - id: old-access-removed
-      points: 2
-      needs: [others-keep-theirs]
-      cel: >-
-        ["__ns__", "default", "kube-system"].filter(n, can("system:serviceaccount:__ns__:__sa__", "get", "pods", n)
-        || can("system:serviceaccount:__ns__:__sa__", "get", "secrets", n) || can("system:serviceaccount:__ns__:__sa__", "get", "configmaps:database", n)
-        || n != "__ns__" && can("system:serviceaccount:__ns__:__sa__", "get", "deployments", n)) == []
-      en: No other binding gives `__sa__` access, in `__ns__` or elsewhere
-      zh: 没有其他绑定授予 `__sa__` 权限，无论是在 `__ns__` 还是其他命名空间

@@ -2,7 +2,6 @@ minutes: 6
 lesson: repair-the-control-plane
 bullets: [A2.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [reports, invoices, tickets]
   app: [exporter, indexer, renderer]
@@ -92,23 +91,3 @@ wrong:
       - sudo kubeadm init phase control-plane scheduler
 undo:
   - sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml ~
-earlierGoals:
-  1:
-    - id: components-ready
-      points: 5
-      cel: >-
-        allPods.filter(p, p.metadata.namespace == "kube-system" && "kubernetes.io/config.mirror" in p.metadata.annotations
-        && p.status.conditions.exists(c, c.type == "Ready" && c.status == "True")).map(p, p.metadata.labels["component"])
-        == ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
-      en: The static Pods of etcd, kube-apiserver, kube-controller-manager and kube-scheduler are ready
-      zh: etcd、kube-apiserver、kube-controller-manager 和 kube-scheduler 的静态 Pod 均已就绪
-    - id: pods-run
-      points: 2
-      needs: [components-ready]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { nodeName: '' } } }
-        status: { readyReplicas: __replicas__ }
-      en: '`__app__` has __replicas__ ready replicas, and its Pod template has no `nodeName`'
-      zh: '`__app__` 有 __replicas__ 个就绪的副本，且 Pod 模板中没有 `nodeName`'

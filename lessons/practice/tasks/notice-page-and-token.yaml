@@ -2,7 +2,6 @@ minutes: 5
 lesson: configmaps
 bullets: [A3.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [campus, clinic, council]
   app: [intranet, helpdesk, bulletin]
@@ -135,29 +134,3 @@ wrong:
       - k -n __ns__ set env deployment __app__ --from=secret/upstream --prefix=UPSTREAM_
 undo:
   - k -n __ns__ rollout undo deployment __app__
-earlierGoals:
-  1:
-    - id: page
-      points: 2
-      run: >-
-        kubectl -n __ns__ get deployment __app__ -o jsonpath='{.spec.template.spec.volumes..name}'; echo;
-        kubectl -n __ns__ exec deploy/__app__ -- cat /usr/share/nginx/html/__page__.html
-      prints: '\bpages\b.*\n<p>Closed on Friday</p>$'
-      en: The container has the page as `/usr/share/nginx/html/__page__.html`, from the ConfigMap `pages`
-      zh: 容器中的 `/usr/share/nginx/html/__page__.html` 是该页面，且来自 ConfigMap `pages`
-    - id: others-visible
-      points: 1
-      needs: [page]
-      run: kubectl -n __ns__ exec deploy/__app__ -- ls /usr/share/nginx/html
-      prints: index\.html
-      en: The image's `index.html` is still visible
-      zh: 镜像中的 `index.html` 仍然可见
-    - from-the-secret
-    - id: variable
-      points: 2
-      needs: [from-the-secret]
-      lesson: secrets
-      run: kubectl -n __ns__ exec deploy/__app__ -- sh -c 'echo "[$UPSTREAM_TOKEN]"'
-      prints: ^\[__token__\]$
-      en: In the container, `UPSTREAM_TOKEN` is exactly `__token__`
-      zh: 容器中 `UPSTREAM_TOKEN` 的值恰好是 `__token__`

@@ -2,7 +2,6 @@ minutes: 6
 lesson: crds-and-operators
 bullets: [D4.1]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [storefront, booking, loyalty]
   cache: [carts, prices, tokens]
@@ -200,21 +199,3 @@ wrong:
 undo:
   - rm /opt/answers/crds.txt
   - k -n __ns__ delete memorystores --all
-earlierGoals:
-  1:
-    - id: definitions
-      points: 1
-      cel: >-
-        machines["control-plane"].files["/opt/answers/crds.txt"].trim().split("\n").map(l, l.trim()) ==
-        ["exports.data.example.com", "memorystores.data.example.com"]
-      en: The file lists `exports.data.example.com` and `memorystores.data.example.com`
-      zh: 文件列出了 `exports.data.example.com` 和 `memorystores.data.example.com`
-    - id: scaled
-      points: 2
-      cel: >-
-        custom["MemoryStore"].filter(s, s.metadata.namespace == "__ns__" && s.metadata.name == "sessions")[0].spec.members == __members__ &&
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "sessions")[0].status.readyReplicas == __members__
-      en: The MemoryStore `sessions` has __members__ members, and as many Pods are ready
-      zh: MemoryStore `sessions` 有 __members__ 个成员，且同样数量的 Pod 已就绪
-    - new-cache-runs
-    - new-cache

@@ -2,7 +2,6 @@ minutes: 8
 lesson: kustomize
 bullets: [D2.4]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   env: [staging, preview, qa]
   replicas: { from: 2, to: 4 }
@@ -172,35 +171,3 @@ wrong:
     run: [*folder, *overlay, sed -i s/1.30/1.31/ ../../base/deployment.yaml, k apply -k .]
 undo:
   - k delete -k .
-earlierGoals:
-  1:
-    - base-kept
-    - id: from-the-overlay
-      points: 0
-      run: >-
-        ssh control-plane 'cd /opt/catalog/overlays/__env__ && grep -q base kustomization.yaml &&
-        kubectl kustomize . | grep "name: __env__-catalog" && kubectl diff -k .'
-      en: The overlay uses the base, and the cluster matches what it builds
-      zh: 覆盖引用了基准，且集群与它的构建结果一致
-    - id: names
-      points: 2
-      needs: [base-kept, from-the-overlay]
-      assert: { kind: Deployment, metadata: { name: __env__-catalog, namespace: shop-__env__ } }
-      en: The Deployment `__env__-catalog` is in the namespace `shop-__env__`
-      zh: Deployment `__env__-catalog` 位于命名空间 `shop-__env__`
-    - id: replicas-and-image
-      points: 2
-      needs: [names]
-      assert:
-        kind: Deployment
-        metadata: { name: __env__-catalog, namespace: shop-__env__ }
-        spec: { replicas: __replicas__, template: { spec: { containers: [{ image: 'nginx:1.31' }] } } }
-        status: { readyReplicas: __replicas__ }
-      en: It has __replicas__ ready replicas with `nginx:1.31`
-      zh: 它有 __replicas__ 个就绪的副本，镜像为 `nginx:1.31`
-    - id: generated
-      points: 0
-      assert: { kind: ConfigMap, metadata: { namespace: shop-__env__ }, data: { LOG_LEVEL: __level__, CURRENCY: EUR } }
-      en: The ConfigMap has `LOG_LEVEL=__level__` and `CURRENCY=EUR`
-      zh: ConfigMap 中有 `LOG_LEVEL=__level__` 和 `CURRENCY=EUR`
-    - settings

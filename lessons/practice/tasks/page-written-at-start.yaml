@@ -2,7 +2,6 @@ minutes: 6
 lesson: init-containers-and-sidecars
 bullets: [D1.3, D1.4]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [campaigns, outreach, newsroom]
   app: [landing, teaser, signup]
@@ -133,22 +132,3 @@ wrong:
         initContainers: [{name: render, image: "busybox:1.36", command: [sh, -c, "echo __words__ $(hostname) > /w/index.html; sleep 3600"], volumeMounts: [{name: site, mountPath: /w}]}]}}}'
 undo:
   - k -n __ns__ rollout undo deployment __app__ --to-revision=1
-earlierGoals:
-  1:
-    - id: volume
-      points: 2
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.volumes.filter(v, v.name == "site" && has(v.emptyDir)).map(v, v.name) == ["site"] &&
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].volumeMounts
-        .filter(m, m.mountPath.matches("^/usr/share/nginx/html/?$")).map(m, m.name) == ["site"]
-      en: '`nginx` mounts the `emptyDir` volume `site` at `/usr/share/nginx/html`'
-      zh: '`nginx` 把 `emptyDir` 卷 `site` 挂载在 `/usr/share/nginx/html`'
-    - init-container
-    - id: page
-      points: 2
-      needs: [init-container]
-      cel: >-
-        containers.filter(c, c.namespace == "__ns__" && c.name == "nginx").map(c, c.files["/usr/share/nginx/html/index.html"].trim()) ==
-        containers.filter(c, c.namespace == "__ns__" && c.name == "nginx").map(c, "__words__ " + c.pod)
-      en: In each Pod, `index.html` has `__words__` and the Pod's name
-      zh: 每个 Pod 的 `index.html` 中都是 `__words__` 加上该 Pod 的名称

@@ -2,7 +2,6 @@ minutes: 6
 lesson: jobs-and-daemonsets
 bullets: [D1.2]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [media, archive, studio]
   job: [thumbnails, transcode, checksums]
@@ -123,14 +122,3 @@ wrong:
       - k -n __ns__ patch job __job__ -p '{"spec":{"completions":__completions__,"parallelism":__parallelism__}}'
 undo:
   - k -n __ns__ delete job __job__
-earlierGoals:
-  1:
-    - id: same-work
-      points: 0
-      run: kubectl -n __ns__ logs job/__job__
-      prints: batch processed
-      en: The Job's Pods still print `batch processed`
-      zh: Job 的 Pod 仍然输出 `batch processed`
-    - completed
-    - gives-up
-    - label

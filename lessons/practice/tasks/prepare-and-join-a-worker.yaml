@@ -2,7 +2,6 @@ minutes: 8
 lesson: the-second-machine
 bullets: [A4.2, A4.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   node: [worker-1, worker-2]
   pool: [batch, general, edge]
@@ -119,21 +118,3 @@ undo:
   - ssh __node__ "sudo kubeadm reset -f; sudo rm /etc/sysctl.d/k8s.conf; sudo sed -i 's,^#*/swap,/swap,' /etc/fstab"
   - ssh control-plane
   - k delete node __node__
-earlierGoals:
-  1:
-    - joined
-    - label
-    - id: swap
-      points: 1
-      lesson: only-a-computer
-      run: ssh __node__ reboot > /dev/null 2>&1; sleep 30; ssh __node__ "swapon --show"
-      prints: ^$
-      en: After a reboot, swap is off
-      zh: 重启之后，交换分区处于关闭状态
-    - id: kernel
-      points: 2
-      lesson: only-a-computer
-      run: ssh __node__ "sysctl net.ipv4.ip_forward; lsmod | grep ^br_netfilter"
-      prints: 'ip_forward = 1\nbr_netfilter'
-      en: After that reboot, `net.ipv4.ip_forward` is 1 and `br_netfilter` is loaded
-      zh: 这次重启之后，`net.ipv4.ip_forward` 为 1，且 `br_netfilter` 已加载

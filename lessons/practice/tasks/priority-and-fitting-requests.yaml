@@ -2,7 +2,6 @@ minutes: 6
 lesson: how-the-scheduler-decides
 bullets: [A3.5, A3.1]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [render, forecast, genome]
   app: [solver, encoder, planner]
@@ -117,27 +116,3 @@ wrong:
       - k -n __ns__ patch deployment __app__ -p '{"spec":{"template":{"spec":{"priorityClassName":"__app__-priority"}}}}'
 undo:
   - k -n __ns__ delete deployment/__app__ priorityclass/__app__-priority
-earlierGoals:
-  1:
-    - id: class
-      points: 1
-      assert: { kind: PriorityClass, metadata: { name: __app__-priority }, value: __value__, preemptionPolicy: Never }
-      en: The PriorityClass `__app__-priority` has the value __value__ and the preemption policy `Never`
-      zh: PriorityClass `__app__-priority` 的值为 __value__，抢占策略为 `Never`
-    - id: used
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { priorityClassName: __app__-priority } } }
-      en: The Deployment uses `__app__-priority`
-      zh: Deployment 使用了 `__app__-priority`
-    - request
-    - id: ready
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        status: { replicas: __fit.replicas__, updatedReplicas: __fit.replicas__, readyReplicas: __fit.replicas__ }
-      en: All __fit.replicas__ replicas are updated and ready
-      zh: 全部 __fit.replicas__ 个副本都已更新并就绪

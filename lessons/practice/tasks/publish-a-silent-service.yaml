@@ -2,7 +2,6 @@ minutes: 6
 lesson: nodeport-and-loadbalancer
 bullets: [D5.2, A2.5]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [weather, traffic, tides]
   app: [radar, sensors, maps]
@@ -113,22 +112,3 @@ wrong:
       - k -n __ns__ patch service __app__ -p '{"spec":{"type":"NodePort","ports":[{"port":80,"targetPort":"web","nodePort":__nodePort__}]}}'
 undo:
   - k -n __ns__ delete service __app__
-earlierGoals:
-  1:
-    - id: workloads-kept
-      points: 0
-      cel: >-
-        start.allDeployments.filter(d, d.metadata.namespace == "__ns__").all(d, allDeployments.exists(e, e.metadata.name == d.metadata.name && e.spec.template == d.spec.template && e.spec.replicas == d.spec.replicas)) &&
-        allPods.filter(p, p.metadata.namespace == "__ns__" && "tier" in p.metadata.labels).map(p, p.metadata.name) == []
-      en: The Deployments and their Pods' labels are unchanged
-      zh: Deployment 及其 Pod 的标签未被修改
-    - id: endpoints
-      points: 2
-      needs: [workloads-kept]
-      cel: >-
-        allEndpointslices.filter(s, s.metadata.namespace == "__ns__" && s.metadata.labels["kubernetes.io/service-name"] == "__app__" && size(s.endpoints) > 0)[0]
-        .endpoints.map(e, e.targetRef.name.split("-")[0]) == ["__app__", "__app__"]
-      en: The Service's endpoints are the 2 Pods of `__app__`
-      zh: Service 的端点是 `__app__` 的 2 个 Pod
-    - answers
-    - node-port

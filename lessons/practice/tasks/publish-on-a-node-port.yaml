@@ -2,7 +2,6 @@ minutes: 6
 lesson: nodeport-and-loadbalancer
 bullets: [A5.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [support, partners, library]
   app: [helpdesk, directory, calendar]
@@ -126,20 +125,3 @@ wrong:
 undo:
   - k -n __ns__ delete service __app__-external
   - k -n __ns__ rollout undo deployment __app__
-earlierGoals:
-  1:
-    - id: named-port
-      points: 2
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ name: server, ports: [{ name: __name__, containerPort: 8080, protocol: TCP }] }] } } }
-      en: The container `server` declares TCP port `8080` with the name `__name__`
-      zh: 容器 `server` 声明了名为 `__name__` 的 TCP 端口 `8080`
-    - service
-    - id: answers
-      points: 2
-      run: for node in control-plane worker-1 worker-2; do curl -sS -m 3 http://$node:__port__; done
-      prints: '^(Welcome to __app__\s*){3}$'
-      en: The application answers on port `__port__` of all three nodes
-      zh: 三个节点的 `__port__` 端口都能访问该应用

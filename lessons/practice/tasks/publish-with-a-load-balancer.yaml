@@ -9,7 +9,6 @@ docs:
     en: Services of type LoadBalancer
     zh: LoadBalancer 类型的 Service
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [tickets, travel, library]
   app: [portal, kiosk, finder]

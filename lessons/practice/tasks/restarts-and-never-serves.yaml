@@ -2,7 +2,6 @@ minutes: 5
 lesson: probes
 bullets: [D3.2]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [routing, pricing, scoring]
   app: [engine, solver, ranker]
@@ -114,50 +113,3 @@ wrong:
       - k -n __ns__ patch deployment __app__ --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/livenessProbe/initialDelaySeconds","value":__seconds.least__}]'
 undo:
   - k -n __ns__ delete deployment __app__
-earlierGoals:
-  1:
-    - id: kept
-      points: 0
-      assert:
-        kind: Deployment
-        metadata:
-          name: __app__
-          namespace: __ns__
-        spec:
-          template:
-            spec:
-              containers:
-                - env:
-                    - name: START_SECONDS
-                      value: "35"
-                  livenessProbe:
-                    httpGet:
-                      path: /healthz
-                    initialDelaySeconds: 0
-                    periodSeconds: 4
-                    failureThreshold: 2
-                  readinessProbe:
-                    httpGet:
-                      path: /ready
-                    initialDelaySeconds: 0
-                    periodSeconds: 5
-      en: The environment, the liveness probe and the readiness probe are unchanged
-      zh: 环境变量、存活探针和就绪探针都未被修改
-    - id: probe
-      points: 1
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ startupProbe: { httpGet: { path: /healthz }, periodSeconds: 5 } }] } } }
-      en: A startup probe requests `/healthz` every 5 seconds
-      zh: 启动探针每 5 秒请求一次 `/healthz`
-    - time-to-start
-    - id: ready
-      points: 2
-      needs: [kept]
-      assert:
-        kind: Pod
-        metadata: { namespace: __ns__, labels: { app: __app__ } }
-        status: { containerStatuses: [{ ready: true, restartCount: 0 }] }
-      en: The Pod is ready, with 0 restarts
-      zh: Pod 已就绪，重启次数为 0

@@ -2,7 +2,6 @@ minutes: 7
 lesson: nobody-lives-here
 bullets: [A2.5, A5.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [travel, rentals, events]
   app: [pricing, ratings, offers]
@@ -125,22 +124,3 @@ wrong:
       - k -n __ns__ patch service __app__ -p '{"spec":{"ports":[{"port":80,"targetPort":__port__}]}}'
 undo:
   - k -n __ns__ set selector service __app__ release=stable
-earlierGoals:
-  1:
-    - id: workloads-unchanged
-      points: 0
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__").map(d, d.spec) == start.allDeployments.filter(d, d.metadata.namespace == "__ns__").map(d, d.spec)
-        && allPods.filter(p, p.metadata.namespace == "__ns__" && "app" in p.metadata.labels).map(p, p.metadata.labels)
-        == start.allPods.filter(p, p.metadata.namespace == "__ns__" && "app" in p.metadata.labels).map(p, p.metadata.labels)
-      en: The Deployments and the labels of their Pods are unchanged
-      zh: 各 Deployment 及其 Pod 的标签没有改动
-    - id: endpoints
-      points: 4
-      needs: [workloads-unchanged]
-      cel: >-
-        allEndpoints.filter(e, e.metadata.namespace == "__ns__" && e.metadata.name == "__app__")[0]
-        .subsets.map(s, s.addresses.map(a, a.targetRef.name.split("-")[0])) == [["__app__", "__app__"]]
-      en: The Service's endpoints are exactly the two Pods of the Deployment `__app__`
-      zh: Service 的端点恰好是 Deployment `__app__` 的两个 Pod
-    - answers

@@ -2,7 +2,6 @@ minutes: 8
 lesson: etcd-backup
 bullets: [A4.4, A4.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [finance, treasury, customs]
   map: [rates, tariffs, limits]
@@ -106,19 +105,3 @@ wrong:
 undo:
   - rm /backup/__save__.db
   - k -n __ns__ delete configmap __map__
-earlierGoals:
-  1:
-    - saved
-    - id: restored
-      points: 4
-      run: kubectl -n __ns__ get configmap __map__ written-this-morning --ignore-not-found --no-headers -o custom-columns=R:.data.revision --request-timeout=5s
-      prints: ^r7f3a91$
-      en: The API server serves the ConfigMap `__map__` with last night's data, and not one that was created this morning
-      zh: API 服务器提供带有昨晚数据的 ConfigMap `__map__`，而今天早上创建的 ConfigMap 已不存在
-    - id: directory
-      points: 1
-      needs: [restored]
-      run: ssh control-plane "grep /var/lib /etc/kubernetes/manifests/etcd.yaml"
-      prints: 'path: .?/var/lib/__dir__'
-      en: The etcd Pod mounts the node's directory `/var/lib/__dir__`
-      zh: etcd Pod 挂载了节点的 `/var/lib/__dir__` 目录

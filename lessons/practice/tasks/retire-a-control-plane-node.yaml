@@ -4,7 +4,6 @@ bullets: [A4.5, A4.4]
 world: ha
 host: control-plane-1
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   node: [{ old: control-plane-2, kept: control-plane-3 }, { old: control-plane-3, kept: control-plane-2 }]
   ns: [platform, tooling, ops]
@@ -135,29 +134,3 @@ undo:
   - k uncordon __node.old__; rm /opt/answers/etcd-ca.txt
   - etcdctl member add spare --learner --peer-urls=https://192.168.56.40:2380
   - etcdctl member remove $(etcdctl member list | grep __node.kept__ | cut -d, -f1)
-earlierGoals:
-  1:
-    - id: stayed-up
-      points: 0
-      always: >-
-        allPods.exists(p, p.metadata.namespace == "__ns__" && !has(p.metadata.deletionTimestamp) &&
-        p.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))
-      en: '`__app__` had a ready Pod at all times'
-      zh: '`__app__` 始终有就绪的 Pod'
-    - id: budget-kept
-      points: 0
-      assert: { kind: PodDisruptionBudget, metadata: { name: __app__, namespace: __ns__ }, spec: { minAvailable: 1 } }
-      en: The PodDisruptionBudget still has `minAvailable` 1
-      zh: PodDisruptionBudget 的 `minAvailable` 仍为 1
-    - id: drained
-      points: 2
-      needs: [stayed-up, budget-kept]
-      lesson: upgrade-a-cluster
-      cel: >-
-        size(nodes.filter(n, n.metadata.name == "__node.old__" && !n.spec.unschedulable)) == 0 &&
-        size(allPods.filter(p, p.spec.nodeName == "__node.old__" &&
-        !p.metadata.ownerReferences.exists(o, o.kind in ["DaemonSet", "Node"]))) == 0
-      en: '`__node.old__` is unschedulable, and has only DaemonSet Pods and static Pods'
-      zh: '`__node.old__` 不可调度，且只剩下 DaemonSet 的 Pod 和静态 Pod'
-    - member-removed
-    - expiry

@@ -2,7 +2,6 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [A3.1]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [newsroom, forum, gallery]
   app: [feed, editor, viewer]
@@ -105,16 +104,3 @@ undo:
   - rm /opt/answers/revision.txt
   - k -n __ns__ rollout undo deployment __app__
   - k -n __ns__ patch deployment __app__ -p '{"spec":{"strategy":{"rollingUpdate":{"maxSurge":1}}}}'
-earlierGoals:
-  1:
-    - revision
-    - id: rolled-back
-      points: 2
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'nginx:__good.tag__', env: [{ name: CACHE, value: __good.mode__ }] }] } } }
-        status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
-      en: Three ready replicas run the template of revision __good.revision__, with `nginx:__good.tag__` and `CACHE` set to `__good.mode__`
-      zh: 三个就绪的副本运行修订版本 __good.revision__ 的模板：镜像为 `nginx:__good.tag__`，`CACHE` 为 `__good.mode__`
-    - strategy

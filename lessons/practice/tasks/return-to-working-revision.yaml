@@ -2,7 +2,6 @@ minutes: 6
 lesson: a-new-coat-of-paint
 bullets: [D2.2]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27', '1.31': '1.28'}}]
 vary:
   ns: [payments, wallet, refunds]
   app: [gateway, terminal, receipts]
@@ -116,16 +115,3 @@ wrong:
 undo:
   - rm /opt/answers/revision.txt
   - k -n __ns__ delete deployment __app__
-earlierGoals:
-  1:
-    - number
-    - id: rolled-back
-      points: 3
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        spec: { template: { spec: { containers: [{ image: 'nginx:1.30', env: [{ name: QUEUE, value: __queue__ }] }] } } }
-        status: { replicas: 3, updatedReplicas: 3, readyReplicas: 3 }
-      en: Three ready replicas run the template of revision __revision.good__, with `nginx:1.30` and `QUEUE` set to `__queue__`
-      zh: 三个就绪的副本使用修订版本 __revision.good__ 的模板：镜像为 `nginx:1.30`，`QUEUE` 为 `__queue__`
-    - strategy

@@ -2,7 +2,6 @@ minutes: 6
 lesson: ingress
 bullets: [D5.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [library, museum, archive]
   app: [books, loans, members]
@@ -115,26 +114,3 @@ wrong:
       - k -n __ns__ create ingress public --class=nginx --rule='__host__/__app__*=__app__:__port__' --rule='__host__/status*=monitor:80'
 undo:
   - k -n __ns__ delete ingress public
-earlierGoals:
-  1:
-    - host
-    - id: prefix
-      points: 3
-      run: "curl -sS -m 3 -H 'Host: __host__' worker-1:30080/__app__ worker-1:30080/__app__/7/details"
-      prints: ^__app__-api\s+__app__-api$
-      en: '`/__app__` and `/__app__/7/details` reach the Service `__app__`'
-      zh: '`/__app__` 和 `/__app__/7/details` 到达 Service `__app__`'
-    - id: nothing-else
-      points: 0
-      run: >-
-        for path in / /other /status/disk; do curl -s -m 3 -o /dev/null -w "$path %{http_code}\n" -H 'Host: __host__' worker-1:30080$path; done
-      prints: ^/ 404\s+/other 404\s+/status/disk 404$
-      en: '`/`, `/other` and `/status/disk` get the status 404'
-      zh: '`/`、`/other` 和 `/status/disk` 返回状态码 404'
-    - id: exact
-      points: 3
-      needs: [nothing-else]
-      run: "curl -sS -m 3 -H 'Host: __host__' worker-1:30080/status"
-      prints: all-systems-up
-      en: '`/status` reaches the Service `monitor`'
-      zh: '`/status` 到达 Service `monitor`'

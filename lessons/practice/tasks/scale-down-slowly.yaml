@@ -2,7 +2,6 @@ minutes: 6
 lesson: autoscaling
 bullets: [A3.3]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [streaming, lookup, messaging]
   app: [resolver, gateway, broker]
@@ -126,42 +125,3 @@ wrong:
 undo:
   - k -n __ns__ delete hpa __app__
   - k -n __ns__ rollout undo deployment __app__
-earlierGoals:
-  1:
-    - id: one-metric
-      points: 0
-      cel: 'allHorizontalpodautoscalers.filter(h, h.metadata.namespace == "__ns__" && h.metadata.name == "__app__").map(h, size(h.spec.metrics)) == [1]'
-      en: The HorizontalPodAutoscaler `__app__` has exactly one metric
-      zh: HorizontalPodAutoscaler `__app__` 只有一个指标
-    - id: autoscaler
-      points: 2
-      needs: [one-metric]
-      assert:
-        kind: HorizontalPodAutoscaler
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: __app__ }
-          minReplicas: 2
-          maxReplicas: __max__
-          metrics: [{ resource: { name: cpu, target: { type: Utilization, averageUtilization: __percent__ } } }]
-      en: It scales the Deployment `__app__` between 2 and __max__ replicas, for a CPU utilization of __percent__%
-      zh: 它以 __percent__% 的 CPU 利用率为目标，在 2 到 __max__ 个副本之间扩缩 Deployment `__app__`
-    - id: request
-      points: 1
-      lesson: requests-and-limits
-      cel: >-
-        allPods.exists(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("__app__-"))
-        && allPods.filter(p, p.metadata.namespace == "__ns__" && p.metadata.name.startsWith("__app__-") && !has(p.metadata.deletionTimestamp))
-        .map(p, p.spec.containers[0].resources.requests).map(r, "cpu" in r ? r["cpu"] : "no request").filter(cpu, cpu != "100m") == []
-      en: Each Pod of the Deployment requests `100m` of CPU
-      zh: Deployment 的每个 Pod 都请求 `100m` 的 CPU
-    - id: behavior
-      points: 2
-      cel: >-
-        allHorizontalpodautoscalers.filter(h, h.metadata.namespace == "__ns__" && h.metadata.name == "__app__")
-        .map(h, h.spec.behavior.scaleDown.stabilizationWindowSeconds) == [__window.seconds__]
-        && allHorizontalpodautoscalers.filter(h, h.metadata.namespace == "__ns__" && h.metadata.name == "__app__").map(h, h.spec.behavior.scaleDown)
-        .all(d, d.policies.exists(p, p.type == "Pods" && p.value == 1 && p.periodSeconds == 60)
-        && (d.selectPolicy == "Min" || d.selectPolicy == "Max" && size(d.policies) == 1))
-      en: '`scaleDown` has a window of __window.seconds__ seconds, and its policies remove at most 1 Pod in 60 seconds'
-      zh: '`scaleDown` 的稳定窗口为 __window.seconds__ 秒，其策略每 60 秒最多减少 1 个 Pod'

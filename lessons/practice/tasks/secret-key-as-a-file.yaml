@@ -2,7 +2,6 @@ minutes: 6
 lesson: secrets
 bullets: [D4.6]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [partners, vendors, resellers]
   password: [Tq7-marble-41, Vx2-harbor-86, Lm9-copper-53]
@@ -153,23 +152,3 @@ wrong:
 undo:
   - rm /opt/answers/password.txt
   - k -n __ns__ rollout undo deployment gateway
-earlierGoals:
-  1:
-    - password
-    - id: from-the-secret
-      points: 0
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "gateway")[0].spec.template.spec.volumes.exists(v,
-        has(v.secret) && v.secret.secretName == "partner-api" || has(v.projected) && v.projected.sources.exists(s, has(s.secret) && s.secret.name == "partner-api")) &&
-        allSecrets.filter(s, s.metadata.name == "partner-api" && s.metadata.namespace == "__ns__")[0].data == start.allSecrets.filter(s, s.metadata.name == "partner-api")[0].data
-      en: '`gateway` has a volume from the Secret `partner-api`, which is unchanged'
-      zh: '`gateway` 有一个来自 Secret `partner-api` 的卷，且该 Secret 未被修改'
-    - no-other-key
-    - id: one-key
-      points: 2
-      needs: [from-the-secret, no-other-key]
-      run: kubectl -n __ns__ exec deployment/gateway -- sh -c 'ls __dir__; cat __dir__/token'
-      prints: '^token\s+t-58d1c0$'
-      en: '`__dir__` contains only the file `token`, with the value of `api-token`'
-      zh: '`__dir__` 中只有文件 `token`，内容是 `api-token` 的值'
-    - mode

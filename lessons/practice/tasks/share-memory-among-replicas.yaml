@@ -2,7 +2,6 @@ minutes: 7
 lesson: requests-and-limits
 bullets: [D4.3, D4.4, A3.5]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [studio, render, media]
   app: [thumbnails, encoder, resizer]
@@ -115,25 +114,3 @@ wrong:
       - k -n __ns__ set resources deployment __app__ --requests=memory=__size.request__ --limits=memory=__size.limit__
 undo:
   - k -n __ns__ delete deployment __app__
-earlierGoals:
-  1:
-    - id: others-unchanged
-      points: 0
-      cel: >-
-        allResourcequotas.map(q, q.spec) == start.allResourcequotas.map(q, q.spec) &&
-        allDeployments.filter(d, d.metadata.name == "cache").map(d, [d.spec.replicas, d.status.readyReplicas]) == [[1, 1]] &&
-        allDeployments.filter(d, d.metadata.name == "cache")[0].spec.template.spec.containers[0].resources ==
-        start.allDeployments.filter(d, d.metadata.name == "cache")[0].spec.template.spec.containers[0].resources
-      en: The ResourceQuota and the Deployment `cache` are unchanged
-      zh: ResourceQuota 和 Deployment `cache` 没有改变
-    - request
-    - limit
-    - id: all-ready
-      points: 2
-      needs: [others-unchanged]
-      assert:
-        kind: Deployment
-        metadata: { name: __app__, namespace: __ns__ }
-        status: { replicas: __size.replicas__, updatedReplicas: __size.replicas__, readyReplicas: __size.replicas__ }
-      en: All __size.replicas__ replicas are up to date and ready
-      zh: __size.replicas__ 个副本都已更新并就绪

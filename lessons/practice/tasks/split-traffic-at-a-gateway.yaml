@@ -2,7 +2,6 @@ minutes: 8
 lesson: gateway-api
 bullets: [A5.4]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [retail, market, outlet]
   app: [cart, wishlist, basket]
@@ -152,18 +151,3 @@ wrong:
         "rules":[{"backendRefs":[{"name":"__app__-v1","port":80,"weight":__weight.old__}]},{"backendRefs":[{"name":"__app__-v2","port":8080,"weight":__weight.new__}]}]}}' | k -n __ns__ create -f -
 undo:
   - k -n __ns__ delete httproute/__app__ gateway/edge
-earlierGoals:
-  1:
-    - gateway
-    - weights
-    - both-answer
-    - id: nothing-else
-      points: 2
-      needs: [gateway]
-      run: >-
-        ip=$(kubectl -n __ns__ get service edge-nginx -o jsonpath='{.spec.clusterIP}') &&
-        for url in __app__.example.com/api __app__.example.com/ other.example.com/api; do
-        ssh control-plane "curl -s -m 2 -o /dev/null -w '$url %{http_code}\n' -H 'Host: ${url%%/*}' http://$ip/${url#*/}"; done
-      prints: '^\S+ (200|500)\s+\S+ 404\s+\S+ 404$'
-      en: The route matches `/api` on `__app__.example.com`; other paths and other hosts get `404`
-      zh: 路由匹配 `__app__.example.com` 上的 `/api`，其他路径和其他主机返回 `404`

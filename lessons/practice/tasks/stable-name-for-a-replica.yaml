@@ -2,7 +2,6 @@ minutes: 7
 lesson: coredns
 bullets: [A5.6, A5.3]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [records, archive, registry]
   set: [store, journal, index]
@@ -135,26 +134,3 @@ wrong:
 undo:
   - k -n __ns__ delete service __service__
   - rm /opt/answers/name.txt
-earlierGoals:
-  1:
-    - id: headless
-      points: 2
-      lesson: statefulsets
-      assert:
-        kind: Service
-        metadata: { name: __service__, namespace: __ns__ }
-        spec: { clusterIP: None, selector: { app: __set__ }, ports: [{ port: 80 }] }
-      en: The headless Service `__service__` selects `app=__set__`, and has port 80
-      zh: 无头 Service `__service__` 选择 `app=__set__`，端口为 80
-    - name
-    - services-resolve
-    - id: alias
-      points: 3
-      needs: [services-resolve]
-      run: >-
-        kubectl -n __ns__ delete pod __set__-0 > /dev/null; sleep 35;
-        echo Pod: $(kubectl -n __ns__ get pod __set__-0 -o jsonpath='{.status.podIP}');
-        kubectl -n __ns__ exec client -- nslookup __alias__.corp.example
-      prints: '^Pod: (\S+)\n[^]*Address: \1(\n|$)'
-      en: After `__set__-0` is replaced, `__alias__.corp.example` resolves to its new address
-      zh: '`__set__-0` 被替换后，`__alias__.corp.example` 解析为它的新地址'

@@ -2,7 +2,6 @@ minutes: 7
 lesson: init-containers-and-sidecars
 bullets: [D1.3, D1.4]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [shipping, freight, parcels]
   app: [dispatcher, tracker, router]
@@ -130,29 +129,3 @@ wrong:
         restartPolicy: "Always", command: ["tail", "-F", "/var/log/app/__file__.log"], volumeMounts: [{name: "v", mountPath: "/var/log/app"}]}])' | k replace -f -
 undo:
   - k -n __ns__ delete deployment __app__
-earlierGoals:
-  1:
-    - sidecar
-    - id: volume
-      points: 2
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec).exists(p,
-        p.volumes.exists(v, has(v.emptyDir) &&
-        p.containers.exists(c, c.name != "log-stream" && c.volumeMounts.exists(m, m.name == v.name && m.mountPath.matches("^/var/log(/app)?/?$"))) &&
-        (p.initContainers + p.containers).exists(c, c.name == "log-stream" && c.volumeMounts.exists(m, m.name == v.name))))
-      en: Both containers mount the same `emptyDir` volume, which holds the application's `/var/log/app`
-      zh: 两个容器挂载同一个 `emptyDir` 卷，应用的 `/var/log/app` 位于该卷中
-    - id: same-command
-      points: 0
-      cel: >-
-        allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers.exists(c,
-        c.command == start.allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers[0].command)
-      en: The application's command is unchanged
-      zh: 应用的命令没有改变
-    - id: streams
-      points: 2
-      needs: [volume, same-command]
-      run: kubectl -n __ns__ logs deployment/__app__ -c log-stream --since=8s --tail=2
-      prints: parcel scanned
-      en: The log of `log-stream` shows the file's latest lines
-      zh: '`log-stream` 的日志中有该文件最新的内容'

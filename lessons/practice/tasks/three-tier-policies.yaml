@@ -2,7 +2,6 @@ minutes: 9
 lesson: network-policies
 bullets: [D5.1]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [pharmacy, clinic, insurance]
   edge: [edge, entry, perimeter]
@@ -218,67 +217,3 @@ wrong:
         s/- podSelector: {matchLabels: {app: web}}/- podSelector: {matchExpressions: [{key: app, operator: NotIn, values: [reports]}]}/' policies.yaml | k -n __ns__ apply -f -
 undo:
   - k -n __ns__ delete networkpolicies --all
-earlierGoals:
-  1:
-    - id: unchanged
-      points: 0
-      cel: >-
-        allPods.filter(p, p.metadata.namespace in ["__ns__", "__edge__"]).all(p, start.allPods.all(q, q.metadata.uid != p.metadata.uid || q.metadata.labels == p.metadata.labels)) &&
-        start.allServices.all(s, allServices.exists(t, t.metadata.uid == s.metadata.uid && t.spec == s.spec))
-      en: The Pods' labels and the Services are unchanged
-      zh: Pod 的标签和 Service 未被修改
-    - id: default-deny
-      points: 1
-      assert:
-        kind: NetworkPolicy
-        metadata: { name: default-deny, namespace: __ns__ }
-        spec: { podSelector: { matchLabels: null, matchExpressions: [] }, policyTypes: [Ingress], ingress: [] }
-      en: '`default-deny` selects all Pods, and allows no incoming traffic'
-      zh: '`default-deny` 选中所有 Pod，且不允许任何入站流量'
-    - id: web
-      points: 2
-      needs: [unchanged]
-      # The goals below use these Pods too: one with another label in __edge__, and a "db" in a third namespace.
-      run: |
-        kubectl -n __edge__ run newcomer --image=busybox:1.36 -- sleep infinity >/dev/null 2>&1
-        kubectl -n kube-system run outsider --image=busybox:1.36 -l app=db -- httpd -f -p 6379 >/dev/null 2>&1
-        kubectl -n __edge__ wait --for=condition=Ready pod/newcomer >/dev/null
-        kubectl -n kube-system wait --for=condition=Ready pod/outsider >/dev/null
-        ip=$(kubectl -n __ns__ get service web -o jsonpath='{.spec.clusterIP}')
-        try() { kubectl -n $1 exec $2 -- nc -z -w 1 $ip $3 >/dev/null 2>&1 && echo "$2 to $3: open" || echo "$2 to $3: blocked"; }
-        try __edge__ proxy 80; try __edge__ newcomer 80; try __edge__ proxy 9090; try __ns__ reports 80; try kube-system outsider 80
-      prints: '^proxy to 80: open\s+newcomer to 80: open\s+proxy to 9090: blocked\s+reports to 80: blocked\s+outsider to 80: blocked$'
-      en: '`web` accepts only Pods of `__edge__`, and only on port __port__'
-      zh: '`web` 只接受 `__edge__` 中的 Pod，且只开放 __port__ 端口'
-    - id: api
-      points: 2
-      needs: [unchanged]
-      run: |
-        ip=$(kubectl -n __ns__ get service api -o jsonpath='{.spec.clusterIP}')
-        try() { kubectl -n $1 exec $2 -- nc -z -w 1 $ip $3 >/dev/null 2>&1 && echo "$2 to $3: open" || echo "$2 to $3: blocked"; }
-        try __ns__ deploy/web 80; try __ns__ deploy/web 9090; try __ns__ reports 80; try __edge__ proxy 80; try kube-system outsider 80
-        label() { kubectl -n __ns__ label pod reports app=$1 --overwrite >/dev/null; sleep 2; }
-        label db; echo -n 'as app=db, '; try __ns__ reports 80; label reports
-      prints: '^deploy/web to 80: open\s+deploy/web to 9090: blocked\s+reports to 80: blocked\s+proxy to 80: blocked\s+outsider to 80: blocked\s+as app=db, reports to 80: blocked$'
-      en: '`api` accepts only the Pods of `web`, and only on port __port__'
-      zh: '`api` 只接受 `web` 的 Pod，且只开放 __port__ 端口'
-    - id: db
-      points: 1
-      needs: [unchanged]
-      run: |
-        ip=$(kubectl -n __ns__ get service db -o jsonpath='{.spec.clusterIP}')
-        try() { kubectl -n $1 exec $2 -- nc -z -w 1 $ip 6379 >/dev/null 2>&1 && echo "$2: open" || echo "$2: blocked"; }
-        try __ns__ deploy/api; try __ns__ deploy/web; try __ns__ reports; try __edge__ gateway; try kube-system outsider
-      prints: '^deploy/api: open\s+deploy/web: blocked\s+reports: blocked\s+gateway: blocked\s+outsider: blocked$'
-      en: '`db` accepts only the Pods of `api`'
-      zh: '`db` 只接受 `api` 的 Pod'
-    - id: egress
-      points: 2
-      needs: [unchanged]
-      run: |
-        try() { kubectl -n __ns__ exec deploy/api -- nc -z -w 1 $1 $2 >/dev/null 2>&1 && echo "${3:-$1}: open" || echo "${3:-$1}: blocked"; }
-        try db 6379; try proxy.__edge__ 80
-        try "$(kubectl -n kube-system get pod outsider -o jsonpath='{.status.podIP}')" 6379 outsider.kube-system
-      prints: '^db: open\s+proxy.__edge__: blocked\s+outsider.kube-system: blocked$'
-      en: '`api` reaches `db` by its name, and cannot connect elsewhere'
-      zh: '`api` 能通过名称访问 `db`，且无法连接其他目标'

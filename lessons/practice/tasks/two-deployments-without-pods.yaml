@@ -2,7 +2,6 @@ minutes: 6
 lesson: requests-and-limits
 bullets: [A2.1, A3.5]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [claims, lending, audit]
   api: [intake, scoring, review]
@@ -131,46 +130,3 @@ wrong:
       - k -n __ns__ patch deployment __cache__ -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
 undo:
   - k -n __ns__ scale deployment --all --replicas=0
-earlierGoals:
-  1:
-    - id: quota-kept
-      points: 0
-      assert:
-        kind: ResourceQuota
-        metadata: { name: budget, namespace: __ns__ }
-        spec: { hard: { requests.cpu: 800m, limits.memory: 640Mi } }
-      en: The ResourceQuota `budget` is unchanged
-      zh: ResourceQuota `budget` 未被修改
-    - id: api-ready
-      points: 3
-      needs: [quota-kept]
-      assert: { kind: Deployment, metadata: { name: __api__, namespace: __ns__ }, status: { readyReplicas: 3 } }
-      en: '`__api__` has 3 ready replicas'
-      zh: '`__api__` 有 3 个就绪的副本'
-    - id: labels-kept
-      points: 0
-      cel: 'nodes.filter(n, "disk" in n.metadata.labels).map(n, n.metadata.name) == ["__node__"]'
-      en: Only `__node__` has the label `disk`
-      zh: 只有 `__node__` 带有标签 `disk`
-    - id: template-kept
-      points: 0
-      cel: >-
-        allDeployments.exists(d, d.metadata.name == "__cache__" &&
-        size(d.spec.template.spec.tolerations) == 0 && d.spec.template.spec.nodeName == "")
-      en: The Pod template of `__cache__` has no toleration and no `nodeName`
-      zh: '`__cache__` 的 Pod 模板中没有容忍度，也没有 `nodeName`'
-    - id: cache-ready
-      points: 3
-      needs: [labels-kept, template-kept]
-      lesson: how-the-scheduler-decides
-      assert:
-        kind: Deployment
-        metadata: { name: __cache__, namespace: __ns__ }
-        spec:
-          template:
-            spec:
-              nodeSelector: { disk: ssd }
-              containers: [{ resources: { requests: { cpu: 200m }, limits: { memory: 128Mi } } }]
-        status: { readyReplicas: 2 }
-      en: '`__cache__` has 2 ready replicas, with its original node selector and resources'
-      zh: '`__cache__` 有 2 个就绪的副本，节点选择算符和资源设置保持原样'

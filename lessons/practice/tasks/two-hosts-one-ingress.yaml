@@ -2,7 +2,6 @@ minutes: 7
 lesson: ingress
 bullets: [D5.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [museum, gallery, theatre]
   site: [visit, events, members]
@@ -153,35 +152,3 @@ wrong:
       - k -n __ns__ patch ingress public -p '{"spec":{"ingressClassName":"nginx"}}'
 undo:
   - k -n __ns__ patch ingress public -p '{"spec":{"ingressClassName":"traefik"}}'
-earlierGoals:
-  1:
-    - id: only-the-ingress
-      points: 0
-      cel: >-
-        allIngresses.map(i, i.metadata.name) == ["public"] && size(ingressclasses) == 1 &&
-        size(allServices.filter(s, s.metadata.namespace == "__ns__")) == 2 &&
-        start.allServices.filter(s, s.metadata.namespace == "__ns__").all(s, allServices.exists(t, t.metadata.name == s.metadata.name && t.spec == s.spec))
-      en: '`public` is the only Ingress, and no Service or IngressClass was added or changed'
-      zh: '`public` 是唯一的 Ingress，且没有新增或修改 Service 和 IngressClass'
-    - front-page
-    - id: every-path
-      points: 1
-      needs: [only-the-ingress]
-      run: "curl -sS -m 3 -H 'Host: __site__.example.com' worker-1:30080/opening/hours"
-      prints: main site
-      en: Paths below it reach `site` too
-      zh: 其下的路径也到达 `site`
-    - id: second-host
-      points: 2
-      needs: [only-the-ingress]
-      run: "curl -sS -m 3 -H 'Host: __second__.example.com' worker-1:30080/ worker-1:30080/chapter/2"
-      prints: 'user manual\s+user manual'
-      en: '`__second__.example.com`, with every path, reaches `manual`'
-      zh: '`__second__.example.com` 的所有路径都到达 `manual`'
-    - id: no-other-host
-      points: 1
-      needs: [front-page]
-      run: "curl -sS -m 3 -H 'Host: other.example.com' worker-1:30080/"
-      prints: '404'
-      en: Another host gets `404`
-      zh: 其他主机名得到 `404`

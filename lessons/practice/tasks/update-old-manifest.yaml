@@ -2,7 +2,6 @@ minutes: 6
 lesson: api-versions
 bullets: [D3.1]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   ns: [newsroom, magazine, podcast]
   app: [articles, feeds, comments]
@@ -176,32 +175,3 @@ wrong:
 undo:
   - k delete -f /opt/manifests/__app__.yaml
   - rm /opt/manifests/__app__.yaml
-earlierGoals:
-  1:
-    - id: cronjob
-      points: 1
-      assert:
-        kind: CronJob
-        metadata: { name: __app__-cleanup, namespace: __ns__ }
-        spec: { schedule: 0 4 * * 0 }
-      en: The CronJob `__app__-cleanup` exists, with its schedule
-      zh: CronJob `__app__-cleanup` 存在，时间表不变
-    - budget
-    - id: autoscaler
-      points: 2
-      assert:
-        kind: HorizontalPodAutoscaler
-        metadata: { name: __app__, namespace: __ns__ }
-        spec:
-          scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: __app__ }
-          minReplicas: 1
-          maxReplicas: __max__
-          metrics: [{ resource: { name: cpu, target: { type: Utilization, averageUtilization: __cpu__ } } }]
-      en: The HorizontalPodAutoscaler scales the `apps/v1` Deployment between 1 and __max__ replicas, for a CPU utilization of __cpu__%
-      zh: HorizontalPodAutoscaler 以 __cpu__% 的 CPU 利用率为目标，在 1 到 __max__ 个副本之间扩缩 `apps/v1` 的 Deployment
-    - id: file
-      points: 1
-      run: ssh control-plane 'grep -E "^[^#]*beta" /opt/manifests/__app__.yaml || kubectl apply --dry-run=server -o name -f /opt/manifests/__app__.yaml | sort'
-      prints: 'cronjob\.batch/__app__-cleanup\s+horizontalpodautoscaler\.autoscaling/__app__\s+poddisruptionbudget\.policy/__app__'
-      en: The file mentions no removed version, and the cluster accepts its three objects
-      zh: 文件中没有已移除的版本，集群能接受其中的三个对象

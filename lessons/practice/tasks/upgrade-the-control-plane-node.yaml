@@ -2,7 +2,6 @@ minutes: 10
 lesson: upgrade-a-cluster
 bullets: [A4.4, A4.3]
 version: 1.36.6
-earlierVersions: [{version: 1.33.0, replace: {1.36.6: 1.33.0, 1.37.4: 1.33.1}}]
 vary:
   file: [plan, upgrade-plan, before-upgrade]
   app: [audit-relay, cert-watcher, log-relay]
@@ -141,24 +140,3 @@ undo:
   - sudo sed -i s/v1.37/v1.36/ /etc/apt/sources.list.d/kubernetes.list; sudo apt-get update
   - sudo apt-get install -y --allow-change-held-packages --allow-downgrades kubelet=1.36.6-1.1; sudo systemctl restart kubelet
   - sudo sed -i s/v1.37.4/v1.36.6/ /etc/kubernetes/manifests/kube-scheduler.yaml
-earlierGoals:
-  1:
-    - workers-unchanged
-    - plan
-    - components
-    - kubelet
-    - id: drained-first
-      points: 0
-      never: >-
-        no["control-plane"].status.nodeInfo.kubeletVersion == "v1.37.4"
-        && pods.exists(p, start.pods.exists(s, s.metadata.uid == p.metadata.uid))
-      en: The node was drained before its new kubelet started
-      zh: 新版 kubelet 启动之前，节点已被腾空
-    - id: back-in-service
-      points: 2
-      needs: [drained-first]
-      cel: >-
-        no["control-plane"].status.nodeInfo.kubeletVersion == "v1.37.4" && no["control-plane"].spec.unschedulable == false
-        && pods.filter(p, p.metadata.name.startsWith("__app__-") && p.status.phase == "Running").exists(p, p.spec.nodeName == "control-plane")
-      en: The upgraded node is uncordoned, and `__app__` runs on it again
-      zh: 升级后的节点已解除封锁，`__app__` 重新在其上运行

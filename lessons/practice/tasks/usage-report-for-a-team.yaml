@@ -2,7 +2,6 @@ minutes: 5
 lesson: autoscaling
 bullets: [D3.3, A2.3]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [compute, modelling, rendering]
   team: [{ ours: amber, other: violet }, { ours: violet, other: amber }]

@@ -2,7 +2,6 @@ minutes: 6
 lesson: crds-and-operators
 bullets: [A4.8]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   group: [vault.example.com, archive.example.com, safe.example.com]
   ns: [accounts, members, contracts]

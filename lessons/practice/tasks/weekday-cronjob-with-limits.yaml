@@ -2,7 +2,6 @@ minutes: 7
 lesson: jobs-and-daemonsets
 bullets: [D1.2]
 version: 1.37
-earlierVersions: [1.33]
 vary:
   ns: [reports, finance, analytics]
   app: [summary, rollup, digest]
@@ -138,32 +137,3 @@ wrong:
       - k -n __ns__ create job __app__-test --image=busybox:1.36 -- echo report sent
 undo:
   - k -n __ns__ delete cronjob __app__
-earlierGoals:
-  1:
-    - id: schedule
-      points: 2
-      cel: >-
-        allCronjobs.filter(c, c.metadata.namespace == "__ns__" && c.metadata.name == "__app__")[0].spec.schedule.matches(
-        "(?i)^ *__minute__ +0?__hour__ +[*?] +[*] +(1-5|mon-fri|1,2,3,4,5|mon,tue,wed,thu,fri) *$") &&
-        allCronjobs.filter(c, c.metadata.namespace == "__ns__" && c.metadata.name == "__app__")[0].spec.concurrencyPolicy == "Forbid" &&
-        allCronjobs.filter(c, c.metadata.namespace == "__ns__" && c.metadata.name == "__app__")[0].spec.suspend == false
-      en: The CronJob runs on the schedule `__minute__ __hour__ * * 1-5`, with the `concurrencyPolicy` `Forbid`
-      zh: CronJob 按 `__minute__ __hour__ * * 1-5` 运行，`concurrencyPolicy` 为 `Forbid`
-    - history
-    - limits
-    - id: output
-      points: 0
-      run: kubectl -n __ns__ logs job/__app__-test
-      prints: report sent
-      en: The Job `__app__-test` printed `report sent`
-      zh: Job `__app__-test` 输出了 `report sent`
-    - id: job
-      points: 2
-      needs: [output]
-      assert:
-        kind: Job
-        metadata: { name: __app__-test, namespace: __ns__, ownerReferences: [{ kind: CronJob, name: __app__ }] }
-        spec: { template: { spec: { containers: [{ image: 'busybox:1.36' }] } } }
-        status: { succeeded: 1 }
-      en: The Job `__app__-test` was created from the CronJob, uses `busybox:1.36`, and has completed
-      zh: Job `__app__-test` 基于该 CronJob 创建，使用 `busybox:1.36`，并已完成

@@ -2,7 +2,6 @@ minutes: 6
 lesson: cri-cni-csi
 bullets: [A2.1, A4.7]
 version: 1.37
-earlierVersions: [{version: 1.33, replace: {'1.30': '1.27'}}]
 vary:
   node: [worker-1, worker-2]
   ns: [plant, depot, harbor]
@@ -101,19 +100,3 @@ undo:
   - k -n __ns__ delete deployment __app__
   - exit
   - ssh __node__ sudo systemctl disable --now containerd
-earlierGoals:
-  1:
-    - runtime
-    - id: at-boot
-      points: 1
-      run: ssh __node__ systemctl is-enabled containerd
-      prints: ^enabled$
-      en: containerd starts at boot
-      zh: containerd 会开机自启
-    - node-ready
-    - id: pod-runs
-      points: 2
-      run: kubectl -n __ns__ get pods -l app=__app__ -o wide --no-headers
-      prints: '1/1 +Running .* 10\.244\.\S+ +__node__'
-      en: The Pod of `__app__` runs on `__node__`, with an address in `10.244.0.0/16`
-      zh: '`__app__` 的 Pod 运行在 `__node__` 上，地址属于 `10.244.0.0/16`'
