@@ -104,6 +104,18 @@ test('a certificate of an earlier edition is still valid, and its lesson offers 
   expect(finished).toContain('your-first-pod');
 });
 
+test('a step that began with frozen goals shows their texts', async ({ page }) => {
+  await openHeld(page);
+  await importFile(
+    page,
+    readFileSync('tests/sessions/63f09cf5/formats/helm-lesson.midway.json', 'utf8'),
+  );
+  await expect(inPanel(page, '.goals')).toContainText(
+    'values.yaml gives the release 3 ready Pods',
+    { timeout: 100_000 },
+  );
+});
+
 test('fault buttons work, and Next leads to a quiz instead of past it', async ({ page }) => {
   const errors = collectErrors(page);
   await openLesson(page, 'pull-the-plug');

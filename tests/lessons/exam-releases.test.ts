@@ -26,7 +26,8 @@ function edit(folder, path, change) {
 /** Copies the exams, adds questions to the start and the end of each file, and replaces a task. */
 function nextRelease(from, name, replaced) {
   const folder = join(root, name);
-  cpSync(join(from, 'practice'), join(folder, 'practice'), { recursive: true });
+  for (const part of ['practice', 'released'])
+    cpSync(join(from, part), join(folder, part), { recursive: true });
   const text = { en: 'Text', zh: 'Text' };
   const fields = {
     lesson: 'helm',

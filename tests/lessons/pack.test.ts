@@ -48,10 +48,11 @@ describe('a lesson in one language', () => {
     const english = stringify(
       parse(textOf(id), (key, value) => (key === 'zh' ? undefined : value)),
     );
-    const read = (path) => (path === `challenges/${id}.yaml` ? bytesOf(english) : builtIn(path));
+    const unfrozen = (path) => (path.startsWith('released/') ? undefined : builtIn(path));
+    const read = (path) => (path === `challenges/${id}.yaml` ? bytesOf(english) : unfrozen(path));
     const { value, problems } = readLesson(read, id);
     expect(problems).toEqual([]);
-    expect(value.words.zh).toEqual(readLesson(builtIn, id).value.words.en);
+    expect(value.words.zh).toEqual(readLesson(unfrozen, id).value.words.en);
   });
 });
 
