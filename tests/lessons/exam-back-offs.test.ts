@@ -22,7 +22,8 @@ function play(conditions: object[], actions: unknown[]) {
     goals: conditions.map((each, i) => ({ id: `goal-${i}`, points: 1, ...words, ...each })),
     solutions: { actions },
   });
-  const source = valueOf(readTask(() => Buffer.from(file), { set: 'drill', id: 'a', seed: 1 }));
+  const read = (path) => (path === 'practice/drills/a.yaml' ? Buffer.from(file) : undefined);
+  const source = valueOf(readTask(read, { set: 'drill', id: 'a', seed: 1 }));
   const candidate = new Candidate(source.task);
   candidate.setUp();
   candidate.act(source.solutions[0].actions);
