@@ -54,7 +54,8 @@ const activities = {
 
 /** Interleaves the activities, and saves after each input: while its command runs, or later. */
 async function playAndSave(random, seed) {
-  const harness = new DirectorHarness(seed % 2 === 0 ? 2 : 0);
+  const isParallel = seed % 2 === 0;
+  const harness = new DirectorHarness(isParallel ? 2 : 0);
   const { director } = harness;
   const play = (ms) => harness.playTo(harness.now + ms);
   await director.open({ world: 'three-nodes@1.37', seed });
@@ -67,6 +68,9 @@ async function playAndSave(random, seed) {
     ),
   );
   await harness.pass(8_000);
+  expect(director.host.isParallel).toBe(isParallel);
+  // This pace stops between the events of one moment.
+  if (!isParallel) await director.setPace('explain');
   const saves = [await director.export()];
   const laptop = () => director.host.engine.machines.get('laptop');
   const open = Object.values(activities).map((activity) => activity(laptop));
@@ -108,10 +112,10 @@ test.each(seeds)('the saves of seed %i open with all their work', async (seed) =
   expect(saves.at(-1).record.mark.at).toBeGreaterThan(saves.at(-2).inputs.at(-1).at);
   for (const index of [1 + random.below(6), 7 + random.below(saves.length - 8), saves.length - 1]) {
     const saved = saves[index];
-    const expected = workAfter(
-      new HeadlessEngine({ ...saved, definition: worldByName(saved.world) }),
-      saved,
-    );
+    const original = new HeadlessEngine({ ...saved, definition: worldByName(saved.world) });
+    original.advance(saved.record.mark.at);
+    expect(original.world.hash).toBe(saved.record.mark.hash);
+    const expected = workAfter(original, saved);
     if (index === saves.length - 1)
       expect(JSON.stringify(expected)).toMatch(/green.*httpd.*,3,.*nginx:1\.30.*second/);
 

@@ -15,7 +15,7 @@ export interface CommandOutcome extends TimedInput {
   readonly output: string;
 }
 
-/** What a terminal showed from the echo of a line to that of the next. */
+/** A terminal's output from the echo of a line to that of the next. */
 interface Section {
   readonly at: Ms;
   readonly output: OutputDigest;

@@ -12,7 +12,7 @@ import { restoreInputs } from './restore-inputs.ts';
 const restoreTimeoutMs: Ms = 2 * minute;
 
 export interface RestoredHistory<Engine> extends ReplayedHistory<Engine> {
-  /** What to report instead of each difference that is gone. */
+  /** The report that replaces each difference that is gone. */
   readonly reports: ReadonlyMap<StateDifference, SessionDifference>;
 }
 
