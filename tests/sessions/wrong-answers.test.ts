@@ -20,7 +20,7 @@ test('a session that relied on wrong answers keeps its objects and files, and sa
     .toMatchInlineSnapshot(`
       [
         "Your commands no longer create Secret default/mismatched. It was restored from the session.",
-        "Your commands now give /home/learner/ann.crt different content. The saved content was restored.",
+        "The file /home/learner/ann.crt has different content.",
         "ingress-nginx now follows annotations for authentication, redirects, canaries and more.",
         "A certificate now works only with its own private key.",
         "Pod default/web is not ready. httpd and the databases now check their permissions and data folders.",
@@ -28,6 +28,9 @@ test('a session that relied on wrong answers keeps its objects and files, and sa
     `);
 
   const [before, after] = [session, await director.export()].map(({ record }) => record!.end!);
-  expect(after.files).toEqual(before.files);
+  expect(after.files).toEqual({
+    ...before.files,
+    '/home/learner/ann.crt': expect.stringContaining('BEGIN CERTIFICATE'),
+  });
   expect(after.objects.map(nameOf).toSorted()).toEqual(before.objects.map(nameOf).toSorted());
 });

@@ -22,12 +22,23 @@ export function compareStates(
 ): StateDifference[] {
   const differences: StateDifference[] = [];
   const unmatched = new Map(replayed.objects.map((object) => [nameOf(object), object]));
+  const absent: string[] = [];
   for (const before of saved.objects) {
     const object = nameOf(before);
     const after = unmatched.get(object);
     unmatched.delete(object);
-    if (after === undefined) differences.push({ what: 'missing', object });
+    if (after === undefined) absent.push(object);
     else if (!isUnchanged(before, after)) differences.push({ what: 'changed', object });
+  }
+  // A name such as that of a provisioned volume differs with each history.
+  for (const object of absent) {
+    const masked = maskGeneratedValues(object);
+    const renamed =
+      masked === object
+        ? undefined
+        : [...unmatched.keys()].find((name) => maskGeneratedValues(name) === masked);
+    if (renamed === undefined) differences.push({ what: 'missing', object });
+    else unmatched.delete(renamed);
   }
   for (const [object, extra] of unmatched)
     if (!isExpected(extra)) differences.push({ what: 'extra', object });
@@ -55,6 +66,9 @@ const dataOf = ({ data = {} }: Compared): string => JSON.stringify(data).replace
 /** The block that `minikube start` adds to CoreDNS's ConfigMap, in JSON. Older records lack it. */
 const minikubeHosts = /hosts \{\\n +[\d.]+ host\.minikube\.internal\\n +fallthrough\\n +\}\\n +/;
 
+/** The API server assigns these. A record's book keeps an address that the user typed. */
+const assignedFields = new Set(['resourceVersion', 'clusterIP', 'clusterIPs']);
+
 /** Whether a value has everything that was saved. A later release may add defaults and list items. */
 function contains(value: unknown, saved: unknown): boolean {
   if (saved === value || saved === undefined || saved === null) return true;
@@ -67,7 +81,7 @@ function contains(value: unknown, saved: unknown): boolean {
   if (isObject(saved))
     return Object.entries(saved).every(
       ([key, field]) =>
-        key === 'resourceVersion' || contains(isObject(value) ? value[key] : undefined, field),
+        assignedFields.has(key) || contains(isObject(value) ? value[key] : undefined, field),
     );
   return (
     typeof saved === 'string' &&

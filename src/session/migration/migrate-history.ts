@@ -16,7 +16,7 @@ import { guessedDifferences, guessesFor } from './guessed-differences.ts';
 import { type Observation, replayAndObserve } from './observed-replay.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { replayHistory } from './replay-history.ts';
-import { restoreState } from './restore-state.ts';
+import { isRestorable, restoreState } from './restore-state.ts';
 
 /** A running command may be this much further in a replay than it was when it was recorded. */
 const maxLeadMs: Ms = 30_000;
@@ -65,11 +65,9 @@ export function* migrateHistory<Engine extends ReplayEngine>(
     ? compareStates(record.end, atMark, ({ metadata }) => !typed.has(metadata.name))
     : [];
   const isBusy = record.running !== undefined || atMark.commands.some(({ isRunning }) => isRunning);
-  const restored = yield* restoreState(
-    driver,
-    record,
-    isBusy ? withoutRecent(states, earlier, atMark) : states,
-  );
+  const settled = isBusy ? withoutRecent(states, earlier, atMark) : states;
+  const lost = settled.filter((each) => isRestorable(each, atMark));
+  const restored = yield* restoreState(driver, record, lost);
   const history = restored ?? replayed;
   const differences = [
     ...states.map((each) => restored?.reports.get(each) ?? each),

@@ -18,6 +18,8 @@ const generated = anyOf(
   /-[bcdfghj-np-tv-xz24-9]{5,10}\b/,
   /\b[\da-f]{2}(?::[\da-f]{2}){5}\b/,
   /\d\d:\d\d(?::\d\d(?:\.\d+)?)?/,
+  // Bootstrap tokens, and the ids of Docker Swarm.
+  /\b[a-z\d]{6}\.[a-z\d]{16}\b|\bbootstrap-token-[a-z\d]{6}\b|\b[a-z\d]{25}\b/,
 );
 
 const varying = anyOf(

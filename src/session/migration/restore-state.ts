@@ -7,6 +7,7 @@ import { compareStates, nameOf, type StateDifference } from './compare-states.ts
 import { replayAndObserve } from './observed-replay.ts';
 import type { ReplayDriver, ReplayedHistory, ReplayEngine } from './replay-engine.ts';
 import { restoreInputs } from './restore-inputs.ts';
+import type { UsersState } from './session-record.ts';
 
 /** The simulated time that restored objects get to appear. */
 const restoreTimeoutMs: Ms = 2 * minute;
@@ -16,6 +17,20 @@ export interface RestoredHistory<Engine> extends ReplayedHistory<Engine> {
   readonly reports: ReadonlyMap<StateDifference, SessionDifference>;
 }
 
+/** Matches a key or a certificate, also in base64, and a ServiceAccount token. */
+const credential = /-----BEGIN |LS0tLS1CRUdJTi|\beyJ[\w-]{10,200}\.eyJ/;
+
+/**
+ * Whether the record's version may replace a replay's. Nothing is deleted, and the replay keeps its
+ * credentials, because its programs and certificate authorities accept only those.
+ */
+export function isRestorable({ what, object }: StateDifference, replayed: UsersState): boolean {
+  if (what === 'file') return !credential.test(replayed.files[object] ?? '');
+  if (what !== 'changed') return what === 'missing';
+  const found = replayed.objects.find((each) => nameOf(each) === object);
+  return found?.kind !== 'Secret' && !credential.test(JSON.stringify(found));
+}
+
 /**
  * Replays a history with inputs at the mark that undo some differences. Returns undefined if they
  * undo none, or would still be running at the user's next input.
@@ -23,10 +38,9 @@ export interface RestoredHistory<Engine> extends ReplayedHistory<Engine> {
 export function* restoreState<Engine extends ReplayEngine>(
   driver: ReplayDriver<Engine>,
   record: SessionRecord,
-  differences: readonly StateDifference[],
+  lost: readonly StateDifference[],
 ): Generator<Ms, RestoredHistory<Engine> | undefined> {
   const { mark, end } = record;
-  const lost = differences.filter(({ what }) => what !== 'extra');
   const own = inputsOf(driver.inputs);
   const next = own.find(({ at, input }) => at > mark.at && input.type !== 'resize');
   const at = nextInputTime(mark.at);

@@ -139,6 +139,20 @@ describe('a session saved by the page', () => {
     expect(await (await opened(session)).director.differences()).toEqual([]);
   });
 
+  test("keeps the replay's key, password and volume, which its cluster uses", async () => {
+    const { session } = await saved(
+      'kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.31/deploy/local-path-storage.yaml',
+      'curl -sL https://k8s.io/examples/pods/storage/pv-claim.yaml | sed s/manual/local-path/ | kubectl apply -f - -f https://k8s.io/examples/pods/storage/pv-pod.yaml',
+      'openssl genrsa -out a.key 2048; kubectl create secret generic db --from-literal=a=$(openssl rand -hex 4)',
+    );
+    expect(session.record.end.objects.map(({ kind }) => kind)).toContain('PersistentVolume');
+    const { director } = await opened({ ...session, seed: 6 });
+    expect(await director.differences()).toEqual([
+      { what: 'changed', object: 'Secret default/db' },
+      { what: 'file', object: '/home/learner/a.key' },
+    ]);
+  });
+
   describe('whose first command no longer creates its Deployment', () => {
     const scale = (at) => ({
       at,
