@@ -1,7 +1,7 @@
 /**
  * Plays a transcript: a learner's commands and faults, with their output.
  *
- *     # title, or a comment                seed 3            world one-node
+ *     # title, or a comment                seed 3            world one-node@latest
  *     $ kubectl get pods                   typed on the laptop; played until the prompt is back
  *     $ kubectl get pods -w  # ^C after 20s
  *     $ kubectl exec -it web -- sh  # stays    is not waited for; the next lines are typed into it
@@ -15,12 +15,19 @@
  *     write https://example.org/a.yaml     the same, as the file that the learner gives for this URL
  *
  * All other lines are output. One second passes before each command, as if it were typed.
+ * As on the command line, a world without a version runs the oldest release: that is for old scripts.
  */
 import { ordinaryUserSetup } from '../../src/lesson/exam/ordinary-user.ts';
 import { durationMs, Player } from '../../src/session/player.ts';
 
 /** The start time of a transcript's cluster: a Monday morning in January 2026. */
 const epoch = 1_767_600_000_000;
+
+/**
+ * The cluster of a transcript that names no world. With this seed, CoreDNS runs on control-plane and
+ * worker-2, so the first Pod goes to worker-1. Many transcripts rely on that.
+ */
+const defaultCluster = { world: 'three-nodes@latest', seed: 3 };
 
 /** An action line, with the file's lines if it is a `write`. */
 export interface TranscriptStep {
@@ -53,9 +60,10 @@ export function playerOf(text: string): Player {
   const steps = stepsOf(text);
   const setting = (name: string) =>
     steps.find(({ line }) => line.startsWith(`${name} `))?.line.slice(name.length + 1);
+  const world = setting('world');
   return new Player({
-    world: setting('world') ?? 'three-nodes',
-    seed: Number(setting('seed') ?? 1),
+    world: world ?? defaultCluster.world,
+    seed: Number(setting('seed') ?? (world === undefined ? defaultCluster.seed : 1)),
     epoch,
   });
 }
