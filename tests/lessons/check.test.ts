@@ -12,14 +12,14 @@ import {
   textAt,
   withFile,
 } from './fixture.ts';
+import { allGates, quickGates } from './check-options.ts';
 
 const formatProblems = (problems: readonly Problem[]): string[] =>
   problems.map((problem) => formatProblem(problem).replace(`${sample}/`, ''));
 
 it('reports no problems in a valid lesson', { timeout: 600_000 }, () => {
   // gates.test.ts covers mutants.
-  const options = { seeds: 0, hasMutants: false };
-  expect(checkLesson(readSample, sample, options)).toEqual({
+  expect(checkLesson(readSample, sample, quickGates)).toEqual({
     problems: [],
     solutions: 2,
     rejects: 3,
@@ -126,13 +126,13 @@ const invalidEdits: readonly (readonly [string, string, string, string])[] = [
 describe('before playing, the checker reports', () => {
   it.each(invalidEdits)('an error in %s (case %#)', (file, old, by, cause) => {
     const { read, lines } = sampleWithChanges(file, [[old, by]]);
-    const messages = formatProblems(checkLesson(read, sample).problems);
+    const messages = formatProblems(checkLesson(read, sample, allGates).problems);
     expect(messages).toEqual([expect.stringContaining(`${file}:${lines[0]}: ${cause}`)]);
   });
   it('a lesson id that a challenge already uses', () => {
     const read = (path: string) =>
       path === `challenges/${sample}.yaml` ? new Uint8Array() : readSample(path);
-    expect(formatProblems(checkLesson(read, sample).problems)).toEqual([
+    expect(formatProblems(checkLesson(read, sample, allGates).problems)).toEqual([
       expect.stringContaining('this lesson would hide it'),
     ]);
   });
@@ -141,7 +141,9 @@ describe('before playing, the checker reports', () => {
     const few = text
       .replace(/ {2}by-patch:\n.*\n.*\n/, '')
       .replace(/ {2}removed-everything:\n.*\n/, '');
-    expect(formatProblems(checkLesson(withFile('lesson.yaml', few), sample).problems)).toEqual([
+    expect(
+      formatProblems(checkLesson(withFile('lesson.yaml', few), sample, allGates).problems),
+    ).toEqual([
       'lesson.yaml:35: a lesson needs 2 solutions, this one has 1',
       'lesson.yaml:39: a lesson needs 3 rejects, this one has 2',
     ]);
@@ -168,8 +170,7 @@ function play(
     solutions: only(proofs.solutions, solutions),
     rejects: only(proofs.rejects, rejects),
   };
-  const options = { seeds: 0, hasMutants: false };
-  playLesson({ ...value, proofs: some }, findings, options);
+  playLesson({ ...value, proofs: some }, findings, quickGates);
   return formatProblems(findings.found);
 }
 

@@ -6,8 +6,8 @@ import { loadLesson } from '../../src/cli/lesson/author/playthrough.ts';
 import { checkLesson } from '../../src/lesson/check/check.ts';
 import { missingObjects } from '../../src/lesson/missing-objects.ts';
 import { moduleOf, solutionsOf } from '../../src/lesson/page-parts.ts';
-import { checkRestore } from '../../src/worker/restore/check-restore.ts';
 import { createMarker } from '../../src/worker/sessions/marker.ts';
+import { quickGates } from './check-options.ts';
 import { type Changes, sample, sampleWithChanges } from './fixture.ts';
 
 const slow = { timeout: 120_000 };
@@ -16,8 +16,8 @@ const volumes = loadLesson('lessons', 'persistent-volumes');
 describe('G17', slow, () => {
   const check = (changes: Changes) =>
     checkLesson(sampleWithChanges('lesson.yaml', changes).read, sample, {
-      ...{ seeds: 0, hasMutants: false, isRestoreOnly: true },
-      checkRestore: (source, findings) => checkRestore(source, findings, descriptions),
+      ...quickGates,
+      isRestoreOnly: true,
     }).problems;
 
   it('passes the sample', () => expect(check([])).toEqual([]));

@@ -24,6 +24,7 @@ import {
   readCourse,
   readLesson,
 } from '../../src/lesson/read/index.ts';
+import { allGates } from './check-options.ts';
 
 const id = 'a-new-one';
 type Changes = readonly (readonly [file: string, old: string, by: string])[];
@@ -43,7 +44,7 @@ for (const [name, text] of Object.entries(templateFiles('basics'))) {
 for (const [name, text] of Object.entries(templateFiles('later'))) {
   otherFiles[`later/${name}`] = text.replace('minutes: 3', 'minutes: 3\nrequires: [basics]');
 }
-const builtIn = { seeds: 0, hasMutants: true, isBuiltIn: true };
+const builtIn = { ...allGates, isBuiltIn: true };
 
 /** Returns a reader for the files of `lesson new`, with parts replaced. */
 function lesson(changes: Changes = [], lock?: unknown): ReadFile {
@@ -121,7 +122,7 @@ it(
       ['en.md', 'hint one-number', 'hint never'],
       ['zh-CN.md', 'hint one-number', 'hint never'],
     ]);
-    expect(formatFindings(checkLesson(read, id).problems)).toEqual([
+    expect(formatFindings(checkLesson(read, id, allGates).problems)).toEqual([
       expect.stringMatching(/^G4 lesson.yaml: step "one-more" also accepts .* --replicas=4`/),
       expect.stringMatching(/^G9 lesson.yaml: no reject triggers hint "never"/),
     ]);
@@ -187,7 +188,7 @@ describe('without playing', () => {
   it('G7 reports Chinese text that is older than its English', () => {
     const { lock } = compareLanguages(lesson(), id);
     const newer = lesson([['en.md', 'They stay', 'They do stay']], lock);
-    expect(formatFindings(checkLesson(newer, id).problems)).toEqual([
+    expect(formatFindings(checkLesson(newer, id, allGates).problems)).toEqual([
       `G7 zh-CN.md: "one-more/predict what-becomes-of-the-old" was translated from an older English text: run npx kubarium lesson sync ${id}`,
     ]);
     const both = lesson(
@@ -259,7 +260,7 @@ describe('without playing', () => {
 
   it('G12 reports Chinese text with English punctuation and spacing', () => {
     const read = lesson([['zh-CN.md', '而你需要三个', '那么,您要3个']]);
-    const problems = formatFindings(checkLesson(read, id).problems);
+    const problems = formatFindings(checkLesson(read, id, allGates).problems);
     expect(problems.every((line) => line.startsWith('G12 zh-CN.md: '))).toBe(true);
     expect(problems).toHaveLength(3);
   });

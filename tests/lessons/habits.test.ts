@@ -5,6 +5,7 @@ import { checkById } from '../../src/lesson/check/check-by-id.ts';
 import { noCache } from '../../src/lesson/check/play-cache.ts';
 import { lastTaskOf, missedWithHabits } from '../../src/lesson/check/play-habits.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { allGates } from './check-options.ts';
 
 const slow = { timeout: 300_000 };
 const readerOf = (files: Record<string, string>) => (path: string) =>
@@ -35,7 +36,7 @@ function check(courses: string[], more = '') {
     'pods/lesson.yaml': '',
     'courses/basics.yaml': '{builtIn: true, lessons: [pods]}',
   });
-  return checkById(read, courses, 'drills/web', { seeds: 0, hasMutants: true });
+  return checkById(read, courses, 'drills/web', allGates);
 }
 
 const finding = (gate: string, way: string, goal: string) => ({

@@ -15,6 +15,7 @@ import { createPack, readerOfPack, readPack, unpack } from '../../src/lesson/pac
 import { moduleOf } from '../../src/lesson/page-parts.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
 import { sample, sampleWithChanges, withFile } from './fixture.ts';
+import { quickGates } from './check-options.ts';
 
 /** A pack as version 1 wrote it, with a lesson in Chinese only. Never change this file. */
 const stored = readFileSync('tests/fixtures/pack-version-1.json', 'utf8');
@@ -26,12 +27,11 @@ describe('a lesson in one language', () => {
     const [{ module }] = unpack(stored).lessons;
     expect(module.words.en.title).toBe('Deployment：增加一个副本');
     expect(module.words.zh).toEqual(module.words.en);
-    const options = { seeds: 0, hasMutants: false };
-    expect(checkLesson(readerOfPack(pack), 'scale-web', options).problems).toEqual([]);
+    expect(checkLesson(readerOfPack(pack), 'scale-web', quickGates).problems).toEqual([]);
   });
 
   it('cannot be in a built-in course', () => {
-    const options = { seeds: 0, hasMutants: false, isBuiltIn: true };
+    const options = { ...quickGates, isBuiltIn: true };
     const { problems } = checkLesson(withFile('zh-CN.md', undefined), sample, options);
     expect(problems.map(({ cause }) => cause)).toContain(
       'a built-in lesson needs both en.md and zh-CN.md',
@@ -59,7 +59,7 @@ describe('a lesson in one language', () => {
 it("a teacher's wrong attempt needs no hint, but a built-in lesson's does", () => {
   const { read } = sampleWithChanges('lesson.yaml', [[', hint: deleted-it', '']]);
   expect(readLesson(read, sample).problems).toEqual([]);
-  const { problems } = checkLesson(read, sample, { seeds: 0, hasMutants: false, isBuiltIn: true });
+  const { problems } = checkLesson(read, sample, { ...quickGates, isBuiltIn: true });
   expect(problems.map(({ cause }) => cause).join()).toMatch(/reject "\S+" needs a hint/);
 });
 

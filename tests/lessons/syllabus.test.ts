@@ -6,6 +6,7 @@ import { checkLesson } from '../../src/lesson/check/check.ts';
 import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import { type ReadFile, readCourse } from '../../src/lesson/read/index.ts';
+import { quickGates } from './check-options.ts';
 
 /** Returns a reader for the shipped lessons, with part of one lesson replaced. */
 const changed =
@@ -67,6 +68,5 @@ it.each([
   ['a-small-shop', 'minutes:', 'solutions: {}\nminutes:', 'a sandbox cannot have "solutions"'],
   ['a-small-shop', '--tail', '--tale', 'unknown flag: --tale'],
 ])('in %s, replacing %j with %j is reported', (id, old, by, cause) => {
-  const options = { seeds: 0, hasMutants: false };
-  expect(checkLesson(changed(id, old, by), id, options).problems[0]?.cause).toContain(cause);
+  expect(checkLesson(changed(id, old, by), id, quickGates).problems[0]?.cause).toContain(cause);
 });

@@ -6,6 +6,7 @@ import { listActions } from '../../src/lesson/assignment/actions.ts';
 import { checkAssignment } from '../../src/lesson/assignment/check.ts';
 import { checkById } from '../../src/lesson/check/check-by-id.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
+import { quickGates } from './check-options.ts';
 
 describe('a session with a proxy in one terminal', { timeout: 120_000 }, () => {
   const world = { world: 'nodes-1', seed: 7 };
@@ -48,6 +49,6 @@ it.each([
   ['a', 'a/en.md', '```\ntop  # terminal 12\n```', '1 to 4'],
 ])('checks the terminal comment of %s in %s: %s', (id, file, text, cause) => {
   const read = (path: string) => (path === file ? Buffer.from(text) : undefined);
-  const { warnings } = checkById(read, [], id, { seeds: 0, hasMutants: false });
+  const { warnings } = checkById(read, [], id, quickGates);
   expect(warnings?.map((each) => each.cause)).toEqual(cause && [expect.stringContaining(cause)]);
 });

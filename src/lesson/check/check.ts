@@ -30,11 +30,7 @@ const minimums = {
   task: { solutions: 2, rejects: 2 },
 } as const satisfies Record<LessonKind, unknown>;
 
-export function checkLesson(
-  read: ReadFile,
-  id: string,
-  options: CheckOptions = { seeds: 0, hasMutants: true },
-): Verdict {
+export function checkLesson(read: ReadFile, id: string, options: CheckOptions): Verdict {
   const { value: source, problems: parseProblems } = readLesson(read, id);
   if (source === undefined) return { problems: parseProblems, solutions: 0, rejects: 0 };
   const problems = new Findings(source.proofs.waivers);

@@ -32,7 +32,7 @@ export interface CheckOptions {
   /** Whether the lesson is in a built-in course. */
   readonly isBuiltIn?: boolean;
   /** Runs gate G17, which needs the director's code. */
-  readonly checkRestore?: (source: LessonSource, findings: Findings) => void;
+  readonly checkRestore: (source: LessonSource, findings: Findings) => void;
   /** Whether G17 is the only gate that plays. */
   readonly isRestoreOnly?: boolean;
 }
@@ -76,7 +76,7 @@ function checkDeadEnds(
   cache: PlayCache,
 ): void {
   const { lesson, proofs } = source;
-  if (checkRestore === undefined || lesson.kind === 'demo') return;
+  if (lesson.kind === 'demo') return;
   const steps = lesson.steps.map(({ goals, predict, questions, open }) => [
     goals,
     predict,
