@@ -10,6 +10,14 @@ import { plantedCauses } from './planted-causes.ts';
 const ids = new LessonFolder('lessons').ids('challenges');
 const step = 'mend';
 
+/** In these challenges, the last cause, a finalizer or a probe, is named only after some seconds. */
+const lastCauseComesLater = [
+  'a-long-goodbye',
+  'no-morning-person',
+  'password-rejected',
+  'still-here',
+];
+
 /** Returns the known causes in order, each with the object that has it. */
 const namedCauses = async (world: ObservedWorld): Promise<object[]> =>
   (await diagnose(world))
@@ -31,8 +39,8 @@ test.each(ids)('%s', async (id) => {
     expect(learner.setUp()).toBe(true);
     learner.begin(step);
     if (number === 0) {
-      const atStart = await namedCauses(world);
-      expect.soft(atStart, 'at the start').toMatchObject(expected.slice(0, atStart.length));
+      const atStart = lastCauseComesLater.includes(id) ? expected.slice(0, -1) : expected;
+      expect.soft(await namedCauses(world), 'at the start').toMatchObject(atStart);
       learner.wait(60_000);
       expect.soft(await namedCauses(world), 'after a minute').toMatchObject(expected);
     }
