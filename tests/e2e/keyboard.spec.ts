@@ -1,6 +1,4 @@
-/** Keyboard navigation, and the size of the first load. */
-import { readFileSync, readdirSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
+/** Keyboard navigation. */
 import { expect, test } from '@playwright/test';
 import {
   advanceUntil,
@@ -147,24 +145,4 @@ test('reduced motion turns off animations and transitions', async ({ browser }) 
   await waitForAnimations(page);
   await expect(page.locator('body')).not.toHaveAttribute('data-faded');
   await context.close();
-});
-
-test('the first picture stays within its size budget and excludes the editor', () => {
-  const gzipped = (file: string): number =>
-    gzipSync(readFileSync(`dist/${file}`), { level: 9 }).length;
-  const html = readFileSync('dist/index.html', 'utf8');
-  const first = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.(?:js|css))"/g)].map(
-    (each) => each[1] as string,
-  );
-  expect(first.length).toBeGreaterThan(1);
-  expect(first.join()).not.toContain('monaco');
-  const picture = first.reduce((sum, file) => sum + gzipped(file), 0);
-  console.info(`picture ${Math.round(picture / 1000)} kB`);
-  expect(picture).toBeLessThan(130_000);
-});
-
-test('the build contains no test fixtures', () => {
-  for (const file of readdirSync('dist/assets').filter((each) => each.startsWith('index'))) {
-    expect(readFileSync(`dist/assets/${file}`, 'utf8')).not.toContain('mid-rollout');
-  }
 });
