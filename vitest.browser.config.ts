@@ -16,7 +16,10 @@ export default mergeConfig(
     test: {
       name: 'browser',
       include: ['tests/browser/**/*.test.ts'],
-      expect: { requireAssertions: true },
+      // These timeouts only stop tests that hang. A build may be running on the other core.
+      testTimeout: 180_000,
+      hookTimeout: 180_000,
+      expect: { requireAssertions: true, poll: { timeout: 60_000 } },
       browser: {
         enabled: true,
         headless: true,

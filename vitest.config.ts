@@ -4,17 +4,29 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { descriptions } from './build/descriptions.mjs';
 import { lessons } from './build/lessons.ts';
 
-/** The files of `npm run test:full`. They play whole clusters for long, or need a build. */
+/** The files that `npm test` leaves out. They play whole clusters for long, or need a build. */
 const slowFiles = [
   'src/**/{explain-request,traffic-pacing}.test.ts',
   'tests/{built,client-node,narration,node,parity,sessions,workers,world}/**/*.test.ts',
-  'tests/lessons/{lessons,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
+  'tests/lessons/{lessons-*,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
   'tests/lessons/{diagnosis,habits,visitors,exam-back-offs,exam-conditions,incident-check,on-call,prepared}.test.ts',
   'src/worker/**/{director,parallel-engine,lesson-play,session-migration,what-if}.test.ts',
+  'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,missed-goals,request-goal,results}.test.ts',
+  'src/{views/diagnosis,views/diagrams,worker/restore}/**/*.test.ts',
+  'src/views/command-help/explain.test.ts',
+  'tests/{application,figures}/*.test.ts',
+  'tests/{golden,helm,kubeadm}/releases.test.ts',
 ];
 
-/** Each of these keeps one worker busy for most of its run. */
-const longest = /tests\/(lessons\/lessons|transcripts\/transcripts|workers\/chromium)\.test/;
+/** The files that only `npm run test:release` runs. */
+const releaseFiles = ['tests/transcripts/transcripts.test.ts'];
+
+/** The files that take longest, in the order in which they start. All others follow. */
+const longest = [
+  /tests\/lessons\/lessons-/,
+  /tests\/(workers\/chromium|sessions\/|parity\/|transcripts\/)/,
+  /tests\/(built\/|node\/cli|world\/chaos|lessons\/(diagnosis|first-lessons|exam-|incident-|prepared))/,
+];
 
 /**
  * Modules that Node loads itself, because the simulation runs faster that way than in Vitest's module
@@ -27,7 +39,10 @@ const nativeModules = process.argv.includes('run')
 /** Starts the longest files first. Vitest remembers which those are, but not in a fresh clone. */
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rankOf = ({ moduleId }: TestSpecification): number => (longest.test(moduleId) ? 0 : 1);
+    const rankOf = ({ moduleId }: TestSpecification): number => {
+      const rank = longest.findIndex((pattern) => pattern.test(moduleId));
+      return rank < 0 ? longest.length : rank;
+    };
     return (await super.sort(files)).toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }
@@ -65,8 +80,13 @@ export default defineConfig({
     // Vitest leaves one core free, which of two is half.
     maxWorkers: Math.max(2, availableParallelism() - 1),
     projects: [
-      inNode('unit', ['{src,tests}/**/*.test.ts'], ['tests/browser/**', ...slowFiles]),
+      inNode(
+        'unit',
+        ['{src,tests}/**/*.test.ts'],
+        ['tests/browser/**', ...slowFiles, ...releaseFiles],
+      ),
       inNode('slow', slowFiles),
+      inNode('release', releaseFiles),
       './vitest.browser.config.ts',
     ],
   },

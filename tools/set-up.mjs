@@ -32,7 +32,9 @@ export const tool = (name, args, options) =>
 export function installPackages() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   if (!(major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19))) {
-    fail(`Kubarium needs Node 20 from 20.19, or 22.12 or newer; this is ${process.version}.`);
+    fail(
+      `Kubarium needs Node 20 from 20.19, or 22.12 or newer; this is ${process.version}. Node 24 is recommended.`,
+    );
   }
   const lock = createHash('sha256')
     .update(readFileSync(join(root, 'package-lock.json')))

@@ -1,68 +1,67 @@
 /**
- * `npm test` runs the checks and the quick tests, and `npm run test:full` all other tests. Both first
- * install what is missing. `npm test -- PATTERN` runs Vitest's matching files, from either set.
+ * `npm test` runs the checks and the quick tests, and `npm run test:full` also the slow ones. Both
+ * first install what is missing. `npm test -- PATTERN` runs Vitest's matching files, from any set.
  */
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import { ensureBrowser } from './browsers.mjs';
-import { fail, installPackages, root } from './set-up.mjs';
-import { failures, step } from './step.mjs';
+import { installPackages, run } from './set-up.mjs';
+import { prepareChecks } from './testing/checks.mjs';
+import { runSteps } from './testing/run-steps.mjs';
+import {
+  buildCommandLine,
+  buildPage,
+  playwright,
+  reportFolder,
+  vitest,
+  vitestOnOneCore,
+} from './testing/steps.mjs';
+import { printSummary, reportFailures } from './testing/summary.mjs';
+
+const unitTests = vitest('unit tests, a few transcripts and lessons', '--project=unit');
+
+const quickSteps = () => [
+  buildPage,
+  ...prepareChecks(),
+  unitTests,
+  playwright('the main paths in Chromium', '--project=main'),
+];
+
+/** Of the steps that share the cores, the longest come first, so that they end together. */
+const fullSteps = () => [
+  vitestOnOneCore('components in Chromium', '--project=browser'),
+  ...(process.env.OLD_NODE ? oldNodeSteps(process.env.OLD_NODE) : [buildPage, buildCommandLine]),
+  ...prepareChecks(),
+  unitTests,
+  playwright('the page in Chromium and Firefox'),
+  vitest('all lessons and transcripts, stored sessions and long scenarios', '--project=slow'),
+];
+
+/**
+ * Returns the builds and a short test, run by another Node. This Node builds too, when
+ * tests/e2e/installed.spec.ts installs from git.
+ */
+function oldNodeSteps(node) {
+  const version = run(node, ['--version'], { stdio: 'pipe', encoding: 'utf8' }).stdout.trim();
+  const onOldNode = (step) => ({ ...step, name: `${step.name}, with Node ${version}`, node });
+  const files = ['tests/node/cli.test', 'tests/workers/node.test', 'tests/transcripts/sample.test'];
+  const test = vitestOnOneCore('the command line and history hashes', ...files);
+  const build = onOldNode(buildCommandLine);
+  return [build, onOldNode(buildPage), { ...onOldNode(test), after: build }];
+}
 
 const isFull = process.argv.includes('--full');
 const patterns = process.argv.slice(2).filter((word) => word !== '--full');
 
+function selectSteps() {
+  if (patterns.length > 0) return [vitest('matching tests', ...patterns)];
+  return isFull ? fullSteps() : quickSteps();
+}
+
 installPackages();
 ensureBrowser('chromium');
 if (isFull) ensureBrowser('firefox');
-// For this advice, Vite parses the 500 files that a configuration imports again, at each start.
-process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING ??= 'true';
 
-const reports = join(root, 'node_modules', '.kubarium', isFull ? 'full-reports' : 'reports');
-rmSync(reports, { recursive: true, force: true });
-mkdirSync(reports, { recursive: true });
-const readReport = (file) => (existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
-const counts = { passed: 0, failed: 0, skipped: 0 };
-
-function count(passed = 0, failed = 0, skipped = 0) {
-  counts.passed += passed;
-  counts.failed += failed;
-  counts.skipped += skipped;
-}
-
-function vitest(name, ...args) {
-  const file = join(reports, `${name}.json`);
-  const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${file}`];
-  step(name, 'vitest/vitest.mjs', ['run', ...reporters, ...args]);
-  const { numPassedTests, numFailedTests, numPendingTests } = readReport(file);
-  count(numPassedTests, numFailedTests, numPendingTests);
-}
-
-function playwright(name, ...args) {
-  const file = (process.env.PLAYWRIGHT_JSON_OUTPUT_NAME = join(reports, `${name}.json`));
-  step(name, '@playwright/test/cli.js', ['test', '--reporter=list,json', ...args]);
-  const { stats } = readReport(file);
-  count(stats?.expected, stats?.unexpected, stats?.skipped);
-}
-
-const build = (name, ...args) =>
-  step(`build ${name}`, 'vite/bin/vite.js', ['build', '--logLevel', 'warn', ...args]);
-
-if (patterns.length > 0) {
-  vitest('matching tests', ...patterns);
-} else if (isFull) {
-  build('the page');
-  build('the command line', '-c', 'vite.node.config.ts');
-  vitest('all lessons, stored sessions and long scenarios', '--project=slow');
-  vitest('components in Chromium', '--project=browser');
-  playwright('the page in Chromium and Firefox', '--project=features');
-} else {
-  await import('./check.mjs');
-  vitest('unit tests, transcripts and a few lessons', '--project=unit');
-  build('the page');
-  playwright('the main paths in Chromium', '--project=main');
-}
-
-const { passed, failed, skipped } = counts;
-console.log(`\n${Math.round(process.uptime())} s`);
-console.log(`${passed} passed, ${Math.max(failed, failures.length)} failed, ${skipped} skipped`);
-if (failures.length > 0) fail(`Failed: ${failures.join(', ')}`);
+rmSync(reportFolder, { recursive: true, force: true });
+const results = await runSteps(selectSteps());
+printSummary(results, reportFolder);
+reportFailures(results);

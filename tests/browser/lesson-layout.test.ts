@@ -173,7 +173,7 @@ const LANGUAGES = ['en', 'zh'] as const;
 describe.each(LANGUAGES)('the lesson panel (%s)', (language) => {
   it.each(SIZES)(
     'lays out every screen of every lesson at %ix%i, %s wide',
-    { timeout: 240_000 },
+    { timeout: 600_000 },
     async (width, height, panel) => {
       await use(language, width, height, panel);
       const faults: string[] = [];

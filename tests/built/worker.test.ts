@@ -2,7 +2,7 @@
  * The page runs a minified worker, and most tests run its source. Both must produce the same
  * histories. This needs a fresh build. BUILT=all plays every transcript.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { threadsOf } from '../../src/cli/threads.ts';
 import { timeResolution } from '../../src/kernel/index.ts';
@@ -11,12 +11,12 @@ import {
   RemoteShardRunner,
 } from '../../src/worker/shards/lockstep-coordinator.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
+import { allTranscripts, readTranscript } from '../transcripts/cases.ts';
 import { playerOf, playTranscript } from '../transcripts/play.ts';
 
 const { BUILT } = process.env;
-const folder = 'tests/transcripts/cases';
 const some = /^(reference|newcomer|custom-resources|docs-install-kubeadm)\.txt$/;
-const transcripts = readdirSync(folder).filter((name) => BUILT === 'all' || some.test(name));
+const transcripts = allTranscripts.filter((name) => BUILT === 'all' || some.test(name));
 
 describe('the built worker', () => {
   let shard: ShardHandle;
@@ -41,7 +41,7 @@ describe('the built worker', () => {
   }
 
   it.each(transcripts)('has the same history as the source for %s', (name) =>
-    expectSameHistory(readFileSync(`${folder}/${name}`, 'utf8')),
+    expectSameHistory(readTranscript(name)),
   );
 
   it('has the same history as the source for the bash examples', () => {

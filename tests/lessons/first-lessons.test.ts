@@ -1,4 +1,4 @@
-/** A sample of tests/lessons/lessons.test.ts for `npm test`: the first lessons, and one drill. */
+/** A sample of tests/lessons/lessons-tests.ts for `npm test`: the first lessons, and one drill. */
 import { expect, it } from 'vitest';
 import { timedCheck } from '../../src/cli/lesson/timed-check.ts';
 

@@ -1,0 +1,3 @@
+import { testLessons } from './lessons-tests.ts';
+
+testLessons(import.meta.filename);

@@ -1,0 +1,3 @@
+import { sampleTranscripts, testTranscripts } from './cases.ts';
+
+testTranscripts(sampleTranscripts);

@@ -1,0 +1,59 @@
+/** Runs the steps of the test commands. A step that fails does not stop the others. */
+import { spawn } from 'node:child_process';
+import { availableParallelism } from 'node:os';
+import { root } from '../set-up.mjs';
+
+/**
+ * @typedef {object} Step
+ * @property {string} name
+ * @property {string[]} args a script's path in the repository, and its arguments.
+ * @property {Record<string, string>} [env] additional environment variables.
+ * @property {string} [node] the path of the Node that runs it, if not this one.
+ * @property {Step} [after] an earlier step that must have ended.
+ * @property {boolean} [usesAllCores] whether it has its own workers, and so runs alone.
+ */
+
+/** @typedef {{ name: string, seconds: number, hasPassed: boolean }} StepResult */
+
+/**
+ * Starts the steps in order, at most one for each core.
+ * @param {Step[]} steps
+ * @returns {Promise<StepResult[]>} in the order in which they ended.
+ */
+export async function runSteps(steps, cores = availableParallelism()) {
+  const results = [];
+  const running = new Map();
+  for (const step of steps) {
+    const limit = step.usesAllCores ? 1 : cores;
+    while (running.size >= limit || running.has(step.after)) await Promise.race(running.values());
+    const ended = runStep(step).then((result) => {
+      running.delete(step);
+      return results.push(result);
+    });
+    running.set(step, ended);
+    if (step.usesAllCores) await ended;
+  }
+  await Promise.all(running.values());
+  return results;
+}
+
+/** Runs one step. If others may run beside it, its output is printed when it ends. */
+async function runStep({ name, args, env, node = process.execPath, usesAllCores }) {
+  const startedAt = performance.now();
+  console.log(`── ${name}: started`);
+  const child = spawn(node, args, {
+    cwd: root,
+    // For this advice, Vite parses the 500 files that a configuration imports again, at each start.
+    env: { VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true', ...process.env, ...env },
+    stdio: usesAllCores ? 'inherit' : ['ignore', 'pipe', 'pipe'],
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream?.setEncoding('utf8').on('data', (text) => (output += text));
+  child.on('error', ({ message }) => (output += message));
+  const hasPassed = (await new Promise((resolve) => child.on('close', resolve))) === 0;
+  const seconds = Math.round((performance.now() - startedAt) / 1000);
+  console.log(`── ${name}: ${hasPassed ? 'passed' : 'FAILED'} in ${seconds} s`);
+  if (output.trim() !== '') console.log(`${output.trimEnd()}\n`);
+  return { name, seconds, hasPassed };
+}
