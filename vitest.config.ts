@@ -14,7 +14,7 @@ const slowFiles = [
   'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,missed-goals,request-goal,results}.test.ts',
   'src/{views/diagnosis,views/diagrams,worker/restore}/**/*.test.ts',
   'src/views/command-help/explain.test.ts',
-  'tests/{application,figures}/*.test.ts',
+  'tests/{application,figures}/**/*.test.ts',
   'tests/{golden,helm,kubeadm}/releases.test.ts',
 ];
 

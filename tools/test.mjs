@@ -45,8 +45,9 @@ function oldNodeSteps(node) {
   const onOldNode = (step) => ({ ...step, name: `${step.name}, with Node ${version}`, node });
   const files = ['tests/node/cli.test', 'tests/workers/node.test', 'tests/transcripts/sample.test'];
   const test = vitestOnOneCore('the command line and history hashes', ...files);
-  const build = onOldNode(buildCommandLine);
-  return [build, onOldNode(buildPage), { ...onOldNode(test), after: build }];
+  const commandLine = onOldNode(buildCommandLine);
+  const page = { ...onOldNode(buildPage), after: commandLine };
+  return [commandLine, page, { ...onOldNode(test), after: page }];
 }
 
 const isFull = process.argv.includes('--full');
