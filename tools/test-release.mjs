@@ -34,10 +34,9 @@ const parts = {
     vitestOnOneCore('all transcripts in Node', '--project=release'),
   ],
   chaos: [
-    kubarium('chaos --world three-nodes@latest --for 2m --seeds 250'),
+    kubarium('chaos --world three-nodes@latest --for 2m --seeds 300'),
     kubarium('chaos --world ha@latest --for 2m --seeds 100'),
     kubarium('chaos --world three-nodes --for 2m --seeds 100'),
-    kubarium('chaos --world one-node@latest --for 2m --seeds 50'),
   ],
   raft: [withEnv({ SEEDS: '1000' }, vitestOnOneCore('Raft with 1000 seeds', 'src/k8s/etcd/raft'))],
   tabs: ['2', '3', '4'].map((seed) =>
