@@ -1,7 +1,7 @@
 import { defineConfig } from '@playwright/test';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 
-/** The files that `npm test` runs. `npm run test:full` runs all. */
+/** The files that `npm test` runs. `npm run test:full` runs the others. */
 const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
 
 /** Gives classroom.spec.ts a local address that is not a secure context. */

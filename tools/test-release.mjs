@@ -38,6 +38,9 @@ const parts = {
     kubarium('chaos --world ha@latest --for 2m --seeds 100'),
     kubarium('chaos --world three-nodes --for 2m --seeds 100'),
   ],
+  saves: [
+    withEnv({ SAVE_SEEDS: '30' }, vitestOnOneCore('saves at random moments', 'random-saves')),
+  ],
   raft: [withEnv({ SEEDS: '1000' }, vitestOnOneCore('Raft with 1000 seeds', 'src/k8s/etcd/raft'))],
   tabs: ['2', '3', '4'].map((seed) =>
     withEnv(

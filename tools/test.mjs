@@ -1,5 +1,5 @@
 /**
- * `npm test` runs the checks and the quick tests, and `npm run test:full` also the slow ones. Both
+ * `npm test` runs the checks and the quick tests, and `npm run test:full` the slow ones. Both
  * first install what is missing. `npm test -- PATTERN` runs Vitest's matching files, from any set.
  */
 import { rmSync } from 'node:fs';
@@ -17,12 +17,10 @@ import {
 } from './testing/steps.mjs';
 import { printSummary, reportFailures } from './testing/summary.mjs';
 
-const unitTests = vitest('unit tests, a few transcripts and lessons', '--project=unit');
-
 const quickSteps = () => [
   buildPage,
   ...prepareChecks(),
-  unitTests,
+  vitest('unit tests, a few transcripts and lessons', '--project=unit'),
   playwright('the main paths in Chromium', '--project=main'),
 ];
 
@@ -30,16 +28,11 @@ const quickSteps = () => [
 const fullSteps = () => [
   vitestOnOneCore('components in Chromium', '--project=browser'),
   ...(process.env.OLD_NODE ? oldNodeSteps(process.env.OLD_NODE) : [buildPage, buildCommandLine]),
-  ...prepareChecks(),
-  unitTests,
-  playwright('the page in Chromium and Firefox'),
+  playwright('the page in Chromium and Firefox', '--project=features'),
   vitest('all lessons and transcripts, stored sessions and long scenarios', '--project=slow'),
 ];
 
-/**
- * Returns the builds and a short test, run by another Node. This Node builds too, when
- * tests/e2e/installed.spec.ts installs from git.
- */
+/** Returns the builds and a short test, run by another Node. */
 function oldNodeSteps(node) {
   const version = run(node, ['--version'], { stdio: 'pipe', encoding: 'utf8' }).stdout.trim();
   const onOldNode = (step) => ({ ...step, name: `${step.name}, with Node ${version}`, node });
