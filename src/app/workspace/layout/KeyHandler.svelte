@@ -39,6 +39,7 @@
   /** Whether the focus was set by a mouse. After a touch, focusing would open the keyboard. */
   let isByMouse = false;
   let clickedPane: Pane | undefined;
+  let lendTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** Whether no dialog is waiting for input. */
   const isFree = (): boolean => document.querySelector('dialog[open]') === null;
@@ -83,6 +84,8 @@
   /** Handles the keys that must not reach the terminal or the editor. */
   function capture(event: KeyboardEvent): void {
     if (event.key === 'Tab' || event.key === 'F6') isByMouse = false;
+    // A busy browser handles a key before the timer of an earlier click. These keys move the focus.
+    if (['Tab', 'F6', 'Escape'].includes(event.key)) clearTimeout(lendTimer);
     const direction = actions && stepDirectionOf(event);
     const terminalAction = TERMINAL_KEYS[keys.altShiftKey(event)];
     if (direction !== undefined) world.step(direction);
@@ -110,7 +113,7 @@
     // In a phone's layout, the console's focus would take the lesson's place.
     if (isNarrow()) return;
     if (!isByMouse || (event.type === 'click' && keys.keepsFocus(event.target as Element))) return;
-    setTimeout(() => {
+    lendTimer = setTimeout(() => {
       const isSelecting = getSelection()?.isCollapsed === false;
       const here = document.activeElement ?? document.body;
       const isKept =
