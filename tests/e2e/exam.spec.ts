@@ -194,9 +194,9 @@ test('a task is scored when it is left, and again after a change', async ({ page
   const judged = await page.evaluateHandle(() => {
     const tasks: string[] = [];
     globalThis.Worker = class extends Worker {
-      override postMessage(call: { path?: string[]; argumentList: { value: { id: string } }[] }) {
+      override postMessage(call, transfer) {
         if (call.path?.[0] === 'judge') tasks.push(call.argumentList[1]?.value.id ?? '');
-        super.postMessage(call, []);
+        super.postMessage(call, transfer);
       }
     };
     return tasks;
