@@ -93,7 +93,14 @@ describe('judgeSession', () => {
     };
     const own = await solve();
     // The shell is still inside ssh.
-    expect(Object.keys(own.record)).toEqual(['mark', 'revision', 'book', 'failed']);
+    expect(Object.keys(own.record)).toEqual([
+      'mark',
+      'revision',
+      'book',
+      'failed',
+      'outputs',
+      'end',
+    ]);
     expect(own.record.mark.at).toBeGreaterThan(own.inputs.at(-1).at);
     expect(judge(own).points).toBe(3);
     await director.move({ do: 'show' });
