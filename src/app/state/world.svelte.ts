@@ -182,7 +182,9 @@ class World {
   holdWhileScrubbing<Value>(read: () => Value): () => Value {
     let last: { readonly value: Value } | undefined;
     return () => {
-      if (!this.isScrubbing || last === undefined) last = { value: read() };
+      // Always read: Svelte runs this again with old values in a teardown, and keeps those dependencies.
+      const value = read();
+      if (!this.isScrubbing || last === undefined) last = { value };
       return last.value;
     };
   }
