@@ -1,6 +1,6 @@
 /** Reasons for writes: the text that the trace hashes, and the page's translations. */
 import { expect, it } from 'vitest';
-import { reasonText } from '../src/app/workspace/narration/reasons.ts';
+import { reasonText } from '../src/app/locales/reasons.ts';
 import { type Reason, formatReason } from '../src/k8s/client/reason.ts';
 
 const reasonInEnglish = (reason: Reason): string => reasonText(reason, 'en');

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { formatClock } from '../../src/app/ui/format-time.ts';
 import { messages as inEnglish } from '../../src/app/locales/en/narration.ts';
-import { type Sentence, plain } from '../../src/app/workspace/narration/phrases.ts';
+import { type Sentence, plain } from '../../src/app/locales/phrases.ts';
 import { messages as inChinese } from '../../src/app/locales/zh/narration.ts';
 import { Observer } from '../../src/views/observer/observer.ts';
 import { worldByName } from '../../src/world/index.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Shows the last fault that the lesson injected in this step, so that the learner notices it. */
-  import { SCRIPTED_FAULT_USER } from '../../workspace/narration/phrases.ts';
+  import { SCRIPTED_FAULT_USER } from '../../locales/phrases.ts';
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import Note from './Note.svelte';

@@ -1,6 +1,6 @@
 /** The causes of problems with Ingresses, Gateways, Services, DNS and NetworkPolicies. */
 import type { ChainLink, NetworkCauses } from '../../../worker/protocol.ts';
-import type { CauseTexts } from '../../learning/diagnosis/cause-texts.ts';
+import type { CauseTexts } from '../cause-texts.ts';
 
 const the = ({ kind, name }: ChainLink): string => `The ${kind} \`${name}\``;
 

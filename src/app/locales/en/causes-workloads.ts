@@ -1,6 +1,6 @@
 /** The causes of problems with Pods, workloads, their configuration and their storage. */
 import type { ChainLink, WorkloadCauses } from '../../../worker/protocol.ts';
-import type { CauseTexts } from '../../learning/diagnosis/cause-texts.ts';
+import type { CauseTexts } from '../cause-texts.ts';
 
 const the = ({ kind, name }: ChainLink): string => `The ${kind} \`${name}\``;
 

@@ -1,6 +1,6 @@
 /** The texts of the diagram "API request". */
 import type { Admission, Authorization } from '../../../worker/protocol.ts';
-import { earlierOptions } from '../../workspace/diagrams/earlier.ts';
+import { earlierOptions } from '../earlier.ts';
 
 export const messages = {
   title: 'API request',

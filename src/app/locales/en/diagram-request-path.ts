@@ -1,6 +1,6 @@
 /** The texts of the diagram "Request path". */
 import type { PathProblem, ServiceStep } from '../../../worker/protocol.ts';
-import { earlierOptions } from '../../workspace/diagrams/earlier.ts';
+import { earlierOptions } from '../earlier.ts';
 
 export type ProblemText = (
   problem: PathProblem,

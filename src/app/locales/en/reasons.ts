@@ -1,5 +1,5 @@
 /** The reasons for API writes in English. */
-import type { ReasonDictionary } from '../../workspace/narration/reasons.ts';
+import type { ReasonDictionary } from '../reasons.ts';
 
 const count = (number: number, noun: string): string =>
   `${number} ${noun}${number === 1 ? '' : 's'}`;

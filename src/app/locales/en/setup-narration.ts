@@ -16,9 +16,9 @@ import {
   errorTextOf,
   type SetupSentences,
   settingsOf,
-} from '../../workspace/narration/setup-phrases.ts';
+} from '../setup-phrases.ts';
 import { describeKubeadmStep, waits, messages as words } from './setup.ts';
-import { code, type Phrase, programOf, say } from '../../workspace/narration/phrases.ts';
+import { code, type Phrase, programOf, say } from '../phrases.ts';
 
 const who = (activity: Activity): Phrase =>
   say`${actor(programOf(activity.by).replace('kubelet', 'The kubelet'))} on ${activityMachine(activity)}`;

@@ -1,4 +1,4 @@
-import { earlierOptions } from '../../workspace/diagrams/earlier.ts';
+import { earlierOptions } from '../earlier.ts';
 import type { messages as english } from '../en/diagram-api-request.ts';
 
 export const messages: typeof english = {

@@ -1,4 +1,4 @@
-import { earlierOptions } from '../../workspace/diagrams/earlier.ts';
+import { earlierOptions } from '../earlier.ts';
 import type { messages as english, ProblemText } from '../en/diagram-request-path.ts';
 
 const describeProblem: ProblemText = (problem, machine) => {

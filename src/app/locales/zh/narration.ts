@@ -1,6 +1,6 @@
 /** 中文讲解：每种活动对应一句话。 */
 import type { Activity } from '../../../worker/protocol.ts';
-import { reasonText } from '../../workspace/narration/reasons.ts';
+import { reasonText } from '../reasons.ts';
 import { setupSentences } from './setup-narration.ts';
 import {
   SCRIPTED_FAULT_USER,
@@ -17,8 +17,8 @@ import {
   say,
   shortName,
   countByMachine,
-} from '../../workspace/narration/phrases.ts';
-import { whyUnschedulable } from '../../workspace/narration/unschedulable.ts';
+} from '../phrases.ts';
+import { whyUnschedulable } from '../unschedulable.ts';
 
 const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
 

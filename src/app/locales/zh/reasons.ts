@@ -1,5 +1,5 @@
 /** The reasons for API writes in Chinese. */
-import type { ReasonDictionary } from '../../workspace/narration/reasons.ts';
+import type { ReasonDictionary } from '../reasons.ts';
 
 export const messages: ReasonDictionary = {
   // Workloads

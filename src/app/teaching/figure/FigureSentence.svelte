@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The latest sentence of the narration, for which the speed “explain” waits. Without a new one, the command's line. */
   import { world } from '../../state/world.svelte.ts';
-  import { plain } from '../../workspace/narration/phrases.ts';
+  import { plain } from '../../locales/phrases.ts';
   import { sentences } from '../../workspace/narration/sentences.ts';
 
   let { since, line }: { since: number; line: string } = $props();

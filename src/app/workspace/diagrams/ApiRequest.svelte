@@ -3,7 +3,7 @@
   import type { ApiRequestData } from '../../../worker/protocol.ts';
   import { actionText, admissionVerdict, apiRequestMessages } from './api-request-messages.ts';
   import type { DrawingProps } from './definition.ts';
-  import { chosenRequest } from './earlier.ts';
+  import { chosenRequest } from '../../locales/earlier.ts';
   import Headline from './Headline.svelte';
   import RbacGrant from './RbacGrant.svelte';
   import Sign from './Sign.svelte';

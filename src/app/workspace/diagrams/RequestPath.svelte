@@ -3,7 +3,7 @@
   import { shortPodName } from '../../../scene/text.ts';
   import type { PathStep, RequestPathData } from '../../../worker/protocol.ts';
   import type { DrawingProps } from './definition.ts';
-  import { chosenRequest } from './earlier.ts';
+  import { chosenRequest } from '../../locales/earlier.ts';
   import Headline from './Headline.svelte';
   import { messages } from './messages.ts';
   import { requestPathMessages, resultText, tallyTotal } from './request-path-messages.ts';

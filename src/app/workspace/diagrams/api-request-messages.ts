@@ -1,5 +1,5 @@
 import type { ApiRequestData, ApiRequestView, Grant, RuleField } from '../../../worker/protocol.ts';
-import { chosenRequest } from './earlier.ts';
+import { chosenRequest } from '../../locales/earlier.ts';
 import { messages } from './messages.ts';
 import { messages as english } from '../../locales/en/diagram-api-request.ts';
 import { translated } from '../../locales/i18n.svelte.ts';

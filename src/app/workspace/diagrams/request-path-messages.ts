@@ -1,5 +1,5 @@
 import type { PathStep, RequestPath, RequestPathData } from '../../../worker/protocol.ts';
-import { chosenRequest } from './earlier.ts';
+import { chosenRequest } from '../../locales/earlier.ts';
 import { messages } from './messages.ts';
 import { messages as english } from '../../locales/en/diagram-request-path.ts';
 import { translated } from '../../locales/i18n.svelte.ts';

@@ -2,7 +2,7 @@
   /** The "Why?" tab: the writes to an object and to its owners, back to the user's command. */
   import type { ChangeCause } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { reasonText } from '../narration/reasons.ts';
+  import { reasonText } from '../../locales/reasons.ts';
   import { displayUser } from '../../ui/display-user.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';

@@ -2,7 +2,7 @@
   /** Announces new sentences to screen readers. After a burst, only the last ones are read. */
   import type { Activity } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { plain } from './phrases.ts';
+  import { plain } from '../../locales/phrases.ts';
   import { world } from '../../state/world.svelte.ts';
   import { visibleNarration } from './visible-narration.ts';
   import { sentences } from './sentences.ts';

@@ -2,7 +2,7 @@
   /** The text of one sentence, with its actor, objects and labels styled as in the cluster view. */
   import type { Activity } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import type { Phrase } from './phrases.ts';
+  import type { Phrase } from '../../locales/phrases.ts';
   import { sentences } from './sentences.ts';
 
   let { activity }: { activity: Activity } = $props();

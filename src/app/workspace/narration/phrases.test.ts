@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nameOf } from './phrases.ts';
+import { nameOf } from '../../locales/phrases.ts';
 
 it.each([
   ['web-65d846d465-mq74w', '…mq74w'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { whyUnschedulable } from './unschedulable.ts';
+import { whyUnschedulable } from '../../locales/unschedulable.ts';
 
 const message = (why: string) =>
   `0/3 nodes are available: ${why}. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.`;

@@ -5,7 +5,7 @@
 import { isLearnerUser } from '../../../lib/learner-user.ts';
 import { incidentPhase } from '../../learning/on-call/phase.ts';
 import type { Activity } from '../../../worker/protocol.ts';
-import { SCRIPTED_FAULT_USER } from './phrases.ts';
+import { SCRIPTED_FAULT_USER } from '../../locales/phrases.ts';
 import { world } from '../../state/world.svelte.ts';
 
 const none: readonly Activity[] = [];

@@ -1,12 +1,9 @@
 /** Explains in plain words why the scheduler found no node. Its own message stays in the Pod's events. */
-import type { Language } from '../../../lib/languages.ts';
-import { messages as english } from '../../locales/en/unschedulable.ts';
-import { byLanguage } from '../../locales/fallback.ts';
+import type { Language } from '../../lib/languages.ts';
+import { messages as english } from './en/unschedulable.ts';
+import { byLanguage } from './fallback.ts';
 
-const messages = byLanguage(
-  english,
-  import.meta.glob('../../locales/*/unschedulable.ts', { eager: true }),
-);
+const messages = byLanguage(english, import.meta.glob('./*/unschedulable.ts', { eager: true }));
 
 /** Patterns in the scheduler's message, each with the key of its text. */
 const causes = [

@@ -1,6 +1,6 @@
 /** Building blocks for the narration's sentences, shared by both languages. */
-import { truncateMiddle, hueOf } from '../../../scene/text.ts';
-import type { Activity, ActivityType, NarratedObject } from '../../../worker/protocol.ts';
+import { truncateMiddle, hueOf } from '../../scene/text.ts';
+import type { Activity, ActivityType, NarratedObject } from '../../worker/protocol.ts';
 
 /** A styled piece of a sentence: the actor, an object, code or a label. */
 export interface Mark {

@@ -1,4 +1,4 @@
-import type { ChainLink } from '../../../worker/protocol.ts';
+import type { ChainLink } from '../../worker/protocol.ts';
 
 /** A text for each cause, with code in backquotes. `at` is the object that has the cause. */
 export type CauseTexts<Causes> = {

@@ -1,11 +1,11 @@
 /** Language-independent helpers for the sentences about cluster setup and Raft. */
-import { truncateEnd } from '../../../scene/text.ts';
+import { truncateEnd } from '../../scene/text.ts';
 import type {
   Activity,
   RaftActivityType,
   SettingView,
   SetupActivityType,
-} from '../../../worker/protocol.ts';
+} from '../../worker/protocol.ts';
 import { code, machine, type Mark, type Phrase, type NarrationSentences } from './phrases.ts';
 
 export type SetupSentences = Pick<NarrationSentences, SetupActivityType | RaftActivityType>;
