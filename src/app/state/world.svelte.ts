@@ -38,7 +38,7 @@ import { Sessions } from './sessions.svelte.ts';
 import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
 import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from './traffic.ts';
 import { StallRecovery } from './stall-recovery.ts';
-import { beforeNextDraw } from '../workspace/cluster-view/render-loop.ts';
+import { beforeNextDraw } from './render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 

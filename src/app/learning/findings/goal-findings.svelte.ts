@@ -2,7 +2,7 @@
 import type { GoalFindings } from '../../../worker/for-lessons.ts';
 import { offerToSnapshot } from '../../session/snapshot-parts.ts';
 import { world } from '../../state/world.svelte.ts';
-import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
+import { drawLater } from '../../state/render-loop.ts';
 
 /** Real ms between two polls. A poll may visit every object, so each Pod adds a millisecond. */
 const POLL_MS = 300;

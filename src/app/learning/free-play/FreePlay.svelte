@@ -2,7 +2,7 @@
   /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
   import type { Action } from '../../state/actions.ts';
   import { hasColumn } from '../../workspace/layout/breakpoints.ts';
-  import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
+  import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import PanelNarration from '../../workspace/narration/PanelNarration.svelte';

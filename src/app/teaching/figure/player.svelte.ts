@@ -2,7 +2,7 @@
 import type { SessionFile, SessionProblem } from '../../../worker/protocol.ts';
 import { toFragment } from '../../session/share.ts';
 import { world } from '../../state/world.svelte.ts';
-import { setOutOfView } from '../../workspace/cluster-view/render-loop.ts';
+import { setOutOfView } from '../../state/render-loop.ts';
 import { ButtonError } from './button-error.ts';
 import { ButtonRunner } from './button-runner.ts';
 import { buttonText, type FigureButton } from './link.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The visitors' chart in the audience window, which has no track to take a scale from. */
   import { world } from '../../state/world.svelte.ts';
-  import { drawLater } from '../../workspace/cluster-view/render-loop.ts';
+  import { drawLater } from '../../state/render-loop.ts';
   import { type TimeAxis, timeScale } from '../../workspace/timeline/scale.ts';
   import TrafficStrip from '../../workspace/traffic/TrafficStrip.svelte';
 

@@ -24,7 +24,7 @@
   import { download } from '../../ui/download.ts';
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { awaitLongPress } from '../cluster-view/long-press.ts';
-  import { drawLater, isSlow } from '../cluster-view/render-loop.ts';
+  import { drawLater, isSlow } from '../../state/render-loop.ts';
   import VisitorOverlay from '../visitor-flows/VisitorOverlay.svelte';
   import ApplicationTree from './ApplicationTree.svelte';
   import { exportSvg } from './export-svg.ts';

@@ -4,7 +4,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { isFigure } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { drawLater } from './render-loop.ts';
+  import { drawLater } from '../../state/render-loop.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
   import { fleetView } from './lazy-fleet.svelte.ts';
   import { setupOverlay } from './lazy-overlay.svelte.ts';

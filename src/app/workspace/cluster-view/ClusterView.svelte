@@ -14,7 +14,7 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { isSlow, requestDraw, startRenderLoop } from './render-loop.ts';
+  import { isSlow, requestDraw, startRenderLoop } from '../../state/render-loop.ts';
   import { Camera, SCALE_MAX, transformToFit } from './camera.ts';
   import { annotated, cued } from './cued.svelte.ts';
   import { hintFor } from './hint.ts';

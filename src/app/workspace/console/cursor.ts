@@ -1,6 +1,6 @@
 /** Blinks the terminal's cursor with a timer. */
 import type { Terminal } from '@xterm/xterm';
-import { drawLater } from '../cluster-view/render-loop.ts';
+import { drawLater } from '../../state/render-loop.ts';
 
 /** Real ms for which the cursor is visible, and then hidden. */
 const BLINK_MS = 500;

@@ -4,7 +4,7 @@
   import { schedulingAnnotation } from '../../../scene/scheduling/node-panels.ts';
   import type { SchedulingData } from '../../../worker/protocol.ts';
   import { annotated } from '../cluster-view/cued.svelte.ts';
-  import { requestDraw } from '../cluster-view/render-loop.ts';
+  import { requestDraw } from '../../state/render-loop.ts';
   import type { DrawingProps } from './definition.ts';
   import { messages } from './messages.ts';
   import PodName from './PodName.svelte';

@@ -7,7 +7,7 @@
   import type { Activity } from '../../../worker/protocol.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
-  import { isSlow, drawLater } from '../cluster-view/render-loop.ts';
+  import { isSlow, drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import SentenceButton from './SentenceButton.svelte';

@@ -6,7 +6,7 @@
   import { onDestroy } from 'svelte';
   import type { Branch, ClusterPreview, Tick } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { drawLater } from '../cluster-view/render-loop.ts';
+  import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';

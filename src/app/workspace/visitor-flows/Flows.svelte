@@ -15,7 +15,7 @@
   import { isAudience, isFigure } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { drawLater } from '../cluster-view/render-loop.ts';
+  import { drawLater } from '../../state/render-loop.ts';
   import { showFailedRequest } from '../failed-request/show-failed-request.ts';
   import { shownRequest } from '../failed-request/shown-request.svelte.ts';
   import { sendDots } from './dots.ts';
