@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The page: it fills the panes, and routes actions, keys and dropped files to them. */
   import { flushSync, onMount, untrack } from 'svelte';
-  import type { Action } from './state/actions.ts';
+  import type { Action } from './workspace/actions/actions.ts';
   import Router from './workspace/layout/Router.svelte';
   import { leaveInspector } from './workspace/layout/focus-areas.ts';
   import TopBar from './workspace/layout/TopBar.svelte';

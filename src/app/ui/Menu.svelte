@@ -4,9 +4,9 @@
    * under the pointer, so that a second click or Enter cannot break anything.
    */
   import { onMount } from 'svelte';
-  import type { Action } from '../state/actions.ts';
-  import { actionsFor } from '../state/actions.ts';
-  import { nameOf } from '../state/subject.ts';
+  import type { Action } from '../workspace/actions/actions.ts';
+  import { actionsFor } from '../workspace/actions/actions.ts';
+  import { nameOf } from '../workspace/actions/subject.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 

@@ -24,7 +24,7 @@
   import { messages } from '../../learning/lesson/messages.ts';
   import { judgeTask } from '../practice/judge.ts';
   import { loadExam, loadTask } from '../practice/library.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

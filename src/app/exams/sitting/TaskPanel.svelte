@@ -3,7 +3,7 @@
   import { drillSet, parseTaskName } from '../../../worker/for-lessons.ts';
   import { route } from '../../learning/lesson/route.svelte.ts';
   import { lessonInAddress } from '../../session/address.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { isGuest } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { addressOfAttempt, readAttempt } from './running.ts';

@@ -16,7 +16,7 @@
   import ScrollingText from '../lesson/ScrollingText.svelte';
   import { showCatalogue } from '../lesson/route.svelte.ts';
   import { addressOfLesson } from '../../session/address.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { courses } from '../../state/lessons.ts';
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

@@ -2,7 +2,7 @@
   /** A diagnosis: its cause, the chain that leads to it, and the command that reveals it. */
   import type { Snippet } from 'svelte';
   import type { Diagnosis } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { hasColumn } from '../../workspace/layout/breakpoints.ts';
   import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

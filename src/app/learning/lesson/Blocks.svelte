@@ -6,7 +6,7 @@
 <script lang="ts">
   /** The text of a lesson: paragraphs, lists, listings, and buttons. */
   import type { Block } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import Command from './Command.svelte';
   import Fault from './Fault.svelte';
   import Listing from './Listing.svelte';

@@ -2,7 +2,7 @@
   /** A button that types its command into the console. Typing it by hand also counts. */
   import { parseTerminalComment } from '../../../lib/terminal-name.ts';
   import { isReadOnlyCommand } from '../../../worker/for-lessons.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import './action.css';
   import type { ButtonState } from './Blocks.svelte';

@@ -5,7 +5,7 @@
    */
   import { onMount } from 'svelte';
   import type { CueView, StepWords } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { cued } from '../../workspace/cluster-view/cued.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import RichText from './RichText.svelte';

@@ -2,7 +2,7 @@
   /** The panel during "Show me": the actions so far, the goals, and a button to return. */
   import { parseTaskName } from '../../../worker/for-lessons.ts';
   import type { StepWords } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import CommandText from './CommandText.svelte';
   import Fault from './Fault.svelte';

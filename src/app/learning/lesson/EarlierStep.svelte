@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The text of a solved step, to be read again. The cluster stays in the present. */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import Blocks from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';

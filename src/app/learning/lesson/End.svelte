@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The end of a lesson: its recap, the certificate, and the next lesson. */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { isEmbedded } from '../../state/page-mode.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

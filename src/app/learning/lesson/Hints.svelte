@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The hints that the learner has requested, and advice that appears automatically. */
   import type { StepWords } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import Blocks from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';

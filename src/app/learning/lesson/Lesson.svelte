@@ -3,7 +3,7 @@
   import './lesson.css';
   import { untrack } from 'svelte';
   import { solvedStepsOf } from '../../../worker/for-lessons.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { quotedTerms } from './quoted-terms.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { settings } from '../../state/settings.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A button that opens the step's manifest in the editor. */
   import './action.css';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The outcome of a solved step: the prediction's result, and what the cluster did. */
   import type { StepWords } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import Blocks from './Blocks.svelte';
   import { challengeMessages } from '../challenges/messages.ts';
   import ChangeCount from '../challenges/ChangeCount.svelte';

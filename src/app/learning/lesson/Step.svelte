@@ -2,7 +2,7 @@
   /** One step: its task with a prediction or questions, the pinned goals, the outcome, and the quiz. */
   import { tick, untrack } from 'svelte';
   import type { StepWords } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A button that opens an address in the laptop's browser. */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import './action.css';
   import type { ButtonState } from './Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';

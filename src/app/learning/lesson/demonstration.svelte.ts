@@ -13,7 +13,7 @@ import {
   pauseBefore,
 } from '../../../worker/for-lessons.ts';
 import type { LearnerAction, OpenRequest, Pace } from '../../../worker/protocol.ts';
-import type { Action } from '../../state/actions.ts';
+import type { Action } from '../../workspace/actions/actions.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { clearPromptBlocker } from '../../workspace/console/prompt-blocker.ts';
 import { world } from '../../state/world.svelte.ts';

@@ -1,7 +1,7 @@
 /** Names a clicked object for a lesson's answer. Its uid could differ in a later release. */
 import type { SceneModel } from '../../../scene/model.ts';
 import type { ObjectName } from '../../../worker/protocol.ts';
-import { nameOf, termOf } from '../../state/subject.ts';
+import { nameOf, termOf } from '../../workspace/actions/subject.ts';
 
 /** Returns undefined for keys that a lesson cannot ask for, such as components and Pod groups. */
 export function objectNameOf(key: string, model: SceneModel): ObjectName | undefined {

@@ -10,7 +10,7 @@ import {
   visitorsInput,
 } from '../../../worker/for-lessons.ts';
 import type { LearnerAction } from '../../../worker/protocol.ts';
-import type { Action } from '../../state/actions.ts';
+import type { Action } from '../../workspace/actions/actions.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from './lesson.svelte.ts';

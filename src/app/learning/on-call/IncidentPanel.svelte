@@ -3,7 +3,7 @@
   import '../lesson/lesson.css';
   import { untrack } from 'svelte';
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { isGuest, isReview } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';

@@ -7,7 +7,7 @@
   import type { IncidentReport } from '../../../worker/protocol.ts';
   import LessonLink from '../../exams/review/LessonLink.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { isGuest, isReview } from '../../state/page-mode.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';

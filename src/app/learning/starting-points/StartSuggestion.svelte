@@ -5,7 +5,7 @@
     type StartingPoint,
     suggestedCommands,
   } from '../../../lib/starting-points.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import Command from '../lesson/Command.svelte';
   import { messages } from './messages.ts';
 

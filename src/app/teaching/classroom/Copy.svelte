@@ -4,7 +4,7 @@
   import type { LearnerDetails } from '../../../lib/classroom.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
   import LoadingProgress from '../../workspace/cluster-view/LoadingProgress.svelte';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

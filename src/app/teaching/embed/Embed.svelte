@@ -5,7 +5,7 @@
    * (`?embed=https://school.example`), the parent must have that origin.
    */
   import { onMount } from 'svelte';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { examListeners, type ExamResult } from '../../exams/review/exam-result.ts';
   import { fetchLesson, missingLesson } from '../../learning/lesson/fetch-lesson.ts';

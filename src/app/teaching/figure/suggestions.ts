@@ -3,7 +3,7 @@ import type { SceneModel } from '../../../scene/model.ts';
 import { isAddOn, isSystem } from '../../../scene/text.ts';
 import type { MachineView, OwnerView, SessionFile } from '../../../worker/protocol.ts';
 import type { FigureMessages } from '../../locales/en/figure.ts';
-import { withContext } from '../../state/subject.ts';
+import { withContext } from '../../workspace/actions/subject.ts';
 import type { FigureButton } from './link.ts';
 import { referenceTo, withLookups, workloadOf } from './lookups.ts';
 

@@ -4,7 +4,7 @@
  */
 import { terminalName } from '../../../lib/terminal-name.ts';
 import type { LearnerAction } from '../../../worker/protocol.ts';
-import type { Action } from '../../state/actions.ts';
+import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { sleep, performAction, waitUntil } from '../../learning/lesson/perform.ts';
 import { world } from '../../state/world.svelte.ts';

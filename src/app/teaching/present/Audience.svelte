@@ -5,7 +5,7 @@
    * window.
    */
   import { onMount } from 'svelte';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import TerminalConsole from '../../workspace/console/TerminalConsole.svelte';
   import TerminalGrid from '../../workspace/console/TerminalGrid.svelte';

@@ -4,7 +4,7 @@
    * It is derived from the lesson's state, so each window computes it by itself.
    */
   import type { Block } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { isButton } from '../../learning/lesson/is-button.ts';
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import Cue from '../../learning/lesson/Cue.svelte';

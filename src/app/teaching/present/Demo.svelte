@@ -3,7 +3,7 @@
    * The presenter's panel: speaker notes, the next action, and controls. The audience does not see
    * it.
    */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import CommandText from '../../learning/lesson/CommandText.svelte';

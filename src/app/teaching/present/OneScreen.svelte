@@ -3,7 +3,7 @@
    * A demo on a single screen that the audience also sees. The caption is shown above the cluster
    * view instead of the narration, and the remote's keys control the demo.
    */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { audience } from './audience.svelte.ts';
   import Caption from './Caption.svelte';
   import { demo } from './demo.svelte.ts';

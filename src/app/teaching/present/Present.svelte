@@ -3,7 +3,7 @@
    * Presentation mode, enlarged for a projector: the cluster view, the current sentence and four
    * lines of console. The playback controls appear while the pointer is on the sentence.
    */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../../workspace/actions/actions.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
 

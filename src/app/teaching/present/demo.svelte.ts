@@ -3,7 +3,7 @@
  * Back replays to the start of a step, so that it can be shown again exactly as it was.
  */
 import type { LearnerAction, Solutions } from '../../../worker/protocol.ts';
-import type { Action } from '../../state/actions.ts';
+import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { performAction, waitUntil } from '../../learning/lesson/perform.ts';
 import { world } from '../../state/world.svelte.ts';

@@ -1,5 +1,5 @@
 import { flagsOf, hasStandIn } from '../../../scene/text.ts';
-import { nameOf, termOf } from '../../state/subject.ts';
+import { nameOf, termOf } from '../actions/subject.ts';
 import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { fleetView } from './lazy-fleet.svelte.ts';

@@ -1,5 +1,5 @@
 /** The command behind the Apply button, and kubectl's answer to it. */
-import { withContext } from '../../state/subject.ts';
+import { withContext } from '../actions/subject.ts';
 
 export interface ApplyAnswer {
   readonly text: string;

@@ -2,13 +2,13 @@
   /** The inspector: details of the selected object, and its actions. */
   import { onMount, untrack, type Snippet } from 'svelte';
   import type { Inspection } from '../../../worker/protocol.ts';
-  import type { Action } from '../../state/actions.ts';
-  import { actionsFor } from '../../state/actions.ts';
+  import type { Action } from '../actions/actions.ts';
+  import { actionsFor } from '../actions/actions.ts';
   import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
   import { chartChoices } from '../statecharts/choices.svelte.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { clusterOf, nameOf, subjectOf, termOf } from '../../state/subject.ts';
+  import { clusterOf, nameOf, subjectOf, termOf } from '../actions/subject.ts';
   import { meanings } from '../../locales/meanings.ts';
   import type { PageMessages } from '../../locales/en/page.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

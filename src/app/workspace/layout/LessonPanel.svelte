@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The lesson panel beside the cluster view. */
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

@@ -2,7 +2,7 @@
   /** The lesson panel's content after the welcome screen. It is loaded after the first render. */
   import { parseIncidentId } from '../../../lib/incident-name.ts';
   import { parseTaskName } from '../../../worker/for-lessons.ts';
-  import type { Action } from '../../state/actions.ts';
+  import type { Action } from '../actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import FreePlay from '../../learning/free-play/FreePlay.svelte';
   import Lesson from '../../learning/lesson/Lesson.svelte';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { midRollout, nodeLost } from '../../../scene/fixtures/sample-states.ts';
 import { applyUpdate, emptyModel } from '../../../scene/model.ts';
 import { nodeMonitorGracePeriodMs, type ViewUpdate, type Tick } from '../../../worker/protocol.ts';
-import { actionsFor } from '../../state/actions.ts';
+import { actionsFor } from '../actions/actions.ts';
 import { formatClock, formatSpeed } from '../../ui/format-time.ts';
 import { flatten, outline } from '../cluster-view/outline.ts';
 import { bucketsOf } from '../timeline/buckets.ts';

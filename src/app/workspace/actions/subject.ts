@@ -1,6 +1,6 @@
 /** Maps a key in the cluster view to an inspector subject, a term and a name. */
-import type { SceneModel } from '../../scene/model.ts';
-import type { InspectorSubject } from '../../worker/protocol.ts';
+import type { SceneModel } from '../../../scene/model.ts';
+import type { InspectorSubject } from '../../../worker/protocol.ts';
 
 export function subjectOf(key: string): InspectorSubject {
   const [type, name, component] = key.split('/');

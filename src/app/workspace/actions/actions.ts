@@ -8,10 +8,10 @@ import type {
   MachineView,
   OwnerView,
   PodView,
-} from '../../worker/protocol.ts';
-import type { SceneModel } from '../../scene/model.ts';
-import type { EditorRequest } from '../workspace/editor/request.ts';
-import type { PageMessages } from '../locales/en/page.ts';
+} from '../../../worker/protocol.ts';
+import type { SceneModel } from '../../../scene/model.ts';
+import type { EditorRequest } from '../editor/request.ts';
+import type { PageMessages } from '../../locales/en/page.ts';
 import { clusterOf, withContext } from './subject.ts';
 
 export interface Action {
