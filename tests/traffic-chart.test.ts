@@ -6,7 +6,7 @@ import {
   noTraffic,
   type Traffic,
   updatedTraffic,
-} from '../src/app/state/traffic.ts';
+} from '../src/app/session/traffic.ts';
 import { fromSource, withFuture } from '../src/app/workspace/traffic/branch-traffic.ts';
 import { columnsOf, failureMarks, linearScale } from '../src/app/workspace/traffic/chart-layout.ts';
 import { parseRate, rateProblem } from '../src/app/workspace/traffic/rates.ts';

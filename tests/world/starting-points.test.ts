@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { deleteCommand, healingOf } from '../../src/app/learning/welcome/healing.ts';
 import { DEFAULT_WORLD } from '../../src/app/session/first-sessions.ts';
-import { noTraffic, updatedTraffic } from '../../src/app/state/traffic.ts';
+import { noTraffic, updatedTraffic } from '../../src/app/session/traffic.ts';
 import { type StartingPoint, suggestedCommands } from '../../src/lib/starting-points.ts';
 import { terminalName } from '../../src/lib/terminal-name.ts';
 import { sumBuckets } from '../../src/lib/traffic-buckets.ts';

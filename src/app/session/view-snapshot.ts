@@ -7,7 +7,7 @@ import type {
   UpdateMessage,
   ViewUpdate,
 } from '../../worker/protocol.ts';
-import type { Traffic } from '../state/traffic.ts';
+import type { Traffic } from './traffic.ts';
 import type { SnapshotParts } from './snapshot-parts.ts';
 
 /** About as many characters of a terminal, and ticks, as a replay delivers. */

@@ -36,7 +36,7 @@ import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
 import { DEMO_PACE } from '../session/first-sessions.ts';
 import { Sessions } from './sessions.svelte.ts';
 import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
-import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from './traffic.ts';
+import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from '../session/traffic.ts';
 import { StallRecovery } from './stall-recovery.ts';
 import { beforeNextDraw } from './render-loop.ts';
 import { pauseWhenAway } from './auto-pause.ts';

@@ -1,7 +1,7 @@
 /** Reads from the cluster's state what has happened since a Pod was deleted. So it also rewinds. */
 import type { SceneModel } from '../../../scene/model.ts';
 import type { PodView } from '../../../worker/protocol.ts';
-import type { Traffic } from '../../state/traffic.ts';
+import type { Traffic } from '../../session/traffic.ts';
 
 const DELETE = 'kubectl delete pod ';
 

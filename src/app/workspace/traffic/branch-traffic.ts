@@ -1,7 +1,7 @@
 /** Combines the traffic up to the shown time with what the branch is known to have after it. */
 import { sourceOf } from '../../../lib/traffic-buckets.ts';
 import type { VisitorRequest } from '../../../lib/visitors.ts';
-import type { Traffic } from '../../state/traffic.ts';
+import type { Traffic } from '../../session/traffic.ts';
 
 export type ChartTraffic = Omit<Traffic, 'requests'>;
 
