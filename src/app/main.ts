@@ -49,7 +49,7 @@ void setLanguage(settings.language).then(async () => {
 function openPack(): void {
   const { hash, search } = location;
   if (/^(#pack=|\?(.*&)?pack=)/.test(hash || search))
-    void import('./teaching/packs/open-pack.ts').then(({ openPackInAddress }) =>
+    void import('./learning/packs/open-pack.ts').then(({ openPackInAddress }) =>
       openPackInAddress(hash),
     );
 }

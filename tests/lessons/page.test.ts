@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { courses, lessonAfter, loadLesson, loadSolutions } from '../../src/app/state/lessons.ts';
 
 // The library of packs needs a browser: tests/e2e/packs.spec.ts tests it.
-vi.mock('../../src/app/teaching/packs/library.svelte.ts', () => ({
+vi.mock('../../src/app/learning/packs/library.svelte.ts', () => ({
   library: { load: () => undefined, find: () => undefined, after: () => undefined },
 }));
 

@@ -64,7 +64,7 @@ async function isBinary(file: File): Promise<boolean> {
 
 export async function openSessionText(text: string, file: string): Promise<void> {
   if (/"format"\s*:\s*"kubarium-lessons"/.test(text))
-    return (await import('../teaching/packs/open-pack.ts')).openPackText(text, file);
+    return (await import('../learning/packs/open-pack.ts')).openPackText(text, file);
   if (/"format"\s*:\s*"kubarium-exam"/.test(text)) {
     const { openExamText } = await import('../exams/review/open-exam-file.ts');
     if (await openExamText(text)) return;

@@ -3,7 +3,7 @@ import { parseIncidentId } from '../../lib/incident-name.ts';
 import { courses as unsorted, modules, solutions } from 'virtual:lessons';
 import { byCourseOrder, type PackedLesson, parseTaskName } from '../../worker/for-lessons.ts';
 import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
-import type { library } from '../teaching/packs/library.svelte.ts';
+import type { library } from '../learning/packs/library.svelte.ts';
 
 /** The courses, by `order` and then by id. */
 export const courses = unsorted.toSorted(byCourseOrder) as [Course, ...Course[]];
@@ -42,7 +42,7 @@ async function loadOther(id: string): Promise<Pick<PackedLesson, 'module' | 'sol
 let packs: typeof library | undefined;
 
 async function loadFromPack(id: string): Promise<PackedLesson> {
-  packs = (await import('../teaching/packs/library.svelte.ts')).library;
+  packs = (await import('../learning/packs/library.svelte.ts')).library;
   await packs.load();
   const found = packs.find(id);
   if (found === undefined) throw new Error(`there is no lesson "${id}"`);

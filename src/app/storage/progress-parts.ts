@@ -23,8 +23,8 @@ import { hasWork } from '../session/work.ts';
 import { storageKey } from '../state/page-mode.ts';
 import { adoptPreferences, preferencesIn, settings } from '../state/settings.svelte.ts';
 import { parseDraft, storedDraft } from '../teaching/assignment/stored-draft.ts';
-import { library } from '../teaching/packs/library.svelte.ts';
-import { loadPacks } from '../teaching/packs/store.ts';
+import { library } from '../learning/packs/library.svelte.ts';
+import { loadPacks } from '../learning/packs/store.ts';
 import { importHistory, storedHistory } from '../workspace/console/stored-history.ts';
 import { DAMAGED_KEY_PREFIX, parseStrings } from './stored-value.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The section with the lessons from packs. It is absent if there are none. */
-  import { library } from '../../teaching/packs/library.svelte.ts';
-  import { packMessages } from '../../teaching/packs/messages.ts';
+  import { library } from '../packs/library.svelte.ts';
+  import { packMessages } from '../packs/messages.ts';
   import Entry from './Entry.svelte';
   import Section from './Section.svelte';
 

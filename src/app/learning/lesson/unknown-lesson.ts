@@ -2,7 +2,7 @@
 import { newestIncidentEdition, parseIncidentId } from '../../../lib/incident-name.ts';
 import { invalidIncidentId } from '../on-call/incident-address.ts';
 import { messages as onCall } from '../on-call/messages.ts';
-import { library } from '../../teaching/packs/library.svelte.ts';
+import { library } from '../packs/library.svelte.ts';
 import { hasTask } from '../../exams/practice/library.ts';
 import { lessonInAddress } from '../../session/address.ts';
 import { hasLesson } from '../../state/lessons.ts';

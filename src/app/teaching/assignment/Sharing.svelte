@@ -3,8 +3,8 @@
   import { copyText } from '../../ui/clipboard.ts';
   import type { AssignmentProblem } from '../../../worker/for-lessons.ts';
   import { goToLesson } from '../../learning/lesson/route.svelte.ts';
-  import { library } from '../packs/library.svelte.ts';
-  import { linkToPack, maxLinkLength } from '../packs/pack-link.ts';
+  import { library } from '../../learning/packs/library.svelte.ts';
+  import { linkToPack, maxLinkLength } from '../../learning/packs/pack-link.ts';
   import { fragmentOf } from '../../session/address.ts';
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';

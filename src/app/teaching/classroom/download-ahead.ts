@@ -14,7 +14,7 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, retryMs));
 export async function downloadAhead(): Promise<void> {
   let listed = await request<string[]>('GET', 'assets');
   for (; 'problem' in listed; listed = await request('GET', 'assets')) await pause();
-  await (await import('../packs/library.svelte.ts')).library.load();
+  await (await import('../../learning/packs/library.svelte.ts')).library.load();
   const files = listed.value;
   const work = async (): Promise<void> => {
     for (let file = files.shift(); file !== undefined; file = files.shift()) {

@@ -12,8 +12,8 @@ import {
 } from '../../../worker/for-lessons.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
 import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
-import { library } from '../packs/library.svelte.ts';
-import { packMessages } from '../packs/messages.ts';
+import { library } from '../../learning/packs/library.svelte.ts';
+import { packMessages } from '../../learning/packs/messages.ts';
 import { examEntries, loadExam } from '../../exams/practice/library.ts';
 import { FILE_MAX, readFileText } from '../../session/files.ts';
 import { world } from '../../state/world.svelte.ts';

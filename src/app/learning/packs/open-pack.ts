@@ -1,6 +1,6 @@
 /** Opens a lesson pack that was dropped on the page, or that the address names. */
-import { goToLesson } from '../../learning/lesson/route.svelte.ts';
-import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+import { goToLesson } from '../lesson/route.svelte.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
 import { showInAddress } from '../../session/address.ts';
 import { hasLesson } from '../../state/lessons.ts';
 import { world } from '../../state/world.svelte.ts';
