@@ -295,8 +295,8 @@ undo: []`,
   });
 
   test('has its frozen editions in the page', async () => {
-    const { taskFiles } = await import('../../src/app/exams/practice/task-files.ts');
-    const { drillFiles } = await import('../../src/app/exams/practice/drill-files.ts');
+    const { taskFiles } = await import('../../src/app/learning/practice/task-files.ts');
+    const { drillFiles } = await import('../../src/app/learning/practice/drill-files.ts');
     for (const [files, name] of [
       [taskFiles, { set: 'exam', id: 'restarts-and-never-serves', seed: 1 }],
       [drillFiles, { set: 'drill', id: 'start-a-pod', seed: 1 }],

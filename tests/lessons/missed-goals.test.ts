@@ -1,6 +1,6 @@
 /** The sentences that a learner reads below a missed goal. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeMiss } from '../../src/app/exams/review/describe-miss.ts';
+import { describeMiss } from '../../src/app/learning/practice/describe-miss.ts';
 import { explainGoal } from '../../src/app/learning/lesson/explain-goal.ts';
 import { messages as review } from '../../src/app/locales/en/exam-goals.ts';
 import { messages } from '../../src/app/locales/en/lesson.ts';

@@ -33,7 +33,7 @@ export const loadSolutions = async (id: string): Promise<Solutions> =>
   (await solutions.get(id)?.())?.default ?? (await loadOther(id)).solutions;
 
 async function loadOther(id: string): Promise<Pick<PackedLesson, 'module' | 'solutions'>> {
-  if (parseTaskName(id)) return (await import('../exams/practice/library.ts')).loadTask(id);
+  if (parseTaskName(id)) return (await import('../learning/practice/library.ts')).loadTask(id);
   if (parseIncidentId(id)) return (await import('../learning/on-call/library.ts')).loadIncident(id);
   return loadFromPack(id);
 }

@@ -3,7 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import { firstRelease } from '../../../lib/release.ts';
   import { type ExamFile, minutesUsed, rulesOf, sanitize } from '../../../worker/for-lessons.ts';
-  import { examEntries } from '../practice/library.ts';
+  import { examEntries } from '../../learning/practice/library.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import HabitSummary from './HabitSummary.svelte';
   import { reviewMessages } from './messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The habits in a whole exam, with their tasks and the points at stake. */
   import { type Exam, type ExamFile, habitKinds } from '../../../worker/for-lessons.ts';
-  import LessonLink from './LessonLink.svelte';
+  import LessonLink from '../../learning/practice/LessonLink.svelte';
   import { reviewMessages } from './messages.ts';
 
   let { exam, scores }: { exam: Exam; scores: ExamFile['scores'] } = $props();

@@ -2,7 +2,7 @@
   /** The missed goal for which the cluster was rewound. */
   import type { GoalScore, Task, TaskScore } from '../../../worker/for-lessons.ts';
   import { world } from '../../state/world.svelte.ts';
-  import GoalList from './GoalList.svelte';
+  import GoalList from '../../learning/practice/GoalList.svelte';
   import { reviewMessages } from './messages.ts';
   import MomentText from './MomentText.svelte';
 

@@ -9,7 +9,7 @@
   import RichText from '../../learning/lesson/RichText.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import LessonLink from './LessonLink.svelte';
+  import LessonLink from '../../learning/practice/LessonLink.svelte';
   import { reviewMessages } from './messages.ts';
 
   let { exam, answers }: { exam: Exam; answers: ExamFile['answers'] } = $props();

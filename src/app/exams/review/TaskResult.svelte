@@ -16,9 +16,9 @@
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { goalMessages } from './goal-messages.ts';
-  import GoalList from './GoalList.svelte';
-  import LessonLink from './LessonLink.svelte';
+  import { goalMessages } from '../../learning/practice/goal-messages.ts';
+  import GoalList from '../../learning/practice/GoalList.svelte';
+  import LessonLink from '../../learning/practice/LessonLink.svelte';
   import { reviewMessages } from './messages.ts';
   import MomentText from './MomentText.svelte';
   import type { Review } from './review.svelte.ts';

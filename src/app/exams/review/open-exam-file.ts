@@ -1,6 +1,6 @@
 /** Opens the review of an exam's file that was dropped or imported. */
 import { addressOfResult, getResult, keyOfResult, saveResult } from '../sitting/attempts.ts';
-import { examEntries } from '../practice/library.ts';
+import { examEntries } from '../../learning/practice/library.ts';
 import { isEmbedded, isReview } from '../../state/page-mode.ts';
 import { runTask } from '../../state/run-task.ts';
 import { world } from '../../state/world.svelte.ts';

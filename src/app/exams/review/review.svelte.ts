@@ -19,8 +19,8 @@ import {
 import type { SessionFile } from '../../../worker/protocol.ts';
 import { getResult, keyOfResult, saveResult } from '../sitting/attempts.ts';
 import { shownScores } from '../sitting/result-summary.ts';
-import { judgeTask } from '../practice/judge.ts';
-import { loadExam } from '../practice/library.ts';
+import { judgeTask } from '../../learning/practice/judge.ts';
+import { loadExam } from '../../learning/practice/library.ts';
 import { announceResult } from './exam-result.ts';
 
 /** One core is left for the page. */

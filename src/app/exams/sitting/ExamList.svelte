@@ -3,7 +3,7 @@
   import { onMount } from 'svelte';
   import { type ExamEntry, type ExamFile, rulesOf } from '../../../worker/for-lessons.ts';
   import { messages as catalogueMessages } from '../../learning/catalogue/messages.ts';
-  import { examEntries } from '../practice/library.ts';
+  import { examEntries } from '../../learning/practice/library.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { listResults, watchResults } from './attempts.ts';

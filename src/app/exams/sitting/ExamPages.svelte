@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The catalogue's pages `#exams`, `#exam=ID`, `#exam=ID&seed=N` and `#exam=ID&result=KEY`. */
-  import { examEntries } from '../practice/library.ts';
+  import { examEntries } from '../../learning/practice/library.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import { isGuest } from '../../state/page-mode.ts';
   import { getResult } from './attempts.ts';

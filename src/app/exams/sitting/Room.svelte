@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The page `#attempt=ID`: loads the running attempt of an exam. It replaces the ordinary page. */
-  import { examEntries, loadExam } from '../practice/library.ts';
+  import { examEntries, loadExam } from '../../learning/practice/library.ts';
   import { isGuest } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import './exam.css';

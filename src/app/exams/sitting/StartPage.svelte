@@ -8,8 +8,8 @@
     lessonIdOfTask,
     rulesOf,
   } from '../../../worker/for-lessons.ts';
-  import { loadExam } from '../practice/library.ts';
-  import LessonLink from '../review/LessonLink.svelte';
+  import { loadExam } from '../../learning/practice/library.ts';
+  import LessonLink from '../../learning/practice/LessonLink.svelte';
   import { addressOfLesson } from '../../session/address.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

@@ -6,7 +6,7 @@
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import NotSimulated from '../../workspace/layout/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { keepJudgeWorker } from '../practice/judge.ts';
+  import { keepJudgeWorker } from '../../learning/practice/judge.ts';
   import Confirm from './Confirm.svelte';
   import DocLinks from './DocLinks.svelte';
   import { handleExamKey } from './exam-keys.ts';

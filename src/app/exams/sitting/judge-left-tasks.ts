@@ -1,6 +1,6 @@
 /** Scores the tasks that the learner has left, so that the hand-in replays only the open one. */
 import type { Task } from '../../../worker/for-lessons.ts';
-import { judgeEarly } from '../practice/judge.ts';
+import { judgeEarly } from '../../learning/practice/judge.ts';
 import { loadTaskSession } from './running.ts';
 import type { Sitting } from './sitting.svelte.ts';
 

@@ -5,7 +5,7 @@ import type { SessionFile } from '../../../worker/protocol.ts';
 import { checkSession, isRefusal } from '../../session/check.ts';
 import { continues } from '../../session/work.ts';
 import { isEmbedded } from '../../state/page-mode.ts';
-import { examEntries } from '../practice/library.ts';
+import { examEntries } from '../../learning/practice/library.ts';
 import { getResult, keyOfResult, listResults, saveResult } from './attempts.ts';
 import {
   type Attempt,

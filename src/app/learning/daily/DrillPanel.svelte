@@ -3,7 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import { taskStep } from '../../../worker/for-lessons.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
-  import GoalList from '../../exams/review/GoalList.svelte';
+  import GoalList from '../practice/GoalList.svelte';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import Blocks from '../lesson/Blocks.svelte';
   import { demonstration } from '../lesson/demonstration.svelte.ts';

@@ -1,8 +1,8 @@
 /** The open drill: its task, and the results of its checks. */
 import { type Task, type TaskScore, taskStep } from '../../../worker/for-lessons.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { judgeTask } from '../../exams/practice/judge.ts';
-import { loadTask } from '../../exams/practice/library.ts';
+import { judgeTask } from '../practice/judge.ts';
+import { loadTask } from '../practice/library.ts';
 import { world } from '../../state/world.svelte.ts';
 import { afterEvent, type Attempt, type AttemptEvent } from './attempt.ts';
 import { reviews } from './reviews.svelte.ts';

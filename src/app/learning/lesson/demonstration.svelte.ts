@@ -193,7 +193,7 @@ async function leaveOutdatedTask(lessonId: string): Promise<OpenRequest | undefi
 
 /** Returns the `ssh` command that a task's solutions begin with, if it has a host. */
 async function loginOf(lessonId: string): Promise<readonly LearnerAction[]> {
-  const { host } = await (await import('../../exams/practice/library.ts')).loadTask(lessonId);
+  const { host } = await (await import('../practice/library.ts')).loadTask(lessonId);
   return host === undefined ? [] : [{ command: `ssh ${host}` }];
 }
 

@@ -3,7 +3,7 @@ import { newestIncidentEdition, parseIncidentId } from '../../../lib/incident-na
 import { invalidIncidentId } from '../on-call/incident-address.ts';
 import { messages as onCall } from '../on-call/messages.ts';
 import { library } from '../packs/library.svelte.ts';
-import { hasTask } from '../../exams/practice/library.ts';
+import { hasTask } from '../practice/library.ts';
 import { lessonInAddress } from '../../session/address.ts';
 import { hasLesson } from '../../state/lessons.ts';
 import type { Notice } from '../../ui/notice.ts';

@@ -5,7 +5,7 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import type { Incident } from '../../../worker/for-lessons.ts';
   import type { IncidentReport } from '../../../worker/protocol.ts';
-  import LessonLink from '../../exams/review/LessonLink.svelte';
+  import LessonLink from '../practice/LessonLink.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { isGuest, isReview } from '../../state/page-mode.ts';

@@ -1,7 +1,7 @@
 /** Reads from the page what a learner is doing. */
 import { type Report, type RunningExam, sandboxKey, taskKey } from '../../../lib/classroom.ts';
 import { parseTaskName, relaxedConditions } from '../../../worker/for-lessons.ts';
-import { examEntries } from '../../exams/practice/library.ts';
+import { examEntries } from '../../learning/practice/library.ts';
 import { msLeft } from '../../exams/sitting/clock.ts';
 import { addressOfAttempt, currentClock, readAttempt } from '../../exams/sitting/running.ts';
 import { route } from '../../learning/lesson/route.svelte.ts';

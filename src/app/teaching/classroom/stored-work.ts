@@ -2,7 +2,7 @@
 import { isLessonKey } from '../../../lib/classroom.ts';
 import type { ExamFile } from '../../../worker/for-lessons.ts';
 import type { CountedSession } from '../../../worker/protocol.ts';
-import { examEntries } from '../../exams/practice/library.ts';
+import { examEntries } from '../../learning/practice/library.ts';
 import { textOf } from '../../exams/review/exam-result.ts';
 import { startReview } from '../../exams/review/review.svelte.ts';
 import { keyOfResult, listResults } from '../../exams/sitting/attempts.ts';

@@ -14,7 +14,7 @@ import type { LessonModule } from '../../../worker/protocol.ts';
 import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { packMessages } from '../../learning/packs/messages.ts';
-import { examEntries, loadExam } from '../../exams/practice/library.ts';
+import { examEntries, loadExam } from '../../learning/practice/library.ts';
 import { FILE_MAX, readFileText } from '../../session/files.ts';
 import { world } from '../../state/world.svelte.ts';
 import { refusalText } from '../../session/refusals.ts';

@@ -7,9 +7,9 @@ import {
   describeOwner,
   describeWanted,
   toSpans,
-} from '../../learning/findings/describe-finding.ts';
-import { exampleOf } from '../../learning/findings/pattern-example.ts';
-import { describeRequest } from '../../learning/lesson/describe-request.ts';
+} from '../findings/describe-finding.ts';
+import { exampleOf } from '../findings/pattern-example.ts';
+import { describeRequest } from '../lesson/describe-request.ts';
 
 /** A sentence. `listing` is a value that is too long for it, and follows it. */
 export interface Text {

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A link to a lesson or a challenge, with its title. */
-  import { linkTarget } from '../../learning/catalogue/state.svelte.ts';
-  import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+  import { linkTarget } from '../catalogue/state.svelte.ts';
+  import { fetchLesson } from '../lesson/fetch-lesson.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import { courses } from '../../state/lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
