@@ -3,7 +3,7 @@
   import { domainsOf, type Exam } from '../../../worker/for-lessons.ts';
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { isReview } from '../../state/page-mode.ts';
-  import MarkNotes from '../../teaching/marks/MarkNotes.svelte';
+  import MarkNotes from '../../learning/marking/MarkNotes.svelte';
   import { download } from '../../ui/download.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { fileNameOf, textOf } from './exam-result.ts';

@@ -1,7 +1,7 @@
 /** Scores a task by replaying its session in a worker, if possible before the score is asked for. */
 import type { Task, TaskScore } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
-import { MarkerWorker } from '../../teaching/marks/marker-worker.ts';
+import { MarkerWorker } from '../marking/marker-worker.ts';
 
 const JUDGE_LIMIT_SECONDS = 120;
 /** Real ms for which an idle worker waits for another task, which it replays faster than a new one. */

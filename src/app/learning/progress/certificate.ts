@@ -15,7 +15,7 @@ import {
 } from '../../../worker/for-lessons.ts';
 import type { Lesson, SessionFile } from '../../../worker/protocol.ts';
 import { runTask } from '../../state/run-task.ts';
-import { noteMessages } from '../../teaching/marks/note-messages.ts';
+import { noteMessages } from '../marking/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
 import { workToHandIn } from './result-file.ts';

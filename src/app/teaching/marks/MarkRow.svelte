@@ -10,9 +10,9 @@
   } from '../../../worker/for-lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { MarkEntry } from './mark-book.svelte.ts';
-  import MarkNotes from './MarkNotes.svelte';
+  import MarkNotes from '../../learning/marking/MarkNotes.svelte';
   import { markMessages } from './messages.ts';
-  import { noteMessages } from './note-messages.ts';
+  import { noteMessages } from '../../learning/marking/note-messages.ts';
 
   let { entry, onopen }: { entry: MarkEntry; onopen: () => void } = $props();
 

@@ -19,7 +19,7 @@ import { FILE_MAX, readFileText } from '../../session/files.ts';
 import { world } from '../../state/world.svelte.ts';
 import { refusalText } from '../../session/refusals.ts';
 import { type ClassFile, maxFiles } from './class-files.ts';
-import { MarkerWorker, TimeLimitError } from './marker-worker.ts';
+import { MarkerWorker, TimeLimitError } from '../../learning/marking/marker-worker.ts';
 import { markMessages } from './messages.ts';
 
 export class MarkEntry {
