@@ -2,7 +2,7 @@
 /**
  * Lessons as modules. The file of a lesson or a challenge is a LessonModule; with `?solutions` its
  * Solutions, with `?list` its CatalogueEntry, and with `?recap` its CheatSheetEntry. A course's file
- * is a Course. The page finds them through `virtual:lessons` (src/app/state/built-in-lessons.d.ts).
+ * is a Course. The page finds them through `virtual:lessons` (src/app/learning/library/built-in-lessons.d.ts).
  * An exam's file is its SourceFiles, and with `?list` its ExamEntry. A drill's with `?list` is a
  * DrillEntry. The build and the development server report errors with their lines.
  */

@@ -1,5 +1,10 @@
 import { expect, it, vi } from 'vitest';
-import { courses, lessonAfter, loadLesson, loadSolutions } from '../../src/app/state/lessons.ts';
+import {
+  courses,
+  lessonAfter,
+  loadLesson,
+  loadSolutions,
+} from '../../src/app/learning/library/lessons.ts';
 
 // The library of packs needs a browser: tests/e2e/packs.spec.ts tests it.
 vi.mock('../../src/app/learning/packs/library.svelte.ts', () => ({

@@ -8,7 +8,7 @@ import type {
   SessionProblem,
   UpdateMessage,
 } from '../../worker/protocol.ts';
-import { fetchLesson, reportMissingLesson } from '../learning/lesson/fetch-lesson.ts';
+import { fetchLesson, reportMissingLesson } from '../learning/library/fetch-lesson.ts';
 import {
   hasIncidentInAddress,
   hasStartInAddress,

@@ -2,7 +2,7 @@
   /** The tasks of a running exam: the text of one, beside its console. */
   import { onMount, untrack } from 'svelte';
   import type { Task } from '../../../worker/for-lessons.ts';
-  import { prepareLesson } from '../../learning/lesson/prepare-lesson.ts';
+  import { prepareLesson } from '../../learning/library/prepare-lesson.ts';
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import NotSimulated from '../../workspace/layout/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';

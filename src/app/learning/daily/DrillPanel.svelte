@@ -17,7 +17,7 @@
   import { showCatalogue } from '../lesson/route.svelte.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { courses } from '../../state/lessons.ts';
+  import { courses } from '../library/lessons.ts';
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';

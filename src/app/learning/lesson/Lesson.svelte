@@ -17,7 +17,7 @@
   import { lesson } from './lesson.svelte.ts';
   import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
-  import { prepareLesson } from './prepare-lesson.ts';
+  import { prepareLesson } from '../library/prepare-lesson.ts';
   import { showCatalogue } from './route.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Demonstration from './Demonstration.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The title and summary of a linked lesson, while the simulation is still downloading. */
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { fetchLesson } from './fetch-lesson.ts';
+  import { fetchLesson } from '../library/fetch-lesson.ts';
 
   let { id }: { id: string } = $props();
 </script>

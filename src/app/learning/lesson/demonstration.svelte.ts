@@ -182,7 +182,7 @@ class Demonstration {
 
 /** Opens a task on the release that its solutions need. Returns the session that it had to leave. */
 async function leaveOutdatedTask(lessonId: string): Promise<OpenRequest | undefined> {
-  const { lesson: task } = await (await import('../../state/lessons.ts')).loadLesson(lessonId);
+  const { lesson: task } = await (await import('../library/lessons.ts')).loadLesson(lessonId);
   if (!isOutdated(world.playback.world ?? task.world.name, task.world)) return undefined;
   const session = await world.director?.export();
   if (session === undefined || !(await world.sessions.openBeside({ lesson: task })))

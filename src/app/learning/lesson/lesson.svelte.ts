@@ -71,7 +71,7 @@ class OpenLesson {
     this.hasFailed = false;
     this.reset();
     try {
-      const { courses, courseOf, lessonAfter, loadLesson } = await import('../../state/lessons.ts');
+      const { courses, courseOf, lessonAfter, loadLesson } = await import('../library/lessons.ts');
       const module = await loadLesson(id);
       if (world.lessonId !== id) return;
       this.course = courseOf(id);

@@ -13,7 +13,7 @@ import {
   showInAddress,
 } from '../../session/address.ts';
 import { world } from '../../state/world.svelte.ts';
-import { fetchLesson } from './fetch-lesson.ts';
+import { fetchLesson } from '../library/fetch-lesson.ts';
 
 let page = $state(cataloguePageInAddress());
 let queue = Promise.resolve();

@@ -9,7 +9,7 @@ import { isInClass } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { play } from '../catalogue/state.svelte.ts';
-import { prepareLesson } from '../lesson/prepare-lesson.ts';
+import { prepareLesson } from '../library/prepare-lesson.ts';
 import { fragmentOfLesson } from './incident-address.ts';
 import { messages } from './messages.ts';
 

@@ -2,7 +2,7 @@
 import { goToLesson } from '../lesson/route.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { showInAddress } from '../../session/address.ts';
-import { hasLesson } from '../../state/lessons.ts';
+import { hasLesson } from '../library/lessons.ts';
 import { world } from '../../state/world.svelte.ts';
 import { library } from './library.svelte.ts';
 import { packMessages } from './messages.ts';

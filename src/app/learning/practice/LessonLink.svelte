@@ -1,9 +1,9 @@
 <script lang="ts">
   /** A link to a lesson or a challenge, with its title. */
   import { linkTarget } from '../catalogue/state.svelte.ts';
-  import { fetchLesson } from '../lesson/fetch-lesson.ts';
+  import { fetchLesson } from '../library/fetch-lesson.ts';
   import { addressOfLesson } from '../../session/address.ts';
-  import { courses } from '../../state/lessons.ts';
+  import { courses } from '../library/lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
 
   let { id, label }: { id: string; label: string } = $props();

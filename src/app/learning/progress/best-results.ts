@@ -13,7 +13,7 @@ import {
   type StoredSession,
 } from '../../session/store.ts';
 import { runTask } from '../../state/run-task.ts';
-import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { fetchLesson } from '../library/fetch-lesson.ts';
 
 export interface BestResult {
   readonly lesson: string;

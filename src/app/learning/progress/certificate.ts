@@ -19,7 +19,7 @@ import { noteMessages } from '../marking/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
 import { workToHandIn } from './result-file.ts';
-import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { fetchLesson } from '../library/fetch-lesson.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { waitUntil } from '../lesson/perform.ts';
 import { messages } from '../lesson/messages.ts';

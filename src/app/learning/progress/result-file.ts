@@ -4,7 +4,7 @@ import type { CountedSession, ResultFile } from '../../../worker/protocol.ts';
 import { solvedCount } from '../../session/store.ts';
 import { download } from '../../ui/download.ts';
 import { world } from '../../state/world.svelte.ts';
-import { fetchLesson } from '../lesson/fetch-lesson.ts';
+import { fetchLesson } from '../library/fetch-lesson.ts';
 import { bestResultOf } from './best-results.ts';
 
 export interface SavedResult {

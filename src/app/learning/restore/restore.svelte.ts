@@ -17,7 +17,7 @@ const POLL_MS = 200;
 export async function fetchSolutions(): Promise<Solutions | undefined> {
   const { lessonId = '' } = world;
   try {
-    const solutions = await (await import('../../state/lessons.ts')).loadSolutions(lessonId);
+    const solutions = await (await import('../library/lessons.ts')).loadSolutions(lessonId);
     return world.lessonId === lessonId ? solutions : undefined;
   } catch {
     world.notify(lessonMessages.current.fetchFailed, 'bad');

@@ -5,8 +5,8 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { firstLesson } from '../lesson/fetch-lesson.ts';
-  import { prepareLesson } from '../lesson/prepare-lesson.ts';
+  import { firstLesson } from '../library/fetch-lesson.ts';
+  import { prepareLesson } from '../library/prepare-lesson.ts';
   import SelfHealing from './SelfHealing.svelte';
 
   let isBeginning = $state(false);

@@ -3,7 +3,7 @@ import { type Position, sandboxKey, taskKey } from '../../../lib/classroom.ts';
 import { plainText } from '../../../worker/for-lessons.ts';
 import type { LessonModule, Span, StepWords } from '../../../worker/protocol.ts';
 import { examEntries } from '../../learning/practice/library.ts';
-import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { messages } from './messages.ts';
 

@@ -1,6 +1,6 @@
 /** Replays a learner's session in this page, read-only. The page is a guest, so it stores nothing. */
 import { type LearnerDetails, sandboxKey, taskKey } from '../../../lib/classroom.ts';
-import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
 import { world } from '../../state/world.svelte.ts';
 import { messages } from './messages.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A printable version of any lesson. The browser's print dialog chooses the paper or PDF. */
   import { onMount } from 'svelte';
-  import { courses } from '../../state/lessons.ts';
+  import { courses } from '../../learning/library/lessons.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { lessonInAddress } from '../../session/address.ts';
   import { applySettings, settings, switchLanguage } from '../../state/settings.svelte.ts';

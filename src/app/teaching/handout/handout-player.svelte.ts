@@ -29,7 +29,7 @@ class HandoutPlayer {
   isOver = $state(false);
 
   async play(id: string): Promise<void> {
-    const { loadLesson, loadSolutions } = await import('../../state/lessons.ts');
+    const { loadLesson, loadSolutions } = await import('../../learning/library/lessons.ts');
     const [{ lesson: played }, [solution = {}]] = await Promise.all([
       loadLesson(id),
       loadSolutions(id),

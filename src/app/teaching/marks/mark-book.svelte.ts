@@ -11,7 +11,7 @@ import {
   withProblem,
 } from '../../../worker/for-lessons.ts';
 import type { LessonModule } from '../../../worker/protocol.ts';
-import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { packMessages } from '../../learning/packs/messages.ts';
 import { examEntries, loadExam } from '../../learning/practice/library.ts';

@@ -49,7 +49,7 @@ class Demo {
     this.#loaded = id;
     this.startedAt = undefined;
     this.isBlack = false;
-    const { loadSolutions } = await import('../../state/lessons.ts');
+    const { loadSolutions } = await import('../../learning/library/lessons.ts');
     const [solution = {}] = await loadSolutions(id);
     if (this.#loaded === id) this.solution = solution;
   }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Follows the address bar, sets the document's title, and loads the catalogue on demand. */
   import type { LessonModule } from '../../../worker/protocol.ts';
-  import { fetchLesson } from '../../learning/lesson/fetch-lesson.ts';
+  import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
   import { closeCatalogue, followAddress, route } from '../../learning/lesson/route.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

@@ -1,9 +1,9 @@
 /** The lessons. The list of courses is in this chunk; each lesson is loaded when it is opened. */
-import { parseIncidentId } from '../../lib/incident-name.ts';
+import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { courses as unsorted, modules, solutions } from 'virtual:lessons';
-import { byCourseOrder, type PackedLesson, parseTaskName } from '../../worker/for-lessons.ts';
-import type { Course, LessonModule, Solutions } from '../../worker/protocol.ts';
-import type { library } from '../learning/packs/library.svelte.ts';
+import { byCourseOrder, type PackedLesson, parseTaskName } from '../../../worker/for-lessons.ts';
+import type { Course, LessonModule, Solutions } from '../../../worker/protocol.ts';
+import type { library } from '../packs/library.svelte.ts';
 
 /** The courses, by `order` and then by id. */
 export const courses = unsorted.toSorted(byCourseOrder) as [Course, ...Course[]];
@@ -33,8 +33,8 @@ export const loadSolutions = async (id: string): Promise<Solutions> =>
   (await solutions.get(id)?.())?.default ?? (await loadOther(id)).solutions;
 
 async function loadOther(id: string): Promise<Pick<PackedLesson, 'module' | 'solutions'>> {
-  if (parseTaskName(id)) return (await import('../learning/practice/library.ts')).loadTask(id);
-  if (parseIncidentId(id)) return (await import('../learning/on-call/library.ts')).loadIncident(id);
+  if (parseTaskName(id)) return (await import('../practice/library.ts')).loadTask(id);
+  if (parseIncidentId(id)) return (await import('../on-call/library.ts')).loadIncident(id);
   return loadFromPack(id);
 }
 
@@ -42,7 +42,7 @@ async function loadOther(id: string): Promise<Pick<PackedLesson, 'module' | 'sol
 let packs: typeof library | undefined;
 
 async function loadFromPack(id: string): Promise<PackedLesson> {
-  packs = (await import('../learning/packs/library.svelte.ts')).library;
+  packs = (await import('../packs/library.svelte.ts')).library;
   await packs.load();
   const found = packs.find(id);
   if (found === undefined) throw new Error(`there is no lesson "${id}"`);

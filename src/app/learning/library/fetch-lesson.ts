@@ -6,7 +6,7 @@ import { i18n } from '../../locales/i18n.svelte.ts';
 /** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
 export async function fetchLesson(id: string): Promise<LessonModule | undefined> {
   try {
-    const { loadLesson } = await import('../../state/lessons.ts');
+    const { loadLesson } = await import('./lessons.ts');
     return await loadLesson(id);
   } catch {
     return undefined;
@@ -33,6 +33,6 @@ export async function reportMissingLesson(
 
 /** Returns the id of the first lesson of the path. */
 export async function firstLesson(): Promise<string> {
-  const { courses } = await import('../../state/lessons.ts');
+  const { courses } = await import('./lessons.ts');
   return courses[0].lessons[0]?.id ?? '';
 }

@@ -5,7 +5,7 @@ import { messages as onCall } from '../on-call/messages.ts';
 import { library } from '../packs/library.svelte.ts';
 import { hasTask } from '../practice/library.ts';
 import { lessonInAddress } from '../../session/address.ts';
-import { hasLesson } from '../../state/lessons.ts';
+import { hasLesson } from './lessons.ts';
 import type { Notice } from '../../ui/notice.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { downloadNewerRelease } from '../../updates/newer-release.ts';
