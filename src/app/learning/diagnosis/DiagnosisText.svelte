@@ -8,7 +8,7 @@
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import Command from '../lesson/Command.svelte';
-  import CodeText from './CodeText.svelte';
+  import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from './describe-cause.ts';
   import { diagnosisMessages } from './messages.ts';
 

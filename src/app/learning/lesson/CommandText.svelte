@@ -5,7 +5,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { type Piece, splitIntoWords } from './command-labels.ts';
   import { messages } from './messages.ts';
-  import WrappedCode from './WrappedCode.svelte';
+  import WrappedCode from '../../ui/WrappedCode.svelte';
 
   let { command }: { command: string } = $props();
 

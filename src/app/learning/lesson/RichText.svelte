@@ -4,10 +4,10 @@
   import type { Span } from '../../../worker/protocol.ts';
   import { hueOf } from '../../../scene/text.ts';
   import { pointInText } from '../../workspace/pointing/point-in-text.ts';
-  import { LONGEST_WHOLE } from './code-breaks.ts';
+  import { LONGEST_WHOLE } from '../../ui/code-breaks.ts';
   import { lesson } from './lesson.svelte.ts';
   import Term from './Term.svelte';
-  import WrappedCode from './WrappedCode.svelte';
+  import WrappedCode from '../../ui/WrappedCode.svelte';
 
   let {
     spans,

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Notes below a task: a deleted object that the step needs, and where a working cluster put files. */
   import { world } from '../../state/world.svelte.ts';
-  import CodeText from '../diagnosis/CodeText.svelte';
+  import CodeText from '../../ui/CodeText.svelte';
   import { help } from '../diagnosis/help.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import Note from '../lesson/Note.svelte';

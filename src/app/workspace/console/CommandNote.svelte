@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import type { CommandExplanation, CommandProblem } from '../../../worker/protocol.ts';
   import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
-  import CodeText from '../../learning/diagnosis/CodeText.svelte';
+  import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from '../../learning/diagnosis/describe-cause.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { messages as english } from '../../locales/en/command-note.ts';

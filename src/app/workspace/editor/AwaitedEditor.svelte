@@ -2,7 +2,7 @@
   /** The frame around a file that a program has opened: its name, buttons, notes and the way out. */
   import { onDestroy, type Snippet, untrack } from 'svelte';
   import type { OpenFile } from '../../../worker/protocol.ts';
-  import CodeText from '../../learning/diagnosis/CodeText.svelte';
+  import CodeText from '../../ui/CodeText.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { unsavedEditors } from '../console/close-guard.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The first error in the editor's text, with its fix. */
-  import CodeText from '../../learning/diagnosis/CodeText.svelte';
+  import CodeText from '../../ui/CodeText.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
   import type { Diagnostic } from './monaco.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A failed request's path and cause. It covers the console, where a command would change the past. */
-  import CodeText from '../../learning/diagnosis/CodeText.svelte';
+  import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from '../../learning/diagnosis/describe-cause.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { diagnosisMessages } from '../../learning/diagnosis/messages.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A text whose parts in backquotes are code. */
-  import WrappedCode from '../lesson/WrappedCode.svelte';
+  import WrappedCode from './WrappedCode.svelte';
 
   let { text }: { text: string } = $props();
 </script>
