@@ -2,16 +2,16 @@
   /** The page: it fills the panes, and routes actions, keys and dropped files to them. */
   import { flushSync, onMount, untrack } from 'svelte';
   import type { Action } from './workspace/actions/actions.ts';
-  import Router from './workspace/layout/Router.svelte';
+  import Router from './page/Router.svelte';
   import { leaveInspector } from './workspace/layout/focus-areas.ts';
-  import TopBar from './workspace/layout/TopBar.svelte';
+  import TopBar from './page/TopBar.svelte';
   import { shell } from './workspace/console/console.svelte.ts';
   import KeyHandler from './workspace/layout/KeyHandler.svelte';
   import Notice from './ui/Notice.svelte';
   import { route } from './learning/lesson/route.svelte.ts';
   import ConsolePane from './workspace/layout/ConsolePane.svelte';
   import EditorPane from './workspace/layout/EditorPane.svelte';
-  import LessonPanel from './workspace/layout/LessonPanel.svelte';
+  import LessonPanel from './page/LessonPanel.svelte';
   import MainPane from './workspace/layout/MainPane.svelte';
   import MaximiseButton from './workspace/layout/MaximiseButton.svelte';
   import PaneGrid from './workspace/layout/PaneGrid.svelte';

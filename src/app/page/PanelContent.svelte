@@ -1,13 +1,13 @@
 <script lang="ts">
   /** The lesson panel's content after the welcome screen. It is loaded after the first render. */
-  import { parseIncidentId } from '../../../lib/incident-name.ts';
-  import { parseTaskName } from '../../../worker/for-lessons.ts';
-  import type { Action } from '../actions/actions.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import FreePlay from '../../learning/free-play/FreePlay.svelte';
-  import Lesson from '../../learning/lesson/Lesson.svelte';
-  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import NotSimulated from './NotSimulated.svelte';
+  import { parseIncidentId } from '../../lib/incident-name.ts';
+  import { parseTaskName } from '../../worker/for-lessons.ts';
+  import type { Action } from '../workspace/actions/actions.ts';
+  import { world } from '../state/world.svelte.ts';
+  import FreePlay from '../learning/free-play/FreePlay.svelte';
+  import Lesson from '../learning/lesson/Lesson.svelte';
+  import { lesson } from '../learning/lesson/lesson.svelte.ts';
+  import NotSimulated from '../workspace/layout/NotSimulated.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -16,18 +16,18 @@
 </script>
 
 {#if taskId !== undefined}
-  {#await import('../../exams/sitting/TaskPanel.svelte') then { default: TaskPanel }}
+  {#await import('../exams/sitting/TaskPanel.svelte') then { default: TaskPanel }}
     {#if taskId !== undefined}{#key taskId}<TaskPanel id={taskId} {onact} />{/key}{/if}
   {/await}
 {:else if incidentId !== undefined}
-  {#await import('../../learning/on-call/IncidentPanel.svelte') then { default: IncidentPanel }}
+  {#await import('../learning/on-call/IncidentPanel.svelte') then { default: IncidentPanel }}
     {#if incidentId !== undefined}{#key incidentId}<IncidentPanel
           id={incidentId}
           {onact}
         />{/key}{/if}
   {/await}
 {:else if world.lessonId !== undefined && lesson.isDemo}
-  {#await import('../../teaching/present/Demo.svelte') then { default: Demo }}
+  {#await import('../teaching/present/Demo.svelte') then { default: Demo }}
     {#if world.lessonId !== undefined}<Demo id={world.lessonId} {onact} />{/if}
   {/await}
 {:else if world.lessonId !== undefined}<Lesson id={world.lessonId} {onact} />

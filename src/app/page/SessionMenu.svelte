@@ -1,14 +1,14 @@
 <script lang="ts">
   /** The session menu: files, new worlds and earlier sessions. It loads after the first picture. */
-  import Popover from '../../ui/Popover.svelte';
-  import type { PageMessages } from '../../locales/en/page.ts';
-  import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import { latestRelease, minorOf, minors } from '../../../lib/kubernetes/releases.ts';
-  import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
-  import { startingPoints } from '../../../lib/starting-points.ts';
-  import { messages } from '../../learning/starting-points/messages.ts';
-  import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
+  import Popover from '../ui/Popover.svelte';
+  import type { PageMessages } from '../locales/en/page.ts';
+  import { i18n } from '../locales/i18n.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
+  import { latestRelease, minorOf, minors } from '../../lib/kubernetes/releases.ts';
+  import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
+  import { startingPoints } from '../../lib/starting-points.ts';
+  import { messages } from '../learning/starting-points/messages.ts';
+  import { DEFAULT_WORLD } from '../session/first-sessions.ts';
 
   /** Each world's name, and the message keys of its title and its description. */
   const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
@@ -45,10 +45,10 @@
 
   const openFile = (): void =>
     choose({ accept: '.json,application/json', multiple: true }, async (files) =>
-      (await import('../../session/files.ts')).readSessions(files),
+      (await import('../session/files.ts')).readSessions(files),
     );
 
-  const transfer = () => import('../home-files/transfer.ts');
+  const transfer = () => import('../workspace/home-files/transfer.ts');
   const addFiles = async (files: File[]): Promise<void> => (await transfer()).addFiles(files);
 </script>
 
@@ -75,13 +75,13 @@
     </button>
     <button
       class="item"
-      onclick={async () => (await import('../../teaching/assignment/open.ts')).openAssignment()}
+      onclick={async () => (await import('../teaching/assignment/open.ts')).openAssignment()}
     >
       {i18n.current.makeAssignment}
     </button>
     <button
       class="item"
-      onclick={async () => (await import('../../teaching/figure/open.ts')).openFigureDialog()}
+      onclick={async () => (await import('../teaching/figure/open.ts')).openFigureDialog()}
     >
       {i18n.current.makeFigure}
     </button>
@@ -129,7 +129,7 @@
   {/if}
 </Popover>
 {#if isStoredWorkOpen}
-  {#await import('../../storage/StoredWork.svelte') then { default: StoredWork }}
+  {#await import('../storage/StoredWork.svelte') then { default: StoredWork }}
     <StoredWork onclose={() => (isStoredWorkOpen = false)} />
   {/await}
 {/if}

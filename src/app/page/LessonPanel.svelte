@@ -1,14 +1,14 @@
 <script lang="ts">
   /** The lesson panel beside the cluster view. */
-  import type { Action } from '../actions/actions.ts';
-  import Icon from '../../ui/Icon.svelte';
-  import { settings } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import { lessonInAddress } from '../../session/address.ts';
-  import LessonPreview from '../../learning/lesson/LessonPreview.svelte';
-  import Welcome from '../../learning/welcome/Welcome.svelte';
-  import MaximiseButton from './MaximiseButton.svelte';
+  import type { Action } from '../workspace/actions/actions.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { settings } from '../state/settings.svelte.ts';
+  import { i18n } from '../locales/i18n.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
+  import { lessonInAddress } from '../session/address.ts';
+  import LessonPreview from '../learning/lesson/LessonPreview.svelte';
+  import Welcome from '../learning/welcome/Welcome.svelte';
+  import MaximiseButton from '../workspace/layout/MaximiseButton.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** The top bar: the app's name, the session menu, the panes' tabs, sharing, looks and help. */
   import type { Snippet } from 'svelte';
-  import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
-  import Icon from '../../ui/Icon.svelte';
-  import { isInClass } from '../../state/page-mode.ts';
-  import { settings, switchLanguage } from '../../state/settings.svelte.ts';
-  import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import ClassSlot from '../teaching/classroom/ClassSlot.svelte';
+  import Icon from '../ui/Icon.svelte';
+  import { isInClass } from '../state/page-mode.ts';
+  import { settings, switchLanguage } from '../state/settings.svelte.ts';
+  import { i18n } from '../locales/i18n.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let {
     onhelp,
@@ -15,7 +15,7 @@
   }: { onhelp: () => void; onpresent: () => void; children: Snippet } = $props();
 
   async function share(): Promise<void> {
-    await (await import('../../session/share-link.ts')).share();
+    await (await import('./share-link.ts')).share();
   }
 </script>
 

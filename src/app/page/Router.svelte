@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Follows the address bar, sets the document's title, and loads the catalogue on demand. */
-  import type { LessonModule } from '../../../worker/protocol.ts';
-  import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
-  import { closeCatalogue, followAddress, route } from '../../learning/lesson/route.svelte.ts';
-  import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import type { LessonModule } from '../../worker/protocol.ts';
+  import { fetchLesson } from '../learning/library/fetch-lesson.ts';
+  import { closeCatalogue, followAddress, route } from '../learning/lesson/route.svelte.ts';
+  import { i18n } from '../locales/i18n.svelte.ts';
+  import { world } from '../state/world.svelte.ts';
 
   let open = $state.raw<LessonModule | undefined>();
   /**
@@ -39,7 +39,7 @@
 />
 
 {#if route.page !== undefined}
-  {#await import('../../learning/catalogue/Pages.svelte').catch(closeCatalogue) then loaded}
+  {#await import('./Pages.svelte').catch(closeCatalogue) then loaded}
     {#if loaded}<loaded.default onclosed={restoreFocus} />{/if}
   {/await}
 {/if}

@@ -3,7 +3,7 @@ import { copyText } from '../ui/clipboard.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { world } from '../state/world.svelte.ts';
-import { toFragment } from './share.ts';
+import { toFragment } from '../session/share.ts';
 
 /** Discord's message limit. Older Microsoft programs allow hardly more in a link. */
 const LONG = 2_000;
