@@ -56,7 +56,7 @@ function openPack(): void {
 openPack();
 addEventListener('hashchange', () => location.hash && openPack());
 
-const loadUpkeep = () => import('./storage/upkeep.ts');
+const loadUpkeep = () => import('./page/stored-work/upkeep.ts');
 void world.worked.then(loadUpkeep).then(({ startUpkeep }) => startUpkeep());
 watchProblems(
   (problem) => void world.opened.then(loadUpkeep).then(({ showProblem }) => showProblem(problem)),

@@ -129,7 +129,7 @@
   {/if}
 </Popover>
 {#if isStoredWorkOpen}
-  {#await import('../storage/StoredWork.svelte') then { default: StoredWork }}
+  {#await import('./stored-work/StoredWork.svelte') then { default: StoredWork }}
     <StoredWork onclose={() => (isStoredWorkOpen = false)} />
   {/await}
 {/if}

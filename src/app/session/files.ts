@@ -48,7 +48,7 @@ async function importIfProgress(file: File): Promise<boolean> {
   // Without its zero bytes, UTF-16 reads as ASCII.
   const start = (await file.slice(0, 2048).text()).replaceAll('\0', '');
   if (!/"format"\s*:\s*"kubarium-progress"/.test(start)) return false;
-  await (await import('../storage/progress-file.ts')).importProgressFile(file);
+  await (await import('../page/stored-work/progress-file.ts')).importProgressFile(file);
   return true;
 }
 

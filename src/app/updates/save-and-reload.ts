@@ -9,7 +9,7 @@ export async function saveAndReload(): Promise<Notice | undefined> {
   await world.sessions.saveNow();
   if (!hasUnstoredSessions()) return void location.reload();
   const run = (): void =>
-    void import('../storage/progress-file.ts').then((file) => file.exportProgress());
+    void import('../page/stored-work/progress-file.ts').then((file) => file.exportProgress());
   const action = { text: storageMessages.current.exportProgress, run };
   return { text: i18n.current.notReloaded, kind: 'bad', action };
 }

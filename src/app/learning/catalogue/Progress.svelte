@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Exports, imports and resets the learner's progress. */
-  import ProgressButtons from '../../storage/ProgressButtons.svelte';
-  import StorageWarning from '../../storage/StorageWarning.svelte';
+  import ProgressButtons from '../progress/ProgressButtons.svelte';
+  import StorageWarning from '../progress/StorageWarning.svelte';
   import { resetAll, resetLesson } from '../progress/resets.ts';
   import { messages } from './messages.ts';
   import { learner } from './state.svelte.ts';

@@ -4,7 +4,7 @@
   import { isEmbedded } from '../../state/page-mode.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import StorageWarning from '../../storage/StorageWarning.svelte';
+  import StorageWarning from '../progress/StorageWarning.svelte';
   import Blocks from './Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';

@@ -2,31 +2,31 @@
  * The optional fields of the progress file, one for each store. An import only adds. A class's
  * membership is left out, because its token lets anyone act as the learner.
  */
-import { isObject } from '../../lib/json.ts';
+import { isObject } from '../../../lib/json.ts';
 import {
   exportResults,
   exportRunning,
   importResult,
   importRunning,
-} from '../exams/sitting/transfer.ts';
-import { incidentHistory } from '../learning/on-call/history.ts';
-import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
-import { addDrafts, loadDrafts } from '../session/drafts.ts';
-import { isForeignKey, lessonOfKey } from '../session/session-keys.ts';
+} from '../../exams/sitting/transfer.ts';
+import { incidentHistory } from '../../learning/on-call/history.ts';
+import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
+import { addDrafts, loadDrafts } from '../../session/drafts.ts';
+import { isForeignKey, lessonOfKey } from '../../session/session-keys.ts';
 import {
   addSessions,
   loadSessions,
   type StoredSession,
   toStoredSession,
-} from '../session/store.ts';
-import { hasWork } from '../session/work.ts';
-import { storageKey } from '../state/page-mode.ts';
-import { adoptPreferences, preferencesIn, settings } from '../state/settings.svelte.ts';
-import { parseDraft, storedDraft } from '../teaching/assignment/stored-draft.ts';
-import { library } from '../learning/packs/library.svelte.ts';
-import { loadPacks } from '../learning/packs/store.ts';
-import { importHistory, storedHistory } from '../workspace/console/stored-history.ts';
-import { DAMAGED_KEY_PREFIX, parseStrings } from './stored-value.ts';
+} from '../../session/store.ts';
+import { hasWork } from '../../session/work.ts';
+import { storageKey } from '../../state/page-mode.ts';
+import { adoptPreferences, preferencesIn, settings } from '../../state/settings.svelte.ts';
+import { parseDraft, storedDraft } from '../../teaching/assignment/stored-draft.ts';
+import { library } from '../../learning/packs/library.svelte.ts';
+import { loadPacks } from '../../learning/packs/store.ts';
+import { importHistory, storedHistory } from '../../workspace/console/stored-history.ts';
+import { DAMAGED_KEY_PREFIX, parseStrings } from '../../storage/stored-value.ts';
 
 interface Part {
   /** Returns the field's JSON, or a promise of it. Calls `onError` if the store cannot be read. */

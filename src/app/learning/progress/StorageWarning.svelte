@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Says that the browser does not save the learner's work, or may delete it, and offers to ask for persistent storage. */
-  import { storageMessages } from './messages.ts';
-  import { storageProblems } from './problems.ts';
+  import { storageMessages } from '../../storage/messages.ts';
+  import { storageProblems } from '../../storage/problems.ts';
 
   let { hasButton = false }: { hasButton?: boolean } = $props();
 
@@ -25,7 +25,10 @@
         {problem === undefined ? words.notPersistent : words.problems[problem]}
       {/if}
       {#if hasButton}
-        <button onclick={async () => (await import('./progress-file.ts')).exportProgress()}>
+        <button
+          onclick={async () =>
+            (await import('../../page/stored-work/progress-file.ts')).exportProgress()}
+        >
           {words.exportProgress}
         </button>
       {/if}

@@ -1,14 +1,14 @@
 /** Exports and imports the progress file, which has everything that the browser stores for a learner. */
-import { isObject } from '../../lib/json.ts';
-import { parseLenientJson } from '../../worker/saved.ts';
-import { progress } from '../learning/progress/progress.svelte.ts';
-import { readFileText } from '../session/files.ts';
-import { slotOfLesson } from '../session/session-slots.ts';
-import { hasWork } from '../session/work.ts';
-import { isGuest, isInClass } from '../state/page-mode.ts';
-import { world } from '../state/world.svelte.ts';
-import { download } from '../ui/download.ts';
-import { storageMessages } from './messages.ts';
+import { isObject } from '../../../lib/json.ts';
+import { parseLenientJson } from '../../../worker/saved.ts';
+import { progress } from '../../learning/progress/progress.svelte.ts';
+import { readFileText } from '../../session/files.ts';
+import { slotOfLesson } from '../../session/session-slots.ts';
+import { hasWork } from '../../session/work.ts';
+import { isGuest, isInClass } from '../../state/page-mode.ts';
+import { world } from '../../state/world.svelte.ts';
+import { download } from '../../ui/download.ts';
+import { storageMessages } from '../../storage/messages.ts';
 import { damagedValues, type PartName, parts } from './progress-parts.ts';
 
 const FORMAT = 'kubarium-progress';
@@ -39,7 +39,7 @@ async function importProgress(text: string): Promise<void> {
   const file = parseProgressFile(text);
   if (typeof file === 'string') return world.notify(file, 'bad');
   if (isInClass()) {
-    const { confirmImport } = await import('../teaching/classroom/confirm-import.ts');
+    const { confirmImport } = await import('../../teaching/classroom/confirm-import.ts');
     if (!confirmImport(file['name'])) return;
   }
   world.notify(storageMessages.current.importing, 'good');

@@ -2,11 +2,11 @@
   /** Lists the stored sessions, to open or delete them, and offers the progress file. */
   import { onMount } from 'svelte';
   import { entries } from 'virtual:lessons/list';
-  import { incidentCodeOf, parseIncidentId } from '../../lib/incident-name.ts';
-  import { messages as onCall } from '../learning/on-call/messages.ts';
-  import { i18n } from '../locales/i18n.svelte.ts';
-  import { lessonOf } from '../session/check.ts';
-  import { isBestKey, isForeignKey } from '../session/session-keys.ts';
+  import { incidentCodeOf, parseIncidentId } from '../../../lib/incident-name.ts';
+  import { messages as onCall } from '../../learning/on-call/messages.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
+  import { lessonOf } from '../../session/check.ts';
+  import { isBestKey, isForeignKey } from '../../session/session-keys.ts';
   import {
     addSessions,
     database,
@@ -15,15 +15,15 @@
     solvedCount,
     type StoredSession,
     type StoredSessions,
-  } from '../session/store.ts';
-  import { continues, hasWork, lastCommand } from '../session/work.ts';
-  import { world } from '../state/world.svelte.ts';
-  import { download } from '../ui/download.ts';
-  import Icon from '../ui/Icon.svelte';
-  import { storageMessages } from './messages.ts';
-  import ProgressButtons from './ProgressButtons.svelte';
-  import StorageWarning from './StorageWarning.svelte';
-  import { minorOfWorld } from '../../lib/kubernetes/world-name.ts';
+  } from '../../session/store.ts';
+  import { continues, hasWork, lastCommand } from '../../session/work.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { download } from '../../ui/download.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { storageMessages } from '../../storage/messages.ts';
+  import ProgressButtons from '../../learning/progress/ProgressButtons.svelte';
+  import StorageWarning from '../../learning/progress/StorageWarning.svelte';
+  import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
   let { onclose }: { onclose: () => void } = $props();
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The buttons that export and import the progress file. */
-  import { storageMessages } from './messages.ts';
+  import { storageMessages } from '../../storage/messages.ts';
 
   let { look, onimport }: { look: string; onimport?: () => void } = $props();
 
@@ -12,11 +12,14 @@
     input.value = '';
     if (file === undefined) return;
     onimport?.();
-    await (await import('./progress-file.ts')).importProgressFile(file);
+    await (await import('../../page/stored-work/progress-file.ts')).importProgressFile(file);
   }
 </script>
 
-<button class={look} onclick={async () => (await import('./progress-file.ts')).exportProgress()}>
+<button
+  class={look}
+  onclick={async () => (await import('../../page/stored-work/progress-file.ts')).exportProgress()}
+>
   {words.exportProgress}
 </button>
 <button class={look} onclick={() => input.click()}>{words.importProgress}</button>

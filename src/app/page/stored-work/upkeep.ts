@@ -1,9 +1,9 @@
 /** Tidies the stores, and shows their problems. */
-import { pruneSessions } from '../session/prune.ts';
-import { isEmbedded } from '../state/page-mode.ts';
-import { world } from '../state/world.svelte.ts';
-import { storageMessages } from './messages.ts';
-import type { StorageProblem } from './problems.ts';
+import { pruneSessions } from '../../session/prune.ts';
+import { isEmbedded } from '../../state/page-mode.ts';
+import { world } from '../../state/world.svelte.ts';
+import { storageMessages } from '../../storage/messages.ts';
+import type { StorageProblem } from '../../storage/problems.ts';
 
 const PRUNE_AFTER_MS = 20_000;
 
