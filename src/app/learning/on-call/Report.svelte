@@ -11,7 +11,7 @@
   import { isGuest, isReview } from '../../state/page-mode.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { showFailedRequest } from '../../workspace/failed-request/show-failed-request.ts';
+  import { showFailedRequest } from '../failed-request/show-failed-request.ts';
   import { outcomeLabel } from '../../workspace/traffic/labels.ts';
   import Blocks from '../lesson/Blocks.svelte';
   import { prepareRandomIncident, startRandomIncident } from './actions.ts';

@@ -11,7 +11,7 @@
   import TerminalGrid from '../../workspace/console/TerminalGrid.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../../state/settings.svelte.ts';
-  import { shownFailure } from '../../workspace/browser/shown-failure.svelte.ts';
+  import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

@@ -1,6 +1,6 @@
 /** The presenter's end of the channel to the audience windows. */
 import type { UpdateMessage } from '../../../worker/protocol.ts';
-import { shownFailure } from '../../workspace/browser/shown-failure.svelte.ts';
+import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import { panes } from '../../workspace/layout/panes.svelte.ts';

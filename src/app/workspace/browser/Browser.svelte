@@ -9,7 +9,7 @@
   import { nodePortLinks } from './node-port-links.ts';
   import StartPage from './StartPage.svelte';
   import VisitResult from './VisitResult.svelte';
-  import FailureExplanation from './FailureExplanation.svelte';
+  import FailureExplanation from '../../learning/diagnosis/FailureExplanation.svelte';
   import { messages } from './messages.ts';
 
   type Visit = Input & { readonly type: 'visit' };

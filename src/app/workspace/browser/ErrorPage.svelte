@@ -2,7 +2,7 @@
   /** The browser's error page, with a diagnosis of the address. */
   import type { Snippet } from 'svelte';
   import Scroller from '../diagrams/Scroller.svelte';
-  import FailureExplanation from './FailureExplanation.svelte';
+  import FailureExplanation from '../../learning/diagnosis/FailureExplanation.svelte';
   import type { ErrorPageText } from '../../locales/en/browser.ts';
 
   let {

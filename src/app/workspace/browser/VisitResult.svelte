@@ -4,7 +4,7 @@
   import type { PageView } from '../../../worker/protocol.ts';
   import { hostOf } from './address.ts';
   import ErrorPage from './ErrorPage.svelte';
-  import FailureExplanation from './FailureExplanation.svelte';
+  import FailureExplanation from '../../learning/diagnosis/FailureExplanation.svelte';
   import PageFrame from './PageFrame.svelte';
   import { messages } from './messages.ts';
 

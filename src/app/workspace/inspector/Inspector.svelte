@@ -16,7 +16,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { canSendVisitors, targetOf } from '../traffic/actions.ts';
   import VisitorControls from '../traffic/VisitorControls.svelte';
-  import ObjectDiagnosis from './ObjectDiagnosis.svelte';
+  import ObjectDiagnosis from '../../learning/diagnosis/ObjectDiagnosis.svelte';
   import Card from './Card.svelte';
   import Summary from './Summary.svelte';
   import Causes from './Causes.svelte';

@@ -91,7 +91,7 @@
         </div>
         <div class="note" aria-live="polite">
           {#if terminal.hasOutput}
-            {#await import('../console/CommandNote.svelte') then { default: CommandNote }}
+            {#await import('../../learning/diagnosis/CommandNote.svelte') then { default: CommandNote }}
               <CommandNote {terminal} />
             {/await}
           {/if}

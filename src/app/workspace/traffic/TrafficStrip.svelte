@@ -5,7 +5,7 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { showFailedRequest } from '../failed-request/show-failed-request.ts';
+  import { showFailedRequest } from '../../learning/failed-request/show-failed-request.ts';
   import type { TimeAxis } from '../timeline/scale.ts';
   import WhatIfButton from '../what-if/WhatIfButton.svelte';
   import { withFuture } from './branch-traffic.ts';

@@ -16,8 +16,8 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from '../../state/render-loop.ts';
-  import { showFailedRequest } from '../failed-request/show-failed-request.ts';
-  import { shownRequest } from '../failed-request/shown-request.svelte.ts';
+  import { showFailedRequest } from '../../learning/failed-request/show-failed-request.ts';
+  import { shownRequest } from '../../learning/failed-request/shown-request.svelte.ts';
   import { sendDots } from './dots.ts';
   import { messages } from './messages.ts';
 

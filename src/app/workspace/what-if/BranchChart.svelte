@@ -3,7 +3,7 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import type { BranchComparison } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { showFailedRequest } from '../failed-request/show-failed-request.ts';
+  import { showFailedRequest } from '../../learning/failed-request/show-failed-request.ts';
   import { peakRateOf, versionsOf } from '../traffic/chart-layout.ts';
   import { formatLatency } from '../traffic/labels.ts';
   import TrafficChart from '../traffic/TrafficChart.svelte';

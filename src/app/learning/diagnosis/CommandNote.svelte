@@ -2,18 +2,18 @@
   /** Explains the last command if it failed, and offers the corrected line or the missing file. */
   import { untrack } from 'svelte';
   import type { CommandExplanation, CommandProblem } from '../../../worker/protocol.ts';
-  import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
+  import AskForDiagnosis from './AskForDiagnosis.svelte';
   import CodeText from '../../ui/CodeText.svelte';
-  import { describeCause } from '../../learning/diagnosis/describe-cause.ts';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import { describeCause } from './describe-cause.ts';
+  import { help } from './help.svelte.ts';
   import { messages as english } from '../../locales/en/command-note.ts';
   import { translated } from '../../locales/i18n.svelte.ts';
   import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { explainYamlCause } from '../editor/problem-text.ts';
-  import { shell } from './console.svelte.ts';
-  import ConsoleNote from './ConsoleNote.svelte';
-  import type { ConsoleTerminal } from './terminal.svelte.ts';
+  import { explainYamlCause } from '../../workspace/editor/problem-text.ts';
+  import { shell } from '../../workspace/console/console.svelte.ts';
+  import ConsoleNote from '../../workspace/console/ConsoleNote.svelte';
+  import type { ConsoleTerminal } from '../../workspace/console/terminal.svelte.ts';
 
   let { terminal }: { terminal: ConsoleTerminal } = $props();
 
@@ -93,7 +93,7 @@
 </script>
 
 {#if terminal === shell.active && world.missingFiles.length > 0}
-  {#await import('../downloads/DownloadOffer.svelte') then { default: DownloadOffer }}
+  {#await import('../../workspace/downloads/DownloadOffer.svelte') then { default: DownloadOffer }}
     <DownloadOffer />
   {/await}
 {/if}

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Why the selected object or machine does not work. */
-  import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
-  import DiagnosisNote from '../../learning/diagnosis/DiagnosisNote.svelte';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import AskForDiagnosis from './AskForDiagnosis.svelte';
+  import DiagnosisNote from './DiagnosisNote.svelte';
+  import { help } from './help.svelte.ts';
 
   let { key }: { key: string } = $props();
 

@@ -2,7 +2,7 @@
   /** The way from the visitor to the place where a request failed. */
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import type { RequestStop } from '../../../worker/protocol.ts';
-  import { trafficMessages } from '../traffic/messages.ts';
+  import { trafficMessages } from '../../workspace/traffic/messages.ts';
   import { messages } from './messages.ts';
 
   let { request, stops }: { request: VisitorRequest; stops: readonly RequestStop[] } = $props();

@@ -1,16 +1,16 @@
 <script lang="ts">
   /** A failed request's path and cause. It covers the console, where a command would change the past. */
   import CodeText from '../../ui/CodeText.svelte';
-  import { describeCause } from '../../learning/diagnosis/describe-cause.ts';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
-  import { diagnosisMessages } from '../../learning/diagnosis/messages.ts';
-  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { incidentPhase } from '../../learning/on-call/phase.ts';
+  import { describeCause } from '../diagnosis/describe-cause.ts';
+  import { help } from '../diagnosis/help.svelte.ts';
+  import { diagnosisMessages } from '../diagnosis/messages.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import { incidentPhase } from '../on-call/phase.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { isNarrow } from '../layout/breakpoints.ts';
-  import { panes } from '../layout/panes.svelte.ts';
+  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { panes } from '../../workspace/layout/panes.svelte.ts';
   import { messages } from './messages.ts';
   import RequestStops from './RequestStops.svelte';
   import { shownRequest } from './shown-request.svelte.ts';

@@ -1,8 +1,8 @@
 /** The failed request that the page shows, and the way back from it. */
 import type { VisitorRequest } from '../../../lib/visitors.ts';
 import type { RequestExplanation } from '../../../worker/protocol.ts';
-import { help } from '../../learning/diagnosis/help.svelte.ts';
-import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+import { help } from '../diagnosis/help.svelte.ts';
+import { lesson } from '../lesson/lesson.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 
 /** The page's state before it went to the first request. */

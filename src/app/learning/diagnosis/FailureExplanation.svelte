@@ -2,12 +2,12 @@
   /** The browser's "Why?": the diagnosis of an address, kept up to date while it is shown. */
   import { onDestroy } from 'svelte';
   import type { AddressDiagnosis } from '../../../worker/protocol.ts';
-  import AddressDiagnosisText from '../../learning/diagnosis/AddressDiagnosisText.svelte';
-  import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import AddressDiagnosisText from './AddressDiagnosisText.svelte';
+  import AskForDiagnosis from './AskForDiagnosis.svelte';
+  import { help } from './help.svelte.ts';
   import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { messages } from './messages.ts';
+  import { messages } from '../../workspace/browser/messages.ts';
   import { shownFailure } from './shown-failure.svelte.ts';
 
   let {
