@@ -14,7 +14,7 @@ import {
   wholeUpdateOf,
 } from './view-snapshot.ts';
 
-export { restoreTabState, restoreUnstored, saveTabState } from './tab-state.ts';
+export { restoreTabState, restoreUnstored, saveTabState } from '../workspace/layout/tab-state.ts';
 
 /** This tab's last snapshot. Session storage is written at once, also while the page closes. */
 const SNAPSHOT_KEY = 'kubarium.picture';

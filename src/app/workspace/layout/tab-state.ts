@@ -1,13 +1,13 @@
 /** Keeps over a reload what is not in the session yet: unfinished lines, waiting inputs and the open file. */
-import type { Line } from '../../lib/tab-completion.ts';
-import type { Input, SessionFile } from '../../worker/protocol.ts';
-import { world } from '../state/world.svelte.ts';
-import { shell } from '../workspace/console/console.svelte.ts';
-import { isNarrow } from '../workspace/layout/breakpoints.ts';
-import { panes } from '../workspace/layout/panes.svelte.ts';
-import { read, write } from './session-keeper.ts';
-import { collectSnapshotParts } from './snapshot-parts.ts';
-import { decodeChecked, encodeChecked, historyHash } from './view-snapshot.ts';
+import type { Line } from '../../../lib/tab-completion.ts';
+import type { Input, SessionFile } from '../../../worker/protocol.ts';
+import { world } from '../../state/world.svelte.ts';
+import { shell } from '../console/console.svelte.ts';
+import { isNarrow } from './breakpoints.ts';
+import { panes } from './panes.svelte.ts';
+import { read, write } from '../../session/session-keeper.ts';
+import { collectSnapshotParts } from '../../session/snapshot-parts.ts';
+import { decodeChecked, encodeChecked, historyHash } from '../../session/view-snapshot.ts';
 
 const KEY = 'kubarium.tab-state';
 const FORMAT = '1';
