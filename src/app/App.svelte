@@ -8,7 +8,7 @@
   import { shell } from './workspace/console/console.svelte.ts';
   import KeyHandler from './workspace/layout/KeyHandler.svelte';
   import Notice from './ui/Notice.svelte';
-  import { route } from './learning/lesson/route.svelte.ts';
+  import { route } from './state/navigation.svelte.ts';
   import ConsolePane from './workspace/layout/ConsolePane.svelte';
   import EditorPane from './workspace/layout/EditorPane.svelte';
   import LessonPanel from './page/LessonPanel.svelte';

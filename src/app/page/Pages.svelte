@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Shows a running exam, or else the catalogue. */
-  import { route } from '../learning/lesson/route.svelte.ts';
+  import { route } from '../state/navigation.svelte.ts';
   import Catalogue from '../learning/catalogue/Catalogue.svelte';
 
   let { onclosed }: { onclosed: () => void } = $props();

@@ -2,7 +2,7 @@
   /** Follows the address bar, sets the document's title, and loads the catalogue on demand. */
   import type { LessonModule } from '../../worker/protocol.ts';
   import { fetchLesson } from '../learning/library/fetch-lesson.ts';
-  import { closeCatalogue, followAddress, route } from '../learning/lesson/route.svelte.ts';
+  import { closeCatalogue, followAddress, route } from '../state/navigation.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 

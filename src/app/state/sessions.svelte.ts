@@ -35,7 +35,7 @@ import {
 } from '../session/session-slots.ts';
 import { hasUnstoredSessions } from '../session/store.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
-import { HeldInputs } from './held-inputs.svelte.ts';
+import { HeldInputs } from './sessions/held-inputs.svelte.ts';
 import { continues, hasWork } from '../session/work.ts';
 import { download } from '../ui/download.ts';
 import type { Notice } from '../ui/notice.ts';
@@ -151,7 +151,7 @@ export class Sessions {
   }
 
   async #loadReopening(): Promise<Reopening | undefined> {
-    return (this.#reopening ??= await import('../session/reopening.ts').catch(() => undefined));
+    return (this.#reopening ??= await import('./sessions/reopening.ts').catch(() => undefined));
   }
 
   /** Stores what the next opening of this session shows before its replay. */
@@ -272,7 +272,7 @@ export class Sessions {
     if (differences.length === 0) return;
     for (const each of differences) reported.add(JSON.stringify(each));
     const isKept = this.keeper.keepOriginal();
-    void import('../session/differences.ts').then(({ showDifferences }) =>
+    void import('./sessions/differences.ts').then(({ showDifferences }) =>
       showDifferences(differences, session, isKept),
     );
   }

@@ -1,5 +1,5 @@
 /** Offers a reload when the service worker has installed a newer release. */
-import { route } from '../learning/lesson/route.svelte.ts';
+import { route } from '../state/navigation.svelte.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import type { Notice } from '../ui/notice.ts';

@@ -5,7 +5,7 @@
 import { type ExamFile, lessonIdOfTask, type TaskName } from '../../../worker/for-lessons.ts';
 import { addressOfResult, listResults } from '../sitting/attempts.ts';
 import { shownScores } from '../sitting/result-summary.ts';
-import { closeCatalogue, inTurn } from '../../learning/lesson/route.svelte.ts';
+import { closeCatalogue, inTurn } from '../../state/navigation.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 

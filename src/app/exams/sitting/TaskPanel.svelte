@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Chooses the panel of a task that is open as a lesson. A running exam's task leads to that exam. */
   import { drillSet, parseTaskName } from '../../../worker/for-lessons.ts';
-  import { route } from '../../learning/lesson/route.svelte.ts';
+  import { route } from '../../state/navigation.svelte.ts';
   import { lessonInAddress } from '../../session/address.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { isGuest } from '../../state/page-mode.ts';

@@ -5,7 +5,7 @@
 import { lessonWorldAt, type Task } from '../../../worker/for-lessons.ts';
 import type { Breakpoint, Pace, SessionFile } from '../../../worker/protocol.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
-import { inTurn } from '../../learning/lesson/route.svelte.ts';
+import { inTurn } from '../../state/navigation.svelte.ts';
 import { waitUntil } from '../../learning/lesson/perform.ts';
 import { removeDrafts } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';

@@ -4,7 +4,7 @@
   import DueReview from '../daily/DueReview.svelte';
   import OnCall from '../on-call/OnCall.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { goToLesson } from '../lesson/route.svelte.ts';
+  import { goToLesson } from '../../state/navigation.svelte.ts';
   import { isServed } from '../../state/page-mode.ts';
   import { addressOfHandout } from '../../session/address.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';

@@ -4,7 +4,7 @@
   import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
-  import { closeCatalogue, route } from '../lesson/route.svelte.ts';
+  import { closeCatalogue, route } from '../../state/navigation.svelte.ts';
   import { isEmbedded } from '../../state/page-mode.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The page `#cheat-sheet`: the recaps of the lessons that the learner has finished. */
   import { onMount, tick } from 'svelte';
-  import { showCatalogue } from '../lesson/route.svelte.ts';
+  import { showCatalogue } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { assembleSheet } from './cheat-sheet.ts';
   import Continue from './Continue.svelte';

@@ -13,7 +13,7 @@
 <script lang="ts">
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
-  import { route } from '../lesson/route.svelte.ts';
+  import { route } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Browse from './Browse.svelte';
   import Contents from './Contents.svelte';

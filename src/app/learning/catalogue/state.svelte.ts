@@ -3,7 +3,7 @@ import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { Difficulty, Topic } from '../../../worker/protocol.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
-import { goToLesson } from '../lesson/route.svelte.ts';
+import { goToLesson } from '../../state/navigation.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
 import { isServed } from '../../state/page-mode.ts';
 import { addressOfLesson } from '../../session/address.ts';

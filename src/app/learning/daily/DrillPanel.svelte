@@ -14,7 +14,7 @@
   import PastBanner from '../lesson/PastBanner.svelte';
   import { reveal } from '../lesson/reveal.ts';
   import ScrollingText from '../lesson/ScrollingText.svelte';
-  import { showCatalogue } from '../lesson/route.svelte.ts';
+  import { showCatalogue } from '../../state/navigation.svelte.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { courses } from '../library/lessons.ts';

@@ -1,6 +1,6 @@
 /** Starts a round of drills, records how each ends, and opens the next. */
 import { type DrillEntry, drillSet, lessonIdOfTask } from '../../../worker/for-lessons.ts';
-import { goToLesson, showCatalogue } from '../lesson/route.svelte.ts';
+import { goToLesson, showCatalogue } from '../../state/navigation.svelte.ts';
 import { addressOfLesson } from '../../session/address.ts';
 import { removeDrafts } from '../../session/drafts.ts';
 import { LESSON_KEY_PREFIX } from '../../session/session-keys.ts';

@@ -5,7 +5,7 @@ import { readAttempt } from '../../exams/sitting/running.ts';
 import { isAudience } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { route } from '../lesson/route.svelte.ts';
+import { route } from '../../state/navigation.svelte.ts';
 import { type HelpLevel, helpLevelIn } from './help-level.ts';
 import { rootCauses } from './root-causes.svelte.ts';
 

@@ -6,7 +6,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import PanelNarration from '../../workspace/narration/PanelNarration.svelte';
-  import { showCatalogue } from '../lesson/route.svelte.ts';
+  import { showCatalogue } from '../../state/navigation.svelte.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
   import { help } from '../diagnosis/help.svelte.ts';

@@ -9,7 +9,7 @@
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { goToLesson } from './route.svelte.ts';
+  import { goToLesson } from '../../state/navigation.svelte.ts';
   import { restartLesson } from '../progress/resets.ts';
   import ScrollingText from './ScrollingText.svelte';
   import { messages } from './messages.ts';

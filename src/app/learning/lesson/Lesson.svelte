@@ -18,7 +18,7 @@
   import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
   import { prepareLesson } from '../library/prepare-lesson.ts';
-  import { showCatalogue } from './route.svelte.ts';
+  import { showCatalogue } from '../../state/navigation.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
   import Demonstration from './Demonstration.svelte';
   import SessionBanner from '../progress/SessionBanner.svelte';

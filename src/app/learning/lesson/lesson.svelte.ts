@@ -15,7 +15,7 @@ import { isOutdated, plainText, withEarlierValues } from '../../../worker/for-le
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
-import { showCatalogue } from './route.svelte.ts';
+import { showCatalogue } from '../../state/navigation.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
 import { minorOfWorld, releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
 

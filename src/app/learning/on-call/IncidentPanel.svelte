@@ -14,7 +14,7 @@
   import { messages as lessonMessages } from '../lesson/messages.ts';
   import PanelPlace from '../lesson/PanelPlace.svelte';
   import PastBanner from '../lesson/PastBanner.svelte';
-  import { showCatalogue } from '../lesson/route.svelte.ts';
+  import { showCatalogue } from '../../state/navigation.svelte.ts';
   import ScrollingText from '../lesson/ScrollingText.svelte';
   import HandInButton from '../progress/HandInButton.svelte';
   import { resetStep } from '../progress/resets.ts';

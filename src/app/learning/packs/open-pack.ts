@@ -1,5 +1,5 @@
 /** Opens a lesson pack that was dropped on the page, or that the address names. */
-import { goToLesson } from '../lesson/route.svelte.ts';
+import { goToLesson } from '../../state/navigation.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { showInAddress } from '../../session/address.ts';
 import { hasLesson } from '../library/lessons.ts';

@@ -2,7 +2,7 @@
   /** The end of the assignment dialog: the check, its result, and the ways to share. */
   import { copyText } from '../../ui/clipboard.ts';
   import type { AssignmentProblem } from '../../../worker/for-lessons.ts';
-  import { goToLesson } from '../../learning/lesson/route.svelte.ts';
+  import { goToLesson } from '../../state/navigation.svelte.ts';
   import { library } from '../../learning/packs/library.svelte.ts';
   import { linkToPack, maxLinkLength } from '../../learning/packs/pack-link.ts';
   import { fragmentOf } from '../../session/address.ts';

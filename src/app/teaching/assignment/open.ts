@@ -3,7 +3,7 @@ import { mount, unmount } from 'svelte';
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { copyIncidentLink } from '../../learning/on-call/actions.ts';
 import { messages as onCall } from '../../learning/on-call/messages.ts';
-import { followAddress } from '../../learning/lesson/route.svelte.ts';
+import { followAddress } from '../../state/navigation.svelte.ts';
 import { setFragment } from '../../session/address.ts';
 import { world } from '../../state/world.svelte.ts';
 import AssignmentDialog from './AssignmentDialog.svelte';

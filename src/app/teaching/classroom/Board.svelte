@@ -7,7 +7,7 @@
     followAddress,
     route,
     showCatalogue,
-  } from '../../learning/lesson/route.svelte.ts';
+  } from '../../state/navigation.svelte.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
   import LearnerRow from './LearnerRow.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';

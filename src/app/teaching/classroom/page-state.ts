@@ -4,7 +4,7 @@ import { parseTaskName, relaxedConditions } from '../../../worker/for-lessons.ts
 import { examEntries } from '../../learning/practice/library.ts';
 import { msLeft } from '../../exams/sitting/clock.ts';
 import { addressOfAttempt, currentClock, readAttempt } from '../../exams/sitting/running.ts';
-import { route } from '../../learning/lesson/route.svelte.ts';
+import { route } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { readReportState } from './report-state.ts';
 import { track, type Tracking } from './tracking.ts';

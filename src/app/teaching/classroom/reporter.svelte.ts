@@ -1,7 +1,7 @@
 /** Watches a member's page, and sends their progress and their work until the server has them. */
 import { classTimes } from '../../../lib/classroom.ts';
 import { watchResults } from '../../exams/sitting/attempts.ts';
-import { route } from '../../learning/lesson/route.svelte.ts';
+import { route } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { attendance } from './attendance.svelte.ts';
 import { sendDeletions } from './deletions.ts';

@@ -9,7 +9,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { examListeners, type ExamResult } from '../../exams/review/exam-result.ts';
   import { fetchLesson, missingLesson } from '../../learning/library/fetch-lesson.ts';
-  import { closeCatalogue } from '../../learning/lesson/route.svelte.ts';
+  import { closeCatalogue } from '../../state/navigation.svelte.ts';
   import { addressOfLesson } from '../../session/address.ts';
   import { isRefusal, lessonOf, parseSession } from '../../session/check.ts';
   import {

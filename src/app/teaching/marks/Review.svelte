@@ -2,7 +2,7 @@
   /** A learner's session, in a frame of its own that stores nothing. The teacher's session stays as it is. */
   import { onMount } from 'svelte';
   import { sanitize } from '../../../worker/for-lessons.ts';
-  import { closeCatalogue } from '../../learning/lesson/route.svelte.ts';
+  import { closeCatalogue } from '../../state/navigation.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { openSessionText, readFileText } from '../../session/files.ts';
   import { isClassroom, isEmbedded, isGuest, isServed } from '../../state/page-mode.ts';

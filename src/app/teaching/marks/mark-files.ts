@@ -1,6 +1,6 @@
 /** Sends dropped or chosen files to the marks page, if they are a class's results. */
 import type { Source } from '../../workspace/home-files/read-sources.ts';
-import { route, showCatalogue } from '../../learning/lesson/route.svelte.ts';
+import { route, showCatalogue } from '../../state/navigation.svelte.ts';
 import { areHandedIn, listFiles } from './class-files.ts';
 
 /** Returns false if the files are not for marking. While the marks page is open, all files are. */

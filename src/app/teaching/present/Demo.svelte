@@ -10,7 +10,7 @@
   import Cue from '../../learning/lesson/Cue.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import NextButton from '../../learning/lesson/NextButton.svelte';
-  import { showCatalogue } from '../../learning/lesson/route.svelte.ts';
+  import { showCatalogue } from '../../state/navigation.svelte.ts';
   import RichText from '../../learning/lesson/RichText.svelte';
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import StepProgress from '../../learning/lesson/StepProgress.svelte';

@@ -1,5 +1,5 @@
 /** The inputs that wait, in order, while a session opens. They never go to another session. */
-import type { Input } from '../../worker/protocol.ts';
+import type { Input } from '../../../worker/protocol.ts';
 
 type LineInput = Extract<Input, { type: 'line' }>;
 

@@ -1,14 +1,14 @@
 /** Describes how a session saved by an earlier version differs now. */
-import { describeDifference } from '../../lib/session-difference.ts';
-import type { SessionDifference, SessionFile } from '../../worker/protocol.ts';
-import { download } from '../ui/download.ts';
-import { i18n, translated } from '../locales/i18n.svelte.ts';
-import { world } from '../state/world.svelte.ts';
-import { messages as english } from '../locales/en/session-differences.ts';
+import { describeDifference } from '../../../lib/session-difference.ts';
+import type { SessionDifference, SessionFile } from '../../../worker/protocol.ts';
+import { download } from '../../ui/download.ts';
+import { i18n, translated } from '../../locales/i18n.svelte.ts';
+import { world } from '../world.svelte.ts';
+import { messages as english } from '../../locales/en/session-differences.ts';
 
 const differenceMessages = translated(
   english,
-  import.meta.glob('../locales/*/session-differences.ts', { eager: true }),
+  import.meta.glob('../../locales/*/session-differences.ts', { eager: true }),
 );
 
 /** The notice scrolls, but nobody reads more differences than these. */

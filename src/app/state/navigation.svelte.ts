@@ -1,5 +1,5 @@
 /** Keeps the page in step with its address: links, Back and Forward open lessons and the catalogue. */
-import { isGuest } from '../../state/page-mode.ts';
+import { isGuest } from './page-mode.ts';
 import {
   type CataloguePage,
   cataloguePageInAddress,
@@ -11,9 +11,9 @@ import {
   loadIncidentAddresses,
   setFragment,
   showInAddress,
-} from '../../session/address.ts';
-import { world } from '../../state/world.svelte.ts';
-import { fetchLesson } from '../library/fetch-lesson.ts';
+} from '../session/address.ts';
+import { world } from './world.svelte.ts';
+import { fetchLesson } from '../learning/library/fetch-lesson.ts';
 
 let page = $state(cataloguePageInAddress());
 let queue = Promise.resolve();

@@ -1,10 +1,10 @@
 /** Stores what a reopened session shows before its replay has finished, and finds it again. */
-import type { SessionFile } from '../../worker/protocol.ts';
-import { world } from '../state/world.svelte.ts';
-import { positionOf } from './playback-position.ts';
-import { read, type ResumedSession, write } from './session-keeper.ts';
-import { collectSnapshotParts } from './snapshot-parts.ts';
-import { loadSnapshot, storeSnapshot } from './snapshot-store.ts';
+import type { SessionFile } from '../../../worker/protocol.ts';
+import { world } from '../world.svelte.ts';
+import { positionOf } from '../../session/playback-position.ts';
+import { read, type ResumedSession, write } from '../../session/session-keeper.ts';
+import { collectSnapshotParts } from '../../session/snapshot-parts.ts';
+import { loadSnapshot, storeSnapshot } from '../../session/snapshot-store.ts';
 import {
   decodeChecked,
   encodeChecked,
@@ -12,9 +12,13 @@ import {
   sessionAtSnapshot,
   type ViewSnapshot,
   wholeUpdateOf,
-} from './view-snapshot.ts';
+} from '../../session/view-snapshot.ts';
 
-export { restoreTabState, restoreUnstored, saveTabState } from '../workspace/layout/tab-state.ts';
+export {
+  restoreTabState,
+  restoreUnstored,
+  saveTabState,
+} from '../../workspace/layout/tab-state.ts';
 
 /** This tab's last snapshot. Session storage is written at once, also while the page closes. */
 const SNAPSHOT_KEY = 'kubarium.picture';
@@ -45,7 +49,7 @@ export async function findSnapshot(
     const found = snapshot && sessionAtSnapshot(snapshot, query);
     if (!snapshot || !found) continue;
     // This build has been here before, so its fonts are cached. Loading them later would move the text.
-    void import('../ui/fonts.css');
+    void import('../../ui/fonts.css');
     return { session: found, snapshot };
   }
   return undefined;
