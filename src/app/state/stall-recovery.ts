@@ -2,7 +2,7 @@
 import type { SessionKeeper } from '../session/session-keeper.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
-import type { Watchdog } from './watchdog.ts';
+import type { Watchdog } from './connection/watchdog.ts';
 
 /** The part of the page's state that a recovery changes. */
 interface PageState {

@@ -23,7 +23,7 @@ import type {
 import { errorDetails } from '../../lib/error-details.ts';
 import { maxTerminals } from '../../lib/terminal-name.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
-import { connect } from './director.ts';
+import { connect } from './connection/director.ts';
 import { download } from '../ui/download.ts';
 import { IDLE_PLAYBACK } from './idle.ts';
 import type { Notice } from '../ui/notice.ts';

@@ -2,7 +2,7 @@
 import { addressOfResult, getResult, keyOfResult, saveResult } from '../sitting/attempts.ts';
 import { examEntries } from '../../learning/practice/library.ts';
 import { isEmbedded, isReview } from '../../state/page-mode.ts';
-import { runTask } from '../../state/run-task.ts';
+import { runTask } from '../../state/connection/run-task.ts';
 import { world } from '../../state/world.svelte.ts';
 import { refusalText } from '../../session/refusals.ts';
 import { reviewMessages } from './messages.ts';

@@ -4,7 +4,7 @@
  */
 import { type Remote, wrap } from 'comlink';
 import { type Marker, maxReplaySeconds } from '../../../worker/for-lessons.ts';
-import { newWorker } from '../../state/new-worker.ts';
+import { newWorker } from '../../state/connection/new-worker.ts';
 
 export class TimeLimitError extends Error {}
 

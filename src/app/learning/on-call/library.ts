@@ -2,7 +2,7 @@
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import type { Incident } from '../../../worker/for-lessons.ts';
 import { loadIncidentAddresses } from '../../session/address.ts';
-import { runTask } from '../../state/run-task.ts';
+import { runTask } from '../../state/connection/run-task.ts';
 
 const PARSE_LIMIT_MS = 120_000;
 

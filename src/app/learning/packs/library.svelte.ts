@@ -1,6 +1,6 @@
 /** The lessons from packs: those stored in this browser, and those published beside the page. */
 import type { PackContents, PackedLesson } from '../../../worker/for-lessons.ts';
-import { runTask } from '../../state/run-task.ts';
+import { runTask } from '../../state/connection/run-task.ts';
 import { packMessages } from './messages.ts';
 import { downloadPublished, packInAddress } from './published.ts';
 import { deletePack, loadPacks, savePack, watchPacks } from './store.ts';

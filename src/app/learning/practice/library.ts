@@ -10,7 +10,7 @@ import {
   type Task,
   type TaskName,
 } from '../../../worker/for-lessons.ts';
-import { runTask } from '../../state/run-task.ts';
+import { runTask } from '../../state/connection/run-task.ts';
 import { cachedExam } from './cached-exam.ts';
 
 const PARSE_LIMIT_MS = 120_000;

@@ -12,7 +12,7 @@ import {
   saveCount,
   type StoredSession,
 } from '../../session/store.ts';
-import { runTask } from '../../state/run-task.ts';
+import { runTask } from '../../state/connection/run-task.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
 
 export interface BestResult {

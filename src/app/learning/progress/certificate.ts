@@ -14,7 +14,7 @@ import {
   stepsOfEdition,
 } from '../../../worker/for-lessons.ts';
 import type { Lesson, SessionFile } from '../../../worker/protocol.ts';
-import { runTask } from '../../state/run-task.ts';
+import { runTask } from '../../state/connection/run-task.ts';
 import { noteMessages } from '../marking/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';

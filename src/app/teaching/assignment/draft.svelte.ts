@@ -1,7 +1,7 @@
 /** The assignment that the teacher is writing. What they type is kept in the browser. */
 import type { ProposedGoal, RecordedAction, Verdict } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
-import { runTask } from '../../state/run-task.ts';
+import { runTask } from '../../state/connection/run-task.ts';
 import { world } from '../../state/world.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { changedFields } from '../../storage/stored-value.ts';

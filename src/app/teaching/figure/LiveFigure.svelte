@@ -2,7 +2,7 @@
   /** A figure: the picture, the author's buttons, and a line with the last result and the controls. */
   import { onMount, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { workerDownload } from '../../state/worker-download.svelte.ts';
+  import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { ButtonError } from './button-error.ts';

@@ -5,7 +5,7 @@
    */
   import type { ReplayProgress } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { workerDownload } from '../../state/worker-download.svelte.ts';
+  import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   /** Real ms before anything is shown, and between two polls of the progress. */

@@ -1,5 +1,5 @@
 /** The only place that names the worker's script: the bundler builds it again for each module that does. */
-import workerUrl from '../../worker/director.worker.ts?worker&url';
+import workerUrl from '../../../worker/director.worker.ts?worker&url';
 
 export { workerUrl };
 

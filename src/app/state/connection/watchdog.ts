@@ -2,7 +2,7 @@
  * Notices when the simulation's worker stops answering, and replaces it with one that has the
  * session up to just before the input that it got stuck on.
  */
-import type { Director, Input, OpenRequest, SessionFile } from '../../worker/protocol.ts';
+import type { Director, Input, OpenRequest, SessionFile } from '../../../worker/protocol.ts';
 
 /** A running worker. */
 export interface WorkerHandle {

@@ -5,9 +5,9 @@ import {
   type Director,
   type UpdateListener,
   remoteDirector,
-} from '../../worker/protocol.ts';
+} from '../../../worker/protocol.ts';
 import { newWorker } from './new-worker.ts';
-import { isFigure, isServed } from './page-mode.ts';
+import { isFigure, isServed } from '../page-mode.ts';
 import type { ConnectionListener } from './served.ts';
 import { Watchdog, type WorkerHandle } from './watchdog.ts';
 import { workerDownload } from './worker-download.svelte.ts';
@@ -56,7 +56,7 @@ export async function connect(
   if (import.meta.env.DEV) {
     const name = new URLSearchParams(location.search).get('fixture');
     if (name !== null) {
-      const { fixtureDirector } = await import('../../scene/fixtures/director.ts');
+      const { fixtureDirector } = await import('../../../scene/fixtures/director.ts');
       return fixtureDirector(name);
     }
   }

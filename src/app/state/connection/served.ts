@@ -5,8 +5,8 @@ import {
   type PageMessage,
   type ServedMessage,
   remoteDirector,
-} from '../../worker/protocol.ts';
-import { i18n } from '../locales/i18n.svelte.ts';
+} from '../../../worker/protocol.ts';
+import { i18n } from '../../locales/i18n.svelte.ts';
 
 /** Called with false when the connection is lost, and with true when it is restored. */
 export type ConnectionListener = (isConnected: boolean) => void;

@@ -1,6 +1,6 @@
 /** Runs a task in a new worker, so that no input can freeze the page or its cluster. */
 import { wrap } from 'comlink';
-import type { Marker, Tasks as FileTasks } from '../../worker/for-lessons.ts';
+import type { Marker, Tasks as FileTasks } from '../../../worker/for-lessons.ts';
 import { newWorker } from './new-worker.ts';
 
 type Tasks = FileTasks & Marker;

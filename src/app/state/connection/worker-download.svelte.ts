@@ -3,7 +3,7 @@
  * reports no progress.
  */
 import { workerUrl } from './new-worker.ts';
-import { workerBytes } from './opening.ts';
+import { workerBytes } from '../opening.ts';
 
 /** A download that receives nothing for this long has failed. */
 const SILENCE_MS = 30_000;
