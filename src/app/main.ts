@@ -19,8 +19,9 @@ import { settings } from './state/settings.svelte.ts';
 import { setLanguage } from './locales/i18n.svelte.ts';
 import { watchProblems } from './storage/problems.ts';
 import { world } from './state/world.svelte.ts';
+import { showNotice } from './ui/notices.svelte.ts';
 
-addEventListener('vite:preloadError', () => (world.notice = missingFileNotice()));
+addEventListener('vite:preloadError', () => showNotice(missingFileNotice()));
 watchPageErrors(world);
 
 // Browser tests wait for commands and advance simulated time through this (tests/e2e/clock.ts).

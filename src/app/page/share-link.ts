@@ -4,6 +4,7 @@ import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import { toFragment } from '../session/share.ts';
+import { showNotice, notify } from '../ui/notices.svelte.ts';
 
 /** Discord's message limit. Older Microsoft programs allow hardly more in a link. */
 const LONG = 2_000;
@@ -15,20 +16,20 @@ export async function share(): Promise<void> {
   const session = await world.director?.export();
   const fragment = session === undefined ? undefined : toFragment(session);
   if (fragment === undefined) {
-    return world.notify(i18n.current.shareTooLong, 'bad', world.exportAction);
+    return notify(i18n.current.shareTooLong, 'bad', world.exportAction);
   }
   const link = location.origin + location.pathname + fragment;
   const offer = { text: i18n.current.makeFigure, run: () => void makeFigure() };
-  const notify = (text: string, action?: Notice['action']): void => {
-    world.notice = { text, kind: 'good', offer, ...(action && { action }) };
+  const report = (text: string, action?: Notice['action']): void => {
+    showNotice({ text, kind: 'good', offer, ...(action && { action }) });
   };
   if (await copyText(link)) {
     const { shareCopied, shareFromHere, shareLong } = i18n.current;
-    if (link.length > LONG) return notify(shareLong, world.exportAction);
-    notify(session?.at === undefined ? shareCopied : shareFromHere);
+    if (link.length > LONG) return report(shareLong, world.exportAction);
+    report(session?.at === undefined ? shareCopied : shareFromHere);
   } else {
     // Put the link in the address bar to be copied by hand. The next input removes it.
     history.replaceState(null, '', location.search + fragment);
-    notify(i18n.current.shareInAddress);
+    report(i18n.current.shareInAddress);
   }
 }

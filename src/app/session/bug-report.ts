@@ -2,12 +2,11 @@
 import { errorDetails } from '../../lib/error-details.ts';
 import type { Director, SessionFile } from '../../worker/protocol.ts';
 import { download } from '../ui/download.ts';
-import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
+import { currentNotice, showNotice } from '../ui/notices.svelte.ts';
 
 /** The part of the page's state that a bug report needs. */
 interface PageState {
-  notice: Notice | undefined;
   readonly director: Director | undefined;
 }
 
@@ -27,14 +26,14 @@ export function offerBugReport(page: PageState, details: string): void {
   const session = page.director?.export(true).catch(() => undefined);
   const run = async (): Promise<void> => saveBugReport(details, await session);
   const text = i18n.current.internalError(details.slice(0, 200).split('\n')[0] ?? '');
-  page.notice = { text, kind: 'bad', action: { text: i18n.current.saveBugReport, run } };
+  showNotice({ text, kind: 'bad', action: { text: i18n.current.saveBugReport, run } });
 }
 
 /** Offers a bug report for each error that the page's own scripts do not catch. */
 export function watchPageErrors(page: PageState): void {
   const onError = (error: unknown): void => {
     // A lost connection or a missing file has its own notice. Monaco cancels work by throwing.
-    if (page.notice?.kind === 'bad' || !(error instanceof Error) || error.name === 'Canceled')
+    if (currentNotice()?.kind === 'bad' || !(error instanceof Error) || error.name === 'Canceled')
       return;
     // Browser extensions have another origin.
     if (error.stack?.includes(location.origin)) offerBugReport(page, errorDetails(error));

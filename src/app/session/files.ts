@@ -1,5 +1,6 @@
 /** Reads files that the user imports or drops on the page. */
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
+import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
 import { checkSession, isRefusal } from './check.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from './refusals.ts';
@@ -76,14 +77,15 @@ export async function openSessionText(text: string, file: string): Promise<void>
       ? checkSession(found.value)
       : { error: 'damaged' as const, detail: found.problem, place: found };
   if (!isRefusal(session)) return openSession(session);
-  world.notify(refusalText(session, 'file'), 'bad');
+  notify(refusalText(session, 'file'), 'bad');
 }
 
 async function openSession(session: SessionFile): Promise<void> {
-  world.notice = undefined;
+  closeNotice();
   if (!(await world.sessions.openSession(session))) return;
   // A notice about differences from the saved session takes priority.
-  world.notice ??= { text: i18n.current.sessionImported, kind: 'good' };
+  if (currentNotice() === undefined)
+    showNotice({ text: i18n.current.sessionImported, kind: 'good' });
   if ('result' in session)
     await (await import('../learning/progress/certificate.ts')).verifyCertificate(session);
 }
@@ -93,15 +95,12 @@ async function openSession(session: SessionFile): Promise<void> {
  */
 export async function readFileText(file: File, maxBytes = FILE_MAX): Promise<string | undefined> {
   if (file.size > maxBytes) {
-    world.notify(
-      i18n.current.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`),
-      'bad',
-    );
+    notify(i18n.current.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`), 'bad');
     return undefined;
   }
   const { decodeTextFile: savedText } = await import('../../worker/saved.ts');
   const text = savedText(new Uint8Array(await file.arrayBuffer()));
   if (typeof text === 'string') return text;
-  world.notify(i18n.current.fileNoUnicode(text.line), 'bad');
+  notify(i18n.current.fileNoUnicode(text.line), 'bad');
   return undefined;
 }

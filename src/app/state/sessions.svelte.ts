@@ -35,10 +35,10 @@ import {
 } from '../session/session-slots.ts';
 import { hasUnstoredSessions } from '../session/store.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
+import { showNotice } from '../ui/notices.svelte.ts';
 import { HeldInputs } from './sessions/held-inputs.svelte.ts';
 import { continues, hasWork } from '../session/work.ts';
 import { download } from '../ui/download.ts';
-import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
 import { demoOpening, opening } from './opening.ts';
@@ -51,7 +51,6 @@ import { settings } from './settings.svelte.ts';
 /** The page in which sessions are shown. */
 interface SessionHost {
   readonly director: () => Director | undefined;
-  readonly showNotice: (notice: Notice) => void;
   /** Shows a recorded update until the director sends its first. */
   readonly showPicture: (picture: UpdateMessage & Partial<ViewSnapshot>) => void;
   readonly restorePlayback: (position: PlaybackPosition) => void;
@@ -222,7 +221,7 @@ export class Sessions {
     const { hash } = location;
     const start = (await import('../learning/starting-points/address.ts')).parseStart(hash);
     if (typeof start === 'string') return this.openFresh(DEFAULT_WORLD, start, last);
-    this.#host.showNotice(start);
+    showNotice(start);
     return false;
   }
 
@@ -250,7 +249,7 @@ export class Sessions {
   #reportUnopened(saved: unknown, refusal: SessionProblem): void {
     const run = (): void => download('kubarium-damaged.json', JSON.stringify(saved));
     const text = refusal.error === 'cancelled' ? i18n.current.cancelled : i18n.current.saveDamaged;
-    this.#host.showNotice({ text, kind: 'bad', action: { text: i18n.current.download, run } });
+    showNotice({ text, kind: 'bad', action: { text: i18n.current.download, run } });
   }
 
   /** Opens a session with its lesson. */
@@ -289,8 +288,7 @@ export class Sessions {
       this.#host.showPicture(opening);
     }
     const refusal = await this.#open({ world: name });
-    if (refusal !== undefined)
-      this.#host.showNotice({ text: refusalText(refusal, 'file'), kind: 'bad' });
+    if (refusal !== undefined) showNotice({ text: refusalText(refusal, 'file'), kind: 'bad' });
     return refusal === undefined;
   }
 
@@ -315,7 +313,7 @@ export class Sessions {
   ): Promise<boolean> {
     const found = await fetchLesson(id);
     if (found === undefined) {
-      await reportMissingLesson(id, this.#host.showNotice);
+      await reportMissingLesson(id);
       return false;
     }
     const { lesson } = found;
@@ -411,7 +409,7 @@ export class Sessions {
     const linked = fromFragment(location.hash);
     const refusal = isRefusal(linked) ? linked : await this.#import(linked);
     if (refusal === undefined) this.#host.play();
-    else this.#host.showNotice({ text: refusalText(refusal, 'link'), kind: 'bad' });
+    else showNotice({ text: refusalText(refusal, 'link'), kind: 'bad' });
     return refusal === undefined;
   }
 
@@ -500,7 +498,7 @@ export class Sessions {
         text: i18n.current.reopenPrevious,
         run: () => void this.openStored(previous.key),
       };
-      this.#host.showNotice({
+      showNotice({
         text: i18n.current.sessionBegun,
         kind: 'good',
         action,
@@ -514,7 +512,7 @@ export class Sessions {
     await this.#saver.saveNow();
     const refusal = await open();
     if (refusal === undefined) this.#host.onSwitched();
-    else this.#host.showNotice({ text: refusalText(refusal, 'file'), kind: 'bad' });
+    else showNotice({ text: refusalText(refusal, 'file'), kind: 'bad' });
     return refusal === undefined;
   }
 

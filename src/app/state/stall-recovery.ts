@@ -2,11 +2,11 @@
 import type { SessionKeeper } from '../session/session-keeper.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
+import { currentNotice, showNotice, closeNotice } from '../ui/notices.svelte.ts';
 import type { Watchdog } from './connection/watchdog.ts';
 
 /** The part of the page's state that a recovery changes. */
 interface PageState {
-  notice: Notice | undefined;
   isOpening: boolean;
 }
 
@@ -57,7 +57,7 @@ export class StallRecovery {
 
   #onChange(watchdog: Watchdog): void {
     if (!watchdog.isStalled) {
-      if (this.#page.notice === this.#notice) this.#page.notice = undefined;
+      if (currentNotice() === this.#notice) closeNotice();
       if (!watchdog.isOpening) this.#saveSoon();
       return;
     }
@@ -66,7 +66,7 @@ export class StallRecovery {
     // A new session has nothing to undo while it starts.
     if (session === undefined) return;
     const action = { text: i18n.current.stopStalled, run: () => void this.#restart(watchdog) };
-    this.#page.notice = this.#notice = { text: i18n.current.stalled, kind: 'bad', action };
+    showNotice((this.#notice = { text: i18n.current.stalled, kind: 'bad', action }));
     // A reload must not run into the same freeze.
     if (!watchdog.isOpening) this.#keeper.save({ session }).catch(() => undefined);
   }
@@ -76,11 +76,11 @@ export class StallRecovery {
     this.#isInterrupting = false;
     // Later inputs of a stored session are dropped too, so keep the stored one as it is.
     if (watchdog.isOpening) this.#keeper.fork();
-    page.notice = undefined;
+    closeNotice();
     page.isOpening = true;
     this.onRestart();
     await watchdog.restart();
-    page.notice = { text: i18n.current.restarted, kind: 'good', closesOnInput: true };
+    showNotice({ text: i18n.current.restarted, kind: 'good', closesOnInput: true });
     this.#saveSoon();
   }
 }

@@ -23,6 +23,7 @@ import type {
 import { errorDetails } from '../../lib/error-details.ts';
 import { maxTerminals } from '../../lib/terminal-name.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
+import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
 import { connect } from './connection/director.ts';
 import { download } from '../ui/download.ts';
 import { IDLE_PLAYBACK } from './idle.ts';
@@ -70,7 +71,6 @@ class World {
   crash = $state.raw<CrashReport | undefined>();
   /** The number of inputs that the last crash recovery kept. */
   recovered: number | undefined;
-  notice = $state.raw<Notice | undefined>();
   #openFiles = $state.raw<readonly OpenFile[]>([]);
   /** Files that programs have opened in the editor and are waiting for. */
   readonly openFiles = $derived.by(this.holdWhileScrubbing(() => this.#openFiles));
@@ -93,7 +93,7 @@ class World {
 
   readonly sessions: Sessions = new Sessions({
     director: () => this.director,
-    showNotice: (notice) => (this.notice = notice),
+
     showPicture: ({ update, playback, furthestTraffic }) => {
       this.#onUpdate(update, playback, true);
       if (furthestTraffic) this.furthestTraffic = furthestTraffic;
@@ -192,9 +192,7 @@ class World {
   /** Connects, unless given a director, and opens the session from the address or the store. */
   async start(director?: Director): Promise<void> {
     const onConnection = (isUp: boolean) =>
-      isUp
-        ? this.notify(i18n.current.servedBack, 'good')
-        : this.notify(i18n.current.servedLost, 'bad');
+      isUp ? notify(i18n.current.servedBack, 'good') : notify(i18n.current.servedLost, 'bad');
     this.director = director ?? (await connect(onConnection, this.stall.attach));
     // The director handles calls in order, so there is no need to wait for this one.
     const subscribed = this.director.subscribe(
@@ -224,7 +222,7 @@ class World {
       resume: () => {
         this.#isAutoPaused = false;
         this.play();
-        if (!this.sessions.isDemo) this.notify(i18n.current.unwatched, 'good');
+        if (!this.sessions.isDemo) notify(i18n.current.unwatched, 'good');
       },
     });
   }
@@ -233,7 +231,7 @@ class World {
   #report(request: Promise<unknown> | undefined): void {
     request?.catch((problem: unknown) => {
       if (!isServed()) return offerBugReport(this, errorDetails(problem));
-      this.notify(problem instanceof Error ? problem.message : String(problem), 'bad');
+      notify(problem instanceof Error ? problem.message : String(problem), 'bad');
     });
   }
 
@@ -350,7 +348,7 @@ class World {
 
   /** Sends an input to the world. The session is saved within a second. */
   async act(input: Input): Promise<void> {
-    if (this.notice?.closesOnInput === true) this.notice = undefined;
+    if (currentNotice()?.closesOnInput === true) closeNotice();
     if (this.sessions.held.isHolding) return this.sessions.held.add(input);
     await this.opened;
     this.sessions.keepDemo(input);
@@ -424,7 +422,7 @@ class World {
     };
     const action = { text: i18n.current.redo, run: () => void redo() };
     const text = i18n.current.undone(undone.what);
-    this.notice = { text, kind: 'good', action, closesOnInput: true };
+    showNotice({ text, kind: 'good', action, closesOnInput: true });
   };
 
   switchBranch = async (id: string, at?: number): Promise<void> => {
@@ -440,10 +438,6 @@ class World {
   toggleExpanded(what: string): void {
     const next = new Set(this.expanded);
     this.expanded = next.delete(what) ? next : next.add(what);
-  }
-
-  notify(text: string, kind: Notice['kind'], action?: Notice['action']): void {
-    this.notice = { text, kind, ...(action === undefined ? {} : { action }) };
   }
 
   /** Recovers from a crash, without the inputs that led to it. */

@@ -3,12 +3,13 @@
   import { shell } from '../workspace/console/console.svelte.ts';
   import Icon from './Icon.svelte';
   import { i18n } from '../locales/i18n.svelte.ts';
-  import { world } from '../state/world.svelte.ts';
+  import { currentNotice, closeNotice } from './notices.svelte.ts';
 
   let { onopen }: { onopen: (text: string) => void } = $props();
 
+  const notice = $derived(currentNotice());
+
   $effect(() => {
-    const { notice } = world;
     // A notice with an action stays until the user responds.
     if (notice === undefined || notice.action !== undefined || shell.refusedPaste !== undefined)
       return;
@@ -17,7 +18,7 @@
   });
 
   function close(): void {
-    world.notice = undefined;
+    closeNotice();
     shell.refusedPaste = undefined;
   }
 
@@ -29,13 +30,13 @@
 </script>
 
 <div class="place" aria-live="polite">
-  {#if world.notice}
-    <div class="notice" data-kind={world.notice.kind}>
-      <span>{world.notice.text}</span>
+  {#if notice}
+    <div class="notice" data-kind={notice.kind}>
+      <span>{notice.text}</span>
       {#if shell.refusedPaste !== undefined}
         <button class="button strong" onclick={open}>{i18n.current.pasteToEditor}</button>
       {:else}
-        {#each [world.notice.action, world.notice.offer].filter((each) => each !== undefined) as action (action)}
+        {#each [notice.action, notice.offer].filter((each) => each !== undefined) as action (action)}
           <button
             class="button strong"
             onclick={() => {

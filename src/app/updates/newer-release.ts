@@ -1,15 +1,15 @@
 /** Finds out whether there is a newer release than the one that this page came from. */
 import { i18n } from '../locales/i18n.svelte.ts';
-import type { Notice } from '../ui/notice.ts';
+import { showNotice } from '../ui/notices.svelte.ts';
 
 /** Downloads a newer release, if there is one. Returns whether a reload would now show another release. */
-export async function downloadNewerRelease(notify: (notice: Notice) => void): Promise<boolean> {
+export async function downloadNewerRelease(): Promise<boolean> {
   try {
     const registration = await navigator.serviceWorker?.getRegistration();
     await registration?.update();
     const installing = registration?.active ? registration.installing : null;
     if (installing) {
-      notify({ text: i18n.current.downloadingRelease, kind: 'good' });
+      showNotice({ text: i18n.current.downloadingRelease, kind: 'good' });
       await waitForActivation(installing);
     }
   } catch {

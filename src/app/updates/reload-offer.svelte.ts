@@ -1,8 +1,8 @@
 /** Offers a reload when the service worker has installed a newer release. */
 import { route } from '../state/navigation.svelte.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
-import { world } from '../state/world.svelte.ts';
 import type { Notice } from '../ui/notice.ts';
+import { currentNotice, showNotice } from '../ui/notices.svelte.ts';
 import { panes } from '../workspace/layout/panes.svelte.ts';
 import { hasNewerRelease } from './newer-release.ts';
 import { saveAndReload } from './save-and-reload.ts';
@@ -16,17 +16,17 @@ const offer: Notice = $derived({
   kind: 'good',
   action: {
     text: i18n.current.reload,
-    run: () => void saveAndReload().then((problem) => (world.notice = problem)),
+    run: () => void saveAndReload().then(showNotice),
   },
 });
 
 /** Shows the offer, except during an exam or a presentation, or while another notice is shown. */
 function updateNotice(): void {
-  const { notice } = world;
+  const notice = currentNotice();
   if (shown !== undefined && notice === undefined) isPending = false;
   const isBusy = route.page === 'attempt' || panes.isPresenting;
   if (notice !== undefined && notice !== shown) shown = undefined;
-  else world.notice = shown = isPending && !isBusy ? offer : undefined;
+  else showNotice((shown = isPending && !isBusy ? offer : undefined));
 }
 $effect.root(() => {
   $effect(updateNotice);

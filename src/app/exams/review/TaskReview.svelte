@@ -24,6 +24,7 @@
   import { messages } from '../../learning/lesson/messages.ts';
   import { judgeTask } from '../../learning/practice/judge.ts';
   import { loadExam, loadTask } from '../../learning/practice/library.ts';
+  import { showNotice } from '../../ui/notices.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
@@ -112,7 +113,7 @@
     forgetCheck();
     visit.goal = undefined;
     await world.restartStep();
-    world.notice = { text: words.restarted, kind: 'good', closesOnInput: true };
+    showNotice({ text: words.restarted, kind: 'good', closesOnInput: true });
   }
 
   const showSolution = (): void => void demonstration.start(onact);

@@ -1,9 +1,9 @@
 /** Opens the review of an exam's file that was dropped or imported. */
+import { notify } from '../../ui/notices.svelte.ts';
 import { addressOfResult, getResult, keyOfResult, saveResult } from '../sitting/attempts.ts';
 import { examEntries } from '../../learning/practice/library.ts';
 import { isEmbedded, isReview } from '../../state/page-mode.ts';
 import { runTask } from '../../state/connection/run-task.ts';
-import { world } from '../../state/world.svelte.ts';
 import { refusalText } from '../../session/refusals.ts';
 import { reviewMessages } from './messages.ts';
 
@@ -20,11 +20,11 @@ export async function openExamText(text: string): Promise<boolean> {
   const words = reviewMessages.current;
   if ('error' in file) {
     const isOther = file.error !== 'damaged';
-    world.notify(isOther ? refusalText(file, 'file') : words.damaged(file.detail), 'bad');
+    notify(isOther ? refusalText(file, 'file') : words.damaged(file.detail), 'bad');
   } else if (!examEntries.some(({ id }) => id === file.exam))
-    world.notify(words.unknownExam(file.exam), 'bad');
+    notify(words.unknownExam(file.exam), 'bad');
   // The host page would get its score as this learner's.
-  else if (isEmbedded() && !isReview()) world.notify(words.notInFrame, 'bad');
+  else if (isEmbedded() && !isReview()) notify(words.notInFrame, 'bad');
   else {
     // Its scores are only a claim, so the review judges it again.
     if (!(await getResult(keyOfResult(file)))) await saveResult({ ...file, isImported: true });

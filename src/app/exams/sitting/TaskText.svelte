@@ -3,8 +3,8 @@
   import { copyText } from '../../ui/clipboard.ts';
   import { type Task, taskStep } from '../../../worker/for-lessons.ts';
   import Listing from '../../learning/lesson/Listing.svelte';
-  import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { showNotice, notify } from '../../ui/notices.svelte.ts';
   import { messages } from './messages.ts';
   import Spans from './Spans.svelte';
 
@@ -14,9 +14,9 @@
 
   async function copy(text: string): Promise<void> {
     if (await copyText(text)) {
-      world.notice = { text: messages.current.copied, kind: 'good', closesOnInput: true };
+      showNotice({ text: messages.current.copied, kind: 'good', closesOnInput: true });
     } else {
-      world.notify(messages.current.notCopied, 'bad');
+      notify(messages.current.notCopied, 'bad');
     }
   }
   const oncopy = (text: string): void => void copy(text);

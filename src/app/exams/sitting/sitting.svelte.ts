@@ -4,7 +4,7 @@
  */
 import type { Exam } from '../../../worker/for-lessons.ts';
 import { progress } from '../../learning/progress/progress.svelte.ts';
-import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { addressOfResult } from './attempts.ts';
 import { msLeft } from './clock.ts';
 import { messages } from './messages.ts';
@@ -124,7 +124,7 @@ export class Sitting {
 
   /** Warns, once, that a reload would lose work. */
   reportUnstored(): void {
-    if (!this.#hasWarned) world.notify(messages.current.notStored, 'bad');
+    if (!this.#hasWarned) notify(messages.current.notStored, 'bad');
     this.#hasWarned = true;
   }
 
@@ -139,8 +139,8 @@ export class Sitting {
     this.phase = 'ending';
     try {
       const { file, isStored } = await handIn(this.attempt, this.exam, name);
-      if (!isStored) world.notify(messages.current.resultNotStored, 'bad');
-      else if (this.leftMs === 0) world.notify(messages.current.timeWasUp, 'good');
+      if (!isStored) notify(messages.current.resultNotStored, 'bad');
+      else if (this.leftMs === 0) notify(messages.current.timeWasUp, 'good');
       if (this.#isOpen) location.replace(addressOfResult(file));
     } catch {
       this.phase = 'stuck';

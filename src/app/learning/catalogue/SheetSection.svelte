@@ -5,7 +5,7 @@
   import { addressOfLesson } from '../../session/address.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { notify } from '../../ui/notices.svelte.ts';
   import type { SheetSection } from './cheat-sheet.ts';
   import { contents } from './entries.ts';
   import CatalogueIcon from './CatalogueIcon.svelte';
@@ -32,7 +32,7 @@
     } else {
       const code = button.parentElement?.querySelector('code');
       if (code) getSelection()?.selectAllChildren(code);
-      world.notify(messages.current.copyFailed, 'bad');
+      notify(messages.current.copyFailed, 'bad');
     }
   }
 </script>

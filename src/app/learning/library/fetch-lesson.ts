@@ -1,7 +1,7 @@
 /** Downloads a lesson when it is opened: the first load has none. */
 import type { LessonModule } from '../../../worker/protocol.ts';
-import type { Notice } from '../../ui/notice.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { showNotice } from '../../ui/notices.svelte.ts';
 
 /** Returns undefined if there is no such lesson, or if it cannot be downloaded. */
 export async function fetchLesson(id: string): Promise<LessonModule | undefined> {
@@ -17,14 +17,11 @@ export async function fetchLesson(id: string): Promise<LessonModule | undefined>
 export let missingLesson: string | undefined;
 
 /** Explains why `fetchLesson` did not deliver a lesson. */
-export async function reportMissingLesson(
-  id: string,
-  notify: (notice: Notice) => void,
-): Promise<void> {
+export async function reportMissingLesson(id: string): Promise<void> {
   missingLesson = id;
   const missing = await import('./unknown-lesson.ts').catch(() => undefined);
-  notify(
-    (await missing?.handleUnknownLesson(id, notify)) ?? {
+  showNotice(
+    (await missing?.handleUnknownLesson(id)) ?? {
       text: i18n.current.noLesson,
       kind: 'bad',
     },

@@ -15,10 +15,7 @@ import { saveAndReload } from '../../updates/save-and-reload.ts';
  * Reloads the page if a newer release has been published, and otherwise returns the notice to show.
  * Returns undefined if the lesson exists, or may exist in files that cannot be downloaded.
  */
-export async function handleUnknownLesson(
-  id: string,
-  notify: (notice: Notice) => void,
-): Promise<Notice | undefined> {
+export async function handleUnknownLesson(id: string): Promise<Notice | undefined> {
   if (id === invalidIncidentId) {
     const action = { text: onCall.current.choose, run: () => void (location.hash = 'on-call') };
     return { text: `${onCall.current.badLink} ${onCall.current.seedRule}`, kind: 'bad', action };
@@ -26,7 +23,7 @@ export async function handleUnknownLesson(
   const incident = parseIncidentId(id);
   if (incident && incident.edition <= newestIncidentEdition) return undefined;
   if (hasLesson(id) || (await hasTask(id).catch(() => true))) return undefined;
-  if ((await downloadNewerRelease(notify)) && lessonInAddress() === id) {
+  if ((await downloadNewerRelease()) && lessonInAddress() === id) {
     const problem = await saveAndReload();
     if (problem !== undefined) return problem;
     // Going on would replace the lesson in the address before the page is unloaded.

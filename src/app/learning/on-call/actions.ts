@@ -6,8 +6,8 @@ import {
 } from '../../../lib/incident-name.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { isInClass } from '../../state/page-mode.ts';
-import { world } from '../../state/world.svelte.ts';
 import { copyText } from '../../ui/clipboard.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { play } from '../catalogue/state.svelte.ts';
 import { prepareLesson } from '../library/prepare-lesson.ts';
 import { fragmentOfLesson } from './incident-address.ts';
@@ -34,5 +34,5 @@ export function startRandomIncident(level: IncidentLevel): void {
 export async function copyIncidentLink(id: string): Promise<void> {
   const page = location.origin + location.pathname + (isInClass() ? '?class' : '');
   const isCopied = await copyText(page + (fragmentOfLesson(id) ?? ''));
-  world.notify(isCopied ? messages.current.linkCopied : i18n.current.shareInAddress, 'good');
+  notify(isCopied ? messages.current.linkCopied : i18n.current.shareInAddress, 'good');
 }

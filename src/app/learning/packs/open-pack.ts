@@ -1,5 +1,6 @@
 /** Opens a lesson pack that was dropped on the page, or that the address names. */
 import { goToLesson } from '../../state/navigation.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { showInAddress } from '../../session/address.ts';
 import { hasLesson } from '../library/lessons.ts';
@@ -14,7 +15,7 @@ export async function openPackText(text: string, file: string): Promise<void> {
   const words = packMessages.current;
   const contents = await library.add(text);
   if ('problem' in contents)
-    return world.notify(words.unreadable(file, contents.problem.slice(0, 300)), 'bad');
+    return notify(words.unreadable(file, contents.problem.slice(0, 300)), 'bad');
   const ids = contents.lessons.map(({ entry }) => entry.id);
   const [first = ''] = ids;
   const { lessonId } = world;
@@ -25,8 +26,8 @@ export async function openPackText(text: string, file: string): Promise<void> {
   }
   goToLesson(first);
   const taken = ids.find(hasLesson);
-  if (taken === undefined) world.notify(words.added(ids.length), 'good');
-  else world.notify(words.builtInId(taken), 'bad');
+  if (taken === undefined) notify(words.added(ids.length), 'good');
+  else notify(words.builtInId(taken), 'bad');
 }
 
 /** Opens the pack that a link contains. It is stored, so the lesson's own address replaces the link. */
@@ -35,7 +36,7 @@ async function openPackLink(fragment: string): Promise<void> {
   showInAddress(world.lessonId);
   const text = packInFragment(fragment);
   const words = packMessages.current;
-  if (text === undefined) world.notify(words.damagedLink, 'bad');
+  if (text === undefined) notify(words.damagedLink, 'bad');
   else await openPackText(text, words.link);
 }
 
@@ -46,6 +47,6 @@ export async function openPackInAddress(fragment: string): Promise<void> {
   const pack = library.packs.find(({ file }) => file === packInAddress());
   const ids = pack?.lessons.map(({ entry }) => entry.id) ?? [];
   const problem = library.problems.at(-1);
-  if (pack === undefined && problem !== undefined) world.notify(problem, 'bad');
+  if (pack === undefined && problem !== undefined) notify(problem, 'bad');
   else if (ids.length > 0 && !ids.includes(world.lessonId ?? '')) goToLesson(ids[0]);
 }

@@ -15,6 +15,7 @@ import {
 } from '../../../worker/for-lessons.ts';
 import type { Lesson, SessionFile } from '../../../worker/protocol.ts';
 import { runTask } from '../../state/connection/run-task.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { noteMessages } from '../marking/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Certificate } from './certificate-data.ts';
@@ -52,7 +53,7 @@ export async function verifyCertificate(session: SessionFile): Promise<void> {
   const replayed = solvedStepsOf(view);
   const reached = replayed.filter((step) => steps.includes(step));
   if (replayed.length + result.reached.length === 0) {
-    return world.notify(messages.current.certificateEmpty, 'bad');
+    return notify(messages.current.certificateEmpty, 'bad');
   }
   const name = result.name.slice(0, 80);
   const comparison = await compareWithReplay(session, module.lesson, replayed);
@@ -62,12 +63,12 @@ export async function verifyCertificate(session: SessionFile): Promise<void> {
     .map(({ text }) => `\n${text}`)
     .join('');
   if (needsAttention(comparison)) {
-    return world.notify(messages.current.certificateFalse(...counts) + notes, 'bad');
+    return notify(messages.current.certificateFalse(...counts) + notes, 'bad');
   }
   const gained = module.lesson.steps.length - steps.length;
   const run = (): void =>
     void showCertificate({ module, steps, reached, date: new Date(result.at), name });
-  world.notify(
+  notify(
     messages.current.certificateTrue(...counts) +
       (gained > 0 ? messages.current.certificateOlder(gained) : '') +
       notes,

@@ -4,13 +4,14 @@ import { slotOfLesson } from '../../session/session-slots.ts';
 import { addSessions, removeSessions } from '../../session/store.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { showNotice } from '../../ui/notices.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { progress } from './progress.svelte.ts';
 import { messages } from '../lesson/messages.ts';
 
 function notifyWithUndo(text: string, restore: () => Promise<void>): void {
   const action = { text: i18n.current.undo, run: () => void restore() };
-  world.notice = { text, kind: 'good', action, closesOnInput: true };
+  showNotice({ text, kind: 'good', action, closesOnInput: true });
 }
 
 export async function resetStep(): Promise<void> {

@@ -4,6 +4,7 @@ import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
 import type { FileCopy, RestoreOutcome, Solutions } from '../../../worker/protocol.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { showNotice, notify } from '../../ui/notices.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { messages as lessonMessages } from '../lesson/messages.ts';
@@ -20,7 +21,7 @@ export async function fetchSolutions(): Promise<Solutions | undefined> {
     const solutions = await (await import('../library/lessons.ts')).loadSolutions(lessonId);
     return world.lessonId === lessonId ? solutions : undefined;
   } catch {
-    world.notify(lessonMessages.current.fetchFailed, 'bad');
+    notify(lessonMessages.current.fetchFailed, 'bad');
     return undefined;
   }
 }
@@ -69,12 +70,12 @@ class Restore {
       await world.switchBranch(branch);
       if (isPlaying) world.play();
     };
-    world.notice = {
+    showNotice({
       text: lesson.isChallenge ? messages.current.challengeReady : messages.current.ready,
       kind: 'good',
       action: { text: i18n.current.undo, run: () => void undo() },
       closesOnInput: true,
-    };
+    });
   }
 
   /** Opens the session that continues the lesson on its own version of Kubernetes. */
@@ -91,12 +92,12 @@ class Restore {
     const undo = (): void => {
       if (world.lessonId === own.id) void world.sessions.openBeside({ session: left, lesson: own });
     };
-    world.notice = {
+    showNotice({
       text: messages.current.moved(minorOfWorld(session.world)),
       kind: 'good',
       action: { text: i18n.current.undo, run: undo },
       closesOnInput: true,
-    };
+    });
   }
 
   /** Builds a working cluster and shows the progress. "Show me" passes its solution's index. */

@@ -9,6 +9,7 @@ import { isGuest, isInClass } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { storageMessages } from '../../storage/messages.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { damagedValues, type PartName, parts } from './progress-parts.ts';
 
 const FORMAT = 'kubarium-progress';
@@ -19,7 +20,7 @@ const partNames = Object.keys(parts) as PartName[];
 
 export async function exportProgress(): Promise<void> {
   if (world.isOpen && !world.stall.isStalled) await world.sessions.saveNow();
-  const onError = (): void => world.notify(storageMessages.current.exportIncomplete, 'bad');
+  const onError = (): void => notify(storageMessages.current.exportIncomplete, 'bad');
   const fields = partNames.map(async (name) => [name, await parts[name].export(onError)] as const);
   const file = {
     ...{ format: FORMAT, version: 1, ...progress.export() },
@@ -37,12 +38,12 @@ export async function importProgressFile(file: File): Promise<void> {
 /** Merges a progress file into the stores, and names what was left out. Files of earlier releases have no parts. */
 async function importProgress(text: string): Promise<void> {
   const file = parseProgressFile(text);
-  if (typeof file === 'string') return world.notify(file, 'bad');
+  if (typeof file === 'string') return notify(file, 'bad');
   if (isInClass()) {
     const { confirmImport } = await import('../../teaching/classroom/confirm-import.ts');
     if (!confirmImport(file['name'])) return;
   }
-  world.notify(storageMessages.current.importing, 'good');
+  notify(storageMessages.current.importing, 'good');
   progress.import(file);
   const incomplete: PartName[] = [];
   for (const name of partNames.filter((each) => file[each] !== undefined)) {
@@ -50,8 +51,8 @@ async function importProgress(text: string): Promise<void> {
   }
   if (file['sessions'] !== undefined && !isGuest()) await showImportedWork();
   const words = storageMessages.current;
-  if (incomplete.length === 0) world.notify(words.imported, 'good');
-  else world.notify(words.importedPartly(incomplete.map((name) => words.parts[name])), 'bad');
+  if (incomplete.length === 0) notify(words.imported, 'good');
+  else notify(words.importedPartly(incomplete.map((name) => words.parts[name])), 'bad');
 }
 
 /** Returns the file's fields, or the message that refuses it. */

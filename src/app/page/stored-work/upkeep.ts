@@ -4,6 +4,7 @@ import { isEmbedded } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { storageMessages } from '../../storage/messages.ts';
 import type { StorageProblem } from '../../storage/problems.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 
 const PRUNE_AFTER_MS = 20_000;
 
@@ -18,5 +19,5 @@ export async function showProblem(problem: StorageProblem): Promise<void> {
   if (problem === 'blocked') await world.worked;
   const { problems, exportProgress: text } = storageMessages.current;
   const run = (): void => void import('./progress-file.ts').then((file) => file.exportProgress());
-  world.notify(problems[problem], 'bad', { text, run });
+  notify(problems[problem], 'bad', { text, run });
 }

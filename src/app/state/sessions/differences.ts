@@ -3,8 +3,8 @@ import { describeDifference } from '../../../lib/session-difference.ts';
 import type { SessionDifference, SessionFile } from '../../../worker/protocol.ts';
 import { download } from '../../ui/download.ts';
 import { i18n, translated } from '../../locales/i18n.svelte.ts';
-import { world } from '../world.svelte.ts';
 import { messages as english } from '../../locales/en/session-differences.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 
 const differenceMessages = translated(
   english,
@@ -21,7 +21,7 @@ export function showDifferences(
   isKept: boolean,
 ): void {
   const run = (): void => download('kubarium-session.json', JSON.stringify(session));
-  world.notify(describeAll(differences, isKept), 'bad', { text: i18n.current.download, run });
+  notify(describeAll(differences, isKept), 'bad', { text: i18n.current.download, run });
 }
 
 /** Lists the first differences, one on each line, and counts the others. */

@@ -6,6 +6,7 @@ import { messages as onCall } from '../../learning/on-call/messages.ts';
 import { followAddress } from '../../state/navigation.svelte.ts';
 import { setFragment } from '../../session/address.ts';
 import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import AssignmentDialog from './AssignmentDialog.svelte';
 import { AssignmentDraft } from './draft.svelte.ts';
 
@@ -14,7 +15,7 @@ export async function openAssignment(): Promise<void> {
   // The dialog would list the commands that broke the shop.
   if (parseIncidentId(lessonId)) {
     const action = { text: onCall.current.copyLink, run: () => void copyIncidentLink(lessonId) };
-    return world.notify(onCall.current.asAssignment, 'good', action);
+    return notify(onCall.current.asAssignment, 'good', action);
   }
   const draft = new AssignmentDraft();
   // A teacher who has tried the assignment continues with the session that it was made from.

@@ -5,6 +5,7 @@
   import { profile } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import LookButtons from '../../ui/LookButtons.svelte';
+  import { notify } from '../../ui/notices.svelte.ts';
   import { attendance } from './attendance.svelte.ts';
   import './class-dialog.css';
   import { downloadAhead } from './download-ahead.ts';
@@ -44,7 +45,7 @@
     if (name !== '') untrack(() => (progress.name = name));
   });
   $effect(() => {
-    if (reporter.isTooLarge) world.notify(words.sessionTooLarge, 'bad');
+    if (reporter.isTooLarge) notify(words.sessionTooLarge, 'bad');
   });
 
   function show(): void {

@@ -3,11 +3,12 @@ import { type LearnerDetails, sandboxKey, taskKey } from '../../../lib/classroom
 import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
 import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { messages } from './messages.ts';
 import { askAsTeacher } from './teacher.ts';
 
 export async function refuseChange(): Promise<undefined> {
-  world.notify(messages.current.cannotChange, 'bad');
+  notify(messages.current.cannotChange, 'bad');
   return undefined;
 }
 
@@ -33,7 +34,7 @@ export async function openCopy(learner: LearnerDetails): Promise<boolean> {
   if (isRefusal(saved)) return false;
   const lessonId = lessonOf(saved);
   const lesson = lessonId === undefined ? undefined : (await fetchLesson(lessonId))?.lesson;
-  if (lessonId !== undefined && !lesson) world.notify(messages.current.unknownLesson, 'bad');
+  if (lessonId !== undefined && !lesson) notify(messages.current.unknownLesson, 'bad');
   const { lesson: _, ...withoutLesson } = saved;
   const session = { ...(lesson ? saved : withoutLesson), at: saved.at ?? saved.until };
   world.sessions.isNew = false;

@@ -5,6 +5,7 @@
   import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
+  import { currentNotice } from '../../ui/notices.svelte.ts';
   import { ButtonError } from './button-error.ts';
   import FigurePicture from './FigurePicture.svelte';
   import { buttonText, type Figure } from './link.ts';
@@ -17,6 +18,7 @@
   let visibilityState = $state(document.visibilityState);
 
   const words = $derived(messages.current);
+  const notice = $derived(currentNotice());
   const isOpen = $derived(player.state === 'open' && !world.isOpening);
   const isPlaying = $derived(world.playback.isPlaying);
   const shouldPlay = $derived(
@@ -25,8 +27,8 @@
   const pauseText = $derived(player.isPaused ? i18n.current.play : i18n.current.pause);
   const alert = $derived.by((): FigurePlayer['failure'] => {
     if (world.crash) return { title: words.crashed };
-    if (world.notice?.kind !== 'bad') return player.failure;
-    return { title: world.stall.isStalled ? words.stalled : world.notice.text };
+    if (notice?.kind !== 'bad') return player.failure;
+    return { title: world.stall.isStalled ? words.stalled : notice.text };
   });
 
   onMount(() => player.observe(element));
@@ -47,7 +49,7 @@
   });
 
   function startAgain(): void {
-    if (world.crash || world.notice?.kind === 'bad') location.reload();
+    if (world.crash || notice?.kind === 'bad') location.reload();
     else if (isOpen) void player.open();
   }
 </script>

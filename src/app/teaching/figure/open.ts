@@ -3,6 +3,7 @@ import { mount, unmount } from 'svelte';
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import FigureDialog from './FigureDialog.svelte';
 import { messages } from './messages.ts';
 
@@ -11,7 +12,7 @@ export async function openFigureDialog(): Promise<void> {
   const { lessonId = '' } = world;
   // A figure has no lesson, and it is the lesson that hides its setup.
   if (parseIncidentId(lessonId) || parseTaskName(lessonId))
-    return world.notify(messages.current.notFromTask, 'bad');
+    return notify(messages.current.notFromTask, 'bad');
   const session = await world.director?.export();
   if (session === undefined || document.querySelector('dialog.make-figure') !== null) return;
   // The preview needs the CPU, and the next figure can then start from the same moment.

@@ -16,8 +16,8 @@ import { library } from '../../learning/packs/library.svelte.ts';
 import { packMessages } from '../../learning/packs/messages.ts';
 import { examEntries, loadExam } from '../../learning/practice/library.ts';
 import { FILE_MAX, readFileText } from '../../session/files.ts';
-import { world } from '../../state/world.svelte.ts';
 import { refusalText } from '../../session/refusals.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { type ClassFile, maxFiles } from './class-files.ts';
 import { MarkerWorker, TimeLimitError } from '../../learning/marking/marker-worker.ts';
 import { markMessages } from './messages.ts';
@@ -55,7 +55,7 @@ class MarkBook {
 
   /** Adds the packs to the catalogue, and starts to mark the other files. */
   async add(files: readonly ClassFile[]): Promise<void> {
-    if (files.length >= maxFiles) world.notify(markMessages.current.tooMany(maxFiles), 'bad');
+    if (files.length >= maxFiles) notify(markMessages.current.tooMany(maxFiles), 'bad');
     for (const pack of files) if (pack.kind === 'pack') await this.#addPack(pack);
     const known = new Set(this.entries.map(({ source }) => keyOf(source)));
     const added = files.filter((file) => file.kind !== 'pack' && !known.has(keyOf(file)));
@@ -75,8 +75,8 @@ class MarkBook {
     const contents = await library.add(text);
     const words = packMessages.current;
     if ('problem' in contents)
-      return world.notify(words.unreadable(path, contents.problem.slice(0, 300)), 'bad');
-    world.notify(words.added(contents.lessons.length), 'good');
+      return notify(words.unreadable(path, contents.problem.slice(0, 300)), 'bad');
+    notify(words.added(contents.lessons.length), 'good');
     // The files of these lessons are marked again.
     const ids = contents.lessons.map(({ entry }) => entry.id);
     this.entries = this.entries.map((entry) =>

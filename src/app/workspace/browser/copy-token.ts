@@ -1,12 +1,12 @@
 /** Copies a token from the console, so that it can be pasted into a form. */
 import { copyText } from '../../ui/clipboard.ts';
-import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { messages } from './messages.ts';
 
 export async function copyToken(token: string): Promise<void> {
   if (await copyText(token)) {
-    world.notify(messages.current.tokenCopied, 'good');
+    notify(messages.current.tokenCopied, 'good');
   } else {
-    world.notify(messages.current.tokenNotCopied, 'bad');
+    notify(messages.current.tokenNotCopied, 'bad');
   }
 }

@@ -2,7 +2,7 @@
  * Ctrl+W deletes a word in a terminal, but closes a browser's tab, and no page can prevent that. So the
  * browser is told to ask first, while Ctrl is down in a terminal or its editor, or vim or nano has unsaved text.
  */
-import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { messages } from './messages.ts';
 
 const TERMINALS = '.xterm, .plain input, [data-keys=vim], [data-keys=nano]';
@@ -26,7 +26,7 @@ function onBeforeUnload(event: BeforeUnloadEvent): void {
   // Chrome needs this before version 119.
   event.returnValue = true;
   lastKey = undefined;
-  if (isCtrlW) setTimeout(() => world.notify(messages.current.ctrlW, 'good'));
+  if (isCtrlW) setTimeout(() => notify(messages.current.ctrlW, 'good'));
 }
 
 document.addEventListener('keydown', onKeyDown, true);

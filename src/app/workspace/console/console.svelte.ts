@@ -6,6 +6,7 @@ import { tick } from 'svelte';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import type { LineEditor } from './line-editor.ts';
 import {
   ConsoleTerminal,
@@ -99,11 +100,11 @@ class Console implements SharedState {
   openNew(): void {
     const free = this.all.find(({ isOpen }) => !isOpen);
     if (free) this.focus(free);
-    else world.notify(i18n.current.terminalLimit(this.all.length), 'bad');
+    else notify(i18n.current.terminalLimit(this.all.length), 'bad');
   }
 
   close(terminal: ConsoleTerminal): void {
-    if (terminal.number === 1) return world.notify(i18n.current.firstTerminalStays, 'bad');
+    if (terminal.number === 1) return notify(i18n.current.firstTerminalStays, 'bad');
     this.order = [...this.order.filter((each) => each !== terminal.number), terminal.number];
     void terminal.hangUp();
   }
@@ -117,7 +118,7 @@ class Console implements SharedState {
 
   /** Switches between one visible terminal and two. A single terminal gets a second. */
   toggleSplit(): void {
-    if (!this.hasRoom) return world.notify(i18n.current.noRoomToSplit, 'bad');
+    if (!this.hasRoom) return notify(i18n.current.noRoomToSplit, 'bad');
     settings.isConsoleSplit = this.shown.length === 1;
     if (this.terminals.length === 1) this.openNew();
   }
@@ -136,7 +137,7 @@ class Console implements SharedState {
       : ([active, ...shown].find(({ isIdle }) => isIdle) ?? active);
     const isExtra = (terminal ?? 1) > 1 && !options.isDraft;
     const isBeside = isExtra && this.hasRoom;
-    if (isExtra && !isBeside) world.notify(i18n.current.runsInTerminal(target.number), 'good');
+    if (isExtra && !isBeside) notify(i18n.current.runsInTerminal(target.number), 'good');
     this.select(target);
     if (isBeside) {
       settings.isConsoleSplit = true;

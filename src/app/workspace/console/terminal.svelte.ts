@@ -1,4 +1,5 @@
 /** One terminal's state: the line, history, completion and pasting. Both console views share it. */
+import { showNotice, notify } from '../../ui/notices.svelte.ts';
 import { appendToHistory, storedHistory } from './stored-history.ts';
 import { defaultColumns } from '../../../lib/terminal-name.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
@@ -226,7 +227,7 @@ export class ConsoleTerminal {
 
   #refuseSuspend(): void {
     const action = { text: i18n.current.newTerminal, run: () => this.#shared.openNew() };
-    world.notice = { text: i18n.current.noSuspend, kind: 'bad', action, closesOnInput: true };
+    showNotice({ text: i18n.current.noSuspend, kind: 'bad', action, closesOnInput: true });
   }
 
   borrowFocus(): void {
@@ -248,7 +249,7 @@ export class ConsoleTerminal {
 
   refusePaste(text: string): void {
     this.#shared.refusedPaste = text;
-    world.notify(
+    notify(
       i18n.current.pasteTooLarge(`${Math.ceil(text.length / 1024).toLocaleString('en')} kB`),
       'bad',
     );
@@ -339,7 +340,7 @@ export class ConsoleTerminal {
     this.sent = [];
     this.view?.redraw();
     this.editorInput?.release();
-    world.notice = { text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true };
+    showNotice({ text: i18n.current.notInThisStep(refused), kind: 'bad', closesOnInput: true });
   }
 
   /** Completes the line, and then handles the input that has arrived meanwhile, such as Enter. */

@@ -12,6 +12,7 @@ import { downloadFile } from '../../../worker/download-file.ts';
 import { textOf } from '../../../worker/saved.ts';
 import { isEmbedded, isGuest, isReview } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
+import { showNotice } from '../../ui/notices.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { sessionHasRoomFor } from '../home-files/session-room.ts';
 import { messages } from './messages.ts';
@@ -117,7 +118,7 @@ function announce(file: MissingFile, content: string): void {
     words.added(fileNameIn(file.url)) +
     (line === undefined ? words.runAgain : words.pressEnter) +
     (mayHaveController ? words.standIn : '');
-  world.notice = { text, kind: 'good', closesOnInput: true };
+  showNotice({ text, kind: 'good', closesOnInput: true });
 }
 
 export const downloadOffer = new DownloadOffer();

@@ -5,6 +5,7 @@
   import { messages as lessonMessages } from '../../learning/lesson/messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { showNotice } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import type { EditorView } from '../console/terminal.svelte.ts';
   import type { AwaitedFile } from './awaited-file.svelte.ts';
@@ -174,7 +175,7 @@
   /** Handles Ctrl+S in the ordinary editor, and Ctrl+Z in the others. Returns false for other keys. */
   function pressFrameKey({ key, ctrlKey }: Key): boolean {
     if (!ctrlKey || key !== (mode ? 'z' : 's')) return false;
-    if (mode) world.notice = { text: messages.current.noSuspend, kind: 'bad', closesOnInput: true };
+    if (mode) showNotice({ text: messages.current.noSuspend, kind: 'bad', closesOnInput: true });
     else onsave();
     return true;
   }

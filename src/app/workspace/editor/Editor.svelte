@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The editor: writes files on the laptop and applies them. */
   import { onMount, type Snippet, tick, untrack } from 'svelte';
+  import { notify } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
@@ -249,8 +250,8 @@
     const { saved, replaced, conflicts } = await files.saveAll(isVisible);
     const words = messages.current;
     if (saved.length > 0) message = words.savedForCommand(saved.join(', '));
-    if (conflicts.length > 0) world.notify(words.notSavedForCommand(conflicts.join(', ')), 'bad');
-    else if (replaced.length > 0) world.notify(words.replacedByDraft(replaced.join(', ')), 'good');
+    if (conflicts.length > 0) notify(words.notSavedForCommand(conflicts.join(', ')), 'bad');
+    else if (replaced.length > 0) notify(words.replacedByDraft(replaced.join(', ')), 'good');
   }
 
   async function fix(): Promise<void> {

@@ -8,6 +8,7 @@ import {
 } from '../../../lib/file-import.ts';
 import { world } from '../../state/world.svelte.ts';
 import { download } from '../../ui/download.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { readSources, type Source } from './read-sources.ts';
 import { homeFileMessages } from './messages.ts';
 import { writeZip } from './zip.ts';
@@ -25,7 +26,7 @@ export async function addFiles(sources: readonly Source[]): Promise<void> {
     await world.act(input);
     const count = files.filter(({ path }) => !path.endsWith('/')).length;
     const scripts = windowsScriptsOf(files);
-    world.notify(
+    notify(
       words.copied(count, placesOf(files)) +
         (replaced.length > 0 ? words.replaced(replaced.length) : '') +
         (budget.skipped.size > 0 ? words.skipped(shortList([...budget.skipped])) : '') +
@@ -34,7 +35,7 @@ export async function addFiles(sources: readonly Source[]): Promise<void> {
     );
   } catch (problem) {
     if (!(problem instanceof ImportError)) throw problem;
-    world.notify(words.refused(problem.problem), 'bad');
+    notify(words.refused(problem.problem), 'bad');
   }
 }
 

@@ -7,6 +7,7 @@ import {
 } from '../../../lib/visitors.ts';
 import { isAudience, isBoard, isFigure } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
 import { trafficMessages } from './messages.ts';
 import { rateProblem } from './rates.ts';
 
@@ -62,5 +63,5 @@ export function setVisitorRate(target: VisitorTarget, rate: number): string | un
 export function toggleVisitors(target: VisitorTarget): void {
   if (!canSendVisitors()) return;
   const problem = setVisitorRate(target, streamOf(target)?.rate ? 0 : defaultVisitorRate);
-  if (problem !== undefined) world.notify(problem, 'bad');
+  if (problem !== undefined) notify(problem, 'bad');
 }
