@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The page: it fills the panes, and routes actions, keys and dropped files to them. */
   import { flushSync, onMount, untrack } from 'svelte';
+  import { selection } from './state/selection.svelte.ts';
   import type { Action } from './workspace/actions/actions.ts';
   import Router from './page/Router.svelte';
   import { leaveInspector } from './workspace/layout/focus-areas.ts';
@@ -88,15 +89,15 @@
     help: () => (isHelpOpen = true),
     fit: () => mainPane.showAll(),
     break: () => {
-      const key = world.focused ?? world.selected;
+      const key = selection.focused ?? selection.selected;
       if (key !== undefined) menu = { key, x: innerWidth / 2, y: innerHeight / 3 };
     },
   };
 
   function escape(): void {
-    if (panes.isPresenting && world.selected === undefined) panes.isPresenting = false;
+    if (panes.isPresenting && selection.selected === undefined) panes.isPresenting = false;
     leaveInspector();
-    world.selected = undefined;
+    selection.select(undefined);
   }
 
   /** Shows the console synchronously, because the typed character is delivered right after. */
@@ -166,11 +167,11 @@
       </ConsolePane>
     {/snippet}
     {#snippet inspector()}
-      {#if world.selected !== undefined}
+      {#if selection.selected !== undefined}
         {#await import('./workspace/inspector/Inspector.svelte') then { default: Inspector }}
-          {#if world.selected !== undefined}
+          {#if selection.selected !== undefined}
             <Inspector
-              key={world.selected}
+              key={selection.selected}
               onact={act}
               onzoom={zoomTo}
               onedit={(path, text) => panes.openEditor({ path, text })}
@@ -182,7 +183,7 @@
       {/if}
     {/snippet}
   </PaneGrid>
-  {#if world.selected ?? panes.hasStepDiagram}
+  {#if selection.selected ?? panes.hasStepDiagram}
     {#await import('./workspace/diagrams/DiagramQuery.svelte') then { default: DiagramQuery }}<DiagramQuery
       />{/await}
   {/if}

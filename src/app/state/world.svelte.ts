@@ -35,6 +35,7 @@ import type { RecoveryOption } from '../session/recovery.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
 import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
 import { DEMO_PACE } from '../session/first-sessions.ts';
+import { selection } from './selection.svelte.ts';
 import { Sessions } from './sessions.svelte.ts';
 import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
 import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from '../session/traffic.ts';
@@ -63,10 +64,6 @@ class World {
   readonly isPreviewing = $derived(this.isScrubbing || this.isKept);
   /** Increases when a working cluster is requested, which decides where the saved files go. */
   restores = $state(0);
-  selected = $state<string | undefined>();
-  hovered = $state<string | undefined>();
-  focused = $state<string | undefined>();
-  expanded = $state.raw<ReadonlySet<string>>(new Set());
   breakpoints = $state.raw<readonly Breakpoint[]>([]);
   crash = $state.raw<CrashReport | undefined>();
   /** The number of inputs that the last crash recovery kept. */
@@ -114,7 +111,7 @@ class World {
       // A speed that the visitor has chosen stays.
       if (isDemo || this.playback.pace === DEMO_PACE) this.setPace(isDemo ? DEMO_PACE : 'explain');
     },
-    onSwitched: () => (this.selected = undefined),
+    onSwitched: () => selection.select(undefined),
     onWorkSaved: () => this.#markWorked(),
   });
   readonly stall = new StallRecovery(this, this.sessions.keeper, () => this.sessions.saveSoon());
@@ -433,11 +430,6 @@ class World {
   setBreakpoints(breakpoints: readonly Breakpoint[]): void {
     this.breakpoints = breakpoints;
     void this.director?.setBreakpoints(breakpoints);
-  }
-
-  toggleExpanded(what: string): void {
-    const next = new Set(this.expanded);
-    this.expanded = next.delete(what) ? next : next.add(what);
   }
 
   /** Recovers from a crash, without the inputs that led to it. */

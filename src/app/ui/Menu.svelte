@@ -4,6 +4,7 @@
    * under the pointer, so that a second click or Enter cannot break anything.
    */
   import { onMount } from 'svelte';
+  import { selection } from '../state/selection.svelte.ts';
   import type { Action } from '../workspace/actions/actions.ts';
   import { actionsFor } from '../workspace/actions/actions.ts';
   import { nameOf } from '../workspace/actions/subject.ts';
@@ -67,7 +68,7 @@
   }
 
   function inspect(): void {
-    world.selected = key;
+    selection.select(key);
     onclose();
   }
 </script>

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A task's console, the editor while a program waits for a file, and in practice mode the cluster view. */
   import { flushSync, onMount, tick } from 'svelte';
+  import { selection } from '../../state/selection.svelte.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import KeyHandler from '../../workspace/layout/KeyHandler.svelte';
   import ConsolePane from '../../workspace/layout/ConsolePane.svelte';
@@ -46,7 +47,7 @@
 </script>
 
 <KeyHandler
-  onescape={() => (world.selected = undefined)}
+  onescape={() => selection.select(undefined)}
   onmaximise={() => (layout.maximised = isMaximised ? undefined : upper)}
   ontype={showConsole}
 />

@@ -3,6 +3,7 @@
    * The input for a goal that asks a question. The answer is typed, or clicked in the cluster view.
    */
   import type { GoalView } from '../../../worker/protocol.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { objectNameOf } from './object-name.ts';
@@ -22,11 +23,11 @@
 
   /** A selection in the cluster view is the answer, and does not open the inspector. */
   $effect(() => {
-    const { selected } = world;
+    const { selected } = selection;
     if (goal.asks !== 'object' || selected === undefined || !isWaiting) return;
     const answer = objectNameOf(selected, world.model);
     if (answer === undefined) return;
-    world.selected = undefined;
+    selection.select(undefined);
     void world.move({ do: 'tell', goal: goal.id, answer });
   });
 </script>

@@ -2,6 +2,7 @@
   /** A read-only copy of a learner's cluster and console, with the timeline and the inspector. */
   import { onMount } from 'svelte';
   import type { LearnerDetails } from '../../../lib/classroom.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
   import LoadingProgress from '../../workspace/cluster-view/LoadingProgress.svelte';
   import type { Action } from '../../workspace/actions/actions.ts';
@@ -64,7 +65,7 @@
     look === undefined ? void refuseChange() : mainPane.lookAt(look);
 </script>
 
-<svelte:window onkeydown={({ key }) => key === 'Escape' && (world.selected = undefined)} />
+<svelte:window onkeydown={({ key }) => key === 'Escape' && selection.select(undefined)} />
 
 <div class="copy">
   <header>
@@ -103,12 +104,12 @@
       {/each}
     </div>
   </main>
-  {#if world.selected !== undefined}
+  {#if selection.selected !== undefined}
     <div class="side">
       {#await import('../../workspace/inspector/Inspector.svelte') then { default: Inspector }}
-        {#if world.selected !== undefined}
+        {#if selection.selected !== undefined}
           <Inspector
-            key={world.selected}
+            key={selection.selected}
             onact={act}
             onzoom={(key) => mainPane.zoomTo(key)}
             onedit={refuseChange}

@@ -4,6 +4,7 @@
   import { languages } from '../../../lib/languages.ts';
   import type { SessionFile } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { copyText } from '../../ui/clipboard.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -26,11 +27,11 @@
     ['nodes', 'nodes'],
     ['application', 'application'],
   ]);
-  if (world.selected !== undefined && shownDiagram.current) {
+  if (selection.selected !== undefined && shownDiagram.current) {
     const { view, option } = shownDiagram.current;
     views.set('diagram', {
       kind: view.kind,
-      subject: subjectOfKey(world.selected, world.model),
+      subject: subjectOfKey(selection.selected, world.model),
       option,
     });
   }
@@ -49,7 +50,7 @@
     const fragment = figureFragment({
       session: shown,
       view: views.get(view) ?? 'nodes',
-      expanded: [...world.expanded],
+      expanded: [...selection.expanded],
       pace,
       buttons,
     });

@@ -3,6 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { currentNotice } from '../../ui/notices.svelte.ts';
@@ -42,7 +43,7 @@
   });
   $effect(() => {
     if (world.isOpen) world.setPace(figure.pace);
-    world.expanded = new Set(figure.expanded);
+    selection.expandOnly(figure.expanded);
   });
   $effect(() => {
     if (world.openFiles.length > 0) untrack(() => player.fail(new ButtonError('editor')));

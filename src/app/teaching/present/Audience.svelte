@@ -5,6 +5,7 @@
    * window.
    */
   import { onMount } from 'svelte';
+  import { selection } from '../../state/selection.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import TerminalConsole from '../../workspace/console/TerminalConsole.svelte';
@@ -68,7 +69,7 @@
     if (presenter === undefined) return;
     settings.language = presenter.language;
     settings.theme = presenter.theme;
-    world.hovered = presenter.hovered;
+    selection.hover(presenter.hovered);
     shell.order = presenter.terminalOrder;
     for (const each of shell.all) each.pagerRows = presenter.pagers[each.number - 1];
     shell.hasRoom = true;

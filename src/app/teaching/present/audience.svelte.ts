@@ -1,6 +1,7 @@
 /** The presenter's end of the channel to the audience windows. */
 import type { UpdateMessage } from '../../../worker/protocol.ts';
 import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
+import { selection } from '../../state/selection.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
 import { panes } from '../../workspace/layout/panes.svelte.ts';
@@ -84,7 +85,7 @@ class Audience {
   get #state(): PresenterState {
     const { isBlack } = demo;
     const { isAtEnd } = lesson;
-    const { hovered } = world;
+    const { hovered } = selection;
     // The list of events needs the simulation, which an audience window lacks.
     const view = panes.main === 'events' ? 'nodes' : panes.main;
     return {

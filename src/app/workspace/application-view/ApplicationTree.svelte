@@ -4,7 +4,7 @@
   import type { ApplicationRow } from '../../../scene/application/outline.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { isFigure } from '../../state/page-mode.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { enterInspector } from '../layout/focus-areas.ts';
   import { messages } from './messages.ts';
 
@@ -36,12 +36,12 @@
     if (list?.contains(document.activeElement))
       void tick().then(() => document.activeElement === document.body && focusRow(at));
   });
-  $effect(() => () => (world.focused = undefined));
+  $effect(() => () => selection.focus(undefined));
 
   /** Waits, because a row also loses the focus while Svelte removes it, when no state may change. */
   function leave(): void {
     queueMicrotask(() => {
-      if (!list?.contains(document.activeElement)) world.focused = undefined;
+      if (!list?.contains(document.activeElement)) selection.focus(undefined);
     });
   }
 
@@ -56,11 +56,11 @@
       End: () => focusRow(rows.length - 1),
       Enter: () => {
         onselect(key);
-        if (world.selected === key) enterInspector();
+        if (selection.selected === key) enterInspector();
       },
       ' ': () => onselect(key),
       ContextMenu: () => onmenu(key),
-      ...(world.selected !== undefined && { Escape: () => onselect(undefined) }),
+      ...(selection.selected !== undefined && { Escape: () => onselect(undefined) }),
     };
     const act = actions[event.key === 'F10' && event.shiftKey ? 'ContextMenu' : event.key];
     if (act === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
@@ -80,14 +80,14 @@
     <div
       role="treeitem"
       aria-level={row.depth + 1}
-      aria-selected={row.key === world.selected}
+      aria-selected={row.key === selection.selected}
       tabindex={index === at ? 0 : -1}
       data-row={row.key}
       style:margin-left="{row.depth * 1.4}em"
       onkeydown={(event) => press(event, row)}
       onfocus={() => {
         last = { key: row.key, index };
-        world.focused = row.key;
+        selection.focus(row.key);
       }}
       onblur={leave}
     >

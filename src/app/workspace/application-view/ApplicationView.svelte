@@ -19,6 +19,7 @@
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { isFigure } from '../../state/page-mode.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';
@@ -183,7 +184,10 @@
   }
 
   const followed = $derived(
-    world.focused ?? world.selected ?? cued.keys[0] ?? (isReadOnly ? world.hovered : undefined),
+    selection.focused ??
+      selection.selected ??
+      cued.keys[0] ??
+      (isReadOnly ? selection.hovered : undefined),
   );
   $effect(() => {
     void [followed, size];
@@ -197,7 +201,7 @@
   }
 
   function select(key: string | undefined): void {
-    world.selected = objectOf(key) && key;
+    selection.select(objectOf(key) && key);
   }
 
   /** Ignores a double click's second click: the first opens the inspector, which moves the picture. */
@@ -213,7 +217,7 @@
   });
 
   function point(key: string | undefined): void {
-    if (key !== undefined || world.hovered === pointed) world.hovered = key;
+    if (key !== undefined || selection.hovered === pointed) selection.hover(key);
     pointed = key;
   }
 

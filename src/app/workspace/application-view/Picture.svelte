@@ -3,20 +3,21 @@
   import { type Glyph, LABEL_PADDING, LINE } from '../../../scene/application/glyph.ts';
   import type { ApplicationLayout } from '../../../scene/application/layout.ts';
   import { highlightedPods } from '../../../scene/highlight.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { cued } from '../cluster-view/cued.svelte.ts';
   import './picture.css';
 
   let { layout, isAnimated }: { layout: ApplicationLayout; isAnimated: boolean } = $props();
 
-  const pointed = $derived(world.hovered ?? world.focused ?? world.selected);
+  const pointed = $derived(selection.hovered ?? selection.focused ?? selection.selected);
   const lit = $derived.by(() => {
     void layout;
     return highlightedPods(pointed, world.model);
   });
   /** Whether the other Pods fade, while the user points at something that stands for Pods. */
   const dimsOthers = $derived(
-    world.hovered !== undefined && lit.size > 0 && !lit.has(world.hovered),
+    selection.hovered !== undefined && lit.size > 0 && !lit.has(selection.hovered),
   );
   const rings = $derived.by(() => {
     const all = [...layout.sections, ...layout.glyphs];
@@ -24,7 +25,7 @@
     const cues = cued.keys.flatMap((key) =>
       all.some((glyph) => glyph.key === key) ? key : [...highlightedPods(key, world.model)],
     );
-    const chosen = new Set([world.selected, world.focused, ...cues]);
+    const chosen = new Set([selection.selected, selection.focused, ...cues]);
     return all
       .filter(({ key }) => key === pointed || lit.has(key) || chosen.has(key))
       .map((glyph) => ({ glyph, isChosen: chosen.has(glyph.key) }));

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { shortPodName } from '../../../scene/text.ts';
   import type { RequestHop } from '../../../worker/protocol.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
 
@@ -20,9 +21,9 @@
   onMount(() => {
     const uid = last?.uid;
     if (uid === undefined || world.now - at > FRESH_MS) return undefined;
-    world.hovered = uid;
+    selection.hover(uid);
     const hide = (): void => {
-      if (world.hovered === uid) world.hovered = undefined;
+      if (selection.hovered === uid) selection.hover(undefined);
     };
     const hiding = setTimeout(hide, SHOWN_MS);
     return () => {
@@ -44,9 +45,9 @@
       class="pod"
       type="button"
       title="{messages.current.answeredBy} {last.name}"
-      onclick={() => (world.selected = last.uid)}
-      onpointerenter={() => (world.hovered = last.uid)}
-      onpointerleave={() => (world.hovered = undefined)}
+      onclick={() => selection.select(last.uid)}
+      onpointerenter={() => selection.hover(last.uid)}
+      onpointerleave={() => selection.hover(undefined)}
     >
       {stem}<b>{end}</b>
     </button>

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The cluster view as text: a tree for arrow keys and screen readers. */
+  import { selection } from '../../state/selection.svelte.ts';
   import { enterInspector } from '../layout/focus-areas.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { isFigure } from '../../state/page-mode.ts';
@@ -63,7 +64,7 @@
   let latest: readonly OutlineRow[] = [];
 
   function toggle(id: string): void {
-    world.toggleExpanded(id);
+    selection.toggleExpanded(id);
     refresh();
   }
 
@@ -86,12 +87,12 @@
       Home: () => focusRow(0),
       End: () => focusRow(rows.length - 1),
       Enter: () => {
-        world.selected = row?.key;
+        selection.select(row?.key);
         enterInspector();
       },
-      ' ': () => (world.selected = row?.key),
+      ' ': () => selection.select(row?.key),
       z: () => row?.key !== undefined && onzoom(row.key),
-      Escape: () => (world.selected = undefined),
+      Escape: () => selection.select(undefined),
     };
     const isMenu = event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey);
     if (isMenu && row?.key !== undefined) {
@@ -124,14 +125,14 @@
       role="treeitem"
       aria-level={row.depth + 1}
       aria-expanded={row.isExpanded}
-      aria-selected={row.key !== undefined && row.key === world.selected}
+      aria-selected={row.key !== undefined && row.key === selection.selected}
       tabindex={index === at ? 0 : -1}
       data-tree={row.key}
       onfocus={() => {
         at = index;
-        world.focused = row.key;
+        selection.focus(row.key);
       }}
-      onblur={() => (world.focused = undefined)}
+      onblur={() => selection.focus(undefined)}
     >
       {row.text}
     </div>

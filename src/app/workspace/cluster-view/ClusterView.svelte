@@ -10,6 +10,7 @@
   import { OPEN_SCALE } from '../../../scene/pack.ts';
   import { createRenderer, type SceneRenderer } from '../../../scene/renderer.ts';
   import { BASE_FONT_SIZE, unitOf } from '../../../scene/unit.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -70,7 +71,8 @@
 
   /** Returns a string that changes whenever the frame must be composed again. */
   function signature(): string {
-    const { selected, hovered, focused, expanded, version, resets } = world;
+    const { selected, hovered, focused, expanded } = selection;
+    const { version, resets } = world;
     const shot = camera?.transform ?? { x: 0, y: 0, k: 1 };
     const isOpening = shot.k >= OPEN_SCALE * unitOf(width, height, fontSize);
     const lens = isOpening
@@ -96,7 +98,7 @@
     drawn = wanted;
     const { x, y, k } = camera?.transform ?? { x: 0, y: 0, k: 1 };
     const view = { x: -x / k, y: -y / k, width: width / k, height: height / k };
-    const { selected, hovered, focused, expanded } = world;
+    const { selected, hovered, focused, expanded } = selection;
     if (world.model.cards.size > 0) void loadCardArea();
     setupOverlay.loadIfNeeded(world.model);
     const overlay = setupOverlay.module?.overlay();
@@ -313,10 +315,10 @@
     if (event.detail > 1) return;
     firstClick = { key: keyAt(event) };
     const note = (event.target as Element).closest('[data-folds]');
-    if (note !== null) return world.toggleExpanded(note.getAttribute('data-folds') ?? '');
+    if (note !== null) return selection.toggleExpanded(note.getAttribute('data-folds') ?? '');
     const key = keyAt(event);
     if (key?.startsWith('group/') === true) return zoomTo(key);
-    world.selected = isMark(key) ? key : undefined;
+    selection.select(isMark(key) ? key : undefined);
   }
 
   function move(event: PointerEvent): void {
@@ -324,9 +326,9 @@
     const key = keyAt(event);
     pointed = isMark(key) ? { key, box: frame?.places.get(key) } : undefined;
     const label = (event.target as Element).closest('[data-label]')?.getAttribute('data-label');
-    world.hovered = label ? labelKey(label) : pointed?.key;
+    selection.hover(label ? labelKey(label) : pointed?.key);
     const at = pointOf(event);
-    const tooltip = label ? undefined : hintFor(world.hovered);
+    const tooltip = label ? undefined : hintFor(selection.hovered);
     hide();
     if (tooltip === undefined) return;
     // The tooltip of an owner or a Service goes to the far corner, off the Pods that it highlights.
@@ -337,7 +339,10 @@
     );
     const y = hasPods ? 4 : Math.min(at.y + 18, height - 80);
     // Asked again: the definitions may have loaded in the meantime.
-    hinting = setTimeout(() => (hint = { ...(hintFor(world.hovered) ?? tooltip), x, y }), HINT_MS);
+    hinting = setTimeout(
+      () => (hint = { ...(hintFor(selection.hovered) ?? tooltip), x, y }),
+      HINT_MS,
+    );
   }
   let hinting: ReturnType<typeof setTimeout> | undefined;
   const HINT_MS = 320;
@@ -350,7 +355,7 @@
     const [was, is] = [pointed.box, places.get(pointed.key)];
     if (was?.x === is?.x && was?.y === is?.y) return;
     pointed = undefined;
-    world.hovered = undefined;
+    selection.hover(undefined);
     hide();
   }
 
@@ -403,7 +408,7 @@
     onpointerleave={() => {
       hide();
       pointed = undefined;
-      world.hovered = undefined;
+      selection.hover(undefined);
     }}
   >
     <svg bind:this={svg} {width} {height}>

@@ -3,6 +3,7 @@ import { censusOf } from '../../../scene/fleet/census.ts';
 import { composeFleet } from '../../../scene/fleet/compose-fleet.ts';
 import type { Frame, Viewport, ViewState } from '../../../scene/frame.ts';
 import type { SceneModel } from '../../../scene/model.ts';
+import { selection } from '../../state/selection.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { fleetMessages } from './fleet-messages.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
@@ -16,7 +17,7 @@ export const compose = (model: SceneModel, viewport: Viewport, viewState: ViewSt
 
 /** Returns the zones' nodes for the tree. */
 export const outline = (): OutlineNode[] =>
-  fleetOutline(censusOf(world.model), world.expanded, fleetMessages.current);
+  fleetOutline(censusOf(world.model), selection.expanded, fleetMessages.current);
 
 /** Returns a hollow node's tooltip, or undefined for any other key. */
 export function hintFor(key: string): { text: string; meaning: string } | undefined {

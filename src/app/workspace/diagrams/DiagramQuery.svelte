@@ -2,6 +2,7 @@
   /** Keeps `shownDiagram` current: it asks for the diagram of the selection or the lesson's step. */
   import { onDestroy, untrack } from 'svelte';
   import type { DiagramView } from '../../../worker/protocol.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { panes } from '../layout/panes.svelte.ts';
   import { chartChoices } from '../statecharts/choices.svelte.ts';
@@ -25,7 +26,7 @@
   async function refresh(): Promise<void> {
     const turn = (requestCount += 1);
     const request = {
-      selected: world.selected,
+      selected: selection.selected,
       preferred: choices.preferred,
       chart: chartChoices.of(undefined),
     };
@@ -55,7 +56,7 @@
 
   $effect(() => {
     // An earlier request must not hide the one that a new step or selection is about.
-    void [world.selected, panes.step];
+    void [selection.selected, panes.step];
     choices.option = undefined;
   });
   $effect(() => {
@@ -64,7 +65,7 @@
   });
   $effect(() => {
     void [
-      world.selected,
+      selection.selected,
       choices.preferred,
       panes.step,
       isOpen,

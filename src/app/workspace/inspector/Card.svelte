@@ -3,6 +3,7 @@
    * The inspector's summary of a card: its fields, contents and users. Secret values are hidden.
    */
   import type { CardView, Inspection } from '../../../worker/protocol.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { columnFacts, otherTables } from './columns.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';
@@ -82,9 +83,9 @@
       <li>
         <button
           class="user"
-          onclick={() => (world.selected = uid)}
-          onpointerenter={() => (world.hovered = uid)}
-          onpointerleave={() => (world.hovered = undefined)}
+          onclick={() => selection.select(uid)}
+          onpointerenter={() => selection.hover(uid)}
+          onpointerleave={() => selection.hover(undefined)}
         >
           {name}
         </button>

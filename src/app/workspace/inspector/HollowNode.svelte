@@ -2,6 +2,7 @@
   /** The summary's part for a hollow node, or a Pod on one: what that means, and links between them. */
   import { tick } from 'svelte';
   import { machineKey } from '../../../scene/frame.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { enterInspector } from '../layout/focus-areas.ts';
   import { world } from '../../state/world.svelte.ts';
   import { inspectorMessages } from './messages.ts';
@@ -16,7 +17,7 @@
 
   /** Selects another subject. The pressed button disappears, so the heading takes the focus. */
   async function select(key: string): Promise<void> {
-    world.selected = key;
+    selection.select(key);
     await tick();
     enterInspector();
   }

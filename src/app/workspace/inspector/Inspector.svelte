@@ -2,6 +2,7 @@
   /** The inspector: details of the selected object, and its actions. */
   import { onMount, untrack, type Snippet } from 'svelte';
   import type { Inspection } from '../../../worker/protocol.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import type { Action } from '../actions/actions.ts';
   import { actionsFor } from '../actions/actions.ts';
   import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
@@ -178,7 +179,7 @@
       title={i18n.current.close}
       onclick={(event) => {
         if (event.detail === 0) leaveInspector();
-        world.selected = undefined;
+        selection.select(undefined);
       }}
     >
       <Icon name="close" />

@@ -2,6 +2,7 @@
   /** On a phone: chooses the pane below the main pane. A dot marks a pane with something new. */
   import { onMount } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import type { PhoneTab } from './pane-areas.ts';
@@ -24,7 +25,7 @@
     hasNews.panel = world.lessonId !== undefined;
   });
   $effect(() => {
-    hasNews.inspector = world.selected !== undefined;
+    hasNews.inspector = selection.selected !== undefined;
   });
   $effect(() => {
     for (const tab of TABS) if (hasNews[tab] && panes.isShown(tab)) hasNews[tab] = false;
@@ -42,7 +43,7 @@
       class="button"
       class:news={hasNews[tab]}
       aria-pressed={tab === (panes.maximised ?? panes.layout.areas.panel)}
-      disabled={tab === 'inspector' && world.selected === undefined}
+      disabled={tab === 'inspector' && selection.selected === undefined}
       onclick={() => choose(tab)}
     >
       {i18n.current[tab === 'panel' ? 'reader' : tab]}

@@ -3,6 +3,7 @@ import { tick } from 'svelte';
 import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 import type { LessonPane } from '../../../worker/protocol.ts';
 import { currentStart } from '../../learning/starting-points/current-start.ts';
+import { selection } from '../../state/selection.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
@@ -59,7 +60,7 @@ class Panes {
   readonly #wishes = $derived({
     hasPanel: this.hasPanel,
     hasEditor: this.isEditorOpen,
-    hasInspector: world.selected !== undefined,
+    hasInspector: selection.selected !== undefined,
     isTerminalEditing: shell.active.file !== undefined,
     isDemo: world.sessions.isDemo,
     isInLesson: world.lessonId !== undefined,
@@ -109,7 +110,7 @@ class Panes {
       this.#isOutputAbove = false;
       if (!this.isShown(pane)) this.closeEditor();
     } else if (pane === 'editor') {
-      if (!this.isShown(pane)) world.selected = undefined;
+      if (!this.isShown(pane)) selection.select(undefined);
     } else {
       this.#phoneTab = pane;
       if (pane === 'console') this.#isOutputAbove = false;
@@ -184,7 +185,8 @@ class Panes {
       settings.maximisedPane = undefined;
       this.closeEditor();
     } else if (before.step === undefined) return;
-    this.#linked = this.#opened = world.selected = undefined;
+    this.#linked = this.#opened = undefined;
+    selection.select(undefined);
     this.#isOutputAbove = false;
     this.#phoneTab = 'panel';
   }

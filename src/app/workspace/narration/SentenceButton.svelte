@@ -3,7 +3,7 @@
    * A sentence as a button. Hovering highlights its object in the cluster view; a click selects it.
    */
   import type { Activity } from '../../../worker/protocol.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import SentenceText from './SentenceText.svelte';
 
   let { activity, tabindex = 0 }: { activity: Activity; tabindex?: 0 | -1 } = $props();
@@ -18,9 +18,9 @@
 <button
   class="sentence"
   {tabindex}
-  onclick={(event) => (world.selected = keyAt(event) ?? world.selected)}
-  onpointerover={(event) => (world.hovered = keyAt(event))}
-  onpointerleave={() => (world.hovered = undefined)}
+  onclick={(event) => selection.select(keyAt(event) ?? selection.selected)}
+  onpointerover={(event) => selection.hover(keyAt(event))}
+  onpointerleave={() => selection.hover(undefined)}
 >
   <!-- Directly in the clamped box, a space between two words could be dropped. -->
   <span class="lines"><span><SentenceText {activity} /></span></span>

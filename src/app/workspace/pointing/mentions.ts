@@ -9,7 +9,7 @@ export interface Mention {
   /** Offsets in the line. */
   readonly start: number;
   readonly end: number;
-  /** The value for `world.hovered`. */
+  /** The value for `selection.hovered`. */
   readonly key: string;
 }
 

@@ -1,4 +1,5 @@
 /** Highlights the object or label whose name is under the pointer, or was tapped. */
+import { selection } from '../../state/selection.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Passage } from './clues.ts';
 import { findMentions, type Mention } from './mentions.ts';
@@ -11,6 +12,6 @@ let pointed: string | undefined;
 
 /** Highlights a key. Undefined removes the highlight, unless something else has replaced it. */
 export function pointAt(key: string | undefined): void {
-  if (key !== undefined || world.hovered === pointed) world.hovered = key;
+  if (key !== undefined || selection.hovered === pointed) selection.hover(key);
   pointed = key;
 }

@@ -2,6 +2,7 @@
   /** In the timeline: says on which state playback has paused, and opens that chart. */
   import { untrack } from 'svelte';
   import type { StateHit } from '../../../worker/protocol.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { panes } from '../layout/panes.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -34,7 +35,7 @@
       instance: hit.instance.id,
     });
     chartChoices.requested = selected;
-    world.selected = selected;
+    selection.select(selected);
     if (selected === undefined && world.lesson) panes.show('diagram');
   }
 

@@ -13,6 +13,7 @@
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { isAudience, isFigure } from '../../state/page-mode.ts';
+  import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from '../../state/render-loop.ts';
@@ -111,7 +112,9 @@
   /** Where lines would tangle, a call between services is drawn only if it fails or is pointed at. */
   function isDrawn({ from, to, isUpstream, isFailed }: Hop): boolean {
     if (!isUpstream || isFailed || single || context.picture.hasRoomForUpstreams) return true;
-    return [world.hovered, world.focused, world.selected].some((key) => key === from || key === to);
+    return [selection.hovered, selection.focused, selection.selected].some(
+      (key) => key === from || key === to,
+    );
   }
 
   /** Returns a line and its arrowhead as SVG paths. */
