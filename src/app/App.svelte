@@ -1,6 +1,9 @@
 <script lang="ts">
   /** The page: it fills the panes, and routes actions, keys and dropped files to them. */
   import { flushSync, onMount, untrack } from 'svelte';
+  import { can } from './route/capabilities.ts';
+  import { pageOptions } from './route/page-options.ts';
+  import { navigation } from './state/navigation.svelte.ts';
   import { selection } from './state/selection.svelte.ts';
   import type { Action } from './workspace/actions/actions.ts';
   import Router from './page/Router.svelte';
@@ -9,7 +12,6 @@
   import { shell } from './workspace/console/console.svelte.ts';
   import KeyHandler from './workspace/layout/KeyHandler.svelte';
   import Notice from './ui/Notice.svelte';
-  import { route } from './state/navigation.svelte.ts';
   import ConsolePane from './workspace/layout/ConsolePane.svelte';
   import EditorPane from './workspace/layout/EditorPane.svelte';
   import LessonPanel from './page/LessonPanel.svelte';
@@ -19,7 +21,6 @@
   import PaneTabs from './workspace/layout/PaneTabs.svelte';
   import { panes } from './workspace/layout/panes.svelte.ts';
   import { isNarrow } from './workspace/layout/breakpoints.ts';
-  import { isEmbedded } from './state/page-mode.ts';
   import { applySettings, settings, switchLanguage } from './state/settings.svelte.ts';
   import type { Shortcut } from './workspace/layout/shortcuts.ts';
   import { shownDiagram } from './workspace/diagrams/shown.svelte.ts';
@@ -120,7 +121,7 @@
 </script>
 
 <Router />
-{#if route.page === undefined}<KeyHandler
+{#if navigation.page === undefined}<KeyHandler
     {actions}
     onescape={escape}
     onmaximise={(pane) => panes.toggleMaximised(pane)}
@@ -136,10 +137,10 @@
 />
 
 <!-- A running exam has a page of its own, with the same console. -->
-{#if route.page !== 'attempt'}
+{#if navigation.page !== 'attempt'}
   <PaneGrid>
     {#snippet head()}
-      {#if isEmbedded() || panes.isPresenting}<header class="only-tabs"><PaneTabs /></header>
+      {#if !can.navigate || panes.isPresenting}<header class="only-tabs"><PaneTabs /></header>
       {:else}<TopBar onhelp={actions.help} onpresent={actions.present}><PaneTabs /></TopBar>{/if}
     {/snippet}
     {#snippet panel()}
@@ -204,7 +205,7 @@
     <Menu {at} {key} onact={act} onclose={() => (menu = undefined)} onzoom={zoomTo} />
   {/await}
 {/if}
-{#if isEmbedded()}
+{#if pageOptions.embed !== undefined}
   {#await import('./teaching/embed/Embed.svelte') then { default: Embed }}<Embed
       onact={act}
     />{/await}

@@ -3,18 +3,12 @@ import './ui/theme.css';
 import '../scene/scene.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
+import { openingRoute, currentRoute, onNavigate } from './route/address.ts';
+import { can } from './route/capabilities.ts';
+import { pageOptions } from './route/page-options.ts';
 import { watchPageErrors } from './session/bug-report.ts';
+import { followAddress } from './state/navigation.svelte.ts';
 import { missingFileNotice } from './ui/notice.ts';
-import {
-  isAudience,
-  isBoard,
-  isClassroom,
-  isEmbedded,
-  isFigure,
-  isGuest,
-  isHandout,
-  isReview,
-} from './state/page-mode.ts';
 import { settings } from './state/settings.svelte.ts';
 import { setLanguage } from './locales/i18n.svelte.ts';
 import { watchProblems } from './storage/problems.ts';
@@ -38,24 +32,27 @@ const mixesColors = CSS.supports('color', 'color-mix(in srgb, red, red)');
 if (!mixesColors) void import('./older-browsers/color-mix.ts');
 // Load the language first, so that the first render is already translated.
 void setLanguage(settings.language).then(async () => {
-  if (isAudience()) mount((await import('./teaching/present/Audience.svelte')).default, { target });
-  else if (isHandout())
+  if (pageOptions.kind === 'audience')
+    mount((await import('./teaching/present/Audience.svelte')).default, { target });
+  else if (pageOptions.kind === 'handout')
     mount((await import('./teaching/handout/Handout.svelte')).default, { target });
-  else if (isFigure())
+  else if (pageOptions.kind === 'figure')
     mount((await import('./teaching/figure/FigurePage.svelte')).default, { target });
-  else if (!isBoard()) mount(App, { target });
-  if (isClassroom()) await (await import('./teaching/classroom/start.ts')).default(target);
+  else if (pageOptions.kind === 'workspace') mount(App, { target });
+  if (pageOptions.kind === 'board' || can.joinClass)
+    await (await import('./teaching/classroom/start.ts')).default(target);
 });
 
-function openPack(): void {
-  const { hash, search } = location;
-  if (/^(#pack=|\?(.*&)?pack=)/.test(hash || search))
-    void import('./learning/packs/open-pack.ts').then(({ openPackInAddress }) =>
-      openPackInAddress(hash),
-    );
+const loadPacks = () => import('./learning/packs/open-pack.ts');
+function openLinkedPack(): void {
+  const route = currentRoute();
+  if (route.is === 'pack') void loadPacks().then((packs) => packs.openPackLink(route.fragment));
 }
-openPack();
-addEventListener('hashchange', () => location.hash && openPack());
+if (pageOptions.pack !== undefined && openingRoute.is === 'sandbox')
+  void loadPacks().then((packs) => packs.openPublishedPack());
+openLinkedPack();
+onNavigate(openLinkedPack);
+onNavigate(() => void followAddress());
 
 const loadUpkeep = () => import('./page/stored-work/upkeep.ts');
 void world.worked.then(loadUpkeep).then(({ startUpkeep }) => startUpkeep());
@@ -63,9 +60,7 @@ watchProblems(
   (problem) => void world.opened.then(loadUpkeep).then(({ showProblem }) => showProblem(problem)),
 );
 
-// An embedded page installs no service worker: its visitors did not ask to cache the app.
-const worker =
-  import.meta.env.PROD && !isEmbedded() && !isFigure() ? navigator.serviceWorker : undefined;
+const worker = import.meta.env.PROD && can.cacheOffline ? navigator.serviceWorker : undefined;
 // Load the fonts after the director, unless they are cached. Nothing waits for them.
 const canLoadFonts = worker?.controller ? Promise.resolve() : world.connected;
 void canLoadFonts.then(() => import('./ui/fonts.css'));
@@ -82,7 +77,7 @@ function cacheWhenQuiet(checks = 20, seen = -1): void {
 void world.opened.then(() => setTimeout(cacheWhenQuiet, 3_000));
 
 function checkRelease(): void {
-  if (worker?.controller && !isGuest() && !isReview())
+  if (worker?.controller && can.save)
     void import('./updates/reload-offer.svelte.ts').then((offer) => offer.offerNewerRelease());
 }
 void world.opened.then(() => {

@@ -1,11 +1,12 @@
 <script lang="ts">
   /** The lesson panel beside the cluster view. */
+  import { lessonInAddress } from '../route/address.ts';
+  import { pageOptions } from '../route/page-options.ts';
   import type { Action } from '../workspace/actions/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
-  import { lessonInAddress } from '../session/address.ts';
   import LessonPreview from '../learning/lesson/LessonPreview.svelte';
   import Welcome from '../learning/welcome/Welcome.svelte';
   import MaximiseButton from '../workspace/layout/MaximiseButton.svelte';
@@ -23,7 +24,7 @@
     if (world.sessions.isDemo) return true;
     if (world.lessonId !== undefined || settings.hasLookedAround) return false;
     // A visitor who requests a specific world skips the welcome screen.
-    if (new URLSearchParams(location.search).has('world')) return false;
+    if (pageOptions.world !== undefined) return false;
     return !world.model.ticks.some(({ kind }) => kind === 'input' || kind === 'fault');
   });
 </script>

@@ -1,8 +1,8 @@
 <script lang="ts">
-  /** Follows the address bar, sets the document's title, and loads the catalogue on demand. */
+  /** Sets the document's title, and loads the catalogue on demand. */
   import type { LessonModule } from '../../worker/protocol.ts';
   import { fetchLesson } from '../learning/library/fetch-lesson.ts';
-  import { closeCatalogue, followAddress, route } from '../state/navigation.svelte.ts';
+  import { closeCatalogue, navigation } from '../state/navigation.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
 
@@ -21,24 +21,23 @@
   });
   $effect(() => {
     // The catalogue sets its own title.
-    if (route.page !== undefined) return;
+    if (navigation.page !== undefined) return;
     const title = open?.words[i18n.lessonLanguage].title;
     document.title = (title === undefined ? '' : `${title} · `) + i18n.current.appName;
   });
 
   /** F9 must not advance a lesson that the catalogue covers. */
   function guard(event: KeyboardEvent): void {
-    if (route.page !== undefined && event.key === 'F9') event.stopImmediatePropagation();
+    if (navigation.page !== undefined && event.key === 'F9') event.stopImmediatePropagation();
   }
 </script>
 
 <svelte:window
-  onhashchange={() => void followAddress()}
   onkeydowncapture={guard}
-  onfocusin={({ target }) => route.page ?? (opener = target)}
+  onfocusin={({ target }) => navigation.page ?? (opener = target)}
 />
 
-{#if route.page !== undefined}
+{#if navigation.page !== undefined}
   {#await import('./Pages.svelte').catch(closeCatalogue) then loaded}
     {#if loaded}<loaded.default onclosed={restoreFocus} />{/if}
   {/await}

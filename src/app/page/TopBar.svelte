@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The top bar: the app's name, the session menu, the panes' tabs, sharing, looks and help. */
   import type { Snippet } from 'svelte';
+  import { can } from '../route/capabilities.ts';
   import ClassSlot from '../teaching/classroom/ClassSlot.svelte';
   import Icon from '../ui/Icon.svelte';
-  import { isInClass } from '../state/page-mode.ts';
   import { settings, switchLanguage } from '../state/settings.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -31,7 +31,7 @@
         <Icon name="column" />
       </button>
     {/if}
-    <h1 class:crowded={isInClass()}>
+    <h1 class:crowded={can.joinClass}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <rect class="tank" x="1.500" y="3" width="21" height="18" rx="6" />
         <path

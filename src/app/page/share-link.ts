@@ -1,4 +1,5 @@
 /** Copies a link that contains the whole session to the clipboard. */
+import { setFragment, linkTo } from '../route/address.ts';
 import { copyText } from '../ui/clipboard.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
@@ -18,7 +19,7 @@ export async function share(): Promise<void> {
   if (fragment === undefined) {
     return notify(i18n.current.shareTooLong, 'bad', world.exportAction);
   }
-  const link = location.origin + location.pathname + fragment;
+  const link = linkTo(fragment);
   const offer = { text: i18n.current.makeFigure, run: () => void makeFigure() };
   const report = (text: string, action?: Notice['action']): void => {
     showNotice({ text, kind: 'good', offer, ...(action && { action }) });
@@ -29,7 +30,7 @@ export async function share(): Promise<void> {
     report(session?.at === undefined ? shareCopied : shareFromHere);
   } else {
     // Put the link in the address bar to be copied by hand. The next input removes it.
-    history.replaceState(null, '', location.search + fragment);
+    setFragment(fragment, false);
     report(i18n.current.shareInAddress);
   }
 }

@@ -1,6 +1,6 @@
 /** The editor's unsaved texts in the database, by the key that the editor gives each file. */
 import { fnv1a } from '../../kernel/fnv.ts';
-import { storageKey } from '../state/page-mode.ts';
+import { storageKey } from '../storage/profile.ts';
 import { parseStrings, StoredValue } from '../storage/stored-value.ts';
 import { database } from './store.ts';
 

@@ -4,14 +4,14 @@
  */
 import { currentRelease } from '../../lib/release.ts';
 import type { Breakpoint, CountedSession, Pace } from '../../worker/protocol.ts';
-import { storageKey } from '../state/page-mode.ts';
+import { pageOptions } from '../route/page-options.ts';
+import { storageKey } from '../storage/profile.ts';
 import { parseJson } from '../storage/stored-value.ts';
 import { isForeignKey, isSandboxKey, lessonOfKey, newKeyLike } from './session-keys.ts';
 import { newSlot, type SessionSlot, slotOf, slotOfLesson } from './session-slots.ts';
 import { loadSessions, markOriginal, saveSession, solvedCount } from './store.ts';
 import { hasWork, isSameWork, lastCommand } from './work.ts';
 import { isSameWorld } from '../../lib/kubernetes/world-name.ts';
-import { worldInAddress } from './address.ts';
 
 const TAB_KEY = 'kubarium.tab';
 const MOMENT_KEY = 'kubarium.moment';
@@ -72,7 +72,7 @@ export class SessionKeeper {
 
   /** Returns the world in the address, but only once, so that a reload keeps a session from the menu. */
   newlyAskedWorld(): string | undefined {
-    const asked = worldInAddress();
+    const asked = pageOptions.world;
     if (asked === read('session', ASKED_WORLD_KEY)) return undefined;
     write('session', ASKED_WORLD_KEY, asked ?? '');
     return asked;

@@ -1,6 +1,6 @@
 /** The snapshots of the last sessions and of a running exam's paper. They are only a cache, so errors are ignored. */
 import { type IDBPDatabase, openDB } from 'idb';
-import { storageKey } from '../state/page-mode.ts';
+import { storageKey } from '../storage/profile.ts';
 
 const STORE = 'snapshots';
 const COUNT_MAX = 30;

@@ -1,8 +1,8 @@
 /** The stored sessions, and each lesson's best result. No write replaces work that its tab has not seen. */
 import type { CountedSession, SessionFile } from '../../worker/protocol.ts';
-import { storageKey } from '../state/page-mode.ts';
 import { Database, readEntries, type WritableStore } from '../storage/database.ts';
 import { reportRecovery } from '../storage/problems.ts';
+import { storageKey } from '../storage/profile.ts';
 import { bestKeyFor, isBestKey, newKeyLike } from './session-keys.ts';
 import { continues, isSameWork } from './work.ts';
 

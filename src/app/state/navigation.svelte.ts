@@ -1,29 +1,27 @@
-/** Keeps the page in step with its address: links, Back and Forward open lessons and the catalogue. */
-import { isGuest } from './page-mode.ts';
-import {
-  type CataloguePage,
-  cataloguePageInAddress,
-  fragmentOf,
-  hasIncidentInAddress,
-  hasStartInAddress,
-  holdAddress,
-  lessonInAddress,
-  loadIncidentAddresses,
-  setFragment,
-  showInAddress,
-} from '../session/address.ts';
-import { world } from './world.svelte.ts';
+/** Keeps the page in step with its address: links, Back and Forward open sessions and the catalogue. */
 import { fetchLesson } from '../learning/library/fetch-lesson.ts';
+import { openingRoute, currentRoute, lessonInAddress, navigate } from '../route/address.ts';
+import { can } from '../route/capabilities.ts';
+import { fragmentOf, type CataloguePage, type Route, type CatalogueRoute } from '../route/route.ts';
+import { holdAddress, showInAddress } from './sessions/session-address.ts';
+import { world } from './world.svelte.ts';
 
-let page = $state(cataloguePageInAddress());
-let queue = Promise.resolve();
+const catalogueOf = (route: Route): CatalogueRoute | undefined =>
+  route.is === 'catalogue' ? route : undefined;
+
+let catalogue = $state.raw(catalogueOf(openingRoute));
+const page = $derived(catalogue?.page);
+let queue: Promise<unknown> = Promise.resolve();
 
 /** Runs work that opens a session, after the openings that were requested before it. */
-export const inTurn = (work: () => Promise<void>): Promise<void> =>
+export const inTurn = (work: () => Promise<unknown>): Promise<unknown> =>
   (queue = queue.then(work, work));
 
-export const route = {
-  /** The page of the catalogue that covers the session, if any. */
+export const navigation = {
+  /** The route of the catalogue while it covers the session. */
+  get catalogue(): CatalogueRoute | undefined {
+    return catalogue;
+  },
   get page(): CataloguePage | undefined {
     return page;
   },
@@ -37,30 +35,23 @@ export const goToLesson = (id: string | undefined): void => navigate(fragmentOf(
 
 export const closeCatalogue = (): void => goToLesson(world.lessonId);
 
-function navigate(fragment: string): void {
-  setFragment(fragment, true);
-  void followAddress();
-}
-
 /** Shows what the address names. */
 export async function followAddress(): Promise<void> {
-  if (hasIncidentInAddress()) await holdAddress(loadIncidentAddresses());
   const asked = lessonInAddress();
   // The catalogue stays until the lesson is downloaded.
-  if (page !== undefined && asked !== undefined) await holdAddress(prefetch(asked));
-  page = cataloguePageInAddress();
-  if (isGuest() || (asked === undefined && location.hash !== '' && !hasStartInAddress())) return;
+  if (catalogue !== undefined && asked !== undefined) await holdAddress(fetchLesson(asked));
+  const route = currentRoute();
+  catalogue = catalogueOf(route);
+  if (!can.openSessions || route.is === 'catalogue' || route.is === 'unknown') return;
   await holdAddress(inTurn(openSession));
   showInAddress(world.lessonId);
 }
 
-const prefetch = async (id: string): Promise<void> => void (await fetchLesson(id));
-
 async function openSession(): Promise<void> {
   await world.opened;
-  if (hasStartInAddress()) return void (await world.sessions.openStartInAddress());
-  const asked = lessonInAddress();
-  if (asked === world.lessonId) return;
-  if (asked !== undefined) await world.openLesson(asked);
-  else if (location.hash === '') await world.sessions.openSandbox();
+  const route = currentRoute();
+  if (route.is === 'start') await world.sessions.openStart(route.name);
+  else if (lessonInAddress() === world.lessonId) return;
+  else if (route.is === 'lesson') await world.openLesson(route.id);
+  else if (route.is === 'sandbox') await world.sessions.openSandbox();
 }

@@ -9,14 +9,9 @@ import type {
   UpdateMessage,
 } from '../../worker/protocol.ts';
 import { fetchLesson, reportMissingLesson } from '../learning/library/fetch-lesson.ts';
-import {
-  hasIncidentInAddress,
-  hasStartInAddress,
-  lessonInAddress,
-  loadIncidentAddresses,
-  showInAddress,
-  worldInAddress,
-} from '../session/address.ts';
+import { currentRoute, lessonInAddress } from '../route/address.ts';
+import { can } from '../route/capabilities.ts';
+import { pageOptions } from '../route/page-options.ts';
 import { AutoSaver } from '../session/auto-saver.ts';
 import { checkSession, isRefusal, lessonOf } from '../session/check.ts';
 import {
@@ -42,10 +37,10 @@ import { download } from '../ui/download.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from '../session/refusals.ts';
 import { demoOpening, opening } from './opening.ts';
-import { isClassroom, isEmbedded, isGuest, isPlainAddress, isReview } from './page-mode.ts';
 import { isSameWorld } from '../../lib/kubernetes/world-name.ts';
 import type { StartingPoint } from '../../lib/starting-points.ts';
 import { DEFAULT_WORLD, DEMO } from '../session/first-sessions.ts';
+import { showInAddress } from './sessions/session-address.ts';
 import { settings } from './settings.svelte.ts';
 
 /** The page in which sessions are shown. */
@@ -127,7 +122,7 @@ export class Sessions {
   /** Returns false if some session is only in memory. */
   async #save(): Promise<boolean> {
     const { slot } = this.keeper;
-    if (slot === undefined || this.#openings > 0 || isGuest() || isReview()) return true;
+    if (slot === undefined || this.#openings > 0 || !can.save) return true;
     const changes = this.#changes;
     const director = this.#host.director();
     const [counted, differences] = await Promise.all([
@@ -160,7 +155,7 @@ export class Sessions {
   }
 
   markOpen(): void {
-    if (!isGuest()) void this.#loadReopening().then((loaded) => loaded?.restoreUnstored());
+    if (can.openSessions) void this.#loadReopening().then((loaded) => loaded?.restoreUnstored());
     void this.held.release(this.#host.act);
     this.isOpen = true;
     this.#markOpened();
@@ -171,11 +166,15 @@ export class Sessions {
     if (this.keeper.isReturning) void this.#loadReopening();
     const found = await this.keeper.find();
     const asked = this.keeper.newlyAskedWorld();
-    if (location.hash.startsWith('#s=') && (await this.#openLink())) return;
-    if (hasStartInAddress() && (await this.openStartInAddress(found?.slot))) return;
-    const isFirstVisit = found === undefined && !settings.hasLookedAround && isPlainAddress();
+    const route = currentRoute();
+    if (route.is === 'session' && (await this.#openLink(route.fragment))) return;
+    if (route.is === 'start' && (await this.openStart(route.name, found?.slot))) return;
+    const isFirstVisit =
+      found === undefined &&
+      !settings.hasLookedAround &&
+      pageOptions.isPlain &&
+      route.is === 'sandbox';
     if (isFirstVisit && (await this.#openDemo())) return;
-    if (hasIncidentInAddress()) await loadIncidentAddresses();
     const id = lessonInAddress();
     const isOpen = id === undefined || id === lessonOf(found?.session);
     if (!isOpen && (await this.#openLesson(id))) return;
@@ -217,9 +216,8 @@ export class Sessions {
   }
 
   /** Opens the starting point in the address. Returns false, with a notice, if there is none. */
-  async openStartInAddress(last?: SessionSlot): Promise<boolean> {
-    const { hash } = location;
-    const start = (await import('../learning/starting-points/address.ts')).parseStart(hash);
+  async openStart(name: string, last?: SessionSlot): Promise<boolean> {
+    const start = (await import('../learning/starting-points/address.ts')).parseStart(name);
     if (typeof start === 'string') return this.openFresh(DEFAULT_WORLD, start, last);
     showNotice(start);
     return false;
@@ -277,7 +275,7 @@ export class Sessions {
   }
 
   async #openNew(): Promise<void> {
-    if (!(await this.#openNamed(worldInAddress() ?? DEFAULT_WORLD)))
+    if (!(await this.#openNamed(pageOptions.world ?? DEFAULT_WORLD)))
       await this.#open({ world: DEFAULT_WORLD });
   }
 
@@ -404,9 +402,9 @@ export class Sessions {
     if (this.isOpen || !isRefused) void held.release(act);
   }
 
-  async #openLink(): Promise<boolean> {
+  async #openLink(fragment: string): Promise<boolean> {
     const { fromFragment } = await import('../session/share.ts');
-    const linked = fromFragment(location.hash);
+    const linked = fromFragment(fragment);
     const refusal = isRefusal(linked) ? linked : await this.#import(linked);
     if (refusal === undefined) this.#host.play();
     else showNotice({ text: refusalText(refusal, 'link'), kind: 'bad' });
@@ -414,7 +412,7 @@ export class Sessions {
   }
 
   async #import(session: SessionFile): Promise<SessionProblem | undefined> {
-    return this.openSaved(session, isReview() ? newSlot() : await slotForImport(session));
+    return this.openSaved(session, !can.save ? newSlot() : await slotForImport(session));
   }
 
   #use(slot: SessionSlot | undefined): void {
@@ -451,7 +449,7 @@ export class Sessions {
       const session = opening.session as SessionFile | undefined;
       this.#original = session && { session, reported: new Set() };
     }
-    if (!isGuest()) this.keeper.remember();
+    if (can.openSessions) this.keeper.remember();
     // An untouched first cluster is not worth storing.
     if (this.isOpen || opening.session || opening.lesson || opening.start) this.saveSoon();
     showInAddress(this.lessonId, this.isOpen && this.lessonId !== lessonId);
@@ -473,7 +471,7 @@ export class Sessions {
 
   /** Whether the learner may claim the open session. A class or a host page would record its mark at once. */
   get canAdopt(): boolean {
-    return this.isForeign && !isClassroom() && !isEmbedded();
+    return this.isForeign && can.adoptWork;
   }
 
   /** Makes the open foreign session the learner's own. Their earlier session stays stored. */
@@ -540,6 +538,6 @@ export class Sessions {
   /** A guest page does not save its world. */
   saveSoon(hasNewWork = true): void {
     if (hasNewWork) this.#changes += 1;
-    if (!isGuest()) this.#saver.schedule();
+    if (can.openSessions) this.#saver.schedule();
   }
 }

@@ -1,5 +1,6 @@
 /** The user's settings. They are stored in this browser and are not part of a session. */
-import { isAudience, isEmbedded, isFigure, isHandout } from './page-mode.ts';
+import { can } from '../route/capabilities.ts';
+import { pageOptions } from '../route/page-options.ts';
 import { NARROW } from '../workspace/layout/breakpoints.ts';
 import type { Shares } from '../workspace/layout/pane-sizes.ts';
 import { migrateStorage } from '../session/storage-format.ts';
@@ -38,9 +39,6 @@ const stored = new StoredValue<Partial<Settings> & { readonly dockShare?: number
   parse: (json) => (isObject(json) ? json : undefined),
 });
 
-/** Whether the user chooses the settings. In other modes they are neither saved nor followed. */
-const areOwn = (): boolean => !isAudience() && !isEmbedded() && !isHandout() && !isFigure();
-
 function initial(): Settings {
   const isLight = matchMedia('(prefers-color-scheme: light)').matches;
   const defaults: Settings = {
@@ -54,18 +52,18 @@ function initial(): Settings {
     isReaderFolded: false,
     hasLookedAround: false,
   };
-  const asked = new URLSearchParams(location.search);
-  return { ...defaults, ...read(), ...settingsInAddress(asked) };
+  return { ...defaults, ...read(), ...settingsInAddress() };
 }
 
 function read(): Partial<Settings> {
-  if (isFigure()) return {};
+  if (pageOptions.kind === 'figure') return {};
   try {
     migrateStorage(localStorage);
     const { language, dockShare = OLD_DOCK_SHARE, ...others } = stored.read();
     others.paneShares ??= dockShare === OLD_DOCK_SHARE ? {} : { console: dockShare };
     // A frame has another size, and could never save a change.
-    if (isEmbedded()) Object.assign(others, { paneShares: {}, maximisedPane: undefined });
+    if (pageOptions.embed !== undefined)
+      Object.assign(others, { paneShares: {}, maximisedPane: undefined });
     // Another release may have stored a language that this one lacks.
     return { ...others, ...(isLanguage(language) && { language }) };
   } catch {
@@ -75,9 +73,8 @@ function read(): Partial<Settings> {
 }
 
 /** Reads `?theme=chart&lang=zh` from the address, for links and screenshots. */
-function settingsInAddress(asked: URLSearchParams): Partial<Settings> {
-  const theme = asked.get('theme');
-  const language = asked.get('lang');
+function settingsInAddress(): Partial<Settings> {
+  const { theme, language } = pageOptions;
   return {
     ...(theme === 'abyss' || theme === 'chart' ? { theme } : {}),
     ...(isLanguage(language) ? { language } : {}),
@@ -103,9 +100,8 @@ export function preferencesIn(from: Partial<Settings>): Partial<Settings> {
 
 /** Takes the preferences of another tab or of a file, except those that the address sets. Returns them. */
 export function adoptPreferences(from: Partial<Settings>): Partial<Settings> {
-  const adopted = areOwn() ? preferencesIn(from) : {};
-  for (const name of Object.keys(settingsInAddress(new URLSearchParams(location.search))))
-    delete adopted[name as keyof Settings];
+  const adopted = can.chooseSettings ? preferencesIn(from) : {};
+  for (const name of Object.keys(settingsInAddress())) delete adopted[name as keyof Settings];
   Object.assign(settings, adopted);
   return adopted;
 }
@@ -127,7 +123,7 @@ export function applySettings(): void {
   void setLanguage(settings.language);
   const paper = getComputedStyle(root).getPropertyValue('--backdrop').trim();
   document.querySelector('meta[name=theme-color]')?.setAttribute('content', paper);
-  if (!areOwn()) return;
+  if (!can.chooseSettings) return;
   const snapshot = $state.snapshot(settings);
   const changed = changedFields(saved, snapshot);
   saved = snapshot;

@@ -23,20 +23,21 @@ import type {
 import { errorDetails } from '../../lib/error-details.ts';
 import { maxTerminals } from '../../lib/terminal-name.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
+import { can } from '../route/capabilities.ts';
+import { pageOptions } from '../route/page-options.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
 import { connect } from './connection/director.ts';
 import { download } from '../ui/download.ts';
 import { IDLE_PLAYBACK } from './idle.ts';
 import type { Notice } from '../ui/notice.ts';
-import { showInAddress } from '../session/address.ts';
 import { offerBugReport } from '../session/bug-report.ts';
-import { isGuest, isServed } from './page-mode.ts';
 import type { RecoveryOption } from '../session/recovery.ts';
 import type { ViewSnapshot } from '../session/view-snapshot.ts';
 import { positionOf, PRESENT_MS } from '../session/playback-position.ts';
 import { DEMO_PACE } from '../session/first-sessions.ts';
 import { selection } from './selection.svelte.ts';
 import { Sessions } from './sessions.svelte.ts';
+import { showInAddress } from './sessions/session-address.ts';
 import { TerminalFeed, type TerminalListener } from './terminal-feed.svelte.ts';
 import { FurthestTraffic, noTraffic, type Traffic, updatedTraffic } from '../session/traffic.ts';
 import { StallRecovery } from './stall-recovery.ts';
@@ -198,7 +199,7 @@ class World {
       (crash) => (this.crash = crash),
     );
     void subscribed.then(this.#markConnected);
-    if (!isGuest()) {
+    if (can.openSessions) {
       addEventListener('pagehide', () => this.#savePage(true));
       addEventListener('visibilitychange', () => this.#savePage(document.hidden));
       setInterval(() => this.#savePage(false), 2_000);
@@ -206,7 +207,7 @@ class World {
     }
     await subscribed;
     this.sessions.markOpen();
-    if (isGuest()) return;
+    if (!can.openSessions) return;
     pauseWhenAway(document, {
       isPlaying: () => this.playback.isPlaying,
       isDemo: () => this.sessions.isDemo,
@@ -227,7 +228,7 @@ class World {
   /** Shows a notice if a call fails. Only a served world has a reason to: it may refuse, or disconnect. */
   #report(request: Promise<unknown> | undefined): void {
     request?.catch((problem: unknown) => {
-      if (!isServed()) return offerBugReport(this, errorDetails(problem));
+      if (!pageOptions.isServed) return offerBugReport(this, errorDetails(problem));
       notify(problem instanceof Error ? problem.message : String(problem), 'bad');
     });
   }
@@ -371,7 +372,7 @@ class World {
   }
 
   #savePosition(): void {
-    if (!this.isOpen || this.isOpening || isGuest()) return;
+    if (!this.isOpen || this.isOpening || !can.openSessions) return;
     this.sessions.keeper.savePosition(positionOf(this, this.#isAutoPaused));
   }
 

@@ -1,5 +1,6 @@
 /** Finds out whether there is a newer release than the one that this page came from. */
 import { i18n } from '../locales/i18n.svelte.ts';
+import { linkTo } from '../route/address.ts';
 import { showNotice } from '../ui/notices.svelte.ts';
 
 /** Downloads a newer release, if there is one. Returns whether a reload would now show another release. */
@@ -33,7 +34,7 @@ const waitForActivation = (worker: ServiceWorker): Promise<void> =>
 /** Returns whether a reload would show another release. The service worker answers, if there is one. */
 export async function hasNewerRelease(): Promise<boolean> {
   try {
-    const response = await fetch(location.pathname, { cache: 'no-cache' });
+    const response = await fetch(linkTo(''), { cache: 'no-cache' });
     const build = buildOf(new DOMParser().parseFromString(await response.text(), 'text/html'));
     return response.ok && build !== undefined && build !== buildOf(document);
   } catch {

@@ -1,6 +1,6 @@
 /** Offers a reload when the service worker has installed a newer release. */
-import { route } from '../state/navigation.svelte.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
+import { navigation } from '../state/navigation.svelte.ts';
 import type { Notice } from '../ui/notice.ts';
 import { currentNotice, showNotice } from '../ui/notices.svelte.ts';
 import { panes } from '../workspace/layout/panes.svelte.ts';
@@ -24,7 +24,7 @@ const offer: Notice = $derived({
 function updateNotice(): void {
   const notice = currentNotice();
   if (shown !== undefined && notice === undefined) isPending = false;
-  const isBusy = route.page === 'attempt' || panes.isPresenting;
+  const isBusy = navigation.page === 'attempt' || panes.isPresenting;
   if (notice !== undefined && notice !== shown) shown = undefined;
   else showNotice((shown = isPending && !isBusy ? offer : undefined));
 }

@@ -2,8 +2,8 @@
   /** The progress of judging, and then the exam's score, in all and by domain. */
   import { domainsOf, type Exam } from '../../../worker/for-lessons.ts';
   import { progress } from '../../learning/progress/progress.svelte.ts';
-  import { isReview } from '../../state/page-mode.ts';
   import MarkNotes from '../../learning/marking/MarkNotes.svelte';
+  import { can } from '../../route/capabilities.ts';
   import { download } from '../../ui/download.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { fileNameOf, textOf } from './exam-result.ts';
@@ -55,8 +55,8 @@
       <button class="action" onclick={() => void review.start()}>{words.retry}</button>
     {/if}
     {#if comparison}<MarkNotes {comparison} />{/if}
-    {#if review.isUnsaved && !isReview()}<p class="warning" role="alert">{words.unsaved}</p>{/if}
-    {#if !isReview()}
+    {#if review.isUnsaved && can.handIn}<p class="warning" role="alert">{words.unsaved}</p>{/if}
+    {#if can.handIn}
       <div class="tools screen-only">
         {#if file.name === ''}
           <label>

@@ -1,8 +1,9 @@
 /** Opens the review of an exam's file that was dropped or imported. */
+import { navigate } from '../../route/address.ts';
+import { can } from '../../route/capabilities.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { addressOfResult, getResult, keyOfResult, saveResult } from '../sitting/attempts.ts';
 import { examEntries } from '../../learning/practice/library.ts';
-import { isEmbedded, isReview } from '../../state/page-mode.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 import { refusalText } from '../../session/refusals.ts';
 import { reviewMessages } from './messages.ts';
@@ -24,11 +25,11 @@ export async function openExamText(text: string): Promise<boolean> {
   } else if (!examEntries.some(({ id }) => id === file.exam))
     notify(words.unknownExam(file.exam), 'bad');
   // The host page would get its score as this learner's.
-  else if (isEmbedded() && !isReview()) notify(words.notInFrame, 'bad');
+  else if (!can.keepResults && can.handIn) notify(words.notInFrame, 'bad');
   else {
     // Its scores are only a claim, so the review judges it again.
     if (!(await getResult(keyOfResult(file)))) await saveResult({ ...file, isImported: true });
-    location.hash = addressOfResult(file);
+    navigate(addressOfResult(file));
   }
   return true;
 }

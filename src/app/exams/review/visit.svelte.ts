@@ -3,6 +3,7 @@
  * so nothing that happens in it changes the result.
  */
 import { type ExamFile, lessonIdOfTask, type TaskName } from '../../../worker/for-lessons.ts';
+import { currentRoute, navigate } from '../../route/address.ts';
 import { addressOfResult, listResults } from '../sitting/attempts.ts';
 import { shownScores } from '../sitting/result-summary.ts';
 import { closeCatalogue, inTurn } from '../../state/navigation.svelte.ts';
@@ -31,7 +32,7 @@ class Visit {
     const moment = shownScores(file)[task]?.goals.find((each) => each.id === goal)?.moment;
     // A session with `at` opens paused at that time.
     const session = handedIn && { ...handedIn, at: moment?.at ?? handedIn.until };
-    const { hash } = location;
+    const from = currentRoute();
     this.opening = task;
     await inTurn(() => world.openLesson(id, session === undefined, session)).finally(() => {
       this.opening = undefined;
@@ -39,7 +40,7 @@ class Visit {
     if (world.lessonId !== id) return;
     this.last = { file, task };
     this.goal = goal;
-    if (location.hash !== hash) return;
+    if (currentRoute() !== from) return;
     this.solutionOf = purpose === 'solution' ? id : undefined;
     settings.isReaderFolded = false;
     closeCatalogue();
@@ -62,7 +63,7 @@ class Visit {
   leave(name: TaskName, file: ExamFile | undefined): void {
     if (file !== undefined) this.last = { file, task: name.id };
     world.pause();
-    location.hash = file === undefined ? `#exam=${name.set}` : addressOfResult(file);
+    navigate(file === undefined ? `#exam=${name.set}` : addressOfResult(file));
   }
 }
 

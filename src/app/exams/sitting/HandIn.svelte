@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Asks before the hand-in, and names what is flagged or not done. */
   import { progress } from '../../learning/progress/progress.svelte.ts';
-  import { isInClass } from '../../state/page-mode.ts';
+  import { can } from '../../route/capabilities.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Confirm from './Confirm.svelte';
@@ -30,7 +30,7 @@
     <p class="open">{(hasTasks ? words.unopenedList : words.unansweredList)(untouched)}</p>
   {/if}
   {#if hasTasks && world.openFiles.length > 0}<p class="open">{words.editorOpen}</p>{/if}
-  {#if isInClass()}
+  {#if can.joinClass}
     {#await import('../../teaching/classroom/SendingNote.svelte') then { default: SendingNote }}
       <SendingNote of="exam" />
     {/await}

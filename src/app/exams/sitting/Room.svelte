@@ -1,7 +1,8 @@
 <script lang="ts">
   /** The page `#attempt=ID`: loads the running attempt of an exam. It replaces the ordinary page. */
   import { examEntries, loadExam } from '../../learning/practice/library.ts';
-  import { isGuest } from '../../state/page-mode.ts';
+  import { attemptInAddress, onNavigate, navigate } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import './exam.css';
   import { messages } from './messages.ts';
@@ -9,20 +10,19 @@
   import { Sitting } from './sitting.svelte.ts';
   import SittingPage from './SittingPage.svelte';
 
-  const examInAddress = (): string | undefined => /^#attempt=(.*)/.exec(location.hash)?.[1];
-
-  let id = $state(examInAddress() ?? '');
+  let id = $state(attemptInAddress() ?? '');
+  $effect(() => onNavigate(() => (id = attemptInAddress() ?? id)));
   const opening = $derived(open(id));
 
   async function open(exam: string): Promise<Sitting | undefined> {
-    const isKnown = examEntries.some((each) => each.id === exam) && !isGuest();
+    const isKnown = examEntries.some((each) => each.id === exam) && can.openSessions;
     const stored = isKnown ? readAttempt(exam) : undefined;
-    const loaded =
-      stored && (await loadExam(exam, stored.seed, { paper: stored.paper, isRunning: true }));
-    if (examInAddress() !== exam && location.hash !== '#attempt') return undefined;
+    const loaded = await (stored &&
+      loadExam(exam, stored.seed, { paper: stored.paper, isRunning: true }));
+    if (attemptInAddress() !== exam) return undefined;
     const attempt = readAttempt(exam);
     if (loaded === undefined || attempt?.seed !== loaded.seed) {
-      location.replace(isKnown ? `#exam=${exam}` : '#exams');
+      navigate(isKnown ? `#exam=${exam}` : '#exams', { replaces: true });
       return undefined;
     }
     // The lesson panel leads back here when a task of this attempt is opened as a lesson.
@@ -37,11 +37,7 @@
   }
 </script>
 
-<svelte:window
-  onhashchange={() => (id = examInAddress() ?? id)}
-  ondragovercapture={refuseDrop}
-  ondropcapture={refuseDrop}
-/>
+<svelte:window ondragovercapture={refuseDrop} ondropcapture={refuseDrop} />
 
 <div class="exam-room">
   {#await opening}

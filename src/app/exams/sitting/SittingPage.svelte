@@ -2,7 +2,8 @@
   /** A running exam: the bar with its clock, and below it the tasks or the questions. */
   import { onMount } from 'svelte';
   import { progress } from '../../learning/progress/progress.svelte.ts';
-  import { isEmbedded } from '../../state/page-mode.ts';
+  import { navigate } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
@@ -40,7 +41,7 @@
     document.title = `${title} · ${i18n.current.appName}`;
   });
   $effect(() => {
-    if (sitting.phase === 'gone') location.replace(`#exam=${sitting.exam.id}`);
+    if (sitting.phase === 'gone') navigate(`#exam=${sitting.exam.id}`, { replaces: true });
   });
 </script>
 
@@ -70,7 +71,7 @@
   {/if}
   <span class="space"></span>
   <ClassSlot />
-  {#if !isEmbedded()}<LookButtons />{/if}
+  {#if can.chooseSettings}<LookButtons />{/if}
   <button
     class="button strong"
     disabled={!isWorking}

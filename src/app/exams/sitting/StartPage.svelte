@@ -10,7 +10,7 @@
   } from '../../../worker/for-lessons.ts';
   import { loadExam } from '../../learning/practice/library.ts';
   import LessonLink from '../../learning/practice/LessonLink.svelte';
-  import { addressOfLesson } from '../../session/address.ts';
+  import { navigate, addressOfLesson } from '../../route/address.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { msLeft } from './clock.ts';
@@ -73,7 +73,7 @@
       const exam = await loadExam(entry.id, seed);
       if (!main?.isConnected) return;
       startAttempt(isPractice ? { ...exam, conditions } : exam, isPractice);
-      location.hash = addressOfAttempt(entry.id);
+      navigate(addressOfAttempt(entry.id));
     } catch {
       loading = 'failed';
     }

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** Chooses the panel of a task that is open as a lesson. A running exam's task leads to that exam. */
   import { drillSet, parseTaskName } from '../../../worker/for-lessons.ts';
-  import { route } from '../../state/navigation.svelte.ts';
-  import { lessonInAddress } from '../../session/address.ts';
+  import { lessonInAddress, navigate } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
+  import { navigation } from '../../state/navigation.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { isGuest } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { addressOfAttempt, readAttempt } from './running.ts';
 
@@ -13,14 +13,14 @@
   const name = $derived(parseTaskName(id));
   /** Read again when the catalogue closes, since an attempt starts and ends there. */
   const isRunning = $derived.by(() => {
-    void route.page;
-    return name !== undefined && !isGuest() && readAttempt(name.set)?.seed === name.seed;
+    void navigation.page;
+    return name !== undefined && can.openSessions && readAttempt(name.set)?.seed === name.seed;
   });
 
   $effect(() => {
     // The address may already name the session that opens next.
-    const isShown = route.page === undefined && world.isOpen && lessonInAddress() === id;
-    if (isRunning && isShown && name) location.replace(addressOfAttempt(name.set));
+    const isShown = navigation.page === undefined && world.isOpen && lessonInAddress() === id;
+    if (isRunning && isShown && name) navigate(addressOfAttempt(name.set), { replaces: true });
   });
 </script>
 

@@ -1,6 +1,6 @@
 /** The browser's database of exams. Without storage, its values last as long as the page. */
-import { storageKey } from '../../state/page-mode.ts';
 import { Database, keysWithPrefix } from '../../storage/database.ts';
+import { storageKey } from '../../storage/profile.ts';
 
 /** `results` has the exams that were handed in, and `sessions` the tasks of those that are running. */
 type StoreName = 'results' | 'sessions';

@@ -13,7 +13,7 @@ import {
   withTotal,
 } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
-import { storageKey } from '../../state/page-mode.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
 import { saveResult } from './attempts.ts';
 import { advanceClock, endOf, type ExamClock } from './clock.ts';

@@ -4,6 +4,7 @@
  */
 import type { Exam } from '../../../worker/for-lessons.ts';
 import { progress } from '../../learning/progress/progress.svelte.ts';
+import { navigate } from '../../route/address.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { addressOfResult } from './attempts.ts';
 import { msLeft } from './clock.ts';
@@ -141,7 +142,7 @@ export class Sitting {
       const { file, isStored } = await handIn(this.attempt, this.exam, name);
       if (!isStored) notify(messages.current.resultNotStored, 'bad');
       else if (this.leftMs === 0) notify(messages.current.timeWasUp, 'good');
-      if (this.#isOpen) location.replace(addressOfResult(file));
+      if (this.#isOpen) navigate(addressOfResult(file), { replaces: true });
     } catch {
       this.phase = 'stuck';
     }

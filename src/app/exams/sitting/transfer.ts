@@ -2,9 +2,9 @@
 import { isObject } from '../../../lib/json.ts';
 import { type ExamFile, isPaper } from '../../../worker/for-lessons.ts';
 import type { SessionFile } from '../../../worker/protocol.ts';
+import { can } from '../../route/capabilities.ts';
 import { checkSession, isRefusal } from '../../session/check.ts';
 import { continues } from '../../session/work.ts';
-import { isEmbedded } from '../../state/page-mode.ts';
 import { examEntries } from '../../learning/practice/library.ts';
 import { getResult, keyOfResult, listResults, saveResult } from './attempts.ts';
 import {
@@ -65,14 +65,16 @@ function isResult(json: unknown): json is ExamFile {
 /** Returns false if the result was left out. A frame takes none, since its host would get the score. */
 export async function importResult(json: unknown): Promise<boolean> {
   if (!isResult(json)) return false;
-  return (await getResult(keyOfResult(json))) !== undefined || (!isEmbedded() && saveResult(json));
+  return (
+    (await getResult(keyOfResult(json))) !== undefined || (can.keepResults && saveResult(json))
+  );
 }
 
 /** Returns false if the attempt was left out, as it is while another one of its exam is running. */
 export async function importRunning(json: Record<string, unknown>): Promise<boolean> {
   const attempt = parseAttempt(json['attempt']);
   const { sessions } = json;
-  if (typeof attempt?.exam !== 'string' || !areSessions(sessions) || isEmbedded()) return false;
+  if (typeof attempt?.exam !== 'string' || !areSessions(sessions) || !can.keepResults) return false;
   const { exam, seed, startedAt } = attempt;
   const isItsResult = (file: ExamFile): boolean =>
     !file.isImported && file.seed === seed && Date.parse(file.at) >= startedAt;

@@ -1,12 +1,11 @@
 <script lang="ts">
   /** The whole catalogue in order: the path, exams, challenges, incidents, demos, sandboxes and the learner's progress. */
-  import { addressOfLesson } from '../../session/address.ts';
+  import { addressOfLesson, addressOfHandout } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
   import DueReview from '../daily/DueReview.svelte';
   import OnCall from '../on-call/OnCall.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { goToLesson } from '../../state/navigation.svelte.ts';
-  import { isServed } from '../../state/page-mode.ts';
-  import { addressOfHandout } from '../../session/address.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import AddedLessons from './AddedLessons.svelte';
   import { challengeOfTheDay, randomChallenge } from './challenge-picks.ts';
@@ -108,7 +107,7 @@
 
 <Section id="demos" title={messages.current.demos} about={messages.current.demosAbout}>
   {#snippet aside()}
-    {#if !isServed()}
+    {#if can.leaveCluster}
       {@const href = addressOfHandout(learner.open ?? '', i18n.language)}
       <a class="action" {href} target="_blank" rel="noopener">
         <CatalogueIcon name="print" />{messages.current.handouts}
@@ -122,7 +121,7 @@
 
 <Section id="sandboxes" title={messages.current.sandboxes} about={messages.current.sandboxesAbout}>
   <ul class="entries pairs">
-    {#if !isServed()}
+    {#if can.leaveCluster}
       <li>
         <button class="own" onclick={() => goToLesson(undefined)}>
           <span class="mark"><Icon name="play" /></span>

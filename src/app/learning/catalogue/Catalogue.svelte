@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The catalogue and the pages beside it: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
+  import { can } from '../../route/capabilities.ts';
   import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
-  import { closeCatalogue, route } from '../../state/navigation.svelte.ts';
-  import { isEmbedded } from '../../state/page-mode.ts';
+  import { closeCatalogue, navigation } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import './catalogue.css';
@@ -25,12 +25,12 @@
   } as const;
   type Page = keyof typeof PAGES;
 
-  const pages = (Object.keys(PAGES) as Page[]).filter((each) => each !== 'marks' || !isEmbedded());
+  const pages = (Object.keys(PAGES) as Page[]).filter((each) => each !== 'marks' || can.navigate);
   const page = $derived<Page>(
-    route.page === 'exam'
+    navigation.page === 'exam'
       ? 'exams'
-      : Object.hasOwn(PAGES, route.page ?? '')
-        ? (route.page as Page)
+      : Object.hasOwn(PAGES, navigation.page ?? '')
+        ? (navigation.page as Page)
         : 'lessons',
   );
   const name = $derived(messages.current[PAGES[page]]);
@@ -40,7 +40,7 @@
   });
 
   $effect(() => {
-    if (route.page !== undefined) document.title = `${name} · ${i18n.current.appName}`;
+    if (navigation.page !== undefined) document.title = `${name} · ${i18n.current.appName}`;
   });
 
   onMount(() => {
@@ -90,15 +90,16 @@
         {messages.current.docs}
       </a>
       <!-- The page around an embedded one chooses the language and the theme. -->
-      {#if !isEmbedded()}<LookButtons />{/if}
+      {#if can.chooseSettings}<LookButtons />{/if}
     </div>
   </header>
   {#if page === 'cheat-sheet'}
     {#await import('./CheatSheet.svelte') then { default: CheatSheet }}<CheatSheet />
     {:catch}<main><p class="empty" role="alert">{messages.current.sheetFailed}</p></main>{/await}
   {:else if page === 'exams'}
-    {#await import('../../exams/sitting/ExamPages.svelte') then { default: ExamPages }}<ExamPages
-      />{/await}
+    {#await import('../../exams/sitting/ExamPages.svelte') then { default: ExamPages }}{#if navigation.catalogue}<ExamPages
+          route={navigation.catalogue}
+        />{/if}{/await}
   {:else if page === 'review'}
     {#await import('../daily/Daily.svelte') then { default: Daily }}<Daily />{/await}
   {:else if page === 'marks'}

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The card that says where to start or continue on the path. */
-  import { addressOfLesson } from '../../session/address.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { addressOfLesson } from '../../route/address.ts';
   import { contents } from './entries.ts';
   import Feature from './Feature.svelte';
   import CatalogueIcon from './CatalogueIcon.svelte';

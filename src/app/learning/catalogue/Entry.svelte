@@ -1,9 +1,9 @@
 <script lang="ts">
   /** A lesson, challenge, demo or sandbox in a list. All of it is one link; its prerequisites are others. */
-  import { addressOfLesson } from '../../session/address.ts';
   import type { CatalogueEntry } from '../../../worker/protocol.ts';
+  import { addressOfLesson } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { isServed } from '../../state/page-mode.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Badges from './Badges.svelte';
   import Highlighted from './Highlighted.svelte';
@@ -78,7 +78,7 @@
     <div class="facts">
       <Badges {entry} {query} />
       <Prerequisites ids={entry.requires} />
-      {#if status.is === 'finished' && !isServed()}
+      {#if status.is === 'finished' && can.leaveCluster}
         <button
           aria-label="{messages.current.startAgain}: {title}"
           onclick={() => void play(entry.id)}

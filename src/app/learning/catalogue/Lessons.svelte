@@ -1,4 +1,6 @@
 <script lang="ts" module>
+  import { entryState, setEntryState } from '../../route/address.ts';
+  import { navigation } from '../../state/navigation.svelte.ts';
   import { contents } from './entries.ts';
   import { indexEntries, search, type SearchIndex } from './search.ts';
   import { messages } from './messages.ts';
@@ -13,7 +15,6 @@
 <script lang="ts">
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
-  import { route } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Browse from './Browse.svelte';
   import Contents from './Contents.svelte';
@@ -79,13 +80,13 @@
   }
 
   // Back returns to the same results and the same place in the list. A link starts afresh.
-  let isReturning = history.state?.isCatalogueSeen === true && scrollTop !== undefined;
+  let isReturning = entryState().isCatalogueSeen === true && scrollTop !== undefined;
   if (!isReturning) clearFilters();
 
   $effect(() => {
-    const { page } = route;
+    const { page } = navigation;
     if (page === undefined || page === 'cheat-sheet') return;
-    history.replaceState({ isCatalogueSeen: true }, '');
+    setEntryState({ isCatalogueSeen: true });
     main.focus({ preventScroll: true });
     if (isReturning) main.scrollTop = scrollTop ?? 0;
     else if (page === 'lessons') main.scrollTop = scrollTop = 0;

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Links to the lessons that an entry or an exam topic needs, each marked as finished or not. Nothing is locked. */
-  import { addressOfLesson } from '../../session/address.ts';
+  import { addressOfLesson } from '../../route/address.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { contents } from './entries.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** One lesson's part of the cheat sheet. */
+  import { addressOfLesson } from '../../route/address.ts';
   import { copyText } from '../../ui/clipboard.ts';
   import { textOfSpan } from '../../../worker/for-lessons.ts';
-  import { addressOfLesson } from '../../session/address.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { notify } from '../../ui/notices.svelte.ts';

@@ -2,11 +2,11 @@
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { Difficulty, Topic } from '../../../worker/protocol.ts';
+import { addressOfLesson } from '../../route/address.ts';
+import { can } from '../../route/capabilities.ts';
 import { isFinished } from '../progress/finished.svelte.ts';
 import { goToLesson } from '../../state/navigation.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
-import { isServed } from '../../state/page-mode.ts';
-import { addressOfLesson } from '../../session/address.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Learner } from './path.ts';
 
@@ -33,11 +33,11 @@ export const learner: Learner = {
 };
 
 /** Returns the target of a link to a lesson. A served cluster is shared, so there it opens a new tab. */
-export const linkTarget = (): string | undefined => (isServed() ? '_blank' : undefined);
+export const linkTarget = (): string | undefined => (can.leaveCluster ? undefined : '_blank');
 
 /** Opens a lesson from a button. A finished one starts again with a new cluster, and stays finished. */
 export async function play(id: string): Promise<void> {
-  if (isServed()) return void window.open(addressOfLesson(id), '_blank', 'noopener');
+  if (!can.leaveCluster) return void window.open(addressOfLesson(id), '_blank', 'noopener');
   if (isFinished(id)) await world.openLesson(id, true);
   goToLesson(id);
 }

@@ -2,11 +2,11 @@
   /** The page `#review`: today's drills, or what was done today and what comes next. */
   import { onMount } from 'svelte';
   import type { DrillEntry } from '../../../worker/for-lessons.ts';
+  import { addressOfLesson } from '../../route/address.ts';
   import CatalogueIcon from '../catalogue/CatalogueIcon.svelte';
   import { contents } from '../catalogue/entries.ts';
   import { nextLesson } from '../catalogue/path.ts';
   import { learner, linkTarget } from '../catalogue/state.svelte.ts';
-  import { addressOfLesson } from '../../session/address.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { type Card, dueDay } from './cards.ts';
   import { type Day, daysBetween, localDay } from './days.ts';

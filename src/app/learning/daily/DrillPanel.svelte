@@ -2,6 +2,7 @@
   /** The lesson panel while a drill is open: its task, the result of a check, and the way on. */
   import { onMount, untrack } from 'svelte';
   import { taskStep } from '../../../worker/for-lessons.ts';
+  import { addressOfLesson } from '../../route/address.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import GoalList from '../practice/GoalList.svelte';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
@@ -15,7 +16,6 @@
   import { reveal } from '../lesson/reveal.ts';
   import ScrollingText from '../lesson/ScrollingText.svelte';
   import { showCatalogue } from '../../state/navigation.svelte.ts';
-  import { addressOfLesson } from '../../session/address.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { courses } from '../library/lessons.ts';
   import { world } from '../../state/world.svelte.ts';

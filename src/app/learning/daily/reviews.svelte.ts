@@ -1,7 +1,7 @@
 /** The state of the daily review, stored in this browser. */
 import { isObject } from '../../../lib/json.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
-import { storageKey } from '../../state/page-mode.ts';
 import { type Cards, mergeCards } from './cards.ts';
 import { localDay } from './days.ts';
 import {

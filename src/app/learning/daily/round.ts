@@ -1,11 +1,11 @@
 /** Starts a round of drills, records how each ends, and opens the next. */
 import { type DrillEntry, drillSet, lessonIdOfTask } from '../../../worker/for-lessons.ts';
+import { addressOfLesson } from '../../route/address.ts';
+import { can } from '../../route/capabilities.ts';
 import { goToLesson, showCatalogue } from '../../state/navigation.svelte.ts';
-import { addressOfLesson } from '../../session/address.ts';
 import { removeDrafts } from '../../session/drafts.ts';
 import { LESSON_KEY_PREFIX } from '../../session/session-keys.ts';
 import { removeSessions } from '../../session/store.ts';
-import { isServed } from '../../state/page-mode.ts';
 import type { Attempt } from './attempt.ts';
 import { localDay } from './days.ts';
 import { openAttempts } from './drills.ts';
@@ -38,7 +38,7 @@ export function openNext(): void {
   const [next] = openAttempts();
   if (next === undefined) showCatalogue('review');
   // A served cluster is shared, so a drill needs a page of its own.
-  else if (isServed()) window.open(addressOfLesson(lessonIdOf(next)), '_blank', 'noopener');
+  else if (!can.leaveCluster) window.open(addressOfLesson(lessonIdOf(next)), '_blank', 'noopener');
   else goToLesson(lessonIdOf(next));
 }
 

@@ -2,13 +2,13 @@
   /** Explains the last command if it failed, and offers the corrected line or the missing file. */
   import { untrack } from 'svelte';
   import type { CommandExplanation, CommandProblem } from '../../../worker/protocol.ts';
+  import { can } from '../../route/capabilities.ts';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from './describe-cause.ts';
   import { help } from './help.svelte.ts';
   import { messages as english } from '../../locales/en/command-note.ts';
   import { translated } from '../../locales/i18n.svelte.ts';
-  import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { explainYamlCause } from '../../workspace/editor/problem-text.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
@@ -48,7 +48,7 @@
     // The prompts of `ssh` and `kubectl exec -it` show only in the text.
     const isWaiting =
       terminal.feed.isAtPrompt || /[$#>] $/.test(terminal.feed.transcript.slice(-2));
-    if (!isWaiting || help.level === 'none' || isAudience()) return close();
+    if (!isWaiting || help.level === 'none' || !can.query) return close();
     const asked = (round += 1);
     const start = performance.now();
     const answer = await world.director

@@ -2,10 +2,10 @@
   /** The browser's "Why?": the diagnosis of an address, kept up to date while it is shown. */
   import { onDestroy } from 'svelte';
   import type { AddressDiagnosis } from '../../../worker/protocol.ts';
+  import { can } from '../../route/capabilities.ts';
   import AddressDiagnosisText from './AddressDiagnosisText.svelte';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import { help } from './help.svelte.ts';
-  import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from '../../workspace/browser/messages.ts';
   import { shownFailure } from './shown-failure.svelte.ts';
@@ -34,7 +34,7 @@
   async function refresh(): Promise<void> {
     timer = undefined;
     delay = POLL_MS;
-    const found = isAudience()
+    const found = !can.query
       ? shownFailure.current
       : await world.director?.diagnoseAddress(url).catch(() => undefined);
     if (JSON.stringify(found) !== JSON.stringify(result)) result = found;
@@ -44,12 +44,12 @@
   }
 
   $effect(() => {
-    void [world.now, world.version, world.resets, isAudience() && shownFailure.current];
+    void [world.now, world.version, world.resets, !can.query && shownFailure.current];
     if (world.isKept) [result, hadCause, delay] = [undefined, false, 0];
     else if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
   });
   $effect(() => {
-    if (isAudience()) return undefined;
+    if (!can.query) return undefined;
     shownFailure.current = result;
     return () => (shownFailure.current = undefined);
   });

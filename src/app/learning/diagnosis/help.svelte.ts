@@ -2,10 +2,10 @@
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { RootCause } from '../../../worker/protocol.ts';
 import { readAttempt } from '../../exams/sitting/running.ts';
-import { isAudience } from '../../state/page-mode.ts';
+import { can } from '../../route/capabilities.ts';
+import { navigation } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { route } from '../../state/navigation.svelte.ts';
 import { type HelpLevel, helpLevelIn } from './help-level.ts';
 import { rootCauses } from './root-causes.svelte.ts';
 
@@ -42,7 +42,7 @@ class Help {
     if (id === undefined) return 'automatic';
     const task = parseTaskName(id);
     // An attempt starts and ends with a change of the route.
-    void route.page;
+    void navigation.page;
     if (task) return readAttempt(task.set)?.seed === task.seed ? 'none' : 'on-request';
     const open = lesson.module?.lesson;
     // The next step's setup plants its faults before that step begins.
@@ -52,7 +52,7 @@ class Help {
 
   /** The causes that may be shown, the last requested first. A task's second problem needs a second request. */
   readonly causes = $derived.by((): readonly RootCause[] => {
-    if (isAudience()) return this.relayed;
+    if (!can.query) return this.relayed;
     const isAutomatic = this.level === 'automatic';
     if (this.level === 'none' || (!isAutomatic && lesson.diagnoses.length === 0)) return [];
     return (rootCauses.current ?? [])

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
+  import { can } from '../../route/capabilities.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { hasColumn } from '../../workspace/layout/breakpoints.ts';
   import { drawLater } from '../../state/render-loop.ts';
@@ -19,7 +20,6 @@
   import { currentStart } from '../starting-points/current-start.ts';
   import { isSameWorld } from '../../../lib/kubernetes/world-name.ts';
   import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
-  import { isEmbedded, isGuest } from '../../state/page-mode.ts';
   import StartingPoints from '../starting-points/StartingPoints.svelte';
   import StartSuggestion from '../starting-points/StartSuggestion.svelte';
 
@@ -73,8 +73,8 @@
   const start = $derived(currentStart());
   const offersStarts = $derived(
     isUntouched &&
-      !isGuest() &&
-      !isEmbedded() &&
+      can.openSessions &&
+      can.navigate &&
       isSameWorld(world.playback.world ?? '', DEFAULT_WORLD),
   );
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The end of a lesson: its recap, the certificate, and the next lesson. */
+  import { can } from '../../route/capabilities.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { isEmbedded } from '../../state/page-mode.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import StorageWarning from '../progress/StorageWarning.svelte';
@@ -50,7 +50,7 @@
     <h3>{messages.current.recap}</h3>
     <Blocks blocks={recap.blocks} {onact} />
   {/if}
-  {#if !isEmbedded()}
+  {#if can.navigate}
     {#await import('../daily/DueReview.svelte') then { default: DueReview }}<DueReview />{/await}
   {/if}
   {#if lesson.isLast}<ChallengesLink />{/if}
@@ -58,7 +58,7 @@
     <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
     <button class="button" onclick={() => void restartLesson()}>{messages.current.anew}</button>
   </div>
-  {#if !isEmbedded()}<StorageWarning hasButton />{/if}
+  {#if can.keepResults}<StorageWarning hasButton />{/if}
 </ScrollingText>
 <div class="foot">
   {#if next}

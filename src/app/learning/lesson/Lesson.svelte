@@ -3,6 +3,7 @@
   import './lesson.css';
   import { untrack } from 'svelte';
   import { solvedStepsOf } from '../../../worker/for-lessons.ts';
+  import { can } from '../../route/capabilities.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { quotedTerms } from './quoted-terms.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
@@ -13,7 +14,6 @@
   import End from './End.svelte';
   import { markFinished } from '../progress/finished.svelte.ts';
   import HandInButton from '../progress/HandInButton.svelte';
-  import { isEmbedded, isGuest, isReview } from '../../state/page-mode.ts';
   import { lesson } from './lesson.svelte.ts';
   import PanelPlace from './PanelPlace.svelte';
   import PastBanner from './PastBanner.svelte';
@@ -108,7 +108,7 @@
         back={challengeMessages.current.title}
         onback={() => showCatalogue('challenges')}
       />
-    {:else if isEmbedded()}
+    {:else if !can.navigate}
       <!-- An embedded page has no top bar. -->
       <PanelPlace back={messages.current.lessons} onback={() => showCatalogue()} />
     {/if}
@@ -120,10 +120,10 @@
         </span>
       {/if}
     {/if}
-    {#if isLoaded && !lesson.isSandbox && !isReview()}<HandInButton />{/if}
+    {#if isLoaded && !lesson.isSandbox && can.handIn}<HandInButton />{/if}
   </div>
 </header>
-{#if !isGuest() && !isReview()}<SessionBanner {id} />{/if}
+{#if can.save}<SessionBanner {id} />{/if}
 
 <div class="layers">
   {#if lesson.rereadIndex !== undefined}<EarlierStep index={lesson.rereadIndex} {onact} />

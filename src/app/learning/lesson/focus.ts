@@ -1,12 +1,12 @@
 /** Moves the focus in the lesson panel without interrupting the learner. */
-import { isEmbedded } from '../../state/page-mode.ts';
+import { can } from '../../route/capabilities.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { takesText } from '../../workspace/layout/shortcuts.ts';
 
 /** Whether the focus may move: nothing is being typed, no menu is open, and no host page has it. */
 export function canTakeFocus(): boolean {
   const here = document.activeElement ?? document.body;
-  if (isEmbedded() && !document.hasFocus()) return false;
+  if (!can.takeFocus && !document.hasFocus()) return false;
   if (here.closest('[data-popover], [role=menu], [role=slider]') !== null) return false;
   if (!takesText(here)) return true;
   if (here.matches('.plain input')) return (here as HTMLInputElement).value === '';

@@ -1,10 +1,10 @@
 /** Handles an address that names a lesson which this release does not have. */
 import { newestIncidentEdition, parseIncidentId } from '../../../lib/incident-name.ts';
-import { invalidIncidentId } from '../on-call/incident-address.ts';
+import { lessonInAddress, navigate } from '../../route/address.ts';
+import { invalidIncidentId } from '../../route/incident-address.ts';
 import { messages as onCall } from '../on-call/messages.ts';
 import { library } from '../packs/library.svelte.ts';
 import { hasTask } from '../practice/library.ts';
-import { lessonInAddress } from '../../session/address.ts';
 import { hasLesson } from './lessons.ts';
 import type { Notice } from '../../ui/notice.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
@@ -17,7 +17,7 @@ import { saveAndReload } from '../../updates/save-and-reload.ts';
  */
 export async function handleUnknownLesson(id: string): Promise<Notice | undefined> {
   if (id === invalidIncidentId) {
-    const action = { text: onCall.current.choose, run: () => void (location.hash = 'on-call') };
+    const action = { text: onCall.current.choose, run: () => navigate('#on-call') };
     return { text: `${onCall.current.badLink} ${onCall.current.seedRule}`, kind: 'bad', action };
   }
   const incident = parseIncidentId(id);
@@ -32,6 +32,6 @@ export async function handleUnknownLesson(id: string): Promise<Notice | undefine
   if (incident) return { text: onCall.current.newerEdition, kind: 'bad' };
   const problem = library.problems.find((text) => text.includes(id)) ?? library.problems.at(-1);
   if (problem !== undefined) return { text: problem, kind: 'bad' };
-  const action = { text: i18n.current.browseLessons, run: () => void (location.hash = 'lessons') };
+  const action = { text: i18n.current.browseLessons, run: () => navigate('#lessons') };
   return { text: i18n.current.unknownLesson(id.slice(0, 60)), kind: 'bad', action };
 }

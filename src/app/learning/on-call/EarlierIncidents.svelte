@@ -2,7 +2,7 @@
   /** The learner's incidents with their results. Each opens where it was left. */
   import { incidentCodeOf, parseIncidentId } from '../../../lib/incident-name.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { addressOfLesson } from '../../session/address.ts';
+  import { addressOfLesson } from '../../route/address.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { linkTarget } from '../catalogue/state.svelte.ts';
   import { incidentHistory } from './history.ts';

@@ -2,9 +2,9 @@
   /** The lesson panel during an incident: the symptom, hints on request, and the way to the report. */
   import '../lesson/lesson.css';
   import { untrack } from 'svelte';
+  import { can } from '../../route/capabilities.ts';
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { isGuest, isReview } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import Blocks from '../lesson/Blocks.svelte';
@@ -51,10 +51,10 @@
   <div class="row">
     <PanelPlace back={words.title} onback={() => showCatalogue('on-call')} />
     <button class="button link" onclick={() => void copyIncidentLink(id)}>{words.copyLink}</button>
-    {#if step && !isReview()}<HandInButton />{/if}
+    {#if step && can.handIn}<HandInButton />{/if}
   </div>
 </header>
-{#if !isGuest() && !isReview()}<SessionBanner {id} />{/if}
+{#if can.save}<SessionBanner {id} />{/if}
 
 {#if step === undefined}
   <div class="body">

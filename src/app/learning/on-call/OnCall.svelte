@@ -7,7 +7,7 @@
   import { prepareRandomIncident, startRandomIncident } from './actions.ts';
   import EarlierIncidents from './EarlierIncidents.svelte';
   import { incidentHistory } from './history.ts';
-  import { parsePastedIncident } from './incident-address.ts';
+  import { parsePastedIncident } from '../../route/incident-address.ts';
   import { messages } from './messages.ts';
 
   const words = $derived(messages.current);

@@ -5,10 +5,10 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import type { Incident } from '../../../worker/for-lessons.ts';
   import type { IncidentReport } from '../../../worker/protocol.ts';
+  import { can } from '../../route/capabilities.ts';
   import LessonLink from '../practice/LessonLink.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { isGuest, isReview } from '../../state/page-mode.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
   import { showFailedRequest } from '../failed-request/show-failed-request.ts';
@@ -58,7 +58,7 @@
     <span class="verdict" class:solved={!report.isGivenUp}>
       {words.outcomes[report.isGivenUp ? 'given-up' : 'solved']}
     </span>
-    {#if !isGuest() && !isReview()}<button class="button strong" onclick={next}>
+    {#if can.save}<button class="button strong" onclick={next}>
         {words.next}
       </button>{/if}
     <button class="button close" aria-label={i18n.current.close} onclick={() => dialog.close()}>

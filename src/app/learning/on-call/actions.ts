@@ -5,12 +5,13 @@ import {
   newestIncidentEdition,
 } from '../../../lib/incident-name.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
-import { isInClass } from '../../state/page-mode.ts';
+import { linkTo } from '../../route/address.ts';
+import { can } from '../../route/capabilities.ts';
 import { copyText } from '../../ui/clipboard.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { play } from '../catalogue/state.svelte.ts';
 import { prepareLesson } from '../library/prepare-lesson.ts';
-import { fragmentOfLesson } from './incident-address.ts';
+import { fragmentOfLesson } from '../../route/incident-address.ts';
 import { messages } from './messages.ts';
 
 /** Returns a seed of six digits, which is easy to dictate. */
@@ -32,7 +33,7 @@ export function startRandomIncident(level: IncidentLevel): void {
 
 /** Copies a link to the start of an incident, without the learner's work. */
 export async function copyIncidentLink(id: string): Promise<void> {
-  const page = location.origin + location.pathname + (isInClass() ? '?class' : '');
+  const page = linkTo(can.joinClass ? '?class' : '');
   const isCopied = await copyText(page + (fragmentOfLesson(id) ?? ''));
   notify(isCopied ? messages.current.linkCopied : i18n.current.shareInAddress, 'good');
 }

@@ -1,7 +1,7 @@
 /** The learner's incidents, each with its first result, stored in this browser. */
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { isObject } from '../../../lib/json.ts';
-import { storageKey } from '../../state/page-mode.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
 
 export type IncidentRecord = {

@@ -1,7 +1,6 @@
 /** Loads incidents. The bank's files are in this chunk, and a worker draws an incident from them. */
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import type { Incident } from '../../../worker/for-lessons.ts';
-import { loadIncidentAddresses } from '../../session/address.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 
 const PARSE_LIMIT_MS = 120_000;
@@ -17,7 +16,7 @@ const files = Object.fromEntries(
 
 const opened = new Map<string, Promise<Incident>>();
 /** One worker runs at a time, because a class's board may ask for many incidents at once. */
-let queue: Promise<unknown> = loadIncidentAddresses();
+let queue: Promise<unknown> = Promise.resolve();
 
 /** Loads the incident with this lesson id. Rejects if there is none. */
 export async function loadIncident(id: string): Promise<Incident> {

@@ -5,7 +5,7 @@ import {
   invalidIncidentId,
   lessonOfFragment,
   parsePastedIncident,
-} from './incident-address.ts';
+} from '../../route/incident-address.ts';
 
 test.each([
   ['#incident=42', '42'],

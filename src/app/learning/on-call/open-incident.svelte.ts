@@ -1,7 +1,7 @@
 /** The learner's work on the open incident: how it ends, what is stored of it, and its report. */
 import { untrack } from 'svelte';
 import type { IncidentReport } from '../../../worker/protocol.ts';
-import { isGuest, isReview } from '../../state/page-mode.ts';
+import { can } from '../../route/capabilities.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { incidentHistory } from './history.ts';
@@ -25,8 +25,7 @@ export class OpenIncident {
       world.isOpen &&
       !world.isOpening &&
       !world.sessions.isForeign &&
-      !isGuest() &&
-      !isReview(),
+      can.save,
   );
   readonly #outcome = $derived(incidentHistory.all.find(({ id }) => id === this.#id)?.outcome);
   /** Whether the learner gave up elsewhere: in another tab, another session or a later branch. */

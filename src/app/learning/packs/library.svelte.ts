@@ -1,8 +1,9 @@
 /** The lessons from packs: those stored in this browser, and those published beside the page. */
 import type { PackContents, PackedLesson } from '../../../worker/for-lessons.ts';
+import { pageOptions } from '../../route/page-options.ts';
 import { runTask } from '../../state/connection/run-task.ts';
 import { packMessages } from './messages.ts';
-import { downloadPublished, packInAddress } from './published.ts';
+import { downloadPublished } from './published.ts';
 import { deletePack, loadPacks, savePack, watchPacks } from './store.ts';
 
 export interface OpenPack {
@@ -99,7 +100,7 @@ class PackLibrary {
       const opened = 'text' in download ? await this.#open(download.text, true, file) : download;
       // Offline, the stored copy is used.
       const isHarmless =
-        'isOffline' in opened && (this.packs.length > 0 || file !== packInAddress());
+        'isOffline' in opened && (this.packs.length > 0 || file !== pageOptions.pack);
       if ('problem' in opened && !isHarmless) this.#addProblem(file, opened.problem);
     }
     watchPacks(() => void this.#follow());

@@ -1,14 +1,14 @@
 /** Opens a lesson pack that was dropped on the page, or that the address names. */
+import { pageOptions } from '../../route/page-options.ts';
 import { goToLesson } from '../../state/navigation.svelte.ts';
+import { showInAddress } from '../../state/sessions/session-address.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { showInAddress } from '../../session/address.ts';
 import { hasLesson } from '../library/lessons.ts';
 import { world } from '../../state/world.svelte.ts';
 import { library } from './library.svelte.ts';
 import { packMessages } from './messages.ts';
 import { packInFragment } from './pack-link.ts';
-import { packInAddress } from './published.ts';
 
 /** Adds a pack to the catalogue, and opens its first lesson. */
 export async function openPackText(text: string, file: string): Promise<void> {
@@ -31,7 +31,7 @@ export async function openPackText(text: string, file: string): Promise<void> {
 }
 
 /** Opens the pack that a link contains. It is stored, so the lesson's own address replaces the link. */
-async function openPackLink(fragment: string): Promise<void> {
+export async function openPackLink(fragment: string): Promise<void> {
   await world.opened;
   showInAddress(world.lessonId);
   const text = packInFragment(fragment);
@@ -40,11 +40,10 @@ async function openPackLink(fragment: string): Promise<void> {
   else await openPackText(text, words.link);
 }
 
-/** Opens the first lesson of the pack in `#pack=` or `?pack=`, unless one of its lessons is open. */
-export async function openPackInAddress(fragment: string): Promise<void> {
-  if (fragment !== '') return await openPackLink(fragment);
+/** Opens the first lesson of the pack in   `?pack=`, unless one of its lessons is open. */
+export async function openPublishedPack(): Promise<void> {
   await Promise.all([library.load(), world.opened]);
-  const pack = library.packs.find(({ file }) => file === packInAddress());
+  const pack = library.packs.find(({ file }) => file === pageOptions.pack);
   const ids = pack?.lessons.map(({ entry }) => entry.id) ?? [];
   const problem = library.problems.at(-1);
   if (pack === undefined && problem !== undefined) notify(problem, 'bad');

@@ -1,4 +1,5 @@
 /** Encodes a lesson pack in a link: `#pack=`, and the pack packed as a session's link is. */
+import { linkTo } from '../../route/address.ts';
 import { packText, unpackText } from '../../session/share.ts';
 
 const mark = '#pack=';
@@ -7,7 +8,7 @@ export const maxLinkLength = 8_000;
 
 /** Returns undefined if the pack is too large for a link. */
 export function linkToPack(text: string): string | undefined {
-  const link = location.origin + location.pathname + mark + packText(text);
+  const link = linkTo(mark + packText(text));
   return link.length > maxLinkLength ? undefined : link;
 }
 

@@ -1,4 +1,5 @@
 /** Downloads the lesson packs that are published beside the page. */
+import { pageOptions } from '../../route/page-options.ts';
 import { packMessages } from './messages.ts';
 
 /** On a network that does not answer, the stored packs are used after this time. */
@@ -8,13 +9,9 @@ export type Download =
   | { readonly file: string; readonly text: string }
   | { readonly file: string; readonly problem: string; readonly isOffline?: true };
 
-/** Returns the file that `?pack=` names. */
-export const packInAddress = (): string | undefined =>
-  new URLSearchParams(location.search).get('pack') || undefined;
-
 /** Downloads the packs that `packs.json` lists, and last the one that the address names. */
 export async function downloadPublished(): Promise<Download[]> {
-  const named = packInAddress();
+  const named = pageOptions.pack;
   const files = [
     ...(await listedFiles()).filter((file) => file !== named),
     ...(named ? [named] : []),

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** A link to a lesson or a challenge, with its title. */
+  import { addressOfLesson } from '../../route/address.ts';
   import { linkTarget } from '../catalogue/state.svelte.ts';
   import { fetchLesson } from '../library/fetch-lesson.ts';
-  import { addressOfLesson } from '../../session/address.ts';
   import { courses } from '../library/lessons.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
 

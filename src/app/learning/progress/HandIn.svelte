@@ -2,9 +2,9 @@
   /** Asks for the learner's name, and saves the result file of their best session so far. */
   import { onMount } from 'svelte';
   import { solvedStepsOf, stepsOfEdition } from '../../../worker/for-lessons.ts';
+  import { can } from '../../route/capabilities.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
-  import { isInClass } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -57,7 +57,7 @@
   {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
       {storageMessages.current.handsInBest}
     </p>{/if}
-  {#if isInClass()}
+  {#if can.joinClass}
     {#await import('../../teaching/classroom/SendingNote.svelte') then { default: SendingNote }}
       <SendingNote of="lesson" />
     {/await}

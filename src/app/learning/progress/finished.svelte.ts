@@ -1,5 +1,5 @@
 /** The ids of finished lessons, stored in this browser. */
-import { storageKey } from '../../state/page-mode.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
 
 const stored = new StoredValue<readonly string[]>({

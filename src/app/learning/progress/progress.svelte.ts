@@ -3,11 +3,11 @@
  * by id: those that a later release removes are kept, and those that it adds are simply unsolved.
  */
 import { isObject } from '../../../lib/json.ts';
+import { storageKey } from '../../storage/profile.ts';
 import type { Card } from '../daily/cards.ts';
 import { reviews } from '../daily/reviews.svelte.ts';
 import type { Round } from '../daily/stored-reviews.ts';
 import { incidentHistory } from '../on-call/history.ts';
-import { storageKey } from '../../state/page-mode.ts';
 import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
 import { markFinished, finishedIds, forgetFinished } from './finished.svelte.ts';
 

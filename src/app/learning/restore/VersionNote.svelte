@@ -1,12 +1,12 @@
 <script lang="ts">
   /** Says that a stored session runs an earlier Kubernetes than the lesson, and offers the lesson's. */
-  import { isGuest, isReview } from '../../state/page-mode.ts';
+  import { can } from '../../route/capabilities.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from './messages.ts';
   import { restore } from './restore.svelte.ts';
 
   const gap = $derived(lesson.versionGap);
-  const canMove = $derived(!lesson.isSandbox && !lesson.isSolved && !isGuest() && !isReview());
+  const canMove = $derived(!lesson.isSandbox && !lesson.isSolved && can.save);
 </script>
 
 {#if gap}

@@ -1,7 +1,6 @@
 <script lang="ts">
   /** Links to the starting points, for a cluster in which nothing has been done yet. */
   import { startingPoints } from '../../../lib/starting-points.ts';
-  import { START_MARK } from '../../session/address.ts';
   import { messages } from './messages.ts';
 </script>
 
@@ -9,7 +8,7 @@
 <ul>
   {#each startingPoints as start (start)}
     {@const { title, purpose } = messages.current[start]}
-    <li><a href={START_MARK + start}>{title} <small>{purpose}</small></a></li>
+    <li><a href="#start={start}">{title} <small>{purpose}</small></a></li>
   {/each}
 </ul>
 

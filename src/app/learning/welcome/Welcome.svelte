@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Greets a first-time visitor. Begin opens the first lesson of the path. */
-  import { isServed } from '../../state/page-mode.ts';
-  import { addressOfLesson } from '../../session/address.ts';
+  import { addressOfLesson } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -38,7 +38,7 @@
   <h2>{i18n.current.welcome}</h2>
   <p>{i18n.current.welcomeWhat}</p>
   {#if world.sessions.isDemo}<SelfHealing />{/if}
-  {#if isServed()}
+  {#if !can.leaveCluster}
     <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
     {#await firstLesson() then lesson}
       <a class="big" href={addressOfLesson(lesson)} target="_blank" rel="noopener">

@@ -2,10 +2,10 @@
 import { isObject } from '../../../lib/json.ts';
 import { parseLenientJson } from '../../../worker/saved.ts';
 import { progress } from '../../learning/progress/progress.svelte.ts';
+import { can } from '../../route/capabilities.ts';
 import { readFileText } from '../../session/files.ts';
 import { slotOfLesson } from '../../session/session-slots.ts';
 import { hasWork } from '../../session/work.ts';
-import { isGuest, isInClass } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { storageMessages } from '../../storage/messages.ts';
@@ -39,7 +39,7 @@ export async function importProgressFile(file: File): Promise<void> {
 async function importProgress(text: string): Promise<void> {
   const file = parseProgressFile(text);
   if (typeof file === 'string') return notify(file, 'bad');
-  if (isInClass()) {
+  if (can.joinClass) {
     const { confirmImport } = await import('../../teaching/classroom/confirm-import.ts');
     if (!confirmImport(file['name'])) return;
   }
@@ -49,7 +49,7 @@ async function importProgress(text: string): Promise<void> {
   for (const name of partNames.filter((each) => file[each] !== undefined)) {
     if (!(await parts[name].import(file[name]).catch(() => false))) incomplete.push(name);
   }
-  if (file['sessions'] !== undefined && !isGuest()) await showImportedWork();
+  if (file['sessions'] !== undefined && can.openSessions) await showImportedWork();
   const words = storageMessages.current;
   if (incomplete.length === 0) notify(words.imported, 'good');
   else notify(words.importedPartly(incomplete.map((name) => words.parts[name])), 'bad');

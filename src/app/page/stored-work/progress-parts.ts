@@ -20,8 +20,8 @@ import {
   toStoredSession,
 } from '../../session/store.ts';
 import { hasWork } from '../../session/work.ts';
-import { storageKey } from '../../state/page-mode.ts';
 import { adoptPreferences, preferencesIn, settings } from '../../state/settings.svelte.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { parseDraft, storedDraft } from '../../teaching/assignment/stored-draft.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { loadPacks } from '../../learning/packs/store.ts';

@@ -1,6 +1,6 @@
 /** Tidies the stores, and shows their problems. */
+import { can } from '../../route/capabilities.ts';
 import { pruneSessions } from '../../session/prune.ts';
-import { isEmbedded } from '../../state/page-mode.ts';
 import { world } from '../../state/world.svelte.ts';
 import { storageMessages } from '../../storage/messages.ts';
 import type { StorageProblem } from '../../storage/problems.ts';
@@ -14,7 +14,7 @@ export function startUpkeep(): void {
 
 export async function showProblem(problem: StorageProblem): Promise<void> {
   // Many browsers block storage in every frame, where the host page records the progress.
-  if (problem === 'blocked' && isEmbedded()) return;
+  if (problem === 'blocked' && !can.keepResults) return;
   // A first visit has nothing to lose yet.
   if (problem === 'blocked') await world.worked;
   const { problems, exportProgress: text } = storageMessages.current;

@@ -6,8 +6,8 @@ import {
   type UpdateListener,
   remoteDirector,
 } from '../../../worker/protocol.ts';
+import { pageOptions } from '../../route/page-options.ts';
 import { newWorker } from './new-worker.ts';
-import { isFigure, isServed } from '../page-mode.ts';
 import type { ConnectionListener } from './served.ts';
 import { Watchdog, type WorkerHandle } from './watchdog.ts';
 import { workerDownload } from './worker-download.svelte.ts';
@@ -21,7 +21,7 @@ function startWorker(onInput: (at: number) => void): WorkerHandle {
     new Promise<{ remote: Director }>((resolve, reject) => {
       if (isTerminated) return;
       worker?.terminate();
-      worker = newWorker(isFigure() ? 'figure' : '');
+      worker = newWorker(pageOptions.kind === 'figure' ? 'figure' : '');
       const remote = wrap<Director>(worker) as unknown as Director;
       worker.onerror = reject;
       worker.onmessage = ({ data }) => {
@@ -52,10 +52,10 @@ export async function connect(
   onConnection: ConnectionListener,
   onWatchdog: (watchdog: Watchdog) => void,
 ): Promise<Director> {
-  if (isServed()) return (await import('./served.ts')).connectServed(onConnection);
+  if (pageOptions.isServed) return (await import('./served.ts')).connectServed(onConnection);
   if (import.meta.env.DEV) {
-    const name = new URLSearchParams(location.search).get('fixture');
-    if (name !== null) {
+    const name = pageOptions.fixture;
+    if (name !== undefined) {
       const { fixtureDirector } = await import('../../../scene/fixtures/director.ts');
       return fixtureDirector(name);
     }

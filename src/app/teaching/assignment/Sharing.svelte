@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The end of the assignment dialog: the check, its result, and the ways to share. */
+  import { fragmentOf } from '../../route/route.ts';
   import { copyText } from '../../ui/clipboard.ts';
   import type { AssignmentProblem } from '../../../worker/for-lessons.ts';
   import { goToLesson } from '../../state/navigation.svelte.ts';
   import { library } from '../../learning/packs/library.svelte.ts';
   import { linkToPack, maxLinkLength } from '../../learning/packs/pack-link.ts';
-  import { fragmentOf } from '../../session/address.ts';
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';
   import type { AssignmentDraft } from './draft.svelte.ts';

@@ -1,7 +1,7 @@
 /** The stored fields of the assignment that the teacher is writing. */
 import { isObject } from '../../../lib/json.ts';
 import type { LessonLanguage } from '../../../lib/languages.ts';
-import { storageKey } from '../../state/page-mode.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
 
 export interface DraftFields {

@@ -2,12 +2,7 @@
   /** The teacher's board: each learner's progress, and the answers to predictions. */
   import { onMount } from 'svelte';
   import { type BoardRow, type BoardState, classTimes } from '../../../lib/classroom.ts';
-  import {
-    closeCatalogue,
-    followAddress,
-    route,
-    showCatalogue,
-  } from '../../state/navigation.svelte.ts';
+  import { closeCatalogue, showCatalogue, navigation } from '../../state/navigation.svelte.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
   import LearnerRow from './LearnerRow.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
@@ -84,17 +79,16 @@
 </script>
 
 <svelte:window
-  onhashchange={() => void followAddress()}
   ondragover={(event) => event.preventDefault()}
   ondrop={(event) => void markDropped(event)}
 />
 
-{#if route.page === 'marks'}
+{#if navigation.page === 'marks'}
   {#await import('./BoardMarks.svelte') then { default: BoardMarks }}
     <BoardMarks onclose={closeCatalogue} />
   {/await}
 {/if}
-<div class="board" hidden={route.page === 'marks'}>
+<div class="board" hidden={navigation.page === 'marks'}>
   <header>
     <h1>{words.board}</h1>
     {#if board}

@@ -2,8 +2,8 @@
   /** The learner's dialog of a class: it asks who is there, and lets them join, switch or leave. */
   import { onMount, untrack } from 'svelte';
   import { progress } from '../../learning/progress/progress.svelte.ts';
-  import { profile } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { profile } from '../../storage/profile.ts';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { notify } from '../../ui/notices.svelte.ts';
   import { attendance } from './attendance.svelte.ts';

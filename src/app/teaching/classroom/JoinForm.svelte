@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Asks for a name. A learner who has joined this class in this browser continues as themselves. */
   import { classLimits, readName } from '../../../lib/classroom.ts';
-  import { profile } from '../../state/page-mode.ts';
+  import { profile } from '../../storage/profile.ts';
   import { attendance } from './attendance.svelte.ts';
   import { type LocalLearner, localLearners } from './membership.ts';
   import { messages } from './messages.ts';

@@ -2,7 +2,8 @@
  * The user of this tab. Each learner has a storage profile of their own, which a page keeps until it
  * is loaded again. A profile without a membership belongs to whoever works without joining.
  */
-import { learnerKey, openingFragment, profile } from '../../state/page-mode.ts';
+import { openingRoute, reloadWithoutProfile } from '../../route/address.ts';
+import { learnerKey, profile } from '../../storage/profile.ts';
 import {
   guestProfile,
   type LocalLearner,
@@ -115,12 +116,9 @@ class Attendance {
     await this.beforeSwitch?.();
     this.#isSwitching = true;
     rememberUser(own, Date.now());
-    const address = new URL(location.href);
-    if (address.searchParams.has('profile')) address.searchParams.delete('profile');
     // The page has already replaced the link that the newcomer opened.
-    if (!this.isConfirmed && openingFragment.startsWith('#s=')) address.hash = openingFragment;
-    history.replaceState(null, '', address);
-    location.reload();
+    const link = !this.isConfirmed && openingRoute.is === 'session' ? openingRoute : undefined;
+    reloadWithoutProfile(link?.fragment);
     return new Promise(() => undefined);
   }
 

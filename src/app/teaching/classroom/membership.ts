@@ -1,6 +1,6 @@
 /** The learners who have joined a class in this browser. Each membership is stored in its learner's profile. */
 import { isObject } from '../../../lib/json.ts';
-import { profile, storageKey } from '../../state/page-mode.ts';
+import { profile, storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
 
 export const MEMBERSHIP_KEY = 'kubarium.class';

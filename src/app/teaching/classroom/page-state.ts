@@ -3,8 +3,9 @@ import { type Report, type RunningExam, sandboxKey, taskKey } from '../../../lib
 import { parseTaskName, relaxedConditions } from '../../../worker/for-lessons.ts';
 import { examEntries } from '../../learning/practice/library.ts';
 import { msLeft } from '../../exams/sitting/clock.ts';
-import { addressOfAttempt, currentClock, readAttempt } from '../../exams/sitting/running.ts';
-import { route } from '../../state/navigation.svelte.ts';
+import { currentClock, readAttempt } from '../../exams/sitting/running.ts';
+import { attemptInAddress } from '../../route/address.ts';
+import { navigation } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { readReportState } from './report-state.ts';
 import { track, type Tracking } from './tracking.ts';
@@ -24,12 +25,12 @@ function showsPresent(): boolean {
 export function liveKey(): string | undefined {
   if (world.sessions.isForeign || !showsPresent()) return undefined;
   if (!parseTaskName(world.lessonId ?? '')) return world.lessonId ?? sandboxKey;
-  return route.page === 'attempt' ? taskKey : undefined;
+  return navigation.page === 'attempt' ? taskKey : undefined;
 }
 
 /** Adds what the page shows now. While it shows the past, the learner's position stays. */
 export function trackPage(tracking: Tracking, passedMs: number): Tracking {
-  const isInExam = route.page === 'attempt' || route.page === 'exam';
+  const isInExam = navigation.page === 'attempt' || navigation.page === 'exam';
   if (isInExam || world.sessions.isForeign || parseTaskName(world.lessonId ?? ''))
     return track(tracking, undefined, 0);
   if (showsPresent()) return track(tracking, world.lesson, passedMs);
@@ -39,7 +40,7 @@ export function trackPage(tracking: Tracking, passedMs: number): Tracking {
 export function currentReport(): Report {
   const { tracking, tooLarge } = readReportState();
   const { position, waitedMs, answers } = tracking;
-  const isForeign = world.sessions.isForeign && route.page === undefined;
+  const isForeign = world.sessions.isForeign && navigation.page === undefined;
   return {
     position,
     waitedMs,
@@ -52,7 +53,7 @@ export function currentReport(): Report {
 
 /** Returns the exam that the page shows, or else one whose clock runs on without it. */
 function runningExam(): RunningExam | undefined {
-  const isShown = (exam: string): boolean => location.hash === addressOfAttempt(exam);
+  const isShown = (exam: string): boolean => attemptInAddress() === exam;
   const running = examEntries.flatMap(({ id, minutes }) => {
     const attempt = readAttempt(id);
     if (attempt === undefined) return [];

@@ -1,7 +1,7 @@
 /** The state behind a learner's reports. All their tabs share it, and it outlasts a reload. */
 import { readReport } from '../../../lib/classroom.ts';
 import { isObject } from '../../../lib/json.ts';
-import { storageKey } from '../../state/page-mode.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { StoredValue } from '../../storage/stored-value.ts';
 import { MEMBERSHIP_KEY } from './membership.ts';
 import type { WorkFile } from './sender.ts';

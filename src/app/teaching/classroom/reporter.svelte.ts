@@ -1,7 +1,7 @@
 /** Watches a member's page, and sends their progress and their work until the server has them. */
 import { classTimes } from '../../../lib/classroom.ts';
 import { watchResults } from '../../exams/sitting/attempts.ts';
-import { route } from '../../state/navigation.svelte.ts';
+import { navigation } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { attendance } from './attendance.svelte.ts';
 import { sendDeletions } from './deletions.ts';
@@ -97,7 +97,7 @@ class Reporter {
     const passedMs = now - this.#sampledAt > maxPauseMs ? 0 : Math.round(now - this.#sampledAt);
     this.#sampledAt = now;
     attendance.refresh();
-    const context = [attendance.name, isPresent(), route.page, world.sessions.keeper.slot];
+    const context = [attendance.name, isPresent(), navigation.page, world.sessions.keeper.slot];
     if (context.some((each, index) => each !== this.#context[index])) {
       this.#context = context;
       this.#queued.change = '';

@@ -1,14 +1,15 @@
 /** Starts a page that `kubarium classroom` serves: a learner's, the board, or a learner's copy. */
 import { type Component, mount } from 'svelte';
-import { isBoard, isInClass } from '../../state/page-mode.ts';
+import { can } from '../../route/capabilities.ts';
+import { pageOptions } from '../../route/page-options.ts';
 
 export default async function startClassroom(target: HTMLElement): Promise<void> {
-  if (isBoard()) {
-    const id = new URLSearchParams(location.search).get('board');
+  if (pageOptions.kind === 'board') {
+    const id = pageOptions.board;
     void import('../../ui/fonts.css');
     if (id) mount((await import('./Copy.svelte')).default, { target, props: { id } });
     else mount((await import('./Board.svelte')).default, { target });
-  } else if (isInClass()) mount((await import('./ClassDialog.svelte')).default, { target });
+  } else if (can.joinClass) mount((await import('./ClassDialog.svelte')).default, { target });
 }
 
 /** Loads the class button. Imported from here, the list of its files stays out of the first load. */

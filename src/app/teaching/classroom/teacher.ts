@@ -1,4 +1,5 @@
 /** The teacher's requests, which carry the board's secret. */
+import { currentRoute, setFragment } from '../../route/address.ts';
 import { type Reply, request } from './request.ts';
 
 const KEY = 'kubarium.board';
@@ -6,12 +7,13 @@ let secret = '';
 
 /** Moves the secret from the address to local storage: the board may be on a projector. */
 function readSecret(): string {
-  const given = /^#secret=([\w-]+)/.exec(location.hash)?.[1];
+  const route = currentRoute();
+  const given = route.is === 'board' ? route.secret : undefined;
   secret = given ?? secret;
   try {
     if (given !== undefined) {
       localStorage.setItem(KEY, given);
-      history.replaceState(null, '', location.pathname + location.search);
+      setFragment('', false);
     }
     return localStorage.getItem(KEY) ?? secret;
   } catch {

@@ -5,12 +5,16 @@
    * (`?embed=https://school.example`), the parent must have that origin.
    */
   import { onMount } from 'svelte';
+  import { ordinaryPath } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
+  import { pageOptions } from '../../route/page-options.ts';
+  import { fragmentOf } from '../../route/route.ts';
+  import { profile } from '../../storage/profile.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { examListeners, type ExamResult } from '../../exams/review/exam-result.ts';
   import { fetchLesson, missingLesson } from '../../learning/library/fetch-lesson.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
-  import { addressOfLesson } from '../../session/address.ts';
   import { isRefusal, lessonOf, parseSession } from '../../session/check.ts';
   import {
     createResult,
@@ -19,7 +23,6 @@
     resultListeners,
     type SavedResult,
   } from '../../learning/progress/result-file.ts';
-  import { isReview, profile } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -27,7 +30,7 @@
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
-  const hostOrigin = hostOriginOf(new URLSearchParams(location.search).get('embed') ?? '');
+  const hostOrigin = hostOriginOf(pageOptions.embed ?? '');
 
   function post(what: string, more: object = {}): void {
     if (parent !== window) parent.postMessage({ kubarium: what, ...more }, hostOrigin);
@@ -86,7 +89,7 @@
     await world.opened;
     switch (asked.do) {
       case 'open':
-        if (isReview() && asked.session !== undefined)
+        if (pageOptions.isReview && asked.session !== undefined)
           return openReviewed(asked.lesson, asked.session);
         if ((await fetchLesson(asked.lesson)) === undefined) return noLesson(asked.lesson);
         if (asked.session !== undefined) return openSaved(asked.lesson, asked.session);
@@ -151,17 +154,14 @@
   /** The address of the same lesson in a full window. */
   const fullPageAddress = $derived.by(() => {
     const asked = new URLSearchParams({ lang: settings.language, theme: settings.theme });
-    const page = `${location.pathname}?${asked.toString()}`;
-    return world.lessonId === undefined
-      ? page
-      : page + new URL(addressOfLesson(world.lessonId), location.href).hash;
+    return `${ordinaryPath()}?${asked.toString()}${fragmentOf(world.lessonId)}`;
   });
 </script>
 
 <svelte:window onmessage={(event) => void onMessage(event)} />
 
 <!-- Another window would have neither this session nor a host that records the progress. -->
-{#if !isReview() && profile() === ''}
+{#if can.useStorage && profile() === ''}
   <a class="button" href={fullPageAddress} target="_blank" rel="noopener" title={ownWindow}>
     <Icon name="external" /><span class="unseen">{ownWindow}</span>
   </a>

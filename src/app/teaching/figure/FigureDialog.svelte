@@ -4,6 +4,7 @@
   import { languages } from '../../../lib/languages.ts';
   import type { SessionFile } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { linkTo } from '../../route/address.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { copyText } from '../../ui/clipboard.ts';
@@ -55,7 +56,7 @@
       buttons,
     });
     const query = `?figure${language && `&lang=${language}`}${theme && `&theme=${theme}`}`;
-    return fragment && location.origin + location.pathname + query + fragment;
+    return fragment && linkTo(query + fragment);
   });
   const code = $derived(link && iframeCode(link, words.frameTitle));
   const isComplete = $derived(link !== undefined && buttons.length === draft.buttons.length);

@@ -1,5 +1,7 @@
 <script lang="ts">
   /** The page at `?figure`: the figure in its address, or why that cannot be shown. */
+  import { openingRoute, currentRoute, onNavigate } from '../../route/address.ts';
+  import type { Route } from '../../route/route.ts';
   import { refusalText } from '../../session/refusals.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
   import { type Figure, type LinkProblem, parseFigure } from './link.ts';
@@ -7,7 +9,10 @@
   import { messages } from './messages.ts';
   import { FigurePlayer } from './player.svelte.ts';
 
-  const first = parseFigure(location.hash);
+  const figureOf = (route: Route): Figure | LinkProblem =>
+    parseFigure('fragment' in route ? route.fragment : '');
+
+  const first = figureOf(openingRoute);
   const player = typeof first === 'string' ? undefined : new FigurePlayer(first.session);
   let figure = $state.raw(first);
 
@@ -26,15 +31,14 @@
 
   /** Keeps the world running while the author changes a preview's buttons or view. */
   function followAddress(): void {
-    const next = parseFigure(location.hash);
+    const next = figureOf(currentRoute());
     if (sessionText(next) === sessionText(first)) figure = next;
     else location.reload();
   }
 
+  $effect(() => onNavigate(followAddress));
   $effect.pre(() => applySettings());
 </script>
-
-<svelte:window onhashchange={followAddress} />
 
 <main aria-label={messages.current.frameTitle}>
   {#if problem}<p role="alert">{problem}</p>

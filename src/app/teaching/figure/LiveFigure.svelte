@@ -2,6 +2,7 @@
   /** A figure: the picture, the author's buttons, and a line with the last result and the controls. */
   import { onMount, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { linkTo } from '../../route/address.ts';
   import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -129,7 +130,7 @@
     {#if player.fragment}
       <a
         class="button"
-        href={location.pathname + player.fragment}
+        href={linkTo(player.fragment)}
         target="_blank"
         rel="noopener"
         aria-label={words.openFull}

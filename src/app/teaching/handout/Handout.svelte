@@ -3,7 +3,8 @@
   import { onMount } from 'svelte';
   import { courses } from '../../learning/library/lessons.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { lessonInAddress } from '../../session/address.ts';
+  import { lessonInAddress, setFragment } from '../../route/address.ts';
+  import { fragmentOf } from '../../route/route.ts';
   import { applySettings, settings, switchLanguage } from '../../state/settings.svelte.ts';
   import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -43,7 +44,7 @@
   }
 
   function choose(event: Event): void {
-    location.hash = `lesson=${(event.currentTarget as HTMLSelectElement).value}`;
+    setFragment(fragmentOf((event.currentTarget as HTMLSelectElement).value), true);
     location.reload();
   }
 </script>

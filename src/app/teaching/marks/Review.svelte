@@ -2,10 +2,11 @@
   /** A learner's session, in a frame of its own that stores nothing. The teacher's session stays as it is. */
   import { onMount } from 'svelte';
   import { sanitize } from '../../../worker/for-lessons.ts';
+  import { ordinaryPath } from '../../route/address.ts';
+  import { can } from '../../route/capabilities.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { openSessionText, readFileText } from '../../session/files.ts';
-  import { isClassroom, isEmbedded, isGuest, isServed } from '../../state/page-mode.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import type { MarkEntry } from './mark-book.svelte.ts';
@@ -21,8 +22,7 @@
   const name = $derived(sanitize(row.name ?? '') || sanitize(row.file));
   const { language: lang, theme } = settings;
   const query = new URLSearchParams({ embed: location.origin, lang, theme });
-  // `kubarium serve` has the ordinary page at index.html.
-  const address = `${isServed() ? 'index.html' : location.pathname}?review&${query.toString()}`;
+  const address = `${ordinaryPath()}?review&${query.toString()}`;
 
   async function onMessage({ source, data }: MessageEvent<{ kubarium?: string }>): Promise<void> {
     if (source !== frame.contentWindow || data.kubarium !== 'ready') return;
@@ -63,7 +63,7 @@
     <b>{name}</b>
     {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
     <span class="about">{words.notSaved}</span>
-    {#if !isGuest() && !isClassroom() && !isEmbedded()}
+    {#if can.adoptWork}
       <button class="button own" onclick={() => void continueAsOwn()}>{words.continueAsOwn}</button>
     {/if}
   </header>

@@ -3,6 +3,7 @@
    * The presenter's panel: speaker notes, the next action, and controls. The audience does not see
    * it.
    */
+  import { addressOfHandout } from '../../route/address.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import Blocks from '../../learning/lesson/Blocks.svelte';
@@ -14,7 +15,6 @@
   import RichText from '../../learning/lesson/RichText.svelte';
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import StepProgress from '../../learning/lesson/StepProgress.svelte';
-  import { addressOfHandout } from '../../session/address.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { audience } from './audience.svelte.ts';

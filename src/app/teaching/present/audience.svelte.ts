@@ -1,6 +1,7 @@
 /** The presenter's end of the channel to the audience windows. */
 import type { UpdateMessage } from '../../../worker/protocol.ts';
 import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
+import { linkTo } from '../../route/address.ts';
 import { selection } from '../../state/selection.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
@@ -46,7 +47,7 @@ class Audience {
       lang: settings.language,
       theme: settings.theme,
     });
-    return `${location.pathname}?${asked.toString()}`;
+    return linkTo(`?${asked.toString()}`);
   }
 
   /** Reconnects to windows that were open before this page was reloaded. */

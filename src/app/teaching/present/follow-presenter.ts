@@ -2,6 +2,7 @@
  * The audience's end of the channel: a read-only director that receives the presenter's updates.
  */
 import { type Director, type UpdateListener, remoteDirector } from '../../../worker/protocol.ts';
+import { pageOptions } from '../../route/page-options.ts';
 import {
   channelOf,
   newName,
@@ -24,7 +25,7 @@ export function onPresenterState(listener: (seen: PresenterState) => void): void
 }
 
 export function followPresenter(): Director {
-  const name = new URLSearchParams(location.search).get('audience') ?? '';
+  const name = pageOptions.audience ?? '';
   const line = channelOf(name);
   channel = line;
   return {

@@ -3,7 +3,7 @@
   import { tick } from 'svelte';
   import type { ApplicationRow } from '../../../scene/application/outline.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { isFigure } from '../../state/page-mode.ts';
+  import { can } from '../../route/capabilities.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { enterInspector } from '../layout/focus-areas.ts';
   import { messages } from './messages.ts';
@@ -73,7 +73,7 @@
 <div
   class={isVisible ? 'rows' : 'unseen'}
   role="tree"
-  aria-label="{messages.current.title}. {isFigure() ? '' : i18n.current.stageHelp}"
+  aria-label="{messages.current.title}. {can.interact ? i18n.current.stageHelp : ''}"
   bind:this={list}
 >
   {#each rows as row, index (row.key)}

@@ -18,7 +18,7 @@
   import { parseTaskName } from '../../../worker/for-lessons.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { isFigure } from '../../state/page-mode.ts';
+  import { can } from '../../route/capabilities.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -115,7 +115,7 @@
       { ...size, isDetailed: choices.isDetailed, messages: messages.current },
       previous,
     );
-    if (previous.fits || !isFigure()) return previous;
+    if (previous.fits || can.scroll) return previous;
     // Scrolling in a figure would stop the article's.
     const scale = Math.min(size.width / previous.width, size.height / previous.height);
     return { ...previous, scale, fits: true };

@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The cluster view as text: a tree for arrow keys and screen readers. */
+  import { can } from '../../route/capabilities.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { enterInspector } from '../layout/focus-areas.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { isFigure } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from '../../state/render-loop.ts';
   import { clustersView } from './lazy-clusters.svelte.ts';
@@ -115,7 +115,7 @@
   class="tree unseen"
   class:crowded={rows.length > MANY_ROWS}
   role="tree"
-  aria-label="{i18n.current.stage}. {isFigure() ? '' : i18n.current.stageHelp}"
+  aria-label="{i18n.current.stage}. {can.interact ? i18n.current.stageHelp : ''}"
   id="stage-tree"
   bind:this={list}
   onkeydown={press}

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The console as a terminal. It is loaded right after the first render. */
   import { onMount } from 'svelte';
-  import { isAudience, isEmbedded } from '../../state/page-mode.ts';
+  import { can } from '../../route/capabilities.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
@@ -81,7 +81,7 @@
     observer.observe(host);
     isReady = true;
     // When embedded, focusing would scroll the surrounding page.
-    if (document.activeElement === document.body && terminal === shell.active && !isEmbedded())
+    if (document.activeElement === document.body && terminal === shell.active && can.takeFocus)
       made.focus();
     return () => {
       paging.quit();
@@ -101,17 +101,17 @@
   });
   // An audience window gets the rows from the presenter.
   $effect(() => {
-    if (isReady && isAudience()) screen?.showPage(terminal.pagerRows);
+    if (isReady && !can.interact) screen?.showPage(terminal.pagerRows);
   });
 </script>
 
 <div class="screen" data-ready={isReady}>
   <div class="host" bind:this={host}></div>
-  {#if position && terminal.pagerRows && !isAudience()}
+  {#if position && terminal.pagerRows && can.interact}
     {#await import('./pager/PagerKeys.svelte') then { default: PagerKeys }}
       <PagerKeys {terminal} {position} />
     {/await}
-  {:else if position && !isAudience()}
+  {:else if position && can.interact}
     {#await import('./TerminalTips.svelte') then { default: TerminalTips }}
       <TerminalTips {position} onjump={(target) => screen?.scrollTo(target)} />
     {/await}

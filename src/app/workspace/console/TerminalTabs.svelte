@@ -2,7 +2,7 @@
   /** The tabs of two or more terminals, and the button that puts two side by side. */
   import { onMount } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { isAudience } from '../../state/page-mode.ts';
+  import { can } from '../../route/capabilities.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { isNarrow } from '../layout/breakpoints.ts';
@@ -47,7 +47,7 @@
           >
             <b>{number}</b><span>{title}</span>{#if hasNews}<i></i>{/if}
           </button>
-          {#if number > 1 && !isAudience()}
+          {#if number > 1 && can.interact}
             <button
               class="button"
               aria-label={words.closeTerminal(number)}
@@ -59,7 +59,7 @@
           {/if}
         </div>
       {/each}
-      {#if index === groups.length - 1 && shell.hasRoom && !isAudience()}
+      {#if index === groups.length - 1 && shell.hasRoom && can.interact}
         <button
           class="button split"
           aria-pressed={shell.isSplit}

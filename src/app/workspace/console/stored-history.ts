@@ -1,5 +1,5 @@
 /** The console's last commands, from all tabs. */
-import { storageKey } from '../../state/page-mode.ts';
+import { storageKey } from '../../storage/profile.ts';
 import { parseStrings, StoredValue } from '../../storage/stored-value.ts';
 
 const MAX_LINES = 200;

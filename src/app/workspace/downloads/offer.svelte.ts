@@ -10,7 +10,7 @@ import {
 } from '../../../lib/downloads.ts';
 import { downloadFile } from '../../../worker/download-file.ts';
 import { textOf } from '../../../worker/saved.ts';
-import { isEmbedded, isGuest, isReview } from '../../state/page-mode.ts';
+import { can } from '../../route/capabilities.ts';
 import { world } from '../../state/world.svelte.ts';
 import { showNotice } from '../../ui/notices.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
@@ -18,8 +18,7 @@ import { sessionHasRoomFor } from '../home-files/session-room.ts';
 import { messages } from './messages.ts';
 
 /** A pack's lesson, a drill and an exam's task are lessons too. */
-const isOwnSandbox = (): boolean =>
-  (world.lessonId ?? world.lesson) === undefined && !isEmbedded() && !isGuest() && !isReview();
+const isOwnSandbox = (): boolean => (world.lessonId ?? world.lesson) === undefined && can.download;
 
 /** Returns the line in the learner's history that asked for a file, unless it has several lines. */
 function findTypedLine({ url, args }: MissingFile): string | undefined {

@@ -1,7 +1,7 @@
 /** Handles what is dropped on the page. */
+import { can } from '../../route/capabilities.ts';
 import { markFiles } from '../../teaching/marks/mark-files.ts';
 import { isOneTextFile, readDroppedFile } from '../../session/files.ts';
-import { isReview } from '../../state/page-mode.ts';
 import { downloadOffer } from '../downloads/offer.svelte.ts';
 
 /** @param entries for each file, its entry if it came from the file system. Only an entry can be a folder. */
@@ -17,7 +17,7 @@ export async function readDrop(
   if (files.length === 1 && (isOnOffer || downloadOffer.matches(first)))
     return downloadOffer.use(first);
   const sources = files.map((file, index) => entries[index] ?? file);
-  if (!isReview() && (await markFiles(sources))) return;
+  if (can.useStorage && (await markFiles(sources))) return;
   if (await isOneTextFile(files, entries))
     return readDroppedFile(first, (text) => edit(first.name, text));
   const { addFiles } = await import('./transfer.ts');

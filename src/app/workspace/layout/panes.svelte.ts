@@ -3,6 +3,7 @@ import { tick } from 'svelte';
 import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 import type { LessonPane } from '../../../worker/protocol.ts';
 import { currentStart } from '../../learning/starting-points/current-start.ts';
+import { pageOptions } from '../../route/page-options.ts';
 import { selection } from '../../state/selection.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -39,7 +40,7 @@ class Panes {
   #phoneTab = $state<PhoneTab>('panel');
   #isOutputAbove = $state(false);
   /** The view of `?view=`. It holds until the user chooses another, or goes on to another step. */
-  #linked = $state(parseView(new URLSearchParams(location.search).get('view')));
+  #linked = $state(parseView(pageOptions.view));
   /** A view that an action opened for the moment, such as the browser for an address. */
   #opened = $state<MainView | undefined>();
   #followed: { lesson: string | undefined; step: string | undefined } | undefined;

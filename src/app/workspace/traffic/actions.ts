@@ -5,15 +5,14 @@ import {
   type VisitorStream,
   type VisitorTarget,
 } from '../../../lib/visitors.ts';
-import { isAudience, isBoard, isFigure } from '../../state/page-mode.ts';
+import { can } from '../../route/capabilities.ts';
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { trafficMessages } from './messages.ts';
 import { rateProblem } from './rates.ts';
 
 /** Whether this page offers controls for visitors. */
-export const canSendVisitors = (): boolean =>
-  world.onExamInput === undefined && !isAudience() && !isBoard() && !isFigure();
+export const canSendVisitors = (): boolean => world.onExamInput === undefined && can.sendVisitors;
 
 /** Returns the target for an object's uid, if it is a Service or an Ingress. */
 export function targetOf(uid: string): VisitorTarget | undefined {

@@ -12,7 +12,7 @@
   } from '../../../scene/traffic/flows.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import { isAudience, isFigure } from '../../state/page-mode.ts';
+  import { can } from '../../route/capabilities.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -173,7 +173,7 @@
         class="flow-failures"
         title={label}
         aria-label={label}
-        disabled={isAudience() || isFigure()}
+        disabled={!can.interact}
         onclick={(event) => {
           event.stopPropagation();
           void showFailedRequest(failure);

@@ -1,8 +1,8 @@
 /** The page's side of "What if?": the dialog's screen, the running work, and the last comparison. */
 import { tick } from 'svelte';
 import type { BranchComparison } from '../../../worker/protocol.ts';
-import { showInAddress } from '../../session/address.ts';
-import { isGuest } from '../../state/page-mode.ts';
+import { can } from '../../route/capabilities.ts';
+import { showInAddress } from '../../state/sessions/session-address.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { panes } from '../layout/panes.svelte.ts';
@@ -20,7 +20,7 @@ class WhatIf {
   get isAvailable(): boolean {
     // The snapshot that is shown during a reload has other branch ids than the opened session.
     if (!world.isOpen || world.isOpening) return false;
-    return !isGuest() && world.onExamInput === undefined && world.lesson?.isShown !== true;
+    return can.openSessions && world.onExamInput === undefined && world.lesson?.isShown !== true;
   }
 
   get isChanging(): boolean {

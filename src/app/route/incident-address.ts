@@ -6,7 +6,7 @@ import {
   type IncidentName,
   parseIncidentCode,
   parseIncidentId,
-} from '../../../lib/incident-name.ts';
+} from '../../lib/incident-name.ts';
 
 /** Stands for a link with an invalid code. No lesson has this id. */
 export const invalidIncidentId = '#incident';
@@ -26,7 +26,8 @@ export function parsePastedIncident(text: string, level?: IncidentLevel): Incide
   return name && level && linked === undefined && !/[.。]/.test(code) ? { ...name, level } : name;
 }
 
-function percentDecode(text: string): string {
+/** Returns a text with a malformed escape as it is. */
+export function percentDecode(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -1,0 +1,18 @@
+/** Keeps the address in step with the open session. */
+import { currentRoute, setFragment } from '../../route/address.ts';
+import { can } from '../../route/capabilities.ts';
+import { fragmentOf } from '../../route/route.ts';
+
+let holds = 0;
+
+/** Stops `showInAddress` while `work` runs, so that a slow opening cannot overwrite a newer address. */
+export async function holdAddress(work: Promise<unknown>): Promise<void> {
+  holds += 1;
+  await work.finally(() => (holds -= 1));
+}
+
+/** Puts the open session in the address bar, unless the catalogue is shown. */
+export function showInAddress(lesson: string | undefined, isNewEntry = false): void {
+  if (!can.openSessions || holds > 0 || currentRoute().is === 'catalogue') return;
+  setFragment(fragmentOf(lesson), isNewEntry);
+}
