@@ -3,8 +3,12 @@
   import { flushSync, onMount, untrack } from 'svelte';
   import { can } from './route/capabilities.ts';
   import { pageOptions } from './route/page-options.ts';
+  import { keepPlaying } from './state/auto-pause.ts';
+  import { lifecycle } from './state/lifecycle.svelte.ts';
   import { navigation } from './state/navigation.svelte.ts';
   import { selection } from './state/selection.svelte.ts';
+  import './page/parts.ts';
+  import { startPage } from './state/start-page.ts';
   import type { Action } from './workspace/actions/actions.ts';
   import Router from './page/Router.svelte';
   import { leaveInspector } from './workspace/layout/focus-areas.ts';
@@ -41,7 +45,7 @@
   // A pre-effect, so that the theme is set before other effects read its colours.
   $effect.pre(() => applySettings());
 
-  onMount(() => void world.start());
+  onMount(() => void startPage());
 
   function act(action: Action): void {
     menu = undefined;
@@ -67,14 +71,12 @@
     mainPane.zoomTo(key);
   }
 
-  $effect(() => {
-    world.isPresented = panes.isPresenting;
-  });
+  $effect(() => (panes.isPresenting ? keepPlaying('while-visible') : undefined));
   $effect(() => {
     if (world.browserOpenings > 0) untrack(() => panes.show('browser'));
   });
   $effect.pre(() => {
-    void [world.lessonId, panes.step, world.isOpen];
+    void [world.lessonId, panes.step, lifecycle.hasStarted];
     untrack(() => panes.followLesson());
   });
 
@@ -188,7 +190,7 @@
     {#await import('./workspace/diagrams/DiagramQuery.svelte') then { default: DiagramQuery }}<DiagramQuery
       />{/await}
   {/if}
-  {#if world.isOpen && !world.sessions.isDemo}
+  {#if lifecycle.hasStarted && !lifecycle.isDemo}
     {#await import('./workspace/narration/NarrationAnnouncer.svelte') then { default: NarrationAnnouncer }}<NarrationAnnouncer
       />{/await}
   {/if}
@@ -215,7 +217,7 @@
       bind:isOpen={isHelpOpen}
     />{/await}
 {/if}
-{#if world.crash}
+{#if lifecycle.crash}
   {#await import('./workspace/layout/CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog
     />{/await}
 {/if}

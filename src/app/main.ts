@@ -3,11 +3,14 @@ import './ui/theme.css';
 import '../scene/scene.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
+import { exposeTestHooks } from './page/test-hooks.ts';
 import { openingRoute, currentRoute, onNavigate } from './route/address.ts';
 import { can } from './route/capabilities.ts';
 import { pageOptions } from './route/page-options.ts';
 import { watchPageErrors } from './session/bug-report.ts';
+import { lifecycle } from './state/lifecycle.svelte.ts';
 import { followAddress } from './state/navigation.svelte.ts';
+import { saver } from './state/sessions/saver.ts';
 import { missingFileNotice } from './ui/notice.ts';
 import { settings } from './state/settings.svelte.ts';
 import { setLanguage } from './locales/i18n.svelte.ts';
@@ -18,12 +21,7 @@ import { showNotice } from './ui/notices.svelte.ts';
 addEventListener('vite:preloadError', () => showNotice(missingFileNotice()));
 watchPageErrors(world);
 
-// Browser tests wait for commands and advance simulated time through this (tests/e2e/clock.ts).
-if (navigator.webdriver) {
-  const kubarium = { world, prompts: undefined as number | undefined };
-  world.onTerminal(({ prompts }) => (kubarium.prompts = prompts));
-  Object.assign(globalThis, { kubarium });
-}
+if (navigator.webdriver) exposeTestHooks();
 
 const target = document.getElementById('app');
 // public/browser-check.js removes the element in unsupported browsers.
@@ -55,9 +53,10 @@ onNavigate(openLinkedPack);
 onNavigate(() => void followAddress());
 
 const loadUpkeep = () => import('./page/stored-work/upkeep.ts');
-void world.worked.then(loadUpkeep).then(({ startUpkeep }) => startUpkeep());
+void saver.worked.then(loadUpkeep).then(({ startUpkeep }) => startUpkeep());
 watchProblems(
-  (problem) => void world.opened.then(loadUpkeep).then(({ showProblem }) => showProblem(problem)),
+  (problem) =>
+    void lifecycle.started.then(loadUpkeep).then(({ showProblem }) => showProblem(problem)),
 );
 
 const worker = import.meta.env.PROD && can.cacheOffline ? navigator.serviceWorker : undefined;
@@ -74,13 +73,13 @@ function cacheWhenQuiet(checks = 20, seen = -1): void {
   if (version === seen || checks === 0) void worker?.register('./sw.js');
   else setTimeout(cacheWhenQuiet, 3_000, checks - 1, version);
 }
-void world.opened.then(() => setTimeout(cacheWhenQuiet, 3_000));
+void lifecycle.started.then(() => setTimeout(cacheWhenQuiet, 3_000));
 
 function checkRelease(): void {
   if (worker?.controller && can.save)
     void import('./updates/reload-offer.svelte.ts').then((offer) => offer.offerNewerRelease());
 }
-void world.opened.then(() => {
+void lifecycle.started.then(() => {
   checkRelease();
   worker?.addEventListener('controllerchange', checkRelease);
 });

@@ -10,6 +10,7 @@ import { modules as loaders } from 'virtual:lessons';
 import { page } from 'vitest/browser';
 import App from '../../src/app/App.svelte';
 import { lesson } from '../../src/app/learning/lesson/lesson.svelte.ts';
+import { lifecycle } from '../../src/app/state/lifecycle.svelte.ts';
 import { settings } from '../../src/app/state/settings.svelte.ts';
 import { setLanguage } from '../../src/app/locales/i18n.svelte.ts';
 import { world } from '../../src/app/state/world.svelte.ts';
@@ -19,6 +20,11 @@ import type { LessonLanguage } from '../../src/lib/languages.ts';
 
 // The editor takes no room from the panel, and Monaco is slow to load.
 vi.mock('../../src/app/workspace/editor/Editor.svelte', () => ({ default: () => undefined }));
+
+vi.mock('../../src/app/state/start-page.ts', () => ({ startPage: () => undefined }));
+
+const setLessonId = (lessonId) =>
+  lifecycle.send({ type: 'identify', session: { ...lifecycle.session, lessonId } });
 
 const all = await Promise.all([...loaders.values()].map(async (load) => (await load()).default));
 /** A demo has the presenter's panel instead. */
@@ -49,7 +55,6 @@ const part = (selector: string): HTMLElement => inPanel(selector)[0] as HTMLElem
 const boxOf = (selector: string): DOMRect => part(selector).getBoundingClientRect();
 
 beforeAll(async () => {
-  vi.spyOn(world, 'start').mockResolvedValue();
   // The lessons are here already; waiting for each would only cost time.
   vi.spyOn(lesson, 'fetch').mockResolvedValue();
   settings.isMotionReduced = true;
@@ -57,7 +62,7 @@ beforeAll(async () => {
   world.model.ticks = [{ at: 0, kind: 'input', what: 'kubectl apply -f web.yaml' }];
   await page.viewport(1366, 650);
   app = mount(App, { target: document.body });
-  world.lessonId = modules[0]?.lesson.id;
+  setLessonId(modules[0]?.lesson.id);
   await vi.waitUntil(() => inPanel('h2').length > 0, { timeout: 120_000 });
   await Promise.all(
     ['Inter', 'JetBrains Mono'].map((font) => document.fonts.load(`1em "${font} Variable"`)),
@@ -139,7 +144,7 @@ async function open(module: LessonModule): Promise<void> {
   lesson.reset();
   lesson.module = module;
   lesson.prerequisites = prerequisitesOf(module);
-  world.lessonId = module.lesson.id;
+  setLessonId(module.lesson.id);
 }
 
 async function faultsIn(module: LessonModule, language: LessonLanguage): Promise<string[]> {

@@ -2,6 +2,7 @@
   /** The lesson panel beside the cluster view. */
   import { lessonInAddress } from '../route/address.ts';
   import { pageOptions } from '../route/page-options.ts';
+  import { lifecycle } from '../state/lifecycle.svelte.ts';
   import type { Action } from '../workspace/actions/actions.ts';
   import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
@@ -21,7 +22,7 @@
   /** Whether this is a first-time visitor who has done nothing yet. */
   const isNew = $derived.by(() => {
     void world.version;
-    if (world.sessions.isDemo) return true;
+    if (lifecycle.isDemo) return true;
     if (world.lessonId !== undefined || settings.hasLookedAround) return false;
     // A visitor who requests a specific world skips the welcome screen.
     if (pageOptions.world !== undefined) return false;

@@ -1,5 +1,9 @@
 <script lang="ts">
   /** The session menu: files, new worlds and earlier sessions. It loads after the first picture. */
+  import type { EarlierSession } from '../session/session-keeper.ts';
+  import { openFresh } from '../state/sessions/sandbox-sessions.ts';
+  import { openStored } from '../state/sessions/saved-sessions.ts';
+  import { keeper } from '../state/sessions/saver.ts';
   import Popover from '../ui/Popover.svelte';
   import type { PageMessages } from '../locales/en/page.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
@@ -27,6 +31,8 @@
 
   const MAX_EARLIER_SESSIONS = 6;
 
+  /** The stored sessions other than the open one. */
+  let earlier = $state.raw<readonly EarlierSession[]>([]);
   let isStoredWorkOpen = $state(false);
   /** The version of Kubernetes for a new session. */
   let version = $state(minorOf(latestRelease));
@@ -56,7 +62,7 @@
   label={i18n.current.session}
   text={i18n.current.session}
   side="below"
-  onopen={() => void world.sessions.listEarlier()}
+  onopen={async () => (earlier = await keeper.earlier().catch(() => []))}
 >
   {#if release}<p class="release">{i18n.current.startedWith(release)}</p>{/if}
   {#if world.playback.isServed}
@@ -89,7 +95,7 @@
     <h3>{messages.current.menu}</h3>
     {#each startingPoints as start (start)}
       {@const { title, purpose } = messages.current[start]}
-      <button class="item" onclick={() => void world.sessions.openFresh(DEFAULT_WORLD, start)}>
+      <button class="item" onclick={() => void openFresh(DEFAULT_WORLD, start)}>
         <span class="world">{title}<br /><i>{purpose}</i></span>
       </button>
     {/each}
@@ -102,7 +108,7 @@
       </select>
     </label>
     {#each WORLDS as [name, word, purpose] (name)}
-      <button class="item" onclick={() => void world.sessions.openFresh(`${name}@${version}`)}>
+      <button class="item" onclick={() => void openFresh(`${name}@${version}`)}>
         <span class="world">{i18n.current[word]}<br /><i>{i18n.current[purpose]}</i></span>
       </button>
     {/each}
@@ -118,11 +124,11 @@
   <button class="item" onclick={async () => (await transfer()).downloadHome()}>
     {i18n.current.downloadHome}
   </button>
-  {#if !world.playback.isServed && world.sessions.earlier.length > 0}
+  {#if !world.playback.isServed && earlier.length > 0}
     <hr />
     <h3>{i18n.current.earlierSessions}</h3>
-    {#each world.sessions.earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
-      <button class="item" onclick={() => void world.sessions.openStored(each.tab)}>
+    {#each earlier.slice(0, MAX_EARLIER_SESSIONS) as each (each.tab)}
+      <button class="item" onclick={() => void openStored(each.tab)}>
         <code>{each.last}</code><small class="number">{i18n.current.date(each.savedAt)}</small>
       </button>
     {/each}

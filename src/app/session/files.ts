@@ -1,10 +1,11 @@
 /** Reads files that the user imports or drops on the page. */
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
+import { sessionParts } from '../state/parts.ts';
+import { importSession } from '../state/sessions/saved-sessions.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
 import { checkSession, isRefusal } from './check.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { refusalText } from './refusals.ts';
-import { world } from '../state/world.svelte.ts';
 
 /** The size limit. A session file is a few kilobytes; manifests can be larger. */
 export const FILE_MAX = 32 * 1024 * 1024;
@@ -49,7 +50,7 @@ async function importIfProgress(file: File): Promise<boolean> {
   // Without its zero bytes, UTF-16 reads as ASCII.
   const start = (await file.slice(0, 2048).text()).replaceAll('\0', '');
   if (!/"format"\s*:\s*"kubarium-progress"/.test(start)) return false;
-  await (await import('../page/stored-work/progress-file.ts')).importProgressFile(file);
+  await sessionParts.current.importProgress(file);
   return true;
 }
 
@@ -82,7 +83,7 @@ export async function openSessionText(text: string, file: string): Promise<void>
 
 async function openSession(session: SessionFile): Promise<void> {
   closeNotice();
-  if (!(await world.sessions.openSession(session))) return;
+  if (!(await importSession(session))) return;
   // A notice about differences from the saved session takes priority.
   if (currentNotice() === undefined)
     showNotice({ text: i18n.current.sessionImported, kind: 'good' });

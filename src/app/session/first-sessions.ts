@@ -6,3 +6,6 @@ export const DEFAULT_WORLD = 'three-nodes@latest';
 export const DEMO = { world: DEFAULT_WORLD, start: 'web' } as const;
 /** The demo plays in real time. Explain speed would wait at each step of each controller. */
 export const DEMO_PACE = 1;
+
+/** The lesson that *Begin* opens. It is known without a download, so the press changes the address at once. */
+export const FIRST_LESSON = 'what-is-kubernetes';

@@ -10,6 +10,18 @@ const INACTIVE_MS = 15 * 60_000;
 
 const ACTIVITY_EVENTS = ['pointermove', 'pointerdown', 'keydown', 'wheel'] as const;
 
+type Exemption = 'while-visible' | 'always';
+
+const exemptions: Record<Exemption, number> = { 'while-visible': 0, always: 0 };
+
+/** Prevents the automatic pause until the returned function is called. */
+export function keepPlaying(when: Exemption): () => void {
+  exemptions[when] += 1;
+  return () => void (exemptions[when] -= 1);
+}
+
+export const isKeptPlaying = (when: Exemption): boolean => exemptions[when] > 0;
+
 export interface AutoPauseOptions {
   readonly isPlaying: () => boolean;
   /** Whether the welcome screen's demo is shown, in which nobody waits for long. */

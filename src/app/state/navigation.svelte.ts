@@ -1,8 +1,13 @@
 /** Keeps the page in step with its address: links, Back and Forward open sessions and the catalogue. */
-import { fetchLesson } from '../learning/library/fetch-lesson.ts';
 import { openingRoute, currentRoute, lessonInAddress, navigate } from '../route/address.ts';
 import { can } from '../route/capabilities.ts';
 import { fragmentOf, type CataloguePage, type Route, type CatalogueRoute } from '../route/route.ts';
+import { lifecycle } from './lifecycle.svelte.ts';
+import { sessionParts } from './parts.ts';
+import { returnToDemo } from './sessions/demo-session.ts';
+import { openLesson } from './sessions/lesson-sessions.ts';
+import { openSandbox, openStart } from './sessions/sandbox-sessions.ts';
+import { openShareLink } from './sessions/saved-sessions.ts';
 import { holdAddress, showInAddress } from './sessions/session-address.ts';
 import { world } from './world.svelte.ts';
 
@@ -39,19 +44,22 @@ export const closeCatalogue = (): void => goToLesson(world.lessonId);
 export async function followAddress(): Promise<void> {
   const asked = lessonInAddress();
   // The catalogue stays until the lesson is downloaded.
-  if (catalogue !== undefined && asked !== undefined) await holdAddress(fetchLesson(asked));
+  if (catalogue !== undefined && asked !== undefined)
+    await holdAddress(sessionParts.current.fetchLesson(asked));
   const route = currentRoute();
   catalogue = catalogueOf(route);
   if (!can.openSessions || route.is === 'catalogue' || route.is === 'unknown') return;
   await holdAddress(inTurn(openSession));
-  showInAddress(world.lessonId);
+  showInAddress();
 }
 
 async function openSession(): Promise<void> {
-  await world.opened;
+  await lifecycle.started;
   const route = currentRoute();
-  if (route.is === 'start') await world.sessions.openStart(route.name);
+  if (route.is === 'start') await openStart(route.name);
+  else if (route.is === 'session') await openShareLink(route.fragment);
+  else if (route.is === 'welcome' && !lifecycle.isDemo) await returnToDemo();
   else if (lessonInAddress() === world.lessonId) return;
-  else if (route.is === 'lesson') await world.openLesson(route.id);
-  else if (route.is === 'sandbox') await world.sessions.openSandbox();
+  else if (route.is === 'lesson') await openLesson(route.id);
+  else if (route.is === 'sandbox') await openSandbox();
 }

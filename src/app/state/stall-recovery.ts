@@ -1,31 +1,19 @@
 /** Shows that the worker does not answer, keeps the stored session safe, and restarts the worker. */
-import type { SessionKeeper } from '../session/session-keeper.ts';
 import type { Notice } from '../ui/notice.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { currentNotice, showNotice, closeNotice } from '../ui/notices.svelte.ts';
 import type { Watchdog } from './connection/watchdog.ts';
+import { lifecycle } from './lifecycle.svelte.ts';
+import { Listeners } from './listeners.ts';
+import { keeper, saver } from './sessions/saver.ts';
 
-/** The part of the page's state that a recovery changes. */
-interface PageState {
-  isOpening: boolean;
-}
-
-export class StallRecovery {
+class StallRecovery {
   /** Called when a restart begins, which drops the lines that were sent. */
-  onRestart: () => void = () => undefined;
-  readonly #page: PageState;
-  readonly #keeper: SessionKeeper;
-  readonly #saveSoon: () => void;
+  readonly restarts = new Listeners();
   #watchdog: Watchdog | undefined;
   #notice: Notice | undefined;
   /** Whether a Ctrl-C has not reached the worker yet. */
   #isInterrupting = false;
-
-  constructor(page: PageState, keeper: SessionKeeper, saveSoon: () => void) {
-    this.#page = page;
-    this.#keeper = keeper;
-    this.#saveSoon = saveSoon;
-  }
 
   attach = (watchdog: Watchdog): void => {
     this.#watchdog = watchdog;
@@ -42,7 +30,7 @@ export class StallRecovery {
   }
 
   cancelOpening = (): void => {
-    this.onRestart();
+    this.restarts.emit();
     this.#watchdog?.cancelOpening();
   };
 
@@ -58,7 +46,7 @@ export class StallRecovery {
   #onChange(watchdog: Watchdog): void {
     if (!watchdog.isStalled) {
       if (currentNotice() === this.#notice) closeNotice();
-      if (!watchdog.isOpening) this.#saveSoon();
+      if (!watchdog.isOpening) saver.saveSoon();
       return;
     }
     if (this.#isInterrupting) return void this.#restart(watchdog);
@@ -68,19 +56,20 @@ export class StallRecovery {
     const action = { text: i18n.current.stopStalled, run: () => void this.#restart(watchdog) };
     showNotice((this.#notice = { text: i18n.current.stalled, kind: 'bad', action }));
     // A reload must not run into the same freeze.
-    if (!watchdog.isOpening) this.#keeper.save({ session }).catch(() => undefined);
+    if (!watchdog.isOpening) keeper.save({ session }).catch(() => undefined);
   }
 
   async #restart(watchdog: Watchdog): Promise<void> {
-    const page = this.#page;
     this.#isInterrupting = false;
     // Later inputs of a stored session are dropped too, so keep the stored one as it is.
-    if (watchdog.isOpening) this.#keeper.fork();
+    if (watchdog.isOpening) keeper.fork();
     closeNotice();
-    page.isOpening = true;
-    this.onRestart();
+    if (!lifecycle.isOpening) lifecycle.send({ type: 'open', session: lifecycle.session });
+    this.restarts.emit();
     await watchdog.restart();
     showNotice({ text: i18n.current.restarted, kind: 'good', closesOnInput: true });
-    this.#saveSoon();
+    saver.saveSoon();
   }
 }
+
+export const stall = new StallRecovery();

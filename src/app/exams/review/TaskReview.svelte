@@ -17,13 +17,13 @@
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import Command from '../../learning/lesson/Command.svelte';
   import { demonstration } from '../../learning/lesson/demonstration.svelte.ts';
-  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import PanelPlace from '../../learning/lesson/PanelPlace.svelte';
   import PastBanner from '../../learning/lesson/PastBanner.svelte';
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
   import { judgeTask } from '../../learning/practice/judge.ts';
   import { loadExam, loadTask } from '../../learning/practice/library.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { showNotice } from '../../ui/notices.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -65,7 +65,7 @@
   const texts = $derived(task?.module.words[i18n.lessonLanguage]);
   const step = $derived(texts?.steps[taskStep]);
   const hasBegun = $derived(world.lesson?.id === id && world.lesson.step !== undefined);
-  const isReady = $derived(hasBegun && !world.isOpening && !world.playback.isSeeking);
+  const isReady = $derived(hasBegun && lifecycle.isSettled);
   const isShown = $derived(world.lesson?.isShown === true);
   const file = $derived(visit.fileOf(name));
   const score = $derived(file && shownScores(file)[name.id]);
@@ -141,7 +141,7 @@
   />
 </header>
 
-{#if lesson.isInPast && (missed === undefined || isShown)}<PastBanner />{/if}
+{#if lifecycle.isInPast && (missed === undefined || isShown)}<PastBanner />{/if}
 {#key isShown}
   <ScrollingText>
     {#if task && isShown}
@@ -153,7 +153,7 @@
       {/if}
     {:else if task}
       {#if score && missed}<MomentCard {task} {score} goal={missed} />{/if}
-      {#if !hasBegun && !lesson.isInPast}
+      {#if !hasBegun && !lifecycle.isInPast}
         <p class="quiet" role="status">{messages.current.preparing}</p>
       {/if}
       {#if task.host !== undefined}

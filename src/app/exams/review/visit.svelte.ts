@@ -4,6 +4,7 @@
  */
 import { type ExamFile, lessonIdOfTask, type TaskName } from '../../../worker/for-lessons.ts';
 import { currentRoute, navigate } from '../../route/address.ts';
+import { openLesson } from '../../state/sessions/lesson-sessions.ts';
 import { addressOfResult, listResults } from '../sitting/attempts.ts';
 import { shownScores } from '../sitting/result-summary.ts';
 import { closeCatalogue, inTurn } from '../../state/navigation.svelte.ts';
@@ -34,9 +35,11 @@ class Visit {
     const session = handedIn && { ...handedIn, at: moment?.at ?? handedIn.until };
     const from = currentRoute();
     this.opening = task;
-    await inTurn(() => world.openLesson(id, session === undefined, session)).finally(() => {
-      this.opening = undefined;
-    });
+    await inTurn(() => openLesson(id, { isAnew: session === undefined, saved: session })).finally(
+      () => {
+        this.opening = undefined;
+      },
+    );
     if (world.lessonId !== id) return;
     this.last = { file, task };
     this.goal = goal;

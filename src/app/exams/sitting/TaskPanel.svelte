@@ -3,9 +3,9 @@
   import { drillSet, parseTaskName } from '../../../worker/for-lessons.ts';
   import { lessonInAddress, navigate } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { navigation } from '../../state/navigation.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { addressOfAttempt, readAttempt } from './running.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
@@ -19,7 +19,8 @@
 
   $effect(() => {
     // The address may already name the session that opens next.
-    const isShown = navigation.page === undefined && world.isOpen && lessonInAddress() === id;
+    const isShown =
+      navigation.page === undefined && lifecycle.hasStarted && lessonInAddress() === id;
     if (isRunning && isShown && name) navigate(addressOfAttempt(name.set), { replaces: true });
   });
 </script>

@@ -4,11 +4,16 @@
  */
 import { lessonWorldAt, type Task } from '../../../worker/for-lessons.ts';
 import type { Breakpoint, Pace, SessionFile } from '../../../worker/protocol.ts';
+import { keepPlaying } from '../../state/auto-pause.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openLesson } from '../../state/sessions/lesson-sessions.ts';
+import { keeper } from '../../state/sessions/saver.ts';
+import { changeOwner } from '../../state/sessions/switch-session.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { inTurn } from '../../state/navigation.svelte.ts';
-import { waitUntil } from '../../learning/lesson/perform.ts';
 import { removeDrafts } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';
+import { offersAids } from '../../workspace/parts.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';
 import type { Sitting } from './sitting.svelte.ts';
 import { typedLines } from './task-history.ts';
@@ -39,8 +44,12 @@ export class TaskRunner {
   start(): () => void {
     const timer = setInterval(() => void this.#save(), SAVE_EVERY_MS);
     this.#sitting.saveTask = () => this.#save();
+    const stopSaving = world.changes.add((change) => change === 'input' && void this.#save(true));
+    const allowPause = keepPlaying('always');
     return () => {
       clearInterval(timer);
+      stopSaving();
+      allowPause();
       this.#sitting.saveTask = undefined;
       this.#requests += 1;
       void inTurn(async () => {
@@ -91,10 +100,14 @@ export class TaskRunner {
 
   /** Returns the task's inputs, if the page was reloaded and is replaying the attempt's work. */
   async #resumedInputs(task: Task): Promise<SessionFile['inputs'] | undefined> {
-    await waitUntil(() => world.isOpen || world.isResuming);
-    if (world.isOpen || world.snapshot === undefined || world.snapshot.at !== undefined)
+    await lifecycle.until(() => lifecycle.hasStarted || lifecycle.isResuming);
+    if (
+      lifecycle.hasStarted ||
+      lifecycle.snapshot === undefined ||
+      lifecycle.snapshot.at !== undefined
+    )
       return undefined;
-    const resumed = world.sessions.resumedSlot?.stored?.session;
+    const resumed = keeper.slot?.stored?.session;
     const saved = await loadTaskSession(this.#sitting.attempt, task.id);
     return saved && isSameWork(resumed, saved) ? saved.inputs : undefined;
   }
@@ -102,13 +115,13 @@ export class TaskRunner {
   #takeConsole(inputs: SessionFile['inputs']): void {
     this.#outerHistory = shell.editor.history;
     for (const { editor } of shell.all) editor.history = typedLines(inputs);
-    world.onExamInput = () => void this.#save(true);
+    offersAids.provide(false);
   }
 
   async #close(): Promise<void> {
     await this.#save();
     this.#open = undefined;
-    world.onExamInput = undefined;
+    offersAids.provide(undefined);
     if (this.#outerHistory) for (const { editor } of shell.all) editor.history = this.#outerHistory;
     this.#outerHistory = undefined;
   }
@@ -121,7 +134,9 @@ export class TaskRunner {
   ): Promise<SessionFile['inputs'] | undefined> {
     const { id } = task.module.lesson;
     const { attempt } = this.#sitting;
-    await world.opened;
+    await lifecycle.started;
+    // The end of the first screen's demo would change the speed again.
+    if (lifecycle.isDemo) changeOwner('learner');
     const { pace } = world.playback;
     // After a reload the exam's own speed has been restored.
     this.#before ??= { pace: pace === 1 ? 'explain' : pace, breakpoints: world.breakpoints };
@@ -131,17 +146,17 @@ export class TaskRunner {
     if (saved === undefined) {
       if (!isReset && attempt.opened.includes(task.id)) return undefined;
       await deleteDrafts(id);
-      await world.sessions.startLessonIn(id, this.worldOf(task));
+      await openLesson(id, { isAnew: true, world: this.worldOf(task) });
     } else {
       // A resumed session may already have the commands that were typed during its replay.
       if (
         world.lessonId === id &&
-        ((isResumed && !world.sessions.isNew) || isSameWork(await exportSession(true), saved))
+        ((isResumed && !lifecycle.session.isNew) || isSameWork(await exportSession(true), saved))
       )
         return saved.inputs;
-      await world.openLesson(id, false, saved);
+      await openLesson(id, { saved: saved });
       // A new cluster in its place must not overwrite the saved one.
-      if (world.sessions.isNew) return undefined;
+      if (lifecycle.session.isNew) return undefined;
     }
     return world.lessonId === id ? (saved?.inputs ?? []) : undefined;
   }

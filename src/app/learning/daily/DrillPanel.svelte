@@ -3,6 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import { taskStep } from '../../../worker/for-lessons.ts';
   import { addressOfLesson } from '../../route/address.ts';
+  import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import GoalList from '../practice/GoalList.svelte';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
@@ -47,17 +48,17 @@
   /** Whether the drill has its outcome. After Show me, the learner may still try it. */
   const isOver = $derived(isRight || attempt?.outcome !== undefined);
   const nextText = $derived(openAttempts().length > 0 ? words.next : words.finish);
-  const canAct = $derived(isReady && !isChecking && !lesson.isInPast);
+  const canAct = $derived(isReady && !isChecking && !lifecycle.isInPast);
   const status = $derived.by(() => {
     if (problem !== undefined) return words[problem];
     if (isChecking) return words.checking;
     if (isRight) return words.right;
-    if (!isReady) return lesson.isInPast ? '' : words.preparing;
+    if (!isReady) return lifecycle.isInPast ? '' : words.preparing;
     return score === undefined ? '' : words.notYet;
   });
 
   onMount(() => void drill.load());
-  const hasStarted = $derived.by(world.holdWhileScrubbing(() => isReady));
+  const hasStarted = $derived.by(holdWhileScrubbing(() => isReady));
   $effect(() => {
     if (hasStarted) untrack(focusConsole);
   });
@@ -111,7 +112,7 @@
 
 {#if step && isReady && world.lesson?.isShown}<Demonstration words={step} {onact} />
 {:else}
-  {#if lesson.isInPast}<PastBanner />{/if}
+  {#if lifecycle.isInPast}<PastBanner />{/if}
   <ScrollingText bind:this={scroller}>
     {#if task?.host}<p>{words.host} <code>ssh {task.host}</code></p>{/if}
     <Blocks blocks={step?.task ?? []} {onact} />

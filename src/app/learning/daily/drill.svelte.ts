@@ -1,5 +1,6 @@
 /** The open drill: its task, and the results of its checks. */
 import { type Task, type TaskScore, taskStep } from '../../../worker/for-lessons.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { judgeTask } from '../practice/judge.ts';
 import { loadTask } from '../practice/library.ts';
@@ -22,7 +23,7 @@ export class OpenDrill {
 
   /** Undefined for a drill outside the current round, such as one from an old link. */
   get attempt(): Attempt | undefined {
-    if (world.sessions.isForeign) return undefined;
+    if (lifecycle.isForeign) return undefined;
     return reviews.round?.attempts.find((each) => lessonIdOf(each) === this.#lessonId);
   }
 

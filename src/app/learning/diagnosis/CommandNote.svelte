@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import type { CommandExplanation, CommandProblem } from '../../../worker/protocol.ts';
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from './describe-cause.ts';
@@ -77,7 +78,7 @@
   );
 
   $effect(() => {
-    if (world.isKept) close();
+    if (lifecycle.isPreviewing) close();
   });
 
   function offer(line: string): void {

@@ -3,6 +3,7 @@
   import { onDestroy } from 'svelte';
   import type { AddressDiagnosis } from '../../../worker/protocol.ts';
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import AddressDiagnosisText from './AddressDiagnosisText.svelte';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import { help } from './help.svelte.ts';
@@ -45,7 +46,7 @@
 
   $effect(() => {
     void [world.now, world.version, world.resets, !can.query && shownFailure.current];
-    if (world.isKept) [result, hadCause, delay] = [undefined, false, 0];
+    if (lifecycle.isPreviewing) [result, hadCause, delay] = [undefined, false, 0];
     else if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
   });
   $effect(() => {

@@ -1,5 +1,6 @@
 /** The diagnosis of the moment that is shown. */
 import type { RootCause } from '../../../worker/protocol.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { newestFirst } from './newest-first.ts';
 
@@ -14,11 +15,11 @@ class RootCauses {
     let timer: ReturnType<typeof setTimeout> | undefined;
     $effect.root(() => {
       $effect(() => {
-        if (!world.isOpen || !isWanted()) {
+        if (!lifecycle.hasStarted || !isWanted()) {
           this.#found = undefined;
           return;
         }
-        if (world.isKept) return;
+        if (lifecycle.isPreviewing) return;
         void [world.now, world.version, world.resets];
         timer ??= setTimeout(() => {
           timer = undefined;

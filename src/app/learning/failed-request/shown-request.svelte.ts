@@ -1,6 +1,7 @@
 /** The failed request that the page shows, and the way back from it. */
 import type { VisitorRequest } from '../../../lib/visitors.ts';
 import type { RequestExplanation } from '../../../worker/protocol.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { help } from '../diagnosis/help.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -66,7 +67,7 @@ class ShownRequest {
     // Going back closed the lesson's last page.
     const stop = $effect.root(() => {
       $effect(() => {
-        if (world.resets === resets || world.isKept) return;
+        if (world.resets === resets || lifecycle.isPreviewing) return;
         if (wasAtEnd && lesson.isSolved) lesson.isAtEnd = true;
         stop();
       });

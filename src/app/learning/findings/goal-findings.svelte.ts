@@ -1,6 +1,7 @@
 /** Asks the director what the missed goals have found, while they are on the page. */
 import type { GoalFindings } from '../../../worker/for-lessons.ts';
 import { offerToSnapshot } from '../../session/snapshot-parts.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { drawLater } from '../../state/render-loop.ts';
 
@@ -24,9 +25,12 @@ export function watchFindings(): { readonly current: GoalFindings } {
 
   $effect(() => {
     void [world.now, world.version];
-    if (world.snapshot) latest = { step: currentStep(), findings: world.snapshot.findings ?? {} };
-    else if (world.isKept || !world.lesson?.goals.some(({ isMet }) => !isMet)) latest = undefined;
-    else if (world.isOpen) timer ??= drawLater(POLL_MS + world.model.pods.size, () => void poll());
+    if (lifecycle.snapshot)
+      latest = { step: currentStep(), findings: lifecycle.snapshot.findings ?? {} };
+    else if (lifecycle.isPreviewing || !world.lesson?.goals.some(({ isMet }) => !isMet))
+      latest = undefined;
+    else if (lifecycle.hasStarted)
+      timer ??= drawLater(POLL_MS + world.model.pods.size, () => void poll());
   });
   $effect(() => () => clearTimeout(timer));
   const current = (): GoalFindings => (latest?.step === currentStep() ? latest.findings : {});

@@ -3,6 +3,7 @@
    * The input for a goal that asks a question. The answer is typed, or clicked in the cluster view.
    */
   import type { GoalView } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
@@ -13,7 +14,7 @@
 
   const draftKey = $derived(`${world.lesson?.step}/${goal.id}`);
   let text = $derived(lesson.answerDrafts.get(draftKey) ?? '');
-  const isWaiting = $derived(!lesson.isInPast && world.lesson?.isShown !== true);
+  const isWaiting = $derived(!lifecycle.isInPast && world.lesson?.isShown !== true);
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();

@@ -2,6 +2,7 @@
   /** A button that types its command into the console. Typing it by hand also counts. */
   import { parseTerminalComment } from '../../../lib/terminal-name.ts';
   import { isReadOnlyCommand } from '../../../worker/for-lessons.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import './action.css';
@@ -21,7 +22,7 @@
   const isOver = $derived(look === 'over' && !isReadOnlyCommand(command));
   const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(
-    look === 'waiting' || isOver || lesson.isInPast || lesson.isMissing(command),
+    look === 'waiting' || isOver || lifecycle.isInPast || lesson.isMissing(command),
   );
   const isWaiting = $derived(shell.waiting.some((job) => job.command === filled));
   let isClicked = $state(false);

@@ -2,6 +2,7 @@
   /** The panel during "Show me": the actions so far, the goals, and a button to return. */
   import { parseTaskName } from '../../../worker/for-lessons.ts';
   import type { StepWords } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import CommandText from './CommandText.svelte';
@@ -92,7 +93,7 @@
     {/if}
     <NextButton text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
   {:else}
-    {#if !world.playback.isPlaying && !world.playback.isSeeking}
+    {#if !world.playback.isPlaying && lifecycle.isSettled}
       <button class="button" onclick={world.play}>{messages.current.showResume}</button>
     {/if}
     <button class="button enough" onclick={() => void demonstration.end()}>

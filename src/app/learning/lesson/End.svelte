@@ -1,9 +1,9 @@
 <script lang="ts">
   /** The end of a lesson: its recap, the certificate, and the next lesson. */
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import StorageWarning from '../progress/StorageWarning.svelte';
   import Blocks from './Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
@@ -36,10 +36,7 @@
       <span>{messages.current.stepsSolved(lesson.steps.length)}</span>
     </div>
     <div class="ways">
-      {#if !world.sessions.isForeign}<button
-          class="button"
-          onclick={() => void showOwnCertificate()}
-        >
+      {#if !lifecycle.isForeign}<button class="button" onclick={() => void showOwnCertificate()}>
           {messages.current.viewCertificate}
         </button>{/if}
       <a class="button" href="#cheat-sheet">{messages.current.cheatSheet}</a>

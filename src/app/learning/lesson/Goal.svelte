@@ -4,11 +4,11 @@
    * time.
    */
   import type { GoalView, StepWords } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import AnswerInput from './AnswerInput.svelte';
-  import { lesson } from './lesson.svelte.ts';
   import RichText from './RichText.svelte';
   import type { GoalExplanation } from './explain-goal.ts';
   import { messages } from './messages.ts';
@@ -36,7 +36,7 @@
   let isWanted = $state<boolean>();
   const why = $derived(brokenAt !== undefined || (isWanted ?? isExplained) ? reason : undefined);
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
-  const isThere = $derived(lesson.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
+  const isThere = $derived(lifecycle.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
 
 {#snippet explanation({ found, advice, isMistake, isCounting }: GoalExplanation)}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The learner's answer to a prediction and, once it is known, what really happened. */
   import type { PredictionView, StepWords } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import RichText from './RichText.svelte';
   import { messages } from './messages.ts';
@@ -26,7 +27,7 @@
           {answer === undefined ? messages.current.notGuessed : messages.current.youGuessed}
         </span>
         {#if answer !== undefined}<RichText spans={words.options[answer] ?? [answer]} />{/if}
-        {#if isOpen && !lesson.isInPast}
+        {#if isOpen && !lifecycle.isInPast}
           <button onclick={() => lesson.guessAgain()}>
             {answer === undefined ? messages.current.guessNow : messages.current.changeGuess}
           </button>

@@ -4,6 +4,7 @@
   import { untrack } from 'svelte';
   import { solvedStepsOf } from '../../../worker/for-lessons.ts';
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { quotedTerms } from './quoted-terms.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
@@ -38,7 +39,7 @@
   const isSolved = $derived(isLoaded && world.lesson?.id === id && lesson.isSolved);
   const isLastSolved = $derived(isSolved && lesson.stepIndex === lesson.steps.length - 1);
 
-  const isOwn = $derived(!world.isOpening && !world.isPreviewing && !world.sessions.isForeign);
+  const isOwn = $derived(!lifecycle.isOpening && !lifecycle.isPreviewing && !lifecycle.isForeign);
   const solved = $derived(isOwn && world.lesson?.id === id ? solvedStepsOf(world.lesson) : []);
   const solvedCount = $derived(solved.length);
 
@@ -62,7 +63,7 @@
     lesson.rereadIndex = undefined;
   });
   $effect(() => {
-    void [id, stepId, world.isOpening];
+    void [id, stepId, lifecycle.isOpening];
     restore.reset();
   });
   const isRereading = $derived(lesson.rereadIndex !== undefined);
@@ -72,16 +73,14 @@
 
   // The editor follows the step. On a phone it would hide the cluster, so there it waits for a tap.
   const file = $derived.by(
-    world.holdWhileScrubbing(() =>
-      step === undefined || lesson.isAtEnd ? undefined : lesson.file,
-    ),
+    holdWhileScrubbing(() => (step === undefined || lesson.isAtEnd ? undefined : lesson.file)),
   );
-  const fileStep = $derived.by(world.holdWhileScrubbing(() => stepId));
+  const fileStep = $derived.by(holdWhileScrubbing(() => stepId));
   $effect(() => {
     if (file === undefined) return undefined;
     void fileStep;
     // After a reload, the learner may have another file open.
-    const shown = untrack(() => world.snapshot?.editor);
+    const shown = untrack(() => lifecycle.snapshot?.editor);
     const path = shown?.isVisible ? shown.path : file;
     untrack(() =>
       onact({
@@ -139,14 +138,16 @@
     {:else if lesson.isAtEnd}<End {onact} />
     {:else if isLoaded && step === undefined}
       <!-- Before the first step: it is being set up, or the timeline is before it. -->
-      {#if lesson.isInPast}<PastBanner />{/if}
+      {#if lifecycle.isInPast}<PastBanner />{/if}
       <div class="body">
         <p>{lesson.words?.about}</p>
-        {#if !lesson.isInPast}<p class="quiet" role="status">{messages.current.preparing}</p>{/if}
+        {#if !lifecycle.isInPast}<p class="quiet" role="status">
+            {messages.current.preparing}
+          </p>{/if}
       </div>
     {:else if step && world.lesson?.isShown}<Demonstration words={step} {onact} />
     {:else if step}
-      {#if lesson.isInPast && !lesson.isPreparing}<PastBanner />{/if}
+      {#if lifecycle.isInPast && !lesson.isPreparing}<PastBanner />{/if}
       {#key `${id}/${stepId}`}<Step {step} {onact} />{/key}
     {/if}
   </div>

@@ -2,6 +2,7 @@
   /** Asks for a guess before the action. */
   import './question.css';
   import type { StepWords } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';
@@ -33,7 +34,7 @@
     <button
       class="option"
       aria-pressed={lesson.prediction?.answer === option}
-      disabled={lesson.isInPast}
+      disabled={lifecycle.isInPast}
       onclick={() => void lesson.answer(option)}
     >
       <span><RichText spans={question.options[option] ?? [option]} isInControl /></span>

@@ -4,6 +4,7 @@
   import { untrack } from 'svelte';
   import { plainText } from '../../../worker/for-lessons.ts';
   import type { QuizView, QuizWords } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
@@ -25,7 +26,7 @@
   } = $props();
 
   const uid = $props.id();
-  const isOver = $derived(quiz.isRight === true || lesson.isInPast);
+  const isOver = $derived(quiz.isRight === true || lifecycle.isInPast);
   const textOf = (option: string) => words.options[option] ?? [option];
   const plain = (option: string): string => lesson.fillNames(plainText(textOf(option)));
 

@@ -2,6 +2,7 @@
   /** One step: its task with a prediction or questions, the pinned goals, the outcome, and the quiz. */
   import { tick, untrack } from 'svelte';
   import type { StepWords } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
@@ -41,7 +42,7 @@
   const isSolved = $derived(lesson.isSolved);
   const isAsking = $derived(lesson.isAsking);
   const look = $derived<ButtonState>(
-    isSolved ? 'over' : isAsking || lesson.isInPast ? 'waiting' : 'ready',
+    isSolved ? 'over' : isAsking || lifecycle.isInPast ? 'waiting' : 'ready',
   );
 
   // A question stays on screen with its feedback until Next is pressed.
@@ -151,7 +152,7 @@
   {/if}
   {#if world.lesson?.troubleAt}<LessonFault />{/if}
   {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
-  {#if cue && !lesson.isInPast}
+  {#if cue && !lifecycle.isInPast}
     {#key cue.id}<Note kind="caption"><Cue {cue} words={step.cues} {onact} /></Note>{/key}
   {/if}
   {#if hasOutcome}<Outcome {step} {onact} />{/if}
@@ -169,7 +170,7 @@
       {messages.current.sandboxAnew}
     </button>
     <AskForDiagnosis isInFoot />
-  {:else if question?.isRight && !lesson.isInPast}
+  {:else if question?.isRight && !lifecycle.isInPast}
     {#key question.id}<NextButton
         {scroller}
         text={messages.current.next}
@@ -177,10 +178,10 @@
       />{/key}
   {:else if isInQuiz && quiz?.isRight !== true}
     <span class="space"></span>
-    <button class="button" disabled={lesson.isInPast} onclick={() => void lesson.advance()}>
+    <button class="button" disabled={lifecycle.isInPast} onclick={() => void lesson.advance()}>
       {messages.current.skip}
     </button>
-  {:else if hasOutcome && !lesson.isInPast}
+  {:else if hasOutcome && !lifecycle.isInPast}
     {#if isQuizNext}<NextButton
         {scroller}
         text={messages.current.next}
@@ -194,12 +195,12 @@
     <button
       class="button again"
       class:small={isNarrow()}
-      disabled={lesson.isInPast}
+      disabled={lifecycle.isInPast}
       onclick={() => void resetStep()}
     >
       {messages.current.again}
     </button>
-  {:else if !lesson.isInPast}
+  {:else if !lifecycle.isInPast}
     <p class="busy" role="status">{messages.current.watch}</p>
   {/if}
   {#if !lesson.isSandbox && isNarrow()}<RestoreButton />{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** A button that opens an address in the laptop's browser. */
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import './action.css';
   import type { ButtonState } from './Blocks.svelte';
@@ -14,7 +15,7 @@
 
   const url = $derived(lesson.fillNames(address));
   const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
-  const isOff = $derived(look === 'waiting' || lesson.isInPast || lesson.isMissing(address));
+  const isOff = $derived(look === 'waiting' || lifecycle.isInPast || lesson.isMissing(address));
 </script>
 
 <button

@@ -13,6 +13,8 @@ import {
   pauseBefore,
 } from '../../../worker/for-lessons.ts';
 import type { LearnerAction, OpenRequest, Pace } from '../../../worker/protocol.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openBeside } from '../../state/sessions/lesson-sessions.ts';
 import type { Action } from '../../workspace/actions/actions.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { clearPromptBlocker } from '../../workspace/console/prompt-blocker.ts';
@@ -87,7 +89,7 @@ class Demonstration {
     if (isShown !== true) {
       this.#returnPoint = {
         branch,
-        at: lesson.isInPast ? world.now : undefined,
+        at: lifecycle.isInPast ? world.now : undefined,
         isPlaying,
         pace,
         left,
@@ -175,7 +177,7 @@ class Demonstration {
     if (home === undefined) return world.restartStep();
     await world.switchBranch(home.id, at);
     if (pace !== playback.pace) world.setPace(pace);
-    if (left && left.lesson?.id === world.lessonId) await world.sessions.openBeside(left);
+    if (left && left.lesson?.id === world.lessonId) await openBeside(left);
     else if (isPlaying) world.play();
   }
 }
@@ -185,9 +187,8 @@ async function leaveOutdatedTask(lessonId: string): Promise<OpenRequest | undefi
   const { lesson: task } = await (await import('../library/lessons.ts')).loadLesson(lessonId);
   if (!isOutdated(world.playback.world ?? task.world.name, task.world)) return undefined;
   const session = await world.director?.export();
-  if (session === undefined || !(await world.sessions.openBeside({ lesson: task })))
-    return undefined;
-  await waitUntil(() => !world.isOpening);
+  if (session === undefined || !(await openBeside({ lesson: task }))) return undefined;
+  await lifecycle.until(() => !lifecycle.isOpening);
   return { session, lesson: task };
 }
 

@@ -13,17 +13,13 @@ import type {
 } from '../../../worker/protocol.ts';
 import { isOutdated, plainText, withEarlierValues } from '../../../worker/for-lessons.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { lifecycle, PLAYING_LAG_MS } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { markFinished, isFinished } from '../progress/finished.svelte.ts';
 import { showCatalogue } from '../../state/navigation.svelte.ts';
 import { progress } from '../progress/progress.svelte.ts';
 import { minorOfWorld, releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
 
-/**
- * A time this near the end counts as the present, in simulated ms. While playing, the page lags.
- */
-const PRESENT_MS = 50;
-const PLAYING_MS = 2_000;
 /** The timeout for the update that follows a move, in real ms. */
 const UPDATE_MS = 2_000;
 const POLL_MS = 10;
@@ -216,16 +212,7 @@ class OpenLesson {
       return false;
     const { id, solvedAt = Infinity } = this.steps[this.stepIndex] ?? {};
     const { afterMs = 0 } = this.module?.lesson.steps.find((step) => step.id === id)?.predict ?? {};
-    return world.now < solvedAt + afterMs + PLAYING_MS;
-  }
-
-  get isInPast(): boolean {
-    const { until, isPlaying, isSeeking } = world.playback;
-    if (world.snapshot) return until - (world.snapshot.at ?? until) > PRESENT_MS;
-    if (world.isScrubbing) return true;
-    return (
-      (world.isKept || !isSeeking) && until - world.now > (isPlaying ? PLAYING_MS : PRESENT_MS)
-    );
+    return world.now < solvedAt + afterMs + PLAYING_LAG_MS;
   }
 
   get goals(): readonly GoalView[] {
@@ -251,7 +238,7 @@ class OpenLesson {
   }
 
   get canGuess(): boolean {
-    return this.isAsking && !this.isInPast;
+    return this.isAsking && !lifecycle.isInPast;
   }
 
   /** Shows the prediction, also if it was answered or skipped. */
@@ -305,12 +292,12 @@ class OpenLesson {
 
   /** Goes to the next step or to the end. Works only from a solved step, and in the present. */
   async advance(): Promise<void> {
-    if (!this.isSolved || this.isInPast || this.isAtEnd || this.isPreparing) return;
+    if (!this.isSolved || lifecycle.isInPast || this.isAtEnd || this.isPreparing) return;
     const next = this.steps[this.stepIndex + 1];
     if (next !== undefined) return this.#begin(next.id);
     if (this.isChallenge) showCatalogue('challenges');
     else this.isAtEnd = true;
-    if (!world.sessions.isForeign) markFinished(world.lessonId ?? '');
+    if (!lifecycle.isForeign) markFinished(world.lessonId ?? '');
   }
 
   async #begin(step: string): Promise<void> {

@@ -10,6 +10,7 @@ import {
   visitorsInput,
 } from '../../../worker/for-lessons.ts';
 import type { LearnerAction } from '../../../worker/protocol.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import type { Action } from '../../workspace/actions/actions.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -117,7 +118,7 @@ export async function typeLines(
   act: (action: Action) => void,
   isCurrent: () => boolean,
 ): Promise<void> {
-  const isLive = (): boolean => world.playback.isPlaying && !lesson.isInPast;
+  const isLive = (): boolean => world.playback.isPlaying && !lifecycle.isInPast;
   for (const line of command.split('\n')) {
     if (world.openFiles.length > 0) await pauseInEditor(isCurrent);
     await waitUntil(() => !isCurrent() || isLive());
@@ -147,4 +148,4 @@ export async function waitUntil(condition: () => boolean): Promise<void> {
 }
 
 /** Waits for the session. After a reload, the page first shows a snapshot, whose branches have other ids. */
-export const untilOpen = (): Promise<void> => waitUntil(() => world.isOpen && !world.isOpening);
+export const untilOpen = (): Promise<void> => lifecycle.until(() => lifecycle.isOpen);

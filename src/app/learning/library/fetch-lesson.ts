@@ -27,9 +27,3 @@ export async function reportMissingLesson(id: string): Promise<void> {
     },
   );
 }
-
-/** Returns the id of the first lesson of the path. */
-export async function firstLesson(): Promise<string> {
-  const { courses } = await import('./lessons.ts');
-  return courses[0].lessons[0]?.id ?? '';
-}

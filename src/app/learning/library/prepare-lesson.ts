@@ -2,6 +2,7 @@
 import type { LessonStart } from '../../../worker/protocol.ts';
 import { can } from '../../route/capabilities.ts';
 import { slotOfLesson } from '../../session/session-slots.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { fetchLesson } from './fetch-lesson.ts';
 
@@ -26,7 +27,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
  */
 export function prepareLesson(id: string, options?: PrepareOptions): (() => void) | undefined {
   // An opening drops what was prepared, so the effect runs again after it.
-  if (!can.save || !world.isOpen || world.isOpening) return undefined;
+  if (!can.save || !lifecycle.isOpen) return undefined;
   const candidate = { id, ...options };
   setCandidates([...candidates, candidate]);
   return () => setCandidates(candidates.filter((each) => each !== candidate));

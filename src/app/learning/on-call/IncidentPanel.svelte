@@ -4,8 +4,8 @@
   import { untrack } from 'svelte';
   import { can } from '../../route/capabilities.ts';
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { world } from '../../state/world.svelte.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import Blocks from '../lesson/Blocks.svelte';
   import Goals from '../lesson/Goals.svelte';
@@ -31,8 +31,10 @@
   const open = new OpenIncident(untrack(() => id));
   const words = $derived(messages.current);
   const isLoaded = $derived(lesson.module?.lesson.id === id);
-  const title = $derived(isLoaded ? lesson.words?.title : world.snapshot?.incident?.title);
-  const step = $derived(open.phase && (isLoaded ? lesson.step : world.snapshot?.incident?.step));
+  const title = $derived(isLoaded ? lesson.words?.title : lifecycle.snapshot?.incident?.title);
+  const step = $derived(
+    open.phase && (isLoaded ? lesson.step : lifecycle.snapshot?.incident?.step),
+  );
   let isConfirming = $state(false);
 
   $effect(() => void lesson.fetch(id));
@@ -61,7 +63,7 @@
     <p role="status">{lesson.hasFailed ? lessonMessages.current.fetchFailed : words.preparing}</p>
   </div>
 {:else}
-  {#if lesson.isInPast}<PastBanner />{/if}
+  {#if lifecycle.isInPast}<PastBanner />{/if}
   {#key open.phase}
     <ScrollingText>
       {#if open.phase === 'over'}

@@ -2,8 +2,8 @@
 import { untrack } from 'svelte';
 import type { IncidentReport } from '../../../worker/protocol.ts';
 import { can } from '../../route/capabilities.ts';
+import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
-import { lesson } from '../lesson/lesson.svelte.ts';
 import { incidentHistory } from './history.ts';
 import { incidentPhase } from './phase.ts';
 
@@ -16,16 +16,12 @@ export class OpenIncident {
   #endedBranch = $state<string>();
   /** Undefined until the incident has begun. */
   readonly phase = $derived(
-    (!world.isOpening || world.snapshot) && world.lesson?.id === this.#id
+    (!lifecycle.isOpening || lifecycle.snapshot) && world.lesson?.id === this.#id
       ? incidentPhase(world.lesson)
       : undefined,
   );
   readonly #isOwn = $derived(
-    this.phase !== undefined &&
-      world.isOpen &&
-      !world.isOpening &&
-      !world.sessions.isForeign &&
-      can.save,
+    this.phase !== undefined && lifecycle.isOpen && !lifecycle.isForeign && can.save,
   );
   readonly #outcome = $derived(incidentHistory.all.find(({ id }) => id === this.#id)?.outcome);
   /** Whether the learner gave up elsewhere: in another tab, another session or a later branch. */
@@ -34,16 +30,16 @@ export class OpenIncident {
       this.#outcome === 'given-up' &&
       this.phase === 'open' &&
       world.playback.isPlaying &&
-      !world.playback.isSeeking &&
+      lifecycle.isSettled &&
       world.now >= world.playback.until,
   );
 
   constructor(id: string) {
     this.#id = id;
     $effect(() => {
-      if (this.phase === 'over' && !world.isOpening) this.#endedBranch = world.playback.branch;
+      if (this.phase === 'over' && !lifecycle.isOpening) this.#endedBranch = world.playback.branch;
     });
-    const ownPhase = $derived.by(world.holdWhileScrubbing(() => this.#isOwn && this.phase));
+    const ownPhase = $derived.by(holdWhileScrubbing(() => this.#isOwn && this.phase));
     $effect(() => {
       if (ownPhase) untrack(() => void this.#store());
     });
@@ -56,7 +52,7 @@ export class OpenIncident {
   get hasReport(): boolean {
     if (this.phase === 'over') return true;
     const hasEnded = this.#isOwn && (this.#outcome ?? 'open') !== 'open';
-    return lesson.isInPast && (hasEnded || this.#endedBranch === world.playback.branch);
+    return lifecycle.isInPast && (hasEnded || this.#endedBranch === world.playback.branch);
   }
 
   async openReport(): Promise<void> {
@@ -87,6 +83,6 @@ export class OpenIncident {
 }
 
 async function returnToPresent(): Promise<void> {
-  await world.opened;
-  if (lesson.isInPast) await world.director?.seek(Infinity);
+  await lifecycle.started;
+  if (lifecycle.isInPast) await world.director?.seek(Infinity);
 }

@@ -1,6 +1,8 @@
 /** Opens a lesson pack that was dropped on the page, or that the address names. */
 import { pageOptions } from '../../route/page-options.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { goToLesson } from '../../state/navigation.svelte.ts';
+import { openLesson } from '../../state/sessions/lesson-sessions.ts';
 import { showInAddress } from '../../state/sessions/session-address.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
@@ -21,7 +23,7 @@ export async function openPackText(text: string, file: string): Promise<void> {
   const { lessonId } = world;
   if (lessonId === first) {
     // The pack may have a new version of the open lesson.
-    await world.openLesson(first);
+    await openLesson(first);
     await lesson.fetch(first);
   }
   goToLesson(first);
@@ -32,8 +34,8 @@ export async function openPackText(text: string, file: string): Promise<void> {
 
 /** Opens the pack that a link contains. It is stored, so the lesson's own address replaces the link. */
 export async function openPackLink(fragment: string): Promise<void> {
-  await world.opened;
-  showInAddress(world.lessonId);
+  await lifecycle.started;
+  showInAddress();
   const text = packInFragment(fragment);
   const words = packMessages.current;
   if (text === undefined) notify(words.damagedLink, 'bad');
@@ -42,7 +44,7 @@ export async function openPackLink(fragment: string): Promise<void> {
 
 /** Opens the first lesson of the pack in   `?pack=`, unless one of its lessons is open. */
 export async function openPublishedPack(): Promise<void> {
-  await Promise.all([library.load(), world.opened]);
+  await Promise.all([library.load(), lifecycle.started]);
   const pack = library.packs.find(({ file }) => file === pageOptions.pack);
   const ids = pack?.lessons.map(({ entry }) => entry.id) ?? [];
   const problem = library.problems.at(-1);

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { solvedStepsOf, stepsOfEdition } from '../../../worker/for-lessons.ts';
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -19,7 +20,7 @@
   let field: HTMLInputElement;
   let savedAs = $state<string | undefined>();
   let best = $state.raw<BestResult | undefined>();
-  const { isForeign } = world.sessions;
+  const { isForeign } = lifecycle;
   const solvedHere = $derived(
     world.lesson === undefined || isForeign ? 0 : solvedStepsOf(world.lesson).length,
   );
@@ -29,7 +30,7 @@
     better && lesson.module ? stepsOfEdition(lesson.module.lesson, better.edition) : lesson.steps,
   );
   const canSave = $derived(
-    progress.name.trim() !== '' && !world.playback.isSeeking && (!isForeign || solved > 0),
+    progress.name.trim() !== '' && lifecycle.isSettled && (!isForeign || solved > 0),
   );
 
   async function save(): Promise<void> {
@@ -38,7 +39,7 @@
 
   onMount(() => {
     // The file has the whole history, so the count must be that of its end.
-    if (lesson.isInPast) world.seek(world.playback.until);
+    if (lifecycle.isInPast) world.seek(world.playback.until);
     void bestResultOf(world.lessonId ?? '').then((found) => (best = found));
     dialog.showModal();
     field.focus();

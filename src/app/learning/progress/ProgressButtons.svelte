@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The buttons that export and import the progress file. */
+  import { sessionParts } from '../../state/parts.ts';
   import { storageMessages } from '../../storage/messages.ts';
 
   let { look, onimport }: { look: string; onimport?: () => void } = $props();
@@ -12,14 +13,11 @@
     input.value = '';
     if (file === undefined) return;
     onimport?.();
-    await (await import('../../page/stored-work/progress-file.ts')).importProgressFile(file);
+    await sessionParts.current.importProgress(file);
   }
 </script>
 
-<button
-  class={look}
-  onclick={async () => (await import('../../page/stored-work/progress-file.ts')).exportProgress()}
->
+<button class={look} onclick={sessionParts.current.exportProgress}>
   {words.exportProgress}
 </button>
 <button class={look} onclick={() => input.click()}>{words.importProgress}</button>

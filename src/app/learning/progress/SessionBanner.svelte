@@ -1,7 +1,11 @@
 <script lang="ts">
   /** Says that the open session is not the learner's own, or not their best, and leads to that one. */
   import { stepsOfEdition } from '../../../worker/for-lessons.ts';
+  import { can } from '../../route/capabilities.ts';
   import { continues } from '../../session/work.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { openLesson, adoptSession } from '../../state/sessions/lesson-sessions.ts';
+  import { saver } from '../../state/sessions/saver.ts';
   import { world } from '../../state/world.svelte.ts';
   import { storageMessages } from '../../storage/messages.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -21,7 +25,7 @@
     const lessonId = id;
     best = undefined;
     isConfirming = false;
-    if (!world.isOpen || world.isOpening) return undefined;
+    if (!lifecycle.isOpen) return undefined;
     let isCurrent = true;
     const load = async (): Promise<void> => {
       const found = await bestResultOf(lessonId);
@@ -29,7 +33,7 @@
       if (isCurrent) best = found && open && !continues(open, found.session) ? found : undefined;
     };
     // A save counts the open session's steps, which spares an earlier release's session a second replay.
-    void world.sessions.saveNow().then(load);
+    void saver.saveNow().then(load);
     const stop = watchBestResults(() => void load());
     return () => {
       isCurrent = false;
@@ -39,19 +43,19 @@
 
   function open(result?: BestResult): void {
     lesson.reset();
-    void world.openLesson(id, false, result?.session);
+    void openLesson(id, { saved: result?.session });
   }
 </script>
 
-{#if world.sessions.isForeign}
+{#if lifecycle.isForeign}
   <div class="session-banner" role="status">
     <span>{isConfirming ? words.confirmMine : words.foreign}</span>
     {#if isConfirming}
-      <button class="button strong" onclick={() => void world.sessions.adopt()}>
+      <button class="button strong" onclick={() => void adoptSession()}>
         {words.adopt}
       </button>
     {:else}<button class="button strong" onclick={() => open()}>{words.backToOwn}</button>{/if}
-    {#if world.sessions.canAdopt}
+    {#if can.adoptWork}
       <button class="button" onclick={() => (isConfirming = !isConfirming)}>
         {isConfirming ? words.cancel : words.isMine}
       </button>

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Says that the browser does not save the learner's work, or may delete it, and offers to ask for persistent storage. */
+  import { sessionParts } from '../../state/parts.ts';
   import { storageMessages } from '../../storage/messages.ts';
   import { storageProblems } from '../../storage/problems.ts';
 
@@ -25,10 +26,7 @@
         {problem === undefined ? words.notPersistent : words.problems[problem]}
       {/if}
       {#if hasButton}
-        <button
-          onclick={async () =>
-            (await import('../../page/stored-work/progress-file.ts')).exportProgress()}
-        >
+        <button onclick={sessionParts.current.exportProgress}>
           {words.exportProgress}
         </button>
       {/if}

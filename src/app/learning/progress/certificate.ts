@@ -15,6 +15,7 @@ import {
 } from '../../../worker/for-lessons.ts';
 import type { Lesson, SessionFile } from '../../../worker/protocol.ts';
 import { runTask } from '../../state/connection/run-task.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { noteMessages } from '../marking/note-messages.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -22,7 +23,6 @@ import type { Certificate } from './certificate-data.ts';
 import { workToHandIn } from './result-file.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { waitUntil } from '../lesson/perform.ts';
 import { messages } from '../lesson/messages.ts';
 
 async function showCertificate(certificate: Certificate): Promise<void> {
@@ -44,7 +44,7 @@ export async function showOwnCertificate(): Promise<void> {
 
 /** Verifies the result file that was just opened, and shows the verdict. */
 export async function verifyCertificate(session: SessionFile): Promise<void> {
-  await waitUntil(() => !world.isOpening);
+  await lifecycle.until(() => !lifecycle.isOpening);
   const view = world.lesson;
   const result = resultOf(session);
   const module = view && (await fetchLesson(view.id));

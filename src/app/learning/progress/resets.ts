@@ -3,6 +3,9 @@ import { isSandboxKey } from '../../session/session-keys.ts';
 import { slotOfLesson } from '../../session/session-slots.ts';
 import { addSessions, removeSessions } from '../../session/store.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openLesson } from '../../state/sessions/lesson-sessions.ts';
+import { keeper, saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { showNotice } from '../../ui/notices.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
@@ -26,12 +29,12 @@ export async function resetStep(): Promise<void> {
 
 /** Starts the open lesson with a new cluster. Returns a function that reopens the learner's session. */
 async function startAnew(id: string): Promise<() => Promise<void>> {
-  await world.sessions.saveNow();
+  await saver.saveNow();
   const { stored } = await slotOfLesson(id);
-  const session = world.sessions.isForeign ? stored?.session : await world.director?.export();
+  const session = lifecycle.isForeign ? stored?.session : await world.director?.export();
   lesson.reset();
-  await world.openLesson(id, true);
-  return () => world.openLesson(id, false, session);
+  await openLesson(id, { isAnew: true });
+  return () => openLesson(id, { saved: session });
 }
 
 /** Starts the open lesson again, for practice. Its progress and its best result stay. */
@@ -52,11 +55,10 @@ export async function resetLesson(): Promise<void> {
 
 /** Resets all lessons, with their best results. The user's own cluster and the settings are kept. */
 export async function resetAll(): Promise<void> {
-  const { lessonId, sessions } = world;
+  const { lessonId } = world;
   const reopen = lessonId === undefined ? undefined : await startAnew(lessonId);
-  await sessions.saveNow();
-  const isRemoved = (key: string): boolean =>
-    !isSandboxKey(key) && key !== sessions.keeper.slot?.key;
+  await saver.saveNow();
+  const isRemoved = (key: string): boolean => !isSandboxKey(key) && key !== keeper.slot?.key;
   const removed = await removeSessions(isRemoved).catch(() => new Map<string, never>());
   const restore = progress.reset();
   notifyWithUndo(messages.current.allReset, async () => {

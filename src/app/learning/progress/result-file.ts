@@ -2,6 +2,7 @@
 import { resultVersions, solvedStepsOf } from '../../../worker/for-lessons.ts';
 import type { CountedSession, ResultFile } from '../../../worker/protocol.ts';
 import { solvedCount } from '../../session/store.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { world } from '../../state/world.svelte.ts';
 import { fetchLesson } from '../library/fetch-lesson.ts';
@@ -38,7 +39,7 @@ export async function openWork(): Promise<CountedSession | undefined> {
 /** Returns the learner's own session of the open lesson with the most solved steps, if possible the open one. */
 export async function workToHandIn(): Promise<CountedSession | undefined> {
   const best = await bestResultOf(world.lessonId ?? '');
-  const open = world.sessions.isForeign ? undefined : await openWork();
+  const open = lifecycle.isForeign ? undefined : await openWork();
   return solvedCount(best) > solvedCount(open) ? best : open;
 }
 

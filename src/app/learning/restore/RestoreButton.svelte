@@ -1,11 +1,12 @@
 <script lang="ts">
   /** Offers a working cluster: below a step's buttons, or among them on a phone. */
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from './messages.ts';
   import { restore } from './restore.svelte.ts';
 </script>
 
-<button disabled={lesson.isInPast || lesson.isPreparing} onclick={() => void restore.ask()}>
+<button disabled={lifecycle.isInPast || lesson.isPreparing} onclick={() => void restore.ask()}>
   {messages.current.title}
 </button>
 

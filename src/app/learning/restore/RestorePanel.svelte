@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Lies over the step: what a working cluster gives, then the progress of building it. */
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import ScrollingText from '../lesson/ScrollingText.svelte';
   import { messages } from './messages.ts';
@@ -47,7 +48,7 @@
       <button class="button" onclick={single(() => restore.cancel())}>{words.cancel}</button>
       <button
         class="big"
-        disabled={lesson.isInPast}
+        disabled={lifecycle.isInPast}
         onclick={single(() => restore.start())}
         {@attach focus}
       >

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Says that a stored session runs an earlier Kubernetes than the lesson, and offers the lesson's. */
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from './messages.ts';
   import { restore } from './restore.svelte.ts';
@@ -13,7 +14,10 @@
   <p class="version-note">
     {messages.current.versionGap(gap.session, gap.lesson)}
     {#if canMove}
-      <button disabled={lesson.isInPast || lesson.isPreparing} onclick={() => void restore.ask()}>
+      <button
+        disabled={lifecycle.isInPast || lesson.isPreparing}
+        onclick={() => void restore.ask()}
+      >
         {messages.current.continueOn(gap.lesson)}
       </button>
     {/if}

@@ -3,13 +3,16 @@ import { tick } from 'svelte';
 import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
 import type { FileCopy, RestoreOutcome, Solutions } from '../../../worker/protocol.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openBeside } from '../../state/sessions/lesson-sessions.ts';
+import { saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { showNotice, notify } from '../../ui/notices.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { messages as lessonMessages } from '../lesson/messages.ts';
 import { messages } from './messages.ts';
-import { untilOpen, waitUntil } from '../lesson/perform.ts';
+import { untilOpen } from '../lesson/perform.ts';
 
 /** Real ms between two questions for the progress. */
 const POLL_MS = 200;
@@ -83,14 +86,14 @@ class Restore {
     const own = lesson.source?.lesson;
     const left = await world.director?.export();
     if (own === undefined || left?.lesson?.id !== own.id) return;
-    if (!(await world.sessions.openBeside({ session, lesson: own }))) return;
-    await world.sessions.saveNow();
+    if (!(await openBeside({ session, lesson: own }))) return;
+    await saver.saveNow();
     // The first update of a session resets this state.
-    await waitUntil(() => !world.isOpening);
+    await lifecycle.until(() => !lifecycle.isOpening);
     await tick();
     this.#last = { branch: world.playback.branch, copies };
     const undo = (): void => {
-      if (world.lessonId === own.id) void world.sessions.openBeside({ session: left, lesson: own });
+      if (world.lessonId === own.id) void openBeside({ session: left, lesson: own });
     };
     showNotice({
       text: messages.current.moved(minorOfWorld(session.world)),
@@ -110,7 +113,7 @@ class Restore {
     };
     const timer = setInterval(() => void poll(), POLL_MS);
     try {
-      await world.sessions.saveNow();
+      await saver.saveNow();
       if (this.phase !== 'building') return { is: 'cancelled' };
       return await world.restoreStep({ solutions, waits: lesson.module?.waits, shown });
     } finally {

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Invites a first-time visitor to delete a Pod, and says what the cluster does about it. */
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { cued } from '../../workspace/cluster-view/cued.svelte.ts';
   import { deleteCommand, healingOf } from './healing.ts';
@@ -40,16 +41,16 @@
     const text = deleteCommand(world.model);
     if (text === undefined || isTooEarly) return world.replay(world.playback.until);
     clicked = text;
-    await world.opened;
+    await lifecycle.started;
     // `world.act` would make the session the visitor's own.
-    if (world.sessions.isDemo)
+    if (lifecycle.isDemo)
       await world.director?.act({ type: 'line', terminal: world.terminal, text });
   }
 </script>
 
 <div class="healing" data-healing={phase}>
   <div class="story" aria-live="polite">
-    {#if clicked !== undefined && !world.isOpen}<p>{words.demoWaiting}</p>
+    {#if clicked !== undefined && !lifecycle.hasStarted}<p>{words.demoWaiting}</p>
     {:else if isTooEarly}<p>{words.demoTooEarly}</p>
     {:else if healing === undefined}
       <p>{words.demoWhat}</p>

@@ -1,52 +1,39 @@
 <script lang="ts">
   /** Greets a first-time visitor. Begin opens the first lesson of the path. */
-  import { addressOfLesson } from '../../route/address.ts';
+  import { addressOfLesson, lessonInAddress } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
+  import { FIRST_LESSON } from '../../session/first-sessions.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { goToLesson } from '../../state/navigation.svelte.ts';
+  import { leaveDemo } from '../../state/sessions/demo-session.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import { firstLesson } from '../library/fetch-lesson.ts';
   import { prepareLesson } from '../library/prepare-lesson.ts';
   import SelfHealing from './SelfHealing.svelte';
 
-  let isBeginning = $state(false);
-  let upcoming = $state<string>();
+  const isBeginning = $derived(lessonInAddress() === FIRST_LESSON);
 
   // A lesson can continue from an empty cluster, but not from the demo's.
-  $effect(() => {
-    if (world.isOpen && world.sessions.isDemo)
-      firstLesson().then(
-        (id) => (upcoming = id),
-        () => undefined,
-      );
-  });
-  $effect(() => (upcoming === undefined ? undefined : prepareLesson(upcoming, { delayMs: 0 })));
-
-  async function start(): Promise<void> {
-    isBeginning = true;
-    await world.openLesson(await firstLesson());
-    isBeginning = false;
-  }
+  $effect(() => (lifecycle.isDemo ? prepareLesson(FIRST_LESSON, { delayMs: 0 }) : undefined));
 
   function lookAround(): void {
     settings.hasLookedAround = true;
-    void world.sessions.leaveDemo();
+    void leaveDemo();
   }
 </script>
 
-<div class="body welcome" class:with-demo={world.sessions.isDemo}>
+<div class="body welcome" class:with-demo={lifecycle.isDemo}>
   <h2>{i18n.current.welcome}</h2>
   <p>{i18n.current.welcomeWhat}</p>
-  {#if world.sessions.isDemo}<SelfHealing />{/if}
+  {#if lifecycle.isDemo}<SelfHealing />{/if}
   {#if !can.leaveCluster}
     <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
-    {#await firstLesson() then lesson}
-      <a class="big" href={addressOfLesson(lesson)} target="_blank" rel="noopener">
-        {i18n.current.begin}
-      </a>
-    {/await}
+
+    <a class="big" href={addressOfLesson(FIRST_LESSON)} target="_blank" rel="noopener">
+      {i18n.current.begin}
+    </a>
   {:else}
-    <button class="big" disabled={isBeginning} onclick={() => void start()}>
+    <button class="big" disabled={isBeginning} onclick={() => goToLesson(FIRST_LESSON)}>
       {isBeginning ? i18n.current.loading : i18n.current.begin}
     </button>
   {/if}

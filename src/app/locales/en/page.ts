@@ -310,6 +310,8 @@ export const messages = {
   notReloaded:
     'The page was not reloaded, because this browser could not save your work. Export your progress, and then reload the page to get the new version.',
   openInNewWindow: 'Open in a new window',
+  unknownStart: (name: string, known: string) =>
+    `There is no starting point “${name}”. These exist: ${known}.`,
 };
 
 export type PageMessages = typeof messages;

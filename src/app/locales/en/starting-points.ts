@@ -1,8 +1,6 @@
 export const messages = {
   offer: 'Or start with a running application',
   menu: 'Start with a running application',
-  unknown: (name: string, known: string) =>
-    `There is no starting point “${name}”. These exist: ${known}.`,
   openManifest: (path: string) => `Open ${path}`,
   web: {
     title: 'A website with visitors',

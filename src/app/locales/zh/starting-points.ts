@@ -3,7 +3,6 @@ import type { messages as english } from '../en/starting-points.ts';
 export const messages: typeof english = {
   offer: '也可以从运行中的应用开始',
   menu: '从运行中的应用开始',
-  unknown: (name, known) => `没有名为“${name}”的起点。可用的起点有：${known}。`,
   openManifest: (path) => `打开 ${path}`,
   web: {
     title: '有访客的网站',

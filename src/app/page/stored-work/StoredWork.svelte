@@ -17,7 +17,9 @@
     type StoredSessions,
   } from '../../session/store.ts';
   import { continues, hasWork, lastCommand } from '../../session/work.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { openLesson } from '../../state/sessions/lesson-sessions.ts';
+  import { openStored } from '../../state/sessions/saved-sessions.ts';
+  import { keeper } from '../../state/sessions/saver.ts';
   import { download } from '../../ui/download.ts';
   import Icon from '../../ui/Icon.svelte';
   import { storageMessages } from '../../storage/messages.ts';
@@ -70,8 +72,8 @@
 
   function open(key: string, { session }: StoredSession): void {
     dialog.close();
-    if (isBestKey(key)) void world.openLesson(lessonOf(session) ?? '', false, session);
-    else void world.sessions.openStored(key);
+    if (isBestKey(key)) void openLesson(lessonOf(session) ?? '', { saved: session });
+    else void openStored(key);
   }
 
   /** Deletes a session, or restores it. A failure gets a notice, which the dialog would cover. */
@@ -110,7 +112,7 @@
           <small>{factsOf(key, stored)}</small>
           <code>{lastCommand(stored.session)?.slice(0, 200)}</code>
         </div>
-        {#if key === world.sessions.keeper.slot?.key}<small>{words.isOpen}</small>
+        {#if key === keeper.slot?.key}<small>{words.isOpen}</small>
         {:else}
           <button class="button" disabled={!isStored} onclick={() => open(key, stored)}>
             {words.open}

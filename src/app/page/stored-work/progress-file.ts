@@ -6,10 +6,15 @@ import { can } from '../../route/capabilities.ts';
 import { readFileText } from '../../session/files.ts';
 import { slotOfLesson } from '../../session/session-slots.ts';
 import { hasWork } from '../../session/work.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { openStored } from '../../state/sessions/saved-sessions.ts';
+import { keeper, saver } from '../../state/sessions/saver.ts';
+import { stall } from '../../state/stall-recovery.ts';
 import { world } from '../../state/world.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { storageMessages } from '../../storage/messages.ts';
 import { notify } from '../../ui/notices.svelte.ts';
+import { offersAids } from '../../workspace/parts.ts';
 import { damagedValues, type PartName, parts } from './progress-parts.ts';
 
 const FORMAT = 'kubarium-progress';
@@ -19,7 +24,7 @@ const MAX_BYTES = 500 * 2 ** 20;
 const partNames = Object.keys(parts) as PartName[];
 
 export async function exportProgress(): Promise<void> {
-  if (world.isOpen && !world.stall.isStalled) await world.sessions.saveNow();
+  if (lifecycle.hasStarted && !stall.isStalled) await saver.saveNow();
   const onError = (): void => notify(storageMessages.current.exportIncomplete, 'bad');
   const fields = partNames.map(async (name) => [name, await parts[name].export(onError)] as const);
   const file = {
@@ -69,13 +74,11 @@ function parseProgressFile(text: string): Record<string, unknown> | string {
 
 /** Replaces an untouched session, as in a new browser, by the imported one. */
 async function showImportedWork(): Promise<void> {
-  await world.opened;
-  const { lessonId, sessions } = world;
+  await lifecycle.started;
+  const { lessonId } = world;
   const open = await world.director?.export(true);
-  if (open === undefined || (hasWork(open) && !sessions.isDemo) || world.onExamInput) return;
+  if (open === undefined || (hasWork(open) && !lifecycle.isDemo) || !offersAids.current) return;
   const key =
-    lessonId === undefined
-      ? (await sessions.keeper.earlier())[0]?.tab
-      : (await slotOfLesson(lessonId)).key;
-  if (key !== undefined && key !== sessions.keeper.slot?.key) await sessions.openStored(key);
+    lessonId === undefined ? (await keeper.earlier())[0]?.tab : (await slotOfLesson(lessonId)).key;
+  if (key !== undefined && key !== keeper.slot?.key) await openStored(key);
 }

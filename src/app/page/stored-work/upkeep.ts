@@ -1,7 +1,8 @@
 /** Tidies the stores, and shows their problems. */
 import { can } from '../../route/capabilities.ts';
 import { pruneSessions } from '../../session/prune.ts';
-import { world } from '../../state/world.svelte.ts';
+import { sessionParts } from '../../state/parts.ts';
+import { saver } from '../../state/sessions/saver.ts';
 import { storageMessages } from '../../storage/messages.ts';
 import type { StorageProblem } from '../../storage/problems.ts';
 import { notify } from '../../ui/notices.svelte.ts';
@@ -16,8 +17,8 @@ export async function showProblem(problem: StorageProblem): Promise<void> {
   // Many browsers block storage in every frame, where the host page records the progress.
   if (problem === 'blocked' && !can.keepResults) return;
   // A first visit has nothing to lose yet.
-  if (problem === 'blocked') await world.worked;
+  if (problem === 'blocked') await saver.worked;
   const { problems, exportProgress: text } = storageMessages.current;
-  const run = (): void => void import('./progress-file.ts').then((file) => file.exportProgress());
+  const run = (): void => void sessionParts.current.exportProgress();
   notify(problems[problem], 'bad', { text, run });
 }

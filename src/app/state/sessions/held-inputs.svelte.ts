@@ -3,7 +3,7 @@ import type { Input } from '../../../worker/protocol.ts';
 
 type LineInput = Extract<Input, { type: 'line' }>;
 
-export class HeldInputs {
+class HeldInputs {
   isHolding = true;
   inputs = $state.raw<readonly Input[]>([]);
   /** The inputs that were released, until the session is saved with them. */
@@ -56,3 +56,5 @@ export class HeldInputs {
     for (const resolve of waiting) resolve();
   }
 }
+
+export const heldInputs = new HeldInputs();

@@ -1,5 +1,7 @@
 /** Stores what a reopened session shows before its replay has finished, and finds it again. */
 import type { SessionFile } from '../../../worker/protocol.ts';
+import { lifecycle } from '../lifecycle.svelte.ts';
+import { stall } from '../stall-recovery.ts';
 import { world } from '../world.svelte.ts';
 import { positionOf } from '../../session/playback-position.ts';
 import { read, type ResumedSession, write } from '../../session/session-keeper.ts';
@@ -13,12 +15,7 @@ import {
   type ViewSnapshot,
   wholeUpdateOf,
 } from '../../session/view-snapshot.ts';
-
-export {
-  restoreTabState,
-  restoreUnstored,
-  saveTabState,
-} from '../../workspace/layout/tab-state.ts';
+import { keeper, saver } from './saver.ts';
 
 /** This tab's last snapshot. Session storage is written at once, also while the page closes. */
 const SNAPSHOT_KEY = 'kubarium.picture';
@@ -57,14 +54,13 @@ export async function findSnapshot(
 
 /** Whether the page shows the history that is stored. */
 function showsStoredHistory(): boolean {
-  const { sessions, playback, crash, stall } = world;
-  if (!world.isOpen || world.isOpening || sessions.hasUnsavedWork) return false;
-  return !crash && !stall.isStalled && (!playback.isSeeking || playback.isKept === true);
+  const isReplaying = world.playback.isSeeking && !world.playback.isKept;
+  return lifecycle.isOpen && !isReplaying && !saver.hasUnsavedWork && !stall.isStalled;
 }
 
 /** Stores a snapshot of the open session if it is being left, or if one is due. */
 export function saveSnapshot(isLeaving: boolean): void {
-  const { key, stored } = world.sessions.keeper.slot ?? {};
+  const { key, stored } = keeper.slot ?? {};
   if (key === undefined || stored === undefined || !showsStoredHistory()) return;
   const position = positionOf(world, false);
   // The page lags behind a playing world by a frame.

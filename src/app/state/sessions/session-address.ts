@@ -1,7 +1,8 @@
 /** Keeps the address in step with the open session. */
-import { currentRoute, setFragment } from '../../route/address.ts';
+import { currentRoute, setFragment, setEntryState } from '../../route/address.ts';
 import { can } from '../../route/capabilities.ts';
 import { fragmentOf } from '../../route/route.ts';
+import { lifecycle } from '../lifecycle.svelte.ts';
 
 let holds = 0;
 
@@ -12,7 +13,8 @@ export async function holdAddress(work: Promise<unknown>): Promise<void> {
 }
 
 /** Puts the open session in the address bar, unless the catalogue is shown. */
-export function showInAddress(lesson: string | undefined, isNewEntry = false): void {
+export function showInAddress(isNewEntry = false): void {
   if (!can.openSessions || holds > 0 || currentRoute().is === 'catalogue') return;
-  setFragment(fragmentOf(lesson), isNewEntry);
+  setFragment(fragmentOf(lifecycle.lessonId), isNewEntry);
+  setEntryState({ isWelcome: lifecycle.isDemo });
 }

@@ -2,7 +2,7 @@
   /** The learner's dialog of a class: it asks who is there, and lets them join, switch or leave. */
   import { onMount, untrack } from 'svelte';
   import { progress } from '../../learning/progress/progress.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { profile } from '../../storage/profile.ts';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { notify } from '../../ui/notices.svelte.ts';
@@ -32,7 +32,7 @@
   });
 
   reporter.start();
-  onMount(() => void world.opened.then(downloadAhead).then(() => (isDownloaded = true)));
+  onMount(() => void lifecycle.started.then(downloadAhead).then(() => (isDownloaded = true)));
 
   $effect(() => {
     void view;

@@ -2,7 +2,8 @@
 import { type LearnerDetails, sandboxKey, taskKey } from '../../../lib/classroom.ts';
 import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
 import { checkSession, isRefusal, lessonOf } from '../../session/check.ts';
-import { world } from '../../state/world.svelte.ts';
+import { showSession } from '../../state/sessions/switch-session.ts';
+import { startPage, connectDirector } from '../../state/start-page.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { messages } from './messages.ts';
 import { askAsTeacher } from './teacher.ts';
@@ -14,12 +15,10 @@ export async function refuseChange(): Promise<undefined> {
 
 /** Starts the director, and takes away its methods that change a history. */
 export async function startReadOnly(): Promise<void> {
-  await world.start();
-  const { director } = world;
-  if (director === undefined) return;
+  const director = await connectDirector();
   const refused = { act: refuseChange, move: refuseChange, restartStep: refuseChange };
   const restoreStep = () => refuseChange().then(() => ({ is: 'cancelled' }) as const);
-  world.director = { ...director, ...refused, restoreStep, undo: refuseChange };
+  await startPage({ ...director, ...refused, restoreStep, undo: refuseChange });
 }
 
 /** Returns the key of the session that a learner is in. */
@@ -37,8 +36,6 @@ export async function openCopy(learner: LearnerDetails): Promise<boolean> {
   if (lessonId !== undefined && !lesson) notify(messages.current.unknownLesson, 'bad');
   const { lesson: _, ...withoutLesson } = saved;
   const session = { ...(lesson ? saved : withoutLesson), at: saved.at ?? saved.until };
-  world.sessions.isNew = false;
-  world.isOpening = true;
-  const refusal = await world.director?.open({ session, ...(lesson && { lesson }) });
+  const refusal = await showSession({ session, ...(lesson && { lesson }) });
   return refusal === undefined;
 }

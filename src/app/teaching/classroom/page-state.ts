@@ -5,25 +5,22 @@ import { examEntries } from '../../learning/practice/library.ts';
 import { msLeft } from '../../exams/sitting/clock.ts';
 import { currentClock, readAttempt } from '../../exams/sitting/running.ts';
 import { attemptInAddress } from '../../route/address.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { navigation } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { readReportState } from './report-state.ts';
 import { track, type Tracking } from './tracking.ts';
 
-/** A view that is more simulated ms than this before the end shows the past. */
-const presentMs = 2_000;
-
 /** Whether the page shows the end of a session that has finished opening. */
 function showsPresent(): boolean {
-  const { lesson: view, lessonId, playback } = world;
-  const isSettled = world.isOpen && !world.isOpening && !playback.isSeeking;
+  const { lesson: view, lessonId } = world;
   const isBegun = lessonId === undefined || (view?.id === lessonId && view.step !== undefined);
-  return isSettled && isBegun && playback.until - world.now <= presentMs;
+  return isBegun && lifecycle.isLive;
 }
 
 /** Returns the key under which the open session is sent, or undefined if it is not sent now. */
 export function liveKey(): string | undefined {
-  if (world.sessions.isForeign || !showsPresent()) return undefined;
+  if (lifecycle.isForeign || !showsPresent()) return undefined;
   if (!parseTaskName(world.lessonId ?? '')) return world.lessonId ?? sandboxKey;
   return navigation.page === 'attempt' ? taskKey : undefined;
 }
@@ -31,7 +28,7 @@ export function liveKey(): string | undefined {
 /** Adds what the page shows now. While it shows the past, the learner's position stays. */
 export function trackPage(tracking: Tracking, passedMs: number): Tracking {
   const isInExam = navigation.page === 'attempt' || navigation.page === 'exam';
-  if (isInExam || world.sessions.isForeign || parseTaskName(world.lessonId ?? ''))
+  if (isInExam || lifecycle.isForeign || parseTaskName(world.lessonId ?? ''))
     return track(tracking, undefined, 0);
   if (showsPresent()) return track(tracking, world.lesson, passedMs);
   return { ...tracking, waitedMs: tracking.waitedMs + passedMs };
@@ -40,7 +37,7 @@ export function trackPage(tracking: Tracking, passedMs: number): Tracking {
 export function currentReport(): Report {
   const { tracking, tooLarge } = readReportState();
   const { position, waitedMs, answers } = tracking;
-  const isForeign = world.sessions.isForeign && navigation.page === undefined;
+  const isForeign = lifecycle.isForeign && navigation.page === undefined;
   return {
     position,
     waitedMs,

@@ -2,6 +2,7 @@
 import { classTimes } from '../../../lib/classroom.ts';
 import { watchResults } from '../../exams/sitting/attempts.ts';
 import { navigation } from '../../state/navigation.svelte.ts';
+import { keeper, saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { attendance } from './attendance.svelte.ts';
 import { sendDeletions } from './deletions.ts';
@@ -72,7 +73,7 @@ class Reporter {
     });
     attendance.beforeSwitch = async () => {
       this.#sender.requestComparison();
-      await Promise.race([world.sessions.saveNow().then(() => this.#upload()), pause(switchMs)]);
+      await Promise.race([saver.saveNow().then(() => this.#upload()), pause(switchMs)]);
     };
   }
 
@@ -97,7 +98,7 @@ class Reporter {
     const passedMs = now - this.#sampledAt > maxPauseMs ? 0 : Math.round(now - this.#sampledAt);
     this.#sampledAt = now;
     attendance.refresh();
-    const context = [attendance.name, isPresent(), navigation.page, world.sessions.keeper.slot];
+    const context = [attendance.name, isPresent(), navigation.page, keeper.slot];
     if (context.some((each, index) => each !== this.#context[index])) {
       this.#context = context;
       this.#queued.change = '';

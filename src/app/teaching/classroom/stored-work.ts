@@ -13,6 +13,8 @@ import { createResult } from '../../learning/progress/result-file.ts';
 import { isForeignKey, LESSON_KEY_PREFIX, lessonOfKey } from '../../session/session-keys.ts';
 import { loadSessions, solvedCount } from '../../session/store.ts';
 import { hasWork } from '../../session/work.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { keeper } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { WorkFile } from './sender.ts';
 
@@ -21,10 +23,9 @@ const judged = new Set<string>();
 
 /** Returns the open session, or undefined if another was opened meanwhile. */
 export async function openSessionFile(key: string, name: string): Promise<WorkFile | undefined> {
-  const { keeper } = world.sessions;
   const { slot } = keeper;
   const work = await world.director?.exportCounted(true).catch(() => undefined);
-  if (work === undefined || slot !== keeper.slot || world.isOpening) return undefined;
+  if (work === undefined || slot !== keeper.slot || lifecycle.isOpening) return undefined;
   return { ...sessionFile(key, name, { ...work, savedAt: Date.now() }), kind: 'sessions' };
 }
 

@@ -9,6 +9,10 @@
   import { can } from '../../route/capabilities.ts';
   import { pageOptions } from '../../route/page-options.ts';
   import { fragmentOf } from '../../route/route.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { openLesson } from '../../state/sessions/lesson-sessions.ts';
+  import { openSandbox } from '../../state/sessions/sandbox-sessions.ts';
+  import { saver } from '../../state/sessions/saver.ts';
   import { profile } from '../../storage/profile.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -38,9 +42,7 @@
 
   const progress = $derived.by(() => {
     const shown = progressOf(world.lessonId === undefined ? undefined : world.lesson);
-    return world.sessions.isForeign
-      ? { ...shown, solved: [], goals: [], isFinished: false }
-      : shown;
+    return lifecycle.isForeign ? { ...shown, solved: [], goals: [], isFinished: false } : shown;
   });
   const progressJson = $derived(JSON.stringify(progress));
   let isReady = $state(false);
@@ -50,17 +52,16 @@
 
   const noLesson = (id: string): string => `there is no lesson "${id.slice(0, 60)}"`;
 
-  void world.opened.then(async () => {
+  void lifecycle.started.then(async () => {
     // Otherwise the host would get the progress of the lesson that was open last.
-    if (missingLesson !== undefined && world.lessonId !== undefined)
-      await world.sessions.openSandbox();
+    if (missingLesson !== undefined && world.lessonId !== undefined) await openSandbox();
     post('ready', { language: settings.language, theme: settings.theme });
     if (missingLesson !== undefined) post('refused', { why: noLesson(missingLesson) });
     isReady = true;
   });
 
   $effect(() => {
-    if (!isReady || world.isPreviewing || progressJson === postedJson) return;
+    if (!isReady || lifecycle.isPreviewing || progressJson === postedJson) return;
     postedJson = progressJson;
     const { lesson, step, goals, ...rest } = JSON.parse(progressJson) as typeof progress;
     const here = goals.map((goal) => `${lesson}/${step}/${goal}`);
@@ -86,14 +87,14 @@
 
   /** Runs a command from the host page. Returns the reason if it is refused. */
   async function handleCommand(asked: EmbedCommand): Promise<string | undefined> {
-    await world.opened;
+    await lifecycle.started;
     switch (asked.do) {
       case 'open':
         if (pageOptions.isReview && asked.session !== undefined)
           return openReviewed(asked.lesson, asked.session);
         if ((await fetchLesson(asked.lesson)) === undefined) return noLesson(asked.lesson);
         if (asked.session !== undefined) return openSaved(asked.lesson, asked.session);
-        await world.openLesson(asked.lesson, asked.isAnew);
+        await openLesson(asked.lesson, { isAnew: asked.isAnew });
         closeCatalogue();
         return undefined;
       case 'run':
@@ -109,14 +110,14 @@
       case 'result': {
         const result = await createResult(
           asked.name,
-          await (world.sessions.isForeign ? workToHandIn() : openWork()),
+          await (lifecycle.isForeign ? workToHandIn() : openWork()),
         );
         if (result === undefined)
-          return world.sessions.isForeign
+          return lifecycle.isForeign
             ? 'the open session is not the learner’s own'
             : 'no lesson is open';
         // The host may close the frame now, and expects this browser to have the same work.
-        await world.sessions.saveNow();
+        await saver.saveNow();
         postResult(result);
       }
     }
@@ -145,7 +146,7 @@
     const session = parseSession(text);
     if (isRefusal(session)) return `the session cannot be opened: ${session.detail}`;
     if (lessonOf(session) !== lesson) return 'the session is from another lesson';
-    await world.openLesson(lesson, false, session);
+    await openLesson(lesson, { saved: session });
     closeCatalogue();
     return undefined;
   }

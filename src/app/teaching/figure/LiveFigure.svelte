@@ -4,7 +4,9 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { linkTo } from '../../route/address.ts';
   import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
+  import { stall } from '../../state/stall-recovery.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { currentNotice } from '../../ui/notices.svelte.ts';
@@ -21,16 +23,16 @@
 
   const words = $derived(messages.current);
   const notice = $derived(currentNotice());
-  const isOpen = $derived(player.state === 'open' && !world.isOpening);
+  const isOpen = $derived(player.state === 'open' && !lifecycle.isOpening);
   const isPlaying = $derived(world.playback.isPlaying);
   const shouldPlay = $derived(
-    player.isInView && visibilityState === 'visible' && !player.isPaused && !world.crash,
+    player.isInView && visibilityState === 'visible' && !player.isPaused && !lifecycle.crash,
   );
   const pauseText = $derived(player.isPaused ? i18n.current.play : i18n.current.pause);
   const alert = $derived.by((): FigurePlayer['failure'] => {
-    if (world.crash) return { title: words.crashed };
+    if (lifecycle.crash) return { title: words.crashed };
     if (notice?.kind !== 'bad') return player.failure;
-    return { title: world.stall.isStalled ? words.stalled : notice.text };
+    return { title: stall.isStalled ? words.stalled : notice.text };
   });
 
   onMount(() => player.observe(element));
@@ -43,7 +45,7 @@
     else world.pause();
   });
   $effect(() => {
-    if (world.isOpen) world.setPace(figure.pace);
+    if (lifecycle.hasStarted) world.setPace(figure.pace);
     selection.expandOnly(figure.expanded);
   });
   $effect(() => {
@@ -51,7 +53,7 @@
   });
 
   function startAgain(): void {
-    if (world.crash || notice?.kind === 'bad') location.reload();
+    if (lifecycle.crash || notice?.kind === 'bad') location.reload();
     else if (isOpen) void player.open();
   }
 </script>

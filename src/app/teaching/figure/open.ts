@@ -2,13 +2,14 @@
 import { mount, unmount } from 'svelte';
 import { parseIncidentId } from '../../../lib/incident-name.ts';
 import { parseTaskName } from '../../../worker/for-lessons.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import FigureDialog from './FigureDialog.svelte';
 import { messages } from './messages.ts';
 
 export async function openFigureDialog(): Promise<void> {
-  await world.opened;
+  await lifecycle.started;
   const { lessonId = '' } = world;
   // A figure has no lesson, and it is the lesson that hides its setup.
   if (parseIncidentId(lessonId) || parseTaskName(lessonId))

@@ -1,6 +1,8 @@
 /** Plays a figure's world while it is in view, and keeps the result of the last press. */
 import type { SessionFile, SessionProblem } from '../../../worker/protocol.ts';
 import { toFragment } from '../../session/share.ts';
+import { showSession } from '../../state/sessions/switch-session.ts';
+import { startPage } from '../../state/start-page.ts';
 import { world } from '../../state/world.svelte.ts';
 import { setOutOfView } from '../../state/render-loop.ts';
 import { ButtonError } from './button-error.ts';
@@ -25,7 +27,7 @@ export class FigurePlayer {
   /** The share link's fragment for the session, up to the last press. */
   fragment = $state<string>();
   readonly #session: SessionFile;
-  // Not `world.act`, which would replace the figure in the address.
+  // `world.act` would send the input later than the export that follows a press.
   readonly #runner = new ButtonRunner(world.model, (input) => void world.director?.act(input));
   #lastPress: { readonly button: FigureButton } | undefined;
 
@@ -42,7 +44,7 @@ export class FigurePlayer {
       (entries) => {
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
         near.disconnect();
-        void world.start().then(() => this.open());
+        void startPage().then(() => this.open());
       },
       { rootMargin: NEAR_MARGIN },
     );
@@ -65,8 +67,7 @@ export class FigurePlayer {
     this.failure = this.#lastPress = undefined;
     this.fragment = toFragment(session);
     this.pressedAt = session.until;
-    world.isOpening = true;
-    this.refusal = await world.director?.open({ session });
+    this.refusal = await showSession({ session });
     if (this.refusal !== undefined) return;
     if ((await world.director?.differences())?.length) this.line = messages.current.differs;
     this.state = 'open';

@@ -6,9 +6,9 @@
   import { lessonInAddress, setFragment } from '../../route/address.ts';
   import { fragmentOf } from '../../route/route.ts';
   import { applySettings, settings, switchLanguage } from '../../state/settings.svelte.ts';
+  import { startPage } from '../../state/start-page.ts';
   import ClusterView from '../../workspace/cluster-view/ClusterView.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { handoutPlayer } from './handout-player.svelte.ts';
   import HandoutPage from './HandoutPage.svelte';
   import { messages } from './messages.ts';
@@ -28,7 +28,7 @@
   });
 
   onMount(() => {
-    void world.start();
+    void startPage();
     handoutPlayer.play(id).then(capturePicture, () => (hasFailed = true));
   });
 

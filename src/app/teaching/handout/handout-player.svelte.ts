@@ -4,6 +4,7 @@
  */
 import { terminalName } from '../../../lib/terminal-name.ts';
 import type { LearnerAction } from '../../../worker/protocol.ts';
+import { showSession } from '../../state/sessions/switch-session.ts';
 import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { sleep, performAction, waitUntil } from '../../learning/lesson/perform.ts';
@@ -34,12 +35,9 @@ class HandoutPlayer {
       loadLesson(id),
       loadSolutions(id),
     ]);
-    // Load the text first, so that it can be read while the cluster starts.
-    world.lessonId = id;
-    await lesson.fetch(id);
-    await world.opened;
     const { name, seed } = played.world;
-    await world.director?.open({ lesson: played, world: name, seed });
+    // The text can be read while the cluster starts.
+    await Promise.all([showSession({ lesson: played, world: name, seed }), lesson.fetch(id)]);
     world.setPace(PACE);
     for (const { id: step } of played.steps) {
       const isHere = (): boolean => world.lesson?.step === step;

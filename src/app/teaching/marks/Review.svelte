@@ -5,8 +5,9 @@
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { openSessionText, readFileText } from '../../session/files.ts';
+  import { adoptSession } from '../../state/sessions/lesson-sessions.ts';
+  import { keeper } from '../../state/sessions/saver.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import type { MarkEntry } from './mark-book.svelte.ts';
@@ -38,9 +39,9 @@
     if (text === undefined) return;
     const { name: file } = entry.source.file;
     if (entry.exam === undefined) closeCatalogue();
-    const { slot } = world.sessions.keeper;
+    const { slot } = keeper;
     await openSessionText(text, file);
-    if (world.sessions.keeper.slot !== slot) await world.sessions.adopt();
+    if (keeper.slot !== slot) await adoptSession();
   }
 
   onMount(() => dialog.showModal());

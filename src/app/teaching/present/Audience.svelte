@@ -5,7 +5,9 @@
    * window.
    */
   import { onMount } from 'svelte';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
+  import { startPage } from '../../state/start-page.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import TerminalConsole from '../../workspace/console/TerminalConsole.svelte';
@@ -44,7 +46,7 @@
   $effect(() => {
     document.title = i18n.current.appName;
   });
-  onMount(() => void world.start(followPresenter()));
+  onMount(() => void startPage(followPresenter()));
 
   let rows = $state(consoleRowsFor(''));
   function fitRows(): void {
@@ -62,7 +64,6 @@
 
   const id = $derived(world.lesson?.id);
   $effect(() => {
-    world.lessonId = id;
     if (id !== undefined) void lesson.fetch(id);
   });
   $effect(() => {
@@ -129,7 +130,7 @@
     </TerminalGrid>
   </div>
 </div>
-{#if !world.isOpen}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
+{#if !lifecycle.hasStarted}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
 {#if !isFull && document.fullscreenEnabled}
   <button class="button full" onclick={toggleFullScreen}>
     {messages.current.fullScreen} <kbd>F</kbd>

@@ -4,6 +4,7 @@
    * it.
    */
   import { addressOfHandout } from '../../route/address.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import Blocks from '../../learning/lesson/Blocks.svelte';
@@ -87,7 +88,7 @@
         <h3>{messages.current.say}</h3>
         <div class="notes"><Blocks blocks={notes} {onact} /></div>
       {/if}
-      {#if cue && phase !== 'end' && !lesson.isInPast}
+      {#if cue && phase !== 'end' && !lifecycle.isInPast}
         {#key cue.id}<Cue {cue} words={step.cues} {onact} />{/key}
       {/if}
     {/if}

@@ -2,6 +2,7 @@
 import type { UpdateMessage } from '../../../worker/protocol.ts';
 import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
 import { linkTo } from '../../route/address.ts';
+import { keepPlaying } from '../../state/auto-pause.ts';
 import { selection } from '../../state/selection.svelte.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
@@ -79,7 +80,9 @@ class Audience {
     // A root effect, so that the audience is still updated when the presenter's panel is hidden.
     $effect.root(() => {
       $effect(() => this.#post({ seen: this.#state }));
+      $effect(() => (this.windows.size > 0 ? keepPlaying('always') : undefined));
     });
+    world.updates.add((report) => this.#post({ report }));
     this.#post({ who: true });
   }
 
@@ -116,11 +119,9 @@ class Audience {
     const { windows } = this;
     if ('bye' in message) {
       this.windows = new Set([...windows].filter((each) => each !== message.bye));
-      if (this.windows.size === 0) world.mirror = undefined;
       return;
     }
     this.windows = new Set([...windows, message.hello]);
-    world.mirror = (report) => this.#post({ report });
     this.isBlocked = false;
     this.#post({ report: fullUpdate(), to: message.hello });
     this.#post({ seen: this.#state });

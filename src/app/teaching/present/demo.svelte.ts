@@ -3,6 +3,7 @@
  * Back replays to the start of a step, so that it can be shown again exactly as it was.
  */
 import type { LearnerAction, Solutions } from '../../../worker/protocol.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { performAction, waitUntil } from '../../learning/lesson/perform.ts';
@@ -35,7 +36,7 @@ class Demo {
     if (lesson.isAtEnd) return 'end';
     if (step === undefined) return 'set-up';
     if (this.isRunning) return 'playing';
-    if (lesson.isInPast) return 'past';
+    if (lifecycle.isInPast) return 'past';
     if (lesson.isOver) return 'over';
     return this.#played === step ? 'playing' : 'question';
   }

@@ -10,6 +10,7 @@
   import { OPEN_SCALE } from '../../../scene/pack.ts';
   import { createRenderer, type SceneRenderer } from '../../../scene/renderer.ts';
   import { BASE_FONT_SIZE, unitOf } from '../../../scene/unit.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
@@ -121,7 +122,7 @@
     visited = frame.services.length + frame.cards.length > 0 ? frame : undefined;
     clearHoverIfMoved(frame);
     // A picture of the past is drawn whole, or it would mix two times.
-    const isWhole = !isPlaced || (world.isPreviewing && !isCrowd);
+    const isWhole = !isPlaced || (lifecycle.isPreviewing && !isCrowd);
     isBehind = !renderer.draw(frame, isWhole ? Infinity : DRAW_MS);
     const fit = fitScale();
     camera?.limit(frame.bounds, fit);
@@ -225,7 +226,7 @@
 
   // The demo has another font size.
   $effect(() => {
-    void world.sessions.isDemo;
+    void lifecycle.isDemo;
     untrack(resize);
   });
 
@@ -272,7 +273,7 @@
     );
     if (shot.k <= fitScale()) return showAll();
     isZoomed = true;
-    camera?.moveTo(shot, settings.isMotionReduced || world.isPreviewing);
+    camera?.moveTo(shot, settings.isMotionReduced || lifecycle.isPreviewing);
   }
 
   function zoomBy(factor: number): void {

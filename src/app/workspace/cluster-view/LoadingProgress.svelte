@@ -6,6 +6,7 @@
   import type { ReplayProgress } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
   /** Real ms before anything is shown, and between two polls of the progress. */
@@ -14,8 +15,8 @@
 
   let isLong = $state(false);
   let progress = $state.raw<ReplayProgress | undefined>();
-  const isLoading = $derived(!world.isOpen || world.isOpening);
-  const isBusy = $derived(isLoading || (world.playback.isSeeking && !world.isKept));
+  const isLoading = $derived(!lifecycle.isOpen && !lifecycle.crash);
+  const isBusy = $derived(isLoading || (world.playback.isSeeking && !world.playback.isKept));
   const isDownloading = $derived(
     workerDownload.percent !== undefined || workerDownload.failures > 0,
   );
@@ -23,7 +24,7 @@
   const isStarting = $derived(
     isLong &&
       isLoading &&
-      (world.snapshot ? workerDownload.failures > 0 : world.sessions.isNew || isDownloading),
+      (lifecycle.snapshot ? workerDownload.failures > 0 : lifecycle.session.isNew || isDownloading),
   );
 
   $effect(() => {
@@ -52,7 +53,7 @@
 <!-- A live region must exist before its text appears, or screen readers do not announce it. -->
 <div class="said" role="status" data-open={!isLoading}>
   {#if isStarting}
-    <div class="way" class:aside={world.sessions.isDemo}>
+    <div class="way" class:aside={lifecycle.isDemo}>
       {#if workerDownload.percent !== undefined}
         {i18n.current.downloading}
         <span class="number" aria-hidden="true">{workerDownload.percent}%</span>
@@ -69,7 +70,7 @@
       {:else}
         {i18n.current.starting}
       {/if}
-      {#if !world.sessions.isDemo}<p>{i18n.current.startingType}</p>{/if}
+      {#if !lifecycle.isDemo}<p>{i18n.current.startingType}</p>{/if}
       <!-- The server may have a newer release by now, with other file names. -->
       {#if workerDownload.failures > 1 && workerDownload.percent === undefined}
         <button class="button strong" onclick={() => location.reload()}>

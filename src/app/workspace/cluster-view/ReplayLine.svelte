@@ -2,7 +2,7 @@
   /** The progress of a replay, as a line along the lower edge of the picture. */
   import type { ReplayProgress } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { stall } from '../../state/stall-recovery.ts';
   import { formatClock } from '../../ui/format-time.ts';
 
   let { progress }: { progress: ReplayProgress | undefined } = $props();
@@ -22,8 +22,8 @@
       >
         {text}
       </div>
-      {#if progress && world.stall.canCancel}
-        <button onclick={world.stall.cancelOpening}>{i18n.current.cancel}</button>
+      {#if progress && stall.canCancel}
+        <button onclick={stall.cancelOpening}>{i18n.current.cancel}</button>
       {/if}
     </div>
     <div class="done" style:width="{(100 * progress.now) / progress.until}%"></div>

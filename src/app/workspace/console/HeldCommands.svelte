@@ -2,14 +2,13 @@
   /** Says that commands wait for the session, or lists those that did not run. It takes no row. */
   import type { Input } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
+  import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
   import { messages } from './messages.ts';
 
-  const { held } = world.sessions;
   const commandsIn = (inputs: readonly Input[]): string[] =>
     inputs.flatMap((each) => (each.type === 'line' && each.text.trim() ? [each.text] : []));
-  const count = $derived(commandsIn(held.inputs).length);
-  const dropped = $derived(commandsIn(held.dropped));
+  const count = $derived(commandsIn(heldInputs.inputs).length);
+  const dropped = $derived(commandsIn(heldInputs.dropped));
 </script>
 
 {#if count > 0}
@@ -17,7 +16,7 @@
 {:else if dropped.length > 0}
   <div class="held">
     {messages.current.dropped}
-    <button class="button" onclick={() => (held.dropped = [])}>{i18n.current.close}</button>
+    <button class="button" onclick={() => (heldInputs.dropped = [])}>{i18n.current.close}</button>
     <pre>{dropped.join('\n')}</pre>
   </div>
 {/if}

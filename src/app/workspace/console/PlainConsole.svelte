@@ -4,6 +4,7 @@
    */
   import { onMount, tick, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import '../editor/type-ahead.ts';
   import './close-guard.ts';
@@ -11,7 +12,6 @@
   import { type ConsoleTerminal, PASTE_MAX } from './terminal.svelte.ts';
   import { pointInText } from '../pointing/point-in-text.ts';
   import { messages } from './messages.ts';
-  import { world } from '../../state/world.svelte.ts';
   import {
     lastLines,
     markTableRows,
@@ -57,11 +57,11 @@
   /** Whether only the last lines are shown. */
   let isCut = false;
   $effect(() => {
-    if (!world.isScrubbing && isCut) untrack(() => read(terminal.feed.transcript));
+    if (!lifecycle.isScrubbing && isCut) untrack(() => read(terminal.feed.transcript));
   });
 
   function read(transcript: string): void {
-    isCut = world.isScrubbing;
+    isCut = lifecycle.isScrubbing;
     const output = isCut ? lastLines(transcript, LINES_SCRUBBED) : transcript;
     // Lines that were sent are shown before the shell echoes them.
     const all = (output + streamed + terminal.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
@@ -136,7 +136,7 @@
       if (isWhole || isAtPrompt) streamed = '';
       if (isWhole) position = { above: 0, isAtEnd: true };
       else terminal.sent = [];
-      if (world.isScrubbing) return read(terminal.feed.transcript);
+      if (lifecycle.isScrubbing) return read(terminal.feed.transcript);
       later ??= setTimeout(() => {
         later = undefined;
         read(terminal.feed.transcript);

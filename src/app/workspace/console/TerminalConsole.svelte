@@ -2,8 +2,8 @@
   /** The console as a terminal. It is loaded right after the first render. */
   import { onMount } from 'svelte';
   import { can } from '../../route/capabilities.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
   import type { Screen } from './screen.ts';
@@ -97,7 +97,7 @@
     screen?.restyle();
   });
   $effect(() => {
-    if (isReady) screen?.setScrubbing(world.isScrubbing);
+    if (isReady) screen?.setScrubbing(lifecycle.isScrubbing);
   });
   // An audience window gets the rows from the presenter.
   $effect(() => {

@@ -4,7 +4,9 @@
  */
 import { tick } from 'svelte';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
+import { stall } from '../../state/stall-recovery.ts';
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import type { LineEditor } from './line-editor.ts';
@@ -39,7 +41,7 @@ class Console implements SharedState {
   );
 
   constructor() {
-    world.stall.onRestart = () => this.dropSent();
+    stall.restarts.add(() => this.dropSent());
   }
 
   terminal(number: number): ConsoleTerminal {
@@ -77,7 +79,7 @@ class Console implements SharedState {
   }
 
   dropSent(): void {
-    world.sessions.held.drop();
+    heldInputs.drop();
     for (const each of this.all) each.dropSent();
   }
 

@@ -1,4 +1,5 @@
 /** Why the shell is not at its prompt. */
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 
 export type PromptBlocker = 'editor' | 'paused' | 'shell' | 'unfinished' | 'running';
@@ -18,7 +19,7 @@ export function promptBlocker(feed: Feed = world): PromptBlocker {
   if (feed.isAtPrompt) return last === '> ' ? 'unfinished' : 'running';
   // The prompt of `ssh` or of `kubectl exec -it`.
   if (/[$#] $/.test(last.replaceAll(ESCAPES, ''))) return 'shell';
-  return world.playback.isPlaying || world.isResuming ? 'running' : 'paused';
+  return world.playback.isPlaying || lifecycle.isResuming ? 'running' : 'paused';
 }
 
 /** Takes the action that brings the prompt back. An open editor is closed without saving. */

@@ -1,5 +1,9 @@
 /** One terminal's state: the line, history, completion and pasting. Both console views share it. */
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
+import { stall } from '../../state/stall-recovery.ts';
 import { showNotice, notify } from '../../ui/notices.svelte.ts';
+import { offersAids } from '../parts.ts';
 import { appendToHistory, storedHistory } from './stored-history.ts';
 import { defaultColumns } from '../../../lib/terminal-name.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
@@ -122,7 +126,7 @@ export class ConsoleTerminal {
     storedHistory.watch(() => {
       const { history, line } = this.editor;
       const others = storedHistory.read().filter((each) => !history.includes(each));
-      if (others.length > 0 && line.text === '' && !world.onExamInput)
+      if (others.length > 0 && line.text === '' && offersAids.current)
         this.editor.history = [...others, ...history];
     });
     feed.subscribe(({ text, prompts, isClosed, parts = [] }, isWhole) => {
@@ -135,11 +139,11 @@ export class ConsoleTerminal {
         this.#prompts = undefined;
         this.sent = [];
       }
-      if (isWhole && world.sessions.held.dropped.length > 0 && !world.isResuming) this.sent = [];
+      if (isWhole && heldInputs.dropped.length > 0 && !lifecycle.isResuming) this.sent = [];
       const hasPrompted = prompts !== this.#prompts && this.feed.isAtPrompt;
       if (this.feed.isAtPrompt) this.#prompts = prompts;
       // After a seek or a new session, the waiting commands no longer apply.
-      if (isWhole && world.isOpen) this.cancelWaiting();
+      if (isWhole && lifecycle.hasStarted) this.cancelWaiting();
       if (this.#running?.job) this.#running.output += text;
       if (isWhole || hasPrompted) this.#finish(isWhole ? undefined : this.#running?.output);
     });
@@ -277,13 +281,12 @@ export class ConsoleTerminal {
     if (action.do === 'clear') this.view?.clear();
     // A replay answers too late for the next keys to wait.
     if (action.do === 'complete')
-      void (world.isResuming ? this.#complete() : this.#completeInOrder());
+      void (lifecycle.isResuming ? this.#complete() : this.#completeInOrder());
     const { terminal } = this.feed;
-    const { held } = world.sessions;
     if (
       action.do === 'interrupt' &&
-      !world.stall.isStalled &&
-      held.cancel(held.linesOf(terminal))
+      !stall.isStalled &&
+      heldInputs.cancel(heldInputs.linesOf(terminal))
     ) {
       this.sent = [];
       this.#finish(undefined);
@@ -299,7 +302,7 @@ export class ConsoleTerminal {
         this.sent = [];
         this.view?.redraw();
       };
-      void (action.do === 'interrupt' ? world.stall.interrupt(send) : send());
+      void (action.do === 'interrupt' ? stall.interrupt(send) : send());
     }
   }
 
@@ -311,7 +314,7 @@ export class ConsoleTerminal {
     this.sent = [...this.sent, ...(this.feed.isAtPrompt ? lines.slice(0, 1) : lines)];
     this.view?.redraw();
     // An exam's task has a history of its own, which is part of its session.
-    if (!world.onExamInput) lines.forEach(appendToHistory);
+    if (offersAids.current) lines.forEach(appendToHistory);
     this.editorInput?.onLine(lines.join('\n'));
     this.view?.paging?.entered(lines.join('\n'));
     void this.#enter(lines.join('\n'));
@@ -321,7 +324,7 @@ export class ConsoleTerminal {
   async #enter(text: string): Promise<void> {
     const check = () => world.lesson?.isRestricted && world.director?.refusedIn(text);
     // During a replay the line takes its place in the queue first, and is checked there.
-    const { isResuming } = world;
+    const { isResuming } = lifecycle;
     let refused = isResuming ? undefined : await check();
     if (refused === undefined) {
       this.#prepared = this.#prepared.then(this.#shared.beforeLine).catch(console.warn);
@@ -400,7 +403,7 @@ export class ConsoleTerminal {
   #next(): void {
     const [job, ...others] = this.waiting;
     // During a replay, clicked and typed commands wait in one queue.
-    const isHeld = world.isResuming && this.feed.isAtPrompt;
+    const isHeld = lifecycle.isResuming && this.feed.isAtPrompt;
     if (job === undefined || !(this.#isFree || isHeld)) return;
     this.waiting = others;
     this.#type(job);

@@ -2,6 +2,7 @@
   /** Keeps `shownDiagram` current: it asks for the diagram of the selection or the lesson's step. */
   import { onDestroy, untrack } from 'svelte';
   import type { DiagramView } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { panes } from '../layout/panes.svelte.ts';
@@ -72,11 +73,11 @@
       world.resets,
       chartChoices.of(undefined),
     ];
-    if (!world.isKept) void untrack(refresh);
+    if (!lifecycle.isPreviewing) void untrack(refresh);
   });
   $effect(() => {
     void [world.version, isOpen && world.now];
-    if (!world.isKept) refreshSoon();
+    if (!lifecycle.isPreviewing) refreshSoon();
   });
   $effect(() => {
     shownDiagram.current = view && {

@@ -74,7 +74,7 @@ class DownloadOffer {
     const { url = '' } = this.file ?? {};
     this.#closed.add(url);
     this.busy = this.#failure = undefined;
-    world.missingFiles = world.missingFiles.filter((each) => each.url !== url);
+    world.dismissMissingFile(url);
   }
 
   async #add(read: (url: string) => Promise<string | DownloadProblem>): Promise<void> {

@@ -1,13 +1,14 @@
 <script lang="ts">
   /** The files that programs have opened. It shows the active terminal's, or else the newest. */
   import type { Snippet } from 'svelte';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import AwaitedEditor from './AwaitedEditor.svelte';
 
   let { hasSchema = true, children }: { hasSchema?: boolean; children: Snippet } = $props();
 
-  const files = $derived(world.isOpening && !world.snapshot ? [] : world.openFiles);
+  const files = $derived(lifecycle.isOpening && !lifecycle.snapshot ? [] : world.openFiles);
   const shown = $derived(shell.active.file ?? files.at(-1));
 </script>
 

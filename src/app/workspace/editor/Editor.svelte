@@ -1,6 +1,8 @@
 <script lang="ts">
   /** The editor: writes files on the laptop and applies them. */
   import { onMount, type Snippet, tick, untrack } from 'svelte';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
   import { notify } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -51,9 +53,9 @@
   let hasFailed = $state(false);
   let hasDrafts = $state(false);
   /** Whether a text field has the file until Monaco has loaded. */
-  let hasField = $state(world.isResuming);
+  let hasField = $state(lifecycle.isResuming);
   let field = $state<HTMLTextAreaElement>();
-  let hasSession = $state(world.isResuming);
+  let hasSession = $state(lifecycle.isResuming);
   let isComposing = $state(false);
   let message = $state('');
   /** The first syntax error in kubectl's words, where errors are not explained. */
@@ -82,8 +84,7 @@
   const key = $derived(files.key);
   const text = $derived(files.text);
   const status = $derived.by(() => {
-    if (world.sessions.held.inputs.some(({ type }) => type === 'file'))
-      return messages.current.savesLater;
+    if (heldInputs.inputs.some(({ type }) => type === 'file')) return messages.current.savesLater;
     return isApplying ? messages.current.applying : message;
   });
   const isHelping = $derived(!examEditor.isOn && help.level !== 'none');
@@ -101,7 +102,7 @@
   onMount(() => {
     let isGone = false;
     void files.load().then(() => (hasDrafts = true));
-    void world.opened.then(() => (hasSession = true));
+    void lifecycle.started.then(() => (hasSession = true));
     void start().catch((problem: unknown) => {
       hasFailed = true;
       console.warn('the editor could not be loaded', problem);
@@ -138,7 +139,7 @@
   });
 
   $effect(() => {
-    if (world.sessions.held.dropped.length > 0) message = '';
+    if (heldInputs.dropped.length > 0) message = '';
   });
 
   $effect(() => {
@@ -147,13 +148,13 @@
 
   $effect(() => offerToSnapshot(() => files.toSnapshot(isVisible)));
   $effect(() => {
-    if (hasDrafts && world.snapshot) files.showSnapshot(world.snapshot);
+    if (hasDrafts && lifecycle.snapshot) files.showSnapshot(lifecycle.snapshot);
   });
 
   // Each session has its own files.
   $effect(() => {
-    if (world.isOpening) return files.forgetSaved();
-    if (!isReady || world.isResuming) return;
+    if (lifecycle.isOpening) return files.forgetSaved();
+    if (!isReady || lifecycle.isResuming) return;
     const before = opened;
     void untrack(() => files.list()).then(() => {
       const isRequested = requested?.path === files.path && requested.lesson === world.lessonId;
@@ -173,7 +174,7 @@
 
   $effect(() => {
     void [key, world.feeds.map((feed) => feed.isAtPrompt), world.resets, world.lesson?.step];
-    if (!isReady || world.isPreviewing || world.isResuming) return undefined;
+    if (!isReady || lifecycle.isPreviewing || lifecycle.isResuming) return undefined;
     const refresh = (): void => void files.refresh();
     untrack(refresh);
     const timer = isVisible ? setInterval(refresh, REFRESH_MS) : undefined;
@@ -239,7 +240,7 @@
   }
 
   async function save(): Promise<void> {
-    if (!world.isResuming) await files.save();
+    if (!lifecycle.isResuming) await files.save();
     else void files.save();
     message = messages.current.saved;
   }
@@ -264,7 +265,7 @@
   }
 
   async function apply(): Promise<void> {
-    if (isApplying && !world.isResuming) return;
+    if (isApplying && !lifecycle.isResuming) return;
     isApplying = true;
     answer = undefined;
     leaveComparison();
@@ -392,7 +393,7 @@
         readonly={files.isReadOnly}
         spellcheck="false"
         oninput={(event) => typed(key, event.currentTarget.value)}></textarea>
-    {:else if editor === undefined || (world.isResuming && text === undefined)}<p
+    {:else if editor === undefined || (lifecycle.isResuming && text === undefined)}<p
         class="opening"
         role="status"
       >
@@ -402,7 +403,7 @@
       class="sheet"
       bind:this={host}
       data-ready={isReady && text !== undefined && (!hasField || hasFailed)}
-      style:visibility={world.isResuming && text === undefined ? 'hidden' : undefined}
+      style:visibility={lifecycle.isResuming && text === undefined ? 'hidden' : undefined}
       hidden={comparison !== undefined}
     ></div>
     <div class="sheet" bind:this={compareHost} hidden={comparison === undefined}></div>

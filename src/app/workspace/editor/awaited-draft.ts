@@ -3,6 +3,7 @@ import { fnv1a } from '../../../kernel/fnv.ts';
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
 import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 
 const STORE_AFTER_MS = 250;
@@ -13,7 +14,7 @@ interface Draft {
 }
 
 export class AwaitedDraft {
-  readonly #lesson = `lesson:${world.sessions.isForeign ? 'foreign/' : ''}${world.lessonId ?? ''}:`;
+  readonly #lesson = `lesson:${lifecycle.isForeign ? 'foreign/' : ''}${world.lessonId ?? ''}:`;
   /** "Show me" leaves the user's drafts alone. */
   readonly #isOff = world.lesson?.isShown === true;
   /** Tells apart the editors that have the same file open. */

@@ -1,5 +1,6 @@
 /** A file that a program has opened and waits for: its text, and the requests to that program. */
 import type { Input, OpenFile } from '../../../worker/protocol.ts';
+import { saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { AwaitedDraft } from './awaited-draft.ts';
 import { examEditor } from './exam-editor.svelte.ts';
@@ -98,7 +99,7 @@ export class AwaitedFile {
     });
     this.isRestored &&= this.isModified;
     // The draft is gone, so only the session has the text now.
-    void world.sessions.saveNow();
+    void saver.saveNow();
     return error;
   };
 

@@ -5,6 +5,8 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
 import type { SnapshotParts } from '../../session/snapshot-parts.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 
 const FIRST = 'nginx-deployment.yaml';
@@ -58,7 +60,7 @@ export class EditorFiles {
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   get #prefix(): string {
-    const owner = world.sessions.isForeign ? 'foreign/' : '';
+    const owner = lifecycle.isForeign ? 'foreign/' : '';
     return world.lessonId === undefined ? '' : `lesson:${owner}${world.lessonId}:`;
   }
 
@@ -124,7 +126,8 @@ export class EditorFiles {
   /** Lists the editable files on the laptop, and the drafts. */
   async list(): Promise<void> {
     const found =
-      (world.isResuming ? world.snapshot?.editor?.names : await world.director?.files()) ?? [];
+      (lifecycle.isResuming ? lifecycle.snapshot?.editor?.names : await world.director?.files()) ??
+      [];
     this.names = [...new Set([...found, ...this.#draftPaths])].toSorted();
   }
 
@@ -143,7 +146,7 @@ export class EditorFiles {
   /** Reads the file again: commands, step setups and the timeline can all change it. */
   async refresh(): Promise<void> {
     const { key, path } = this;
-    if (world.isOpening || world.playback.isSeeking) return;
+    if (!lifecycle.isSettled) return;
     await this.#confirmWrites();
     const { resets, now } = world;
     const text = await world.director?.readFile(path);
@@ -214,7 +217,7 @@ export class EditorFiles {
   async save(): Promise<void> {
     const { path, text } = this;
     if (text === undefined || this.isReadOnly) return;
-    if (world.isResuming) return this.#sendLater(path, text);
+    if (lifecycle.isResuming) return this.#sendLater(path, text);
     if (text === this.onLaptop) return;
     await this.#send(path, text);
     await this.refresh();
@@ -231,10 +234,10 @@ export class EditorFiles {
       this.#draftPaths.filter(
         (path) => this.#typed.has(this.#prefix + path) || (isInView && path === this.path),
       );
-    if (world.isResuming)
+    if (lifecycle.isResuming)
       for (const path of paths())
         void this.#sendLater(path, this.#drafts.get(this.#prefix + path) ?? '');
-    if (world.isResuming || world.isOpening) return report;
+    if (lifecycle.isResuming || lifecycle.isOpening) return report;
     await this.#confirmWrites();
     for (const path of paths()) {
       const key = this.#prefix + path;
@@ -256,9 +259,7 @@ export class EditorFiles {
 
   /** Adds a write to the inputs that wait for a replay, unless the file will have that text anyway. */
   async #sendLater(path: string, text: string): Promise<void> {
-    const last = world.sessions.held.inputs.findLast(
-      (each) => each.type === 'file' && each.path === path,
-    );
+    const last = heldInputs.inputs.findLast((each) => each.type === 'file' && each.path === path);
     const known = path === this.path ? this.onLaptop : undefined;
     if (text !== (last?.type === 'file' ? last.text : known)) await this.#send(path, text);
   }
@@ -267,7 +268,7 @@ export class EditorFiles {
     const key = this.#prefix + path;
     const input = { type: 'file', path, text } as const;
     await world.act(input);
-    if (world.sessions.held.dropped.includes(input)) return;
+    if (heldInputs.dropped.includes(input)) return;
     this.#inherited.delete(key);
     this.#pending.set(key, { path, text, at: await simulatedTime(), resets: world.resets });
   }

@@ -1,3 +1,4 @@
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 
@@ -10,14 +11,14 @@ export async function loadMonaco(): Promise<typeof import('./monaco.ts')> {
   const packs = import.meta.glob('../../locales/*/monaco.ts');
   await packs[`../../locales/${settings.language}/monaco.ts`]?.();
   // The editor does not wait for a replay. It gets its schema afterwards.
-  const { isResuming } = world;
+  const { isResuming } = lifecycle;
   const [module, first] = await Promise.all([
     import('./monaco.ts'),
-    isResuming ? undefined : world.opened.then(() => world.director?.schema()),
+    isResuming ? undefined : lifecycle.started.then(() => world.director?.schema()),
   ]);
   let release = first?.release;
   module.configure(first?.schema, async () => {
-    await world.opened;
+    await lifecycle.started;
     // If the simulation does not respond, the editor keeps its schema.
     const changed = await world.director?.schema(release).catch(() => undefined);
     release = changed?.release ?? release;

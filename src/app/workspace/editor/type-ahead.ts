@@ -2,6 +2,7 @@
  * Keeps fast typing in order while a terminal changes between its shell and an editor. Keys are held
  * while an editor starts, writes or exits, and then go to whichever of the two reads next.
  */
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import type { ConsoleTerminal, EditorInput } from '../console/terminal.svelte.ts';
@@ -88,8 +89,8 @@ class TypeAhead implements EditorInput {
     clearInterval(this.#timer);
     let [waited, settled] = [0, 0];
     this.#timer = setInterval(() => {
-      if (world.isResuming) return;
-      if (world.isOpening) this.#held = [];
+      if (lifecycle.isResuming) return;
+      if (lifecycle.isOpening) this.#held = [];
       if (this.#hasFile) return;
       waited += POLL_MS;
       settled = this.#hasPrompted ? settled + POLL_MS : 0;
@@ -108,7 +109,7 @@ class TypeAhead implements EditorInput {
     if (this.editor !== editor) return;
     this.editor = undefined;
     // Keys for an editor that was killed must not run as commands.
-    if (!this.isTaken || world.isOpening) this.#held = [];
+    if (!this.isTaken || lifecycle.isOpening) this.#held = [];
   }
 
   add(input: Key | string): void {

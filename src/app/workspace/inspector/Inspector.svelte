@@ -2,6 +2,7 @@
   /** The inspector: details of the selected object, and its actions. */
   import { onMount, untrack, type Snippet } from 'svelte';
   import type { Inspection } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import type { Action } from '../actions/actions.ts';
   import { actionsFor } from '../actions/actions.ts';
@@ -45,7 +46,7 @@
   let wasMissing = $state(false);
   /** The value of `world.resets` for which the director has answered. */
   let answeredFor = $state(world.resets);
-  const isStale = $derived(world.isKept || answeredFor !== world.resets);
+  const isStale = $derived(lifecycle.isPreviewing || answeredFor !== world.resets);
   const isGone = $derived(wasMissing && !isStale);
   const current = $derived(isStale ? undefined : found);
   let requestCount = 0;
@@ -72,10 +73,10 @@
   });
   $effect(() => {
     void world.resets;
-    if (isStale && !world.isKept) void untrack(refresh);
+    if (isStale && !lifecycle.isPreviewing) void untrack(refresh);
   });
   $effect(() => {
-    if (world.isKept) return;
+    if (lifecycle.isPreviewing) return;
     void world.version;
     timer ??= setTimeout(() => {
       timer = undefined;

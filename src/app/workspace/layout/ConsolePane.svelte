@@ -2,8 +2,9 @@
   /** The console, as a terminal or as plain text. Its buttons are beside it, so they cost no row. */
   import { type Snippet, tick } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { shell } from '../console/console.svelte.ts';
   import TerminalConsole from '../console/TerminalConsole.svelte';
@@ -26,7 +27,6 @@
   /** The width in pixels from which two terminals fit side by side. */
   const SPLIT_WIDTH = 800;
 
-  const { held } = world.sessions;
   let plainButton: HTMLElement;
   let width = $state(0);
   $effect(() => {
@@ -99,7 +99,7 @@
       {/snippet}
     </TerminalGrid>
     <div aria-live="polite">
-      {#if (world.isResuming && held.inputs.length > 0) || held.dropped.length > 0}
+      {#if (lifecycle.isResuming && heldInputs.inputs.length > 0) || heldInputs.dropped.length > 0}
         {#await import('../console/HeldCommands.svelte') then { default: HeldCommands }}<HeldCommands
           />{/await}
       {/if}

@@ -3,25 +3,26 @@
    * Shown when the simulation throws. Offers a bug report, and recovery from the last good
    * time.
    */
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { nextRecovery, recoverFromCrash } from '../../state/sessions/crash-recovery.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { shell } from '../console/console.svelte.ts';
   import { saveBugReport } from '../../session/bug-report.ts';
-  import { type RecoveryOption, recoveryOf } from '../../session/recovery.ts';
+  import type { RecoveryOption } from '../../session/recovery.ts';
   import { crashMessages } from './crash-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
 
   let dialog: HTMLDialogElement;
 
   $effect(() => {
-    if (world.crash !== undefined) dialog.showModal();
+    if (lifecycle.crash !== undefined) dialog.showModal();
     else dialog.close();
   });
 
   function recover(option: RecoveryOption): void {
     // The line that caused the crash will never be echoed.
     shell.dropSent();
-    void world.recover(option);
+    void recoverFromCrash(option);
   }
 </script>
 
@@ -30,9 +31,9 @@
   aria-labelledby="crash-title"
   oncancel={(event) => event.preventDefault()}
 >
-  {#if world.crash}
-    {@const crash = world.crash}
-    {@const option = recoveryOf(crash, world.recovered)}
+  {#if lifecycle.crash}
+    {@const crash = lifecycle.crash}
+    {@const option = nextRecovery(crash)}
     <h2 id="crash-title">{crashMessages.current.crashTitle}</h2>
     <p>{crashMessages.current.crashText}</p>
     <pre>{crash.message}</pre>

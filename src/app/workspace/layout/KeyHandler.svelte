@@ -5,6 +5,7 @@
    * input method has a field. Otherwise the first character shows the console and is delivered to
    * it.
    */
+  import { stall } from '../../state/stall-recovery.ts';
   import { isNarrow } from './breakpoints.ts';
   import { focusNextArea, paneOf } from './focus-areas.ts';
   import { shell } from '../console/console.svelte.ts';
@@ -52,7 +53,7 @@
 
   /** While the simulation does not answer, Ctrl-C stops it wherever the focus is, unless it copies. */
   const isStopKey = ({ ctrlKey, key }: KeyboardEvent): boolean =>
-    ctrlKey && key === 'c' && world.stall.isStalled && getSelection()?.isCollapsed !== false;
+    ctrlKey && key === 'c' && stall.isStalled && getSelection()?.isCollapsed !== false;
 
   function press(event: KeyboardEvent): void {
     const target = event.target as Element;

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The page's grid. Panes only change their area, so they keep their state in every layout. */
   import type { Snippet } from 'svelte';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import { isNarrow } from './breakpoints.ts';
@@ -39,7 +40,7 @@
   class:presenting={panes.isPresenting}
   class:several-terminals={shell.terminals.length > 1}
   class:lesson={panes.hasPanel && world.lessonId !== undefined}
-  class:welcoming={world.sessions.isDemo}
+  class:welcoming={lifecycle.isDemo}
   class:tall={!isNarrow()}
   class:maximised={panes.maximised}
   class:editing={areas.main === 'editor'}

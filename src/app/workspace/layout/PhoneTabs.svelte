@@ -2,6 +2,7 @@
   /** On a phone: chooses the pane below the main pane. A dot marks a pane with something new. */
   import { onMount } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -17,7 +18,7 @@
 
   onMount(() =>
     world.onAnyTerminal(({ text }, isWhole) => {
-      if (!isWhole && text !== '' && world.isOpen) hasNews.console = true;
+      if (!isWhole && text !== '' && lifecycle.hasStarted) hasNews.console = true;
     }),
   );
   $effect(() => {

@@ -4,6 +4,7 @@ import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 import type { LessonPane } from '../../../worker/protocol.ts';
 import { currentStart } from '../../learning/starting-points/current-start.ts';
 import { pageOptions } from '../../route/page-options.ts';
+import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
 import { selection } from '../../state/selection.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -45,7 +46,7 @@ class Panes {
   #opened = $state<MainView | undefined>();
   #followed: { lesson: string | undefined; step: string | undefined } | undefined;
 
-  readonly #lesson = $derived.by(world.holdWhileScrubbing(() => world.lesson));
+  readonly #lesson = $derived.by(holdWhileScrubbing(() => world.lesson));
   /** Names the lesson's step. It is empty in the sandbox. */
   readonly step = $derived(this.#lesson ? `${this.#lesson.id}/${this.#lesson.step ?? ''}` : '');
   readonly hasPanel = $derived(!settings.isReaderFolded && !this.isPresenting);
@@ -63,7 +64,7 @@ class Panes {
     hasEditor: this.isEditorOpen,
     hasInspector: selection.selected !== undefined,
     isTerminalEditing: shell.active.file !== undefined,
-    isDemo: world.sessions.isDemo,
+    isDemo: lifecycle.isDemo,
     isInLesson: world.lessonId !== undefined,
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
     shares: settings.paneShares,
@@ -178,7 +179,7 @@ class Panes {
 
   /** Forgets what was opened for the previous step. Another lesson starts with all its panes. */
   followLesson(): void {
-    if (!world.isOpen) return;
+    if (!lifecycle.hasStarted) return;
     const before = this.#followed;
     this.#followed = { lesson: world.lessonId, step: world.lesson?.step };
     if (before === undefined) return;

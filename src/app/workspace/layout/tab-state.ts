@@ -1,6 +1,9 @@
 /** Keeps over a reload what is not in the session yet: unfinished lines, waiting inputs and the open file. */
 import type { Line } from '../../../lib/tab-completion.ts';
 import type { Input, SessionFile } from '../../../worker/protocol.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
+import { keeper } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { isNarrow } from './breakpoints.ts';
@@ -25,10 +28,9 @@ interface TabState {
 }
 
 export function saveTabState(): void {
-  const { resumedSlot, keeper, held } = world.sessions;
-  const { key, stored } = resumedSlot ?? keeper.slot ?? {};
-  if (stored === undefined && !world.isOpen) return;
-  const inputs = [...held.unsaved, ...held.inputs];
+  const { key, stored } = keeper.slot ?? {};
+  if (stored === undefined && !lifecycle.hasStarted) return;
+  const inputs = [...heldInputs.unsaved, ...heldInputs.inputs];
   const path = panes.editorRequest?.path ?? collectSnapshotParts().editor?.path;
   const state: TabState = {
     key: stored && key,
@@ -41,17 +43,11 @@ export function saveTabState(): void {
   write('session', KEY, encodeChecked(state, FORMAT));
 }
 
-/** Restores the state after a reload of an untouched cluster, which has started again. */
-export function restoreUnstored(): void {
-  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  if (navigation?.type === 'reload' && world.sessions.isNew) restoreTabState();
-}
-
 /** Restores the state that this tab had with a session. A new tab opens the snapshot's file. */
 export function restoreTabState(key?: string, session?: SessionFile): void {
   const found = decodeChecked(read('session', KEY), FORMAT) as TabState | undefined;
   const state = found?.key === key ? found : undefined;
-  const { path, isVisible } = (state ?? world.snapshot)?.editor ?? {};
+  const { path, isVisible } = (state ?? lifecycle.snapshot)?.editor ?? {};
   // On a phone, the editor would cover the picture.
   if (isVisible && !isNarrow()) {
     panes.editorRequest = path === undefined ? {} : { path };
@@ -59,17 +55,16 @@ export function restoreTabState(key?: string, session?: SessionFile): void {
   }
   if (state === undefined) return;
   const inputs = session && state.history === historyHash(session) ? state.inputs : [];
-  const { held } = world.sessions;
-  held.inputs = [...inputs, ...held.inputs];
+  heldInputs.inputs = [...inputs, ...heldInputs.inputs];
   // The session has changed: by these inputs, or in another tab.
   if (inputs !== state.inputs)
-    held.dropped = state.inputs.filter((each) => !session || !hasInput(session, each));
+    heldInputs.dropped = state.inputs.filter((each) => !session || !hasInput(session, each));
   shell.order = state.order;
   for (const [index, { text, cursor }] of state.lines.entries()) {
     const terminal = shell.terminal(index + 1);
     if (terminal.editor.line.text === '') terminal.editor.set(text, cursor);
     if (inputs.length > 0)
-      terminal.sent = held.linesOf(terminal.feed.terminal).map((each) => each.text);
+      terminal.sent = heldInputs.linesOf(terminal.feed.terminal).map((each) => each.text);
     terminal.view?.redraw();
   }
 }

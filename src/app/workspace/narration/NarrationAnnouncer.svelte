@@ -3,6 +3,7 @@
   import type { Activity } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { plain } from '../../locales/phrases.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { visibleNarration } from './visible-narration.ts';
   import { sentences } from './sentences.ts';
@@ -17,7 +18,7 @@
 
   $effect(() => {
     void world.version;
-    if (world.isScrubbing) lastAnnouncedId = visibleNarration().at(-1)?.id;
+    if (lifecycle.isScrubbing) lastAnnouncedId = visibleNarration().at(-1)?.id;
     else timer ??= setTimeout(announce, PAUSE_MS);
   });
 

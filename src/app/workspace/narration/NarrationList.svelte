@@ -5,6 +5,7 @@
    */
   import { untrack } from 'svelte';
   import type { Activity } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { isSlow, drawLater } from '../../state/render-loop.ts';
@@ -36,10 +37,10 @@
   const newestOfCluster = $derived(activities.findLast(({ by }) => by !== 'visitors'));
   let timer: ReturnType<typeof setTimeout> | undefined;
   $effect(() => {
-    void [world.version, world.lesson, world.isPreviewing];
-    const interval = world.isScrubbing ? SCRUB_MS : REFRESH_MS;
+    void [world.version, world.lesson, lifecycle.isPreviewing];
+    const interval = lifecycle.isScrubbing ? SCRUB_MS : REFRESH_MS;
     // A click on the timeline is shown at once.
-    if (world.isKept && !world.isScrubbing) refresh();
+    if (lifecycle.isPreviewing && !lifecycle.isScrubbing) refresh();
     timer ??= drawLater(interval + Math.min(CROWD_MS, world.model.pods.size), () => {
       timer = undefined;
       refresh();
@@ -48,7 +49,7 @@
 
   function refresh(): void {
     const all = visibleNarration();
-    activities = world.isPreviewing ? all.slice(-PREVIEWED) : all;
+    activities = lifecycle.isPreviewing ? all.slice(-PREVIEWED) : all;
   }
 
   let list = $state<HTMLElement>();
@@ -71,7 +72,7 @@
   });
 
   function follow(): void {
-    const isSeek = untrack(() => world.isPreviewing || !world.playback.isPlaying);
+    const isSeek = untrack(() => lifecycle.isPreviewing || !world.playback.isPlaying);
     const behavior = settings.isMotionReduced || isSlow() || isSeek ? 'instant' : 'smooth';
     if (isAtEnd) list?.scrollTo({ top: list.scrollHeight, behavior });
   }

@@ -1,12 +1,13 @@
 /** Highlights the object or label whose name is under the pointer, or was tapped. */
 import { selection } from '../../state/selection.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { offersAids } from '../parts.ts';
 import type { Passage } from './clues.ts';
 import { findMentions, type Mention } from './mentions.ts';
 
 /** Returns a passage's mentions in the shown cluster. An exam shows none. */
 export const mentionsIn = (passage: Passage): Mention[] =>
-  world.onExamInput ? [] : findMentions(passage, world.model);
+  offersAids.current ? findMentions(passage, world.model) : [];
 
 let pointed: string | undefined;
 

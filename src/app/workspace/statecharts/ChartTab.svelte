@@ -2,6 +2,7 @@
   /** The inspector's tab with the selection's statecharts. It asks for them again while time passes. */
   import { untrack } from 'svelte';
   import type { StatechartData } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { chartChoices } from './choices.svelte.ts';
   import Statechart from './Statechart.svelte';
@@ -45,11 +46,11 @@
 
   $effect(() => {
     void [chartChoices.of(selected), world.resets];
-    if (!world.isKept) void untrack(refresh);
+    if (!lifecycle.isPreviewing) void untrack(refresh);
   });
   $effect(() => {
     void [world.now, world.playback];
-    if (!world.isKept) refreshSoon();
+    if (!lifecycle.isPreviewing) refreshSoon();
   });
   $effect(() => {
     if (isShown) untrack(onshown);

@@ -2,6 +2,7 @@
   /** A statechart that fills the window. It covers the timeline, so it has its own playback controls. */
   import { onMount } from 'svelte';
   import type { StatechartData } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { shownDiagram } from '../diagrams/shown.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
@@ -81,8 +82,8 @@
       <Icon name="close" />
     </button>
   </header>
-  <div class="content" aria-busy={world.isKept} bind:clientHeight={height}>
-    {#if world.isKept}<LoadingNote />{/if}
+  <div class="content" aria-busy={lifecycle.isPreviewing} bind:clientHeight={height}>
+    {#if lifecycle.isPreviewing}<LoadingNote />{/if}
     <ChartBody {data} {selected} {isText} maxHeight={Math.max(360, height - 8)} />
   </div>
 </dialog>

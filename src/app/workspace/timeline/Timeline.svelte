@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The playback bar: play, step, speed, the clock, the narration and the timeline's track. */
   import type { Breakpoint } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { formatClock, formatSpeed } from '../../ui/format-time.ts';
   import Icon from '../../ui/Icon.svelte';
   import Popover from '../../ui/Popover.svelte';
@@ -29,7 +30,7 @@
   let axis = $state.raw<TimeAxis | undefined>();
   const isSmall = $derived(width < SMALL && !isPresenting);
   /** The welcome screen's demo says in its own words what the chart and the narration would. */
-  const hasChart = $derived(world.furthestTraffic.streams.length > 0 && !world.sessions.isDemo);
+  const hasChart = $derived(world.furthestTraffic.streams.length > 0 && !lifecycle.isDemo);
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
   const isBehind = $derived(world.playback.until - world.now > 50);
@@ -125,14 +126,14 @@
       <Track onredraw={(drawn) => (axis = drawn)} />
     {/await}
     <div class="narration">
-      {#if !isPresenting && !world.sessions.isDemo && (world.isOpen || world.snapshot || world.lesson)}
+      {#if !isPresenting && !lifecycle.isDemo && (lifecycle.hasStarted || lifecycle.snapshot || world.lesson)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}
           <Narration bind:isOpen={isListOpen} {isSmall} />
         {/await}
       {/if}
     </div>
     <div class="controls">
-      {#if world.playback.isSeeking && !(world.isScrubbing && world.isKept)}
+      {#if world.playback.isSeeking && !(lifecycle.isScrubbing && world.playback.isKept)}
         <span class="said">{i18n.current.seeking}</span>
       {/if}
       {#if stateHit && !world.playback.isSeeking}
@@ -142,7 +143,7 @@
       {:else if world.playback.stoppedBy && !world.playback.isSeeking}<span class="said">
           {i18n.current.stoppedBy(world.playback.stoppedBy)}
         </span>
-      {:else if isBehind && (world.isKept || !world.playback.isSeeking)}
+      {:else if isBehind && (world.playback.isKept || !world.playback.isSeeking)}
         <button
           class="button"
           aria-label={i18n.current.toNow}
@@ -154,7 +155,7 @@
           <Icon name="latest" />
         </button>
       {/if}
-      {#if world.playback.canUndo && !world.sessions.isDemo}
+      {#if world.playback.canUndo && !lifecycle.isDemo}
         <button
           class="button"
           aria-label={i18n.current.undo}

@@ -5,6 +5,7 @@
    */
   import { onDestroy } from 'svelte';
   import type { Branch, ClusterPreview, Tick } from '../../../worker/protocol.ts';
+  import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -46,10 +47,10 @@
   const MAX_BRANCH_LINES = 4;
 
   onDestroy(release);
-  $effect(() => (world.isScrubbing ? muteLiveRegions() : undefined));
+  $effect(() => (lifecycle.isScrubbing ? muteLiveRegions() : undefined));
   $effect(() => {
     void world.resets;
-    if (world.isPreviewing) requestAnimationFrame(finishAnimations);
+    if (lifecycle.isPreviewing) requestAnimationFrame(finishAnimations);
   });
 
   $effect(() => {
@@ -76,7 +77,7 @@
   const room = $derived(Math.max(40, width - 2 * PAD));
   // Each update has a new list, from which the scale and all ticks would be worked out again.
   const others = $derived.by(
-    world.holdWhileScrubbing(() =>
+    holdWhileScrubbing(() =>
       world.playback.branches
         .filter((branch) => branch.id !== world.playback.branch)
         .slice(-MAX_BRANCH_LINES),

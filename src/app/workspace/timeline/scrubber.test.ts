@@ -31,7 +31,7 @@ test.each([
     calls.push(`${method} ${at}`);
     return new Promise((resolve) => void answers.push(resolve));
   };
-  const scrubber = new Scrubber({ isScrubbing: false, moveInTime }, (at) => (target = at));
+  const scrubber = new Scrubber({ moveInTime }, (at) => (target = at));
   for (const step of steps.split(' ')) {
     if (step === 'answer') answers.shift()?.();
     else if (step === 'release') scrubber.release();

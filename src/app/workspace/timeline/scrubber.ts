@@ -1,7 +1,6 @@
 /** Turns a drag of the timeline into calls to the director, no faster than it answers them. */
 
 export interface ScrubbedWorld {
-  isScrubbing: boolean;
   moveInTime(method: 'scrub' | 'seek', at: number): Promise<void>;
 }
 
@@ -9,6 +8,7 @@ export class Scrubber {
   readonly #world: ScrubbedWorld;
   readonly #onTarget: (at: number | undefined) => void;
   #target = 0;
+  #isDragging = false;
   #isSending = false;
   #seeks = 0;
 
@@ -20,8 +20,8 @@ export class Scrubber {
 
   /** Starts or continues a drag. */
   moveTo(at: number): void {
-    if (this.#world.isScrubbing && at === this.#target) return;
-    this.#world.isScrubbing = true;
+    if (this.#isDragging && at === this.#target) return;
+    this.#isDragging = true;
     this.#target = at;
     this.#onTarget(at);
     if (!this.#isSending) void this.#send();
@@ -29,21 +29,21 @@ export class Scrubber {
 
   /** Ends a drag, if there is one, at its last time. */
   release(): void {
-    if (this.#world.isScrubbing) void this.seek(this.#target);
+    if (this.#isDragging) void this.seek(this.#target);
   }
 
   async seek(at: number): Promise<void> {
     const turn = (this.#seeks += 1);
-    this.#world.isScrubbing = false;
+    this.#isDragging = false;
     this.#onTarget(at);
     await this.#world.moveInTime('seek', at);
-    if (turn === this.#seeks && !this.#world.isScrubbing) this.#onTarget(undefined);
+    if (turn === this.#seeks && !this.#isDragging) this.#onTarget(undefined);
   }
 
   async #send(): Promise<void> {
     this.#isSending = true;
     let sent: number | undefined;
-    while (this.#world.isScrubbing && sent !== this.#target) {
+    while (this.#isDragging && sent !== this.#target) {
       sent = this.#target;
       await this.#world.moveInTime('scrub', sent);
     }

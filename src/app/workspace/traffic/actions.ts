@@ -8,11 +8,12 @@ import {
 import { can } from '../../route/capabilities.ts';
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
+import { offersAids } from '../parts.ts';
 import { trafficMessages } from './messages.ts';
 import { rateProblem } from './rates.ts';
 
 /** Whether this page offers controls for visitors. */
-export const canSendVisitors = (): boolean => world.onExamInput === undefined && can.sendVisitors;
+export const canSendVisitors = (): boolean => offersAids.current && can.sendVisitors;
 
 /** Returns the target for an object's uid, if it is a Service or an Ingress. */
 export function targetOf(uid: string): VisitorTarget | undefined {

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The bar above the timeline during and after a "What if?", and its dialog. */
   import { onDestroy } from 'svelte';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import ChangeControls from './ChangeControls.svelte';
   import { letterOf } from './labels.ts';
@@ -14,7 +15,7 @@
   );
 
   $effect(() => {
-    if (world.isOpening) whatIf.reset();
+    if (lifecycle.isOpening) whatIf.reset();
   });
   onDestroy(() => whatIf.reset());
 </script>

@@ -2,25 +2,46 @@
 import { tick } from 'svelte';
 import type { BranchComparison } from '../../../worker/protocol.ts';
 import { can } from '../../route/capabilities.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { saver } from '../../state/sessions/saver.ts';
 import { showInAddress } from '../../state/sessions/session-address.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { panes } from '../layout/panes.svelte.ts';
+import { offersAids } from '../parts.ts';
 
-type Screen = 'moments' | 'branches' | 'replaying' | 'comparing' | 'comparison';
+/** The screens on which the learner chooses. The others are states of the session. */
+type Choice = 'moments' | 'branches';
+type Screen = Choice | keyof typeof EVENTS;
+
+const EVENTS = {
+  replaying: 'repeatInputs',
+  comparing: 'compare',
+  comparison: 'showComparison',
+} as const;
 
 class WhatIf {
-  screen = $state<Screen | undefined>();
+  #choice = $state<Choice>();
   comparison = $state.raw<BranchComparison | undefined>();
   /** False if the last replay started before the change had rolled out. */
   isSettled = $state(true);
   /** Whether playback resumes when the dialog closes. */
   #resumes = false;
 
+  get screen(): Screen | undefined {
+    return lifecycle.comparing ?? this.#choice;
+  }
+
+  #show(screen: Screen | undefined): void {
+    const isChoice = screen === undefined || screen === 'moments' || screen === 'branches';
+    this.#choice = isChoice ? screen : undefined;
+    lifecycle.send({ type: isChoice ? 'closeComparison' : EVENTS[screen] });
+  }
+
   get isAvailable(): boolean {
     // The snapshot that is shown during a reload has other branch ids than the opened session.
-    if (!world.isOpen || world.isOpening) return false;
-    return can.openSessions && world.onExamInput === undefined && world.lesson?.isShown !== true;
+    if (!lifecycle.isOpen) return false;
+    return can.openSessions && offersAids.current && world.lesson?.isShown !== true;
   }
 
   get isChanging(): boolean {
@@ -34,7 +55,7 @@ class WhatIf {
   /** Opens the dialog. It covers the cluster, so playback pauses. */
   open(screen: Screen): void {
     if (this.screen === undefined) this.#resumes = world.playback.isPlaying;
-    this.screen = screen;
+    this.#show(screen);
     world.pause();
   }
 
@@ -42,13 +63,14 @@ class WhatIf {
   close(): void {
     if (this.screen === undefined) return;
     if (this.isWorking) world.seek(this.screen === 'replaying' ? Infinity : world.now);
-    if (this.#resumes) void world.opened.then(world.play);
-    this.screen = undefined;
+    if (this.#resumes) void lifecycle.started.then(world.play);
+    this.#show(undefined);
   }
 
   /** Forgets the comparison, whose branch ids mean something else in another session. */
   reset(): void {
-    this.screen = this.comparison = undefined;
+    this.#show(undefined);
+    this.comparison = undefined;
   }
 
   async goBackBefore(at: number): Promise<void> {
@@ -61,7 +83,7 @@ class WhatIf {
 
   async abandon(): Promise<void> {
     await world.director?.abandonWhatIf();
-    world.sessions.saveSoon();
+    saver.saveSoon();
   }
 
   async replay(leftOut: readonly number[]): Promise<void> {
@@ -70,12 +92,12 @@ class WhatIf {
     this.open('replaying');
     const outcome = await world.director?.completeWhatIf(leftOut);
     if (outcome?.is === 'done') {
-      showInAddress(world.lessonId);
-      await world.sessions.saveNow();
+      showInAddress();
+      await saver.saveNow();
     }
     if (this.screen !== 'replaying') return;
     if (outcome?.is === 'done') await this.compare(pending.original, branch, outcome.isSettled);
-    else this.screen = undefined;
+    else this.#show(undefined);
   }
 
   async compare(one: string, other: string, isSettled = true): Promise<void> {
@@ -84,12 +106,12 @@ class WhatIf {
     if (this.screen !== 'comparing') return;
     this.comparison = comparison;
     this.isSettled = isSettled;
-    this.screen = comparison && 'comparison';
+    this.#show(comparison && 'comparison');
   }
 
   /** Closes the dialog and shows a branch, paused. */
   async switchTo(branch: string, at?: number): Promise<void> {
-    this.screen = undefined;
+    this.#show(undefined);
     if (branch !== world.playback.branch) await world.switchBranch(branch, at);
   }
 }

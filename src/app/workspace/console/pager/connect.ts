@@ -1,4 +1,5 @@
 /** Connects paging to a terminal and its screen. The pager itself is loaded when it is first needed. */
+import { lifecycle } from '../../../state/lifecycle.svelte.ts';
 import { world } from '../../../state/world.svelte.ts';
 import { lastLines } from '../output.ts';
 import type { Screen } from '../screen.ts';
@@ -15,7 +16,7 @@ export const connectPaging = (terminal: ConsoleTerminal, screen: Screen): Paging
   new Paging({
     size: () => screen,
     write(text, isWhole) {
-      if (isWhole && (world.isPreviewing || (!world.isOpen && text.length > LONG_TEXT)))
+      if (isWhole && (lifecycle.isPreviewing || (!lifecycle.hasStarted && text.length > LONG_TEXT)))
         screen.preview(tint(lastLines(text, screen.rows)), () => tint(text));
       else screen.write(tint(text), isWhole);
       terminal.view?.redraw();

@@ -1,0 +1,21 @@
+/** Lets browser tests wait for commands and advance simulated time (tests/e2e/clock.ts). */
+import { lifecycle } from '../state/lifecycle.svelte.ts';
+import { openLesson } from '../state/sessions/lesson-sessions.ts';
+import { openSandbox } from '../state/sessions/sandbox-sessions.ts';
+import { saver } from '../state/sessions/saver.ts';
+import { world } from '../state/world.svelte.ts';
+
+/** Tests and benchmarks also drive builds of earlier releases, so the hooks keep the names of those. */
+export function exposeTestHooks(): void {
+  Object.defineProperties(world, {
+    opened: { value: lifecycle.started },
+    isOpen: { get: () => lifecycle.hasStarted },
+    isOpening: { get: () => lifecycle.isOpening },
+    crash: { get: () => lifecycle.crash },
+    openLesson: { value: (id: string, isAnew: boolean) => openLesson(id, { isAnew }) },
+    sessions: { value: { openSandbox, saveNow: () => saver.saveNow() } },
+  });
+  const kubarium = { world, prompts: undefined as number | undefined };
+  world.onTerminal(({ prompts }) => (kubarium.prompts = prompts));
+  Object.assign(globalThis, { kubarium });
+}
