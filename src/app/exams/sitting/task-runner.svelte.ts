@@ -8,7 +8,6 @@ import { keepPlaying } from '../../state/auto-pause.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { openLesson } from '../../state/sessions/lesson-sessions.ts';
 import { keeper } from '../../state/sessions/saver.ts';
-import { changeOwner } from '../../state/sessions/switch-session.ts';
 import { shell } from '../../workspace/console/console.svelte.ts';
 import { inTurn } from '../../state/navigation.svelte.ts';
 import { removeDrafts } from '../../session/drafts.ts';
@@ -76,7 +75,10 @@ export class TaskRunner {
         this.#takeConsole(early);
         if (request === this.#requests) this.ready = task;
       }
+      const wasDemo = lifecycle.isDemo;
       const inputs = await this.#load(task, isReset, early !== undefined).catch(() => undefined);
+      // The end of the first screen's demo has changed the speed.
+      if (wasDemo) world.setPace(1);
       const isOpen = inputs !== undefined;
       if (isOpen) {
         this.#open = task;
@@ -135,8 +137,6 @@ export class TaskRunner {
     const { id } = task.module.lesson;
     const { attempt } = this.#sitting;
     await lifecycle.started;
-    // The end of the first screen's demo would change the speed again.
-    if (lifecycle.isDemo) changeOwner('learner');
     const { pace } = world.playback;
     // After a reload the exam's own speed has been restored.
     this.#before ??= { pace: pace === 1 ? 'explain' : pace, breakpoints: world.breakpoints };
