@@ -1,9 +1,9 @@
 <script lang="ts">
   /** Explains the last command if it failed, and offers the corrected line or the missing file. */
   import { untrack } from 'svelte';
-  import type { CommandExplanation, CommandProblem } from '../../../worker/protocol.ts';
-  import { can } from '../../route/capabilities.ts';
+  import type { CommandProblem } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from './describe-cause.ts';
@@ -25,10 +25,18 @@
     import.meta.glob('../../locales/*/command-note.ts', { eager: true }),
   );
 
-  let note = $state.raw<CommandExplanation>();
-  /** Counts requests and closings, so that a late answer is ignored. */
-  let round = 0;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** Numbers the output that is to be explained. False while there is none, or after its note was closed. */
+  let output = $state<number | false>(false);
+  let outputs = 0;
+
+  const query = new LiveQuery({
+    about: () =>
+      output !== false && help.level !== 'none' && { output, showsCauses: help.showsCauses },
+    ask: (director, { showsCauses }) =>
+      director.explainCommand(terminal.feed.terminal, showsCauses),
+    intervalMs: RECHECK_MS,
+  });
+  const note = $derived(query.current);
   const words = $derived(messages.current);
   const offered = $derived(note?.corrected ?? note?.next);
 
@@ -40,45 +48,27 @@
   }
 
   function close(): void {
-    round += 1;
-    clearTimeout(timer);
-    note = undefined;
+    output = false;
   }
 
-  async function explain(): Promise<void> {
+  function explain(): void {
     // The prompts of `ssh` and `kubectl exec -it` show only in the text.
     const isWaiting =
       terminal.feed.isAtPrompt || /[$#>] $/.test(terminal.feed.transcript.slice(-2));
-    if (!isWaiting || help.level === 'none' || !can.query) return close();
-    const asked = (round += 1);
-    const start = performance.now();
-    const answer = await world.director
-      ?.explainCommand(terminal.feed.terminal, help.showsCauses)
-      .catch(() => undefined);
-    if (asked !== round) return;
-    if (JSON.stringify(answer) !== JSON.stringify(note)) note = answer;
-    // A slow query, as for a huge manifest, must leave time for the simulation.
-    const delay = RECHECK_MS + 3 * (performance.now() - start);
-    if (answer !== undefined) timer = setTimeout(() => void explain(), delay);
+    output = isWaiting && (outputs += 1);
   }
 
   $effect(() =>
     untrack(() => {
-      const unsubscribe = terminal.feed.subscribe((_, isWhole) => {
-        close();
-        if (!isWhole) void explain();
-      });
+      const unsubscribe = terminal.feed.subscribe((_, isWhole) => (isWhole ? close() : explain()));
       // The command that caused this component to load may have ended already.
-      void explain();
-      return () => {
-        unsubscribe();
-        close();
-      };
+      explain();
+      return unsubscribe;
     }),
   );
 
   $effect(() => {
-    if (lifecycle.isPreviewing) close();
+    if (lifecycle.isPreviewing || (!query.isStale && note === undefined)) close();
   });
 
   function offer(line: string): void {

@@ -1,13 +1,10 @@
 <script lang="ts">
   /** The browser's "Why?": the diagnosis of an address, kept up to date while it is shown. */
-  import { onDestroy } from 'svelte';
-  import type { AddressDiagnosis } from '../../../worker/protocol.ts';
   import { can } from '../../route/capabilities.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import AddressDiagnosisText from './AddressDiagnosisText.svelte';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import { help } from './help.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { messages } from '../../workspace/browser/messages.ts';
   import { shownFailure } from './shown-failure.svelte.ts';
 
@@ -22,39 +19,26 @@
     onvisit: (url: string) => void;
   } = $props();
 
-  /** Real ms between two queries. */
-  const POLL_MS = 500;
-
-  let result = $state.raw<AddressDiagnosis>();
+  const query = new LiveQuery({
+    about: () => help.level !== 'none' && url,
+    ask: (director, asked) => director.diagnoseAddress(asked),
+  });
+  const result = $derived(can.query ? query.current : shownFailure.current);
   let hadCause = $state(false);
   /** An application's own error page, or a slow response without a known cause, gets no comment. */
   let isRelevant = $state(false);
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let delay = 0;
 
-  async function refresh(): Promise<void> {
-    timer = undefined;
-    delay = POLL_MS;
-    const found = !can.query
-      ? shownFailure.current
-      : await world.director?.diagnoseAddress(url).catch(() => undefined);
-    if (JSON.stringify(found) !== JSON.stringify(result)) result = found;
-    hadCause ||= found?.diagnosis !== undefined;
-    isRelevant ||=
-      typeof outcome === 'number' ? found?.isProxied === true : hadCause || outcome === 'failed';
-  }
-
-  $effect(() => {
-    void [world.now, world.version, world.resets, !can.query && shownFailure.current];
-    if (lifecycle.isPreviewing) [result, hadCause, delay] = [undefined, false, 0];
-    else if (help.level !== 'none') timer ??= setTimeout(() => void refresh(), delay);
+  $effect.pre(() => {
+    if (result === undefined) hadCause = false;
+    else if (result.diagnosis !== undefined) hadCause = true;
+    if (typeof outcome === 'number' ? result?.isProxied : hadCause || outcome === 'failed')
+      isRelevant = true;
   });
   $effect(() => {
     if (!can.query) return undefined;
     shownFailure.current = result;
     return () => (shownFailure.current = undefined);
   });
-  onDestroy(() => clearTimeout(timer));
 </script>
 
 {#if result && isRelevant && help.level !== 'none'}

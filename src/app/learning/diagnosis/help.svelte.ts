@@ -3,11 +3,13 @@ import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { RootCause } from '../../../worker/protocol.ts';
 import { readAttempt } from '../../exams/sitting/running.ts';
 import { can } from '../../route/capabilities.ts';
+import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import { LiveQuery, shownMoment } from '../../state/live-query.svelte.ts';
 import { navigation } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { type HelpLevel, helpLevelIn } from './help-level.ts';
-import { rootCauses } from './root-causes.svelte.ts';
+import { newestFirst } from './newest-first.ts';
 
 /** The subject of a request about the whole cluster. Other subjects are a uid or a machine's name. */
 const CLUSTER = '';
@@ -30,7 +32,11 @@ function timeOfLastInput(): number | undefined {
   )?.at;
 }
 
+/** The diagnosis of the moment that is shown. */
+let rootCauses: LiveQuery<true, readonly RootCause[]>;
+
 class Help {
+  #isRequesting = $state(false);
   #inputBeforeRequest = $state<number>();
   /** In an audience window: the causes that the presenter's page shows. */
   relayed = $state.raw<readonly RootCause[]>([]);
@@ -62,6 +68,10 @@ class Help {
       .sort((a, b) => lesson.diagnoses.indexOf(b.id) - lesson.diagnoses.indexOf(a.id));
   });
 
+  get needsCauses(): boolean {
+    return this.#isRequesting || this.level === 'automatic' || lesson.diagnoses.length > 0;
+  }
+
   /** Whether other help may reveal the cluster's state, such as why a page does not load. */
   get showsCauses(): boolean {
     return this.level === 'automatic' || this.isAnswered();
@@ -85,7 +95,11 @@ class Help {
 
   /** Reveals a subject's next cause. */
   async requestDiagnosis(subject = CLUSTER): Promise<void> {
-    const causes = this.level === 'none' ? undefined : await rootCauses.refresh();
+    if (this.level === 'none') return;
+    this.#isRequesting = true;
+    await lifecycle.until(() => shownMoment() !== undefined);
+    const causes = await rootCauses.refresh();
+    this.#isRequesting = false;
     this.#inputBeforeRequest = timeOfLastInput();
     if (causes === undefined) return;
     const next = about(causes, subject).find(({ id }) => !lesson.diagnoses.includes(id));
@@ -94,4 +108,10 @@ class Help {
 }
 
 export const help = new Help();
-rootCauses.poll(() => help.level === 'automatic' || lesson.diagnoses.length > 0);
+
+$effect.root(() => {
+  rootCauses = new LiveQuery({
+    about: () => help.needsCauses,
+    ask: async (director) => newestFirst(await director.diagnose(), rootCauses.last ?? []),
+  });
+});

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Lies over the step: what a working cluster gives, then the progress of building it. */
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import ScrollingText from '../lesson/ScrollingText.svelte';
   import { messages } from './messages.ts';
@@ -20,15 +21,22 @@
       if (detail <= 1) run();
     };
   const focus = (button: HTMLElement): void => button.focus({ preventScroll: true });
+
+  /** The number of steps that the solution has played. */
+  let played = $state(0);
+  const query = replayProgressQuery(() => restore.phase === 'building');
+  $effect(() => {
+    const steps = query.isStale ? 0 : query.current?.steps;
+    if (steps !== undefined) played = steps;
+  });
 </script>
 
 <section class="layer" aria-label={words.title}>
   <ScrollingText>
     {#if restore.phase === 'building'}
       <p role="status"><strong>{words.building}</strong></p>
-      <progress aria-label={words.building} max={earlier + 1} value={restore.played + 0.5}
-      ></progress>
-      {#if earlier > 0}<p class="quiet">{words.played(restore.played, earlier)}</p>{/if}
+      <progress aria-label={words.building} max={earlier + 1} value={played + 0.5}></progress>
+      {#if earlier > 0}<p class="quiet">{words.played(played, earlier)}</p>{/if}
     {:else if restore.phase === 'failed'}
       <p role="alert">{words.failed}</p>
     {:else if lesson.versionGap}

@@ -14,9 +14,6 @@ import { messages as lessonMessages } from '../lesson/messages.ts';
 import { messages } from './messages.ts';
 import { untilOpen } from '../lesson/perform.ts';
 
-/** Real ms between two questions for the progress. */
-const POLL_MS = 200;
-
 /** Loads the open lesson's solutions. If that fails, it shows a notice and returns undefined. */
 export async function fetchSolutions(): Promise<Solutions | undefined> {
   const { lessonId = '' } = world;
@@ -32,8 +29,6 @@ export async function fetchSolutions(): Promise<Solutions | undefined> {
 class Restore {
   /** The screen that the panel shows in place of the step. */
   phase = $state<'asking' | 'building' | 'failed' | undefined>();
-  /** The number of earlier steps that have been played. */
-  played = $state(0);
   /** Whether "Show me" led to the question, because the solution needs the lesson's version. */
   isForSolution = $state(false);
   #last = $state.raw<{ readonly branch: string; readonly copies: readonly FileCopy[] }>();
@@ -106,18 +101,12 @@ class Restore {
   /** Builds a working cluster and shows the progress. "Show me" passes its solution's index. */
   async build(solutions: Solutions, shown?: number): Promise<RestoreOutcome> {
     this.phase = 'building';
-    this.played = 0;
     shell.cancelWaiting();
-    const poll = async (): Promise<void> => {
-      this.played = (await world.director?.replayProgress())?.steps ?? this.played;
-    };
-    const timer = setInterval(() => void poll(), POLL_MS);
     try {
       await saver.saveNow();
       if (this.phase !== 'building') return { is: 'cancelled' };
       return await world.restoreStep({ solutions, waits: lesson.module?.waits, shown });
     } finally {
-      clearInterval(timer);
       this.phase = undefined;
     }
   }

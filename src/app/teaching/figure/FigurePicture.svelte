@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A figure's view of the cluster. The pointer passes through it, so that the article scrolls. */
   import type { DiagramKind } from '../../../worker/protocol.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
@@ -9,29 +10,19 @@
 
   let { view }: { view: Figure['view'] } = $props();
 
-  const REFRESH_MS = 250;
-
-  let diagram = $state.raw<OpenDiagram>();
-  let timer: ReturnType<typeof setTimeout> | undefined;
-
+  const query = new LiveQuery({
+    about: () => typeof view !== 'string' && view,
+    async ask(director, { kind, subject, option }): Promise<OpenDiagram | undefined> {
+      const { diagrams } = await import('../../workspace/diagrams/index.ts');
+      const selected = keyOfSubject(subject, world.model);
+      const found = await director.diagram({ selected, preferred: kind as DiagramKind });
+      return found && { view: found, option, isLegend: diagrams[found.kind].isLegend === true };
+    },
+    intervalMs: 250,
+  });
+  const diagram = $derived(query.last);
   /** While a diagram's subject does not exist, the nodes are shown. */
   const shown = $derived(typeof view === 'string' ? view : diagram ? 'diagram' : 'nodes');
-
-  async function refreshDiagram(): Promise<void> {
-    timer = undefined;
-    if (typeof view === 'string') return;
-    const { kind, subject, option } = view;
-    const { diagrams } = await import('../../workspace/diagrams/index.ts');
-    const selected = keyOfSubject(subject, world.model);
-    const found = await world.director?.diagram({ selected, preferred: kind as DiagramKind });
-    diagram = found && { view: found, option, isLegend: diagrams[found.kind].isLegend === true };
-  }
-
-  $effect(() => {
-    if (typeof view === 'string') return;
-    void [world.version, world.now];
-    timer ??= setTimeout(refreshDiagram, REFRESH_MS);
-  });
 
   /** Stops the tree's keys for selecting and zooming, which a figure does not offer. */
   function filterKey(event: KeyboardEvent): void {

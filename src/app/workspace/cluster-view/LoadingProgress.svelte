@@ -3,18 +3,19 @@
    * Shows the progress of the simulation's download, its start, or a long replay. The user can
    * already type in the console, and no input is lost.
    */
-  import type { ReplayProgress } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
-  /** Real ms before anything is shown, and between two polls of the progress. */
+  /** Real ms before anything is shown. */
   const DELAY_MS = 700;
-  const POLL_MS = 200;
 
   let isLong = $state(false);
-  let progress = $state.raw<ReplayProgress | undefined>();
+  const query = replayProgressQuery(() => isLong);
+  // The side panel shows the progress of a working cluster.
+  const progress = $derived(query.current?.steps === undefined ? query.current : undefined);
   const isLoading = $derived(!lifecycle.isOpen && !lifecycle.crash);
   const isBusy = $derived(isLoading || (world.playback.isSeeking && !world.playback.isKept));
   const isDownloading = $derived(
@@ -29,22 +30,9 @@
 
   $effect(() => {
     if (!isBusy) return;
-    let isOver = false;
-    let timer = setTimeout(() => {
-      isLong = true;
-      void poll();
-    }, DELAY_MS);
-    async function poll(): Promise<void> {
-      const found = await world.director?.replayProgress().catch(() => undefined);
-      if (isOver) return;
-      // The lesson panel shows the progress of a working cluster.
-      progress = found?.steps === undefined ? found : undefined;
-      timer = setTimeout(poll, POLL_MS);
-    }
+    const timer = setTimeout(() => (isLong = true), DELAY_MS);
     return () => {
-      isOver = true;
       clearTimeout(timer);
-      progress = undefined;
       isLong = false;
     };
   });

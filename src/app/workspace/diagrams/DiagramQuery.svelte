@@ -1,8 +1,7 @@
 <script lang="ts">
   /** Keeps `shownDiagram` current: it asks for the diagram of the selection or the lesson's step. */
   import { onDestroy, untrack } from 'svelte';
-  import type { DiagramView } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { panes } from '../layout/panes.svelte.ts';
@@ -11,46 +10,32 @@
   import { diagrams } from './index.ts';
   import { shownDiagram } from './shown.svelte.ts';
 
-  /** The minimum interval between two refreshes while time passes. */
-  const REFRESH_MS = 250;
-
-  let view = $state.raw<DiagramView | undefined>();
-  /** The value of `world.resets` for which the director has answered. */
-  let answeredFor = $state(0);
-  const isStale = $derived(answeredFor !== world.resets);
-  let requestCount = 0;
-  let isAsking = false;
-  let timer: ReturnType<typeof setTimeout> | undefined;
-
   const isOpen = $derived(panes.main === 'diagram');
-
-  async function refresh(): Promise<void> {
-    const turn = (requestCount += 1);
-    const request = {
-      selected: selection.selected,
-      preferred: choices.preferred,
-      chart: chartChoices.of(undefined),
-    };
-    const { resets } = world;
-    isAsking = true;
-    // The page reports a lost connection elsewhere.
-    const answer = await world.director?.diagram(request).catch(() => view);
-    if (turn !== requestCount) return;
-    isAsking = false;
-    view = answer;
-    answeredFor = resets;
-  }
-
-  function refreshSoon(): void {
-    timer ??= setTimeout(() => {
-      timer = undefined;
-      if (isAsking) refreshSoon();
-      else void refresh();
-    }, REFRESH_MS);
-  }
+  const query = new LiveQuery({
+    about: () => ({
+      request: {
+        selected: selection.selected,
+        preferred: choices.preferred,
+        chart: chartChoices.of(undefined),
+      },
+      step: panes.step,
+      isOpen,
+    }),
+    ask: async (director, { request }) => ({
+      resets: world.resets,
+      view: await director.diagram(request),
+    }),
+    // A hidden diagram needs only its tab.
+    get follows(): 'time' | 'objects' {
+      return isOpen ? 'time' : 'objects';
+    },
+    intervalMs: 250,
+  });
+  const view = $derived(query.last?.view);
+  /** The last diagram stays during a change of its options, but not after a seek. */
+  const isStale = $derived(query.last?.resets !== world.resets);
 
   onDestroy(() => {
-    clearTimeout(timer);
     shownDiagram.current = undefined;
     panes.closeDiagram();
   });
@@ -63,21 +48,6 @@
   $effect(() => {
     void panes.step;
     untrack(() => chartChoices.clear(undefined));
-  });
-  $effect(() => {
-    void [
-      selection.selected,
-      choices.preferred,
-      panes.step,
-      isOpen,
-      world.resets,
-      chartChoices.of(undefined),
-    ];
-    if (!lifecycle.isPreviewing) void untrack(refresh);
-  });
-  $effect(() => {
-    void [world.version, isOpen && world.now];
-    if (!lifecycle.isPreviewing) refreshSoon();
   });
   $effect(() => {
     shownDiagram.current = view && {

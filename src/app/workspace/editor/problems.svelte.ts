@@ -2,6 +2,7 @@
 import type { LineEdit, YamlProblem } from '../../../worker/protocol.ts';
 import { help } from '../../learning/diagnosis/help.svelte.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
+import { LiveQuery } from '../../state/live-query.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { Diagnostic } from './monaco.ts';
 import { explainYamlCause } from './problem-text.ts';
@@ -32,29 +33,35 @@ export function isUntriedStarter(path: string, text: string): boolean {
 }
 
 export class EditorProblems {
-  #found = $state.raw<CheckedText & { readonly problems: readonly YamlProblem[] }>();
+  readonly #query: LiveQuery<
+    CheckedText,
+    CheckedText & { readonly problems: readonly YamlProblem[] }
+  >;
   readonly #shown: () => CheckedText | undefined;
 
   /** @param shown returns the text to check, or undefined for none. */
   constructor(shown: () => CheckedText | undefined) {
-    // A check may end after its editor has closed, whose state can no longer be read.
-    let isClosed = false;
-    $effect(() => () => (isClosed = true));
-    this.#shown = () => (isClosed ? undefined : shown());
-    $effect(() => {
-      if (shown() === undefined) return undefined;
-      const timer = setTimeout(() => void this.check(), PAUSE_MS);
-      return () => clearTimeout(timer);
+    this.#shown = shown;
+    this.#query = new LiveQuery({
+      about: () => shown() ?? false,
+      async ask(director, checked) {
+        const problems = await director
+          .yamlProblems(checked.text, checked.mayBePatch)
+          .catch((error: unknown) => console.warn('the text could not be checked', error));
+        return { ...checked, problems: problems || [] };
+      },
+      follows: 'nothing',
+      delayMs: PAUSE_MS,
     });
   }
 
   readonly #problems = $derived.by(() =>
-    this.#found?.key === this.#shown()?.key ? this.#found?.problems : undefined,
+    this.#query.last?.key === this.#shown()?.key ? this.#query.last?.problems : undefined,
   );
 
   /** The problems in the page's language. */
   readonly diagnostics = $derived.by((): readonly Diagnostic[] => {
-    const lines = this.#found?.text.split('\n') ?? [];
+    const lines = this.#query.last?.text.split('\n') ?? [];
     return (this.#problems ?? []).map(({ line, cause }) => ({
       line,
       column: (lines[line - 1] ?? '').search(/[^ ]|$/) + 1,
@@ -74,14 +81,6 @@ export class EditorProblems {
 
   /** Checks the text now. Returns false if there is no result for the text that is then shown. */
   async check(): Promise<boolean> {
-    const checked = this.#shown();
-    if (checked === undefined) return false;
-    const problems = await world.director
-      ?.yamlProblems(checked.text, checked.mayBePatch)
-      .catch((error: unknown) => console.warn('the text could not be checked', error));
-    const shown = this.#shown();
-    if (shown?.key !== checked.key || shown.text !== checked.text) return false;
-    this.#found = { ...checked, problems: problems || [] };
-    return true;
+    return (await this.#query.refresh()) !== undefined;
   }
 }

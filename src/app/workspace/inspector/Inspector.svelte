@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The inspector: details of the selected object, and its actions. */
-  import { onMount, untrack, type Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import type { Inspection } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import type { Action } from '../actions/actions.ts';
   import { actionsFor } from '../actions/actions.ts';
@@ -41,49 +41,25 @@
 
   type Tab = 'summary' | 'why' | 'events' | 'chart' | 'yaml';
   let tab = $state<Tab>('summary');
-  let found = $state.raw<Inspection | undefined>();
   let tabList = $state<HTMLElement | undefined>();
-  let wasMissing = $state(false);
-  /** The value of `world.resets` for which the director has answered. */
-  let answeredFor = $state(world.resets);
-  const isStale = $derived(lifecycle.isPreviewing || answeredFor !== world.resets);
-  const isGone = $derived(wasMissing && !isStale);
-  const current = $derived(isStale ? undefined : found);
-  let requestCount = 0;
-  let timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** The minimum interval between two refreshes while the cluster changes. */
-  const REFRESH_MS = 400;
   const MIN_CHART_HEIGHT = 400;
 
-  async function refresh(): Promise<void> {
-    const turn = (requestCount += 1);
-    const resets = untrack(() => world.resets);
-    const answer = await world.director?.inspect(subjectOf(key));
-    if (turn !== requestCount) return;
-    answeredFor = resets;
-    wasMissing = answer === undefined;
-    if (answer !== undefined) found = answer;
-  }
-
-  $effect(() => {
-    void key;
-    found = undefined;
-    void refresh();
-  });
-  $effect(() => {
-    void world.resets;
-    if (isStale && !lifecycle.isPreviewing) void untrack(refresh);
-  });
-  $effect(() => {
-    if (lifecycle.isPreviewing) return;
-    void world.version;
-    timer ??= setTimeout(() => {
-      timer = undefined;
-      void refresh();
-    }, REFRESH_MS);
-  });
-  $effect(() => () => clearTimeout(timer));
+  const query: LiveQuery<string, { key: string; found: Inspection | undefined; isGone: boolean }> =
+    new LiveQuery({
+      about: () => key,
+      async ask(director, asked) {
+        const answer = await director.inspect(subjectOf(asked));
+        // A deleted object keeps its last details.
+        const last = query.last?.key === asked ? query.last.found : undefined;
+        return { key: asked, found: answer ?? last, isGone: answer === undefined };
+      },
+      follows: 'objects',
+    });
+  const found = $derived(query.last?.key === key ? query.last.found : undefined);
+  const isStale = $derived(query.isStale);
+  const isGone = $derived(query.current?.isGone === true);
+  const current = $derived(query.current?.found);
 
   $effect(() => {
     if (chartChoices.requested !== key) return;

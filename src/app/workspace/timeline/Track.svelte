@@ -6,6 +6,7 @@
   import { onDestroy } from 'svelte';
   import type { Branch, ClusterPreview, Tick } from '../../../worker/protocol.ts';
   import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -22,7 +23,7 @@
   let width = $state(600);
   let peekX = $state<number | undefined>();
   let peekedBranch = $state.raw<Branch | undefined>();
-  let preview = $state.raw<ClusterPreview | undefined>();
+  let previewAt = $state<number | false>(false);
   let hasKeyboardFocus = $state(false);
   let isDragging = $state(false);
   /** The time that the pointer or the keys have chosen, until the world is there. */
@@ -32,7 +33,6 @@
   let from = $state(0);
   let until = $state(1);
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let previewTimer: ReturnType<typeof setTimeout> | undefined;
   let slider: HTMLElement;
   let branchList = $state<BranchLines | undefined>();
 
@@ -45,6 +45,18 @@
   const REST_MS = 60;
   /** Further branches appear only in the list. */
   const MAX_BRANCH_LINES = 4;
+
+  const query = new LiveQuery({
+    about: () => previewAt,
+    ask: (director, at) => director.preview(at),
+    follows: 'nothing',
+    delayMs: REST_MS,
+  });
+  /** The last preview stays while the pointer moves on. */
+  let preview = $state.raw<ClusterPreview>();
+  $effect(() => {
+    if (previewAt === false || !query.isStale) preview = query.current;
+  });
 
   onDestroy(release);
   $effect(() => (lifecycle.isScrubbing ? muteLiveRegions() : undefined));
@@ -119,17 +131,7 @@
   /** Requests a preview for a position once the pointer rests. */
   function requestPreview(x: number | undefined): void {
     peekX = x;
-    clearTimeout(previewTimer);
-    if (x === undefined || isDragging) return void (preview = undefined);
-    const at = Math.min(until, scale.toTime(x));
-    previewTimer = setTimeout(() => {
-      void world.director?.preview(at).then(
-        (found) => {
-          if (peekX !== undefined) preview = found;
-        },
-        () => undefined,
-      );
-    }, REST_MS);
+    previewAt = x !== undefined && !isDragging && Math.min(until, scale.toTime(x));
   }
 
   function xOf(event: PointerEvent): number {

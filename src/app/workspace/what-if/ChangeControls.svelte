@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Asks for the change, lists the later inputs, and starts their replay. */
   import { SvelteSet } from 'svelte/reactivity';
-  import type { ListedInput } from '../../../worker/protocol.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Popover from '../../ui/Popover.svelte';
@@ -10,11 +10,15 @@
   import { messages } from './messages.ts';
   import { whatIf } from './what-if.svelte.ts';
 
-  let later = $state.raw<readonly ListedInput[]>([]);
+  const query = new LiveQuery({
+    about: () => [world.playback.branch, world.playback.branches[0]?.done.length],
+    ask: (director) => director.whatIfInputs(),
+    follows: 'nothing',
+  });
+  const later = $derived(query.last?.later ?? []);
   const leftOut = new SvelteSet<number>();
 
   const words = $derived(messages.current);
-  const branch = $derived(world.playback.branch);
   const changeCount = $derived(world.playback.branches[0]?.done.length ?? 0);
   const keptCount = $derived(later.filter(({ index }) => !leftOut.has(index)).length);
   const isEditing = $derived(world.openFiles.length > 0);
@@ -23,11 +27,6 @@
     if (isEditing) return words.closeEditor;
     if (!whatIf.isChanging) return words.offer;
     return changeCount === 0 ? words.makeChange : words.changeMade;
-  });
-
-  $effect(() => {
-    void [branch, changeCount];
-    void world.director?.whatIfInputs().then((inputs) => (later = inputs.later));
   });
 </script>
 

@@ -2,6 +2,7 @@
   /** The dialog in which the learner chooses a moment or a branch, waits, and reads the comparison. */
   import { onMount } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { nameOfBranch } from '../timeline/branch-lines.ts';
@@ -10,9 +11,6 @@
   import MomentList from './MomentList.svelte';
   import TimedChoice from './TimedChoice.svelte';
   import { whatIf } from './what-if.svelte.ts';
-
-  /** Real ms between two questions for the progress. */
-  const POLL_MS = 200;
 
   let dialog: HTMLDialogElement;
   let heading: HTMLElement;
@@ -27,18 +25,17 @@
     comparison: words.comparison,
   });
 
-  async function poll(): Promise<void> {
-    const { now = 0, until = 0 } = (await world.director?.replayProgress()) ?? {};
-    if (until > 0) progress = Math.max(progress, now / until);
-  }
+  const query = replayProgressQuery(() => whatIf.isWorking && whatIf.screen);
 
   onMount(() => dialog.showModal());
   $effect(() => {
     heading.focus();
-    progress = 0;
-    if (!whatIf.isWorking) return undefined;
-    const timer = setInterval(() => void poll(), POLL_MS);
-    return () => clearInterval(timer);
+    void whatIf.isWorking;
+  });
+  $effect(() => {
+    const { now = 0, until = 0 } = query.current ?? {};
+    if (query.isStale) progress = 0;
+    else if (until > 0 && now / until > progress) progress = now / until;
   });
 </script>
 
