@@ -22,4 +22,13 @@ export const messages = {
   older: 'Older line in the history',
   newer: 'Newer line in the history',
   interrupt: 'Ctrl+C: interrupt',
+  typeExit: 'Run exit',
+  waitingCommands: (count: number) =>
+    `${count === 1 ? 'This command is' : `${count} commands are`} waiting.`,
+  waitsForClock: 'The simulation is paused, so the previous command cannot finish.',
+  waitsForCommand: 'Another command is still running. Wait for it, or stop it with Ctrl+C.',
+  waitsForEditor: 'A file is open in the editor. Save it or close it there.',
+  waitsForExit: 'The console is logged in to a machine or a container. Leave it with exit.',
+  waitsForQuote:
+    'The shell expects the rest of a command, such as a closing quote. Cancel it with Ctrl+C.',
 };

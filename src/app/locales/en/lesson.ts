@@ -91,46 +91,7 @@ export const messages = {
   whyTooMany: (count: string, most: string) => `You used ${count} commands. The limit is ${most}.`,
   whyWrong: (answer: string) => `${answer} is not the answer.`,
   // Commands that wait for the prompt
-  waitingCommands: (count: number) =>
-    `${count === 1 ? 'This command is' : `${count} commands are`} waiting.`,
-  waitsForCommand: 'Another command is still running. Wait for it, or stop it with Ctrl+C.',
-  waitsForEditor: 'A file is open in the editor. Save it or close it there.',
-  waitsForExit: 'The console is logged in to a machine or a container. Leave it with exit.',
-  waitsForQuote:
-    'The shell expects the rest of a command, such as a closing quote. Cancel it with Ctrl+C.',
-  waitsForClock: 'The simulation is paused, so the previous command cannot finish.',
-  typeExit: 'Run exit',
   // The editor
-  newFile: 'New file',
-  newFileName: 'File name',
-  applyHint: 'Saves the file and runs kubectl apply',
-  save: 'Save',
-  saved: 'Saved on the laptop',
-  unsaved: 'Not saved yet. Any command saves it first.',
-  savedForCommand: (paths: string) => `Saved before the command: ${paths}`,
-  notSavedForCommand: (paths: string) =>
-    `This command does not see your edits of ${paths}, because the file changed on the laptop meanwhile. In the editor, choose Save or Load it.`,
-  replacedByDraft: (paths: string) =>
-    `Your earlier edits of ${paths} were saved before this command, and replaced the file on the laptop.`,
-  fix: 'Fix',
-  fixApplied: 'Fixed. Ctrl+Z undoes it.',
-  diff: 'Compare',
-  diffHint: 'Shows what Apply would change in the cluster',
-  diffNothing: 'Applying this would change nothing.',
-  backToEditing: 'Back to editing',
-  openingEditor: 'Opening the editor…',
-  tabMoves: 'Ctrl+M makes Tab move out of the editor.',
-  line: (number: number) => `Line ${number}:`,
-  closeEditor: 'Close the editor',
-  emptyFile: 'This file is empty. Write your manifest here.',
-  savesLater: 'The file is saved when the cluster is ready.',
-  applying: 'Applying…',
-  revert: 'Revert',
-  revertHint: 'Loads the saved file. Ctrl+Z brings your text back.',
-  fileChanged:
-    'The file on the laptop changed while you were editing. Commands use that file until you press Save.',
-  loadFile: 'Load it',
-  shownFile: 'Read-only during Show me. Your own text is kept.',
   // Show me
   showMe: 'Show me',
   showing: 'Watch one way to solve it.',

@@ -21,4 +21,11 @@ export const messages: typeof english = {
   older: '上一条历史记录',
   newer: '下一条历史记录',
   interrupt: 'Ctrl+C：中断',
+  typeExit: '运行 exit',
+  waitingCommands: (count) => `${count} 条命令正在等待。`,
+  waitsForClock: '模拟已暂停，上一条命令无法结束。',
+  waitsForCommand: '上一条命令还在运行。可以等它结束，或按 Ctrl+C 停止它。',
+  waitsForEditor: '编辑器里还打开着一个文件，请先保存或关闭它。',
+  waitsForExit: '控制台还登录在另一台机器或容器里，输入 exit 即可退出。',
+  waitsForQuote: 'Shell 还在等上一条命令的剩余部分（比如缺少的引号）。按 Ctrl+C 可以取消。',
 };

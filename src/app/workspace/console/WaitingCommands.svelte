@@ -2,7 +2,7 @@
   /**
    * Lists the clicked commands that wait for the prompt, with the reason and a button to fix it.
    */
-  import { messages } from '../../learning/lesson/messages.ts';
+  import { messages } from './messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';

@@ -2,7 +2,6 @@
   /** The text of a file that a program has opened, in Monaco with one set of keys. */
   import { tick, untrack } from 'svelte';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
-  import { messages as lessonMessages } from '../../learning/lesson/messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { showNotice } from '../../ui/notices.svelte.ts';
@@ -210,7 +209,7 @@
     {#if hasFailed}
       <textarea aria-label="YAML" spellcheck="false" bind:value={awaited.shownText}></textarea>
     {:else if editor === undefined}
-      <p class="opening" role="status">{lessonMessages.current.openingEditor}</p>
+      <p class="opening" role="status">{messages.current.openingEditor}</p>
     {/if}
     <div class="sheet" bind:this={sheet} data-ready={editor !== undefined}></div>
   </div>

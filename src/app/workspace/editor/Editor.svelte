@@ -7,7 +7,7 @@
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
-  import { messages } from '../../learning/lesson/messages.ts';
+  import { messages } from './messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { watchDrafts } from '../../session/drafts.ts';

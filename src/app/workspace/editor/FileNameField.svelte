@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Asks for the name of a new file. */
   import { isInputMethodKey } from '../layout/shortcuts.ts';
-  import { messages } from '../../learning/lesson/messages.ts';
+  import { messages } from './messages.ts';
 
   let { onname, oncancel }: { onname: (name: string) => void; oncancel: () => void } = $props();
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The first error in the editor's text, with its fix. */
   import CodeText from '../../ui/CodeText.svelte';
-  import { messages } from '../../learning/lesson/messages.ts';
+  import { messages } from './messages.ts';
   import type { Diagnostic } from './monaco.ts';
 
   let {

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Below the editor: kubectl's answer, the first error with its fix, and whether the file is saved. */
-  import { messages } from '../../learning/lesson/messages.ts';
+  import { messages } from './messages.ts';
   import type { ApplyAnswer } from './apply.ts';
   import type { EditorFiles } from './files.svelte.ts';
   import type { Diagnostic } from './monaco.ts';
