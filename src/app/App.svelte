@@ -117,7 +117,7 @@
     const files = [...(event.dataTransfer?.files ?? [])];
     const entries = items.map((item) => item.webkitGetAsEntry());
     if (files.length === 0) return;
-    const { readDrop } = await import('./workspace/home-files/drop.ts');
+    const { readDrop } = await import('./page/drop.ts');
     await readDrop(files, entries, event.target, (path, text) => panes.openEditor({ path, text }));
   }
 </script>

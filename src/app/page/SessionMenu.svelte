@@ -51,7 +51,7 @@
 
   const openFile = (): void =>
     choose({ accept: '.json,application/json', multiple: true }, async (files) =>
-      (await import('../session/files.ts')).readSessions(files),
+      (await import('./open-files.ts')).readSessions(files),
     );
 
   const transfer = () => import('../workspace/home-files/transfer.ts');

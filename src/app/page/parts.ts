@@ -10,6 +10,7 @@ sessionParts.provide({
   reportMissingLesson,
   saveTabState,
   restoreTabState,
+  openFileText: async (text, name) => (await import('./open-files.ts')).openSessionText(text, name),
   exportProgress: async () => (await loadProgressFile()).exportProgress(),
   importProgress: async (file) => (await loadProgressFile()).importProgressFile(file),
 });

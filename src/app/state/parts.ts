@@ -10,6 +10,8 @@ interface SessionParts {
   readonly saveTabState: () => void;
   /** Without arguments, the session is an untouched cluster, which is not stored. */
   readonly restoreTabState: (key?: string, session?: SessionFile) => void;
+  /** Opens a session, a result, an exam or a lesson pack. */
+  readonly openFileText: (text: string, name: string) => Promise<void>;
   /** Downloads everything that the browser stores for the learner. */
   readonly exportProgress: () => Promise<void>;
   readonly importProgress: (file: File) => Promise<void>;

@@ -3,7 +3,7 @@ import { isObject } from '../../../lib/json.ts';
 import { parseLenientJson } from '../../../worker/saved.ts';
 import { progress } from '../../learning/progress/progress.svelte.ts';
 import { can } from '../../route/capabilities.ts';
-import { readFileText } from '../../session/files.ts';
+import { readFileText } from '../../session/read-file.ts';
 import { slotOfLesson } from '../../session/session-slots.ts';
 import { hasWork } from '../../session/work.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';

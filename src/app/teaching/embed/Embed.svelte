@@ -10,6 +10,7 @@
   import { pageOptions } from '../../route/page-options.ts';
   import { fragmentOf } from '../../route/route.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { sessionParts } from '../../state/parts.ts';
   import { openLesson } from '../../state/sessions/lesson-sessions.ts';
   import { openSandbox } from '../../state/sessions/sandbox-sessions.ts';
   import { saver } from '../../state/sessions/saver.ts';
@@ -137,7 +138,7 @@
 
   /** Opens the file of a lesson or an exam. The teacher sees the cluster as it was handed in. */
   async function openReviewed(name: string, text: string): Promise<undefined> {
-    await (await import('../../session/files.ts')).openSessionText(text, name);
+    await sessionParts.current.openFileText(text, name);
     world.pause();
   }
 

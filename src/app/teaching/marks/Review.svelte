@@ -4,8 +4,9 @@
   import { sanitize } from '../../../worker/for-lessons.ts';
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
+  import { readFileText } from '../../session/read-file.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
-  import { openSessionText, readFileText } from '../../session/files.ts';
+  import { sessionParts } from '../../state/parts.ts';
   import { adoptSession } from '../../state/sessions/lesson-sessions.ts';
   import { keeper } from '../../state/sessions/saver.ts';
   import { settings } from '../../state/settings.svelte.ts';
@@ -40,7 +41,7 @@
     const { name: file } = entry.source.file;
     if (entry.exam === undefined) closeCatalogue();
     const { slot } = keeper;
-    await openSessionText(text, file);
+    await sessionParts.current.openFileText(text, file);
     if (keeper.slot !== slot) await adoptSession();
   }
 

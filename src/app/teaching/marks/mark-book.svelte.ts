@@ -15,7 +15,7 @@ import { fetchLesson } from '../../learning/library/fetch-lesson.ts';
 import { library } from '../../learning/packs/library.svelte.ts';
 import { packMessages } from '../../learning/packs/messages.ts';
 import { examEntries, loadExam } from '../../learning/practice/library.ts';
-import { FILE_MAX, readFileText } from '../../session/files.ts';
+import { readFileText, FILE_MAX } from '../../session/read-file.ts';
 import { refusalText } from '../../session/refusals.ts';
 import { notify } from '../../ui/notices.svelte.ts';
 import { type ClassFile, maxFiles } from './class-files.ts';

@@ -1,5 +1,5 @@
 import type { Input } from '../../../worker/protocol.ts';
-import { FILE_MAX } from '../../session/files.ts';
+import { FILE_MAX } from '../../session/read-file.ts';
 import { world } from '../../state/world.svelte.ts';
 
 /** Whether the session, with this input added, can still be exported and opened again. */

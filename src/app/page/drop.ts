@@ -1,8 +1,8 @@
 /** Handles what is dropped on the page. */
-import { can } from '../../route/capabilities.ts';
-import { markFiles } from '../../teaching/marks/mark-files.ts';
-import { isOneTextFile, readDroppedFile } from '../../session/files.ts';
-import { downloadOffer } from '../downloads/offer.svelte.ts';
+import { can } from '../route/capabilities.ts';
+import { markFiles } from '../teaching/marks/mark-files.ts';
+import { isOneTextFile, readDroppedFile } from './open-files.ts';
+import { downloadOffer } from '../workspace/downloads/offer.svelte.ts';
 
 /** @param entries for each file, its entry if it came from the file system. Only an entry can be a folder. */
 export async function readDrop(
@@ -20,6 +20,6 @@ export async function readDrop(
   if (can.useStorage && (await markFiles(sources))) return;
   if (await isOneTextFile(files, entries))
     return readDroppedFile(first, (text) => edit(first.name, text));
-  const { addFiles } = await import('./transfer.ts');
+  const { addFiles } = await import('../workspace/home-files/transfer.ts');
   await addFiles(sources);
 }

@@ -1,14 +1,12 @@
-/** Reads files that the user imports or drops on the page. */
+/** Opens files that the user imports or drops on the page. */
 import { cleanPastedText, type SessionFile } from '../../worker/protocol.ts';
+import { readFileText } from '../session/read-file.ts';
 import { sessionParts } from '../state/parts.ts';
 import { importSession } from '../state/sessions/saved-sessions.ts';
 import { currentNotice, showNotice, closeNotice, notify } from '../ui/notices.svelte.ts';
-import { checkSession, isRefusal } from './check.ts';
+import { checkSession, isRefusal } from '../session/check.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
-import { refusalText } from './refusals.ts';
-
-/** The size limit. A session file is a few kilobytes; manifests can be larger. */
-export const FILE_MAX = 32 * 1024 * 1024;
+import { refusalText } from '../session/refusals.ts';
 
 /** Opens a session file, a progress file, an exam's file or a lesson pack. A lesson's result, or several files, go to the marks page. */
 export async function readSessions(files: readonly File[]): Promise<void> {
@@ -89,19 +87,4 @@ async function openSession(session: SessionFile): Promise<void> {
     showNotice({ text: i18n.current.sessionImported, kind: 'good' });
   if ('result' in session)
     await (await import('../learning/progress/certificate.ts')).verifyCertificate(session);
-}
-
-/**
- * Returns a file's text in any Unicode encoding. On failure, shows a notice and returns undefined.
- */
-export async function readFileText(file: File, maxBytes = FILE_MAX): Promise<string | undefined> {
-  if (file.size > maxBytes) {
-    notify(i18n.current.tooLarge(`${file.name}, ${Math.ceil(file.size / 1024 / 1024)} MB`), 'bad');
-    return undefined;
-  }
-  const { decodeTextFile: savedText } = await import('../../worker/saved.ts');
-  const text = savedText(new Uint8Array(await file.arrayBuffer()));
-  if (typeof text === 'string') return text;
-  notify(i18n.current.fileNoUnicode(text.line), 'bad');
-  return undefined;
 }
