@@ -17,7 +17,7 @@
   import { messages } from '../lesson/messages.ts';
   import { minorOf } from '../../../lib/kubernetes/releases.ts';
   import VisitorsSuggestion from './VisitorsSuggestion.svelte';
-  import { currentStart } from '../starting-points/current-start.ts';
+  import { currentStart } from '../../state/current-start.ts';
   import { isSameWorld } from '../../../lib/kubernetes/world-name.ts';
   import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
   import StartingPoints from '../starting-points/StartingPoints.svelte';

@@ -2,7 +2,7 @@
 import { tick } from 'svelte';
 import { innerHeight, innerWidth } from 'svelte/reactivity/window';
 import type { LessonPane } from '../../../worker/protocol.ts';
-import { currentStart } from '../../learning/starting-points/current-start.ts';
+import { currentStart } from '../../state/current-start.ts';
 import { pageOptions } from '../../route/page-options.ts';
 import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
 import { selection } from '../../state/selection.svelte.ts';

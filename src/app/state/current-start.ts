@@ -1,9 +1,5 @@
-import {
-  applyCommandOf,
-  type StartingPoint,
-  startingPoints,
-} from '../../../lib/starting-points.ts';
-import { world } from '../../state/world.svelte.ts';
+import { applyCommandOf, type StartingPoint, startingPoints } from '../../lib/starting-points.ts';
+import { world } from './world.svelte.ts';
 
 /** A starting point applies its manifest within this many inputs. */
 const SETUP_INPUTS = 4;
