@@ -77,7 +77,7 @@
   });
   $effect.pre(() => {
     void [world.lessonId, panes.step, lifecycle.hasStarted];
-    untrack(() => panes.followLesson());
+    untrack(() => panes.followTask());
   });
 
   const actions: Readonly<Record<Shortcut, () => void>> = {

@@ -1,7 +1,11 @@
 /** Hands each layer the parts that it needs from the layers above it. */
+import { showFailedRequest } from '../learning/failed-request/show-failed-request.ts';
+import { lessonGuide } from '../learning/lesson-guide.ts';
 import { fetchLesson, reportMissingLesson } from '../learning/library/fetch-lesson.ts';
 import { sessionParts } from '../state/parts.ts';
+import { guide } from '../workspace/guide.ts';
 import { restoreTabState, saveTabState } from '../workspace/layout/tab-state.ts';
+import { workspaceParts } from '../workspace/parts.ts';
 
 const loadProgressFile = () => import('./stored-work/progress-file.ts');
 
@@ -13,4 +17,13 @@ sessionParts.provide({
   openFileText: async (text, name) => (await import('./open-files.ts')).openSessionText(text, name),
   exportProgress: async () => (await loadProgressFile()).exportProgress(),
   importProgress: async (file) => (await loadProgressFile()).importProgressFile(file),
+});
+
+guide.provide(lessonGuide);
+
+workspaceParts.provide({
+  commandNote: () => import('../learning/diagnosis/CommandNote.svelte'),
+  objectNote: () => import('../learning/diagnosis/ObjectDiagnosis.svelte'),
+  addressNote: () => import('../learning/diagnosis/FailureExplanation.svelte'),
+  showFailedRequest,
 });

@@ -1,5 +1,21 @@
 /** The places in the workspace that higher layers fill. */
+import type { VisitorRequest } from '../../lib/visitors.ts';
 import { Slot } from '../state/slot.svelte.ts';
+import type { LazyComponent } from '../ui/lazy-component.ts';
+import type { ConsoleTerminal } from './console/terminal.svelte.ts';
 
-/** Whether the workspace offers what a real terminal lacks: visitors, "What if?", links and a shared history. */
-export const offersAids = new Slot(true);
+interface WorkspaceParts {
+  /** Below a terminal's output. */
+  readonly commandNote?: LazyComponent<{ terminal: ConsoleTerminal }>;
+  /** At the top of the inspector's summary. */
+  readonly objectNote?: LazyComponent<{ key: string }>;
+  /** On a page of the browser that did not load. A number is the status of a response. */
+  readonly addressNote?: LazyComponent<{
+    url: string;
+    outcome: 'failed' | 'waiting' | number;
+    onvisit: (url: string) => void;
+  }>;
+  readonly showFailedRequest?: (request: VisitorRequest) => Promise<void>;
+}
+
+export const workspaceParts = new Slot<WorkspaceParts>({});

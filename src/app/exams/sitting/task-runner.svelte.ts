@@ -12,7 +12,7 @@ import { shell } from '../../workspace/console/console.svelte.ts';
 import { inTurn } from '../../state/navigation.svelte.ts';
 import { removeDrafts } from '../../session/drafts.ts';
 import { world } from '../../state/world.svelte.ts';
-import { offersAids } from '../../workspace/parts.ts';
+import { offersAids } from '../../workspace/guide.ts';
 import { loadTaskSession, saveTaskSession } from './running.ts';
 import type { Sitting } from './sitting.svelte.ts';
 import { typedLines } from './task-history.ts';

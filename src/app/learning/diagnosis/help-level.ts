@@ -1,7 +1,6 @@
+import type { HelpLevel } from '../../workspace/guide.ts';
 import { incidentPhase } from '../on-call/phase.ts';
 import type { Lesson, LessonView } from '../../../worker/protocol.ts';
-
-export type HelpLevel = 'automatic' | 'on-request' | 'none';
 
 /** Returns `on-request` while finding a cause may be the learner's task. */
 export function helpLevelIn({ kind = 'lesson', steps }: Lesson, view: LessonView): HelpLevel {

@@ -7,8 +7,9 @@ import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { LiveQuery, shownMoment } from '../../state/live-query.svelte.ts';
 import { navigation } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import type { HelpLevel } from '../../workspace/guide.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
-import { type HelpLevel, helpLevelIn } from './help-level.ts';
+import { helpLevelIn } from './help-level.ts';
 import { newestFirst } from './newest-first.ts';
 
 /** The subject of a request about the whole cluster. Other subjects are a uid or a machine's name. */

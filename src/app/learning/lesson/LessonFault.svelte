@@ -4,7 +4,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
   import Note from './Note.svelte';
-  import { visibleNarration } from '../../workspace/narration/visible-narration.ts';
+  import { visibleNarration } from './visible-narration.ts';
   import SentenceText from '../../workspace/narration/SentenceText.svelte';
 
   const latest = $derived.by(() => {

@@ -31,7 +31,6 @@ export const messages = {
   preparing: 'Starting the shop…',
   clock:
     'The clock runs in real time. You can pause it to think, or choose a higher speed to wait.',
-  noNarration: 'On call, only your own changes are listed here.',
   giveUp: 'Give up',
   giveUpAbout: 'The report names the cause. This incident then earns nothing.',
   giveUpNow: 'Give up and see the report',

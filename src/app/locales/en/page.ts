@@ -312,6 +312,7 @@ export const messages = {
   openInNewWindow: 'Open in a new window',
   unknownStart: (name: string, known: string) =>
     `There is no starting point “${name}”. These exist: ${known}.`,
+  noNarrationOnCall: 'On call, only your own changes are listed here.',
 };
 
 export type PageMessages = typeof messages;

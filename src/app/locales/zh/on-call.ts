@@ -27,7 +27,6 @@ export const messages: typeof english = {
   keywords: '值班 故障 事故 复盘 on call oncall incidents',
   preparing: '正在启动商店…',
   clock: '时钟按真实速度运行。思考时可以暂停，等待时可以调快。',
-  noNarration: '值班时，这里只列出你自己做的更改。',
   giveUp: '放弃',
   giveUpAbout: '报告会写明原因，之后这次故障不再计成绩。',
   giveUpNow: '放弃并查看报告',

@@ -311,4 +311,5 @@ export const messages: PageMessages = {
   notReloaded: '浏览器无法保存你的操作，因此没有重新加载页面。请先导出进度，再重新加载以使用新版。',
   openInNewWindow: '在新窗口中打开',
   unknownStart: (name, known) => `没有名为“${name}”的起点。可用的起点有：${known}。`,
+  noNarrationOnCall: '值班时，这里只列出你自己做的更改。',
 };

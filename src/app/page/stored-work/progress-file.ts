@@ -14,7 +14,7 @@ import { world } from '../../state/world.svelte.ts';
 import { download } from '../../ui/download.ts';
 import { storageMessages } from '../../storage/messages.ts';
 import { notify } from '../../ui/notices.svelte.ts';
-import { offersAids } from '../../workspace/parts.ts';
+import { offersAids } from '../../workspace/guide.ts';
 import { damagedValues, type PartName, parts } from './progress-parts.ts';
 
 const FORMAT = 'kubarium-progress';

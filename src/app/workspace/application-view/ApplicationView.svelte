@@ -15,9 +15,6 @@
   import { outlineOf } from '../../../scene/application/outline.ts';
   import type { Camera } from '../../../scene/canvas.ts';
   import { labelKey } from '../../../scene/highlight.ts';
-  import { parseTaskName } from '../../../worker/for-lessons.ts';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
-  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { can } from '../../route/capabilities.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
@@ -26,6 +23,7 @@
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { awaitLongPress } from '../cluster-view/long-press.ts';
   import { drawLater, isSlow } from '../../state/render-loop.ts';
+  import { guide } from '../guide.ts';
   import VisitorOverlay from '../visitor-flows/VisitorOverlay.svelte';
   import ApplicationTree from './ApplicationTree.svelte';
   import { exportSvg } from './export-svg.ts';
@@ -76,14 +74,7 @@
     return () => cancelAnimationFrame(frame);
   });
 
-  /** False in challenges, exams and drills, and until a lesson's kind is known. */
-  const allowsExtras = $derived(
-    [world.lessonId, world.lesson?.id].every(
-      (id) =>
-        id === undefined ||
-        (!parseTaskName(id) && lesson.module?.lesson.id === id && !lesson.isChallenge),
-    ),
-  );
+  const allowsExtras = $derived(!guide.current.hidesExtras);
 
   function objectOf(
     key: string | undefined = '',
@@ -100,7 +91,7 @@
       ...cued.keys.flatMap((key) => objectOf(key)?.namespace ?? []),
     ]);
     return {
-      graph: buildGraph(model, { diagnoses: help.causes, allowsExtras, opened: shown }),
+      graph: buildGraph(model, { diagnoses: guide.current.causes, allowsExtras, opened: shown }),
       folded: foldedNamespaces(model),
       canAnimate: model.pods.size <= MANY_PODS && !isSlow(),
     };

@@ -2,14 +2,15 @@
   /** The laptop's web browser. Its requests go through the simulated network. */
   import type { Input } from '../../../worker/protocol.ts';
   import Icon from '../../ui/Icon.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { workspaceParts } from '../parts.ts';
   import { hostOf, shortAddress } from './address.ts';
   import RespondingPod from './RespondingPod.svelte';
   import { nodePortLinks } from './node-port-links.ts';
   import StartPage from './StartPage.svelte';
   import VisitResult from './VisitResult.svelte';
-  import FailureExplanation from '../../learning/diagnosis/FailureExplanation.svelte';
   import { messages } from './messages.ts';
 
   type Visit = Input & { readonly type: 'visit' };
@@ -110,7 +111,8 @@
     {#if isSlow}
       <div class="waiting">
         <h2>{messages.current.loading(hostOf(loading?.url ?? ''))}</h2>
-        {#key loading?.since}<FailureExplanation
+        {#key loading?.since}<Lazy
+            load={workspaceParts.current.addressNote}
             url={loading?.url ?? ''}
             outcome="waiting"
             onvisit={visit}

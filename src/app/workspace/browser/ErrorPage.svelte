@@ -1,9 +1,10 @@
 <script lang="ts">
   /** The browser's error page, with a diagnosis of the address. */
   import type { Snippet } from 'svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import Scroller from '../diagrams/Scroller.svelte';
-  import FailureExplanation from '../../learning/diagnosis/FailureExplanation.svelte';
   import type { ErrorPageText } from '../../locales/en/browser.ts';
+  import { workspaceParts } from '../parts.ts';
 
   let {
     host,
@@ -37,7 +38,12 @@
       <p class="code">{code}</p>
       {@render children?.()}
     </div>
-    {#if url !== undefined}<FailureExplanation {url} outcome="failed" {onvisit} />{/if}
+    {#if url !== undefined}<Lazy
+        load={workspaceParts.current.addressNote}
+        {url}
+        outcome="failed"
+        {onvisit}
+      />{/if}
   </div>
 </Scroller>
 

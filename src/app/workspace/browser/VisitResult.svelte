@@ -2,9 +2,10 @@
   /** Shows the result of a visit: the page, a note about a file, or an error page. */
   import type { FormRequest } from '../../../lib/html-form.ts';
   import type { PageView } from '../../../worker/protocol.ts';
+  import Lazy from '../../ui/Lazy.svelte';
+  import { workspaceParts } from '../parts.ts';
   import { hostOf } from './address.ts';
   import ErrorPage from './ErrorPage.svelte';
-  import FailureExplanation from '../../learning/diagnosis/FailureExplanation.svelte';
   import PageFrame from './PageFrame.svelte';
   import { messages } from './messages.ts';
 
@@ -59,7 +60,12 @@
 {:else}
   <PageFrame {page} {onvisit} {onsubmit} />
 {/if}
-{#if PROXY_ERRORS.has(status)}<FailureExplanation url={page.url} outcome={status} {onvisit} />{/if}
+{#if PROXY_ERRORS.has(status)}<Lazy
+    load={workspaceParts.current.addressNote}
+    url={page.url}
+    outcome={status}
+    {onvisit}
+  />{/if}
 
 <style>
   .proceed {

@@ -3,7 +3,7 @@ import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { stall } from '../../state/stall-recovery.ts';
 import { showNotice, notify } from '../../ui/notices.svelte.ts';
-import { offersAids } from '../parts.ts';
+import { offersAids, guide } from '../guide.ts';
 import { appendToHistory, storedHistory } from './stored-history.ts';
 import { defaultColumns } from '../../../lib/terminal-name.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
@@ -322,7 +322,8 @@ export class ConsoleTerminal {
 
   /** Sends a line, unless the lesson forbids it. A forbidden line still enters the history. */
   async #enter(text: string): Promise<void> {
-    const check = () => world.lesson?.isRestricted && world.director?.refusedIn(text);
+    const check = () =>
+      guide.current.restrictsCommands ? world.director?.refusedIn(text) : undefined;
     // During a replay the line takes its place in the queue first, and is checked there.
     const { isResuming } = lifecycle;
     let refused = isResuming ? undefined : await check();

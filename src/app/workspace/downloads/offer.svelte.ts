@@ -14,11 +14,12 @@ import { can } from '../../route/capabilities.ts';
 import { world } from '../../state/world.svelte.ts';
 import { showNotice } from '../../ui/notices.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
+import { guide } from '../guide.ts';
 import { sessionHasRoomFor } from '../home-files/session-room.ts';
 import { messages } from './messages.ts';
 
 /** A pack's lesson, a drill and an exam's task are lessons too. */
-const isOwnSandbox = (): boolean => (world.lessonId ?? world.lesson) === undefined && can.download;
+const isOwnSandbox = (): boolean => guide.current.task === undefined && can.download;
 
 /** Returns the line in the learner's history that asked for a file, unless it has several lines. */
 function findTypedLine({ url, args }: MissingFile): string | undefined {

@@ -6,9 +6,9 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { unsavedEditors } from '../console/close-guard.ts';
+  import { guide } from '../guide.ts';
   import { AwaitedFile } from './awaited-file.svelte.ts';
   import AwaitedText from './AwaitedText.svelte';
-  import { examEditor } from './exam-editor.svelte.ts';
   import FileNameField from './FileNameField.svelte';
   import { messages } from './messages.ts';
   import { typeAheadOf } from './type-ahead.ts';
@@ -38,7 +38,7 @@
     if (awaited.isRestored) return words.restored;
     const { machine, path, problem } = file;
     // In an exam, noticing that sudo is missing is part of the task.
-    if (problem !== undefined && (!examEditor.isOn || problem === 'directory'))
+    if (problem !== undefined && (!guide.current.hasPlainVim || problem === 'directory'))
       return words.problems[problem];
     const editors = world.openFiles.filter(
       (each) => each.machine === machine && each.path === path,
@@ -97,7 +97,7 @@
         </bdi>
       </code>
     {/if}
-    {#if awaited.keys !== 'ordinary' && !examEditor.isOn}
+    {#if awaited.keys !== 'ordinary' && !guide.current.hasPlainVim}
       <button class="button" onclick={() => (awaited.keys = 'ordinary')}>
         {words.useOrdinary}
       </button>

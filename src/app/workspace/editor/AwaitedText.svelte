@@ -1,14 +1,13 @@
 <script lang="ts">
   /** The text of a file that a program has opened, in Monaco with one set of keys. */
   import { tick, untrack } from 'svelte';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { showNotice } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import type { EditorView } from '../console/terminal.svelte.ts';
+  import { guide } from '../guide.ts';
   import type { AwaitedFile } from './awaited-file.svelte.ts';
-  import { examEditor } from './exam-editor.svelte.ts';
   import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
   import type { AttachKeyMode, Key, KeyMode } from './key-mode.ts';
   import { loadMonaco } from './load-monaco.ts';
@@ -16,7 +15,7 @@
   import type { Diagnostic, ManifestEditor } from './monaco.ts';
   import { pressOrdinaryKey } from './ordinary-keys.ts';
   import Problem from './Problem.svelte';
-  import { EditorProblems, isUntriedStarter } from './problems.svelte.ts';
+  import { EditorProblems } from './problems.svelte.ts';
   import './sheet.css';
   import { keyOf } from './terminal-keys.ts';
   import { type KeyTarget, typeAheadOf } from './type-ahead.ts';
@@ -55,7 +54,9 @@
 
   const typeAhead = $derived(typeAheadOf(awaited.file.terminal));
   const hasText = $derived(awaited.text !== undefined);
-  const isHelping = $derived(hasSchema && !examEditor.isOn && help.level !== 'none');
+  const isHelping = $derived(
+    hasSchema && !guide.current.hasPlainVim && guide.current.helpLevel !== 'none',
+  );
   const format = $derived.by((): Format => {
     const { path } = awaited.file;
     if (!/\.(ya?ml|json)$/i.test(path)) return 'plaintext';
@@ -65,7 +66,12 @@
   const problems = new EditorProblems(() => {
     const { text, file } = awaited;
     const path = file.path.replace(/^\/home\/[^/]+\//, '');
-    if (!isHelping || format === 'plaintext' || !text || isUntriedStarter(path, text))
+    if (
+      !isHelping ||
+      format === 'plaintext' ||
+      !text ||
+      guide.current.hidesProblemsIn?.(path, text)
+    )
       return undefined;
     return { key: path, text, mayBePatch: mayBePatch(path, fileNames) };
   });
@@ -127,7 +133,9 @@
     editor?.restyle();
   });
 
-  $effect(() => editor?.mark(isHelping || examEditor.isOn ? problems.diagnostics : undefined));
+  $effect(() =>
+    editor?.mark(isHelping || guide.current.hasPlainVim ? problems.diagnostics : undefined),
+  );
 
   const target: KeyTarget = {
     get isReady() {
@@ -215,7 +223,7 @@
   </div>
   <div class="bar" bind:this={status}></div>
 </div>
-{#if slip && !examEditor.isOn}
+{#if slip && !guide.current.hasPlainVim}
   <Problem
     {slip}
     ongo={(found) => editor?.goTo(found)}

@@ -6,7 +6,7 @@
   import { notify } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import { guide } from '../guide.ts';
   import { messages } from './messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -14,13 +14,12 @@
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
   import { world } from '../../state/world.svelte.ts';
   import { answerIn, type ApplyAnswer, applyCommand } from './apply.ts';
-  import { examEditor } from './exam-editor.svelte.ts';
   import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
   import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
   import { loadMonaco } from './load-monaco.ts';
   import type { ManifestEditor, Diagnostic } from './monaco.ts';
-  import { EditorProblems, isUntriedStarter } from './problems.svelte.ts';
+  import { EditorProblems } from './problems.svelte.ts';
   import type { EditorRequest } from './request.ts';
   import './sheet.css';
   import Status from './Status.svelte';
@@ -74,7 +73,7 @@
   let wantsFocus = $state(false);
   /** Counts the files that were asked for by name. */
   let opened = 0;
-  let requested: { path: string; lesson: string | undefined } | undefined;
+  let requested: { path: string; task: string | undefined } | undefined;
   /** The terms to scroll to, as soon as their file is in view. */
   let subject = $state.raw<EditorRequest | undefined>();
 
@@ -87,7 +86,7 @@
     if (heldInputs.inputs.some(({ type }) => type === 'file')) return messages.current.savesLater;
     return isApplying ? messages.current.applying : message;
   });
-  const isHelping = $derived(!examEditor.isOn && help.level !== 'none');
+  const isHelping = $derived(!guide.current.hasPlainVim && guide.current.helpLevel !== 'none');
   const format = $derived.by((): Format => {
     const found = isOtherText ? 'plaintext' : yamlFormatOf(files.path, text ?? '');
     return found === 'manifest' && !isHelping ? 'yaml' : found;
@@ -95,7 +94,7 @@
   const problems = new EditorProblems(() => {
     if (!isHelping || !isReady || format === 'plaintext' || text === undefined) return undefined;
     const { path } = files;
-    if (answer?.isError !== true && isUntriedStarter(path, text)) return undefined;
+    if (answer?.isError !== true && guide.current.hidesProblemsIn?.(path, text)) return undefined;
     return { key, text, mayBePatch: mayBePatch(path, files.names) };
   });
 
@@ -132,7 +131,7 @@
   });
 
   // kubectl's answer belongs to one step and one history.
-  const stepId = $derived(world.lesson?.step);
+  const stepId = $derived(guide.current.step?.key);
   $effect(() => {
     void [stepId, world.resets];
     answer = undefined;
@@ -157,7 +156,7 @@
     if (!isReady || lifecycle.isResuming) return;
     const before = opened;
     void untrack(() => files.list()).then(() => {
-      const isRequested = requested?.path === files.path && requested.lesson === world.lessonId;
+      const isRequested = requested?.path === files.path && requested.task === guide.current.task;
       const isKept = before !== opened || (isVisible && isRequested);
       if (!isKept && !files.names.includes(files.path)) files.path = files.defaultPath;
     });
@@ -173,7 +172,7 @@
   });
 
   $effect(() => {
-    void [key, world.feeds.map((feed) => feed.isAtPrompt), world.resets, world.lesson?.step];
+    void [key, world.feeds.map((feed) => feed.isAtPrompt), world.resets, guide.current.step?.key];
     if (!isReady || lifecycle.isPreviewing || lifecycle.isResuming) return undefined;
     const refresh = (): void => void files.refresh();
     untrack(refresh);
@@ -198,7 +197,9 @@
     hasField = false;
   });
 
-  $effect(() => editor?.mark(isHelping || examEditor.isOn ? problems.diagnostics : undefined));
+  $effect(() =>
+    editor?.mark(isHelping || guide.current.hasPlainVim ? problems.diagnostics : undefined),
+  );
 
   $effect(() => {
     if (!isVisible || !editor || text === undefined || subject?.path !== files.path) return;
@@ -218,7 +219,7 @@
 
   function open(path: string, draft?: string): void {
     opened += 1;
-    requested = { path, lesson: world.lessonId };
+    requested = { path, task: guide.current.task };
     files.path = path;
     if (draft !== undefined) files.write(draft, path);
     void files.list();

@@ -5,6 +5,7 @@ import type { OpenFile } from '../../../worker/protocol.ts';
 import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { guide } from '../guide.ts';
 
 const STORE_AFTER_MS = 250;
 
@@ -14,9 +15,9 @@ interface Draft {
 }
 
 export class AwaitedDraft {
-  readonly #lesson = `lesson:${lifecycle.isForeign ? 'foreign/' : ''}${world.lessonId ?? ''}:`;
+  readonly #prefix = `lesson:${lifecycle.isForeign ? 'foreign/' : ''}${guide.current.task ?? ''}:`;
   /** "Show me" leaves the user's drafts alone. */
-  readonly #isOff = world.lesson?.isShown === true;
+  readonly #isOff = guide.current.isDemonstrating === true;
   /** Tells apart the editors that have the same file open. */
   readonly #index: number;
   #wanted: Draft | undefined;
@@ -32,12 +33,12 @@ export class AwaitedDraft {
   /** A draft belongs to one text of one file. `kubectl edit` and `sudoedit` number their copies anew each time. */
   #keyOf({ machine, path, text }: OpenFile): string {
     const name = path.replace(/^(\/tmp\/(?:kubectl-|sudo)edit)-\d+/, '$1');
-    return `edit:${this.#lesson}${machine}:${name}:${this.#index}:${fnv1a(text) >>> 0}`;
+    return `edit:${this.#prefix}${machine}:${name}:${this.#index}:${fnv1a(text) >>> 0}`;
   }
 
   async load(file: OpenFile): Promise<string | undefined> {
     if (this.#isOff) return undefined;
-    const earlierReleaseKey = `edit:${parseTaskName(world.lessonId ?? '') ? this.#lesson : ''}${file.path}\n${file.text}`;
+    const earlierReleaseKey = `edit:${parseTaskName(guide.current.task ?? '') ? this.#prefix : ''}${file.path}\n${file.text}`;
     const drafts = await loadDrafts().catch(() => undefined);
     for (const key of [earlierReleaseKey, this.#keyOf(file)]) {
       const text = drafts?.get(key);

@@ -2,8 +2,8 @@
 import type { Input, OpenFile } from '../../../worker/protocol.ts';
 import { saver } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
+import { guide } from '../guide.ts';
 import { AwaitedDraft } from './awaited-draft.ts';
-import { examEditor } from './exam-editor.svelte.ts';
 import type { KeyModeFile, KeyModeHost } from './key-mode.ts';
 import { typeAheadOf } from './type-ahead.ts';
 
@@ -30,7 +30,7 @@ export class AwaitedFile {
   #isClosing = false;
 
   constructor(file: OpenFile) {
-    const fallback = examEditor.isOn ? 'vim' : 'ordinary';
+    const fallback = guide.current.hasPlainVim ? 'vim' : 'ordinary';
     this.file = $state.raw(file);
     this.keys = $state(file.program === 'default' ? fallback : file.program);
     this.draft = new AwaitedDraft(file);

@@ -8,6 +8,7 @@ import type { SnapshotParts } from '../../session/snapshot-parts.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
+import { guide } from '../guide.ts';
 
 const FIRST = 'nginx-deployment.yaml';
 /** Drafts of lessons and of `kubectl edit` have a prefix; those of the sandbox are plain paths. */
@@ -61,12 +62,12 @@ export class EditorFiles {
 
   get #prefix(): string {
     const owner = lifecycle.isForeign ? 'foreign/' : '';
-    return world.lessonId === undefined ? '' : `lesson:${owner}${world.lessonId}:`;
+    return guide.current.task === undefined ? '' : `lesson:${owner}${guide.current.task}:`;
   }
 
   /** "Show me" plays on its own branch, and leaves the user's drafts alone. */
   get isReadOnly(): boolean {
-    return world.lesson?.isShown === true;
+    return guide.current.isDemonstrating === true;
   }
 
   /** Identifies the text that is shown. */
@@ -229,7 +230,7 @@ export class EditorFiles {
    */
   async saveAll(isInView: boolean): Promise<SaveReport> {
     const report: SaveReport = { saved: [], replaced: [], conflicts: [] };
-    if (world.lesson?.isShown === true) return report;
+    if (guide.current.isDemonstrating === true) return report;
     const paths = (): string[] =>
       this.#draftPaths.filter(
         (path) => this.#typed.has(this.#prefix + path) || (isInView && path === this.path),

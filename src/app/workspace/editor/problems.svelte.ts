@@ -1,9 +1,7 @@
 /** The problems of the text in the editor. The director's worker finds them. */
 import type { LineEdit, YamlProblem } from '../../../worker/protocol.ts';
-import { help } from '../../learning/diagnosis/help.svelte.ts';
-import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { LiveQuery } from '../../state/live-query.svelte.ts';
-import { world } from '../../state/world.svelte.ts';
+import { guide } from '../guide.ts';
 import type { Diagnostic } from './monaco.ts';
 import { explainYamlCause } from './problem-text.ts';
 
@@ -20,17 +18,6 @@ const PAUSE_MS = 450;
 /** Whether the cause is a character that looks right, so that it is hard to correct by hand. */
 const isLookalike = ({ cause }: YamlProblem): boolean =>
   ['character', 'unusualSpace', 'tab'].includes(cause.key);
-
-/** Whether a text is an unchanged file of the lesson, whose errors the learner is to find. */
-export function isUntriedStarter(path: string, text: string): boolean {
-  const open = lesson.module?.lesson;
-  if (open === undefined || help.showsCauses) return false;
-  const starters = [open, ...open.steps].flatMap(({ setup }) => setup?.files ?? []);
-  if (!starters.some((file) => file.text === text)) return false;
-  // The texts are read again after each command.
-  const lines = world.terminalTexts.flatMap((terminal) => terminal.text.split('\n'));
-  return !lines.some((line) => /error/i.test(line) && line.includes(path));
-}
 
 export class EditorProblems {
   readonly #query: LiveQuery<
@@ -74,7 +61,7 @@ export class EditorProblems {
     const problems = this.#problems ?? [];
     const [first] = problems;
     if (first === undefined) return undefined;
-    if (!isLookalike(first)) return help.level === 'automatic' ? first.fix : undefined;
+    if (!isLookalike(first)) return guide.current.helpLevel === 'automatic' ? first.fix : undefined;
     const edits = problems.filter(isLookalike).flatMap(({ fix = [] }) => fix);
     return [...new Map(edits.map((edit) => [edit.line, edit])).values()];
   }

@@ -4,9 +4,11 @@
   import type { Inspection } from '../../../worker/protocol.ts';
   import { LiveQuery } from '../../state/live-query.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import type { Action } from '../actions/actions.ts';
   import { actionsFor } from '../actions/actions.ts';
   import { leaveInspector, onInspectorMounted } from '../layout/focus-areas.ts';
+  import { workspaceParts } from '../parts.ts';
   import { chartChoices } from '../statecharts/choices.svelte.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
   import Icon from '../../ui/Icon.svelte';
@@ -18,7 +20,6 @@
   import { world } from '../../state/world.svelte.ts';
   import { canSendVisitors, targetOf } from '../traffic/actions.ts';
   import VisitorControls from '../traffic/VisitorControls.svelte';
-  import ObjectDiagnosis from '../../learning/diagnosis/ObjectDiagnosis.svelte';
   import Card from './Card.svelte';
   import Summary from './Summary.svelte';
   import Causes from './Causes.svelte';
@@ -204,7 +205,10 @@
     aria-busy={isStale}
   >
     {#if isStale && shown !== 'summary'}<LoadingNote />{/if}
-    {#if shown === 'summary' && !isGone && !isStale}<ObjectDiagnosis {key} />{/if}
+    {#if shown === 'summary' && !isGone && !isStale}<Lazy
+        load={workspaceParts.current.objectNote}
+        {key}
+      />{/if}
     {#if shown === 'summary' && card}
       <Card {card} tables={current?.tables ?? []} />
     {:else if shown === 'summary'}

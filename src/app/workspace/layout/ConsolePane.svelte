@@ -6,8 +6,9 @@
   import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
+  import TerminalPane from '../console/TerminalPane.svelte';
   import { shell } from '../console/console.svelte.ts';
-  import TerminalConsole from '../console/TerminalConsole.svelte';
   import TerminalGrid from '../console/TerminalGrid.svelte';
   import { isNarrow } from './breakpoints.ts';
   import { takesText } from './shortcuts.ts';
@@ -70,38 +71,12 @@
       </p>{/if}
     <TerminalGrid>
       {#snippet children(terminal)}
-        {#if terminal.waiting.length > 0 && terminal.feed.isOpen}
-          {#await import('../console/WaitingCommands.svelte') then { default: WaitingCommands }}
-            <WaitingCommands {terminal} />
-          {/await}
-        {/if}
-        <div class="text">
-          {#if settings.isPlainConsole}
-            {#await import('../console/PlainConsole.svelte') then { default: PlainConsole }}
-              <PlainConsole {terminal} {onopen} />
-            {/await}
-          {:else}
-            <TerminalConsole {terminal} {onopen} onleave={() => plainButton.focus()} />
-          {/if}
-          {#if terminal.file}
-            {#await import('../console/EditorCover.svelte') then { default: EditorCover }}
-              <EditorCover {terminal} />
-            {/await}
-          {/if}
-        </div>
-        <div class="note" aria-live="polite">
-          {#if terminal.hasOutput}
-            {#await import('../../learning/diagnosis/CommandNote.svelte') then { default: CommandNote }}
-              <CommandNote {terminal} />
-            {/await}
-          {/if}
-        </div>
+        <TerminalPane {terminal} {onopen} onleave={() => plainButton.focus()} />
       {/snippet}
     </TerminalGrid>
     <div aria-live="polite">
       {#if (lifecycle.isResuming && heldInputs.inputs.length > 0) || heldInputs.dropped.length > 0}
-        {#await import('../console/HeldCommands.svelte') then { default: HeldCommands }}<HeldCommands
-          />{/await}
+        <Lazy load={() => import('../console/HeldCommands.svelte')} />
       {/if}
     </div>
   </div>
@@ -115,14 +90,6 @@
     background: var(--screen);
   }
   #pane-console,
-  .text {
-    grid-area: text;
-    position: relative;
-  }
-  .note {
-    grid-area: note;
-    overflow: auto;
-  }
   .tools {
     grid-area: tools;
     display: flex;

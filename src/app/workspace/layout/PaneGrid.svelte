@@ -2,8 +2,8 @@
   /** The page's grid. Panes only change their area, so they keep their state in every layout. */
   import type { Snippet } from 'svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
+  import { guide } from '../guide.ts';
   import { isNarrow } from './breakpoints.ts';
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
@@ -39,7 +39,7 @@
   onclickcapture={guard}
   class:presenting={panes.isPresenting}
   class:several-terminals={shell.terminals.length > 1}
-  class:lesson={panes.hasPanel && world.lessonId !== undefined}
+  class:lesson={panes.hasPanel && guide.current.task !== undefined}
   class:welcoming={lifecycle.isDemo}
   class:tall={!isNarrow()}
   class:maximised={panes.maximised}

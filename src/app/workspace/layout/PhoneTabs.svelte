@@ -6,15 +6,14 @@
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { guide } from '../guide.ts';
   import type { PhoneTab } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
 
   const TABS: readonly PhoneTab[] = ['panel', 'console', 'inspector'];
 
   const hasNews = $state({ panel: false, console: false, inspector: false });
-  const progress = $derived(
-    [world.lesson?.goals.map(({ isMet }) => isMet), world.lesson?.advice].join(),
-  );
+  const progress = $derived(guide.current.news);
 
   onMount(() =>
     world.onAnyTerminal(({ text }, isWhole) => {
@@ -23,7 +22,7 @@
   );
   $effect(() => {
     void progress;
-    hasNews.panel = world.lessonId !== undefined;
+    hasNews.panel = guide.current.task !== undefined;
   });
   $effect(() => {
     hasNews.inspector = selection.selected !== undefined;

@@ -7,7 +7,7 @@ const range = (from, to, step) =>
 const windows = range(1024, 1920, 8).flatMap((width) =>
   range(600, 950, 10).map((height) => ({ width, height })),
 );
-const lesson = { hasPanel: true, hasEditor: false, hasInspector: false, isInLesson: true };
+const lesson = { hasPanel: true, hasEditor: false, hasInspector: false, hasTask: true };
 const laptop = { width: 1366, height: 650 };
 
 /** Returns the first window whose layout breaks a rule. */
@@ -70,7 +70,7 @@ test.each(PANES)(
       hasInspector: maximised === 'inspector',
       maximised,
     };
-    expect(layoutFor(laptop, { ...wishes, isInLesson: false }).areas).toEqual({ main: maximised });
+    expect(layoutFor(laptop, { ...wishes, hasTask: false }).areas).toEqual({ main: maximised });
     expect(Object.values(layoutFor(laptop, wishes).areas)).toContain('panel');
   },
 );

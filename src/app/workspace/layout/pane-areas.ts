@@ -11,7 +11,7 @@ export interface Wishes {
   readonly hasPanel: boolean;
   readonly hasEditor: boolean;
   readonly hasInspector: boolean;
-  readonly isInLesson: boolean;
+  readonly hasTask: boolean;
   readonly isTerminalEditing?: boolean;
   readonly isDemo?: boolean;
   readonly maximised?: Pane | undefined;
@@ -50,14 +50,14 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
 
 /** A lesson's task stays beside a maximised pane, and so do the details of a clicked object. */
 function maximisedAreas(wishes: Wishes): Areas | undefined {
-  const { maximised: main, hasPanel, hasEditor, hasInspector, isInLesson, phone } = wishes;
+  const { maximised: main, hasPanel, hasEditor, hasInspector, hasTask, phone } = wishes;
   const isOpen = { panel: hasPanel, editor: hasEditor, inspector: hasInspector };
   if (main === undefined || (main !== 'main' && main !== 'console' && !isOpen[main]))
     return undefined;
   if (phone || main === 'panel') return { main };
   return {
     main,
-    panel: hasPanel && isInLesson ? 'panel' : undefined,
+    panel: hasPanel && hasTask ? 'panel' : undefined,
     inspector: hasInspector && main === 'main' ? 'inspector' : undefined,
   };
 }
@@ -74,11 +74,11 @@ function phoneAreas(
 
 /** Without room for all, the inspector replaces the sandbox's panel, or a lesson's editor. */
 function desktopAreas(
-  { hasPanel, hasEditor, hasInspector, isInLesson, isDemo }: Wishes,
+  { hasPanel, hasEditor, hasInspector, hasTask, isDemo }: Wishes,
   room: number,
 ): Areas {
   const isInPanel =
-    hasInspector && hasPanel && room < (isInLesson || isDemo ? TWO_PANES : THREE_PANES);
+    hasInspector && hasPanel && room < (hasTask || isDemo ? TWO_PANES : THREE_PANES);
   const inspector = hasInspector && !isInPanel ? 'inspector' : undefined;
   const editor = hasEditor && (!inspector || room >= THREE_PANES) ? 'editor' : undefined;
   return {

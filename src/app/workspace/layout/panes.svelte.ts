@@ -11,6 +11,7 @@ import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { shownDiagram } from '../diagrams/shown.svelte.ts';
 import type { EditorRequest } from '../editor/request.ts';
+import { guide } from '../guide.ts';
 import { isNarrow } from './breakpoints.ts';
 import { layoutFor, type Pane, PANES, type PhoneTab } from './pane-areas.ts';
 
@@ -44,17 +45,17 @@ class Panes {
   #linked = $state(parseView(pageOptions.view));
   /** A view that an action opened for the moment, such as the browser for an address. */
   #opened = $state<MainView | undefined>();
-  #followed: { lesson: string | undefined; step: string | undefined } | undefined;
+  #followed: { task: string | undefined; hasBegun: boolean } | undefined;
 
-  readonly #lesson = $derived.by(holdWhileScrubbing(() => world.lesson));
-  /** Names the lesson's step. It is empty in the sandbox. */
-  readonly step = $derived(this.#lesson ? `${this.#lesson.id}/${this.#lesson.step ?? ''}` : '');
+  readonly #step = $derived.by(holdWhileScrubbing(() => guide.current.step));
+  /** Names the task's step. It is empty in the sandbox. */
+  readonly step = $derived(this.#step?.key ?? '');
   readonly hasPanel = $derived(!settings.isReaderFolded && !this.isPresenting);
 
   readonly main = $derived.by((): MainView => {
     const { stepView, sandboxView } = settings;
     const chosen = stepView?.step === this.step ? parseView(stepView.view) : undefined;
-    const usual = this.#lesson ? this.#lesson.pane : (parseView(sandboxView) ?? viewOfStart());
+    const usual = this.#step ? this.#step.view : (parseView(sandboxView) ?? viewOfStart());
     const views = [this.#opened, this.#linked, chosen, usual];
     return views.find((view) => view && (view !== 'diagram' || this.hasDiagram)) ?? 'nodes';
   });
@@ -65,7 +66,7 @@ class Panes {
     hasInspector: selection.selected !== undefined,
     isTerminalEditing: shell.active.file !== undefined,
     isDemo: lifecycle.isDemo,
-    isInLesson: world.lessonId !== undefined,
+    hasTask: guide.current.task !== undefined,
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
     shares: settings.paneShares,
     phone: isNarrow() ? { tab: this.#phoneTab, isOutputAbove: this.#isOutputAbove } : undefined,
@@ -75,7 +76,7 @@ class Panes {
   );
 
   get hasStepDiagram(): boolean {
-    return this.#lesson?.diagram !== undefined;
+    return this.#step?.hasDiagram === true;
   }
 
   get hasDiagram(): boolean {
@@ -128,8 +129,8 @@ class Panes {
   /** Shows the view that the user chose, and remembers it for this step or for the sandbox. */
   choose(view: MainView): void {
     this.#linked = this.#opened = undefined;
-    const isForSelection = view === 'diagram' && world.lesson?.diagram === undefined;
-    if (world.lesson && !isForSelection) settings.stepView = { step: this.step, view };
+    const isForSelection = view === 'diagram' && !this.hasStepDiagram;
+    if (guide.current.step && !isForSelection) settings.stepView = { step: this.step, view };
     else if (isClusterView(view)) settings.sandboxView = view;
     else this.#opened = view;
     this.reveal('main');
@@ -177,16 +178,16 @@ class Panes {
     if (world.openFiles.length === 0) this.isEditorOpen = false;
   }
 
-  /** Forgets what was opened for the previous step. Another lesson starts with all its panes. */
-  followLesson(): void {
+  /** Forgets what was opened for the previous step. Another task starts with all its panes. */
+  followTask(): void {
     if (!lifecycle.hasStarted) return;
     const before = this.#followed;
-    this.#followed = { lesson: world.lessonId, step: world.lesson?.step };
+    this.#followed = { task: guide.current.task, hasBegun: this.#step?.hasBegun === true };
     if (before === undefined) return;
-    if (before.lesson !== world.lessonId) {
+    if (before.task !== guide.current.task) {
       settings.maximisedPane = undefined;
       this.closeEditor();
-    } else if (before.step === undefined) return;
+    } else if (!before.hasBegun) return;
     this.#linked = this.#opened = undefined;
     selection.select(undefined);
     this.#isOutputAbove = false;

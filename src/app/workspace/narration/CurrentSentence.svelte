@@ -2,17 +2,16 @@
   /** The newest sentence of the narration, and the time left if it describes a wait. */
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { guide } from '../guide.ts';
   import SentenceButton from './SentenceButton.svelte';
   import WaitCountdown from './WaitCountdown.svelte';
-  import NoNarration from './NoNarration.svelte';
-  import { visibleNarration } from './visible-narration.ts';
 
   let { hasCountdown = false }: { hasCountdown?: boolean } = $props();
 
   /** The simulated ms for which a sentence about visitors hides a wait that is still running. */
   const VISITORS_MS = 60_000;
 
-  const all = $derived((void world.version, visibleNarration()));
+  const all = $derived((void world.version, guide.current.narration()));
   const newest = $derived.by(() => {
     const [last, waiting] = [all.at(-1), all.findLast(({ by }) => by !== 'visitors')];
     const isRead = last !== waiting && world.now > (last?.at ?? 0) + VISITORS_MS;
@@ -21,7 +20,7 @@
 </script>
 
 <section class="line" aria-label={i18n.current.narration}>
-  {#if newest === undefined}<span><NoNarration /></span>
+  {#if newest === undefined}<span>{guide.current.emptyNarration ?? i18n.current.noEvents}</span>
   {:else}
     {#key newest.id}<SentenceButton activity={newest} />{/key}
     {#if hasCountdown}<WaitCountdown activity={newest} isStacked />{/if}

@@ -5,7 +5,7 @@
   import { plain } from '../../locales/phrases.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { visibleNarration } from './visible-narration.ts';
+  import { guide } from '../guide.ts';
   import { sentences } from './sentences.ts';
 
   /** Real ms between announcements, so that a screen reader can finish. */
@@ -18,7 +18,7 @@
 
   $effect(() => {
     void world.version;
-    if (lifecycle.isScrubbing) lastAnnouncedId = visibleNarration().at(-1)?.id;
+    if (lifecycle.isScrubbing) lastAnnouncedId = guide.current.narration().at(-1)?.id;
     else timer ??= setTimeout(announce, PAUSE_MS);
   });
 
@@ -31,7 +31,7 @@
 
   function announce(): void {
     timer = undefined;
-    const activities = visibleNarration();
+    const activities = guide.current.narration();
     const last = activities.at(-1)?.id ?? 0;
     // After seeking back, old sentences are not announced again.
     const known = lastAnnouncedId ?? last;

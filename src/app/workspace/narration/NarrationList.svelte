@@ -11,11 +11,10 @@
   import { isSlow, drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { guide } from '../guide.ts';
   import SentenceButton from './SentenceButton.svelte';
   import NarrationSteps from './NarrationSteps.svelte';
   import WaitCountdown from './WaitCountdown.svelte';
-  import NoNarration from './NoNarration.svelte';
-  import { visibleNarration } from './visible-narration.ts';
 
   /** The minimum interval between updates in real ms, so that bursts do not render every frame. */
   const REFRESH_MS = 80;
@@ -32,12 +31,12 @@
   const PREVIEWED = 16;
 
   const id = $props.id();
-  let activities = $state.raw<readonly Activity[]>(visibleNarration());
+  let activities = $state.raw<readonly Activity[]>(guide.current.narration());
   /** Its wait goes on during the sentences about visitors. */
   const newestOfCluster = $derived(activities.findLast(({ by }) => by !== 'visitors'));
   let timer: ReturnType<typeof setTimeout> | undefined;
   $effect(() => {
-    void [world.version, world.lesson, lifecycle.isPreviewing];
+    void [world.version, guide.current.step, lifecycle.isPreviewing];
     const interval = lifecycle.isScrubbing ? SCRUB_MS : REFRESH_MS;
     // A click on the timeline is shown at once.
     if (lifecycle.isPreviewing && !lifecycle.isScrubbing) refresh();
@@ -48,7 +47,7 @@
   });
 
   function refresh(): void {
-    const all = visibleNarration();
+    const all = guide.current.narration();
     activities = lifecycle.isPreviewing ? all.slice(-PREVIEWED) : all;
   }
 
@@ -129,7 +128,7 @@
         {/if}
       </li>
     {:else}
-      <li class="none"><NoNarration /></li>
+      <li class="none">{guide.current.emptyNarration ?? i18n.current.noEvents}</li>
     {/each}
   </ol>
 </section>

@@ -1,7 +1,7 @@
 /** Highlights the object or label whose name is under the pointer, or was tapped. */
 import { selection } from '../../state/selection.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
-import { offersAids } from '../parts.ts';
+import { offersAids } from '../guide.ts';
 import type { Passage } from './clues.ts';
 import { findMentions, type Mention } from './mentions.ts';
 

@@ -3,8 +3,8 @@
   import { untrack } from 'svelte';
   import type { StateHit } from '../../../worker/protocol.ts';
   import { selection } from '../../state/selection.svelte.ts';
+  import { guide } from '../guide.ts';
   import { panes } from '../layout/panes.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { disarm } from './breakpoints.ts';
   import { chartChoices } from './choices.svelte.ts';
@@ -36,7 +36,7 @@
     });
     chartChoices.requested = selected;
     selection.select(selected);
-    if (selected === undefined && world.lesson) panes.show('diagram');
+    if (selected === undefined && guide.current.step) panes.show('diagram');
   }
 
   $effect(() => {

@@ -8,6 +8,7 @@
   import type { PageMessages } from '../../locales/en/page.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { guide } from '../guide.ts';
   import { nameOfBranch } from './branch-lines.ts';
   import { listPaces } from './paces.ts';
   import type { TimeAxis } from './scale.ts';
@@ -126,7 +127,7 @@
       <Track onredraw={(drawn) => (axis = drawn)} />
     {/await}
     <div class="narration">
-      {#if !isPresenting && !lifecycle.isDemo && (lifecycle.hasStarted || lifecycle.snapshot || world.lesson)}
+      {#if !isPresenting && !lifecycle.isDemo && (lifecycle.hasStarted || lifecycle.snapshot || guide.current.step)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}
           <Narration bind:isOpen={isListOpen} {isSmall} />
         {/await}

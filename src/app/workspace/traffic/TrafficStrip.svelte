@@ -5,7 +5,7 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { showFailedRequest } from '../../learning/failed-request/show-failed-request.ts';
+  import { workspaceParts } from '../parts.ts';
   import type { TimeAxis } from '../timeline/scale.ts';
   import WhatIfButton from '../what-if/WhatIfButton.svelte';
   import { withFuture } from './branch-traffic.ts';
@@ -70,7 +70,7 @@
   function show(request: VisitorRequest | undefined): void {
     if (request === undefined) return;
     if (coversPicture) closeDetails();
-    void showFailedRequest(request);
+    void workspaceParts.current.showFailedRequest?.(request);
   }
 </script>
 

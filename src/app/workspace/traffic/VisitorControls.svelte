@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Starts and stops one target's visitors, and sets their rate. */
   import { defaultVisitorRate, type VisitorTarget } from '../../../lib/visitors.ts';
-  import { hasLessonVisitors, isLessonTarget, setVisitorRate, streamOf } from './actions.ts';
+  import { hasTaskVisitors, isTaskTarget, setVisitorRate, streamOf } from './actions.ts';
   import { targetLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';
   import { parseRate } from './rates.ts';
@@ -26,9 +26,9 @@
 </script>
 
 <form aria-label="{words.visitors}: {targetLabel(target)}" onsubmit={submit}>
-  {#if isLessonTarget(target)}
+  {#if isTaskTarget(target)}
     <span>{words.lessonVisitors(rate)}</span>
-  {:else if rate === 0 && hasLessonVisitors()}
+  {:else if rate === 0 && hasTaskVisitors()}
     <span>{words.onlyLessonVisitors}</span>
   {:else}
     <button

@@ -8,7 +8,7 @@ import {
 import { can } from '../../route/capabilities.ts';
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';
-import { offersAids } from '../parts.ts';
+import { offersAids, guide } from '../guide.ts';
 import { trafficMessages } from './messages.ts';
 import { rateProblem } from './rates.ts';
 
@@ -38,19 +38,19 @@ export const streamOf = (target: VisitorTarget): VisitorStream | undefined =>
   world.traffic.streams.find(({ id }) => id === idOf(target));
 
 /** Whether the lesson sends visitors. The learner can then only stop those of other targets. */
-export const hasLessonVisitors = (): boolean => (world.lesson?.visitors?.length ?? 0) > 0;
+export const hasTaskVisitors = (): boolean => guide.current.visitors.length > 0;
 
-export const isLessonTarget = (target: VisitorTarget): boolean =>
-  world.lesson?.visitors?.some((own) => idOf(own) === idOf(target)) === true;
+export const isTaskTarget = (target: VisitorTarget): boolean =>
+  guide.current.visitors.some((own) => idOf(own) === idOf(target));
 
 /** Sets a target's rate; 0 stops its visitors. Returns the reason if that is refused. */
 export function setVisitorRate(target: VisitorTarget, rate: number): string | undefined {
   const words = trafficMessages.current;
   const stream = streamOf(target);
   const current = stream?.rate ?? 0;
-  if (isLessonTarget(target)) return words.lessonVisitors(current);
+  if (isTaskTarget(target)) return words.lessonVisitors(current);
   if (rate !== 0 || current === 0) {
-    if (hasLessonVisitors()) return words.onlyLessonVisitors;
+    if (hasTaskVisitors()) return words.onlyLessonVisitors;
     const others = totalRate(world.traffic.streams.filter((each) => each !== stream));
     const problem = rateProblem(rate, others, words);
     if (problem !== undefined) return problem;

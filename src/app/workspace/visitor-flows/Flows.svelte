@@ -10,23 +10,20 @@
     recentRequests,
     trailOf,
   } from '../../../scene/traffic/flows.ts';
-  import { help } from '../../learning/diagnosis/help.svelte.ts';
-  import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { can } from '../../route/capabilities.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from '../../state/render-loop.ts';
-  import { showFailedRequest } from '../../learning/failed-request/show-failed-request.ts';
   import { shownRequest } from '../../learning/failed-request/shown-request.svelte.ts';
+  import { guide } from '../guide.ts';
+  import { workspaceParts } from '../parts.ts';
   import { sendDots } from './dots.ts';
   import { messages } from './messages.ts';
 
   let { scene }: { scene: FlowContext } = $props();
 
-  const hidesUpstreams = $derived(
-    lesson.isChallenge && !(lesson.isSolved || help.showsCauses || shownRequest.showsCause),
-  );
+  const hidesUpstreams = $derived(guide.current.hidesUpstreams === true);
   const context = $derived({ ...scene, hidesUpstreams });
 
   /** The real ms between two changes of the numbers, and between two requests that get a dot. */
@@ -176,7 +173,7 @@
         disabled={!can.interact}
         onclick={(event) => {
           event.stopPropagation();
-          void showFailedRequest(failure);
+          void workspaceParts.current.showFailedRequest?.(failure);
         }}
       >
         × {failures.length}

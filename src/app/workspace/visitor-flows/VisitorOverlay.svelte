@@ -10,8 +10,8 @@
   import { world } from '../../state/world.svelte.ts';
   import {
     canSendVisitors,
-    hasLessonVisitors,
-    isLessonTarget,
+    hasTaskVisitors,
+    isTaskTarget,
     streamOf,
     targetOf,
     toggleVisitors,
@@ -40,7 +40,7 @@
 
   const canToggle = (target: VisitorTarget, rate: number): boolean =>
     canSendVisitors() &&
-    (rate > 0 ? !isLessonTarget(target) : !hasLessonVisitors() && !isAddOn(target.namespace));
+    (rate > 0 ? !isTaskTarget(target) : !hasTaskVisitors() && !isAddOn(target.namespace));
 </script>
 
 <div

@@ -3,7 +3,7 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import type { BranchComparison } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { showFailedRequest } from '../../learning/failed-request/show-failed-request.ts';
+  import { workspaceParts } from '../parts.ts';
   import { peakRateOf, versionsOf } from '../traffic/chart-layout.ts';
   import { formatLatency } from '../traffic/labels.ts';
   import TrafficChart from '../traffic/TrafficChart.svelte';
@@ -38,7 +38,7 @@
 
   async function showFailure(request: VisitorRequest): Promise<void> {
     await whatIf.switchTo(id, request.sentAt);
-    await showFailedRequest(request);
+    await workspaceParts.current.showFailedRequest?.(request);
   }
 </script>
 

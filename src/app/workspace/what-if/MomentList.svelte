@@ -4,6 +4,7 @@
   import type { WhatIfInputs } from '../../../worker/protocol.ts';
   import { PRESENT_MS } from '../../session/playback-position.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { guide } from '../guide.ts';
   import { trafficMessages } from '../traffic/messages.ts';
   import { inputLabel } from './labels.ts';
   import { messages } from './messages.ts';
@@ -38,24 +39,24 @@
       </TimedChoice>
     {/each}
   </div>
-{:else if !world.lesson}<p>{words.nothingYet}</p>{/if}
+{:else if !guide.current.step}<p>{words.nothingYet}</p>{/if}
 {#if own.some(({ isReadOnly }) => isReadOnly)}
   <label class="aside">
     <input type="checkbox" bind:checked={showsReadOnly} />{words.showReadOnly}
   </label>
 {/if}
-{#if isInPast || world.lesson}<h3>{words.goBackTo}</h3>{/if}
+{#if isInPast || guide.current.step}<h3>{words.goBackTo}</h3>{/if}
 {#if isInPast}
   <TimedChoice at={world.now} onclick={() => void whatIf.goBackBefore(world.now)}>
     {words.shownTime}
   </TimedChoice>
 {/if}
-{#if world.lesson}
+{#if guide.current.step}
   <TimedChoice at={inputs.earliest} onclick={() => void whatIf.goBackBefore(inputs.earliest)}>
     {words.stepStart}
   </TimedChoice>
 {/if}
-<p class="aside">{words.timelineHint} {world.lesson ? words.onlyThisStep : ''}</p>
+<p class="aside">{words.timelineHint} {guide.current.step ? words.onlyThisStep : ''}</p>
 
 <style>
   p {

@@ -8,7 +8,7 @@ import { showInAddress } from '../../state/sessions/session-address.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { panes } from '../layout/panes.svelte.ts';
-import { offersAids } from '../parts.ts';
+import { offersAids, guide } from '../guide.ts';
 
 /** The screens on which the learner chooses. The others are states of the session. */
 type Choice = 'moments' | 'branches';
@@ -41,7 +41,7 @@ class WhatIf {
   get isAvailable(): boolean {
     // The snapshot that is shown during a reload has other branch ids than the opened session.
     if (!lifecycle.isOpen) return false;
-    return can.openSessions && offersAids.current && world.lesson?.isShown !== true;
+    return can.openSessions && offersAids.current && guide.current.isDemonstrating !== true;
   }
 
   get isChanging(): boolean {

@@ -1,0 +1,74 @@
+/** Describes the open lesson, incident or task to the workspace. */
+import { parseTaskName } from '../../worker/for-lessons.ts';
+import { i18n } from '../locales/i18n.svelte.ts';
+import { world } from '../state/world.svelte.ts';
+import type { Guide } from '../workspace/guide.ts';
+import { help } from './diagnosis/help.svelte.ts';
+import { shownRequest } from './failed-request/shown-request.svelte.ts';
+import { lesson } from './lesson/lesson.svelte.ts';
+import { visibleNarration } from './lesson/visible-narration.ts';
+import { incidentPhase } from './on-call/phase.ts';
+
+export const lessonGuide: Guide = {
+  get task() {
+    return world.lessonId;
+  },
+  get step() {
+    if (world.lesson === undefined) return undefined;
+    const { id, step, pane, diagram } = world.lesson;
+    return {
+      key: `${id}/${step ?? ''}`,
+      hasBegun: step !== undefined,
+      view: pane,
+      hasDiagram: diagram !== undefined,
+    };
+  },
+  get news() {
+    return [world.lesson?.goals.map(({ isMet }) => isMet), world.lesson?.advice].join();
+  },
+  get isDemonstrating() {
+    return world.lesson?.isShown === true;
+  },
+  get restrictsCommands() {
+    return world.lesson?.isRestricted === true;
+  },
+  get visitors() {
+    return world.lesson?.visitors ?? [];
+  },
+  get hasPlainVim() {
+    return parseTaskName(world.lessonId ?? '')?.conditions?.includes('vim') === true;
+  },
+  get helpLevel() {
+    return help.level;
+  },
+  get causes() {
+    return help.causes;
+  },
+  // In challenges, exams and drills, and until a lesson's kind is known.
+  get hidesExtras() {
+    const id = world.lessonId;
+    return (
+      id !== undefined &&
+      (!!parseTaskName(id) || lesson.module?.lesson.id !== id || lesson.isChallenge)
+    );
+  },
+  get hidesUpstreams() {
+    return lesson.isChallenge && !(lesson.isSolved || help.showsCauses || shownRequest.showsCause);
+  },
+  hidesProblemsIn: isUntriedStarter,
+  narration: visibleNarration,
+  get emptyNarration() {
+    return incidentPhase(world.lesson) === 'open' ? i18n.current.noNarrationOnCall : undefined;
+  },
+};
+
+/** Whether a text is an unchanged file of the lesson, whose errors the learner is to find. */
+function isUntriedStarter(path: string, text: string): boolean {
+  const open = lesson.module?.lesson;
+  if (open === undefined || help.showsCauses) return false;
+  const starters = [open, ...open.steps].flatMap(({ setup }) => setup?.files ?? []);
+  if (!starters.some((file) => file.text === text)) return false;
+  // The texts are read again after each command.
+  const lines = world.terminalTexts.flatMap((terminal) => terminal.text.split('\n'));
+  return !lines.some((line) => /error/i.test(line) && line.includes(path));
+}

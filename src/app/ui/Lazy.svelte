@@ -1,0 +1,10 @@
+<script lang="ts" generics="Props extends Record<string, any>">
+  /** Shows a component when its code has loaded, and passes the other properties on. Without `load`, it shows nothing. */
+  import type { LazyComponent } from './lazy-component.ts';
+
+  let { load, ...others }: { load: LazyComponent<Props> | undefined } & NoInfer<Props> = $props();
+</script>
+
+{#await load?.() then loaded}
+  {#if loaded}<loaded.default {...others as unknown as Props} />{/if}
+{/await}

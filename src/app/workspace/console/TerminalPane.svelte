@@ -1,0 +1,41 @@
+<script lang="ts">
+  /** One terminal: the commands that wait for it, its text, and a note on its last command. */
+  import { settings } from '../../state/settings.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
+  import { workspaceParts } from '../parts.ts';
+  import type { ConsoleTerminal } from './terminal.svelte.ts';
+  import TerminalConsole from './TerminalConsole.svelte';
+
+  let {
+    terminal,
+    onopen,
+    onleave,
+  }: { terminal: ConsoleTerminal; onopen: (address: string) => void; onleave: () => void } =
+    $props();
+</script>
+
+{#if terminal.waiting.length > 0 && terminal.feed.isOpen}
+  <Lazy load={() => import('./WaitingCommands.svelte')} {terminal} />
+{/if}
+<div class="text">
+  {#if settings.isPlainConsole}
+    <Lazy load={() => import('./PlainConsole.svelte')} {terminal} {onopen} />
+  {:else}
+    <TerminalConsole {terminal} {onopen} {onleave} />
+  {/if}
+  {#if terminal.file}<Lazy load={() => import('./EditorCover.svelte')} {terminal} />{/if}
+</div>
+<div class="note" aria-live="polite">
+  {#if terminal.hasOutput}<Lazy load={workspaceParts.current.commandNote} {terminal} />{/if}
+</div>
+
+<style>
+  .text {
+    grid-area: text;
+    position: relative;
+  }
+  .note {
+    grid-area: note;
+    overflow: auto;
+  }
+</style>

@@ -1,0 +1,58 @@
+/**
+ * Everything that the workspace knows about the task that its user is working on. Lessons, incidents
+ * and exams provide a guide. Its members are reactive.
+ */
+import type { VisitorTarget } from '../../lib/visitors.ts';
+import type { Activity, LessonPane, RootCause } from '../../worker/protocol.ts';
+import { Slot } from '../state/slot.svelte.ts';
+import { world } from '../state/world.svelte.ts';
+
+export type HelpLevel = 'automatic' | 'on-request' | 'none';
+
+export interface GuideStep {
+  /** Names the task and the step. */
+  readonly key: string;
+  /** False during the task's setup. */
+  readonly hasBegun: boolean;
+  readonly view: LessonPane | undefined;
+  readonly hasDiagram: boolean;
+}
+
+export interface Guide {
+  /** Names the task, and keeps its drafts apart from others. Undefined in the sandbox. */
+  readonly task?: string | undefined;
+  readonly step?: GuideStep | undefined;
+  /** Changes when the side panel has something new to read. */
+  readonly news?: string;
+  /** Whether a solution is being shown, whose inputs and files are not the user's. */
+  readonly isDemonstrating?: boolean;
+  /** Whether the director may refuse a command. */
+  readonly restrictsCommands?: boolean;
+  /** The targets to which the task sends visitors. The user can then only stop those of others. */
+  readonly visitors: readonly VisitorTarget[];
+  /** Makes vim the default editor, and turns off all help with YAML and the ordinary editor. */
+  readonly hasPlainVim?: boolean;
+
+  readonly helpLevel: HelpLevel;
+  /** The causes of problems that the views may mark. */
+  readonly causes: readonly RootCause[];
+  /** Whether broken references, or the calls behind a failed request, would give the answer away. */
+  readonly hidesExtras?: boolean;
+  readonly hidesUpstreams?: boolean;
+  /** Whether the user is to find a file's errors without the editor's marks. */
+  hidesProblemsIn?(path: string, text: string): boolean;
+  /** Returns the part of the narration that may be shown. */
+  narration(): readonly Activity[];
+  /** Says why the narration is empty, if the task is the reason. */
+  readonly emptyNarration?: string | undefined;
+}
+
+export const guide = new Slot<Guide>({
+  visitors: [],
+  helpLevel: 'automatic',
+  causes: [],
+  narration: () => world.model.story,
+});
+
+/** Whether the workspace offers what a real terminal lacks: visitors, "What if?", links and a shared history. */
+export const offersAids = new Slot(true);
