@@ -55,6 +55,9 @@ export const lessonGuide: Guide = {
   get hidesUpstreams() {
     return lesson.isChallenge && !(lesson.isSolved || help.showsCauses || shownRequest.showsCause);
   },
+  get shownRequest() {
+    return shownRequest.current;
+  },
   hidesProblemsIn: isUntriedStarter,
   narration: visibleNarration,
   get emptyNarration() {

@@ -7,7 +7,7 @@
   import FreePlay from '../learning/free-play/FreePlay.svelte';
   import Lesson from '../learning/lesson/Lesson.svelte';
   import { lesson } from '../learning/lesson/lesson.svelte.ts';
-  import NotSimulated from './NotSimulated.svelte';
+  import NotSimulated from '../learning/lesson/NotSimulated.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 

@@ -1,12 +1,13 @@
 <script lang="ts">
   /** The top bar: the app's name, the session menu, the panes' tabs, sharing, looks and help. */
   import type { Snippet } from 'svelte';
+  import { learningParts } from '../learning/parts.ts';
   import { can } from '../route/capabilities.ts';
-  import ClassSlot from '../teaching/classroom/ClassSlot.svelte';
   import Icon from '../ui/Icon.svelte';
   import { settings, switchLanguage } from '../state/settings.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
+  import Lazy from '../ui/Lazy.svelte';
 
   let {
     onhelp,
@@ -52,7 +53,7 @@
   </div>
   <div class="tabs">{@render children()}</div>
   <div class="end">
-    <ClassSlot />
+    <Lazy load={learningParts.current.classButton} />
     {#if !world.playback.isServed}
       <button class="button" onclick={share} title={i18n.current.share}>
         <Icon name="share" /><span class="word">{i18n.current.share}</span>

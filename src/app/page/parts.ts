@@ -1,7 +1,10 @@
 /** Hands each layer the parts that it needs from the layers above it. */
+import { readAttempt } from '../exams/sitting/running.ts';
 import { showFailedRequest } from '../learning/failed-request/show-failed-request.ts';
 import { lessonGuide } from '../learning/lesson-guide.ts';
 import { fetchLesson, reportMissingLesson } from '../learning/library/fetch-lesson.ts';
+import { learningParts } from '../learning/parts.ts';
+import { can } from '../route/capabilities.ts';
 import { sessionParts } from '../state/parts.ts';
 import { guide } from '../workspace/guide.ts';
 import { restoreTabState, saveTabState } from '../workspace/layout/tab-state.ts';
@@ -26,4 +29,14 @@ workspaceParts.provide({
   objectNote: () => import('../learning/diagnosis/ObjectDiagnosis.svelte'),
   addressNote: () => import('../learning/diagnosis/FailureExplanation.svelte'),
   showFailedRequest,
+});
+
+learningParts.provide({
+  isInRunningExam: ({ set, seed }) => readAttempt(set)?.seed === seed,
+  examPages: () => import('../exams/sitting/ExamPages.svelte'),
+  marksPage: () => import('../teaching/marks/Marks.svelte'),
+  ...(can.joinClass && {
+    classButton: () => import('../teaching/classroom/ClassButton.svelte'),
+    sendingNote: () => import('../teaching/classroom/SendingNote.svelte'),
+  }),
 });

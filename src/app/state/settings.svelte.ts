@@ -2,7 +2,6 @@
 import { can } from '../route/capabilities.ts';
 import { pageOptions } from '../route/page-options.ts';
 import { NARROW } from '../workspace/layout/breakpoints.ts';
-import type { Shares } from '../workspace/layout/pane-sizes.ts';
 import { migrateStorage } from '../session/storage-format.ts';
 import { isObject } from '../../lib/json.ts';
 import { changedFields, StoredValue } from '../storage/stored-value.ts';
@@ -19,7 +18,8 @@ interface Settings {
   isPlainConsole: boolean;
   /** Whether two terminals are side by side where there is room. */
   isConsoleSplit: boolean;
-  paneShares: Shares;
+  /** The sizes that the user has chosen, by pane, as shares of the window. */
+  paneShares: Readonly<Record<string, number | undefined>>;
   maximisedPane?: string | undefined;
   /** The main pane's views that the user chose: for the sandbox, and for one step of a lesson. */
   sandboxView?: string;

@@ -2,7 +2,12 @@
   /** Shows a component when its code has loaded, and passes the other properties on. Without `load`, it shows nothing. */
   import type { LazyComponent } from './lazy-component.ts';
 
-  let { load, ...others }: { load: LazyComponent<Props> | undefined } & NoInfer<Props> = $props();
+  let {
+    load,
+    ...others
+  }: { load: LazyComponent<Props> | undefined } & NoInfer<
+    string extends keyof Props ? object : Props
+  > = $props();
 </script>
 
 {#await load?.() then loaded}

@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 
 /** Loads a component's module, for `Lazy`. */
-export type LazyComponent<Props extends object = object> = () => Promise<{
+export type LazyComponent<Props extends object = Record<string, never>> = () => Promise<{
   readonly default: Component<Props>;
 }>;

@@ -2,7 +2,7 @@
  * Everything that the workspace knows about the task that its user is working on. Lessons, incidents
  * and exams provide a guide. Its members are reactive.
  */
-import type { VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorRequest, VisitorTarget } from '../../lib/visitors.ts';
 import type { Activity, LessonPane, RootCause } from '../../worker/protocol.ts';
 import { Slot } from '../state/slot.svelte.ts';
 import { world } from '../state/world.svelte.ts';
@@ -39,6 +39,8 @@ export interface Guide {
   /** Whether broken references, or the calls behind a failed request, would give the answer away. */
   readonly hidesExtras?: boolean;
   readonly hidesUpstreams?: boolean;
+  /** The failed request that is being explained, which the views draw alone. */
+  readonly shownRequest?: VisitorRequest | undefined;
   /** Whether the user is to find a file's errors without the editor's marks. */
   hidesProblemsIn?(path: string, text: string): boolean;
   /** Returns the part of the narration that may be shown. */

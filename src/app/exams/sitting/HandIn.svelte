@@ -1,8 +1,9 @@
 <script lang="ts">
   /** Asks before the hand-in, and names what is flagged or not done. */
+  import { learningParts } from '../../learning/parts.ts';
   import { progress } from '../../learning/progress/progress.svelte.ts';
-  import { can } from '../../route/capabilities.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { formatClock } from '../../ui/format-time.ts';
   import Confirm from './Confirm.svelte';
   import { messages } from './messages.ts';
@@ -30,11 +31,7 @@
     <p class="open">{(hasTasks ? words.unopenedList : words.unansweredList)(untouched)}</p>
   {/if}
   {#if hasTasks && world.openFiles.length > 0}<p class="open">{words.editorOpen}</p>{/if}
-  {#if can.joinClass}
-    {#await import('../../teaching/classroom/SendingNote.svelte') then { default: SendingNote }}
-      <SendingNote of="exam" />
-    {/await}
-  {/if}
+  <Lazy load={learningParts.current.sendingNote} of="exam" />
   <label>
     {words.name}
     <input

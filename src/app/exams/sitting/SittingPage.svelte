@@ -1,11 +1,12 @@
 <script lang="ts">
   /** A running exam: the bar with its clock, and below it the tasks or the questions. */
   import { onMount } from 'svelte';
+  import { learningParts } from '../../learning/parts.ts';
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { navigate } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { formatClock } from '../../ui/format-time.ts';
-  import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -70,7 +71,7 @@
     </button>
   {/if}
   <span class="space"></span>
-  <ClassSlot />
+  <Lazy load={learningParts.current.classButton} />
   {#if can.chooseSettings}<LookButtons />{/if}
   <button
     class="button strong"

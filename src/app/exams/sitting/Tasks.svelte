@@ -4,7 +4,7 @@
   import type { Task } from '../../../worker/for-lessons.ts';
   import { prepareLesson } from '../../learning/library/prepare-lesson.ts';
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
-  import NotSimulated from '../../page/NotSimulated.svelte';
+  import NotSimulated from '../../learning/lesson/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { keepJudgeWorker } from '../../learning/practice/judge.ts';
   import Confirm from './Confirm.svelte';

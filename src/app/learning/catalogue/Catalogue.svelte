@@ -2,13 +2,14 @@
   /** The catalogue and the pages beside it: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
   import { can } from '../../route/capabilities.ts';
-  import ClassSlot from '../../teaching/classroom/ClassSlot.svelte';
   import Icon from '../../ui/Icon.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { closeCatalogue, navigation } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import './catalogue.css';
+  import { learningParts } from '../parts.ts';
   import Lessons from './Lessons.svelte';
   import { messages } from './messages.ts';
   import { learner } from './state.svelte.ts';
@@ -85,7 +86,7 @@
       {/each}
     </nav>
     <div class="settings">
-      <ClassSlot />
+      <Lazy load={learningParts.current.classButton} />
       <a class="button docs" href={messages.current.docsAddress} target="_blank" rel="noopener">
         {messages.current.docs}
       </a>
@@ -96,16 +97,12 @@
   {#if page === 'cheat-sheet'}
     {#await import('./CheatSheet.svelte') then { default: CheatSheet }}<CheatSheet />
     {:catch}<main><p class="empty" role="alert">{messages.current.sheetFailed}</p></main>{/await}
-  {:else if page === 'exams'}
-    {#await import('../../exams/sitting/ExamPages.svelte') then { default: ExamPages }}{#if navigation.catalogue}<ExamPages
-          route={navigation.catalogue}
-        />{/if}{/await}
+  {:else if page === 'exams' && navigation.catalogue}
+    <Lazy load={learningParts.current.examPages} route={navigation.catalogue} />
   {:else if page === 'review'}
     {#await import('../daily/Daily.svelte') then { default: Daily }}<Daily />{/await}
   {:else if page === 'marks'}
-    {#await import('../../teaching/marks/Marks.svelte') then { default: Marks }}<Marks
-        title={name}
-      />{/await}
+    <Lazy load={learningParts.current.marksPage} title={name} />
   {:else}<Lessons />{/if}
 </div>
 

@@ -1,7 +1,6 @@
 /** Decides which causes the page may show, so that help does not spoil a task. */
 import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { RootCause } from '../../../worker/protocol.ts';
-import { readAttempt } from '../../exams/sitting/running.ts';
 import { can } from '../../route/capabilities.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { LiveQuery, shownMoment } from '../../state/live-query.svelte.ts';
@@ -9,6 +8,7 @@ import { navigation } from '../../state/navigation.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import type { HelpLevel } from '../../workspace/guide.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
+import { learningParts } from '../parts.ts';
 import { helpLevelIn } from './help-level.ts';
 import { newestFirst } from './newest-first.ts';
 
@@ -50,7 +50,7 @@ class Help {
     const task = parseTaskName(id);
     // An attempt starts and ends with a change of the route.
     void navigation.page;
-    if (task) return readAttempt(task.set)?.seed === task.seed ? 'none' : 'on-request';
+    if (task) return learningParts.current.isInRunningExam(task) ? 'none' : 'on-request';
     const open = lesson.module?.lesson;
     // The next step's setup plants its faults before that step begins.
     if (open?.id !== id || view?.id !== id || lesson.isPreparing) return 'on-request';
@@ -113,6 +113,6 @@ export const help = new Help();
 $effect.root(() => {
   rootCauses = new LiveQuery({
     about: () => help.needsCauses,
-    ask: async (director) => newestFirst(await director.diagnose(), rootCauses.last ?? []),
+    ask: async (director) => newestFirst((await director.diagnose()) ?? [], rootCauses.last ?? []),
   });
 });

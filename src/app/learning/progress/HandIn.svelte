@@ -2,14 +2,15 @@
   /** Asks for the learner's name, and saves the result file of their best session so far. */
   import { onMount } from 'svelte';
   import { solvedStepsOf, stepsOfEdition } from '../../../worker/for-lessons.ts';
-  import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { storageMessages } from '../../storage/messages.ts';
+  import { learningParts } from '../parts.ts';
   import { type BestResult, bestResultOf } from './best-results.ts';
   import { progress } from './progress.svelte.ts';
   import { downloadResult } from './result-file.ts';
@@ -58,11 +59,7 @@
   {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
       {storageMessages.current.handsInBest}
     </p>{/if}
-  {#if can.joinClass}
-    {#await import('../../teaching/classroom/SendingNote.svelte') then { default: SendingNote }}
-      <SendingNote of="lesson" />
-    {/await}
-  {/if}
+  <Lazy load={learningParts.current.sendingNote} of="lesson" />
   <label for="hand-in-name">{messages.current.yourName}</label>
   <div class="row">
     <input

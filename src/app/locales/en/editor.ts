@@ -54,7 +54,7 @@ export const messages = {
   revert: 'Revert',
   revertHint: 'Loads the saved file. Ctrl+Z brings your text back.',
   shownFile: 'Read-only during Show me. Your own text is kept.',
-  unsaved: 'Not saved yet. Any command saves it first.',
+  unsavedDraft: 'Not saved yet. Any command saves it first.',
   applyHint: 'Saves the file and runs kubectl apply',
   applying: 'Applying…',
   backToEditing: 'Back to editing',

@@ -53,7 +53,7 @@ export const messages: typeof english = {
   revert: '还原',
   revertHint: '载入已保存的文件。按 Ctrl+Z 可以找回你写的内容。',
   shownFile: '演示答案期间只读，你写的内容不会丢失。',
-  unsaved: '尚未保存，执行任何命令前会自动保存。',
+  unsavedDraft: '尚未保存，执行任何命令前会自动保存。',
   applyHint: '保存文件并执行 kubectl apply',
   applying: '正在应用……',
   backToEditing: '回到编辑',

@@ -1,5 +1,5 @@
 /** Starts a page that `kubarium classroom` serves: a learner's, the board, or a learner's copy. */
-import { type Component, mount } from 'svelte';
+import { mount } from 'svelte';
 import { can } from '../../route/capabilities.ts';
 import { pageOptions } from '../../route/page-options.ts';
 
@@ -11,7 +11,3 @@ export default async function startClassroom(target: HTMLElement): Promise<void>
     else mount((await import('./Board.svelte')).default, { target });
   } else if (can.joinClass) mount((await import('./ClassDialog.svelte')).default, { target });
 }
-
-/** Loads the class button. Imported from here, the list of its files stays out of the first load. */
-export const loadButton = async (): Promise<Component> =>
-  (await import('./ClassButton.svelte')).default;

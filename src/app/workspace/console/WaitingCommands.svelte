@@ -6,7 +6,6 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from './console.svelte.ts';
-  import { messages as consoleMessages } from './messages.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
   import { clearPromptBlocker, promptBlocker } from './prompt-blocker.ts';
 
@@ -46,9 +45,7 @@
   </div>
   {#if other && why !== 'paused'}
     <button class="button way" onclick={() => runIn(other)}>
-      {other.isOpen
-        ? consoleMessages.current.runIn(other.number)
-        : consoleMessages.current.runInNew}
+      {other.isOpen ? messages.current.runIn(other.number) : messages.current.runInNew}
     </button>
   {/if}
   {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker(terminal.feed)}>

@@ -27,7 +27,7 @@
     if (files.isReadOnly) return messages.current.shownFile;
     if (files.isOutdated) return messages.current.fileChanged;
     // kubectl's answer implies that the file was saved.
-    return (answer ? '' : message) || (files.isUnsaved ? messages.current.unsaved : '');
+    return (answer ? '' : message) || (files.isUnsaved ? messages.current.unsavedDraft : '');
   });
 </script>
 

@@ -10,7 +10,7 @@
   let { selected, onshown }: { selected: string; onshown: () => void } = $props();
 
   const query: LiveQuery<unknown, StatechartData> = new LiveQuery({
-    about: () => [selected, chartChoices.of(selected), world.playback.stateHit],
+    about: (): unknown => [selected, chartChoices.of(selected), world.playback.stateHit],
     async ask(director) {
       // The last answer keeps the controller from changing by itself, and the charts of a deleted object.
       const { last } = query;

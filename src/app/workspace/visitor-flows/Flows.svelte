@@ -15,7 +15,6 @@
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { drawLater } from '../../state/render-loop.ts';
-  import { shownRequest } from '../../learning/failed-request/shown-request.svelte.ts';
   import { guide } from '../guide.ts';
   import { workspaceParts } from '../parts.ts';
   import { sendDots } from './dots.ts';
@@ -85,7 +84,7 @@
   });
   onDestroy(() => clearTimeout(timer));
 
-  const single = $derived(shownRequest.current);
+  const single = $derived(guide.current.shownRequest);
   const flows = $derived(flowsOf(single ? [single] : recent.requests, context));
   const lines = $derived(
     flows.hops

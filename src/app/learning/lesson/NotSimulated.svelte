@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Lists the user's settings that have no effect in the simulation. */
-  import { messages } from '../learning/lesson/messages.ts';
-  import { world } from '../state/world.svelte.ts';
-  import { hasColumn } from '../workspace/layout/breakpoints.ts';
+  import { messages } from './messages.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { hasColumn } from '../../workspace/layout/breakpoints.ts';
 
   const views = $derived.by(() => {
     void world.version;
