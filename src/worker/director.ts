@@ -1,34 +1,11 @@
 /**
- * The page's interface to a session. It turns commands (play, seek, undo, fork) into work for the
- * player and the replayer, answers queries, and publishes updates.
+ * The page's interface to a session. It turns commands (open, play, seek, undo, fork) into changes
+ * of the timeline and work for the `SessionRunner`.
  */
-import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
 import { timeResolution } from '../kernel/index.ts';
 import { editionOf } from '../lesson/results/editions.ts';
 import { solvedStepsOf } from '../lesson/results/result.ts';
-import type { HomeFile } from '../lib/file-import.ts';
-import { explainLastCommand } from '../views/command-help/explain.ts';
-import { queryDiagram } from '../views/diagrams/query.ts';
-import type { DiagramRequest, DiagramView } from '../views/diagrams/types.ts';
-import {
-  releaseAt,
-  completeAt,
-  filesAt,
-  homeFilesOf,
-  readFileAt,
-} from '../views/queries/console-queries.ts';
-import { changedEditorSchema, type EditorSchema } from '../views/queries/editor-schema.ts';
-import { findYamlProblems } from '../views/yaml/find-problems.ts';
-import type { YamlProblem } from '../views/yaml/problem.ts';
-import { inspect } from '../views/queries/inspect.ts';
-import { diagnose } from '../views/diagnosis/diagnose.ts';
-import type { VisitorRequest } from '../lib/visitors.ts';
-import { explainRequest } from '../views/failed-request/explain-request.ts';
-import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
 import type { DirectorEnvironment } from './director-environment.ts';
-import type { Engine } from './engine.ts';
-import { clusterPreviewOf } from './kept-views/cluster-preview.ts';
-import { diffIn } from './manifest-diff.ts';
 import {
   hasStartedLesson,
   playMove,
@@ -36,18 +13,13 @@ import {
   setUpLesson,
 } from './playback/lesson-setup.ts';
 import { advanceToNextSentence } from './playback/next-sentence.ts';
-import { Player } from './playback/player.ts';
 import { PreparedLesson } from './playback/prepared-lesson.ts';
 import { checkpointsFor } from './playback/replay-checkpoints.ts';
 import { replayTimeLimit } from './playback/replay-time-limit.ts';
-import { Replayer } from './playback/replayer.ts';
+import type { Replayer } from './playback/replayer.ts';
 import { requestedTimeline } from './playback/requested-timeline.ts';
-import { enterScriptedInputs } from './playback/scripted-inputs.ts';
-import { Seek } from './playback/seek.ts';
-import { frameMs, quietMs, scrubRestMs } from './playback/time-budgets.ts';
+import { scrubRestMs } from './playback/time-budgets.ts';
 import { seekSlices } from './playback/time-slices.ts';
-import type { Timeline } from './playback/timeline.ts';
-import { UpdatePublisher } from './playback/update-publisher.ts';
 import type {
   Breakpoint,
   BranchComparison,
@@ -56,37 +28,22 @@ import type {
   CountedSession,
   CrashReport,
   SessionDifference,
-  DiffView,
   Director,
-  ClusterPreview,
-  IncidentReport,
   Input,
   Lesson,
   LessonMove,
   LessonStart,
   UpdateListener,
-  CommandExplanation,
-  Completion,
-  Inspection,
-  InspectorSubject,
-  RootCause,
-  AddressDiagnosis,
-  RequestExplanation,
-  RequestOrigin,
   OpenRequest,
   Pace,
-  Playback,
   SessionProblem,
   SessionFile,
   UndoneInput,
-  ReplayProgress,
   RestoreOutcome,
   RestoreRequest,
-  ViewUpdate,
 } from './protocol.ts';
 import { updateRecord } from './sessions/update-record.ts';
-import { EngineHost } from './shards/engine-host.ts';
-import { isSingleThreadPace, isSteadyPace } from './shards/handover.ts';
+import { isSingleThreadPace } from './shards/handover.ts';
 import { runInSlices } from './playback/advance-in-slices.ts';
 import { playableBranch, type RunContext } from './what-if/branch-run.ts';
 import { compareBranches } from './what-if/compare-branches.ts';
@@ -97,42 +54,18 @@ import {
   startWhatIf,
   whatIfInputs,
 } from './what-if/pending-what-if.ts';
+import { DirectorQueries } from './director-queries.ts';
+import { SessionRunner } from './session-runner.ts';
 
-/** A seek or a preview shows a kept frame that is at most this many simulated ms before its time. */
-const maxFrameLag = 10_000;
-
-interface SeekOptions {
-  /** The kept views, if the caller has looked them up. */
-  readonly views?: ViewUpdate;
-  /** If this returns true, the seek and the branch end early. */
-  readonly isFar?: (now: number) => boolean;
-  /** The real time for which the replay waits. */
-  readonly delayMs?: number;
-}
-
-export class SessionDirector implements Director {
-  private readonly environment: DirectorEnvironment;
-  private readonly host: EngineHost;
-  private readonly player: Player;
+export class SessionDirector extends DirectorQueries implements Director {
   readonly replayer: Replayer;
-  private readonly publisher = new UpdatePublisher();
-  private readonly seeking = new Seek();
   private opening: Promise<unknown> | undefined;
   private restoring: Promise<RestoreOutcome> | undefined;
-  private prepared: PreparedLesson | undefined;
-  private seekTarget = 0;
-  private lastReal = 0;
-  private crashed: ((crash: CrashReport) => void) | undefined;
-  private isCrashed = false;
-  private lastGood = 0;
   private worldDifferences: readonly SessionDifference[] = [];
 
   constructor(environment: DirectorEnvironment) {
-    this.environment = environment;
-    this.host = new EngineHost(environment, (error) => this.fail(error));
-    this.player = new Player(environment);
-    this.replayer = new Replayer(environment);
-    environment.every(frameMs, () => this.tick());
+    super(new SessionRunner(environment));
+    this.replayer = this.runner.replayer;
   }
 
   open(request: OpenRequest): Promise<SessionProblem | undefined> {
@@ -142,33 +75,28 @@ export class SessionDirector implements Director {
   }
 
   private async openSession(opening: OpenRequest): Promise<SessionProblem | undefined> {
+    const { runner } = this;
     const requested = requestedTimeline(opening);
     if (!('timeline' in requested)) return requested;
     const { definition, saved } = requested;
     const { lesson } = opening;
-    const prepared = this.prepared?.matches(opening) ? this.prepared : undefined;
-    this.prepared = undefined;
-    this.releaseEngine();
-    this.host.reset();
-    this.publisher.kept = undefined;
-    const maxCheckpoints = checkpointsFor(definition.machines);
-    this.replayer.open(requested.timeline, lesson, maxCheckpoints, this.isCrashed);
+    const prepared = runner.prepared?.matches(opening) ? runner.prepared : undefined;
+    runner.open(requested.timeline, lesson, checkpointsFor(definition.machines));
     this.worldDifferences = requested.worldDifferences;
-    this.lastGood = 0;
-    const { current } = this.timeline;
+    const { current } = runner.timeline;
     const { inputs } = current;
     if (saved === undefined && opening.start === undefined) {
       // Reuse an untouched checkpoint instead of booting the cluster again.
       current.until = Math.max(definition.openAt, this.replayer.checkpoints.earliest ?? 0);
-      recordLessonSetup(this.timeline, definition);
+      recordLessonSetup(runner.timeline, definition);
     }
-    const isFar = replayTimeLimit(() => this.environment.now(), inputs);
+    const isFar = replayTimeLimit(() => runner.environment.now(), inputs);
     const at = Math.max(saved?.at ?? saved?.until ?? current.until, definition.openAt);
-    await (prepared ? this.openPrepared(prepared) : this.goTo(at, { isFar }));
-    if (this.timeline !== requested.timeline) return undefined;
+    await (prepared ? this.openPrepared(prepared) : runner.goTo(at, { isFar }));
+    if (runner.timeline !== requested.timeline) return undefined;
     // A high speed from the previous session would cost hours of failed requests.
-    const isNewIncident = saved === undefined && this.host.engine?.lesson?.isIncident === true;
-    if (isNewIncident || this.isStartingIncident) this.player.pacer.pace = 'explain';
+    const isNewIncident = saved === undefined && runner.host.engine?.lesson?.isIncident === true;
+    if (isNewIncident || runner.isStartingIncident) runner.player.pacer.pace = 'explain';
     if (lesson !== undefined && !hasStartedLesson(inputs, lesson)) await this.beginLesson(lesson);
     // A session that was left in the past opens paused there.
     if (saved?.at === undefined) this.play();
@@ -176,126 +104,130 @@ export class SessionDirector implements Director {
   }
 
   async prepare(start?: LessonStart): Promise<void> {
-    if (start && this.prepared?.matches(start)) return;
-    this.prepared = start && new PreparedLesson(this.environment, start);
+    if (start && this.runner.prepared?.matches(start)) return;
+    this.runner.prepared = start && new PreparedLesson(this.runner.environment, start);
   }
 
   private openPrepared(prepared: PreparedLesson): Promise<void> {
-    return this.runSeek(async () => {
-      if (await prepared.moveTo(this.replayer)) await this.goTo(this.timeline.current.until);
+    const { runner } = this;
+    return runner.runSeek(async () => {
+      if (await prepared.moveTo(this.replayer)) await runner.goTo(runner.timeline.current.until);
     });
   }
 
   async subscribe(listener: UpdateListener, crashed: (crash: CrashReport) => void): Promise<void> {
-    this.crashed = crashed;
-    this.publisher.setListener(listener);
+    this.runner.subscribe(listener, crashed);
   }
 
   async act(input: Input): Promise<void> {
+    const { runner } = this;
     // An input before a lesson's setup would start a branch without it.
     await this.opening;
-    this.seeking.resume();
-    await this.seeking.whenIdle();
+    runner.seeking.resume();
+    await runner.seeking.whenIdle();
     // Wait for the shards, which could otherwise run past the input's time.
-    await this.host.advancing;
-    const { engine } = this.host;
+    await runner.host.advancing;
+    const { engine } = runner.host;
     if (engine === undefined || engine.lesson?.allows(input) === false) return;
-    const { current: left } = this.timeline;
-    this.timeline.record(engine.reached, (at) => ({ at, input }));
-    offerWhatIf(this.timeline, left);
-    engine.setInputs(this.timeline.current.inputs);
+    const { current: left } = runner.timeline;
+    runner.timeline.record(engine.reached, (at) => ({ at, input }));
+    offerWhatIf(runner.timeline, left);
+    engine.setInputs(runner.timeline.current.inputs);
     this.play();
-    this.player.pacer.resetAfterInput(engine.observer.narrator.newest);
+    runner.player.pacer.resetAfterInput(engine.observer.narrator.newest);
   }
 
   async play(): Promise<void> {
-    this.seeking.resume();
-    this.player.play();
-    this.publisher.markDirty();
+    this.runner.seeking.resume();
+    this.runner.player.play();
+    this.runner.publisher.markDirty();
   }
 
   async pause(): Promise<void> {
-    this.player.pause();
-    this.publisher.markDirty();
+    this.runner.pause();
   }
 
-  async setPace(pace: Pace, allowance = this.player.pacer.allowance): Promise<void> {
-    this.player.pacer.allowance = allowance;
-    this.player.pacer.pace = pace;
-    this.publisher.markDirty();
-    const { engine, isParallel } = this.host;
-    const { isPlaying } = this.player;
+  async setPace(pace: Pace, allowance = this.runner.player.pacer.allowance): Promise<void> {
+    const { runner } = this;
+    runner.player.pacer.allowance = allowance;
+    runner.player.pacer.pace = pace;
+    runner.publisher.markDirty();
+    const { engine, isParallel } = runner.host;
+    const { isPlaying } = runner.player;
     if (engine === undefined || !isParallel || !isSingleThreadPace(pace)) return;
-    await this.goTo(this.now ?? engine.now);
+    await runner.goTo(runner.now ?? engine.now);
     if (isPlaying) this.play();
   }
 
   async setBreakpoints(breakpoints: readonly Breakpoint[]): Promise<void> {
-    this.player.breakpoints.wanted = breakpoints;
+    this.runner.player.breakpoints.wanted = breakpoints;
   }
 
   async scrub(at: number): Promise<void> {
-    const views = this.keptViewsAt(at);
+    const views = this.runner.keptViewsAt(at);
     if (views === undefined) return void this.seek(at);
     // The last frame is just before the end, where an input would fork a branch.
-    const { until } = this.timeline.current;
-    void this.goTo(at >= until ? until : views.now, { views, delayMs: scrubRestMs });
+    const { until } = this.runner.timeline.current;
+    void this.runner.goTo(at >= until ? until : views.now, { views, delayMs: scrubRestMs });
   }
 
   async seek(at: number): Promise<void> {
-    if (this.isStartingIncident) return;
-    await this.goTo(Math.max(0, Math.min(at, this.timeline.current.until)));
+    if (this.runner.isStartingIncident) return;
+    await this.runner.goTo(Math.max(0, Math.min(at, this.runner.timeline.current.until)));
   }
 
   async step(direction: 1 | -1): Promise<void> {
-    if (this.isStartingIncident) return;
-    const { kept } = this.publisher;
-    const sentence = kept?.now === this.seekTarget ? kept.story?.at(-1) : undefined;
-    if (direction === -1 && sentence) return this.goTo(sentence.at - timeResolution);
-    this.seeking.resume();
-    const engine = await this.loadedEngine();
+    const { runner } = this;
+    if (runner.isStartingIncident) return;
+    const { kept } = runner.publisher;
+    const sentence = kept && kept.now === runner.now ? kept.story?.at(-1) : undefined;
+    if (direction === -1 && sentence) return runner.goTo(sentence.at - timeResolution);
+    runner.seeking.resume();
+    const engine = await runner.loadedEngine();
     if (engine === undefined) return;
-    this.player.pauseForSeek();
+    runner.player.pauseForSeek();
     engine.halt();
-    await this.host.advancing;
+    await runner.host.advancing;
     const { now, observer } = engine;
     // Seek to just before the newest sentence.
     if (direction === -1)
-      return this.goTo((observer.narrator.newest?.at ?? now + timeResolution) - timeResolution);
-    await this.runSeek((isWanted) =>
-      advanceToNextSentence(engine, seekSlices(this.environment, isWanted, true)),
+      return runner.goTo((observer.narrator.newest?.at ?? now + timeResolution) - timeResolution);
+    await runner.runSeek((isWanted) =>
+      advanceToNextSentence(engine, seekSlices(runner.environment, isWanted, true)),
     );
-    this.afterAdvance();
+    runner.afterAdvance();
   }
 
   async undo(): Promise<UndoneInput | undefined> {
-    if (this.isStartingIncident) return undefined;
-    const taken = this.timeline.undo(this.now ?? 0);
-    if (taken !== undefined) await this.goTo(taken.at - timeResolution);
+    const { runner } = this;
+    if (runner.isStartingIncident) return undefined;
+    const taken = runner.timeline.undo(runner.now ?? 0);
+    if (taken !== undefined) await runner.goTo(taken.at - timeResolution);
     return taken;
   }
 
   async move(move: LessonMove): Promise<void> {
-    const engine = await this.loadedEngine();
-    await this.host.advancing;
+    const { runner } = this;
+    const engine = await runner.loadedEngine();
+    await runner.host.advancing;
     if (engine?.lesson === undefined) return;
     if (move.do === 'show') return this.restartStep(true);
     // A move takes effect at once, even while paused.
-    await this.runSeek((isWanted) =>
-      playMove(engine, this.timeline, move, seekSlices(this.environment, isWanted)),
+    await runner.runSeek((isWanted) =>
+      playMove(engine, runner.timeline, move, seekSlices(runner.environment, isWanted)),
     );
-    this.afterAdvance();
+    runner.afterAdvance();
     if (move.do !== 'begin') return;
-    this.timeline.current.whatIf = undefined;
+    runner.timeline.current.whatIf = undefined;
     this.play();
   }
 
   async restartStep(isShown = false): Promise<void> {
-    const engine = await this.loadedEngine();
+    const engine = await this.runner.loadedEngine();
     const step = engine?.lesson?.view.step;
-    const at = step && this.timeline.restartStep(step, engine?.now ?? 0, isShown);
+    const at = step && this.runner.timeline.restartStep(step, engine?.now ?? 0, isShown);
     if (typeof at !== 'number') return;
-    await this.goTo(at);
+    await this.runner.goTo(at);
     this.play();
   }
 
@@ -305,41 +237,42 @@ export class SessionDirector implements Director {
   }
 
   private async restore(request: RestoreRequest): Promise<RestoreOutcome> {
-    const engine = await this.loadedEngine();
+    const { runner } = this;
+    const engine = await runner.loadedEngine();
     let outcome: RestoreOutcome = { is: 'cancelled' };
     if (engine === undefined) return outcome;
-    await this.runSeek(async (isWanted) => {
-      await this.host.advancing;
+    await runner.runSeek(async (isWanted) => {
+      await runner.host.advancing;
       if (!isWanted()) return;
-      await updateRecord(engine, this.timeline.current, () => this.host.markOf(engine));
+      await updateRecord(engine, runner.timeline.current, () => runner.host.markOf(engine));
       outcome = await this.replayer.branchToWorkingCluster(engine, request, {
         isWanted,
-        onProgress: (progress) => this.seeking.reportProgress(progress),
+        onProgress: (progress) => runner.seeking.reportProgress(progress),
       });
       if (outcome.is !== 'ready') return;
-      await this.goTo(this.timeline.current.until);
+      await runner.goTo(runner.timeline.current.until);
       this.play();
     });
     return outcome;
   }
 
   async switchBranch(id: string, at = Infinity): Promise<void> {
-    const branch = this.timeline.branches.get(id);
+    const branch = this.runner.timeline.branches.get(id);
     if (branch === undefined) return;
-    this.timeline.switchTo(branch);
-    await this.goTo(Math.max(0, Math.min(at, branch.until)));
+    this.runner.timeline.switchTo(branch);
+    await this.runner.goTo(Math.max(0, Math.min(at, branch.until)));
   }
 
   async whatIfInputs(): Promise<WhatIfInputs> {
-    await this.seeking.whenIdle();
-    return whatIfInputs(this.timeline);
+    await this.runner.seeking.whenIdle();
+    return whatIfInputs(this.runner.timeline);
   }
 
   async startWhatIf(before: number): Promise<void> {
-    await this.seeking.whenIdle();
+    await this.runner.seeking.whenIdle();
     // The original branch is saved with the record that it has when it is left.
     await this.export();
-    if (startWhatIf(this.timeline, before - timeResolution)) await this.seek(Infinity);
+    if (startWhatIf(this.runner.timeline, before - timeResolution)) await this.seek(Infinity);
   }
 
   async completeWhatIf(leftOut: readonly number[]): Promise<RepeatOutcome> {
@@ -352,16 +285,16 @@ export class SessionDirector implements Director {
   }
 
   async abandonWhatIf(): Promise<void> {
-    await this.seeking.whenIdle();
-    this.publisher.markDirty();
-    if (!abandonWhatIf(this.timeline)) return;
+    await this.runner.seeking.whenIdle();
+    this.runner.publisher.markDirty();
+    if (!abandonWhatIf(this.runner.timeline)) return;
     await this.seek(Infinity);
     this.play();
   }
 
   compareBranches(one: string, other: string): Promise<BranchComparison | undefined> {
     return this.runBranches(async (context) => {
-      const [a, b] = [one, other].map((id) => this.timeline.branches.get(id));
+      const [a, b] = [one, other].map((id) => this.runner.timeline.branches.get(id));
       if (a === undefined || b === undefined) return undefined;
       const pair = [await playableBranch(a, context), await playableBranch(b, context)] as const;
       return runInSlices(compareBranches(...pair, context), context);
@@ -372,134 +305,47 @@ export class SessionDirector implements Director {
   private async runBranches<Result>(
     task: (context: RunContext) => Promise<Result>,
   ): Promise<Result | undefined> {
+    const { runner } = this;
     let result: Result | undefined;
-    await this.seeking.whenIdle();
-    await this.runSeek(async (isWanted) => {
-      await this.host.advancing;
+    await runner.seeking.whenIdle();
+    await runner.runSeek(async (isWanted) => {
+      await runner.host.advancing;
       result = await task({
-        ...seekSlices(this.environment, isWanted),
-        timeline: this.timeline,
+        ...seekSlices(runner.environment, isWanted),
+        timeline: runner.timeline,
         checkpoints: this.replayer.checkpoints,
-        descriptions: this.environment.descriptions,
-        onProgress: (progress) => this.seeking.reportProgress(progress),
+        descriptions: runner.environment.descriptions,
+        onProgress: (progress) => runner.seeking.reportProgress(progress),
       });
     });
     return result;
   }
 
-  async preview(at: number): Promise<ClusterPreview | undefined> {
-    const views = this.keptViewsAt(at);
-    return views && at - views.now <= maxFrameLag ? clusterPreviewOf(views) : undefined;
-  }
-
-  async diff(manifest: string): Promise<DiffView> {
-    const engine = await this.loadedEngine();
-    if (engine === undefined) return { objects: [] };
-    const { inputs } = this.timeline.current;
-    return diffIn(await this.replayer.spareEngineAt(engine.now), inputs, manifest);
-  }
-
-  async inspect(subject: InspectorSubject): Promise<Inspection | undefined> {
-    const engine = await this.loadedEngine();
-    return engine && inspect(engine, subject);
-  }
-
-  async diagram(request: DiagramRequest): Promise<DiagramView | undefined> {
-    const engine = await this.loadedEngine();
-    return engine && queryDiagram(engine, request);
-  }
-
-  async diagnose(): Promise<readonly RootCause[] | undefined> {
-    const engine = await this.loadedEngine();
-    return engine && diagnose(engine);
-  }
-
-  async explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined> {
-    const engine = await this.loadedEngine();
-    if (engine === undefined || request.endedAt > this.timeline.current.until) return undefined;
-    const isThere = engine.now === request.endedAt;
-    return explainRequest(
-      isThere ? engine : await this.replayer.spareEngineAt(request.endedAt),
-      request,
-    );
-  }
-
-  async diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined> {
-    const engine = await this.loadedEngine();
-    return engine && diagnoseAddress(engine, url, from);
-  }
-
-  async complete(terminal: string, line: string, cursor: number): Promise<Completion> {
-    return completeAt(await this.loadedEngine(), terminal, line, cursor);
-  }
-
-  async explainCommand(
-    terminal: string,
-    showsCauses: boolean,
-  ): Promise<CommandExplanation | undefined> {
-    const engine = await this.loadedEngine();
-    return engine && explainLastCommand(engine, terminal, showsCauses);
-  }
-
-  async refusedIn(line: string): Promise<string | undefined> {
-    return (await this.loadedEngine())?.lesson?.forbiddenCommandIn(line);
-  }
-
-  async explainGoals(): Promise<GoalFindings> {
-    const engine = await this.loadedEngine();
-    return engine?.lesson?.explainGoals(() => homeFilesOf(engine).map(({ path }) => path)) ?? {};
-  }
-
-  async incidentReport(): Promise<IncidentReport | undefined> {
-    const engine = await this.loadedEngine();
-    const isGivenUp = engine?.lesson?.view.isGivenUp === true;
-    return engine?.observer.incident?.report(engine.now, isGivenUp);
-  }
-
-  async files(): Promise<readonly string[]> {
-    return filesAt(await this.loadedEngine());
-  }
-
-  async homeFiles(): Promise<readonly HomeFile[]> {
-    return homeFilesOf(await this.loadedEngine());
-  }
-
-  async readFile(path: string): Promise<string | undefined> {
-    return readFileAt(await this.loadedEngine(), path);
-  }
-
-  async schema(knownRelease?: string): Promise<EditorSchema | undefined> {
-    return changedEditorSchema(
-      this.environment.descriptions(),
-      releaseAt(await this.loadedEngine()),
-      knownRelease,
-    );
-  }
-
-  async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {
-    return findYamlProblems(text, mayBePatch, this.host.engine && releaseAt(this.host.engine));
-  }
-
   async export(isQuick = false): Promise<SessionFile> {
+    const { runner } = this;
     const engine =
-      isQuick || this.seeking.isRunning || this.isCrashed ? undefined : this.host.engine;
-    if (engine) await updateRecord(engine, this.timeline.current, () => this.host.markOf(engine));
-    return this.timeline.session(this.now);
+      isQuick || runner.seeking.isRunning || runner.isCrashed ? undefined : runner.host.engine;
+    if (engine)
+      await updateRecord(engine, runner.timeline.current, () => runner.host.markOf(engine));
+    return runner.timeline.session(runner.now);
   }
 
   async exportCounted(isQuick = false): Promise<CountedSession> {
     const before = this.countSteps();
-    const { current } = this.timeline;
+    const { current } = this.runner.timeline;
     await this.export(isQuick);
     // A seek or an undo may have started while the record was made.
-    return this.seeking.isRunning || this.timeline.current !== current ? before : this.countSteps();
+    return this.runner.seeking.isRunning || this.runner.timeline.current !== current
+      ? before
+      : this.countSteps();
   }
 
   private countSteps(): CountedSession {
-    const { engine } = this.host;
-    const { lesson } = this.timeline;
-    const session = this.timeline.session(this.now);
-    if (!lesson || !engine?.lesson || this.seeking.isRunning) return { session };
+    const { runner } = this;
+    const { engine } = runner.host;
+    const { lesson } = runner.timeline;
+    const session = runner.timeline.session(runner.now);
+    if (!lesson || !engine?.lesson || runner.seeking.isRunning) return { session };
     return { session, reached: solvedStepsOf(engine.lesson.view), edition: editionOf(lesson) };
   }
 
@@ -507,187 +353,16 @@ export class SessionDirector implements Director {
     return [...this.worldDifferences, ...this.replayer.differences];
   }
 
-  async replayProgress(): Promise<ReplayProgress | undefined> {
-    return this.seeking.progress;
-  }
-
-  async stats(): Promise<Readonly<Record<string, number>>> {
-    await this.host.advancing;
-    const { engine } = this.host;
-    const { lastDuration: seekMs, checkpoints: kept } = this.replayer;
-    const prepared = Number(this.prepared?.isBusy === false);
-    return { now: engine?.now ?? 0, ...engine?.stats, prepared, checkpoints: kept.count, seekMs };
-  }
-
   /** Runs a lesson's setup and starts its first step. */
   private async beginLesson(lesson: Lesson): Promise<void> {
-    const { engine } = this.host;
+    const { runner } = this;
+    const { engine } = runner.host;
     const [first] = lesson.steps;
     if (engine === undefined || first === undefined) return;
-    await this.runSeek((isWanted) => setUpLesson(engine, seekSlices(this.environment, isWanted)));
-    this.afterAdvance();
-    if (this.host.engine === engine) await this.move({ do: 'begin', step: first.id });
-  }
-
-  /** Whether an incident's hidden setup is running, which a seek or an undo would break off. */
-  private get isStartingIncident(): boolean {
-    const lesson = this.host.engine?.lesson;
-    return lesson?.isIncident === true && lesson.view.step === undefined;
-  }
-
-  private get timeline(): Timeline {
-    return this.replayer.timeline;
-  }
-
-  /** The time that is shown. Behind kept views, it is the time that the world is going to. */
-  private get now(): number | undefined {
-    return this.publisher.kept ? this.seekTarget : this.host.engine?.now;
-  }
-
-  private keptViewsAt(at: number): ViewUpdate | undefined {
-    const isHidden = this.host.engine === undefined || this.isStartingIncident;
-    return isHidden ? undefined : this.replayer.keptViewsAt(at);
-  }
-
-  /** Pauses, shows the kept views of a time, and takes the world there. */
-  private async goTo(wanted: number, options: SeekOptions = {}): Promise<void> {
-    const { views = this.keptViewsAt(wanted), isFar = () => false, delayMs } = options;
-    const shown = this.publisher.kept?.now ?? this.now ?? 0;
-    // A frame is no help if it is long before the time, or if the views that are shown are closer.
-    const earliest = Math.max(wanted - maxFrameLag, shown <= wanted ? shown : 0);
-    if (views && views.now >= earliest) this.publisher.showKept(views);
-    this.seekTarget = Math.max(wanted, this.timeline.earliest);
-    this.player.pauseForSeek();
-    this.isCrashed = false;
-    await this.runSeek(async (isWanted) => {
-      this.releaseEngine();
-      if (this.publisher.kept) this.publish(this.lastReal);
-      if (delayMs !== undefined) await this.seeking.delay(this.environment.now() + delayMs);
-      if (!isWanted()) return;
-      return this.replayer.replayTo(wanted, {
-        isWanted,
-        isFar,
-        onProgress: (progress) => this.seeking.reportProgress(progress),
-        onArrival: (engine) => this.install(engine),
-        onError: (lastGood) => (this.lastGood = lastGood),
-      });
-    });
-  }
-
-  /** Releases the current engine, and keeps it as a checkpoint if it is still usable. */
-  private releaseEngine(): void {
-    const engine = this.host.release();
-    if (engine !== undefined) this.replayer.checkpoints.keep(engine);
-  }
-
-  private install(engine: Engine): void {
-    this.host.install(engine);
-    this.player.attach(engine, () => this.host.engine?.halt());
-    this.timeline.reach(engine.now);
-    this.lastGood = engine.now;
-    this.publisher.showEngine();
-  }
-
-  /** Runs a long task as a seek, so that a later seek cancels it. */
-  private async runSeek(task: (isCurrent: () => boolean) => Promise<void>) {
-    this.publisher.markDirty();
-    await this.seeking.run((isCurrent) => this.guarded(() => task(isCurrent)));
-    if (!this.seeking.isRunning) this.publisher.markDirty();
-  }
-
-  /** Returns the engine once any seek has finished. */
-  private async loadedEngine(): Promise<Engine | undefined> {
-    await this.seeking.whenIdle();
-    return this.host.engine;
-  }
-
-  /** Plays and publishes one frame. Returns true if the next one can wait. */
-  private tick(): boolean {
-    const real = this.environment.now();
-    const passed = Math.min(150, real - this.lastReal);
-    this.lastReal = real;
-    if (!this.seeking.isRunning && this.host.advancing === undefined && !this.isCrashed)
-      this.advance(passed, real);
-    this.seeking.resume(real);
-    this.publish(real);
-    if (this.prepared?.isBusy && !this.player.isHeld) return false;
-    return (
-      this.publisher.isQuiet(real) && !this.replayer.checkpoints.isBusy && !this.seeking.isRunning
+    await runner.runSeek((isWanted) =>
+      setUpLesson(engine, seekSlices(runner.environment, isWanted)),
     );
-  }
-
-  private publish(real: number): void {
-    const { engine } = this.host;
-    void this.guarded(
-      async () => engine && this.publisher.publish(engine, () => this.playback, real),
-    );
-  }
-
-  /** Plays a frame, and uses the time that is left for the next lesson or for checkpoints. */
-  private advance(passed: number, real: number): void {
-    const { host, player } = this;
-    const { engine } = host;
-    if (
-      engine !== undefined &&
-      player.isPlaying &&
-      !host.isHolding &&
-      !this.publisher.hasPendingJump
-    ) {
-      const isCurrent = (): boolean => host.engine === engine;
-      const onAdvanced = (): void => this.afterFrame(engine);
-      host.track(player.playFrame(engine, { real, passed, isCurrent, onAdvanced }));
-    }
-    const isLatest = this.seeking.currentCheck();
-    void host.considerShards(passed, player.isPlaying && isSteadyPace(player.pacer.pace), {
-      isWanted: () => isLatest() && !this.isCrashed,
-      inputs: () => this.timeline.current.inputs,
-    });
-    if (this.environment.now() - real >= quietMs || engine === undefined || player.isHeld) return;
-    if (this.prepared?.isBusy) this.prepared.work();
-    else this.replayer.workOnCheckpoints(engine.definition.openAt, real);
-  }
-
-  private afterFrame(engine: Engine): void {
-    this.afterAdvance();
-    enterScriptedInputs(engine, this.timeline);
-    const { stop } = this.player.breakpoints;
-    if (!this.host.isParallel || stop?.stateHit === undefined) return;
-    // The shards have run ahead, and their charts must show the time of the pause.
-    void this.goTo(engine.now);
-    this.player.breakpoints.stop = stop;
-  }
-
-  private afterAdvance(): void {
-    this.lastGood = this.host.engine?.now ?? 0;
-    this.timeline.reach(this.lastGood);
-    this.publisher.markDirty(!this.player.isPlaying || this.player.isHeld);
-    this.player.pacer.reach(this.lastGood, this.environment.now());
-  }
-
-  private get playback(): Playback {
-    return {
-      ...this.player.status,
-      ...this.timeline.playbackAt(this.now ?? 0),
-      isSeeking: this.seeking.isRunning,
-      ...(this.publisher.kept && { isSeeking: !this.isCrashed, isKept: true }),
-      ...this.player.breakpoints.stop,
-    };
-  }
-
-  private async guarded(run: () => Promise<void>): Promise<void> {
-    try {
-      await run();
-    } catch (error) {
-      this.fail(error);
-    }
-  }
-
-  /** Reports a simulation error, which is our bug, together with the learner's whole session. */
-  private fail(error: unknown): void {
-    if (this.isCrashed) return;
-    this.isCrashed = true;
-    void this.pause();
-    this.host.terminateShards();
-    this.crashed?.(this.timeline.crashReport(error, this.lastGood));
+    runner.afterAdvance();
+    if (runner.host.engine === engine) await this.move({ do: 'begin', step: first.id });
   }
 }

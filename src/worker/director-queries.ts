@@ -1,0 +1,125 @@
+/** The director's read-only queries. `Director` in protocol.ts describes them. */
+import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
+import { explainLastCommand } from '../views/command-help/explain.ts';
+import { queryDiagram } from '../views/diagrams/query.ts';
+import {
+  releaseAt,
+  completeAt,
+  filesAt,
+  homeFilesOf,
+  readFileAt,
+} from '../views/queries/console-queries.ts';
+import { changedEditorSchema, type EditorSchema } from '../views/queries/editor-schema.ts';
+import { findYamlProblems } from '../views/yaml/find-problems.ts';
+import type { YamlProblem } from '../views/yaml/problem.ts';
+import { inspect } from '../views/queries/inspect.ts';
+import { diagnose } from '../views/diagnosis/diagnose.ts';
+import type { VisitorRequest } from '../lib/visitors.ts';
+import { explainRequest } from '../views/failed-request/explain-request.ts';
+import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
+import type { Engine } from './engine.ts';
+import { clusterPreviewOf } from './kept-views/cluster-preview.ts';
+import { diffIn } from './manifest-diff.ts';
+import type {
+  DiffView,
+  ClusterPreview,
+  IncidentReport,
+  RequestExplanation,
+  ReplayProgress,
+} from './protocol.ts';
+import { maxFrameLag, type SessionRunner } from './session-runner.ts';
+
+export class DirectorQueries {
+  protected readonly runner: SessionRunner;
+
+  constructor(runner: SessionRunner) {
+    this.runner = runner;
+  }
+
+  readonly inspect = this.withEngine(inspect);
+  readonly diagram = this.withEngine(queryDiagram);
+  readonly diagnose = this.withEngine(diagnose);
+  readonly diagnoseAddress = this.withEngine(diagnoseAddress);
+  readonly explainCommand = this.withEngine(explainLastCommand);
+  readonly complete = this.afterSeek(completeAt);
+  readonly files = this.afterSeek(filesAt);
+  readonly homeFiles = this.afterSeek(homeFilesOf);
+  readonly readFile = this.afterSeek(readFileAt);
+
+  async preview(at: number): Promise<ClusterPreview | undefined> {
+    const views = this.runner.keptViewsAt(at);
+    return views && at - views.now <= maxFrameLag ? clusterPreviewOf(views) : undefined;
+  }
+
+  async diff(manifest: string): Promise<DiffView> {
+    const engine = await this.runner.loadedEngine();
+    if (engine === undefined) return { objects: [] };
+    const { inputs } = this.runner.timeline.current;
+    return diffIn(await this.runner.replayer.spareEngineAt(engine.now), inputs, manifest);
+  }
+
+  async explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined> {
+    const engine = await this.runner.loadedEngine();
+    if (engine === undefined || request.endedAt > this.runner.timeline.current.until)
+      return undefined;
+    const isThere = engine.now === request.endedAt;
+    return explainRequest(
+      isThere ? engine : await this.runner.replayer.spareEngineAt(request.endedAt),
+      request,
+    );
+  }
+
+  async refusedIn(line: string): Promise<string | undefined> {
+    return (await this.runner.loadedEngine())?.lesson?.forbiddenCommandIn(line);
+  }
+
+  async explainGoals(): Promise<GoalFindings> {
+    const engine = await this.runner.loadedEngine();
+    return engine?.lesson?.explainGoals(() => homeFilesOf(engine).map(({ path }) => path)) ?? {};
+  }
+
+  async incidentReport(): Promise<IncidentReport | undefined> {
+    const engine = await this.runner.loadedEngine();
+    const isGivenUp = engine?.lesson?.view.isGivenUp === true;
+    return engine?.observer.incident?.report(engine.now, isGivenUp);
+  }
+
+  async schema(knownRelease?: string): Promise<EditorSchema | undefined> {
+    return changedEditorSchema(
+      this.runner.environment.descriptions(),
+      releaseAt(await this.runner.loadedEngine()),
+      knownRelease,
+    );
+  }
+
+  async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {
+    const { engine } = this.runner.host;
+    return findYamlProblems(text, mayBePatch, engine && releaseAt(engine));
+  }
+
+  async replayProgress(): Promise<ReplayProgress | undefined> {
+    return this.runner.seeking.progress;
+  }
+
+  async stats(): Promise<Readonly<Record<string, number>>> {
+    await this.runner.host.advancing;
+    const { engine } = this.runner.host;
+    const { lastDuration: seekMs, checkpoints: kept } = this.runner.replayer;
+    const prepared = Number(this.runner.prepared?.isBusy === false);
+    return { now: engine?.now ?? 0, ...engine?.stats, prepared, checkpoints: kept.count, seekMs };
+  }
+
+  /** Returns a method that waits for any seek, and passes the engine and its arguments to `query`. */
+  private afterSeek<Args extends unknown[], Result>(
+    query: (engine: Engine | undefined, ...args: Args) => Result | Promise<Result>,
+  ): (...args: Args) => Promise<Result> {
+    return async (...args) => query(await this.runner.loadedEngine(), ...args);
+  }
+
+  /** Like `afterSeek`, but the method returns undefined while no session is open. */
+  private withEngine<Args extends unknown[], Result>(
+    query: (engine: Engine, ...args: Args) => Result | Promise<Result>,
+  ): (...args: Args) => Promise<Result | undefined> {
+    return this.afterSeek((engine, ...args: Args) => engine && query(engine, ...args));
+  }
+}
