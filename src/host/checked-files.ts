@@ -120,12 +120,11 @@ export function auditedFiles(files: Files, viewer: Viewer, report: (path: string
     ownPlaces.test(path) ||
     [path, ...ancestorsOf(path)].some((at) => ownerAt(files, at) === 0) ||
     ancestorsOf(path).some((at) => ordinary.mayWrite(at));
-  const audit = (path: string, needsRoot: boolean): undefined => {
+  const reportOnce = (path: string): void => {
     const at = normalizePath(path);
-    if (!needsRoot || !viewer.isExecuting || reported.has(at) || isOwn(at)) return undefined;
+    if (!viewer.isExecuting || reported.has(at) || isOwn(at)) return;
     reported.add(at);
     report(at);
-    return undefined;
   };
   // For an ordinary user, kubeadm reads ~/.kube/config instead.
   const hasFallback = (path: string) =>
@@ -133,21 +132,43 @@ export function auditedFiles(files: Files, viewer: Viewer, report: (path: string
   // Without strict permissions, these directories do not have their real modes.
   const isPrivate = (path: string) =>
     [path, ...ancestorsOf(path)].some((at) => privateDirectories.has(at));
-  const auditRead = (path: string, bit = readBit) =>
-    audit(
-      files.follow(path),
-      (isPrivate(path) || isDenied(files, nobody, path, bit)) && !hasFallback(path),
-    );
+  const auditRead = (path: string, bit = readBit): void => {
+    const needsRoot = isPrivate(path) || isDenied(files, nobody, path, bit);
+    if (needsRoot && !hasFallback(path)) reportOnce(files.follow(path));
+  };
   const view = override(files, {
-    isRefused: (path, bit) => auditRead(path, bit) ?? false,
-    isUnreadable: (path) => auditRead(path) ?? false,
-    open: (path) => auditRead(path) ?? files.stat(path),
-    write: (path, text, mode) =>
-      audit(files.follow(path), !ordinary.mayWrite(path)) ?? files.write(path, text, mode),
-    makeDirectory: (path) => audit(path, !files.stat(path)) ?? files.makeDirectory(path),
-    link: (path, target) => audit(path, true) ?? files.link(path, target),
-    remove: (path) => audit(path, files.entry(path) !== undefined) ?? files.remove(path),
-    setAttributes: (path, to) => audit(path, true) ?? files.setAttributes(path, to),
+    isRefused(path, bit) {
+      auditRead(path, bit);
+      return false;
+    },
+    isUnreadable(path) {
+      auditRead(path);
+      return false;
+    },
+    open(path) {
+      auditRead(path);
+      return files.stat(path);
+    },
+    write(path, text, mode) {
+      if (!ordinary.mayWrite(path)) reportOnce(files.follow(path));
+      return files.write(path, text, mode);
+    },
+    makeDirectory(path) {
+      if (!files.stat(path)) reportOnce(path);
+      return files.makeDirectory(path);
+    },
+    link(path, target) {
+      reportOnce(path);
+      return files.link(path, target);
+    },
+    remove(path) {
+      if (files.entry(path)) reportOnce(path);
+      return files.remove(path);
+    },
+    setAttributes(path, to) {
+      reportOnce(path);
+      return files.setAttributes(path, to);
+    },
   });
   auditedViews.add(view);
   return view;
