@@ -27,43 +27,45 @@ export const readinessFunctions: readonly LessonFunction[] = [
   },
 ];
 
+/** Returns the first field that keeps an object from being ready. */
 function findMismatch(value: unknown, count?: bigint): FieldMismatch | undefined {
   const object: Workload = toApiObject(value);
-  const found = requirementsOf(object, count).find(([, actual, want]) => actual !== want);
-  return found && { field: found[0], actual: found[1], want: found[2] };
+  const fields = countFields[object.kind];
+  return (
+    mismatch('metadata.deletionTimestamp', object.metadata.deletionTimestamp, undefined) ??
+    (fields ? rolloutMismatch(object, fields, count) : conditionMismatch(object, count))
+  );
 }
 
-type Requirement = readonly [field: string, actual: unknown, want: unknown];
-
-function requirementsOf(
+function rolloutMismatch(
   { kind, metadata, spec, status = {} }: Workload,
+  fields: readonly string[],
   count?: bigint,
-): Requirement[] {
-  const exists: Requirement = ['metadata.deletionTimestamp', metadata.deletionTimestamp, undefined];
-  const counted = (field: string, want: unknown): Requirement => [
-    `status.${field}`,
-    status[field] ?? 0,
-    want,
-  ];
-  const fields = countFields[kind];
-  if (fields === undefined) {
-    const type = kind === 'Job' ? 'Complete' : 'Ready';
-    const conditions = (status['conditions'] ?? []) as readonly Readonly<Record<string, string>>[];
-    const actual = conditions.find((each) => each['type'] === type)?.['status'];
-    return [
-      exists,
-      [`status.conditions[${type}]`, actual, 'True'],
-      ...(count === undefined ? [] : [counted('succeeded', Number(count))]),
-    ];
-  }
-  const [field, desired] =
-    kind === 'DaemonSet'
-      ? counted('desiredNumberScheduled', 0)
-      : (['spec.replicas', spec?.replicas] as const);
-  return [
-    exists,
-    [field, desired, count === undefined ? desired || '≥ 1' : Number(count)],
-    ...fields.map((each) => counted(each, desired)),
-    counted('observedGeneration', metadata.generation),
-  ];
+): FieldMismatch | undefined {
+  const isDaemonSet = kind === 'DaemonSet';
+  const field = isDaemonSet ? 'status.desiredNumberScheduled' : 'spec.replicas';
+  const desired = isDaemonSet ? (status['desiredNumberScheduled'] ?? 0) : spec?.replicas;
+  // A workload without Pods is ready only if the goal asks for 0.
+  if (count === undefined && !desired) return { field, actual: desired, want: '≥ 1' };
+  if (count !== undefined && desired !== Number(count))
+    return { field, actual: desired, want: Number(count) };
+  return (
+    fields.map((each) => mismatch(`status.${each}`, status[each] ?? 0, desired)).find(Boolean) ??
+    mismatch('status.observedGeneration', status['observedGeneration'] ?? 0, metadata.generation)
+  );
 }
+
+function conditionMismatch(
+  { kind, status = {} }: Workload,
+  count?: bigint,
+): FieldMismatch | undefined {
+  const type = kind === 'Job' ? 'Complete' : 'Ready';
+  const conditions = (status['conditions'] ?? []) as readonly Readonly<Record<string, string>>[];
+  const actual = conditions.find((each) => each['type'] === type)?.['status'];
+  if (actual !== 'True') return { field: `status.conditions[${type}]`, actual, want: 'True' };
+  if (count === undefined) return undefined;
+  return mismatch('status.succeeded', status['succeeded'] ?? 0, Number(count));
+}
+
+const mismatch = (field: string, actual: unknown, want: unknown): FieldMismatch | undefined =>
+  actual === want ? undefined : { field, actual, want };
