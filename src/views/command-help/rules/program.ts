@@ -7,6 +7,17 @@ import { isOnLaptop, laptopFacts, runOnLaptop, runOnNode } from './machines.ts';
 
 /** Programs that are never offered as a guess. */
 const dangerous = /^(rm|rmdir|mv|dd|kill|pkill|killall|reboot|halt|poweroff|shutdown)$/;
+const nodePrograms = /^(kubeadm|kubelet|ctr|etcdctl|journalctl)$/;
+const laptopPrograms = /^(helm|docker|minikube)$/;
+/** Under exam conditions, only the nodes have these programs. */
+const examTools = /^(k|kubectl|helm|yq)$/;
+const kubectlNames = /^(k|kubectl)$/;
+const garbledKubectl = /^[ck]ube(ct?l?|cli)?$/;
+const bashNames = /^(\/bin\/)?bash$/;
+const shellKeywords = /^(for|case|done|fi|\[\[)$/;
+const manifestPath = /\.ya?ml$/;
+/** An argument that is often typed without its space, as in `ls-la` and `cd..`. */
+const gluedArgument = /^(-\w{1,2}|\.\.)$/;
 const windowsCommands = new Map([
   ['cls', 'clear'],
   ['ipconfig', 'ip addr'],
@@ -26,12 +37,9 @@ export async function checkProgram(invocation: Invocation): Promise<CommandFindi
       corrected: insertBefore(line, programWord, 'sh -c '),
     };
   const isDenied = last.output.includes(`${text}: Permission denied`);
-  if (
-    (isMissing || isDenied) &&
-    /[./]/.test(text) &&
-    (await readPath(invocation, text))?.text !== undefined
-  ) {
-    if (/\.ya?ml$/.test(text))
+  const mayBeFile = (isMissing || isDenied) && /[./]/.test(text);
+  if (mayBeFile && (await readPath(invocation, text))?.text !== undefined) {
+    if (manifestPath.test(text))
       return {
         problem: { is: 'manifestAsCommand', path: text },
         corrected: insertBefore(line, programWord, 'kubectl apply -f '),
@@ -42,17 +50,13 @@ export async function checkProgram(invocation: Invocation): Promise<CommandFindi
         corrected: insertBefore(line, programWord, 'bash '),
       };
   }
-  if (
-    shell.isContainer &&
-    /^(\/bin\/)?bash$/.test(text) &&
-    isMissing &&
-    shell.programs.includes('sh')
-  )
+  if (shell.isContainer && bashNames.test(text) && isMissing && shell.programs.includes('sh'))
     return {
       problem: { is: 'notInImage', program: text },
       corrected: replaceSpan(line, programWord, 'sh'),
     };
-  if (!(isMissing || isCorrected) || /[/ ]|^(for|case|done|fi|\[\[)$/.test(text)) return undefined;
+  const isProgramName = !/[/ ]/.test(text) && !shellKeywords.test(text);
+  if (!(isMissing || isCorrected) || !isProgramName) return undefined;
   // sudo does not know the shell's aliases.
   if (isMissing && text === 'k' && shell.programs.includes('kubectl'))
     return respell(invocation, 'program', programWord, 'kubectl');
@@ -64,15 +68,9 @@ async function explainMissing(invocation: Invocation): Promise<CommandFinding | 
   const { text } = programWord;
   const laptop = await laptopFacts(invocation, text);
   if (isOnLaptop(invocation)) {
-    if (/^(kubeadm|kubelet|ctr|etcdctl|journalctl)$/.test(text)) return runOnNode(invocation);
-    // Under exam conditions, only the nodes have these.
-    if (/^(k|kubectl|helm|yq)$/.test(text) && !shell.programs.includes('kubectl'))
-      return runOnNode(invocation);
-  } else if (
-    shell.isContainer
-      ? /^(k|kubectl|helm|docker|minikube)$/.test(text)
-      : /^(helm|docker|minikube)$/.test(text)
-  ) {
+    if (nodePrograms.test(text)) return runOnNode(invocation);
+    if (examTools.test(text) && !shell.programs.includes('kubectl')) return runOnNode(invocation);
+  } else if (laptopPrograms.test(text) || (shell.isContainer && kubectlNames.test(text))) {
     return runOnLaptop(invocation);
   }
   // The shell has said what to do.
@@ -109,7 +107,7 @@ function guessProgram(invocation: Invocation): CommandFinding | undefined {
     const rest = text.slice(name.length);
     return (
       text.startsWith(name) &&
-      (/^(-\w{1,2}|\.\.)$/.test(rest) || (isTool(name) && childNamed(tableOf(name), rest)))
+      (gluedArgument.test(rest) || (isTool(name) && childNamed(tableOf(name), rest)))
     );
   });
   if (glued !== undefined) {
@@ -126,7 +124,7 @@ function guessProgram(invocation: Invocation): CommandFinding | undefined {
   const meant =
     windowsCommands.get(text) ??
     nearMiss(text, tools) ??
-    (/^[ck]ube(ct?l?|cli)?$/.test(text) && tools.includes('kubectl') ? 'kubectl' : undefined) ??
+    (garbledKubectl.test(text) && tools.includes('kubectl') ? 'kubectl' : undefined) ??
     nearMiss(
       text,
       shell.programs.filter((name) => !dangerous.test(name)),
