@@ -1,7 +1,7 @@
 /** The notes of a command that asks for a file that the simulated internet lacks. */
 import { downloadKey, downloadSource, isProgramUrl, type MissingFile } from '../lib/downloads.ts';
-import { networkAlternativeTo } from '../lib/network-plugins.ts';
-import { toolAlternativeAt } from '../lib/tool-alternatives.ts';
+import { networkAlternativeTo } from './network-plugins.ts';
+import { toolAlternativeAt } from './tool-alternatives.ts';
 import type { Process } from './process.ts';
 import { isPublic } from './net/address.ts';
 import { originalUrl } from '../lib/mirror-urls.ts';
@@ -21,14 +21,19 @@ export const remoteKustomizationNote =
   'a kustomization at a git URL is not simulated in Kubarium. Most projects also release one YAML file: use kubectl apply -f with its URL';
 
 function adviceFor(url: string): string {
-  if (isProgramUrl(url)) return 'Downloaded programs cannot run here; help lists the built-in ones';
+  if (/cri-dockerd/.test(url))
+    return 'Pods in Docker are not simulated. Skip cri-dockerd, and use containerd as the runtime.';
+  if (/gateway-api\/releases\/.*install\.yaml/.test(url))
+    return 'The standard channel is built in: kubectl apply -f https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml';
+  if (isProgramUrl(url))
+    return 'Downloaded programs cannot run here; help lists the built-in ones.';
   if (downloadSource(url) !== undefined)
-    return 'The sandbox offers to download it, and kubarium run does so with --online';
+    return 'The sandbox offers to download it, and kubarium run does so with --online.';
   if (downloadSource(originalUrl(url)) !== undefined)
-    return `Kubarium can download it from its original address, ${originalUrl(url)}`;
+    return `Kubarium can download it from its original address, ${originalUrl(url)}.`;
   return /\/\/github\.com\/[^/]+\/[^/]+\/blob\//.test(url)
-    ? "This is the address of GitHub's page about the file. For the file itself, replace /blob/ by /raw/"
-    : 'Save the real file, and give it to the sandbox or to kubarium run --url URL=FILE';
+    ? "This is the address of GitHub's page about the file. For the file itself, replace /blob/ by /raw/."
+    : 'Save the real file, and give it to the sandbox or to kubarium run --url URL=FILE.';
 }
 
 /** Prints that Kubarium lacks a file, and lets the page offer to add it. */
@@ -36,7 +41,7 @@ function noteMissingFile(process: Process, url: string): void {
   if (dashboardRepository.test(url)) return process.printError(dashboardNote);
   const { machine, site, args, tty } = process;
   const toolAdvice = toolAlternativeAt(url);
-  const advice = toolAdvice ?? networkAlternativeTo(url) ?? `${adviceFor(url)}.`;
+  const advice = toolAdvice ?? networkAlternativeTo(url) ?? adviceFor(url);
   const note = machine.downloadNote(url) ?? `kubarium: ${url} is not built in. ${advice}\n`;
   process.printError(note);
   // A container's stderr may go only to its log.

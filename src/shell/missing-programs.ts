@@ -5,8 +5,8 @@
  * Simplified (Other commands): For some programs that are not simulated, the shell suggests what to
  * use instead.
  */
-import { calicoctlNote, otherNetworkPluginNote } from '../lib/network-plugins.ts';
-import { toolAlternatives } from '../lib/tool-alternatives.ts';
+import { calicoctlNote, otherNetworkPluginNote } from '../host/network-plugins.ts';
+import { toolAlternatives } from '../host/tool-alternatives.ts';
 import type { Process } from '../host/index.ts';
 import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
 import { leftOutNote } from '../host/left-out-packages.ts';

@@ -2,7 +2,7 @@
  * Selects the objects of a command line: `pods`, `pods x y`, `deploy/x svc/y`, `-f file`, `-l a=b`.
  * Follows cli-runtime pkg/resource/builder.go and visitor.go.
  */
-import { networkApiNote } from '../../lib/network-plugins.ts';
+import { networkApiNote } from '../../host/network-plugins.ts';
 import type { ObjectMeta } from '../../api/object.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { matches, parseSelector } from '../../api/selectors.ts';

@@ -4,7 +4,7 @@
  */
 import { calicoManifest } from '../../addons/calico/manifest.ts';
 import { newestCalico } from '../../addons/calico/releases.ts';
-import { calicoNote } from '../../lib/network-plugins.ts';
+import { calicoNote } from '../../host/network-plugins.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { sleep } from '../../host/index.ts';
 import { containerdRelease } from '../../host/runtime/containerd/releases.ts';

@@ -13,7 +13,7 @@ const networkPluginAdvice =
 
 export const otherNetworkPluginNote = `Kubarium simulates only the network plugins flannel and Calico. ${networkPluginAdvice}`;
 
-/** Returns what works instead, if a missing URL belongs to a network add-on that would not work here. */
+/** Returns what works instead, if a missing URL belongs to a network plugin that would not work here. */
 export function networkAlternativeTo(url: string): string | undefined {
   if (/calicoctl/.test(url)) return calicoctlNote;
   if (
@@ -24,10 +24,6 @@ export function networkAlternativeTo(url: string): string | undefined {
     return otherNetworkPluginNote;
   if (/(calico|tigera).*\/(charts|calico(-etcd|-typha|-bpf|-policy-only)?\.yaml)/.test(url))
     return networkPluginAdvice;
-  if (/cri-dockerd/.test(url))
-    return 'Pods in Docker are not simulated. Skip cri-dockerd, and use containerd as the runtime.';
-  if (/gateway-api\/releases\/.*install\.yaml/.test(url))
-    return 'The standard channel is built in: kubectl apply -f https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml';
   return undefined;
 }
 
