@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { templateFiles } from '../../src/cli/lesson/author/lesson-template.ts';
 import { builtInLessons } from '../../src/lesson/check/built-in.ts';
 import { checkLesson } from '../../src/lesson/check/check.ts';
-import { type Finding, Findings } from '../../src/lesson/check/findings.ts';
+import { type GateFinding, Findings } from '../../src/lesson/check/findings.ts';
 import { contentsOf, readerOf } from '../../src/cli/lesson/folder.ts';
 import { checkIntroduced } from '../../src/lesson/check/gates/introduced.ts';
 import { checkOwnTask } from '../../src/lesson/check/gates/own-task.ts';
@@ -63,7 +63,7 @@ function lesson(changes: Changes = [], lock?: unknown): ReadFile {
 
 const sourceOf = (read: ReadFile): LessonSource => readLesson(read, id).value as LessonSource;
 
-const formatFindings = (findings: readonly Finding[]): string[] =>
+const formatFindings = (findings: readonly GateFinding[]): string[] =>
   findings.map(({ gate = '', file, cause }) => `${gate} ${file.replace(`${id}/`, '')}: ${cause}`);
 
 const unsolved: StepResult = {
@@ -84,7 +84,7 @@ const noResults: PlayResults = { solutions: new Map(), attempts: new Map(), twin
 /**
  * Runs all gates together on made-up results, so that a gate that is no longer called fails a test.
  */
-function runGates(source: LessonSource, plays: Partial<PlayResults>): readonly Finding[] {
+function runGates(source: LessonSource, plays: Partial<PlayResults>): readonly GateFinding[] {
   const findings = new Findings();
   checkPlays(source, { ...noResults, ...plays }, findings, true);
   return findings.all;

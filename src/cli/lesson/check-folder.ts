@@ -1,14 +1,14 @@
 /** The checks that `lesson check` runs only when it is asked for a whole folder. */
 import { readArticles } from '../../lesson/read/articles.ts';
 import { readCourse, readLesson } from '../../lesson/read/index.ts';
-import type { Finding } from '../../lesson/check/findings.ts';
+import type { GateFinding } from '../../lesson/check/findings.ts';
 import { checkGuessing } from '../../lesson/check/gates/guessing.ts';
 import { lessonSets } from '../../lesson/check/guessing/question-sets.ts';
 import { LessonFolder } from './folder.ts';
 import { lockProblem } from '../../lesson/check/gates/translation.ts';
 
 /** Returns the problems of a folder's courses, articles, frozen files, translation locks and guessable questions. */
-export function checkFolder(root: string): readonly Finding[] {
+export function checkFolder(root: string): readonly GateFinding[] {
   const folder = new LessonFolder(root);
   const { read } = folder;
   // Problems inside a course's lessons are reported with those lessons.

@@ -2,7 +2,7 @@
 import type { LessonKind } from '../lesson.ts';
 import { type ReadFile, readLesson } from '../read/index.ts';
 import { checkExpressions } from './expressions.ts';
-import { type Finding, Findings } from './findings.ts';
+import { type GateFinding, Findings } from './findings.ts';
 import { splitWarnings } from './gates/habits.ts';
 import { checkIntroduced } from './gates/introduced.ts';
 import { checkOwnTask } from './gates/own-task.ts';
@@ -13,9 +13,9 @@ import { type CheckOptions, playLesson } from './play.ts';
 import { checkWords } from './wording.ts';
 
 export interface Verdict {
-  readonly problems: readonly Finding[];
+  readonly problems: readonly GateFinding[];
   /** Findings that do not fail the check. */
-  readonly warnings?: readonly Finding[];
+  readonly warnings?: readonly GateFinding[];
   /** The numbers of solutions and wrong attempts that were played. */
   readonly solutions: number;
   readonly rejects: number;

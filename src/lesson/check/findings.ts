@@ -3,7 +3,7 @@ import { type SourceLocation, type Problem, formatProblem, Problems } from '../r
 
 export type Gate = `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17}`;
 
-export interface Finding extends Problem {
+export interface GateFinding extends Problem {
   /** Defaults to G1: the files are invalid. */
   readonly gate?: Gate;
   /** The argument of `lesson play` that reproduces it: `solutions/by-label`. */
@@ -59,7 +59,7 @@ export class Findings extends Problems {
     }
   }
 
-  get all(): readonly Finding[] {
+  get all(): readonly GateFinding[] {
     return this.found.map((problem) => ({ ...problem, ...this.notes.get(formatProblem(problem)) }));
   }
 }

@@ -4,7 +4,7 @@ import { visitorTimeoutMs } from '../../lib/visitors.ts';
 import type { Verdict } from '../check/check.ts';
 import { clickButton, clicksIn } from '../check/click.ts';
 import { checkExpressions } from '../check/expressions.ts';
-import { type Finding, Findings } from '../check/findings.ts';
+import { type GateFinding, Findings } from '../check/findings.ts';
 import { checkStyle, styleProblems } from '../check/gates/prose.ts';
 import type { Learner } from '../check/learner.ts';
 import { visitorsInput } from '../visitors-action.ts';
@@ -53,7 +53,7 @@ function proveCause(
   source: IncidentSource,
   cause: CauseSource,
   isBrief: boolean,
-): Finding | undefined {
+): GateFinding | undefined {
   const rehearsal = new Rehearsal(source.lesson);
   return (
     proveBreak(source, cause, rehearsal) ??
@@ -67,7 +67,7 @@ function proveBreak(
   { places, shop }: IncidentSource,
   { locations }: CauseSource,
   rehearsal: Rehearsal,
-): Finding | undefined {
+): GateFinding | undefined {
   const { learner, requests } = rehearsal;
   const setup = places.get('setup') as SourceLocation;
   if (!learner.setUp()) return { ...setup, cause: 'the shop does not start' };
@@ -91,7 +91,7 @@ function proveLasting(
   cause: CauseSource,
   rehearsal: Rehearsal,
   isBrief: boolean,
-): Finding | undefined {
+): GateFinding | undefined {
   const { learner } = rehearsal;
   const others = causes.filter((each) => each !== cause);
   learner.act(others.flatMap(({ repair }) => repair));
@@ -109,7 +109,7 @@ function proveLasting(
   return { ...cause.locations.break, gate: 'G2', cause: `this heals ${how}` };
 }
 
-function proveHints({ hints }: CauseSource, learner: Learner): Finding | undefined {
+function proveHints({ hints }: CauseSource, learner: Learner): GateFinding | undefined {
   for (const click of hints.flatMap(({ en, location }) => clicksIn(en, location))) {
     const problem = clickButton(learner, click);
     if (problem !== undefined)
@@ -122,7 +122,7 @@ function proveRepair(
   { proofs }: IncidentSource,
   { repair, locations }: CauseSource,
   rehearsal: Rehearsal,
-): Finding | undefined {
+): GateFinding | undefined {
   const { learner } = rehearsal;
   const finding = { ...locations.repair, gate: 'G3', way: 'solutions/repair' } as const;
   if (learner.act(repair)) learner.until(() => learner.isSolved, proofs.waits[incidentStep] ?? 0);

@@ -43,7 +43,7 @@ export interface BrokenReference {
 }
 
 /** A rule's report about one object. */
-export interface Finding {
+export interface RuleFinding {
   readonly cause: Cause;
   /** A read-only command that reveals the cause on a real cluster, without `--context`. */
   readonly command: string;
@@ -54,7 +54,7 @@ export interface Finding {
   readonly workaround?: string | undefined;
 }
 
-export interface Diagnosis extends Finding {
+export interface Diagnosis extends RuleFinding {
   /** From the object that shows the symptom to the one that has the cause. Never empty. */
   readonly chain: readonly ChainLink[];
   /** Set in a world with several clusters. */

@@ -3,10 +3,10 @@ import type { ApiObject } from '../../api/object.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { Observer } from '../observer/observer.ts';
-import type { ChainLink, Diagnosis, Finding } from './diagnosis.ts';
+import type { ChainLink, Diagnosis, RuleFinding } from './diagnosis.ts';
 
 /** An object's own findings, and the diagnoses that `follow` gave for what it depends on. */
-export type Findings = readonly (Finding | Diagnosis)[];
+export type Findings = readonly (RuleFinding | Diagnosis)[];
 
 /** Examines one object. It reports only what is true now and will not pass by itself. */
 export type Rule<T = never> = (object: T, examination: Examination) => Findings | Promise<Findings>;
@@ -89,7 +89,7 @@ export class Examination {
   }
 
   private async applyRules(object: ApiObject): Promise<Findings> {
-    const uncertain: Finding[] = [];
+    const uncertain: RuleFinding[] = [];
     for (const { kinds = {} } of this.rules) {
       for (const kind of ['*', object.kind].filter((each) => Object.hasOwn(kinds, each))) {
         const findings = await (kinds[kind] as Rule<ApiObject>)(object, this);
@@ -101,7 +101,7 @@ export class Examination {
   }
 }
 
-export const isCertain = ({ cause, mayBeIntended }: Finding): boolean =>
+export const isCertain = ({ cause, mayBeIntended }: RuleFinding): boolean =>
   cause.is !== 'unknown' && mayBeIntended !== true;
 
 function indexEvents({ cluster }: Examination): ReadonlyMap<string, readonly CoreEvent[]> {

@@ -1,6 +1,6 @@
 /** Builds the findings and chains that several rules share. */
 import type { ApiObject } from '../../api/object.ts';
-import type { Diagnosis, Finding } from './diagnosis.ts';
+import type { Diagnosis, RuleFinding } from './diagnosis.ts';
 import { type Examination, type Findings, linkTo, namespaceFlag } from './examination.ts';
 import { nameOf } from './objects.ts';
 
@@ -35,7 +35,7 @@ export async function followFirst(
 export function missingTarget(
   to: { readonly kind: string; readonly name: string; readonly namespace: string | undefined },
   { cluster }: Examination,
-): Finding {
+): RuleFinding {
   const { kind, name: wanted, namespace = '' } = to;
   const all = [...cluster.of(kind).values()].filter((one) => nameOf(one) !== 'kubernetes');
   const elsewhere = all.find((one) => nameOf(one) === wanted)?.metadata.namespace ?? '';

@@ -6,7 +6,7 @@ import type { ServerResponse } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
 import { fnv1aOfBytes } from '../../../kernel/fnv.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
-import type { Finding } from '../../../lesson/check/findings.ts';
+import type { GateFinding } from '../../../lesson/check/findings.ts';
 import { Learner } from '../../../lesson/check/learner.ts';
 import { UsageError } from '../../command.ts';
 import { loadLesson, findPlaythrough } from './playthrough.ts';
@@ -18,7 +18,7 @@ export const previewPort = 5180;
 export const replayPath = '/replay';
 
 /** Returns the link that replays a finding, or else one to the lesson in the file's language. */
-export function linkOf(id: string, { way, file }: Finding, port: number): string {
+export function linkOf(id: string, { way, file }: GateFinding, port: number): string {
   const language = lessonLanguages.find((code) => file.endsWith(`${languages[code].tag}.md`));
   const page = `/?lang=${language ?? fallbackLanguage}#lesson=${id}`;
   return `http://127.0.0.1:${port}${way === undefined ? page : `${replayPath}/${id}/${way}`}`;

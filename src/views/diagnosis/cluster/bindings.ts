@@ -3,7 +3,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { Role, RoleBinding } from '../../../api/types.gen.ts';
 import { subjectsOf } from '../../../k8s/apiserver/rbac.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, type Findings, namespaceFlag } from '../examination.ts';
 
 export const isRbac = ({ apiVersion }: ApiObject): boolean =>
@@ -26,7 +26,7 @@ export function roleOf(
   return role && isRbac(role) ? role : undefined;
 }
 
-export function missingRole(binding: RoleBinding, cluster: ClusterState): Finding {
+export function missingRole(binding: RoleBinding, cluster: ClusterState): RuleFinding {
   const { kind, name } = binding.roleRef;
   const otherKind = roleOf(binding, cluster, kind === 'Role' ? 'ClusterRole' : 'Role')?.kind ?? '';
   return {

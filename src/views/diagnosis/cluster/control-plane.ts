@@ -2,7 +2,7 @@
 import type { Pod } from '../../../api/types.gen.ts';
 import { normalizePath } from '../../../host/index.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
-import type { Diagnosis, Finding } from '../diagnosis.ts';
+import type { Diagnosis, RuleFinding } from '../diagnosis.ts';
 import { type Examination, linkTo } from '../examination.ts';
 import { listOf } from '../findings.ts';
 import { isWithin } from '../objects.ts';
@@ -71,7 +71,7 @@ function examineInstance(
   instance: Instance,
   { facts, health: { manifests } }: ExaminedMachine,
   { world, cluster }: Examination,
-): Finding | undefined {
+): RuleFinding | undefined {
   if (manifests === undefined) return undefined;
   const { component, machine } = instance;
   const pods = podsOf(manifests, component);
@@ -101,7 +101,7 @@ function missingManifest(
   instance: Instance,
   manifests: StaticManifests,
   isRunning: boolean,
-): Finding | undefined {
+): RuleFinding | undefined {
   const { directory, problems } = manifests;
   const { component, machine } = instance;
   const [file, error = ''] = [...problems].find(([path]) => path.includes(`/${component}.`)) ?? [];
@@ -128,7 +128,7 @@ function duplicate(
   instance: Instance,
   used: StaticPod,
   { pods, directory }: StaticManifests,
-): Finding | undefined {
+): RuleFinding | undefined {
   const { name, uid } = used.pod.metadata;
   const ignored = `${instance.component}.yaml`;
   const original = pods.find(({ file }) => file.endsWith(`/${ignored}`))?.pod.metadata;
@@ -149,7 +149,7 @@ function crash(
   instance: Instance,
   { file, error: line, attemptedAt = 0, pod }: StaticPod,
   manifests: StaticManifests,
-): Finding | undefined {
+): RuleFinding | undefined {
   if (!line || /leader ?election lost|address already in use/i.test(line)) return undefined;
   const needed = dependencies.get(instance.component);
   const wasServed =
@@ -179,7 +179,7 @@ function flagOf({ spec }: Pod, name: string): string | undefined {
 function unmountedData(
   instance: Instance,
   { pod, file, isRunning }: StaticPod,
-): Finding | undefined {
+): RuleFinding | undefined {
   const directory = flagOf(pod, 'data-dir');
   if (instance.component !== 'etcd' || !isRunning || directory === undefined) return undefined;
   const mounts = pod.spec.containers[0]?.volumeMounts ?? [];
@@ -197,7 +197,7 @@ function emptyData(
   { pod, file, isRunning }: StaticPod,
   { etcdDirectories }: StaticManifests,
   cluster: ClusterState,
-): Finding | undefined {
+): RuleFinding | undefined {
   if (instance.component !== 'etcd' || !isRunning) return undefined;
   if (hasAdminBinding(cluster) || cluster.of('Deployment').size > 0) return undefined;
   const inside = normalizePath(flagOf(pod, 'data-dir') ?? '/');

@@ -6,7 +6,7 @@ import type { ClientConfig } from '../../../k8s/client/kubeconfig.ts';
 import { expiryProblem, signerProblem, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import { quoteForTrace } from '../../../shell/reporting.ts';
 import { clientIfValid, parseIfValid } from '../../queries/current-context.ts';
-import type { Diagnosis, Finding } from '../diagnosis.ts';
+import type { Diagnosis, RuleFinding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';
 
 const directory = '/home/learner/.kube';
@@ -44,7 +44,7 @@ function examineContext(
   isCurrent: boolean,
   laptop: Machine,
   examination: Examination,
-): Finding | undefined {
+): RuleFinding | undefined {
   const { name, server, namespace, url, trust } = context;
   const { cluster, observer } = examination;
   const role = [...observer.machines.values()].find(
@@ -90,7 +90,7 @@ function certificateProblem(
   { credential, name, user }: Context,
   { site }: Machine,
   { cluster }: Examination,
-): Finding | undefined {
+): RuleFinding | undefined {
   if (credential?.type !== 'certificate') return undefined;
   const settings = cluster.find<ConfigMap>(
     'ConfigMap',

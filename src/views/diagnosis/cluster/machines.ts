@@ -1,7 +1,7 @@
 /** Finds the machines that are off or cut off, or whose services do not run. */
 import type { Node } from '../../../api/types.gen.ts';
 import { type MachineFacts, notReadyOf } from '../../observer/machine-view.ts';
-import type { Diagnosis, Finding } from '../diagnosis.ts';
+import type { Diagnosis, RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, linkTo } from '../examination.ts';
 import { isMinikube, networkPlugins } from '../objects.ts';
 import type { DownUnit, MachineHealth } from './health-reader.ts';
@@ -77,7 +77,7 @@ function needsExamining(
   );
 }
 
-function hardwareProblem({ facts, health }: ExaminedMachine): Finding | undefined {
+function hardwareProblem({ facts, health }: ExaminedMachine): RuleFinding | undefined {
   const { name, ip } = facts.description;
   const command = `ping -c 1 ${ip}`;
   if (health.power !== 'off')
@@ -89,7 +89,7 @@ function hardwareProblem({ facts, health }: ExaminedMachine): Finding | undefine
 function softwareProblem(
   { facts, node, health }: ExaminedMachine,
   examination: Examination,
-): Finding | undefined {
+): RuleFinding | undefined {
   const { name } = facts.description;
   const { kubeadm } = examination.cluster.facts.get(name) ?? {};
   if (node && kubeadm?.command === 'reset' && health.downUnits.has('kubelet'))
@@ -113,7 +113,7 @@ function unitProblem(
   unit: string,
   { isEnabled, error, mayStart }: DownUnit,
   health: MachineHealth,
-): Finding | undefined {
+): RuleFinding | undefined {
   if (mayStart) return undefined;
   if (!error)
     return {

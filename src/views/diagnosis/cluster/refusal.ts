@@ -7,7 +7,7 @@ import { editDistance } from '../../../lib/suggestions.ts';
 import { quoteForTrace } from '../../../shell/reporting.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { fieldsOf, subjectIn } from '../../diagrams/rbac-grants.ts';
-import type { Diagnosis, Finding } from '../diagnosis.ts';
+import type { Diagnosis, RuleFinding } from '../diagnosis.ts';
 import { describeCommand, linkTo, namespaceFlag } from '../examination.ts';
 import { listOf } from '../findings.ts';
 import {
@@ -37,7 +37,7 @@ export function explainForbidden(
   cluster: ClusterState,
   user: User,
   attempted: AccessAttributes,
-): Finding | Diagnosis | undefined {
+): RuleFinding | Diagnosis | undefined {
   if (user.groups.includes('system:masters') || user.groups.includes('system:nodes'))
     return undefined;
   const all = candidatesFor(cluster, user, attempted);

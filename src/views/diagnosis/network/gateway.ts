@@ -19,7 +19,7 @@ import {
 } from '../../../addons/gateway/references.ts';
 import { resolveBackend } from '../../../addons/gateway/rules.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
-import type { Cause, Finding } from '../diagnosis.ts';
+import type { Cause, RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, type Findings, linkTo } from '../examination.ts';
 import { followFirst, listOf, missingTarget } from '../findings.ts';
 import { type Backend, checkBackend } from './ingress.ts';
@@ -56,7 +56,7 @@ export const allGateways = (examination: Examination): GatewayNode[] =>
 const failureOf = (conditions: readonly Condition[]): string =>
   conditions.find(({ status }) => status === 'False')?.message ?? '';
 
-const rejection = (object: ApiObject, message: string): Finding => ({
+const rejection = (object: ApiObject, message: string): RuleFinding => ({
   cause: { is: 'gatewayRejects', message },
   command: describeCommand(object),
 });
@@ -64,7 +64,7 @@ const rejection = (object: ApiObject, message: string): Finding => ({
 export async function examineGateway(source: Gateway, examination: Examination): Promise<Findings> {
   const gateway = examination.once(allGateways).find((one) => one.source === source);
   if (gateway === undefined) return [];
-  const listeners = source.spec.listeners.flatMap(({ name, tls }): Finding[] => {
+  const listeners = source.spec.listeners.flatMap(({ name, tls }): RuleFinding[] => {
     const secrets = (tls?.certificateRefs ?? []).filter(({ kind }) => kind === 'Secret');
     const broken = secrets.flatMap((ref) => checkReference(source, ref, examination) ?? []);
     const node = gateway.listeners.find((one) => one.source.name === name);
@@ -110,7 +110,7 @@ function checkReference(
   from: ApiObject,
   ref: ObjectReference,
   examination: Examination,
-): Finding | undefined {
+): RuleFinding | undefined {
   const { kind, name, namespace = from.metadata.namespace ?? '' } = ref;
   if (!examination.cluster.find(kind, name, namespace))
     return missingTarget({ kind, name, namespace }, examination);
@@ -133,7 +133,7 @@ export function resolveRouteBackend(
   route: Route,
   ref: BackendReference,
   examination: Examination,
-): Backend | Finding {
+): Backend | RuleFinding {
   const broken = ref.kind === 'Service' ? checkReference(route, ref, examination) : undefined;
   if (broken !== undefined) return broken;
   const result = resolveBackend(examination.once(gatewayObjects), route, ref, 'backendRefs');

@@ -11,7 +11,7 @@ import type {
   ServicePort,
 } from '../../../api/types.gen.ts';
 import { type IngressSource, isServedBy } from '../../../trace/ingress-controller.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst, listOf, missingTarget, via } from '../findings.ts';
 import {
@@ -62,7 +62,7 @@ export async function examineIngress(
 
 /** Follows a resolved reference to its Pods, or returns why it could not be resolved. */
 export async function checkBackend(
-  backend: Backend | Finding,
+  backend: Backend | RuleFinding,
   examination: Examination,
 ): Promise<Findings> {
   if ('cause' in backend) return [backend];
@@ -73,7 +73,7 @@ export function resolveIngressBackend(
   { metadata: { namespace } }: Ingress,
   { name, port }: IngressServiceBackend,
   examination: Examination,
-): Backend | Finding {
+): Backend | RuleFinding {
   const service = findService(examination, name, namespace);
   if (service === undefined)
     return missingTarget({ kind: 'Service', name, namespace }, examination);

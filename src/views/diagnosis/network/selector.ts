@@ -2,7 +2,7 @@
 import { formatLabels, matchesPairs } from '../../../api/selectors.ts';
 import type { Service } from '../../../api/types.gen.ts';
 import { isInfrastructureNamespace } from '../../reference-views.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, linkTo, namespaceFlag } from '../examination.ts';
 import { listOf } from '../findings.ts';
 import { nameOf, type PodSource, podSources, servicesOf } from '../objects.ts';
@@ -29,7 +29,7 @@ export const selectedSources = (service: Service, examination: Examination): Pod
   sourcesBeside(service, examination).filter((source) => matchesSource(service, source));
 
 /** Compares a selector with the workload that it most likely means. */
-export function explainSelector(service: Service, examination: Examination): Finding {
+export function explainSelector(service: Service, examination: Examination): RuleFinding {
   const pairs = Object.entries(service.spec.selector ?? {});
   const selector = formatLabels(service.spec.selector);
   const command = `kubectl get pods --show-labels${namespaceFlag(service.metadata.namespace)}`;

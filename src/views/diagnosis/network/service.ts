@@ -6,7 +6,7 @@ import type { Service, ServicePort } from '../../../api/types.gen.ts';
 import { hasSelector } from '../../../k8s/controllers/endpoints/backends.ts';
 import { hasReadyEndpoints } from '../../diagrams/request-path/services.ts';
 import { isInfrastructureNamespace } from '../../reference-views.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import {
   describeCommand,
   type Examination,
@@ -24,7 +24,7 @@ import { explainSelector, selectedSources } from './selector.ts';
 export const dnsService = (examination: Examination): Service | undefined =>
   findService(examination, 'kube-dns', 'kube-system');
 
-export const dnsWithoutPods = (isScaledToZero: boolean): Finding => ({
+export const dnsWithoutPods = (isScaledToZero: boolean): RuleFinding => ({
   cause: { is: 'dnsWithoutPods', isScaledToZero },
   command: 'kubectl get deployments -n kube-system',
 });
@@ -105,7 +105,7 @@ function checkOwners(service: Service, examination: Examination): Findings {
 }
 
 /** Reports an Ingress's or a route's reference to a port that its Service does not have. */
-export function unknownBackendPort(service: Service, port: string | number): Finding {
+export function unknownBackendPort(service: Service, port: string | number): RuleFinding {
   const to = linkTo(service);
   const found = listOf(
     (service.spec.ports ?? []).map((one) => (typeof port === 'string' && one.name) || one.port),

@@ -7,7 +7,7 @@ import {
   reasonsText,
 } from '../../../k8s/apiserver/admission/pod-security/evaluate.ts';
 import { policyOf } from '../../../k8s/apiserver/admission/pod-security/policy.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import type { CoreEvent, Examination } from '../examination.ts';
 import { listAll } from '../objects.ts';
 import { described, originOf, quote } from './objects.ts';
@@ -24,7 +24,7 @@ export function checkAdmission(
   owner: ApiObject,
   template: Pod,
   examination: Examination,
-): Finding[] {
+): RuleFinding[] {
   const { cluster } = examination;
   const { namespace = '' } = owner.metadata;
   const event = examination.eventsOf(owner).findLast(({ reason }) => reason === 'FailedCreate');
@@ -96,7 +96,7 @@ const objectsFor = (owner: ApiObject, kind: string, { cluster }: Examination): A
     ({ metadata }) => !metadata.namespace || metadata.namespace === owner.metadata.namespace,
   );
 
-function checkQuota(owner: ApiObject, event: CoreEvent, examination: Examination): Finding[] {
+function checkQuota(owner: ApiObject, event: CoreEvent, examination: Examination): RuleFinding[] {
   const { message = '' } = event;
   const { namespace } = owner.metadata;
   const quota = / quota: ([\w.-]+)/.exec(message)?.[1] ?? '';

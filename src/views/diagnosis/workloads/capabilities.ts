@@ -2,29 +2,31 @@
 import type { Pod } from '../../../api/types.gen.ts';
 import { allCapabilities, canonicalName } from '../../../host/runtime/capabilities.ts';
 import { nearestName } from '../../yaml/names.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, namespaceFlag } from '../examination.ts';
 import { originOf, quote } from './objects.ts';
 
 const known = new Set([...allCapabilities, 'ALL']);
 
-export function checkCapabilities(pod: Pod, examination: Examination): Finding[] {
+export function checkCapabilities(pod: Pod, examination: Examination): RuleFinding[] {
   const { metadata, spec } = pod;
-  return [...(spec.initContainers ?? []), ...spec.containers].flatMap((container): Finding[] => {
-    const { add = [], drop = [] } = container.securityContext?.capabilities ?? {};
-    const name = [...add, ...drop].find((one) => !known.has(canonicalName(one)));
-    if (name === undefined) return [];
-    return [
-      {
-        cause: {
-          is: 'capabilityUnknown',
-          container: container.name,
-          name: quote(name),
-          near: nearestName(canonicalName(name), known) ?? '',
-          ...originOf(pod, examination),
+  return [...(spec.initContainers ?? []), ...spec.containers].flatMap(
+    (container): RuleFinding[] => {
+      const { add = [], drop = [] } = container.securityContext?.capabilities ?? {};
+      const name = [...add, ...drop].find((one) => !known.has(canonicalName(one)));
+      if (name === undefined) return [];
+      return [
+        {
+          cause: {
+            is: 'capabilityUnknown',
+            container: container.name,
+            name: quote(name),
+            near: nearestName(canonicalName(name), known) ?? '',
+            ...originOf(pod, examination),
+          },
+          command: `kubectl get pod ${metadata.name}${namespaceFlag(metadata.namespace)} -o jsonpath='{..capabilities}'`,
         },
-        command: `kubectl get pod ${metadata.name}${namespaceFlag(metadata.namespace)} -o jsonpath='{..capabilities}'`,
-      },
-    ];
-  });
+      ];
+    },
+  );
 }

@@ -1,6 +1,6 @@
 /** Reports the failing condition of an object that has no rule of its own. */
 import type { ApiObject } from '../../../api/object.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';
 import { patienceMs, unknownCause } from './objects.ts';
 
@@ -15,7 +15,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
-export function checkConditions(object: ApiObject, examination: Examination): Finding[] {
+export function checkConditions(object: ApiObject, examination: Examination): RuleFinding[] {
   const { conditions } = (object as { readonly status?: Fields }).status ?? {};
   if (!Array.isArray(conditions)) return [];
   for (const condition of conditions.filter(Boolean) as Fields[]) {

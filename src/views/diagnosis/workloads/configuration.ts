@@ -2,7 +2,7 @@
 import type { ConfigMap, Pod } from '../../../api/types.gen.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { bindingsOf, type ConfigBinding } from '../../diagrams/config-bindings.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, namespaceFlag } from '../examination.ts';
 import { isBuiltIn, isWithin, nameOf } from '../objects.ts';
 import { described, isChangedSince, type PodContainer, queryRun, quote } from './objects.ts';
@@ -48,7 +48,7 @@ export const quoteOutput = (text: string, pod: Pod, examination: Examination): s
 export async function checkSettings(
   { pod, spec, status }: PodContainer,
   examination: Examination,
-): Promise<Finding[]> {
+): Promise<RuleFinding[]> {
   const { uid, namespace } = pod.metadata;
   const settings = settingsOf(pod, examination).filter(
     ({ binding }) => binding.container === spec.name && binding.via !== 'file',
@@ -94,7 +94,7 @@ export async function checkSettings(
 export async function checkDataPath(
   { pod, spec, status }: PodContainer,
   examination: Examination,
-): Promise<Finding[]> {
+): Promise<RuleFinding[]> {
   const { volumeMounts = [], command, args, env, workingDir } = spec;
   const mountPath = volumeMounts.find((mount) =>
     pod.spec.volumes?.some(

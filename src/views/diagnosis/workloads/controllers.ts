@@ -14,7 +14,7 @@ import type {
 } from '../../../api/types.gen.ts';
 import { findNewSet } from '../../../k8s/controllers/deployment/deployment-util.ts';
 import { requirementsOf } from '../../observer/references.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
 import { via } from '../findings.ts';
 import { listAll, workloadOf } from '../objects.ts';
@@ -43,7 +43,7 @@ function checkTemplate(
   owner: ApiObject,
   template: PodTemplateSpec | undefined,
   examination: Examination,
-): Finding[] {
+): RuleFinding[] {
   if (isBeingInstalled(owner, examination)) return [];
   const pod = template as Pod;
   // A StatefulSet's claim template replaces the volume with its name.
@@ -66,8 +66,8 @@ async function checkPods(
 ): Promise<Findings> {
   const pods = dependentsOf<Pod>(owner, 'Pod', examination).filter(isPodActive);
   const { template } = owner.spec;
-  const findings = new Map<string, Finding>();
-  function add(finding: Finding): void {
+  const findings = new Map<string, RuleFinding>();
+  function add(finding: RuleFinding): void {
     const { cause, reference, mayBeIntended } = finding;
     const key = JSON.stringify([cause.is, reference, mayBeIntended]);
     if (!findings.has(key)) findings.set(key, finding);
@@ -78,7 +78,7 @@ async function checkPods(
   return [...findings.values()];
 }
 
-const checkReplicas = (owner: Deployment | ReplicaSet | StatefulSet): Finding[] =>
+const checkReplicas = (owner: Deployment | ReplicaSet | StatefulSet): RuleFinding[] =>
   owner.spec.replicas === 0
     ? asFacts(fieldFinding(owner, 'replicas', { is: 'noReplicasWanted' }))
     : [];

@@ -3,7 +3,7 @@ import { restartPolicyOf, restartsAfter } from '../../../api/kinds/pod/queries.t
 import type { ContainerStateTerminated } from '../../../api/types.gen.ts';
 import { normalizeReference } from '../../../host/runtime/reference.ts';
 import { objectCacheTtlMs } from '../../../k8s/kubelet/object-reader.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';
 import { allServices, nameOf } from '../objects.ts';
 import { openPorts } from '../network/ports.ts';
@@ -94,7 +94,7 @@ function mayRecover(
 export async function checkExit(
   container: PodContainer,
   examination: Examination,
-): Promise<Finding[]> {
+): Promise<RuleFinding[]> {
   const { pod, spec, status } = container;
   const exit = lastExit(container, examination);
   if (exit === undefined) return [];

@@ -9,7 +9,7 @@ import {
   parseReference,
 } from '../../../host/runtime/reference.ts';
 import { credentialsOf } from '../../../k8s/kubelet/image-manager.ts';
-import type { Cause, Finding } from '../diagnosis.ts';
+import type { Cause, RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination } from '../examination.ts';
 import { isMinikube, nameOf } from '../objects.ts';
 import type { WorkloadCauses } from './causes.ts';
@@ -27,7 +27,7 @@ interface FailedPull extends PodContainer, ImageAvailability {
 export async function checkImage(
   container: PodContainer,
   examination: Examination,
-): Promise<Finding[]> {
+): Promise<RuleFinding[]> {
   const { pod, status } = container;
   const message = status.state?.waiting?.message ?? '';
   const { image = '', imagePullPolicy } = awaitedImage(container, message);
@@ -81,7 +81,7 @@ function connectionCause({ reference, node, message }: FailedPull): Cause {
   };
 }
 
-function checkCredentials({ pod, reference }: FailedPull, examination: Examination): Finding[] {
+function checkCredentials({ pod, reference }: FailedPull, examination: Examination): RuleFinding[] {
   const registry = reference.domain;
   const find = (name: string): Secret | undefined =>
     examination.cluster.find<Secret>('Secret', name, pod.metadata.namespace);

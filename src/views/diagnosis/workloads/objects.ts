@@ -4,7 +4,7 @@ import type { Container, ContainerStatus, Pod } from '../../../api/types.gen.ts'
 import { FixedView } from '../../../k8s/client/view.ts';
 import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
 import { isInfrastructureNamespace } from '../../reference-views.ts';
-import type { Cause, Finding } from '../diagnosis.ts';
+import type { Cause, RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, namespaceFlag } from '../examination.ts';
 import { isBuiltIn, listAll, workloadOf } from '../objects.ts';
 import type { Origin } from './causes.ts';
@@ -31,7 +31,7 @@ export function quote(text = ''): string {
 }
 
 /** Reports a cause that `kubectl describe` reveals. */
-export const described = (object: ApiObject, cause: Cause): Finding[] => [
+export const described = (object: ApiObject, cause: Cause): RuleFinding[] => [
   { cause, command: describeCommand(object) },
 ];
 
@@ -40,17 +40,17 @@ export const fieldFinding = (
   { kind, metadata }: ApiObject,
   field: string,
   cause: Cause,
-): Finding[] => [
+): RuleFinding[] => [
   {
     cause,
     command: `kubectl get ${kind.toLowerCase()} ${metadata.name}${namespaceFlag(metadata.namespace)} -o yaml | grep ' ${field}:'`,
   },
 ];
 
-export const unknownCause = (object: ApiObject, message?: string): Finding[] =>
+export const unknownCause = (object: ApiObject, message?: string): RuleFinding[] =>
   described(object, { is: 'unknown', message: quote(message) });
 
-export const asFacts = (findings: readonly Finding[]): Finding[] =>
+export const asFacts = (findings: readonly RuleFinding[]): RuleFinding[] =>
   findings.map((finding) => ({ ...finding, mayBeIntended: true }));
 
 export const logsCommand = ({ pod: { metadata }, spec }: PodContainer): string =>

@@ -4,7 +4,7 @@ import { unpulledImagesOf } from '../../../api/kinds/pod/unpulled-images.ts';
 import type { Pod, StatefulSet } from '../../../api/types.gen.ts';
 import { controllerRefOf } from '../../../k8s/controllers/owner.ts';
 import { requirementsOf } from '../../observer/references.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
 import { isOutdated, networkPlugins, workloadOf } from '../objects.ts';
 import { checkCapabilities } from './capabilities.ts';
@@ -77,7 +77,7 @@ export async function checkFailedPod(pod: Pod, examination: Examination): Promis
 }
 
 async function checkContainers(pod: Pod, examination: Examination): Promise<Findings> {
-  const findings: Finding[] = [];
+  const findings: RuleFinding[] = [];
   for (const container of containersOf(pod))
     if (
       !container.status.ready ||
@@ -113,7 +113,7 @@ async function checkActivePod(pod: Pod, examination: Examination): Promise<Findi
 }
 
 /** Reports a container that keeps a Job's Pod running long after another has finished. */
-function checkJobContainers(pod: Pod, examination: Examination): Finding[] {
+function checkJobContainers(pod: Pod, examination: Examination): RuleFinding[] {
   const statuses = pod.status?.containerStatuses ?? [];
   const running = statuses.find(({ state }) => state?.running);
   const finished = statuses.find(

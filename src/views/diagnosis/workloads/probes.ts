@@ -1,6 +1,6 @@
 /** Finds why a container's probes fail. */
 import { isInfrastructureNamespace } from '../../reference-views.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import type { CoreEvent, Examination } from '../examination.ts';
 import { listOf } from '../findings.ts';
 import { checkLoopback, openPorts } from '../network/ports.ts';
@@ -56,7 +56,7 @@ export function fatalProbeOf(
 export async function checkProbes(
   container: PodContainer,
   examination: Examination,
-): Promise<Finding[]> {
+): Promise<RuleFinding[]> {
   const { spec, status } = container;
   const types: ProbeType[] = status.state?.running
     ? status.started
@@ -75,7 +75,7 @@ async function checkProbe(
   container: PodContainer,
   type: ProbeType,
   examination: Examination,
-): Promise<Finding[]> {
+): Promise<RuleFinding[]> {
   const { pod, spec, status } = container;
   const event =
     lastEvent(container, `${type} probe failed`, examination) ??
@@ -139,7 +139,7 @@ async function checkPort(
   container: PodContainer,
   type: ProbeType,
   examination: Examination,
-): Promise<Finding[]> {
+): Promise<RuleFinding[]> {
   const { pod, spec, status } = container;
   const probe = `${type}Probe` as const;
   const { httpGet, tcpSocket, grpc } = spec[probe] ?? {};

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import type { ConfigMap } from '../../../api/types.gen.ts';
 import type { Requirement } from '../../views.ts';
 import { nearestName } from '../../yaml/names.ts';
-import type { Finding } from '../diagnosis.ts';
+import type { RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, linkTo, namespaceFlag } from '../examination.ts';
 import { listOf } from '../findings.ts';
 import { listAll, nameOf } from '../objects.ts';
@@ -14,7 +14,7 @@ export function missingObject(
   kind: string,
   name: string,
   examination: Examination,
-): Finding {
+): RuleFinding {
   const { namespace } = user.metadata;
   const all = listAll(examination, kind);
   const near =
@@ -31,9 +31,9 @@ export function checkReferences(
   user: ApiObject,
   requirements: readonly Requirement[],
   examination: Examination,
-): Finding[] {
+): RuleFinding[] {
   const { namespace } = user.metadata;
-  const findings = new Map<string, Finding>();
+  const findings = new Map<string, RuleFinding>();
   for (const { kind, name, key } of requirements) {
     const target = examination.cluster.find<ConfigMap>(kind, name, namespace);
     if (target === undefined) {

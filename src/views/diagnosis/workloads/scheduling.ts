@@ -16,7 +16,7 @@ import { defaultSchedulerName } from '../../../k8s/scheduler/plugin.ts';
 import { plugins } from '../../../k8s/scheduler/plugins/index.ts';
 import { findNodesThatFitPod, type RejectedNode } from '../../../k8s/scheduler/schedule.ts';
 import { nearestName } from '../../yaml/names.ts';
-import type { Cause, Finding } from '../diagnosis.ts';
+import type { Cause, RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst, listOf } from '../findings.ts';
 import { activePods, isOutdated, listAll, nameOf, workloadOf } from '../objects.ts';
@@ -98,7 +98,7 @@ export async function checkScheduling(pod: Pod, examination: Examination): Promi
   return explainRejections(pod, candidates, examination);
 }
 
-function checkSchedulerName(pod: Pod, examination: Examination): Finding[] {
+function checkSchedulerName(pod: Pod, examination: Examination): RuleFinding[] {
   const { schedulerName: name = defaultSchedulerName } = pod.spec;
   if (
     name === defaultSchedulerName ||
@@ -108,7 +108,7 @@ function checkSchedulerName(pod: Pod, examination: Examination): Finding[] {
   return fieldFinding(pod, 'schedulerName', { is: 'schedulerNameUnserved', name });
 }
 
-function labelFinding({ spec }: Pod, rejected: readonly RejectedNode[]): Finding {
+function labelFinding({ spec }: Pod, rejected: readonly RejectedNode[]): RuleFinding {
   const terms = (
     spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
       ?.nodeSelectorTerms ?? []

@@ -8,7 +8,7 @@ import type { ApiObject } from '../../../../api/object.ts';
 import type { Ingress, Pod } from '../../../../api/types.gen.ts';
 import { findLocation, nginxServersOf } from '../../../../lesson/goals/ingress-match.ts';
 import { isServedBy } from '../../../../trace/ingress-controller.ts';
-import type { AddressDiagnosis, Finding } from '../../diagnosis.ts';
+import type { AddressDiagnosis, RuleFinding } from '../../diagnosis.ts';
 import type { Examination } from '../../examination.ts';
 import { listOf } from '../../findings.ts';
 import { allGateways, checkParents, gatewayObjects, resolveRouteBackend } from '../gateway.ts';
@@ -25,7 +25,7 @@ import { addressAt, failsAt, firstOf, type Request } from './request.ts';
 
 /** The backends of the matching rule, or why no rule matches. */
 type Routing =
-  | { readonly owner: ApiObject; readonly backends: readonly (Backend | Finding)[] }
+  | { readonly owner: ApiObject; readonly backends: readonly (Backend | RuleFinding)[] }
   | AddressDiagnosis;
 
 const allRoutes = (examination: Examination): readonly Route[] =>
