@@ -4,9 +4,9 @@ import { posix } from 'node:path';
 import { expect, test } from 'vitest';
 
 const documents = ['.', 'docs', 'lessons', 'src'].flatMap((folder) =>
-  readdirSync(folder)
+  readdirSync(folder, { recursive: folder === 'src', encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
-    .map((name) => posix.join(folder, name)),
+    .map((name) => posix.join(folder, name.replaceAll('\\', '/'))),
 );
 
 /** Returns a document's text without its code blocks. */
