@@ -126,6 +126,8 @@ export interface SavedBranch {
   readonly inputs: readonly TimedInput[];
   readonly until: number;
   readonly moves?: readonly TimedMove[];
+  /** Set if the current branch is an unfinished "What if?" that can repeat this one's later inputs. */
+  readonly whatIf?: 'requested' | 'offered';
   readonly record?: SessionRecord;
   readonly book?: RecordedChoices;
 }

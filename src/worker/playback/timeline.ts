@@ -86,7 +86,13 @@ export class Timeline {
     Object.assign(timeline.current, asSaved(session));
     for (const saved of branches) {
       const others = mergeEntries(saved.inputs, saved.moves);
-      Object.assign(timeline.add(others, end(others.at(-1), saved.until)), asSaved(saved));
+      const branch = timeline.add(others, end(others.at(-1), saved.until));
+      Object.assign(branch, asSaved(saved));
+      if (saved.whatIf)
+        timeline.current.whatIf = {
+          original: branch.id,
+          isRequested: saved.whatIf === 'requested',
+        };
     }
     return timeline;
   }
@@ -261,6 +267,9 @@ export class Timeline {
               inputs: inputsOf(branch.inputs),
               until: branch.until,
               ...savedFieldsOf(branch),
+              ...(current.whatIf?.original === branch.id && {
+                whatIf: current.whatIf.isRequested ? 'requested' : 'offered',
+              }),
               ...(lesson === undefined ? {} : { moves: movesOf(branch.inputs) }),
             })),
           }),

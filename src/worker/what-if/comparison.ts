@@ -1,7 +1,7 @@
 /** The data of "What if?" that the page receives. */
 import type { TrafficBucket } from '../../lib/visitors.ts';
 
-/** Marks a branch on which the learner is making a change. It is not saved. */
+/** Marks a branch on which the learner is making a change. */
 export interface PendingWhatIf {
   /** The branch whose later inputs can be repeated. */
   readonly original: string;

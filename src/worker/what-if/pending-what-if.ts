@@ -5,7 +5,7 @@ import { runInSlices } from '../playback/advance-in-slices.ts';
 import { firstDifference } from '../playback/branches.ts';
 import type { BranchState, Timeline } from '../playback/timeline.ts';
 import { inputsFrom, isStepBoundary, laterInputs, listInputs } from './branch-inputs.ts';
-import type { RunContext } from './branch-run.ts';
+import { type RunContext, playableBranch } from './branch-run.ts';
 import type { RepeatOutcome, WhatIfInputs } from './comparison.ts';
 import { repeatInputs } from './repeat-inputs.ts';
 
@@ -69,7 +69,8 @@ export async function completeWhatIf(
 ): Promise<RepeatOutcome> {
   const { timeline, checkpoints } = context;
   const { current } = timeline;
-  const original = originalOf(timeline);
+  const saved = originalOf(timeline);
+  const original = saved && (await playableBranch(saved, context));
   const repeated =
     original && (await runInSlices(repeatInputs(original, leftOut, context), context));
   if (repeated === undefined || !context.isWanted()) return { is: 'cancelled' };

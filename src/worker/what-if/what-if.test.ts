@@ -111,6 +111,23 @@ describe('What if?', { timeout: 120_000 }, () => {
     });
   });
 
+  it('continues after a reload between the change and the replay', async () => {
+    const learner = await Learner.withShop(manifest(1, '1.0', probe));
+    await learner.do(`kubectl delete pod ${(await learner.pod()).name}`, 15);
+    await learner.goBackBefore('delete pod');
+    await learner.do('kubectl scale deploy web --replicas 3');
+    const reloaded = await Learner.open({
+      session: JSON.parse(JSON.stringify(await learner.director.export())),
+    });
+    expect(reloaded.playback.whatIf).toEqual({ original: 'b2', isRequested: true });
+    const [before, after] = (await reloaded.replay()).branches;
+    expect(before.total.failed).toBeGreaterThan(5);
+    expect(after.total.failed).toBe(0);
+    const { inputs, branches } = await reloaded.director.export();
+    expect(JSON.stringify(inputs.at(-1))).toContain('delete pod');
+    expect(branches?.[0]).not.toHaveProperty('whatIf');
+  });
+
   it('shows that a readiness probe protects a rollout, and maps the names of Pods', async () => {
     const learner = await Learner.withShop();
     const logs = `kubectl logs ${(await learner.pod()).name}`;

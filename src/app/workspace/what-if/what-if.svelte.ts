@@ -77,6 +77,8 @@ class WhatIf {
     this.reset();
     shell.cancelWaiting();
     await world.director?.startWhatIf(at);
+    saver.saveSoon();
+    saver.flush();
     await tick();
     panes.focusConsole();
   }
