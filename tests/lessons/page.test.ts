@@ -5,6 +5,7 @@ import {
   loadLesson,
   loadSolutions,
 } from '../../src/app/learning/library/lessons.ts';
+import { FIRST_LESSON } from '../../src/app/session/first-sessions.ts';
 
 // The library of packs needs a browser: tests/e2e/packs.spec.ts tests it.
 vi.mock('../../src/app/learning/packs/library.svelte.ts', () => ({
@@ -28,4 +29,8 @@ it('the last lesson of a course is followed by the first of the next', () => {
   const [first, second] = courses;
   expect(lessonAfter(first.lessons.at(-1)?.id ?? '')).toBe(second?.lessons[0]);
   expect(lessonAfter('in-no-course')).toBeUndefined();
+});
+
+it('Begin opens the first lesson of the first course', () => {
+  expect(FIRST_LESSON).toBe(courses[0].lessons[0]?.id);
 });

@@ -1,0 +1,60 @@
+import { expect, it } from 'vitest';
+import { createActor } from 'xstate';
+import { lifecycleMachine } from './lifecycle-machine.ts';
+
+const session = (owner = 'learner') => ({ lessonId: undefined, owner, isNew: false });
+const update = (type, views, isBehind = false) => ({ type, position: { views, isBehind } });
+const events = {
+  open: { type: 'open', session: session() },
+  link: { type: 'open', session: session('foreign') },
+  reopen: { type: 'open', session: session(), resumption: { snapshot: undefined } },
+  refuse: { type: 'refuse', session: session() },
+  crash: { type: 'crash', crash: { message: 'broken' } },
+  first: update('reset', 'current'),
+  present: update('update', 'current'),
+  behind: update('update', 'current', true),
+  kept: update('update', 'kept', true),
+  seeking: update('update', 'outdated'),
+};
+
+function play(names: string) {
+  const actor = createActor(lifecycleMachine).start();
+  for (const name of names.split(' ')) actor.send(events[name] ?? { type: name });
+  return actor.getSnapshot();
+}
+
+const leafOf = (value) => (typeof value === 'string' ? value : leafOf(Object.values(value)[0]));
+
+it.each([
+  ['first', 'live'],
+  ['open present', 'waiting'],
+  ['open first', 'live'],
+  ['reopen first behind', 'takingOver'],
+  ['reopen first behind resume', 'past'],
+  ['reopen drag first resume', 'live'],
+  ['reopen open first', 'live'],
+  ['open reopen first', 'takingOver'],
+  ['first behind open refuse', 'past'],
+  ['first drag kept behind', 'scrubbing'],
+  ['first drag kept release', 'catchingUp'],
+  ['first drag kept release behind', 'past'],
+  ['first drag open first', 'live'],
+  ['first seeking', 'replaying'],
+  ['first repeatInputs seeking first compare present showComparison', 'comparison'],
+  ['first compare behind closeComparison', 'past'],
+  ['first compare open first', 'live'],
+  ['first drag crash release first', 'failed'],
+  ['first crash open first', 'live'],
+])('after "%s" the session is in the state %s', (names, expected) => {
+  expect(leafOf(play(names).value.session)).toBe(expected);
+});
+
+it.each([
+  ['link first open', { shownOwner: 'foreign', session: { owner: 'learner' } }],
+  ['link first open first', { shownOwner: 'learner' }],
+  ['first link refuse', { shownOwner: 'learner', session: { owner: 'learner' } }],
+  ['reopen crash', { resumption: undefined, crash: { message: 'broken' } }],
+  ['first crash open', { crash: undefined }],
+])('after "%s" the context has %j', (names, expected) => {
+  expect(play(names).context).toMatchObject(expected);
+});
