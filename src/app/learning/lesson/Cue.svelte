@@ -1,13 +1,19 @@
+<script lang="ts" module>
+  /** The pace that the previous cue has just restored. The worker has not confirmed it yet. */
+  let restored: Pace | undefined;
+</script>
+
 <script lang="ts">
   /**
    * A cue directs the learner's attention: the cluster view zooms to objects and highlights them,
    * and a sentence says the same for screen readers and reduced motion. The camera moves only once.
    */
   import { onMount } from 'svelte';
-  import type { CueView, StepWords } from '../../../worker/protocol.ts';
+  import type { CueView, Pace, StepWords } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { cued } from '../../workspace/cluster-view/cued.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { paceFor } from '../../workspace/timeline/paces.ts';
   import RichText from './RichText.svelte';
   import { keyOf } from './object-name.ts';
   import { messages } from './messages.ts';
@@ -27,14 +33,16 @@
   });
 
   onMount(() => {
-    const { view, speed } = cue;
-    const { pace } = world.playback;
-    const isNear = view === 'near' && keys.length > 0;
+    const pace = restored ?? world.playback.pace;
+    const speed = cue.speed && paceFor(cue.speed, pace);
+    const isNear = cue.view === 'near' && keys.length > 0;
     look(isNear ? keys : []);
     if (speed !== undefined) world.setPace(speed);
     return () => {
       if (isNear) look([]);
-      if (speed !== undefined && world.playback.pace === speed) world.setPace(pace);
+      if (world.playback.pace !== speed) return;
+      world.setPace((restored = pace));
+      setTimeout(() => (restored = undefined));
     };
   });
 

@@ -8,6 +8,7 @@ import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
 import { performAction, waitUntil } from '../../learning/lesson/perform.ts';
 import { world } from '../../state/world.svelte.ts';
+import { paceFor } from '../../workspace/timeline/paces.ts';
 
 type Act = (action: Action) => void;
 
@@ -138,7 +139,7 @@ class Demo {
 
   async #speedUp(): Promise<void> {
     const number = this.#number;
-    world.setPace(FAST_PACE);
+    world.setPace(paceFor(FAST_PACE, world.playback.pace));
     await waitUntil(() => number !== this.#number || this.phase !== 'playing');
     if (number === this.#number) world.setPace('explain');
   }

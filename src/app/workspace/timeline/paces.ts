@@ -13,3 +13,7 @@ export function listPaces(current: Pace, canExplain: boolean): Pace[] {
   ];
   return canExplain ? ['explain', ...speeds] : speeds;
 }
+
+/** Returns the pace for a request to run at a speed. A request to run faster never slows down. */
+export const paceFor = (speed: number, chosen: Pace): number =>
+  speed > 1 && chosen !== 'explain' ? Math.max(speed, chosen) : speed;
