@@ -22,6 +22,15 @@ const keys =
     ? { start: 'Meta+ArrowUp', end: 'Meta+ArrowDown', replace: 'Meta+Alt+f' }
     : { start: 'Control+Home', end: 'Control+End', replace: 'Control+h' };
 
+test('the editor opens the manifest of each starting point', async ({ page }) => {
+  await page.goto('./?lang=en#start=database');
+  await expect(page.locator('.try')).toContainText('Redis keeps its data');
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
+  await editorShows(page, 'example-database.yaml');
+  await page.goto('./?lang=en#start=shop');
+  await editorShows(page, 'example-shop.yaml');
+});
+
 test('the editor completes and validates a manifest, keeps the draft, compares and applies it', async ({
   page,
 }) => {

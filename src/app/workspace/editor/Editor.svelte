@@ -158,7 +158,7 @@
     void untrack(() => files.list()).then(() => {
       const isRequested = requested?.path === files.path && requested.task === guide.current.task;
       const isKept = before !== opened || (isVisible && isRequested);
-      if (!isKept && !files.names.includes(files.path)) files.path = files.defaultPath;
+      if (!isKept) files.chooseFile();
     });
   });
 

@@ -3,6 +3,7 @@
  * stored in this browser at once, separately for each lesson, and saved before each command.
  */
 import { SvelteMap } from 'svelte/reactivity';
+import { manifestOf, startingPoints } from '../../../lib/starting-points.ts';
 import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
 import type { SnapshotParts } from '../../session/snapshot-parts.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -34,6 +35,9 @@ interface PendingWrite {
   readonly resets: number;
 }
 
+const exampleIn = (names: readonly string[]): string | undefined =>
+  startingPoints.map(manifestOf).find((name) => names.includes(name));
+
 const simulatedTime = async (): Promise<number> => (await world.director?.stats())?.now ?? 0;
 
 export class EditorFiles {
@@ -58,6 +62,10 @@ export class EditorFiles {
   readonly #unstored = new Set<string>();
   /** The drafts that this tab has written or discarded. */
   readonly #touched = new Set<string>();
+  /** The manifest of the session's starting point. */
+  #example: string | undefined;
+  /** That manifest when the shown file was last chosen. */
+  #knownExample: string | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   get #prefix(): string {
@@ -108,6 +116,7 @@ export class EditorFiles {
   /** Takes the laptop's file from a snapshot, until it can be read. Call it after `load`. */
   showSnapshot({ editor }: SnapshotParts): void {
     if (editor) ({ path: this.path, names: this.names, read: this.#read } = editor);
+    if (editor) this.#knownExample = exampleIn(editor.names);
   }
 
   /** Reads the stored drafts. Another tab changes neither the shown text nor a file edited here. */
@@ -129,6 +138,7 @@ export class EditorFiles {
     const found =
       (lifecycle.isResuming ? lifecycle.snapshot?.editor?.names : await world.director?.files()) ??
       [];
+    this.#example = exampleIn(found);
     this.names = [...new Set([...found, ...this.#draftPaths])].toSorted();
   }
 
@@ -139,7 +149,15 @@ export class EditorFiles {
       .map((key) => key.slice(prefix.length));
   }
 
-  get defaultPath(): string {
+  /** Shows the manifest of a new starting point, or another file if the shown one is gone. */
+  chooseFile(): void {
+    const example = this.#example;
+    const isNew = example !== undefined && example !== this.#knownExample;
+    if (isNew || !this.names.includes(this.path)) this.path = example ?? this.#defaultPath;
+    this.#knownExample = example;
+  }
+
+  get #defaultPath(): string {
     if (this.names.includes(FIRST)) return FIRST;
     return this.names.find((name) => /\.(ya?ml|json)$/.test(name)) ?? this.names[0] ?? FIRST;
   }
