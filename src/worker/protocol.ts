@@ -257,7 +257,7 @@ export interface Director {
   diagram(request: DiagramRequest): Promise<DiagramView | undefined>;
   /** Returns the causes of what does not work now, the most important first. */
   diagnose(): Promise<readonly RootCause[] | undefined>;
-  /** Returns why a request to an address would fail now. */
+  /** Returns why a request to an address would fail now; for '', the addresses that work. */
   diagnoseAddress(url: string, from?: RequestOrigin): Promise<AddressDiagnosis | undefined>;
   /** Returns the path and the cause of a failed request of this branch. Seek to its end first. */
   explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined>;

@@ -6,6 +6,7 @@ import { examine } from './diagnose.ts';
 import type { AddressDiagnosis, RequestOrigin } from './diagnosis.ts';
 import { withTarget } from './kubectl-target.ts';
 import { followRequest } from './network/address/follow-request.ts';
+import { suggestAddresses, workingAddressFor } from './network/address/suggestions.ts';
 
 /** No DNS name is longer. */
 const maxHostLength = 253;
@@ -22,7 +23,7 @@ export async function diagnoseAddress(
   );
   const own = from.cluster ?? observer.clusterOf(from.machine ?? '');
   const examination = clusters.find((one) => one.observer.clusterName === own) ?? clusters[0];
-  if (!address || !examination || address.host.length > maxHostLength) return {};
+  if (!examination) return {};
   const namespace = from.pod?.namespace;
   const pod = from.pod && examination.cluster.find<Pod>('Pod', from.pod.name, namespace);
   const laptop = definition.machines.find(({ role }) => role === 'workstation')?.name;
@@ -30,23 +31,18 @@ export async function diagnoseAddress(
   const details = machine
     ? await world.queryMachine(machine, { type: 'network', uid: pod?.metadata.uid })
     : undefined;
+  const client = { machine, namespace, pod, network: details?.network, examination, clusters };
+  if (url === '') return { suggestions: await suggestAddresses(client) };
+  if (!address || address.host.length > maxHostLength) return {};
   const host = (from.hostHeader ?? address.host).replace(/:\d+$/, '').toLowerCase();
-  const result = await followRequest({
-    address,
-    host,
-    machine,
-    namespace,
-    pod,
-    network: details?.network,
-    examination,
-    clusters,
-  });
-  const { diagnosis } = result;
+  const result = await followRequest({ ...client, address, host });
+  const { diagnosis, instead } = result;
   if (diagnosis === undefined) return result;
   const cluster =
     diagnosis.chain.map(({ uid, name }) => observer.clusterOf(uid ?? name)).find(Boolean) ?? own;
   return {
     ...result,
+    link: instead && (await workingAddressFor(client, instead)),
     diagnosis: { ...diagnosis, cluster, command: withTarget(diagnosis.command, world, cluster) },
   };
 }

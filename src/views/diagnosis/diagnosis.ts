@@ -84,12 +84,22 @@ export interface RequestOrigin {
   readonly hostHeader?: string | undefined;
 }
 
+/** An address at which the laptop's browser reaches a Service now. */
+export interface SuggestedAddress {
+  readonly name: string;
+  readonly address: string;
+}
+
 /** Why a request to an address would fail now. */
 export interface AddressDiagnosis {
   /** Absent if no broken link is found. */
   readonly diagnosis?: Diagnosis | undefined;
   /** The address that was probably meant. */
   readonly instead?: string | undefined;
+  /** That address as a browser must open it. Absent if it would fail too. */
+  readonly link?: string | undefined;
+  /** For the empty address, which is the browser's start page: the addresses that work. */
+  readonly suggestions?: readonly SuggestedAddress[];
   /** Whether the request reaches an Ingress controller or a Gateway. */
   readonly isProxied?: boolean;
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Why an address does not answer, and the address that was probably meant. */
+  /** Why an address does not answer, and the address that was probably meant, if that works. */
   import type { AddressDiagnosis } from '../../../worker/protocol.ts';
   import DiagnosisText from './DiagnosisText.svelte';
   import { diagnosisMessages } from './messages.ts';
@@ -7,16 +7,16 @@
   let { result, onvisit }: { result: AddressDiagnosis; onvisit: (url: string) => void } = $props();
 
   const words = $derived(diagnosisMessages.current);
-  const { diagnosis, instead } = $derived(result);
+  const { diagnosis, link } = $derived(result);
 </script>
 
 {#if diagnosis === undefined}
   <p>{words.noBrokenLink}</p>
 {:else}
   <DiagnosisText {diagnosis}>
-    {#if instead !== undefined}
-      <button class="button strong instead" onclick={() => onvisit(instead)}>
-        {words.openAddress(instead)}
+    {#if link !== undefined}
+      <button class="button strong instead" onclick={() => onvisit(link)}>
+        {words.openAddress(link)}
       </button>
     {/if}
   </DiagnosisText>

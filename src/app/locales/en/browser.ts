@@ -68,7 +68,9 @@ export const messages = {
   startTitle: 'The web browser of your laptop',
   startAbout: 'Type an address. The request goes from your laptop to the simulated cluster.',
   startNone:
-    'Your laptop cannot reach any application yet. Expose one with a Service of type NodePort:',
+    'No Service has a node port yet. Expose an application with a Service of type NodePort:',
+  startUnreachable:
+    'Kubarium finds no node port with a working web page now. Check the Services and their endpoints:',
   startSome: 'Reachable from your laptop:',
 };
 

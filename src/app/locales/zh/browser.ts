@@ -52,6 +52,7 @@ export const messages: BrowserMessages = {
   serverError: [broken, (host) => `${host} 目前无法处理此请求。`],
   startTitle: '笔记本电脑上的浏览器',
   startAbout: '输入网址，请求会从笔记本电脑发往模拟的集群。',
-  startNone: '笔记本电脑还访问不到任何应用。可以用 NodePort 类型的 Service 暴露应用：',
+  startNone: '还没有 Service 开放节点端口。可以用 NodePort 类型的 Service 暴露应用：',
+  startUnreachable: 'Kubarium 现在找不到能正常打开网页的节点端口。请检查 Service 和它们的端点：',
   startSome: '笔记本电脑可以访问：',
 };

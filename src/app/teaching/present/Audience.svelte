@@ -14,6 +14,7 @@
   import TerminalGrid from '../../workspace/console/TerminalGrid.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { applySettings, settings } from '../../state/settings.svelte.ts';
+  import { suggestedAddresses } from '../../workspace/browser/suggested-addresses.svelte.ts';
   import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
   import MainPane from '../../workspace/layout/MainPane.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -42,6 +43,7 @@
   $effect.pre(() => applySettings());
   $effect(() => {
     shownFailure.current = presenter?.failure;
+    suggestedAddresses.current = presenter?.addresses;
   });
   $effect(() => {
     document.title = i18n.current.appName;

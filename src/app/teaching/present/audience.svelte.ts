@@ -1,5 +1,6 @@
 /** The presenter's end of the channel to the audience windows. */
 import type { UpdateMessage } from '../../../worker/protocol.ts';
+import { suggestedAddresses } from '../../workspace/browser/suggested-addresses.svelte.ts';
 import { shownFailure } from '../../learning/diagnosis/shown-failure.svelte.ts';
 import { linkTo } from '../../route/address.ts';
 import { keepPlaying } from '../../state/auto-pause.ts';
@@ -106,6 +107,7 @@ class Audience {
         view: shownDiagram.enlarged ? 'diagram' : view,
         diagram: shownDiagram.enlarged ?? shownDiagram.current,
         failure: shownFailure.current,
+        addresses: suggestedAddresses.current,
       },
     };
   }

@@ -36,6 +36,7 @@ export interface PresenterState {
   readonly line: { readonly text: string; readonly cursor: number };
   /** The browser's "Why?". */
   readonly failure: AddressDiagnosis | undefined;
+  readonly addresses?: AddressDiagnosis['suggestions'];
 }
 
 export type ToAudience =

@@ -1,14 +1,16 @@
 <script lang="ts">
   /** The laptop's web browser. Its requests go through the simulated network. */
   import type { Input } from '../../../worker/protocol.ts';
+  import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
+  import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { workspaceParts } from '../parts.ts';
   import { hostOf, shortAddress } from './address.ts';
   import RespondingPod from './RespondingPod.svelte';
-  import { nodePortLinks } from './node-port-links.ts';
+  import { suggestedAddresses } from './suggested-addresses.svelte.ts';
   import StartPage from './StartPage.svelte';
   import VisitResult from './VisitResult.svelte';
   import { messages } from './messages.ts';
@@ -17,6 +19,8 @@
 
   /** Simulated ms without a response after which the waiting page is shown. */
   const SLOW_MS = 3_000;
+  /** Real ms between two queries for the addresses that work. */
+  const POLL_MS = 500;
 
   let field: HTMLInputElement;
   const view = $derived(world.browser);
@@ -24,12 +28,26 @@
   const loading = $derived(view?.loading);
   const shown = $derived(shortAddress(loading?.url ?? page?.url ?? ''));
   const isSlow = $derived(loading !== undefined && world.now - loading.since > SLOW_MS);
-  const doors = $derived.by(() => {
-    void world.version;
-    return nodePortLinks(world.model);
-  });
   /** The text in the address bar while it is being edited. */
   let typed = $state<string | undefined>();
+
+  $effect(() => {
+    void world.resets;
+    if (isAudience() || lifecycle.isPreviewing || lifecycle.isOpening) return undefined;
+    let isCurrent = true;
+    let timer = setTimeout(async function ask(): Promise<void> {
+      const found = await world.director?.diagnoseAddress('').catch(() => undefined);
+      if (!isCurrent) return;
+      if (JSON.stringify(found?.suggestions) !== JSON.stringify(suggestedAddresses.current))
+        suggestedAddresses.current = found?.suggestions;
+      timer = setTimeout(ask, POLL_MS);
+    });
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+      suggestedAddresses.current = undefined;
+    };
+  });
 
   function visit(url: string, more: Partial<Omit<Visit, 'type' | 'url'>> = {}): void {
     typed = undefined;
@@ -101,7 +119,11 @@
       onkeydown={press}
     />
     <datalist id="open-doors">
-      {#each doors as { name, address } (address)}<option value={address}>{name}</option>{/each}
+      {#each suggestedAddresses.current ?? [] as { name, address } (address)}<option
+          value={address}
+        >
+          {name}
+        </option>{/each}
     </datalist>
     {#if page !== undefined && loading === undefined}
       {#key page.at}<RespondingPod by={page.by} at={page.at} />{/key}
@@ -126,7 +148,7 @@
           ontrust={(url) => visit(url, { isTrusted: true })}
         />{/key}
     {:else}
-      <StartPage {doors} onvisit={visit} />
+      <StartPage onvisit={visit} />
     {/if}
   </div>
   <p class="unseen" role="status">

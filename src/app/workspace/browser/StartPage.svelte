@@ -1,22 +1,33 @@
 <script lang="ts">
   /** The browser's start page, which lists the addresses that can be opened. */
-  import type { NodePortLink } from './node-port-links.ts';
+  import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
+  import { suggestedAddresses } from './suggested-addresses.svelte.ts';
 
-  let { doors, onvisit }: { doors: readonly NodePortLink[]; onvisit: (url: string) => void } =
-    $props();
+  let { onvisit }: { onvisit: (url: string) => void } = $props();
+
+  const addresses = $derived(suggestedAddresses.current);
+  const hasNodePort = $derived.by(() => {
+    void world.version;
+    return [...world.model.services.values()].some(({ ports }) =>
+      ports.some((port) => /^\d+:\d+\//.test(port)),
+    );
+  });
 </script>
 
 <div class="start">
   <h2>{messages.current.startTitle}</h2>
   <p>{messages.current.startAbout}</p>
-  {#if doors.length === 0}
+  {#if !hasNodePort}
     <p>{messages.current.startNone}</p>
     <code>kubectl expose deployment NAME --type=NodePort --port=80</code>
-  {:else}
+  {:else if addresses?.length === 0}
+    <p>{messages.current.startUnreachable}</p>
+    <code>kubectl get services,endpointslices -A</code>
+  {:else if addresses}
     <p>{messages.current.startSome}</p>
     <ul>
-      {#each doors as { name, address } (address)}
+      {#each addresses as { name, address } (address)}
         <li>
           <button class="door" onclick={() => onvisit(address)}><b>{name}</b> {address}</button>
         </li>

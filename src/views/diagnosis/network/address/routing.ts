@@ -28,7 +28,7 @@ type Routing =
   | { readonly owner: ApiObject; readonly backends: readonly (Backend | RuleFinding)[] }
   | AddressDiagnosis;
 
-const allRoutes = (examination: Examination): readonly Route[] =>
+export const allRoutes = (examination: Examination): readonly Route[] =>
   examination.once(gatewayObjects).list('HTTPRoute');
 
 const hostsOf = ({ spec }: Ingress): string[] => (spec.rules ?? []).map(({ host = '' }) => host);
