@@ -22,6 +22,7 @@ export type ActivityType =
   | 'ready'
   | 'unready'
   | 'finished'
+  | 'grace-shortened'
   // Services
   | 'joined'
   | 'left'
@@ -134,6 +135,12 @@ export interface Activity extends InCluster {
   readonly facts: Readonly<Record<string, string | number>>;
   /** The reason that the client gave for its write, if any. */
   readonly because?: Reason | undefined;
+  /** The objects' reasons differ in their values. `because` is that of the first. */
+  readonly hasMixedReasons?: true;
+  /** A starting point or the restoring of a session did it, with the learner's credentials. */
+  readonly isAutomatic?: true;
+  /** Its wait ended before it was due. `dueAt` is then the time of that end. */
+  readonly isCutShort?: boolean;
   /** When the wait that this activity starts will end, in simulated ms. */
   readonly dueAt?: number;
 }

@@ -26,6 +26,10 @@ export interface Sentence {
 
 export type NarrationSentences = Readonly<Record<ActivityType, (activity: Activity) => Sentence>>;
 
+/** Returns a sentence's reason, or nothing if it is not known. */
+export const reason = (why: Phrase | string | false | undefined): Pick<Sentence, 'why'> =>
+  why ? { why: typeof why === 'string' ? [why] : why } : {};
+
 /** A template tag that builds a phrase from text and marks. */
 export const say = (texts: TemplateStringsArray, ...pieces: (Piece | Phrase)[]): Phrase =>
   texts.flatMap((text, i): Phrase => {
@@ -45,6 +49,12 @@ export function label(pair: string | number | undefined): Mark {
   const [key = '', value = ''] = text.split('=');
   return { text, tone: 'label', hue: hueOf(key, value) };
 }
+
+/** A selector's labels, from `app=web,tier=front`. */
+export const labels = (pairs: string | number, comma: string): Phrase =>
+  String(pairs)
+    .split(',')
+    .flatMap((pair, i) => (i === 0 ? [label(pair)] : [comma, label(pair)]));
 
 /** The maximum length of a name in a sentence. */
 const MAX_NAME_LENGTH = 22;
@@ -69,6 +79,7 @@ export const mark = (thing: NarratedObject): Mark => ({
 export const programOf = (user: string): string =>
   user
     .replace(/^system:serviceaccount:[^:]+:/, '')
+    .replace(/-service-account$/, '')
     .replace(/^system:node:.*/, 'kubelet')
     .replace(/^system:/, '');
 
@@ -78,6 +89,14 @@ export function machinesOf({ by, things }: Activity): readonly string[] {
   const others = things.flatMap(({ kind, name, node }) => (kind === 'Node' ? name : (node ?? [])));
   return [...new Set([...(own === undefined ? [] : [own]), ...others])];
 }
+
+/** Whether an activity may happen on more machines than `machinesOf` returns. */
+export const hasMoreMachines = (activity: Activity): boolean =>
+  activity.count > activity.things.length && machinesOf(activity).length > 1;
+
+/** Whether the number of Pods that a ReplicaSet had at first accounts for all Pods of the sentence. */
+export const isCountExplained = ({ facts, count }: Activity): boolean =>
+  count <= Math.abs(Number(facts['wanted']) - Number(facts['had']));
 
 export const machine = (name: string): Mark => ({
   text: name,

@@ -38,5 +38,11 @@ export function restoreInputs({ objects, files }: UsersState): Input[] {
   ];
 }
 
+const pathPrefix = '/tmp/as-it-was';
+
+/** Whether a command line is that of the restoring script. */
+export const isRestoringCommand = (line: string): boolean =>
+  line.includes(`apply -f ${pathPrefix}`);
+
 const pathFor = (cluster: string | undefined): string =>
-  `/tmp/as-it-was${cluster === undefined ? '' : `-${cluster}`}.json`;
+  `${pathPrefix}${cluster === undefined ? '' : `-${cluster}`}.json`;

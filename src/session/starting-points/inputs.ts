@@ -1,6 +1,11 @@
 /** The inputs that set up a starting point. A learner could have entered them all. */
 import type { Ms } from '../../kernel/index.ts';
-import { applyCommandOf, manifestOf, type StartingPoint } from '../../lib/starting-points.ts';
+import {
+  applyCommandOf,
+  manifestOf,
+  type StartingPoint,
+  startingPoints,
+} from '../../lib/starting-points.ts';
 import { terminalName } from '../../lib/terminal-name.ts';
 import type { VisitorTarget } from '../../lib/visitors.ts';
 import type { Input, TimedInput } from '../../world/inputs/input.ts';
@@ -62,3 +67,9 @@ export function startingInputs(
   }
   return { inputs, until: at };
 }
+
+/** Whether a starting point enters this command at exactly this time. */
+export const isStartingCommand = (text: string, at: Ms, openAt: Ms): boolean =>
+  startingPoints
+    .flatMap((start) => startingInputs(start, openAt).inputs)
+    .some((each) => each.at === at && each.input.type === 'line' && each.input.text === text);

@@ -144,7 +144,7 @@ export class MachineObserver {
       facts.containers &&= [];
     }
     this.changed.add(machine);
-    return this.podsOn('minikube');
+    return this.podsOn(machine);
   }
 
   cable({ machine, isCut }: CableRecord): void {

@@ -4,10 +4,12 @@
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { VisitorRequest } from '../../lib/visitors.ts';
+import { recordOf } from '../../trace/records.ts';
 import type { Activity, NarratedObject } from '../views.ts';
 import { type ActivityDraft, learner } from './activity/draft.ts';
 import { ActivityReader } from './activity/activity-reader.ts';
 import { VisitorActivities } from './activity/visitors.ts';
+import type { ConditionalWait } from './activity/waits.ts';
 
 /** The number of sentences kept. The page shows the latest and seeks for older ones. */
 const maxSentences = 200;
@@ -19,16 +21,20 @@ export const mergeWindowMs: Ms = 1_500;
 interface Sentence {
   activity: Activity;
   readonly topic: string;
+  /** The keys of all its objects, including those that it only counts. */
+  readonly keys: Set<string>;
   /** When the last activity was merged into it. */
   until: Ms;
 }
 
 export class Narrator {
   readonly visitors: VisitorActivities;
-  /** Called when a sentence is started or extended. */
+  /** Called when a sentence is started or changed. */
   onChange: (() => void) | undefined;
   private sentences: Sentence[] = [];
   private readonly changed = new Set<Sentence>();
+  /** The waits that are still running. A sentence has one for each of its objects. */
+  private readonly waits = new Map<Sentence, readonly ConditionalWait[]>();
   private readonly openAt: Ms;
   private readonly sources: ConstructorParameters<typeof ActivityReader>;
   /** One reader for each cluster, and one for the entries of no cluster. */
@@ -69,6 +75,22 @@ export class Narrator {
     else this.add(sentence, draft);
   }
 
+  /** Ends the waits whose cause is gone. Call it after the entry is applied to the cluster. */
+  checkWaits(entry: TraceEntry): void {
+    const record = this.waits.size === 0 ? undefined : recordOf(entry);
+    if (record === undefined) return;
+    const { at } = entry;
+    for (const [sentence, waits] of this.waits) {
+      const left = waits.filter(({ dueAt, holds }) => at < dueAt && holds(record));
+      if (left.length === waits.length) continue;
+      if (left.length === 0) this.waits.delete(sentence);
+      else this.waits.set(sentence, left);
+      const dueAt = Math.max(at, ...left.map((wait) => wait.dueAt));
+      if (dueAt < (sentence.activity.dueAt ?? 0))
+        this.change(sentence, { dueAt, isCutShort: left.length === 0 });
+    }
+  }
+
   /** Processes a `visitor` record, with the request that it ends. */
   takeVisitor(entry: TraceEntry, request: VisitorRequest | undefined): void {
     const draft = this.visitors.draftOf(entry);
@@ -105,47 +127,68 @@ export class Narrator {
     return cluster ? { ...draft, cluster, topic: `${cluster}/${draft.topic}` } : draft;
   }
 
-  private startSentence({ topic, ...rest }: ActivityDraft): void {
+  private startSentence({ topic, wait, ...rest }: ActivityDraft): void {
     this.count += 1;
     const { things, at } = rest;
     const activity = { id: this.count, ...rest, things: things.slice(0, maxNamedObjects) };
-    const sentence = { activity: { ...activity, count: things.length }, topic, until: at };
+    const keys = new Set(things.map(({ key }) => key));
+    const sentence = { activity: { ...activity, count: things.length }, topic, keys, until: at };
     this.sentences.push(sentence);
-    this.changed.add(sentence);
-    this.onChange?.();
+    this.change(sentence, this.addWait(sentence, wait));
     if (this.sentences.length < 2 * maxSentences) return;
     this.sentences = this.sentences.slice(-maxSentences);
   }
 
   private add(sentence: Sentence, draft: ActivityDraft): void {
-    const { activity } = sentence;
+    const { activity, keys } = sentence;
     sentence.until = draft.at;
-    const fresh = draft.things.filter((thing) => !isNamed(activity, thing));
+    const fresh = draft.things.filter(({ key }) => !keys.has(key));
     if (fresh.length === 0) return;
-    const due = Math.max(activity.dueAt ?? 0, draft.dueAt ?? 0);
-    sentence.activity = {
-      ...activity,
-      things: [...activity.things, ...fresh].slice(0, maxNamedObjects),
-      count: activity.count + fresh.length,
-      ...(due === 0 ? {} : { dueAt: due }),
-    };
-    this.changed.add(sentence);
+    for (const { key } of fresh) keys.add(key);
+    this.change(sentence, {
+      things: namedOf([...activity.things, ...fresh]),
+      count: keys.size,
+      ...(String(draft.because) !== String(activity.because) && { hasMixedReasons: true }),
+      ...this.addWait(sentence, draft.wait),
+    });
+  }
+
+  /** Starts a wait, and returns the fields of the sentence that it changes. */
+  private addWait(sentence: Sentence, wait: ConditionalWait | undefined): Partial<Activity> {
+    if (wait === undefined) return {};
+    this.waits.set(sentence, [...(this.waits.get(sentence) ?? []), wait]);
+    return { dueAt: Math.max(sentence.activity.dueAt ?? 0, wait.dueAt), isCutShort: false };
+  }
+
+  private change(sentence: Sentence, fields: Partial<Activity>): void {
+    sentence.activity = { ...sentence.activity, ...fields };
+    // The page would take a sentence that it has already dropped for a new one.
+    if (sentence.activity.id > this.count - maxSentences) this.changed.add(sentence);
     this.onChange?.();
   }
 
   /** Returns the recent sentence with the same topic, if there is one. */
-  private sentenceFor({ at, topic }: ActivityDraft): Sentence | undefined {
+  private sentenceFor({ at, topic, things }: ActivityDraft): Sentence | undefined {
     for (let i = this.sentences.length - 1; i >= 0; i -= 1) {
       const sentence = this.sentences[i] as Sentence;
-      if (sentence.topic === topic)
-        return at - sentence.until < mergeWindowMs ? sentence : undefined;
+      if (sentence.topic === topic) {
+        // An object's events stay in order, except in a sentence that only counts its objects.
+        const isInOrder =
+          sentence.keys.size >= maxNamedObjects ||
+          !this.sentences.slice(i + 1).some(({ keys }) => things.some(({ key }) => keys.has(key)));
+        return isInOrder && at - sentence.until < mergeWindowMs ? sentence : undefined;
+      }
       // Never merge across an action of the learner.
-      if (sentence.activity.by === learner || at - sentence.activity.at > 4 * mergeWindowMs)
+      if (sentence.activity.by === learner || at - sentence.until > 4 * mergeWindowMs)
         return undefined;
     }
     return undefined;
   }
 }
 
-const isNamed = ({ things }: Activity, { key }: NarratedObject): boolean =>
-  things.some((each) => each.key === key);
+/** Returns the objects that a sentence names. They are on one node only if all objects are. */
+function namedOf(things: readonly NarratedObject[]): readonly NarratedObject[] {
+  const named = things.slice(0, maxNamedObjects);
+  const elsewhere = things.find(({ node }) => node !== things[0]?.node);
+  return !elsewhere || named.includes(elsewhere) ? named : [...named.slice(0, -1), elsewhere];
+}

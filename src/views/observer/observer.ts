@@ -168,6 +168,11 @@ export class Observer {
     const fields: Fields = entry.record;
     // More than half of all entries. Statechart diagrams ask the machines instead.
     if (fields['type'] === 'transition' || fields['type'] === 'state') return;
+    this.apply(entry, fields);
+    this.narrator.checkWaits(entry);
+  }
+
+  private apply(entry: TraceEntry, fields: Fields): void {
     const request = this.visitorLog.take(entry);
     if (request !== undefined) this.traffic.add(request);
     if (fields['type'] === 'visitor') this.changes?.addPart('traffic');
@@ -329,6 +334,7 @@ export class Observer {
       epoch: this.epoch,
       runtime: this.runtime.get(pod.metadata.uid),
       isNodeLost: this.machineObserver.isLost(node),
+      isMachineOff: this.machines.get(node)?.isOn === false,
       isHollow: this.hollow?.has(node) === true,
       pullOf: (image) => this.runtime.pullOf(node, image),
     });

@@ -22,6 +22,7 @@ export interface RuntimeFacts {
 export interface ContainerFacts {
   readonly state: string;
   readonly attempt: number;
+  readonly image: string;
   /** When the current state will time out, in simulated ms. */
   readonly dueAt: number | undefined;
   readonly since: number;
@@ -38,6 +39,7 @@ export interface PodViewContext {
   readonly epoch: number;
   readonly runtime: RuntimeFacts | undefined;
   readonly isNodeLost: boolean;
+  readonly isMachineOff?: boolean;
   /** A hollow node has no container runtime, so the Pod's status says whether a container runs. */
   readonly isHollow?: boolean;
   readonly pullOf: (image: string) => PullFacts | undefined;
@@ -126,7 +128,7 @@ function containerView(
       );
   const wait = isPulling
     ? { since: pull.since, until: pull.until }
-    : waitOf(facts, status, context.epoch);
+    : waitOf(container, facts, status, context.epoch);
   return {
     name: container.name,
     image: container.image ?? '',
@@ -136,7 +138,7 @@ function containerView(
     status: statusText,
     isReady: status?.ready === true,
     restarts: status?.restartCount ?? 0,
-    ...(wait === undefined ? {} : { wait }),
+    ...(wait === undefined || context.isMachineOff ? {} : { wait }),
   };
 }
 
@@ -164,6 +166,7 @@ function containerDisplayState(
 
 /** Returns the stop or back-off wait. `back-off 1m20s restarting…` counts from the last exit. */
 function waitOf(
+  { image }: Container,
   facts: ContainerFacts | undefined,
   status: ContainerStatus | undefined,
   epoch: number,
@@ -173,6 +176,8 @@ function waitOf(
   }
   const waiting = status?.state?.waiting;
   if (waiting?.reason !== 'CrashLoopBackOff') return undefined;
+  // The status lags behind a restart and a new image, which both end the back-off.
+  if (facts && (facts.state === 'running' || facts.image !== image)) return undefined;
   const found = /back-off (?:(\d+)m)?(?:(\d+)s)?/.exec(waiting.message ?? '');
   const finished = parseTime(status?.lastState?.terminated?.finishedAt ?? '');
   if (found === null || finished === undefined) return undefined;

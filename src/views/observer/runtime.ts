@@ -56,10 +56,10 @@ export class RuntimeObserver {
       facts.sandbox = record.id;
       return true;
     }
-    const { name, dueAt, isStandIn = false } = record;
+    const { name, image, dueAt, isStandIn = false } = record;
     // Ignore the removal of an earlier attempt.
     if ((facts.containers.get(name)?.attempt ?? 0) > attempt) return false;
-    facts.containers.set(name, { state, attempt, dueAt, since: at, isStandIn });
+    facts.containers.set(name, { state, attempt, image, dueAt, since: at, isStandIn });
     return true;
   }
 

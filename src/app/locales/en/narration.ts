@@ -1,5 +1,5 @@
 /** The narration in English: one sentence for each type of activity. */
-import type { Activity } from '../../../worker/protocol.ts';
+import type { Activity, Reason } from '../../../worker/protocol.ts';
 import { reasonText } from '../reasons.ts';
 import { setupSentences } from './setup-narration.ts';
 import {
@@ -7,14 +7,19 @@ import {
   type Mark,
   type Phrase,
   type Piece,
+  type Sentence,
   type NarrationSentences,
   code,
   effectOf,
+  hasMoreMachines,
+  isCountExplained,
   label,
+  labels,
   machine,
   machinesOf,
   mark,
   programOf,
+  reason,
   say,
   shortName,
   countByMachine,
@@ -24,6 +29,7 @@ import { whyUnschedulable } from '../unschedulable.ts';
 const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
 
 function who(activity: Activity): Phrase {
+  if (activity.isAutomatic) return [{ text: 'Kubarium’s setup', tone: 'who' }];
   if (isYou(activity)) return [{ text: 'You', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: 'A simulated fault', tone: 'who' }];
   const program: Mark = { text: programOf(activity.by), tone: 'who' };
@@ -42,6 +48,9 @@ function list(pieces: readonly Piece[]): Phrase {
     return [i === pieces.length - 1 ? ' and ' : ', ', piece];
   });
 }
+
+const places = (activity: Activity): Phrase =>
+  hasMoreMachines(activity) ? ['several nodes'] : list(machinesOf(activity).map(machine));
 
 const plural = (kind: string): string => `${kind.replace(/y$/, 'ie').replace(/s$/, 'se')}s`;
 const count = (n: number, word: string): string => `${n} ${n === 1 ? word : `${word}s`}`;
@@ -66,7 +75,9 @@ const time = (seconds: unknown): string =>
     : count(Number(seconds), 'second');
 
 /** Says which Pods a NoExecute taint evicts and when, and which ones tolerate it. */
-function evictionOutlook({ facts }: Activity): string {
+function evictionOutlook({ facts, isCutShort, count: nodes }: Activity): string {
+  if (isCutShort) return 'the countdown to the eviction has since stopped';
+  if (nodes > 1) return 'their Pods stay only as long as they tolerate it';
   const [leaving, staying] = [Number(facts['leaving']), Number(facts['staying'])];
   const [first, last] = [Number(facts['seconds']), Number(facts['lastSeconds'])];
   const pods = (n: number): string => count(n, facts['isSystem'] === 1 ? 'system Pod' : 'Pod');
@@ -85,14 +96,32 @@ function evictionOutlook({ facts }: Activity): string {
   return staying === 0 ? eviction : `${eviction}; ${exception}`;
 }
 
-const because = (activity: Activity) =>
-  activity.because === undefined || isYou(activity)
-    ? {}
-    : { why: [reasonText(activity.because, 'en')] };
+/** The reasons that need other words if a sentence has several objects. */
+const sharedReasons: Partial<Record<Reason[0], string>> = {
+  'its owner {} {} is gone': 'their owner was deleted',
+  'its owner {} {} waits for its end': 'their owner is waiting for their deletion',
+  'its dependents are gone': 'their dependents are gone',
+  'its dependents are on their own': 'their dependents are orphaned',
+  '{} ended {} s ago': 'they have finished, and their time to live is over',
+  '{} is being deleted and {} is out of service': 'their node is out of service',
+  'the node of {} is no more': 'their node no longer exists',
+  'no sign of life from {} for {} s': 'their heartbeats have stopped',
+  '{} has no Pod of {}': 'each eligible node needs a Pod of the DaemonSet',
+};
+
+function because(activity: Activity): Pick<Sentence, 'why'> {
+  const { because: given, hasMixedReasons } = activity;
+  if (given === undefined || isYou(activity)) return {};
+  const shared = activity.count > 1 ? sharedReasons[given[0]] : undefined;
+  return reason(shared ?? (!hasMixedReasons && reasonText(given, 'en')));
+}
+
 /** Compares a ReplicaSet's desired and actual number of Pods. */
-const counted = ({ facts }: Activity) => ({
-  why: say`${code(shortName(facts['owner']))} needs ${facts['wanted'] ?? 0} and had ${none(facts['had'])}`,
-});
+function counted(activity: Activity): Pick<Sentence, 'why'> {
+  const { owner, wanted = 0, had } = activity.facts;
+  const actual = isCountExplained(activity) ? ` and had ${none(had)}` : '';
+  return { why: say`${code(shortName(owner))} needs ${wanted}${actual}` };
+}
 
 export const messages: NarrationSentences = {
   ...setupSentences,
@@ -105,11 +134,12 @@ export const messages: NarrationSentences = {
       const owner = code(shortName(facts['owner']));
       return { what: sentence, why: say`this Pod template of ${owner} had no ReplicaSet yet` };
     }
-    if (kind === 'Service' && facts['label'] !== undefined) {
-      return {
-        what: sentence,
-        why: say`it gives one address to all Pods with ${label(facts['label'])}`,
-      };
+    if (facts['labels'] !== undefined) {
+      const pods = say`all Pods with ${labels(facts['labels'], ', ')}`;
+      const why = facts['isHeadless']
+        ? say`it is headless, so its DNS name lists the addresses of ${pods}`
+        : say`it gives one address to ${pods}`;
+      return { what: sentence, why };
     }
     if (facts['wanted'] !== undefined && isYou(activity)) {
       const pods = count(Number(facts['wanted']), 'Pod');
@@ -119,7 +149,10 @@ export const messages: NarrationSentences = {
       };
     }
     if (kind === 'Pod' && isYou(activity)) {
-      return { what: sentence, why: say`it uses the image ${code(facts['images'])}` };
+      return {
+        what: sentence,
+        why: say`${activity.count > 1 ? 'they use' : 'it uses'} the image ${code(facts['images'])}`,
+      };
     }
     return { what: sentence, ...because(activity) };
   },
@@ -141,38 +174,33 @@ export const messages: NarrationSentences = {
     ...because(activity),
   }),
   stopping: (activity) => {
-    const sentence = say`${who(activity)} deleted ${what(activity)}`;
-    if (isYou(activity)) {
-      const grace = activity.facts['grace'];
-      if (grace === undefined) return { what: sentence };
+    const { grace, had, isEviction } = activity.facts;
+    const sentence = say`${who(activity)} ${isEviction ? 'evicted' : 'deleted'} ${what(activity)}`;
+    if (grace)
       return {
         what: sentence,
         why: say`${it(activity)} ${have(activity)} up to ${time(grace)} to shut down`,
       };
-    }
-    if (Number(activity.facts['had']) > Number(activity.facts['wanted'])) {
-      return { what: sentence, ...counted(activity) };
-    }
-    if (activity.count > 1) return { what: sentence, why: ['they are no longer needed'] };
-    return { what: sentence, ...because(activity) };
+    return { what: sentence, ...(had === undefined ? because(activity) : counted(activity)) };
   },
-  deleted: (activity) => {
-    if (programOf(activity.by) === 'kubelet') {
-      return {
-        what: say`${who(activity)} finished deleting ${what(activity)}`,
-        why: [`${its(activity)} containers have stopped`],
-      };
-    }
-    const sentence = say`${who(activity)} deleted ${what(activity)}`;
-    return activity.count > 1 && !isYou(activity)
-      ? { what: sentence, why: ['their owner was deleted'] }
-      : { what: sentence, ...because(activity) };
-  },
+  'grace-shortened': (activity) => ({
+    what: say`${who(activity)} shortened the grace period of ${what(activity)} to ${time(activity.facts['grace'])}`,
+  }),
+  deleted: (activity) => ({
+    what: activity.facts['wasTerminating']
+      ? say`${who(activity)} finished deleting ${what(activity)}`
+      : say`${who(activity)} deleted ${what(activity)}`,
+    ...(programOf(activity.by) === 'kubelet'
+      ? { why: [`${its(activity)} containers have stopped`] }
+      : because(activity)),
+  }),
 
   scaled: (activity) => {
     const { wanted, had, owner } = activity.facts;
     const replicas = count(Number(wanted), 'replica');
     const sentence = say`${who(activity)} scaled ${what(activity)} from ${had ?? 0} to ${replicas}`;
+    if (activity.because?.[0] === '{}: {}' && activity.because[2])
+      return { what: sentence, why: say`it reports ${code(activity.because[2])}` };
     if (activity.facts['isExchange'] !== undefined) {
       const name = code(shortName(owner));
       return {
@@ -206,23 +234,34 @@ export const messages: NarrationSentences = {
   },
   released: (activity) => ({
     what: say`${who(activity)} released ${what(activity)}`,
-    why: say`${it(activity)} no longer ${have(activity)} the label ${label(activity.facts['label'])}`,
+    ...(activity.facts['label']
+      ? {
+          why: say`${it(activity)} no longer ${have(activity)} the label ${label(activity.facts['label'])}`,
+        }
+      : programOf(activity.by) === 'generic-garbage-collector'
+        ? { why: say`${its(activity)} owner is deleted, and ${it(activity)} ${are(activity)} kept` }
+        : because(activity)),
   }),
   adopted: (activity) => ({
     what: say`${who(activity)} adopted ${what(activity)}`,
     why: say`${its(activity)} labels match the selector, and ${it(activity)} had no owner`,
   }),
   placed: (activity) => {
-    const places = countByMachine(activity);
-    const [[node] = ['']] = places;
+    const spread = countByMachine(activity);
+    const [[node] = ['']] = spread;
     if (activity.count === 1) {
+      const feasible = Number(activity.facts['feasible']);
       return {
         what: say`${who(activity)} assigned ${what(activity)} to ${machine(node)}`,
-        why: ['that node had the best score'],
+        ...reason(
+          feasible > 1
+            ? 'that node had the best score'
+            : feasible === 1 && 'it was the only feasible node',
+        ),
       };
     }
-    const shares = places.map(([name, n]) => say`${n} on ${machine(name)}`);
-    const isKnown = activity.count === activity.things.length && places.length < 4;
+    const shares = spread.map(([name, n]) => say`${n} on ${machine(name)}`);
+    const isKnown = activity.count === activity.things.length && spread.length < 4;
     const why = shares.flatMap((share, i) => (i === 0 ? share : [', ', ...share]));
     return {
       what: say`${who(activity)} assigned ${what(activity)} to nodes`,
@@ -241,7 +280,11 @@ export const messages: NarrationSentences = {
   }),
   unready: (activity) => ({
     what: say`${who(activity)} reported ${what(activity)} not ready`,
-    why: ['at least one container is not ready'],
+    why: [
+      activity.facts['why'] === 'probe'
+        ? 'a readiness probe failed'
+        : 'at least one container is not ready',
+    ],
   }),
   finished: (activity) => ({
     what: say`All containers of ${what(activity)} completed successfully`,
@@ -266,7 +309,13 @@ export const messages: NarrationSentences = {
   },
 
   grounded: (activity) => {
-    const { address, attempt } = activity.facts;
+    const { address, attempt, isHost } = activity.facts;
+    if (isHost) {
+      return {
+        what: say`${who(activity)} started the pause container of ${what(activity)}`,
+        why: [`${it(activity)} ${are(activity)} in the node’s own network`],
+      };
+    }
     if (activity.count > 1) {
       return {
         what: say`${who(activity)} started a pause container for each of ${activity.count} Pods`,
@@ -284,8 +333,8 @@ export const messages: NarrationSentences = {
         };
   },
   pulling: (activity) => ({
-    what: say`${who(activity)} ${are(activity)} pulling the image ${code(activity.facts['image'])}, ${activity.facts['megabytes'] ?? 0} MB`,
-    why: say`${list(machinesOf(activity).map(machine))} ${activity.count > 1 ? 'do' : 'does'} not have it yet`,
+    what: say`${who(activity)} ${activity.isCutShort ? 'could not finish' : are(activity)} pulling the image ${code(activity.facts['image'])}, ${activity.facts['megabytes'] ?? 0} MB`,
+    why: say`${places(activity)} ${activity.count > 1 ? 'do' : 'does'} not have it yet`,
   }),
   unpullable: (activity) => ({
     what: say`${who(activity)} could not pull the image ${code(activity.facts['image'])}`,
@@ -297,12 +346,14 @@ export const messages: NarrationSentences = {
       return {
         what: say`${who(activity)} restarted the container ${code(container)} of ${what(activity)}`,
         why:
-          policy === 'rule'
-            ? say`an exit code matched ${code('restartPolicyRules')}`
-            : say`its restartPolicy is ${code(policy)}`,
+          activity.facts['why'] === 'image'
+            ? ['it has a new image']
+            : policy === 'rule'
+              ? say`an exit code matched ${code('restartPolicyRules')}`
+              : say`its restartPolicy is ${code(policy)}`,
       };
     }
-    return activity.count > 1
+    return activity.count > 1 && activity.facts['isOnly']
       ? { what: say`${who(activity)} started the containers of ${what(activity)}` }
       : {
           what: say`${who(activity)} started the container ${code(container)} in ${what(activity)}`,
@@ -312,26 +363,37 @@ export const messages: NarrationSentences = {
     const { container, exitCode } = activity.facts;
     return {
       what: say`The container ${code(container)} of ${what(activity)} exited`,
-      why: say`exit code ${exitCode ?? 0}, ${exitCode === 0 ? 'which means success' : 'which means an error'}`,
+      why: say`exit code ${exitCode ?? 0}, ${activity.facts['reason'] === 'OOMKilled' ? 'because it ran out of memory (OOMKilled)' : exitCode === 0 ? 'which means success' : 'which means an error'}`,
     };
   },
   'backing-off': (activity) => ({
-    what: say`${who(activity)} waits ${time(activity.facts['seconds'])} before it restarts ${code(activity.facts['container'])}`,
-    why: ['this back-off doubles after each exit, up to 5 minutes'],
+    what: say`${who(activity)} ${activity.isCutShort ? 'planned to wait' : machinesOf(activity).length > 1 ? 'wait' : 'waits'} ${time(activity.facts['seconds'])} before restarting ${code(activity.facts['container'])}`,
+    why: [
+      activity.isCutShort
+        ? 'this back-off ended early'
+        : 'this back-off doubles after each exit, up to 5 minutes',
+    ],
   }),
   halted: (activity) => {
     const container = code(activity.facts['container']);
     return {
       what: say`${who(activity)} stopped the container ${container} of ${what(activity)}`,
-      ...(activity.facts['why'] === 'pause'
-        ? { why: ['the Pod lost its network when its pause container stopped'] }
-        : {}),
+      ...reason(
+        {
+          pause: 'the Pod lost its network when its pause container stopped',
+          image: 'its image was changed',
+          liveness: 'its liveness probe failed',
+          startup: 'its startup probe failed',
+        }[activity.facts['why'] ?? ''],
+      ),
     };
   },
 
   silent: (activity) => ({
-    what: say`${who(activity)} is missing a heartbeat from ${what(activity)}`,
-    why: say`the last one came ${time(activity.facts['seconds'])} ago. After ${activity.facts['grace'] ?? 0} seconds the node is marked NotReady`,
+    what: say`${who(activity)} ${activity.isCutShort ? 'missed' : 'is missing'} a heartbeat from ${what(activity)}`,
+    why: activity.isCutShort
+      ? ['the countdown to NotReady has since stopped']
+      : say`the last one came ${time(activity.facts['seconds'])} ago. After ${activity.facts['grace'] ?? 0} seconds the node is marked NotReady`,
   }),
   lost: (activity) => ({
     what: say`${who(activity)} marked ${what(activity)} NotReady`,
@@ -339,7 +401,7 @@ export const messages: NarrationSentences = {
   }),
   strayed: (activity) => ({
     what: say`${who(activity)} marked ${what(activity)} not ready`,
-    why: say`the kubelet on ${list(machinesOf(activity).map(machine))} no longer reports ${its(activity)} status`,
+    why: say`the kubelet on ${places(activity)} no longer reports ${its(activity)} status`,
   }),
   tainted: (activity) => ({
     what: say`${who(activity)} added a ${effectOf(activity)} taint to ${what(activity)}`,
@@ -356,7 +418,7 @@ export const messages: NarrationSentences = {
   evicted: (activity) => ({
     what: activity.facts['isRejected']
       ? say`${who(activity)} rejected ${what(activity)}`
-      : say`${who(activity)} evicted ${what(activity)} from ${list(machinesOf(activity).map(machine))}`,
+      : say`${who(activity)} evicted ${what(activity)} from ${places(activity)}`,
     why: [
       {
         memory: 'the node is under memory pressure',
@@ -368,16 +430,18 @@ export const messages: NarrationSentences = {
   }),
   untainted: (activity) => ({
     what: say`${who(activity)} removed the taints from ${what(activity)}`,
-    why: ['Pods can be scheduled there again'],
+    ...reason(activity.facts['isSchedulable'] === 1 && 'Pods can be scheduled there again'),
   }),
-  returned: (activity) => ({ what: say`${who(activity)} reported the node Ready` }),
+  returned: (activity) => ({
+    what: say`${who(activity)} reported ${activity.count > 1 ? what(activity) : 'the node'} Ready`,
+  }),
   cordoned: (activity) => ({
     what: say`${who(activity)} cordoned ${what(activity)}`,
     why: ['no new Pods are scheduled there'],
   }),
   uncordoned: (activity) => ({
     what: say`${who(activity)} uncordoned ${what(activity)}`,
-    why: ['Pods can be scheduled there again'],
+    ...reason(activity.facts['isSchedulable'] === 1 && 'Pods can be scheduled there again'),
   }),
 
   'powered-off': (activity) => {
@@ -408,7 +472,7 @@ export const messages: NarrationSentences = {
   }),
   'powered-on': (activity) => ({
     what: say`${who(activity)} powered on ${what(activity)}`,
-    why: ['it is booting'],
+    ...reason(!activity.isCutShort && `${it(activity)} ${are(activity)} booting`),
   }),
   'zone-powered-off': (activity) => ({
     what: say`${who(activity)} powered off the zone ${String(activity.facts['zone'])}`,

@@ -1,19 +1,24 @@
 /** 中文讲解：每种活动对应一句话。 */
-import type { Activity } from '../../../worker/protocol.ts';
+import type { Activity, Reason } from '../../../worker/protocol.ts';
 import { reasonText } from '../reasons.ts';
 import { setupSentences } from './setup-narration.ts';
 import {
   SCRIPTED_FAULT_USER,
   type Phrase,
   type Piece,
+  type Sentence,
   type NarrationSentences,
   code,
   effectOf,
+  hasMoreMachines,
+  isCountExplained,
   label,
+  labels,
   machine,
   machinesOf,
   mark,
   programOf,
+  reason,
   say,
   shortName,
   countByMachine,
@@ -23,6 +28,7 @@ import { whyUnschedulable } from '../unschedulable.ts';
 const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
 
 function who(activity: Activity): Phrase {
+  if (activity.isAutomatic) return [{ text: 'Kubarium 的初始化命令', tone: 'who' }];
   if (isYou(activity)) return [{ text: '你', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: '模拟故障', tone: 'who' }];
   const program = programOf(activity.by);
@@ -40,7 +46,8 @@ function list(pieces: readonly Piece[]): Phrase {
   );
 }
 
-const places = (activity: Activity): Phrase => list(machinesOf(activity).map(machine));
+const places = (activity: Activity): Phrase =>
+  hasMoreMachines(activity) ? ['多个 Node'] : list(machinesOf(activity).map(machine));
 
 function what({ things, count: many }: Activity): Phrase {
   const [first] = things;
@@ -55,7 +62,9 @@ const time = (seconds: unknown): string =>
   Number(seconds) >= 120 ? `${Math.round(Number(seconds) / 60)} 分钟` : `${Number(seconds)} 秒`;
 
 /** 说明 NoExecute 污点会在何时驱逐哪些 Pod，以及哪些 Pod 能容忍它。 */
-function evictionOutlook({ facts }: Activity): string {
+function evictionOutlook({ facts, isCutShort, count: nodes }: Activity): string {
+  if (isCutShort) return '驱逐的倒计时后来停止了';
+  if (nodes > 1) return '上面的 Pod 一旦不能容忍它，就会被驱逐';
   const [leaving, staying] = [Number(facts['leaving']), Number(facts['staying'])];
   const [first, last] = [Number(facts['seconds']), Number(facts['lastSeconds'])];
   const pods = (n: number): string => `${n} 个${facts['isSystem'] === 1 ? '系统' : ''} Pod`;
@@ -71,15 +80,32 @@ function evictionOutlook({ facts }: Activity): string {
   return staying === 0 ? eviction : `${eviction}；另有 ${exception}`;
 }
 
-const because = (activity: Activity) =>
-  activity.because === undefined || isYou(activity)
-    ? {}
-    : { why: [reasonText(activity.because, 'zh')] };
-const counted = ({ facts }: Activity) => {
+const sharedReasons: Partial<Record<Reason[0], string>> = {
+  'its owner {} {} is gone': '它们的属主已不存在',
+  'its owner {} {} waits for its end': '它们的属主在等待它们被删除',
+  'its dependents are gone': '它们的附属对象都已删除',
+  'its dependents are on their own': '它们的附属对象已成为孤立对象',
+  '{} ended {} s ago': '它们已经结束，保留时间也到了',
+  '{} is being deleted and {} is out of service': '它们所在的节点已停止服务',
+  'the node of {} is no more': '它们所在的节点已不存在',
+  'no sign of life from {} for {} s': '它们的心跳停止了',
+  '{} has no Pod of {}': '每个符合条件的节点都需要一个 DaemonSet 的 Pod',
+};
+
+function because(activity: Activity): Pick<Sentence, 'why'> {
+  const { because: given, hasMixedReasons } = activity;
+  if (given === undefined || isYou(activity)) return {};
+  const shared = activity.count > 1 ? sharedReasons[given[0]] : undefined;
+  return reason(shared ?? (!hasMixedReasons && reasonText(given, 'zh')));
+}
+
+function counted(activity: Activity): Pick<Sentence, 'why'> {
+  const { facts } = activity;
   const [had, wanted] = [Number(facts['had']), Number(facts['wanted'])];
   const has = had === 0 ? '一个都没有' : `${had < wanted ? '只' : '却'}有 ${had} 个`;
-  return { why: say`${code(shortName(facts['owner']))} 需要 ${wanted} 个，${has}` };
-};
+  const actual = isCountExplained(activity) ? `，${has}` : '';
+  return { why: say`${code(shortName(facts['owner']))} 需要 ${wanted} 个${actual}` };
+}
 
 export const messages: NarrationSentences = {
   ...setupSentences,
@@ -94,8 +120,12 @@ export const messages: NarrationSentences = {
         why: say`${code(shortName(facts['owner']))} 的这个 Pod 模板还没有对应的 ReplicaSet`,
       };
     }
-    if (kind === 'Service' && facts['label'] !== undefined) {
-      return { what: sentence, why: say`带 ${label(facts['label'])} 标签的 Pod 共用这一个地址` };
+    if (facts['labels'] !== undefined) {
+      const pods = say`带 ${labels(facts['labels'], '、')} 标签的 Pod`;
+      const why = facts['isHeadless']
+        ? say`它是无头服务，DNS 名称直接解析到${pods}`
+        : say`${pods} 共用这一个地址`;
+      return { what: sentence, why };
     }
     if (facts['wanted'] !== undefined && isYou(activity)) {
       const images = code(facts['images']);
@@ -122,35 +152,28 @@ export const messages: NarrationSentences = {
     ...because(activity),
   }),
   stopping: (activity) => {
-    const sentence = say`${who(activity)}删除了 ${what(activity)}`;
-    if (isYou(activity)) {
-      const grace = activity.facts['grace'];
-      if (grace === undefined) return { what: sentence };
-      return { what: sentence, why: say`${it(activity)}最多有 ${time(grace)}用于退出` };
-    }
-    if (Number(activity.facts['had']) > Number(activity.facts['wanted'])) {
-      return { what: sentence, ...counted(activity) };
-    }
-    return activity.count > 1
-      ? { what: sentence, why: ['已不再需要它们'] }
-      : { what: sentence, ...because(activity) };
+    const { grace, had, isEviction } = activity.facts;
+    const sentence = say`${who(activity)}${isEviction ? '驱逐' : '删除'}了 ${what(activity)}`;
+    if (grace) return { what: sentence, why: say`${it(activity)}最多有 ${time(grace)}用于退出` };
+    return { what: sentence, ...(had === undefined ? because(activity) : counted(activity)) };
   },
-  deleted: (activity) => {
-    if (programOf(activity.by) === 'kubelet') {
-      return {
-        what: say`${who(activity)}完成了 ${what(activity)} 的删除`,
-        why: [`${it(activity)}的容器都已停止`],
-      };
-    }
-    const sentence = say`${who(activity)}删除了 ${what(activity)}`;
-    return activity.count > 1 && !isYou(activity)
-      ? { what: sentence, why: ['它们的属主已不存在'] }
-      : { what: sentence, ...because(activity) };
-  },
+  'grace-shortened': (activity) => ({
+    what: say`${who(activity)}把 ${what(activity)} 的宽限期缩短为 ${time(activity.facts['grace'])}`,
+  }),
+  deleted: (activity) => ({
+    what: activity.facts['wasTerminating']
+      ? say`${who(activity)}完成了 ${what(activity)} 的删除`
+      : say`${who(activity)}删除了 ${what(activity)}`,
+    ...(programOf(activity.by) === 'kubelet'
+      ? { why: [`${it(activity)}的容器都已停止`] }
+      : because(activity)),
+  }),
 
   scaled: (activity) => {
     const { wanted = 0, had = 0, owner } = activity.facts;
     const sentence = say`${who(activity)}把 ${what(activity)} 的副本数从 ${had} 调整为 ${wanted}`;
+    if (activity.because?.[0] === '{}: {}' && activity.because[2])
+      return { what: sentence, why: say`它给出的原因是 ${code(activity.because[2])}` };
     if (activity.facts['isExchange'] === undefined) return { what: sentence };
     return { what: sentence, why: say`${code(shortName(owner))} 正在用新 Pod 替换旧 Pod` };
   },
@@ -176,7 +199,11 @@ export const messages: NarrationSentences = {
   },
   released: (activity) => ({
     what: say`${who(activity)}释放了 ${what(activity)}`,
-    why: say`${it(activity)}不再带有标签 ${label(activity.facts['label'])}`,
+    ...(activity.facts['label']
+      ? { why: say`${it(activity)}不再带有标签 ${label(activity.facts['label'])}` }
+      : programOf(activity.by) === 'generic-garbage-collector'
+        ? { why: say`属主被删除，而${it(activity)}被保留` }
+        : because(activity)),
   }),
   adopted: (activity) => ({
     what: say`${who(activity)}接管了 ${what(activity)}`,
@@ -186,9 +213,10 @@ export const messages: NarrationSentences = {
     const spread = countByMachine(activity);
     const [[node] = ['']] = spread;
     if (activity.count === 1) {
+      const feasible = Number(activity.facts['feasible']);
       return {
         what: say`${who(activity)}把 ${what(activity)} 调度到 ${machine(node)}`,
-        why: ['这个节点得分最高'],
+        ...reason(feasible > 1 ? '这个节点得分最高' : feasible === 1 && '只有这个节点符合条件'),
       };
     }
     const shares = spread.map(([name, n]) => say`${machine(name)} 上 ${n} 个`);
@@ -208,7 +236,7 @@ export const messages: NarrationSentences = {
   }),
   unready: (activity) => ({
     what: say`${who(activity)}报告 ${what(activity)} 未就绪`,
-    why: ['至少有一个容器未就绪'],
+    why: [activity.facts['why'] === 'probe' ? '就绪探针失败了' : '至少有一个容器未就绪'],
   }),
   finished: (activity) => ({ what: say`${what(activity)} 的容器都已成功结束` }),
 
@@ -230,7 +258,13 @@ export const messages: NarrationSentences = {
   },
 
   grounded: (activity) => {
-    const { address, attempt } = activity.facts;
+    const { address, attempt, isHost } = activity.facts;
+    if (isHost) {
+      return {
+        what: say`${who(activity)}启动了 ${what(activity)} 的 pause 容器`,
+        why: [`${it(activity)}直接使用节点的网络`],
+      };
+    }
     if (activity.count > 1) {
       return {
         what: say`${who(activity)}给 ${activity.count} 个 Pod 各启动了一个 pause 容器`,
@@ -248,7 +282,7 @@ export const messages: NarrationSentences = {
         };
   },
   pulling: (activity) => ({
-    what: say`${who(activity)}正在拉取镜像 ${code(activity.facts['image'])}，共 ${activity.facts['megabytes'] ?? 0} MB`,
+    what: say`${who(activity)}${activity.isCutShort ? '未能拉取完' : '正在拉取'}镜像 ${code(activity.facts['image'])}，共 ${activity.facts['megabytes'] ?? 0} MB`,
     why: say`${places(activity)} 上还没有这个镜像`,
   }),
   unpullable: (activity) => ({
@@ -261,12 +295,14 @@ export const messages: NarrationSentences = {
       return {
         what: say`${who(activity)}重启了 ${what(activity)} 的容器 ${code(container)}`,
         why:
-          policy === 'rule'
-            ? say`退出码符合 ${code('restartPolicyRules')} 中的规则`
-            : say`它的 restartPolicy 是 ${code(policy)}`,
+          activity.facts['why'] === 'image'
+            ? ['它换了新镜像']
+            : policy === 'rule'
+              ? say`退出码符合 ${code('restartPolicyRules')} 中的规则`
+              : say`它的 restartPolicy 是 ${code(policy)}`,
       };
     }
-    return activity.count > 1
+    return activity.count > 1 && activity.facts['isOnly']
       ? { what: say`${who(activity)}启动了 ${what(activity)} 的容器` }
       : { what: say`${who(activity)}启动了 ${what(activity)} 的容器 ${code(container)}` };
   },
@@ -274,21 +310,30 @@ export const messages: NarrationSentences = {
     const { container, exitCode = 0 } = activity.facts;
     return {
       what: say`${what(activity)} 的容器 ${code(container)} 退出了`,
-      why: say`退出码 ${exitCode}，${exitCode === 0 ? '表示成功' : '表示出错'}`,
+      why: say`退出码 ${exitCode}，${activity.facts['reason'] === 'OOMKilled' ? '因为内存不足（OOMKilled）' : exitCode === 0 ? '表示成功' : '表示出错'}`,
     };
   },
   'backing-off': (activity) => ({
-    what: say`${who(activity)}要等 ${time(activity.facts['seconds'])}才会重启 ${code(activity.facts['container'])}`,
-    why: ['每退出一次，回退时间就加倍，最长 5 分钟'],
+    what: say`${who(activity)}${activity.isCutShort ? '原本' : ''}要等 ${time(activity.facts['seconds'])}才会重启 ${code(activity.facts['container'])}`,
+    why: [activity.isCutShort ? '这次回退提前结束了' : '每退出一次，回退时间就加倍，最长 5 分钟'],
   }),
   halted: (activity) => ({
     what: say`${who(activity)}停止了 ${what(activity)} 的容器 ${code(activity.facts['container'])}`,
-    ...(activity.facts['why'] === 'pause' ? { why: ['没有了 pause 容器，Pod 就失去了网络'] } : {}),
+    ...reason(
+      {
+        pause: '没有了 pause 容器，Pod 就失去了网络',
+        image: '它的镜像被修改了',
+        liveness: '它的存活探针失败了',
+        startup: '它的启动探针失败了',
+      }[activity.facts['why'] ?? ''],
+    ),
   }),
 
   silent: (activity) => ({
     what: say`${who(activity)}没有收到 ${what(activity)} 的心跳`,
-    why: say`上一次是 ${time(activity.facts['seconds'])}前。满 ${activity.facts['grace'] ?? 0} 秒后，节点会被标为 NotReady`,
+    why: activity.isCutShort
+      ? ['标为 NotReady 的倒计时后来停止了']
+      : say`上一次是 ${time(activity.facts['seconds'])}前。满 ${activity.facts['grace'] ?? 0} 秒后，节点会被标为 NotReady`,
   }),
   lost: (activity) => ({
     what: say`${who(activity)}把 ${what(activity)} 标为 NotReady`,
@@ -324,7 +369,7 @@ export const messages: NarrationSentences = {
   }),
   untainted: (activity) => ({
     what: say`${who(activity)}移除了 ${what(activity)} 的污点`,
-    why: ['Pod 又可以调度到这个节点了'],
+    ...reason(activity.facts['isSchedulable'] === 1 && 'Pod 又可以调度到这个节点了'),
   }),
   returned: (activity) => ({ what: say`${who(activity)}报告节点已就绪` }),
   cordoned: (activity) => ({
@@ -333,7 +378,7 @@ export const messages: NarrationSentences = {
   }),
   uncordoned: (activity) => ({
     what: say`${who(activity)}恢复了 ${what(activity)} 的调度`,
-    why: ['Pod 又可以调度到这个节点了'],
+    ...reason(activity.facts['isSchedulable'] === 1 && 'Pod 又可以调度到这个节点了'),
   }),
 
   'powered-off': (activity) => {
@@ -362,7 +407,7 @@ export const messages: NarrationSentences = {
   }),
   'powered-on': (activity) => ({
     what: say`${who(activity)}打开了 ${what(activity)} 的电源`,
-    why: ['它正在开机'],
+    ...reason(!activity.isCutShort && `${it(activity)}正在开机`),
   }),
   'zone-powered-off': (activity) => ({
     what: say`${who(activity)}切断了可用区 ${String(activity.facts['zone'])} 的电源`,

@@ -4,6 +4,8 @@ import type { TraceEntry } from '../../../kernel/index.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { visitOf } from '../../../programs/browser/record.ts';
 import { type WriteRecord, recordOf } from '../../../trace/records.ts';
+import { isRestoringCommand } from '../../../session/migration/restore-inputs.ts';
+import { isStartingCommand } from '../../../session/starting-points/inputs.ts';
 import { isLearnerUser } from '../../../lib/learner-user.ts';
 import { type ActivityDraft, learner } from './draft.ts';
 import type { RequestHop } from '../../views.ts';
@@ -52,6 +54,10 @@ export class ActivityReader {
    * Uids of the system objects that existed at opening. Narrated only if the learner acts on them.
    */
   private readonly systemObjects = new Set<string>();
+  /** Uids of the Pods that one request marks for deletion and then removes, which is one event. */
+  private readonly deletedAtOnce = new Set<string>();
+  /** Whether the latest command is part of a starting point, and still runs. */
+  private isStarting = false;
 
   constructor(
     cluster: ClusterState,
@@ -73,9 +79,13 @@ export class ActivityReader {
     const { at } = entry;
     const record = recordOf(entry);
     switch (record?.type) {
-      case 'write':
+      case 'write': {
         if (record.object.kind === 'Lease') return this.ofLease(at, record.object as Lease);
-        return this.ofWrite(at, { ...record, user: narratedUser(record) });
+        const draft = this.ofWrite(at, { ...record, user: narratedUser(record) });
+        if (draft?.by !== learner) return draft;
+        const isAutomatic = this.isStarting || isRestoringCommand(String(record.because));
+        return isAutomatic ? { ...draft, isAutomatic } : draft;
+      }
       case 'fault':
         return faultActivity(at, record, this.cluster, this.machines);
       case 'power':
@@ -113,11 +123,22 @@ export class ActivityReader {
     const record = recordOf(entry);
     if (record === undefined) return;
     this.runtimes.remember(entry.at, record);
+    if (record.type === 'input') this.isStarting = isStartingCommand(record.what, entry.at, openAt);
+    if (record.type === 'prompt' && record.isAtPrompt) this.isStarting = false;
     if (record.type !== 'write') return;
     const { object } = record;
+    if (object.kind === 'Pod') this.rememberDeletion(record);
     this.heartbeats.remember(entry.at, object);
     if (entry.at < openAt && systemNamespace.test(object.metadata.namespace ?? '')) {
       this.systemObjects.add(object.metadata.uid);
+    }
+  }
+
+  private rememberDeletion({ verb, object }: WriteRecord): void {
+    const { uid, deletionGracePeriodSeconds, finalizers } = object.metadata;
+    if (verb === 'delete') this.deletedAtOnce.delete(uid);
+    else if (deletionGracePeriodSeconds === 0 && !finalizers?.length) {
+      if (!this.cluster.objects.get(uid)?.metadata.deletionTimestamp) this.deletedAtOnce.add(uid);
     }
   }
 
@@ -133,6 +154,7 @@ export class ActivityReader {
     const previous = this.cluster.objects.get(metadata.uid);
     // Objects restored from an etcd snapshot are not new writes.
     if (user === 'etcd') return undefined;
+    if (this.deletedAtOnce.has(metadata.uid)) return undefined;
     if (unnarratedKinds.has(kind) || bootstrapUsers.test(user)) return undefined;
     // Objects that kubeadm creates are narrated with its phases.
     if (/^kubeadm (init|join|upgrade)/.test(record.because?.[0] ?? '')) return undefined;

@@ -4,12 +4,14 @@ import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { WriteRecord } from '../../../trace/records.ts';
 import type { Activity, ActivityType, NarratedObject } from '../../views.ts';
 import type { Reason } from '../../../k8s/client/reason.ts';
+import type { ConditionalWait } from './waits.ts';
 
 /** The user name of the learner, who uses the laptop's console and injects faults. */
 export const learner = 'kubernetes-admin';
 
 /** An activity that can be merged with others of the same topic into one sentence. */
-export interface ActivityDraft extends Omit<Activity, 'id' | 'count'> {
+export interface ActivityDraft extends Omit<Activity, 'id' | 'count' | 'dueAt'> {
+  readonly wait?: ConditionalWait | undefined;
   readonly topic: string;
 }
 
@@ -18,7 +20,7 @@ interface DraftOptions {
   readonly because?: Reason | undefined;
   readonly facts?: Activity['facts'];
   readonly things?: readonly NarratedObject[];
-  readonly dueAt?: number;
+  readonly wait?: ConditionalWait | undefined;
   /** Drafts are merged only if this matches, as well as their type and user. */
   readonly about?: string;
 }
@@ -87,7 +89,14 @@ export function lifecycleActivity(
   const did = lifecycleStepOf(write);
   if (did === undefined) return undefined;
   const { at, user, object, because } = write;
-  return draft(at, user, did, { because, things: [narratedObjectOf(object)], ...more() });
+  const { facts, about } = more();
+  const wasTerminating = Number(write.previous?.metadata.deletionTimestamp !== undefined);
+  return draft(at, user, did, {
+    because,
+    things: [narratedObjectOf(object)],
+    facts: { ...facts, wasTerminating },
+    about: [about, because?.[0], wasTerminating].join(),
+  });
 }
 
 function lifecycleStepOf({ verb, object, previous }: ObservedWrite): ActivityType | undefined {

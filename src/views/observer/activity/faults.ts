@@ -1,9 +1,11 @@
 /** Narrates the faults that the learner injects, and machines powering on and off. */
+import { isPodFinished } from '../../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { FaultRecord, HollowPowerRecord, PowerRecord } from '../../../trace/records.ts';
 import type { ActivityType } from '../../views.ts';
 import { type ActivityDraft, draft, learner, narratedMachine, narratedObjectOf } from './draft.ts';
+import { waitOn } from './waits.ts';
 import type { MachineFacts } from '../machine-view.ts';
 
 /** Patterns for the `what` text of fault records. */
@@ -33,9 +35,10 @@ export function faultActivity(
       return draft(at, learner, did, {
         things: pod === undefined ? [] : [narratedObjectOf(pod)],
         facts,
+        about: facts['container'] ?? '',
       });
     }
-    const options = { things: [narratedMachine(machine)], about: machine };
+    const options = { things: [narratedMachine(machine)], about: what };
     if (did === 'powered-off') {
       // A zone or a hollow node is narrated from its own record.
       if (!machines.has(machine)) return undefined;
@@ -64,7 +67,7 @@ export function powerActivity(
     return machine === 'minikube' ? draft(at, learner, 'shut-down', { things }) : undefined;
   const facts = known?.system.units.has('kubelet') === true ? {} : { isBare: 1 };
   if (dueAt === undefined) return draft(at, '', 'booted', { things, facts });
-  return draft(at, learner, 'powered-on', { things, dueAt });
+  return draft(at, learner, 'powered-on', { things, wait: waitOn(machine, dueAt) });
 }
 
 /** Narrates the power of a hollow node or of a zone. */
@@ -77,14 +80,19 @@ export function hollowPowerActivity(
   const did = isOn ? 'powered-on' : 'powered-off';
   return target === nodes[0]
     ? draft(at, learner, did, { things: [narratedMachine(target)], about: target, facts: { pods } })
-    : draft(at, learner, `zone-${did}`, { facts: { zone: target, nodes: nodes.length, pods } });
+    : draft(at, learner, `zone-${did}`, {
+        facts: { zone: target, nodes: nodes.length, pods },
+        about: target,
+      });
 }
 
-/** Counts the Pods on some nodes, except those in kube-* namespaces. */
+/** Counts the unfinished Pods on some nodes, except those in kube-* namespaces. */
 function podsOn(nodes: readonly string[], cluster: ClusterState): number {
   const names = new Set(nodes);
   let count = 0;
-  for (const { spec, metadata } of cluster.of<Pod>('Pod').values()) {
+  for (const pod of cluster.of<Pod>('Pod').values()) {
+    const { spec, metadata } = pod;
+    if (isPodFinished(pod)) continue;
     if (names.has(spec?.nodeName ?? '') && !/^kube-/.test(metadata.namespace ?? '')) count += 1;
   }
   return count;

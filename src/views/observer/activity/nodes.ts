@@ -14,6 +14,7 @@ import {
   lifecycleActivity,
   narratedMachine,
 } from './draft.ts';
+import type { ConditionalWait } from './waits.ts';
 
 /** Kubelets renew their Lease every 10 seconds. After this long a renewal counts as missed. */
 const missedMs = 14_000;
@@ -25,25 +26,27 @@ export class Heartbeats {
   private readonly missed = new Set<string>();
   private renewedAt = 0;
 
-  /** Returns a draft for a node with an overdue heartbeat. Called when another Lease is renewed. */
+  /** Returns a draft for the nodes with an overdue heartbeat. Called when another Lease is renewed. */
   activityOf(at: number, cluster: ClusterState): ActivityDraft | undefined {
     // No Lease was renewed at all: the control plane was down, not a node.
     if (at - this.renewedAt >= missedMs) return undefined;
-    for (const [name, heartbeatAt] of this.lastHeartbeats) {
-      if (at - heartbeatAt < missedMs || this.missed.has(name)) continue;
+    const overdue = [...this.lastHeartbeats].flatMap(([name, heartbeatAt]) => {
+      if (at - heartbeatAt < missedMs || this.missed.has(name)) return [];
       const node = cluster.find<Node>('Node', name);
-      if (node === undefined || readyOf(node) !== 'True') continue;
-      const facts = {
-        seconds: Math.round((at - heartbeatAt) / 1000),
-        grace: nodeMonitorGracePeriodMs / 1000,
-      };
-      return draft(at, 'system:serviceaccount:kube-system:node-controller', 'silent', {
-        things: [narratedMachine(name)],
-        facts,
-        dueAt: heartbeatAt + nodeMonitorGracePeriodMs,
-      });
-    }
-    return undefined;
+      return node && readyOf(node) === 'True' ? { name, heartbeatAt, uid: node.metadata.uid } : [];
+    });
+    if (overdue.length === 0) return undefined;
+    const last = Math.max(...overdue.map(({ heartbeatAt }) => heartbeatAt));
+    const holds = (): boolean =>
+      overdue.some(
+        ({ name, heartbeatAt, uid }) =>
+          this.lastHeartbeats.get(name) === heartbeatAt && cluster.objects.has(uid),
+      );
+    return draft(at, 'system:serviceaccount:kube-system:node-controller', 'silent', {
+      things: overdue.map(({ name }) => narratedMachine(name)),
+      facts: { seconds: Math.round((at - last) / 1000), grace: nodeMonitorGracePeriodMs / 1000 },
+      wait: { dueAt: last + nodeMonitorGracePeriodMs, holds },
+    });
   }
 
   remember(at: number, object: ApiObject): void {
@@ -62,7 +65,7 @@ export class Heartbeats {
 }
 
 export function nodeActivity(write: ObservedWrite): ActivityDraft | undefined {
-  const { at, user, because, cluster } = write;
+  const { at, user, because } = write;
   const node = write.object as Node;
   const previous = write.previous as Node | undefined;
   const options = { because, things: [narratedMachine(node.metadata.name)] };
@@ -79,8 +82,11 @@ export function nodeActivity(write: ObservedWrite): ActivityDraft | undefined {
   }
   if (was === 'True' && is !== 'True') return draft(at, user, 'lost', options);
   const isCordoned = node.spec?.unschedulable === true;
+  const repels = taintsOf(node).some((taint) => !taint.endsWith(':PreferNoSchedule'));
+  const isSchedulable = Number(!isCordoned && !repels);
+  const opening = { ...options, facts: { isSchedulable }, about: `${isSchedulable}` };
   if (isCordoned !== (previous.spec?.unschedulable === true)) {
-    return draft(at, user, isCordoned ? 'cordoned' : 'uncordoned', options);
+    return draft(at, user, isCordoned ? 'cordoned' : 'uncordoned', opening);
   }
   const [before, after] = [taintsOf(previous), taintsOf(node)];
   const added = after.filter((taint) => !before.includes(taint));
@@ -88,15 +94,13 @@ export function nodeActivity(write: ObservedWrite): ActivityDraft | undefined {
     (taint) => taint.effect === 'NoExecute' && added.includes(taintText(taint)),
   );
   if (evicting !== undefined) {
-    const facts = evictionFacts(node.metadata.name, evicting, cluster);
-    const wait = facts.seconds > 0 ? { dueAt: at + facts.seconds * 1000 } : {};
-    return draft(at, user, 'evicting', { ...options, facts, ...wait });
+    return draft(at, user, 'evicting', { ...options, ...evictionOf(write, evicting) });
   }
   const [first] = added;
   if (first !== undefined)
-    return draft(at, user, 'tainted', { ...options, facts: { taint: first } });
+    return draft(at, user, 'tainted', { ...options, facts: { taint: first }, about: first });
   const isFree = before.length > 0 && after.length === 0;
-  return isFree ? draft(at, user, 'untainted', options) : undefined;
+  return isFree ? draft(at, user, 'untainted', opening) : undefined;
 }
 
 const readyOf = ({ status }: Node): string =>
@@ -116,19 +120,39 @@ const taintText = ({ key, value, effect }: Taint): string =>
  * a limit, with the seconds until the first and the last eviction. It counts the user's Pods, which
  * the cluster view shows; on a node without any, it counts the system's.
  */
-function evictionFacts(node: string, taint: Taint, cluster: ClusterState) {
+function evictionOf(
+  { at, object: node, cluster }: ObservedWrite,
+  taint: Taint,
+): Pick<ActivityDraft, 'facts' | 'wait'> {
   const pods = [...cluster.of<Pod>('Pod').values()].filter(
-    (pod) => pod.spec?.nodeName === node && isPodActive(pod),
+    (pod) => pod.spec?.nodeName === node.metadata.name && isPodActive(pod),
   );
   const own = pods.filter(({ metadata }) => !isSystemNamespace(metadata.namespace ?? ''));
-  const tolerated = (own.length > 0 ? own : pods).map((pod) => toleratedSeconds(pod, [taint]));
+  const counted = own.length > 0 ? own : pods;
+  const tolerated = counted.map((pod) => toleratedSeconds(pod, [taint]));
   const limits = tolerated.filter(Number.isFinite).toSorted((a, b) => a - b);
-  return {
+  const facts = {
     taint: taintText(taint),
     leaving: limits.length,
     staying: tolerated.length - limits.length,
     seconds: limits[0] ?? 0,
     lastSeconds: limits.at(-1) ?? 0,
     isSystem: Number(own.length === 0),
+  };
+  const isLeaving = ({ metadata }: Pod): boolean => {
+    const pod = cluster.objects.get(metadata.uid) as Pod | undefined;
+    return !!pod && isPodActive(pod) && toleratedSeconds(pod, [taint]) === facts.seconds;
+  };
+  const holds: ConditionalWait['holds'] = (record) => {
+    const current = cluster.objects.get(node.metadata.uid) as Node | undefined;
+    if (current === undefined) return false;
+    if (record.type !== 'write') return true;
+    if (record.object.metadata.uid === node.metadata.uid)
+      return taintsOf(current).includes(facts.taint);
+    return (record.object as Pod).spec?.nodeName !== node.metadata.name || counted.some(isLeaving);
+  };
+  return {
+    facts,
+    wait: facts.seconds > 0 ? { dueAt: at + facts.seconds * 1000, holds } : undefined,
   };
 }

@@ -15,8 +15,9 @@ import {
 
 export function objectActivity(write: ObservedWrite): ActivityDraft | undefined {
   const { at, user, object, previous, because } = write;
-  // Each object that the learner creates gets its own sentence, with details from its spec.
-  const about = user === learner && previous === undefined ? object.metadata.uid : '';
+  // A new object gets its own sentence if that has details from its spec.
+  const hasDetails = user === learner || /^(ReplicaSet|Service)$/.test(object.kind);
+  const about = hasDetails && previous === undefined ? object.metadata.uid : '';
   const life = lifecycleActivity(write, () => ({ facts: factsOf(object), about }));
   if (life !== undefined || previous === undefined) return life;
   if (object.metadata.deletionTimestamp !== undefined) return undefined;
@@ -24,8 +25,15 @@ export function objectActivity(write: ObservedWrite): ActivityDraft | undefined 
   const [before, after] = [factsOf(previous), factsOf(object)];
   if (before['wanted'] !== after['wanted']) {
     const change = { ...after, had: before['wanted'] ?? 0 };
-    const facts = hasActiveSibling(object, write.cluster) ? { ...change, isExchange: 1 } : change;
-    return draft(at, user, 'scaled', { ...options, facts });
+    // Removing Pods that never became ready, as in a rollback, replaces nothing.
+    const isUnused = after['wanted'] === 0 && !(object as ReplicaSet).status?.readyReplicas;
+    const isExchange = !isUnused && hasActiveSibling(object, write.cluster);
+    const facts = isExchange ? { ...change, isExchange: 1 } : change;
+    return draft(at, user, 'scaled', {
+      ...options,
+      facts,
+      about: `${options.about} ${change.had}`,
+    });
   }
   if (before['images'] !== after['images']) {
     const facts = { ...after, before: before['images'] ?? '' };
@@ -44,8 +52,12 @@ export function objectActivity(write: ObservedWrite): ActivityDraft | undefined 
 /** Returns the parts of an object's spec that a sentence can mention. */
 function factsOf(object: ApiObject): Activity['facts'] {
   if (object.kind === 'Service') {
-    const [label] = Object.entries((object as Service).spec?.selector ?? {});
-    return label === undefined ? {} : { label: label.join('=') };
+    const { selector = {}, clusterIP, type } = (object as Service).spec ?? {};
+    const labels = Object.entries(selector)
+      .map((pair) => pair.join('='))
+      .join();
+    if (labels === '' || type === 'ExternalName') return {};
+    return { labels, isHeadless: Number(clusterIP === 'None') };
   }
   const owner = controllerOf(object)?.name;
   const { spec } = object as Deployment | ReplicaSet;

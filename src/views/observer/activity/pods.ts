@@ -10,6 +10,7 @@ import {
   type ObservedWrite,
   controllerOf,
   draft,
+  learner,
   lifecycleActivity,
   ownerOf,
   narratedObjectOf,
@@ -31,16 +32,24 @@ export function podActivity(
   const options = { because: write.because, things };
   const controller = controllerOf(pod);
   const about = controller?.uid ?? '';
-  const life = lifecycleActivity(write, () => {
-    const facts = factsOf(pod, cluster);
-    return { facts, about: facts['wanted'] === undefined ? '' : `${about} ${facts['wanted']}` };
-  });
+  const life = lifecycleActivity(write, () => lifecycleDetails(write, pod));
   if (life?.did === 'stopping' && nodeController.test(user)) {
-    return draft(at, user, 'evicted', { ...options, about: pod.spec?.nodeName ?? '' });
+    return draft(at, user, 'evicted', options);
   }
   if (life !== undefined || previous === undefined) return life;
-  if (pod.metadata.deletionTimestamp !== undefined) return undefined;
-  if (pod.spec?.nodeName !== previous.spec?.nodeName) return draft(at, user, 'placed', options);
+  if (pod.metadata.deletionTimestamp !== undefined) {
+    const { deletionGracePeriodSeconds: grace = 0 } = pod.metadata;
+    if (grace === 0 || grace === previous.metadata.deletionGracePeriodSeconds) return undefined;
+    return draft(at, user, 'grace-shortened', { ...options, facts: { grace } });
+  }
+  if (pod.spec?.nodeName !== previous.spec?.nodeName) {
+    const facts = { feasible: decisionOf(pod)?.feasible ?? 0 };
+    return draft(at, user, 'placed', { ...options, facts });
+  }
+  if (pod.spec !== previous.spec && imagesOf(pod) !== imagesOf(previous)) {
+    const facts = { images: imagesOf(pod), before: imagesOf(previous) };
+    return draft(at, user, 'renewed', { ...options, facts, about: facts.before });
+  }
   const owner = controllerOf(previous);
   if (owner !== undefined && controller === undefined) {
     const facts = { owner: owner.name, label: missedLabel(previous, cluster) };
@@ -75,7 +84,9 @@ function stateActivity(
   if (isPodReady(pod) !== isPodReady(previous)) {
     if (isPodReady(pod)) return draft(at, user, 'ready', options);
     if (pod.status?.phase === 'Succeeded') return draft(at, user, 'finished', options);
-    return draft(at, user, nodeController.test(user) ? 'strayed' : 'unready', options);
+    if (nodeController.test(user)) return draft(at, user, 'strayed', options);
+    const why = failsReadinessProbe(pod, previous) ? 'probe' : '';
+    return draft(at, user, 'unready', { ...options, facts: { why }, about: why });
   }
   const unplaced = podCondition(pod, 'PodScheduled');
   const isChanged = unplaced?.message !== podCondition(previous, 'PodScheduled')?.message;
@@ -83,6 +94,16 @@ function stateActivity(
   const facts = { message: filterResultOf(unplaced.message ?? '', decisionOf(pod)) };
   return draft(at, user, 'unplaced', { ...options, facts, about: facts.message });
 }
+
+/** Whether a container with a readiness probe is no longer ready, although it has kept running. */
+const failsReadinessProbe = ({ spec, status }: Pod, previous: Pod): boolean =>
+  (status?.containerStatuses ?? []).some(
+    ({ name, ready, state, containerID }) =>
+      !ready &&
+      state?.running &&
+      spec?.containers.some((each) => each.name === name && each.readinessProbe) &&
+      previous.status?.containerStatuses?.some((each) => each.containerID === containerID),
+  );
 
 /**
  * Returns the scheduler's message without its end, which is about preemption. If the message hides
@@ -106,23 +127,37 @@ function labelActivity(write: ObservedWrite, pod: Pod, previous: Pod): ActivityD
     labels[changed] === undefined ? '' : `${changed}=${labels[changed]}`;
   const facts = { before: pairOf(before), after: pairOf(after) };
   const options = { because: write.because, things: [narratedObjectOf(pod)], facts };
-  return draft(write.at, write.user, 'relabelled', { ...options, about: facts.after });
+  return draft(write.at, write.user, 'relabelled', {
+    ...options,
+    about: `${facts.before} ${facts.after}`,
+  });
 }
 
-/** Returns the ReplicaSet's desired and previous Pod counts, or the images of any other Pod. */
-function factsOf(pod: Pod, cluster: ClusterState): Activity['facts'] {
-  const owner = ownerOf<ReplicaSet>(pod, cluster);
-  const { deletionGracePeriodSeconds: grace } = pod.metadata;
-  const wait = grace === undefined ? {} : { grace };
-  if (owner?.kind !== 'ReplicaSet') {
-    const images = pod.spec?.containers?.map(({ image }) => image).join(', ') ?? '';
-    return { images, ...wait };
+const imagesOf = ({ spec }: Pod): string =>
+  spec?.containers?.map(({ image }) => image).join(', ') ?? '';
+
+/** Returns what a sentence says about a Pod's creation or deletion, which depends on who did it. */
+function lifecycleDetails(
+  { user, previous, cluster }: ObservedWrite,
+  pod: Pod,
+): { facts?: Activity['facts']; about?: string } {
+  if (user === learner) {
+    if (previous === undefined) return { facts: { images: imagesOf(pod) }, about: imagesOf(pod) };
+    const { deletionGracePeriodSeconds: grace = 0 } = pod.metadata;
+    const isEviction = podCondition(pod, 'DisruptionTarget')?.reason === 'EvictionByEvictionAPI';
+    return { facts: { grace, isEviction: Number(isEviction) }, about: `${grace}` };
   }
+  const owner = ownerOf<ReplicaSet>(pod, cluster);
+  if (owner?.kind !== 'ReplicaSet' || !user.endsWith(':replicaset-controller')) return {};
   let had = 0;
   for (const each of cluster.of<Pod>('Pod').values()) {
     if (controllerOf(each)?.uid === owner.metadata.uid && isPodActive(each)) had += 1;
   }
-  return { owner: owner.metadata.name, wanted: owner.spec?.replicas ?? 0, had, ...wait };
+  const wanted = owner.spec?.replicas ?? 0;
+  return {
+    facts: { owner: owner.metadata.name, wanted, had },
+    about: `${owner.metadata.uid} ${wanted}`,
+  };
 }
 
 /** Returns a label that the owner's selector requires and the Pod no longer has. */

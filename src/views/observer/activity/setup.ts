@@ -13,6 +13,7 @@ import { lastLogLineOf, nodePackageOf, settingsOf } from '../setup/inventory-vie
 import { runAfter } from '../setup/kubeadm-run.ts';
 import { csrMachineOf } from '../setup/track-setup.ts';
 import { type ActivityDraft, type ObservedWrite, draft, narratedMachine } from './draft.ts';
+import { waitOn } from './waits.ts';
 
 /** A sentence about one machine, without its time. */
 interface SetupChange {
@@ -33,7 +34,12 @@ export function setupActivity(
   const { by = '', did, facts, dueAt } = change;
   const about = [record.machine, ...Object.entries(facts)].join();
   const options = { things: [narratedMachine(record.machine)], facts, about };
-  return draft(at, by, did, dueAt === undefined ? options : { ...options, dueAt });
+  if (dueAt === undefined) return draft(at, by, did, options);
+  const isShown = (): boolean =>
+    [machine.kubeadm?.wait, ...machine.system.downloads.values()].some(
+      (each) => each?.until === dueAt,
+    );
+  return draft(at, by, did, { ...options, wait: waitOn(record.machine, dueAt, isShown) });
 }
 
 function changeOf(

@@ -51,7 +51,10 @@ export function trackSetup(
       }
       break;
     case 'power':
-      if (!record.isErased) return [];
+      if (record.isOn && !record.isErased) return [];
+      system.downloads.clear();
+      if (kubeadm?.wait) facts.kubeadm = { ...kubeadm, awaited: undefined, wait: undefined };
+      if (!record.isErased) break;
       facts.kubeadm = undefined;
       facts.raft = undefined;
       break;
