@@ -1,11 +1,11 @@
 <script lang="ts">
   /** The laptop's web browser. Its requests go through the simulated network. */
   import type { Input } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import { can } from '../../route/capabilities.ts';
+  import { LiveQuery } from '../../state/live-query.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
-  import { isAudience } from '../../state/page-mode.ts';
   import { world } from '../../state/world.svelte.ts';
   import { workspaceParts } from '../parts.ts';
   import { hostOf, shortAddress } from './address.ts';
@@ -19,8 +19,6 @@
 
   /** Simulated ms without a response after which the waiting page is shown. */
   const SLOW_MS = 3_000;
-  /** Real ms between two queries for the addresses that work. */
-  const POLL_MS = 500;
 
   let field: HTMLInputElement;
   const view = $derived(world.browser);
@@ -31,22 +29,12 @@
   /** The text in the address bar while it is being edited. */
   let typed = $state<string | undefined>();
 
+  const query = new LiveQuery({
+    about: () => '',
+    ask: (director, url) => director.diagnoseAddress(url),
+  });
   $effect(() => {
-    void world.resets;
-    if (isAudience() || lifecycle.isPreviewing || lifecycle.isOpening) return undefined;
-    let isCurrent = true;
-    let timer = setTimeout(async function ask(): Promise<void> {
-      const found = await world.director?.diagnoseAddress('').catch(() => undefined);
-      if (!isCurrent) return;
-      if (JSON.stringify(found?.suggestions) !== JSON.stringify(suggestedAddresses.current))
-        suggestedAddresses.current = found?.suggestions;
-      timer = setTimeout(ask, POLL_MS);
-    });
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-      suggestedAddresses.current = undefined;
-    };
+    if (can.query) suggestedAddresses.current = query.current?.suggestions;
   });
 
   function visit(url: string, more: Partial<Omit<Visit, 'type' | 'url'>> = {}): void {
