@@ -87,7 +87,7 @@ test('a deleted claim is no dead end, for Show me or for the learner', async ({ 
   await applySolution('notes.yaml');
   await advanceUntil(page, inPanel(page, '.outcome'));
   await pressNext(page);
-  await inPanel(page, '.foot .button').click();
+  await inPanel(page, '.foot .button:not(.big)').click();
   await atStep(page, 4);
   await applySolution('shop.yaml');
   await finishStep(page);

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The lesson panel beside the cluster view. */
+  import Button from '../ui/Button.svelte';
   import { lessonInAddress } from '../route/address.ts';
   import { pageOptions } from '../route/page-options.ts';
   import { lifecycle } from '../state/lifecycle.svelte.ts';
   import type { Action } from '../workspace/actions/actions.ts';
-  import Icon from '../ui/Icon.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
@@ -36,14 +36,12 @@
 {/snippet}
 
 <section class="reader" aria-label={i18n.current.reader}>
-  <button
-    class="button fold"
-    aria-label={i18n.current.readerFold}
-    title={i18n.current.readerFold}
+  <Button
+    class="fold"
+    icon="column"
+    label={i18n.current.readerFold}
     onclick={() => (settings.isReaderFolded = true)}
-  >
-    <Icon name="column" />
-  </button>
+  />
   <MaximiseButton pane="panel" />
   {#if world.version === 0 && world.lessonId === undefined}
     <!-- It is not yet known whether this is a new visitor. -->
@@ -77,7 +75,7 @@
     right: 40px;
     z-index: 1;
   }
-  .fold {
+  .reader > :global(.fold) {
     position: absolute;
     top: 7px;
     right: 8px;
@@ -150,26 +148,11 @@
     border-top: 1px solid var(--hairline);
   }
   .reader :global(.big) {
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: 10px;
     width: 100%;
-    min-height: 42px;
-    padding: 8px 16px;
-    border-radius: 10px;
-    background: var(--accent);
-    color: var(--on-accent);
-    font-size: var(--type-large);
-    font-weight: 640;
-    text-decoration: none;
   }
   .reader :global(.foot .big:not(.next)) {
     min-height: 36px;
     padding-block: 2px;
-  }
-  .reader :global(.big:hover) {
-    filter: brightness(1.1);
   }
   /* A short panel has a one-line title. */
   :global(.page:not(.tall)) .reader :global(.head h2) {

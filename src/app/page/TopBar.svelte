@@ -1,10 +1,11 @@
 <script lang="ts">
   /** The top bar: the app's name, the session menu, the panes' tabs, sharing, looks and help. */
   import type { Snippet } from 'svelte';
+  import Button from '../ui/Button.svelte';
+  import LookButtons from '../ui/LookButtons.svelte';
+  import { settings } from '../state/settings.svelte.ts';
   import { learningParts } from '../learning/parts.ts';
   import { can } from '../route/capabilities.ts';
-  import Icon from '../ui/Icon.svelte';
-  import { settings, switchLanguage } from '../state/settings.svelte.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Lazy from '../ui/Lazy.svelte';
@@ -23,14 +24,11 @@
 <header class="bar">
   <div class="start">
     {#if settings.isReaderFolded}
-      <button
-        class="button"
-        aria-label={i18n.current.readerShow}
-        title={i18n.current.readerShow}
+      <Button
+        icon="column"
+        label={i18n.current.readerShow}
         onclick={() => (settings.isReaderFolded = false)}
-      >
-        <Icon name="column" />
-      </button>
+      />
     {/if}
     <h1 class:crowded={can.joinClass}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -43,9 +41,9 @@
       </svg>
       {i18n.current.appName}
     </h1>
-    <a class="button" href="#lessons" title={i18n.current.catalogue}>
-      <Icon name="book" /><span class="word">{i18n.current.catalogue}</span>
-    </a>
+    <Button icon="book" href="#lessons" title={i18n.current.catalogue}>
+      <span class="word">{i18n.current.catalogue}</span>
+    </Button>
     {#await import('./SessionMenu.svelte') then { default: SessionMenu }}<SessionMenu />{/await}
     {#if world.playback.isServed}
       <span class="badge" title={i18n.current.servedAbout}>{i18n.current.served}</span>
@@ -55,40 +53,15 @@
   <div class="end">
     <Lazy load={learningParts.current.classButton} />
     {#if !world.playback.isServed}
-      <button class="button" onclick={share} title={i18n.current.share}>
-        <Icon name="share" /><span class="word">{i18n.current.share}</span>
-      </button>
+      <Button icon="share" onclick={share} title={i18n.current.share}>
+        <span class="word">{i18n.current.share}</span>
+      </Button>
     {/if}
-    <button class="button wide" onclick={onpresent} title={i18n.current.present}>
-      <Icon name="present" /><span class="word">{i18n.current.present}</span>
-    </button>
-    <button
-      class="button"
-      lang={i18n.next.tag}
-      aria-label={i18n.next.buttonLabel}
-      title={i18n.next.buttonLabel}
-      onclick={switchLanguage}
-    >
-      {i18n.next.button}
-    </button>
-    <button
-      class="button"
-      aria-label={settings.theme === 'abyss'
-        ? i18n.current.themeToChart
-        : i18n.current.themeToAbyss}
-      title={settings.theme === 'abyss' ? i18n.current.themeToChart : i18n.current.themeToAbyss}
-      onclick={() => (settings.theme = settings.theme === 'abyss' ? 'chart' : 'abyss')}
-    >
-      <Icon name={settings.theme === 'abyss' ? 'sun' : 'moon'} />
-    </button>
-    <button
-      class="button"
-      aria-label={i18n.current.help}
-      title={i18n.current.help}
-      onclick={onhelp}
-    >
-      <Icon name="help" />
-    </button>
+    <Button class="wide" icon="present" onclick={onpresent} title={i18n.current.present}>
+      <span class="word">{i18n.current.present}</span>
+    </Button>
+    <LookButtons />
+    <Button icon="help" label={i18n.current.help} onclick={onhelp} />
   </div>
 </header>
 
@@ -147,9 +120,6 @@
     stroke: var(--ready);
     stroke-width: 1.7;
   }
-  a {
-    text-decoration: none;
-  }
   .badge {
     padding: 2px 9px;
     border: 1px solid var(--accent);
@@ -173,7 +143,7 @@
   }
   @media (max-width: 640px) {
     .word,
-    .wide {
+    .end > :global(.wide) {
       display: none;
     }
     .bar {
@@ -186,7 +156,7 @@
   /* The logo replaces the name when the buttons need the room. */
   @media (max-width: 420px) {
     .crowded,
-    button + h1 {
+    h1:not(:first-child) {
       gap: 0;
       font-size: 0;
     }
@@ -199,7 +169,7 @@
   }
   /* A phone in landscape. */
   @media (max-width: 1000px) and (max-height: 500px) {
-    .wide {
+    .end > :global(.wide) {
       display: none;
     }
   }

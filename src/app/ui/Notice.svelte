@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Shows one notice at a time, with an optional action button. */
   import { shell } from '../workspace/console/console.svelte.ts';
-  import Icon from './Icon.svelte';
+  import Button from './Button.svelte';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { currentNotice, closeNotice } from './notices.svelte.ts';
 
@@ -34,22 +34,20 @@
     <div class="notice" data-kind={notice.kind}>
       <span>{notice.text}</span>
       {#if shell.refusedPaste !== undefined}
-        <button class="button strong" onclick={open}>{i18n.current.pasteToEditor}</button>
+        <Button variant="strong" onclick={open}>{i18n.current.pasteToEditor}</Button>
       {:else}
         {#each [notice.action, notice.offer].filter((each) => each !== undefined) as action (action)}
-          <button
-            class="button strong"
+          <Button
+            variant="strong"
             onclick={() => {
               action.run();
               close();
             }}
           >
             {action.text}
-          </button>{/each}
+          </Button>{/each}
       {/if}
-      <button class="button" aria-label={i18n.current.dismiss} onclick={close}>
-        <Icon name="close" />
-      </button>
+      <Button icon="close" aria-label={i18n.current.dismiss} onclick={close} />
     </div>
   {/if}
 </div>
@@ -77,7 +75,7 @@
     box-shadow: 0 12px 36px var(--shade);
     pointer-events: auto;
   }
-  button {
+  .notice > :global(.button) {
     flex: none;
   }
   span {

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A button that opens a popover. Escape or a click elsewhere closes it. */
   import { type ComponentProps, type Snippet, tick } from 'svelte';
+  import Button from './Button.svelte';
   import Icon from './Icon.svelte';
 
   let {
@@ -82,21 +83,19 @@
   });
 </script>
 
-<button
-  class="button"
-  class:marked={isMarked}
-  bind:this={button}
+<Button
+  class={{ marked: isMarked }}
+  bind:element={button}
   popovertarget={isNative ? id : undefined}
   onclick={isNative ? undefined : toggle}
   aria-haspopup="true"
   aria-expanded={isOpen}
-  aria-label={label}
-  title={label}
+  {label}
 >
   {#if text !== undefined}{text}<Icon name="down" />{:else if icon !== undefined}<Icon
       name={icon}
     />{/if}
-</button>
+</Button>
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
   class="sheet"
@@ -112,7 +111,7 @@
 </div>
 
 <style>
-  .marked {
+  :global(.button.marked) {
     color: var(--accent);
   }
   .sheet {

@@ -5,6 +5,7 @@
   import { type ExamFile, minutesUsed, rulesOf, sanitize } from '../../../worker/for-lessons.ts';
   import { examEntries } from '../../learning/practice/library.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import HabitSummary from './HabitSummary.svelte';
   import { reviewMessages } from './messages.ts';
   import Questions from './Questions.svelte';
@@ -60,7 +61,9 @@
     {:else if review?.hasLoadFailed}
       <div class="empty">
         <p role="alert">{words.loadFailed}</p>
-        <button class="action" onclick={() => void review?.start()}>{words.retry}</button>
+        <Button variant="outlined" size="medium" onclick={() => void review?.start()}>
+          {words.retry}
+        </Button>
       </div>
     {:else}<div class="empty"><p role="status">{words.loading}</p></div>{/if}
   </div>

@@ -2,6 +2,7 @@
   /** The missed goal for which the cluster was rewound. */
   import type { GoalScore, Task, TaskScore } from '../../../worker/for-lessons.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import GoalList from '../../learning/practice/GoalList.svelte';
   import { reviewMessages } from './messages.ts';
   import MomentText from './MomentText.svelte';
@@ -17,7 +18,7 @@
   {#if moment}<MomentText {moment} />{/if}
   {#if moment?.line}
     {@const { at } = moment.line}
-    <button class="button" onclick={() => world.seek(at - 1)}>{words.beforeLine}</button>
+    <Button variant="outlined" onclick={() => world.seek(at - 1)}>{words.beforeLine}</Button>
   {/if}
   <p class="quiet">{moment?.is === 'end' ? words.atEnd : ''} {words.tryFromHere}</p>
 </div>
@@ -32,10 +33,8 @@
     border-radius: 10px;
     font-size: 14px;
   }
-  button {
+  .moment > :global(.button) {
     justify-self: start;
-    border: 1px solid var(--rim);
-    color: var(--ink);
   }
   .quiet {
     color: var(--quiet);

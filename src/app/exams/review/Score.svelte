@@ -6,6 +6,7 @@
   import { can } from '../../route/capabilities.ts';
   import { download } from '../../ui/download.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { fileNameOf, textOf } from './exam-result.ts';
   import { reviewMessages } from './messages.ts';
   import type { Review } from './review.svelte.ts';
@@ -52,7 +53,9 @@
       <p class="quiet">{words.judgingAbout}</p>
     {:else if unjudged.length > 0}
       <p class="warning" role="alert">{words.notJudged(unjudged.length)}</p>
-      <button class="action" onclick={() => void review.start()}>{words.retry}</button>
+      <Button variant="outlined" size="medium" onclick={() => void review.start()}>
+        {words.retry}
+      </Button>
     {/if}
     {#if comparison}<MarkNotes {comparison} />{/if}
     {#if review.isUnsaved && can.handIn}<p class="warning" role="alert">{words.unsaved}</p>{/if}
@@ -64,8 +67,8 @@
             <input autocomplete="name" maxlength="80" bind:value={progress.name} />
           </label>
         {/if}
-        <button class="action" onclick={save}>{words.download}</button>
-        <a class="action" href="#exam={exam.id}">{words.again}</a>
+        <Button variant="outlined" size="medium" onclick={save}>{words.download}</Button>
+        <Button variant="outlined" size="medium" href="#exam={exam.id}">{words.again}</Button>
       </div>
     {/if}
   </div>

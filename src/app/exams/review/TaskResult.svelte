@@ -14,6 +14,7 @@
   import DocLinks from '../sitting/DocLinks.svelte';
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import { formatClock } from '../../ui/format-time.ts';
+  import Button from '../../ui/Button.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { goalMessages } from '../../learning/practice/goal-messages.ts';
@@ -56,15 +57,14 @@
   {#if moment}
     <MomentText {moment} />
     <div class="links">
-      <button
-        class="action small"
+      <Button
+        variant="outlined"
+        icon="back"
         aria-disabled={isBlocked}
         onclick={() => open({ goal: goal.id })}
       >
-        <Icon name="back" />{moment.is === 'end'
-          ? words.seeEnd
-          : words.rewind(formatClock(moment.at))}
-      </button>
+        {moment.is === 'end' ? words.seeEnd : words.rewind(formatClock(moment.at))}
+      </Button>
       {#if goal.lessonId !== task.lessonId}<LessonLink
           id={goal.lessonId}
           label={words.lesson}
@@ -115,19 +115,39 @@
           <GoalList {task} {score} {afterMiss} />
         {:else if failure !== undefined}
           <p class="warning">{words.failure(failure)}</p>
-          <p><button class="action" onclick={() => void review.start()}>{words.retry}</button></p>
+          <p>
+            <Button variant="outlined" size="medium" onclick={() => void review.start()}>
+              {words.retry}
+            </Button>
+          </p>
         {:else}<p class="quiet">{words.replaying}</p>{/if}
         <div class="links last screen-only">
-          <button class="action" aria-disabled={isBlocked} onclick={() => open('solution')}>
-            <Icon name="play" />{words.playSolution}
-          </button>
-          <button class="action" aria-disabled={isBlocked} onclick={() => open('anew')}>
+          <Button
+            variant="outlined"
+            size="medium"
+            icon="play"
+            aria-disabled={isBlocked}
+            onclick={() => open('solution')}
+          >
+            {words.playSolution}
+          </Button>
+          <Button
+            variant="outlined"
+            size="medium"
+            aria-disabled={isBlocked}
+            onclick={() => open('anew')}
+          >
             {words.practise}
-          </button>
+          </Button>
           {#if isStarted}
-            <button class="action" aria-disabled={isBlocked} onclick={() => open('attempt')}>
+            <Button
+              variant="outlined"
+              size="medium"
+              aria-disabled={isBlocked}
+              onclick={() => open('attempt')}
+            >
               {words.openAttempt}
-            </button>
+            </Button>
           {/if}
         </div>
         <p class="quiet" role="status">{visit.opening === task.id ? words.opening : ''}</p>
@@ -214,12 +234,7 @@
     padding-top: 14px;
     border-top: 1px solid var(--hairline);
   }
-  .small {
-    height: 28px;
-    padding: 0 10px;
-    font-size: var(--type);
-  }
-  [aria-disabled='true'] {
+  .links > :global([aria-disabled='true']) {
     opacity: 0.45;
     cursor: progress;
   }

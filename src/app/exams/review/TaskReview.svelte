@@ -39,6 +39,7 @@
   import TaskHabits from './TaskHabits.svelte';
   import { visit } from './visit.svelte.ts';
   import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
+  import Button from '../../ui/Button.svelte';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -191,26 +192,20 @@
 <div class="foot">
   {#if isShown}
     {#if (task?.solutions.length ?? 0) > 1}
-      <button class="button" disabled={!isReady} onclick={showSolution}>
-        {messages.current.showAnother}
-      </button>
+      <Button disabled={!isReady} onclick={showSolution}>{messages.current.showAnother}</Button>
     {/if}
-    <button class="button strong" onclick={() => void demonstration.end()}>
-      {words.endSolution}
-    </button>
+    <Button variant="strong" onclick={() => void demonstration.end()}>{words.endSolution}</Button>
   {:else}
-    <button class="button" disabled={!isReady} onclick={() => void restart()}>
-      {words.restart}
-    </button>
-    <button class="button" disabled={!isReady} onclick={showSolution}>{words.solution}</button>
-    <button
-      class="button strong"
+    <Button disabled={!isReady} onclick={() => void restart()}>{words.restart}</Button>
+    <Button disabled={!isReady} onclick={showSolution}>{words.solution}</Button>
+    <Button
+      variant="strong"
       disabled={!isReady}
       aria-busy={isChecking}
       onclick={() => void check()}
     >
       {isChecking ? words.checking : words.check}
-    </button>
+    </Button>
   {/if}
 </div>
 
@@ -239,7 +234,7 @@
     display: grid;
     gap: 8px;
   }
-  .strong {
+  .foot > :global(.strong) {
     min-width: 96px;
     height: 32px;
     margin-left: auto;

@@ -2,6 +2,7 @@
   /** A dialog that asks before something that cannot be undone. */
   import type { Snippet } from 'svelte';
   import { messages } from './messages.ts';
+  import Button from '../../ui/Button.svelte';
 
   interface Props {
     title: string;
@@ -36,10 +37,10 @@
   <form onsubmit={confirm}>
     {@render children()}
     <div class="row">
-      <button type="button" class="button" onclick={() => dialog.close()}>
+      <Button size="medium" type="button" onclick={() => dialog.close()}>
         {messages.current.cancel}
-      </button>
-      <button class="button strong">{action}</button>
+      </Button>
+      <Button variant="strong" size="medium">{action}</Button>
     </div>
   </form>
 </dialog>
@@ -69,10 +70,5 @@
     justify-content: flex-end;
     gap: var(--s2);
     margin-top: var(--s4);
-  }
-  .button {
-    height: 36px;
-    padding: 0 14px;
-    font-size: 14px;
   }
 </style>

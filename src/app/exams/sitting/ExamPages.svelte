@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The catalogue's pages `#exams`, `#exam=ID`, `#exam=ID&seed=N` and `#exam=ID&result=KEY`. */
+  import Button from '../../ui/Button.svelte';
   import { examEntries } from '../../learning/practice/library.ts';
   import { addressOf } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
@@ -20,7 +21,7 @@
     <div class="empty">
       <h1>{messages.current.mockExams}</h1>
       <p>{text}</p>
-      <a class="action" {href} {target}>{link}</a>
+      <Button variant="outlined" size="medium" {href} {target}>{link}</Button>
     </div>
   </main>
 {/snippet}

@@ -4,6 +4,7 @@
   import { attemptInAddress, onNavigate, navigate } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import './exam.css';
   import { messages } from './messages.ts';
   import { readAttempt } from './running.ts';
@@ -47,9 +48,7 @@
   {:catch}
     <main class="message">
       <h1>{messages.current.loadFailed}</h1>
-      <button class="button strong" onclick={() => location.reload()}>
-        {messages.current.retry}
-      </button>
+      <Button variant="strong" onclick={() => location.reload()}>{messages.current.retry}</Button>
       <a href="#exams">{messages.current.allExams}</a>
     </main>
   {/await}

@@ -7,7 +7,7 @@
   import { can } from '../../route/capabilities.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { formatClock } from '../../ui/format-time.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { warningMinutes } from './clock.ts';
@@ -53,9 +53,7 @@
 />
 
 <header>
-  <a class="button" href="#exam={sitting.exam.id}" aria-label={words.leave} title={words.leave}>
-    <Icon name="left" />
-  </a>
+  <Button icon="left" href="#exam={sitting.exam.id}" label={words.leave} />
   <h1>{title}</h1>
   <span
     class="clock number"
@@ -66,21 +64,19 @@
     {formatClock(sitting.leftMs + 999)}
   </span>
   {#if isWorking && sitting.attempt.isPractice && !isPaused}
-    <button class="button" onclick={() => sitting.setPaused(true)}>
-      <Icon name="pause" />{words.pause}
-    </button>
+    <Button icon="pause" onclick={() => sitting.setPaused(true)}>{words.pause}</Button>
   {/if}
   <span class="space"></span>
   <Lazy load={learningParts.current.classButton} />
   {#if can.chooseSettings}<LookButtons />{/if}
-  <button
-    class="button strong"
+  <Button
+    variant="strong"
     disabled={!isWorking}
     onclick={() => (isHandingIn = true)}
     {...shortcutAttributes('handIn')}
   >
     {words.handIn}
-  </button>
+  </Button>
 </header>
 <div role="alert">
   {#if warning !== undefined}<p class="warning">{words.warning(warning)}</p>{/if}
@@ -90,9 +86,7 @@
   <main class="message">
     <h2>{text}</h2>
     {#if action !== undefined}
-      <button class="button strong" onclick={run} {@attach (button) => button.focus()}>
-        {action}
-      </button>
+      <Button variant="strong" onclick={run} {@attach (button) => button.focus()}>{action}</Button>
     {/if}
   </main>
 {/snippet}
@@ -140,7 +134,7 @@
   header :global(.button) {
     flex: none;
   }
-  header .strong {
+  header > :global(.strong) {
     margin-left: 4px;
     padding: 0 12px;
   }

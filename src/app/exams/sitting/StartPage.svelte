@@ -27,6 +27,7 @@
     startAttempt,
   } from './running.ts';
   import { baseRelease, latestRelease, minorOf } from '../../../lib/kubernetes/releases.ts';
+  import Button from '../../ui/Button.svelte';
 
   let { entry, askedSeed }: { entry: ExamEntry; askedSeed: string | undefined } = $props();
 
@@ -136,10 +137,12 @@
             </small>{/if}
         </p>
         <div class="row">
-          <a class="action primary" href={addressOfAttempt(entry.id)}>
+          <Button variant="strong" size="big" href={addressOfAttempt(entry.id)}>
             {left > 0 ? words.resume : words.seeResult}
-          </a>
-          <button class="action" onclick={() => (isDiscarding = true)}>{words.discard}</button>
+          </Button>
+          <Button variant="outlined" size="medium" onclick={() => (isDiscarding = true)}>
+            {words.discard}
+          </Button>
         </div>
       {:else if isSeedValid}
         <div class="modes" role="radiogroup" aria-label={words.mode}>
@@ -148,13 +151,14 @@
         </div>
         {#if isPractice && entry.hasConditions}<Conditions bind:kept />{/if}
         <div class="row">
-          <button
-            class="action primary"
+          <Button
+            variant="strong"
+            size="big"
             aria-busy={loading === 'busy'}
             onclick={() => void start()}
           >
             {loading === 'busy' ? words.starting : words.start}
-          </button>
+          </Button>
           <small>
             {words.seedIs(seed)}
             <a href="#exam={entry.id}&seed={seed}">{words.seedLink}</a>{words.seedAbout}
@@ -239,7 +243,7 @@
   b {
     font-weight: 620;
   }
-  a:not(.action) {
+  a {
     color: var(--accent);
     text-underline-offset: 0.22em;
   }

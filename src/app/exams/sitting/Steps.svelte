@@ -4,6 +4,7 @@
   import Flag from './Flag.svelte';
   import { messages } from './messages.ts';
   import type { Sitting } from './sitting.svelte.ts';
+  import Button from '../../ui/Button.svelte';
 
   let { sitting }: { sitting: Sitting } = $props();
 
@@ -17,30 +18,19 @@
 <svelte:window onkeydowncapture={(event) => handleExamKey(event, { previous, next, flag })} />
 
 <div class="steps">
-  <button
-    class="button"
-    disabled={sitting.index === 0}
-    onclick={previous}
-    {...shortcutAttributes('previous')}
-  >
+  <Button disabled={sitting.index === 0} onclick={previous} {...shortcutAttributes('previous')}>
     {messages.current.previous}
-  </button>
-  <button
-    class="button"
-    aria-pressed={sitting.isFlagged(id)}
-    onclick={flag}
-    {...shortcutAttributes('flag')}
-  >
+  </Button>
+  <Button aria-pressed={sitting.isFlagged(id)} onclick={flag} {...shortcutAttributes('flag')}>
     <Flag isSet={sitting.isFlagged(id)} />{messages.current.flag}
-  </button>
-  <button
-    class="button"
+  </Button>
+  <Button
     disabled={sitting.index === sitting.ids.length - 1}
     onclick={next}
     {...shortcutAttributes('next')}
   >
     {messages.current.next}
-  </button>
+  </Button>
 </div>
 
 <style>
@@ -52,7 +42,7 @@
     padding: 8px 20px;
     border-top: 1px solid var(--hairline);
   }
-  .button {
+  .steps > :global(.button) {
     height: 36px;
     border: 1px solid var(--hairline);
     color: var(--ink);
@@ -62,7 +52,7 @@
     .steps {
       padding: 4px 16px;
     }
-    .button {
+    .steps > :global(.button) {
       height: 32px;
     }
   }

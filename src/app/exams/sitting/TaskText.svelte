@@ -4,6 +4,7 @@
   import { type Task, taskStep } from '../../../worker/for-lessons.ts';
   import Listing from '../../learning/lesson/Listing.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { showNotice, notify } from '../../ui/notices.svelte.ts';
   import { messages } from './messages.ts';
   import Spans from './Spans.svelte';
@@ -38,7 +39,7 @@
   {:else if 'listing' in block}
     <div>
       <Listing listing={block.listing} language={block.language} />
-      <button class="button" onclick={() => oncopy(block.listing)}>{messages.current.copy}</button>
+      <Button onclick={() => oncopy(block.listing)}>{messages.current.copy}</Button>
     </div>
   {/if}
 {/each}

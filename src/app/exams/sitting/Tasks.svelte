@@ -6,6 +6,7 @@
   import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
   import NotSimulated from '../../learning/lesson/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { keepJudgeWorker } from '../../learning/practice/judge.ts';
   import Confirm from './Confirm.svelte';
   import DocLinks from './DocLinks.svelte';
@@ -72,13 +73,9 @@
                   task.points,
                 )}
               </span>
-              <button
-                class="button"
-                aria-expanded={isListed}
-                onclick={() => (isListed = !isListed)}
-              >
+              <Button aria-expanded={isListed} onclick={() => (isListed = !isListed)}>
                 {words.allTasks}
-              </button>
+              </Button>
             </div>
             <h2 id="task-title" class:unseen={isListed}>{titleOf(task)}</h2>
           </div>
@@ -108,9 +105,7 @@
               <a href={words.documentationAddress} target="_blank" rel="noopener">
                 {words.documentation}
               </a>
-              <button class="button danger" onclick={() => (isResetting = true)}>
-                {words.reset}
-              </button>
+              <Button variant="danger" onclick={() => (isResetting = true)}>{words.reset}</Button>
             </div>
           {/if}
         </ScrollingText>
@@ -125,7 +120,7 @@
     <div class="message">
       <p role="status">{runner.hasFailed ? words.openFailed : words.openingCluster}</p>
       {#if runner.hasFailed}
-        <button class="button strong" onclick={() => runner.show(task)}>{words.retry}</button>
+        <Button variant="strong" onclick={() => runner.show(task)}>{words.retry}</Button>
       {/if}
     </div>
   {/if}

@@ -10,6 +10,7 @@
   import type { Pane } from '../../workspace/layout/pane-areas.ts';
   import { world } from '../../state/world.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
 
   let { canShowView, hasView = $bindable() }: { canShowView: boolean; hasView: boolean } = $props();
@@ -55,14 +56,14 @@
 <div class="workspace">
   {#if canShowView && !isEditing}
     <div class="head">
-      <button class="button" aria-pressed={hasView} onclick={() => (hasView = !hasView)}>
+      <Button aria-pressed={hasView} onclick={() => (hasView = !hasView)}>
         {messages.current.clusterView}
-      </button>
+      </Button>
       {#if hasView}
         {#each ['nodes', 'application'] as const as each (each)}
-          <button class="button" aria-pressed={view === each} onclick={() => (view = each)}>
+          <Button aria-pressed={view === each} onclick={() => (view = each)}>
             {i18n.current.views[each]}
-          </button>
+          </Button>
         {/each}
         <MaximiseButton pane="main" {layout} />
       {/if}
@@ -102,7 +103,7 @@
     padding: 2px var(--s2);
     background: var(--paper);
   }
-  .head :first-child {
+  .head > :global(:first-child) {
     margin-right: auto;
   }
   .pane {

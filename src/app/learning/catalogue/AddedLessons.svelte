@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The section with the lessons from packs. It is absent if there are none. */
+  import Button from '../../ui/Button.svelte';
   import { library } from '../packs/library.svelte.ts';
   import { packMessages } from '../packs/messages.ts';
   import Entry from './Entry.svelte';
@@ -16,16 +17,12 @@
         {#each lessons as { entry }, place (entry.id)}<Entry {entry} number={place + 1} />{/each}
       </ol>
       {#if file === undefined}
-        <button class="action" onclick={() => void library.remove(key)}>
-          {packMessages.current.remove(lessons.length)}
-        </button>
+        <div>
+          <Button variant="outlined" size="medium" onclick={() => void library.remove(key)}>
+            {packMessages.current.remove(lessons.length)}
+          </Button>
+        </div>
       {/if}
     {/each}
   </Section>
 {/if}
-
-<style>
-  button {
-    justify-self: start;
-  }
-</style>

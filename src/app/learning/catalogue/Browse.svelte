@@ -4,6 +4,7 @@
   import { can } from '../../route/capabilities.ts';
   import DueReview from '../daily/DueReview.svelte';
   import OnCall from '../on-call/OnCall.svelte';
+  import Button from '../../ui/Button.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { goToLesson } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -74,9 +75,9 @@
 >
   {#snippet aside()}
     <span>{messages.current.solvedOf(solved, challenges.length)}</span>
-    <button class="action" onclick={playAny}>
+    <Button variant="outlined" size="medium" onclick={playAny}>
       <CatalogueIcon name="shuffle" />{messages.current.surprise}
-    </button>
+    </Button>
   {/snippet}
   {#if today}
     {@const isSolved = learner.isFinished(today.id)}
@@ -86,15 +87,15 @@
       note={isSolved ? messages.current.solved : undefined}
     >
       {#if isSolved}
-        <button class="action primary" onclick={() => void play(today.id)}>
+        <Button variant="strong" size="big" onclick={() => void play(today.id)}>
           {messages.current.solveAgain}
-        </button>
+        </Button>
       {:else}
-        <a class="action primary" href={addressOfLesson(today.id)} target={linkTarget()}>
+        <Button variant="strong" size="big" href={addressOfLesson(today.id)} target={linkTarget()}>
           {today.id === learner.open
             ? messages.current.resume
             : messages.current.solve}<CatalogueIcon name="arrow" />
-        </a>
+        </Button>
       {/if}
     </Feature>
   {/if}
@@ -109,9 +110,9 @@
   {#snippet aside()}
     {#if can.leaveCluster}
       {@const href = addressOfHandout(learner.open ?? '', i18n.language)}
-      <a class="action" {href} target="_blank" rel="noopener">
+      <Button variant="outlined" size="medium" {href} target="_blank" rel="noopener">
         <CatalogueIcon name="print" />{messages.current.handouts}
-      </a>
+      </Button>
     {/if}
   {/snippet}
   <ul class="entries pairs">

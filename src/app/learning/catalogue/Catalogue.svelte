@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The catalogue and the pages beside it: a full page that covers the session, which keeps running. */
   import { onMount } from 'svelte';
+  import Button from '../../ui/Button.svelte';
   import { can } from '../../route/capabilities.ts';
-  import Icon from '../../ui/Icon.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
   import { closeCatalogue, navigation } from '../../state/navigation.svelte.ts';
@@ -66,14 +66,15 @@
 
 <div class="catalogue">
   <header class="screen-only">
-    <button
-      class="button back"
+    <Button
+      class="back"
+      icon="left"
       aria-label={back}
       aria-keyshortcuts="Escape"
       onclick={closeCatalogue}
     >
-      <Icon name="left" /><span>{back}</span>
-    </button>
+      <span>{back}</span>
+    </Button>
     <nav aria-label={messages.current.pages}>
       {#each pages as each (each)}
         <a
@@ -87,9 +88,9 @@
     </nav>
     <div class="settings">
       <Lazy load={learningParts.current.classButton} />
-      <a class="button docs" href={messages.current.docsAddress} target="_blank" rel="noopener">
+      <Button class="docs" href={messages.current.docsAddress} target="_blank" rel="noopener">
         {messages.current.docs}
-      </a>
+      </Button>
       <!-- The page around an embedded one chooses the language and the theme. -->
       {#if can.chooseSettings}<LookButtons />{/if}
     </div>
@@ -116,7 +117,7 @@
     padding: 0 var(--s2);
     border-bottom: 1px solid var(--hairline);
   }
-  .back {
+  header > :global(.back) {
     justify-self: start;
     color: var(--ink);
   }
@@ -152,11 +153,8 @@
     justify-self: end;
     gap: 2px;
   }
-  .docs {
-    text-decoration: none;
-  }
   @media (max-width: 900px) {
-    .docs {
+    .settings > :global(.docs) {
       display: none;
     }
   }
@@ -167,11 +165,11 @@
     nav a {
       padding-inline: 7px;
     }
-    .back {
+    header > :global(.back) {
       width: 40px;
       height: 40px;
     }
-    .back span {
+    header > :global(.back span) {
       display: none;
     }
   }

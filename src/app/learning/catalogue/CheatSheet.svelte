@@ -3,6 +3,7 @@
   import { onMount, tick } from 'svelte';
   import { showCatalogue } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { assembleSheet } from './cheat-sheet.ts';
   import Continue from './Continue.svelte';
   import { contents } from './entries.ts';
@@ -45,9 +46,9 @@
             label={messages.current.sheetSearch}
             placeholder={messages.current.sheetSearch}
           />
-          <button class="action" onclick={() => print()}>
+          <Button variant="outlined" size="medium" onclick={() => print()}>
             <CatalogueIcon name="print" />{messages.current.print}
-          </button>
+          </Button>
         </div>
       {/if}
     </div>
@@ -65,9 +66,9 @@
         {:else}
           <h2>{messages.current.noResults}</h2>
           <p>{messages.current.sheetNoResults}</p>
-          <button class="action" onclick={() => void searchCatalogue()}>
+          <Button variant="outlined" size="medium" onclick={() => void searchCatalogue()}>
             {messages.current.searchCatalogue}
-          </button>
+          </Button>
         {/if}
       </div>
     {/each}
@@ -84,7 +85,7 @@
     gap: 8px;
     margin-top: 20px;
   }
-  .tools .action {
+  .tools > :global(.button) {
     height: 46px;
     border-radius: 12px;
   }

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The card that says where to start or continue on the path. */
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { addressOfLesson } from '../../route/address.ts';
   import { contents } from './entries.ts';
   import Feature from './Feature.svelte';
@@ -34,16 +35,18 @@
     label={isFirstVisit ? messages.current.startHere : messages.current.continueHere}
     note={noteOn(entry.id, status, entry.steps.length)}
   >
-    <a class="action primary" href={addressOfLesson(entry.id)} target={linkTarget()}>
+    <Button variant="strong" size="big" href={addressOfLesson(entry.id)} target={linkTarget()}>
       {status.is === 'new' ? messages.current.start : messages.current.resume}<CatalogueIcon
         name="arrow"
       />
-    </a>
+    </Button>
   </Feature>
 {:else}
   <div class="empty">
     <h2>{messages.current.allFinished}</h2>
     <p>{messages.current.allFinishedHelp}</p>
-    <a class="action" href="#cheat-sheet">{messages.current.cheatSheet}</a>
+    <Button variant="outlined" size="medium" href="#cheat-sheet">
+      {messages.current.cheatSheet}
+    </Button>
   </div>
 {/if}

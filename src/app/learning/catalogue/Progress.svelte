@@ -3,6 +3,7 @@
   import ProgressButtons from '../progress/ProgressButtons.svelte';
   import StorageWarning from '../progress/StorageWarning.svelte';
   import { resetAll, resetLesson } from '../progress/resets.ts';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { learner } from './state.svelte.ts';
 </script>
@@ -10,17 +11,19 @@
 <div class="progress">
   <div>
     <p>{messages.current.progressAbout}</p>
-    <ProgressButtons look="action" />
+    <ProgressButtons />
     <StorageWarning />
   </div>
   <div>
     <p>{messages.current.resetAbout}</p>
     {#if learner.open !== undefined}
-      <button class="action" onclick={() => void resetLesson()}>
+      <Button variant="outlined" size="medium" onclick={() => void resetLesson()}>
         {messages.current.resetLesson}
-      </button>
+      </Button>
     {/if}
-    <button class="action" onclick={() => void resetAll()}>{messages.current.resetAll}</button>
+    <Button variant="outlined" size="medium" onclick={() => void resetAll()}>
+      {messages.current.resetAll}
+    </Button>
   </div>
 </div>
 
@@ -34,7 +37,7 @@
     color: var(--quiet);
     font-size: 14px;
   }
-  .progress :global(.action) {
+  .progress :global(.button) {
     margin: 12px 4px 0 0;
   }
 </style>

@@ -3,6 +3,7 @@
   import type { LessonKind } from '../../../worker/protocol.ts';
   import { messages as onCall } from '../on-call/messages.ts';
   import OnCall from '../on-call/OnCall.svelte';
+  import Button from '../../ui/Button.svelte';
   import Entry from './Entry.svelte';
   import type { QueryWord } from './match.ts';
   import type { Result } from './search.ts';
@@ -53,11 +54,13 @@
     {#if unfiltered === 0}<p>{messages.current.noResultsHelp}</p>{/if}
   {/if}
   {#if query.length > 0 && unfiltered > results.length}
-    <button class="action" onclick={() => clearFilters(filters.query)}>
+    <Button variant="outlined" size="medium" onclick={() => clearFilters(filters.query)}>
       {messages.current.hiddenByFilters(unfiltered)}
-    </button>
+    </Button>
   {:else}
-    <button class="action" onclick={() => clearFilters()}>{messages.current.showAll}</button>
+    <Button variant="outlined" size="medium" onclick={() => clearFilters()}>
+      {messages.current.showAll}
+    </Button>
   {/if}
 </div>
 

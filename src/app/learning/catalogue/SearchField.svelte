@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A search field. `/` focuses it; Escape empties it before it closes the catalogue. */
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { isInputMethodKey } from '../../workspace/layout/shortcuts.ts';
   import CatalogueIcon from './CatalogueIcon.svelte';
   import { messages } from './messages.ts';
@@ -56,9 +56,7 @@
   />
   {#if typed === ''}<kbd aria-hidden="true">/</kbd>
   {:else}
-    <button class="button" aria-label={messages.current.clearSearch} onclick={clear}>
-      <Icon name="close" />
-    </button>
+    <Button icon="close" aria-label={messages.current.clearSearch} onclick={clear} />
   {/if}
 </div>
 

@@ -3,6 +3,7 @@
   import { addressOfLesson } from '../../route/address.ts';
   import { copyText } from '../../ui/clipboard.ts';
   import { textOfSpan } from '../../../worker/for-lessons.ts';
+  import Button from '../../ui/Button.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { notify } from '../../ui/notices.svelte.ts';
@@ -84,16 +85,15 @@
             <li>
               <code><Highlighted text={command} {query} isCommand /></code>
               <span><Highlighted text={comment} {query} /></span>
-              <button
-                class="button screen-only"
-                class:copied={copied === command}
+              <Button
+                class={['screen-only', { copied: copied === command }]}
                 aria-label={messages.current.copy(command)}
                 onclick={(event) => void copy(command, event.currentTarget)}
               >
                 {#if copied === command}<Icon name="tick" />{:else}<CatalogueIcon
                     name="copy"
                   />{/if}
-              </button>
+              </Button>
             </li>
           {/each}
         </ul>
@@ -187,10 +187,10 @@
     color: var(--quiet);
     font-size: 0.93em;
   }
-  .commands button {
+  .commands :global(.button) {
     grid-area: 1 / 2 / 3;
   }
-  .commands button.copied {
+  .commands :global(.button.copied) {
     color: var(--ready);
   }
   .links {

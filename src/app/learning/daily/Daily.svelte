@@ -8,6 +8,7 @@
   import { nextLesson } from '../catalogue/path.ts';
   import { learner, linkTarget } from '../catalogue/state.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { type Card, dueDay } from './cards.ts';
   import { type Day, daysBetween, localDay } from './days.ts';
   import DrillList from './DrillList.svelte';
@@ -78,9 +79,14 @@
         <h2>{hasLessons ? words.noDrills : words.noLessons}</h2>
         <p>{words.emptyHelp}</p>
         {#if lesson}
-          <a class="action primary" href={addressOfLesson(lesson.id)} target={linkTarget()}>
+          <Button
+            variant="strong"
+            size="big"
+            href={addressOfLesson(lesson.id)}
+            target={linkTarget()}
+          >
             {words.nextLesson(lesson.title[i18n.lessonLanguage])}
-          </a>
+          </Button>
         {/if}
       </div>
     {:else if toDo.drills.length > 0}
@@ -90,9 +96,9 @@
             <h2>{toDo.isStarted ? words.left : words.today}</h2>
             <p>{amountOf(toDo.drills)}</p>
           </div>
-          <button class="action primary" onclick={start}>
+          <Button variant="strong" size="big" onclick={start}>
             {toDo.isStarted ? words.resume : words.start}<CatalogueIcon name="arrow" />
-          </button>
+          </Button>
         </div>
         <DrillList drills={toDo.drills} notesOn={plannedNotes} />
       </section>
@@ -101,8 +107,8 @@
         <h2>{done.length > 0 ? words.done : words.nothingDue}</h2>
         <p>{words.nextReview(whenIs(next.day), dateOf(next.day), amountOf(next.drills))}</p>
         <div class="ways">
-          <a class="action" href="#lessons">{words.toLessons}</a>
-          <button class="action" onclick={practiseMore}>{words.more}</button>
+          <Button variant="outlined" size="medium" href="#lessons">{words.toLessons}</Button>
+          <Button variant="outlined" size="medium" onclick={practiseMore}>{words.more}</Button>
         </div>
       </section>
     {/if}
@@ -164,12 +170,6 @@
   .above {
     margin-bottom: 12px;
   }
-  .empty a {
-    height: auto;
-    min-height: 44px;
-    padding-block: 8px;
-    white-space: normal;
-  }
   @media (max-width: 640px) {
     .sections {
       padding-top: 20px;
@@ -177,7 +177,7 @@
     .card {
       padding: 16px 16px 4px;
     }
-    .summary button {
+    .summary > :global(.button) {
       width: 100%;
     }
   }

@@ -23,6 +23,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
+  import Button from '../../ui/Button.svelte';
   import { OpenDrill } from './drill.svelte.ts';
   import { openAttempts } from './drills.ts';
   import { dailyMessages } from './messages.ts';
@@ -143,17 +144,17 @@
     {#if isRight}<NextButton {scroller} text={nextText} onclick={openNext} />
     {:else}
       <div class="others">
-        <button class="button" disabled={!canAct} onclick={show}>{words.showMe}</button>
-        <button class="button" disabled={!canAct} onclick={() => void drill.startOver()}>
-          {words.startOver}
-        </button>
-        <button class="button skip" disabled={isChecking} onclick={skip}>
+        <Button disabled={!canAct} onclick={show}>{words.showMe}</Button>
+        <Button disabled={!canAct} onclick={() => void drill.startOver()}>{words.startOver}</Button>
+        <Button class="skip" disabled={isChecking} onclick={skip}>
           {isOver ? nextText : words.skip}
-        </button>
+        </Button>
       </div>
       <div class="main">
         {#if problem === 'loadFailed'}
-          <button class="big" onclick={() => void drill.load()}>{words.loadAgain}</button>
+          <Button variant="strong" size="big" onclick={() => void drill.load()}>
+            {words.loadAgain}
+          </Button>
         {:else}<NextButton
             text={score ? words.checkAgain : words.check}
             isWaiting={!canAct}
@@ -204,7 +205,7 @@
     display: flex;
     flex: 1 1 auto;
   }
-  .skip {
+  .others > :global(.skip) {
     margin-left: auto;
   }
   .main {

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Why an address does not answer, and the address that was probably meant, if that works. */
   import type { AddressDiagnosis } from '../../../worker/protocol.ts';
+  import Button from '../../ui/Button.svelte';
   import DiagnosisText from './DiagnosisText.svelte';
   import { diagnosisMessages } from './messages.ts';
 
@@ -15,9 +16,9 @@
 {:else}
   <DiagnosisText {diagnosis}>
     {#if link !== undefined}
-      <button class="button strong instead" onclick={() => onvisit(link)}>
+      <Button variant="strong" class="instead" onclick={() => onvisit(link)}>
         {words.openAddress(link)}
-      </button>
+      </Button>
     {/if}
   </DiagnosisText>
 {/if}
@@ -26,7 +27,7 @@
   p {
     margin: 0;
   }
-  .instead {
+  :global(.button.instead) {
     max-width: 100%;
     justify-self: start;
     overflow-wrap: anywhere;

@@ -2,6 +2,7 @@
   /** The button that requests a diagnosis, of one object or of the cluster. An exam has none. */
   import { tick } from 'svelte';
   import { reveal } from '../lesson/reveal.ts';
+  import Button from '../../ui/Button.svelte';
   import { help } from './help.svelte.ts';
   import { diagnosisMessages } from './messages.ts';
 
@@ -21,20 +22,18 @@
 </script>
 
 {#if help.level !== 'none'}
-  <button
-    class="button diagnose"
-    class:framed={!isInFoot}
+  <Button
+    variant={isInFoot ? 'plain' : 'outlined'}
+    class="diagnose"
     title={isHint && isInFoot ? words.diagnoseAsHint : words.diagnoseAbout}
     onclick={(event) => void ask(event)}
   >
     {isHint && !isInFoot ? words.diagnoseAsHint : words.diagnose}
-  </button>
+  </Button>
 {/if}
 
 <style>
-  .framed {
+  :global(.button.diagnose) {
     width: fit-content;
-    border: 1px solid var(--rim);
-    color: var(--ink);
   }
 </style>

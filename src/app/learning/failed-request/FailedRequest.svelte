@@ -8,7 +8,7 @@
   import { incidentPhase } from '../on-call/phase.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { isNarrow } from '../../workspace/layout/breakpoints.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import { messages } from './messages.ts';
@@ -84,17 +84,10 @@
       <span class="request-line">
         <code>GET {request.path}</code> · {words.took(Math.ceil(request.endedAt - request.sentAt))}
       </span>
-      <button class="button strong" onclick={() => void shownRequest.returnToPresent()}>
+      <Button variant="strong" onclick={() => void shownRequest.returnToPresent()}>
         {words.back}
-      </button>
-      <button
-        class="button"
-        aria-label={words.close}
-        title={words.close}
-        onclick={() => shownRequest.close()}
-      >
-        <Icon name="close" />
-      </button>
+      </Button>
+      <Button icon="close" label={words.close} onclick={() => shownRequest.close()} />
     </div>
     {#if explanation}<RequestStops {request} {stops} />{/if}
     <div aria-live="polite">
@@ -109,15 +102,15 @@
         <p>{words.withheld}</p>
         <!-- An incident offers its diagnosis only after its hints. -->
         {#if incidentPhase(world.lesson) !== 'open' || !lesson.hasMoreHints}
-          <button
-            class="button framed"
+          <Button
+            variant="outlined"
             onclick={() => {
               shownRequest.requestCause();
               card?.focus();
             }}
           >
             {diagnosisMessages.current.diagnoseAsHint}
-          </button>
+          </Button>
         {/if}
       {/if}
     </div>
@@ -169,10 +162,8 @@
     color: var(--accent);
     font-weight: 600;
   }
-  .framed {
+  .failed-request :global(.outlined) {
     margin-top: var(--s1);
-    border: 1px solid var(--rim);
-    color: var(--ink);
   }
   /* On a phone, the cause comes before the long path. */
   .narrow :global(ol),

@@ -22,6 +22,7 @@
   import { DEFAULT_WORLD } from '../../session/first-sessions.ts';
   import StartingPoints from '../starting-points/StartingPoints.svelte';
   import StartSuggestion from '../starting-points/StartSuggestion.svelte';
+  import Button from '../../ui/Button.svelte';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -90,16 +91,22 @@
       {#key shown.command}<Command command={shown.command} look="ready" {onact} />{/key}
     {:else if shown.again !== undefined}
       {@const { again } = shown}
-      <button class="big" onclick={() => world.replay(again)}>{messages.current.tryAgain}</button>
+      <Button variant="strong" size="big" onclick={() => world.replay(again)}>
+        {messages.current.tryAgain}
+      </Button>
     {:else if shown.fault}
       {@const { fault, faultText = '' } = shown}
-      <button class="big" onclick={() => onact({ id: 'try', text: faultText, fault })}>
+      <Button
+        variant="strong"
+        size="big"
+        onclick={() => onact({ id: 'try', text: faultText, fault })}
+      >
         {faultText}
-      </button>
+      </Button>
     {:else if isInPast}
-      <button class="big" onclick={() => world.replay(world.playback.until)}>
+      <Button variant="strong" size="big" onclick={() => world.replay(world.playback.until)}>
         {messages.current.toNow}
-      </button>
+      </Button>
     {/if}
     {#if !isInPast}<VisitorsSuggestion />{/if}
     {#if offersStarts}<StartingPoints />{/if}
@@ -109,7 +116,7 @@
 </div>
 {#if !offersStarts}<PanelNarration />{/if}
 <div class="foot">
-  <button class="button" onclick={() => showCatalogue()}>{messages.current.lessons}</button>
+  <Button onclick={() => showCatalogue()}>{messages.current.lessons}</Button>
   <AskForDiagnosis isInFoot />
   {#if versions}<small>Kubernetes {versions}</small>{/if}
 </div>

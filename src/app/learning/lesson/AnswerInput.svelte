@@ -6,6 +6,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { objectNameOf } from './object-name.ts';
   import { messages } from './messages.ts';
@@ -47,7 +48,7 @@
       spellcheck="false"
       disabled={!isWaiting}
     />
-    <button class="button strong" disabled={!isWaiting}>{messages.current.answer}</button>
+    <Button variant="strong" disabled={!isWaiting}>{messages.current.answer}</Button>
   </form>
 {/if}
 
@@ -68,7 +69,7 @@
     color: var(--ink);
     font: 14px var(--mono);
   }
-  .button {
+  form > :global(.button) {
     height: 32px;
   }
   .pick {

@@ -13,6 +13,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import { cued } from '../../workspace/cluster-view/cued.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { paceFor } from '../../workspace/timeline/paces.ts';
   import RichText from './RichText.svelte';
   import { keyOf } from './object-name.ts';
@@ -57,7 +58,7 @@
   {#if pausedAt !== undefined && !world.playback.isPlaying}
     <p class="still">
       {messages.current.standsStill}
-      <button class="button strong" onclick={() => world.play()}>{messages.current.goOn}</button>
+      <Button variant="strong" onclick={() => world.play()}>{messages.current.goOn}</Button>
     </p>
   {/if}
 </div>

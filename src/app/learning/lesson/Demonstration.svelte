@@ -5,6 +5,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import CommandText from './CommandText.svelte';
   import Fault from './Fault.svelte';
   import Goals from './Goals.svelte';
@@ -87,18 +88,18 @@
 <div class="foot">
   {#if isOver}
     {#if demonstration.hasAnother}
-      <button class="button" onclick={() => void demonstration.start(onact)}>
+      <Button onclick={() => void demonstration.start(onact)}>
         {messages.current.showAnother}
-      </button>
+      </Button>
     {/if}
     <NextButton text={messages.current.yourTurn} onclick={() => void demonstration.end()} />
   {:else}
     {#if !world.playback.isPlaying && lifecycle.isSettled}
-      <button class="button" onclick={world.play}>{messages.current.showResume}</button>
+      <Button onclick={world.play}>{messages.current.showResume}</Button>
     {/if}
-    <button class="button enough" onclick={() => void demonstration.end()}>
+    <Button class="enough" onclick={() => void demonstration.end()}>
       {messages.current.showEnough}
-    </button>
+    </Button>
   {/if}
 </div>
 
@@ -134,10 +135,10 @@
     overflow: hidden;
     white-space: pre-wrap;
   }
-  .foot .button {
+  .foot > :global(.button:not(.big)) {
     flex: none;
   }
-  .enough {
+  .foot > :global(.enough) {
     margin-left: auto;
   }
   @keyframes come {

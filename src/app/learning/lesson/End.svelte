@@ -11,6 +11,7 @@
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from '../../state/navigation.svelte.ts';
   import { restartLesson } from '../progress/resets.ts';
+  import Button from '../../ui/Button.svelte';
   import ScrollingText from './ScrollingText.svelte';
   import { messages } from './messages.ts';
 
@@ -36,10 +37,13 @@
       <span>{messages.current.stepsSolved(lesson.steps.length)}</span>
     </div>
     <div class="ways">
-      {#if !lifecycle.isForeign}<button class="button" onclick={() => void showOwnCertificate()}>
+      {#if !lifecycle.isForeign}<Button
+          variant="outlined"
+          onclick={() => void showOwnCertificate()}
+        >
           {messages.current.viewCertificate}
-        </button>{/if}
-      <a class="button" href="#cheat-sheet">{messages.current.cheatSheet}</a>
+        </Button>{/if}
+      <Button variant="outlined" href="#cheat-sheet">{messages.current.cheatSheet}</Button>
     </div>
   </div>
   <Blocks blocks={lesson.words?.end ?? []} {onact} />
@@ -52,22 +56,24 @@
   {/if}
   {#if lesson.isLast}<ChallengesLink />{/if}
   <div class="others">
-    <button class="button" onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</button>
-    <button class="button" onclick={() => void restartLesson()}>{messages.current.anew}</button>
+    <Button onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</Button>
+    <Button onclick={() => void restartLesson()}>{messages.current.anew}</Button>
   </div>
   {#if can.keepResults}<StorageWarning hasButton />{/if}
 </ScrollingText>
 <div class="foot">
   {#if next}
-    <button class="big next" onclick={() => goToLesson(next.id)}>
+    <Button variant="strong" size="big" class="next" onclick={() => goToLesson(next.id)}>
       <small>
         {lesson.isLast ? messages.current.nextCourse : messages.current.nextLesson} · {messages.current.minutes(
           next.minutes,
         )}
       </small>
       <b>{next.title[i18n.lessonLanguage]}</b>
-    </button>
-  {:else}<a class="big" href="#lessons">{messages.current.allLessons}</a>{/if}
+    </Button>
+  {:else}<Button variant="strong" size="big" href="#lessons">
+      {messages.current.allLessons}
+    </Button>{/if}
 </div>
 
 <style>
@@ -122,14 +128,11 @@
     flex-wrap: wrap;
     gap: 8px;
   }
-  .ways .button {
+  .ways > :global(.button) {
     flex: 1;
     height: 32px;
-    border: 1px solid var(--rim);
     background: var(--paper);
-    color: var(--ink);
     font-weight: 540;
-    text-decoration: none;
   }
   .others {
     display: flex;
@@ -137,7 +140,7 @@
     justify-content: space-between;
     margin: 0 -8px;
   }
-  .foot .next {
+  .foot > :global(.next) {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
     gap: 0 10px;
@@ -145,7 +148,7 @@
     line-height: 1.35;
     text-align: left;
   }
-  .next::after {
+  .foot > :global(.next::after) {
     content: '→' / '';
     grid-area: 1 / 2 / 3;
     font-size: 20px;

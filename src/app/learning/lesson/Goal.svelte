@@ -7,7 +7,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import AnswerInput from './AnswerInput.svelte';
   import RichText from './RichText.svelte';
   import type { GoalExplanation } from './explain-goal.ts';
@@ -80,16 +80,15 @@
     {#if goal.asks && !isMet && !isWaiting}<AnswerInput {goal} labelledby={uid} />{/if}
   </div>
   {#if reason && brokenAt === undefined}
-    <button
-      class="button why"
-      aria-label={messages.current.whyNot}
-      title={messages.current.whyNot}
+    <Button
+      size="tiny"
+      class="why"
+      icon="help"
+      label={messages.current.whyNot}
       aria-describedby={uid}
       aria-expanded={why !== undefined}
       onclick={() => (isWanted = why === undefined)}
-    >
-      <Icon name="help" />
-    </button>
+    />
   {/if}
 </li>
 
@@ -152,9 +151,7 @@
   .broken small {
     color: var(--failed);
   }
-  .button.why {
-    min-width: 24px;
-    height: 24px;
+  li > :global(.button.why) {
     margin: -3px -4px -3px 0;
     padding: 0;
     background: none;

@@ -28,6 +28,7 @@
   import { messages } from './messages.ts';
   import { restore } from '../restore/restore.svelte.ts';
   import RestorePanel from '../restore/RestorePanel.svelte';
+  import Button from '../../ui/Button.svelte';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -131,9 +132,9 @@
     {#if lesson.hasFailed}
       <div class="body">
         <p role="alert">{messages.current.fetchFailed}</p>
-        <button class="big" onclick={() => void lesson.fetch(id)}>
+        <Button variant="strong" size="big" onclick={() => void lesson.fetch(id)}>
           {messages.current.fetchAgain}
-        </button>
+        </Button>
       </div>
     {:else if lesson.isAtEnd}<End {onact} />
     {:else if isLoaded && step === undefined}

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The button that continues the lesson. Its shortcut is F9, also from the console. */
   import { panes } from '../../workspace/layout/panes.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import type ScrollingText from './ScrollingText.svelte';
 
@@ -36,23 +37,24 @@
 <!-- Captured before the terminal gets the key. -->
 <svelte:window onkeydowncapture={press} />
 
-<button
-  class="big"
+<Button
+  variant="strong"
+  size="big"
+  class={{ unread: hasUnread }}
   aria-keyshortcuts="F9"
   aria-disabled={isWaiting || undefined}
-  class:unread={hasUnread}
   onclick={proceed}
-  bind:this={button}
+  bind:element={button}
 >
   {hasUnread ? messages.current.readOn : text} <kbd aria-hidden="true">F9</kbd>
-</button>
+</Button>
 
 <style>
-  button.big[aria-disabled] {
+  :global(.reader .big[aria-disabled]) {
     opacity: 0.5;
     cursor: default;
   }
-  button.big.unread {
+  :global(.reader .button.big.unread:enabled) {
     background: var(--raised);
     box-shadow: inset 0 0 0 1px var(--accent);
     color: var(--accent);

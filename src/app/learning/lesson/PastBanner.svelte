@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Shown while the learner looks at the past. Offers to return, or to undo what broke a goal. */
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
 
@@ -26,15 +27,14 @@
         .current.inPast}{/if}
   </div>
   {#if cause !== undefined}
-    <button class="button strong" onclick={() => void undo()}>{messages.current.takeBack}</button>
+    <Button variant="strong" onclick={() => void undo()}>{messages.current.takeBack}</Button>
   {/if}
-  <button
-    class="button"
-    class:strong={cause === undefined}
+  <Button
+    variant={cause === undefined ? 'strong' : 'plain'}
     onclick={() => world.replay(world.playback.until)}
   >
     {messages.current.toNow}
-  </button>
+  </Button>
 </div>
 
 <style>

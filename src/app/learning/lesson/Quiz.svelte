@@ -6,6 +6,7 @@
   import type { QuizView, QuizWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { reveal } from './reveal.ts';
   import RichText from './RichText.svelte';
@@ -111,22 +112,20 @@
       {#each draft as option, index (option)}
         <li class="option">
           <span><RichText spans={textOf(option)} isInControl /></span>
-          <button
-            class="button"
+          <Button
             aria-label={messages.current.earlier(plain(option))}
             disabled={isOver || index === 0}
             onclick={() => shift(index, -1)}
           >
             ↑
-          </button>
-          <button
-            class="button"
+          </Button>
+          <Button
             aria-label={messages.current.later(plain(option))}
             disabled={isOver || index === draft.length - 1}
             onclick={() => shift(index, 1)}
           >
             ↓
-          </button>
+          </Button>
         </li>
       {/each}
     </ol>
@@ -144,9 +143,9 @@
     {/each}
   {/if}
   {#if quiz.type !== 'single' && !isOver}
-    <button class="button strong" disabled={!isWhole} onclick={() => answer(draft)}>
+    <Button variant="strong" disabled={!isWhole} onclick={() => answer(draft)}>
       {messages.current.answer}
-    </button>
+    </Button>
   {/if}
   <div class="verdict" role="status" bind:this={verdict}>
     {#if quiz.answer !== undefined}
@@ -217,7 +216,7 @@
     color: var(--ink);
     font: inherit;
   }
-  .strong {
+  .ask > :global(.strong) {
     justify-self: start;
   }
   .verdict:not(:has(p)) {

@@ -34,6 +34,7 @@
   import RestoreButton from '../restore/RestoreButton.svelte';
   import RestoreNotes from '../restore/RestoreNotes.svelte';
   import VersionNote from '../restore/VersionNote.svelte';
+  import Button from '../../ui/Button.svelte';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
@@ -166,9 +167,7 @@
   {#if lesson.isPreparing}
     <p class="busy" role="status">{messages.current.preparingStep}</p>
   {:else if lesson.isSandbox}
-    <button class="button" onclick={() => void restartLesson()}>
-      {messages.current.sandboxAnew}
-    </button>
+    <Button onclick={() => void restartLesson()}>{messages.current.sandboxAnew}</Button>
     <AskForDiagnosis isInFoot />
   {:else if question?.isRight && !lifecycle.isInPast}
     {#key question.id}<NextButton
@@ -178,9 +177,9 @@
       />{/key}
   {:else if isInQuiz && quiz?.isRight !== true}
     <span class="space"></span>
-    <button class="button" disabled={lifecycle.isInPast} onclick={() => void lesson.advance()}>
+    <Button disabled={lifecycle.isInPast} onclick={() => void lesson.advance()}>
       {messages.current.skip}
-    </button>
+    </Button>
   {:else if hasOutcome && !lifecycle.isInPast}
     {#if isQuizNext}<NextButton
         {scroller}
@@ -189,17 +188,16 @@
       />
     {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
   {:else if !isSolved}
-    <button class="button help" onclick={help}>{helpLabel}</button>
+    <Button variant="outlined" class="help" onclick={help}>{helpLabel}</Button>
     {#if !isAsking && lesson.goals.length > 0}<AskForDiagnosis isInFoot />{/if}
     <span class="space"></span>
-    <button
-      class="button again"
-      class:small={isNarrow()}
+    <Button
+      class={['again', { small: isNarrow() }]}
       disabled={lifecycle.isInPast}
       onclick={() => void resetStep()}
     >
       {messages.current.again}
-    </button>
+    </Button>
   {:else if !lifecycle.isInPast}
     <p class="busy" role="status">{messages.current.watch}</p>
   {/if}
@@ -211,14 +209,12 @@
   .space {
     flex: 1;
   }
-  .help {
+  .foot > :global(.help) {
     height: 32px;
     padding: 0 14px;
-    border: 1px solid var(--rim);
-    color: var(--ink);
     font-weight: 540;
   }
-  .small {
+  .foot > :global(.small) {
     flex: 0 1 auto;
     padding: 0 4px;
     font-size: var(--type-small);
@@ -226,14 +222,14 @@
     white-space: normal;
   }
   @container (max-width: 320px) {
-    .help {
+    .foot > :global(.help) {
       padding: 0 8px;
     }
-    .help ~ :global(.button) {
+    .foot > :global(.help ~ .button) {
       padding: 0 4px;
       font-size: var(--type-small);
     }
-    .again {
+    .foot > :global(.again) {
       flex: 0 1 auto;
       line-height: 1.2;
       white-space: normal;

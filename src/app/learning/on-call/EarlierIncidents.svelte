@@ -5,6 +5,7 @@
   import { addressOfLesson } from '../../route/address.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { linkTarget } from '../catalogue/state.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { incidentHistory } from './history.ts';
   import { messages } from './messages.ts';
 
@@ -32,7 +33,9 @@
 </ul>
 {#if all.length > limit}
   <div>
-    <button class="action" onclick={() => (limit = Infinity)}>{words.showAll(all.length)}</button>
+    <Button variant="outlined" size="medium" onclick={() => (limit = Infinity)}>
+      {words.showAll(all.length)}
+    </Button>
   </div>
 {/if}
 

@@ -19,6 +19,7 @@
   import HandInButton from '../progress/HandInButton.svelte';
   import { resetStep } from '../progress/resets.ts';
   import SessionBanner from '../progress/SessionBanner.svelte';
+  import Button from '../../ui/Button.svelte';
   import { copyIncidentLink } from './actions.ts';
   import IncidentOutcome from './IncidentOutcome.svelte';
   import { loadIncident } from './library.ts';
@@ -52,7 +53,9 @@
   <h2>{title || '…'}</h2>
   <div class="row">
     <PanelPlace back={words.title} onback={() => showCatalogue('on-call')} />
-    <button class="button link" onclick={() => void copyIncidentLink(id)}>{words.copyLink}</button>
+    <Button variant="outlined" size="tiny" class="link" onclick={() => void copyIncidentLink(id)}>
+      {words.copyLink}
+    </Button>
     {#if step && can.handIn}<HandInButton />{/if}
   </div>
 </header>
@@ -78,26 +81,24 @@
   {#if !lesson.isOver}<Goals words={step} />{/if}
   <div class="foot">
     {#if open.hasReport}
-      <button class="big" onclick={() => void open.openReport()}>{words.openReport}</button>
-      <button class="button" onclick={() => void resetStep()}>{words.again}</button>
+      <Button variant="strong" size="big" onclick={() => void open.openReport()}>
+        {words.openReport}
+      </Button>
+      <Button onclick={() => void resetStep()}>{words.again}</Button>
     {:else if isConfirming}
       <p role="alert">{words.giveUpAbout}</p>
-      <button class="button framed" onclick={giveUp}>{words.giveUpNow}</button>
-      <button
-        class="button"
-        onclick={() => (isConfirming = false)}
-        {@attach (button) => button.focus()}
-      >
+      <Button variant="outlined" onclick={giveUp}>{words.giveUpNow}</Button>
+      <Button onclick={() => (isConfirming = false)} {@attach (button) => button.focus()}>
         {words.keepTrying}
-      </button>
+      </Button>
     {:else}
       {#if lesson.hasMoreHints}
-        <button class="button framed" onclick={() => lesson.askForHint()}>
+        <Button variant="outlined" onclick={() => lesson.askForHint()}>
           {lessonMessages.current[lesson.hints.length === 0 ? 'hint' : 'nextHint']}
-        </button>
+        </Button>
       {:else}<AskForDiagnosis isInFoot />{/if}
-      <button class="button again" onclick={() => void resetStep()}>{words.again}</button>
-      <button class="button" onclick={() => (isConfirming = true)}>{words.giveUp}</button>
+      <Button class="again" onclick={() => void resetStep()}>{words.again}</Button>
+      <Button onclick={() => (isConfirming = true)}>{words.giveUp}</Button>
     {/if}
   </div>
 {/if}
@@ -114,11 +115,8 @@
     align-items: center;
     gap: 6px;
   }
-  .link {
-    height: 24px;
+  .row > :global(.link) {
     margin-left: auto;
-    border: 1px solid var(--hairline);
-    font-size: var(--type-small);
   }
   .quiet {
     color: var(--quiet);
@@ -131,16 +129,14 @@
     width: 100%;
     margin: 2px 4px;
   }
-  .big {
+  .foot > :global(.big) {
     flex: 1;
     white-space: nowrap;
   }
-  .framed {
+  .foot > :global(.outlined) {
     height: 32px;
-    border: 1px solid var(--rim);
-    color: var(--ink);
   }
-  .again {
+  .foot > :global(.again) {
     margin-left: auto;
   }
 </style>

@@ -4,6 +4,7 @@
   import CatalogueIcon from '../catalogue/CatalogueIcon.svelte';
   import Section from '../catalogue/Section.svelte';
   import { play } from '../catalogue/state.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { prepareRandomIncident, startRandomIncident } from './actions.ts';
   import EarlierIncidents from './EarlierIncidents.svelte';
   import { incidentHistory } from './history.ts';
@@ -43,12 +44,13 @@
     {/each}
   </div>
   <div class="start" {@attach watchVisibility}>
-    <button
-      class="action primary"
+    <Button
+      variant="strong"
+      size="big"
       onclick={({ detail }) => detail <= 1 && startRandomIncident(level)}
     >
       <CatalogueIcon name="shuffle" />{words.start}
-    </button>
+    </Button>
     <div class="seed">
       <label for="incident-seed">{words.seed}</label>
       <input
@@ -64,7 +66,7 @@
         oninput={() => (isInvalid = false)}
         onkeydown={({ key, isComposing }) => key === 'Enter' && !isComposing && openSeed()}
       />
-      <button class="action" onclick={openSeed}>{words.open}</button>
+      <Button variant="outlined" size="medium" onclick={openSeed}>{words.open}</Button>
     </div>
   </div>
   <p id="incident-seed-note" class:invalid={isInvalid} aria-live="polite">

@@ -10,7 +10,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { showFailedRequest } from '../failed-request/show-failed-request.ts';
   import { outcomeLabel } from '../../workspace/traffic/labels.ts';
   import Blocks from '../lesson/Blocks.svelte';
@@ -58,12 +58,15 @@
     <span class="verdict" class:solved={!report.isGivenUp}>
       {words.outcomes[report.isGivenUp ? 'given-up' : 'solved']}
     </span>
-    {#if can.save}<button class="button strong" onclick={next}>
+    {#if can.save}<Button variant="strong" onclick={next}>
         {words.next}
-      </button>{/if}
-    <button class="button close" aria-label={i18n.current.close} onclick={() => dialog.close()}>
-      <Icon name="close" />
-    </button>
+      </Button>{/if}
+    <Button
+      class="close"
+      icon="close"
+      aria-label={i18n.current.close}
+      onclick={() => dialog.close()}
+    />
   </header>
   <div class="content" tabindex="-1" bind:this={content}>
     <dl class="number">
@@ -152,7 +155,7 @@
   h2 {
     overflow-wrap: anywhere;
   }
-  .close {
+  header > :global(.close) {
     position: absolute;
     top: 10px;
     right: 12px;

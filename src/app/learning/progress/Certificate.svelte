@@ -2,6 +2,7 @@
   /** A certificate to look at, print, and save as a file that can be verified. */
   import { onMount } from 'svelte';
   import { plainText } from '../../../worker/for-lessons.ts';
+  import Button from '../../ui/Button.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { Certificate } from './certificate-data.ts';
@@ -48,14 +49,17 @@
         maxlength="80"
         bind:value={progress.name}
       />
-      <button class="button" onclick={() => void downloadResult(progress.name)}>
+      <Button size="medium" onclick={() => void downloadResult(progress.name)}>
         {messages.current.saveFile}
-      </button>
+      </Button>
     {/if}
-    <button class="button strong" onclick={() => print()}>{messages.current.print}</button>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
-      <Icon name="close" />
-    </button>
+    <Button variant="strong" size="medium" onclick={() => print()}>{messages.current.print}</Button>
+    <Button
+      size="medium"
+      icon="close"
+      aria-label={i18n.current.close}
+      onclick={() => dialog.close()}
+    />
   </div>
   <article>
     <p class="brand">
@@ -109,11 +113,6 @@
     justify-content: end;
     gap: 6px;
     margin-bottom: 12px;
-  }
-  .tools .button {
-    flex: none;
-    height: 34px;
-    padding: 0 12px;
   }
   input {
     flex: 1;

@@ -7,7 +7,7 @@
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { storageMessages } from '../../storage/messages.ts';
   import { learningParts } from '../parts.ts';
@@ -51,9 +51,7 @@
 <dialog aria-labelledby="hand-in-title" bind:this={dialog} {onclose}>
   <header role="none">
     <h2 id="hand-in-title">{messages.current.handIn}</h2>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
-      <Icon name="close" />
-    </button>
+    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
   </header>
   <p>{lesson.words?.title}<br /><b>{messages.current.stepsOf(solved, steps.length)}</b></p>
   {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
@@ -70,9 +68,9 @@
       bind:value={progress.name}
       onkeydown={({ key, isComposing }) => key === 'Enter' && !isComposing && void save()}
     />
-    <button class="button strong" disabled={!canSave} onclick={() => void save()}>
+    <Button variant="strong" size="medium" disabled={!canSave} onclick={() => void save()}>
       {messages.current.saveFile}
-    </button>
+    </Button>
   </div>
   <p role="status" class:quiet={savedAs === undefined}>
     {savedAs === undefined ? messages.current.handInAbout : messages.current.handInSaved(savedAs)}
@@ -115,14 +113,6 @@
   .row {
     display: flex;
     gap: 8px;
-  }
-  .row .button {
-    flex: none;
-    height: 36px;
-    padding: 0 12px;
-  }
-  .row .button:disabled {
-    opacity: 0.45;
   }
   input {
     flex: 1;

@@ -2,6 +2,7 @@
   /** The lesson panel's button for handing in. */
   import { mount, unmount } from 'svelte';
   import { messages } from '../lesson/messages.ts';
+  import Button from '../../ui/Button.svelte';
 
   async function open(): Promise<void> {
     const { default: HandIn } = await import('./HandIn.svelte');
@@ -11,13 +12,6 @@
   }
 </script>
 
-<button class="button" onclick={() => void open()}>{messages.current.handIn}</button>
-
-<style>
-  button {
-    flex: none;
-    height: 24px;
-    font-size: var(--type-small);
-    border: 1px solid var(--hairline);
-  }
-</style>
+<Button variant="outlined" size="tiny" onclick={() => void open()}>
+  {messages.current.handIn}
+</Button>

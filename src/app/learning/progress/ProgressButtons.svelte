@@ -1,9 +1,10 @@
 <script lang="ts">
   /** The buttons that export and import the progress file. */
+  import Button from '../../ui/Button.svelte';
   import { sessionParts } from '../../state/parts.ts';
   import { storageMessages } from '../../storage/messages.ts';
 
-  let { look, onimport }: { look: string; onimport?: () => void } = $props();
+  let { onimport }: { onimport?: () => void } = $props();
 
   let input: HTMLInputElement;
   const words = $derived(storageMessages.current);
@@ -17,10 +18,12 @@
   }
 </script>
 
-<button class={look} onclick={sessionParts.current.exportProgress}>
+<Button variant="outlined" size="medium" onclick={sessionParts.current.exportProgress}>
   {words.exportProgress}
-</button>
-<button class={look} onclick={() => input.click()}>{words.importProgress}</button>
+</Button>
+<Button variant="outlined" size="medium" onclick={() => input.click()}>
+  {words.importProgress}
+</Button>
 <input
   type="file"
   accept=".json,application/json"

@@ -9,6 +9,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { storageMessages } from '../../storage/messages.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { type BestResult, bestResultOf, watchBestResults } from './best-results.ts';
 
   let { id }: { id: string } = $props();
@@ -51,14 +52,12 @@
   <div class="session-banner" role="status">
     <span>{isConfirming ? words.confirmMine : words.foreign}</span>
     {#if isConfirming}
-      <button class="button strong" onclick={() => void adoptSession()}>
-        {words.adopt}
-      </button>
-    {:else}<button class="button strong" onclick={() => open()}>{words.backToOwn}</button>{/if}
+      <Button variant="strong" onclick={() => void adoptSession()}>{words.adopt}</Button>
+    {:else}<Button variant="strong" onclick={() => open()}>{words.backToOwn}</Button>{/if}
     {#if can.adoptWork}
-      <button class="button" onclick={() => (isConfirming = !isConfirming)}>
+      <Button onclick={() => (isConfirming = !isConfirming)}>
         {isConfirming ? words.cancel : words.isMine}
-      </button>
+      </Button>
     {/if}
   </div>
 {:else if best && lesson.module && best.reached.length > solvedCount}
@@ -66,7 +65,7 @@
     <span>
       {words.best(best.reached.length, stepsOfEdition(lesson.module.lesson, best.edition).length)}
     </span>
-    <button class="button" onclick={() => open(best)}>{words.openBest}</button>
+    <Button onclick={() => open(best)}>{words.openBest}</Button>
   </div>
 {/if}
 

@@ -4,6 +4,7 @@
   import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import ScrollingText from '../lesson/ScrollingText.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { restore } from './restore.svelte.ts';
 
@@ -53,19 +54,20 @@
   </ScrollingText>
   <div class="foot">
     {#if restore.phase === 'asking'}
-      <button class="button" onclick={single(() => restore.cancel())}>{words.cancel}</button>
-      <button
-        class="big"
+      <Button onclick={single(() => restore.cancel())}>{words.cancel}</Button>
+      <Button
+        variant="strong"
+        size="big"
         disabled={lifecycle.isInPast}
         onclick={single(() => restore.start())}
         {@attach focus}
       >
         {words.start}
-      </button>
+      </Button>
     {:else}
-      <button class="button" onclick={single(() => restore.cancel())} {@attach focus}>
+      <Button onclick={single(() => restore.cancel())} {@attach focus}>
         {restore.phase === 'failed' ? words.back : words.cancel}
-      </button>
+      </Button>
     {/if}
   </div>
 </section>
@@ -74,7 +76,7 @@
   .quiet {
     color: var(--quiet);
   }
-  .button {
+  .foot > :global(.button:not(.big)) {
     flex: none;
   }
   progress {

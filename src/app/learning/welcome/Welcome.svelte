@@ -8,6 +8,7 @@
   import { leaveDemo } from '../../state/sessions/demo-session.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { prepareLesson } from '../library/prepare-lesson.ts';
   import SelfHealing from './SelfHealing.svelte';
 
@@ -29,13 +30,24 @@
   {#if !can.leaveCluster}
     <!-- A served cluster is shared, so the lesson opens in a tab with a cluster of its own. -->
 
-    <a class="big" href={addressOfLesson(FIRST_LESSON)} target="_blank" rel="noopener">
+    <Button
+      variant="strong"
+      size="big"
+      href={addressOfLesson(FIRST_LESSON)}
+      target="_blank"
+      rel="noopener"
+    >
       {i18n.current.begin}
-    </a>
+    </Button>
   {:else}
-    <button class="big" disabled={isBeginning} onclick={() => goToLesson(FIRST_LESSON)}>
+    <Button
+      variant="strong"
+      size="big"
+      disabled={isBeginning}
+      onclick={() => goToLesson(FIRST_LESSON)}
+    >
       {isBeginning ? i18n.current.loading : i18n.current.begin}
-    </button>
+    </Button>
   {/if}
   <div class="others">
     <a class="around" href="#lessons">{i18n.current.browseLessons}</a>

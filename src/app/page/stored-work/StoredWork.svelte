@@ -21,7 +21,7 @@
   import { openStored } from '../../state/sessions/saved-sessions.ts';
   import { keeper } from '../../state/sessions/saver.ts';
   import { download } from '../../ui/download.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { storageMessages } from '../../storage/messages.ts';
   import ProgressButtons from '../../learning/progress/ProgressButtons.svelte';
   import StorageWarning from '../../learning/progress/StorageWarning.svelte';
@@ -96,12 +96,10 @@
 <dialog aria-labelledby="stored-work-title" bind:this={dialog} {onclose}>
   <header role="none">
     <h2 id="stored-work-title">{words.title}</h2>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
-      <Icon name="close" />
-    </button>
+    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
   </header>
   <p>{words.about}</p>
-  <div class="file"><ProgressButtons look="button strong" onimport={() => dialog.close()} /></div>
+  <div class="file"><ProgressButtons onimport={() => dialog.close()} /></div>
   <StorageWarning />
   <ul>
     {#each rows as [key, stored] (key)}
@@ -114,21 +112,18 @@
         </div>
         {#if key === keeper.slot?.key}<small>{words.isOpen}</small>
         {:else}
-          <button class="button" disabled={!isStored} onclick={() => open(key, stored)}>
-            {words.open}
-          </button>
+          <Button disabled={!isStored} onclick={() => open(key, stored)}>{words.open}</Button>
           {#if stored.isOriginal}
-            <button
-              class="button"
+            <Button
               onclick={() => download('kubarium-session.json', JSON.stringify(stored.session))}
             >
               {i18n.current.download}
-            </button>
+            </Button>
           {/if}
           {#if !isBestKey(key)}
-            <button class="button" onclick={() => toggle(key, stored)}>
+            <Button onclick={() => toggle(key, stored)}>
               {isStored ? words.delete : i18n.current.undo}
-            </button>
+            </Button>
           {/if}
         {/if}
       </li>

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The dialog in which a teacher turns the session into an assignment. */
   import { onMount } from 'svelte';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import ActionList from './ActionList.svelte';
   import type { AssignmentDraft } from './draft.svelte.ts';
@@ -25,9 +25,7 @@
 <dialog class="assignment" bind:this={dialog} aria-labelledby="assignment-title" {onclose}>
   <header role="none">
     <h2 id="assignment-title">{words.title}</h2>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
-      <Icon name="close" />
-    </button>
+    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
   </header>
   {#if !isReady}
     <p class="body" role="status">
@@ -92,17 +90,15 @@
           <label>
             {words.hint(i + 1)}<textarea rows="2" bind:value={saved.hints[i]}></textarea>
           </label>
-          <button
-            class="button"
+          <Button
+            icon="close"
             aria-label={words.removeHint(i + 1)}
             onclick={() => saved.hints.splice(i, 1)}
-          >
-            <Icon name="close" />
-          </button>
+          />
         </div>
       {/each}
       {#if saved.hints.length < maxHints}
-        <button class="button add" onclick={() => saved.hints.push('')}>{words.addHint}</button>
+        <Button variant="outlined" onclick={() => saved.hints.push('')}>{words.addHint}</Button>
       {/if}
     </div>
     <Sharing {draft} close={() => dialog.close()} />
@@ -207,9 +203,6 @@
   }
   .bad {
     color: var(--failed);
-  }
-  .add {
-    border: 1px solid var(--hairline);
   }
   @media (max-width: 640px) {
     dialog {

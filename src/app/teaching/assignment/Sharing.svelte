@@ -8,6 +8,7 @@
   import { linkToPack, maxLinkLength } from '../../learning/packs/pack-link.ts';
   import { world } from '../../state/world.svelte.ts';
   import { download } from '../../ui/download.ts';
+  import Button from '../../ui/Button.svelte';
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
 
@@ -78,19 +79,28 @@
     />
   {/if}
   <div class="buttons">
-    <button
-      class="button"
-      class:strong={pack === ''}
+    <Button
+      variant={pack === '' ? 'strong' : 'outlined'}
+      size="medium"
       disabled={draft.missing !== undefined}
       onclick={() => draft.isChecking || void draft.check()}
     >
       {words.check}
-    </button>
-    <button class="button" class:strong={pack !== ''} disabled={pack === ''} onclick={tryIt}>
+    </Button>
+    <Button
+      variant={pack !== '' ? 'strong' : 'outlined'}
+      size="medium"
+      disabled={pack === ''}
+      onclick={tryIt}
+    >
       {words.tryIt}
-    </button>
-    <button class="button" disabled={pack === ''} onclick={save}>{words.download}</button>
-    <button class="button" disabled={pack === ''} onclick={copyLink}>{words.copyLink}</button>
+    </Button>
+    <Button variant="outlined" size="medium" disabled={pack === ''} onclick={save}>
+      {words.download}
+    </Button>
+    <Button variant="outlined" size="medium" disabled={pack === ''} onclick={copyLink}>
+      {words.copyLink}
+    </Button>
   </div>
 </footer>
 
@@ -122,13 +132,5 @@
     display: flex;
     flex-wrap: wrap;
     gap: var(--s2);
-  }
-  .button {
-    height: 32px;
-    padding: 0 10px;
-  }
-  .button:not(.strong) {
-    border: 1px solid var(--hairline);
-    color: var(--ink);
   }
 </style>

@@ -6,6 +6,7 @@
   import { applySettings } from '../../state/settings.svelte.ts';
   import LearnerRow from './LearnerRow.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import Predictions from './Predictions.svelte';
   import type { RequestProblem } from './request.ts';
@@ -98,13 +99,11 @@
       </p>
     {/if}
     <div class="tools">
-      <button class="button" disabled={isCollecting} onclick={() => collect('markWork')}>
-        {words.marks}
-      </button>
+      <Button disabled={isCollecting} onclick={() => collect('markWork')}>{words.marks}</Button>
       {#if rows.length > 0}
-        <button class="button" disabled={isCollecting} onclick={() => collect('downloadWork')}>
+        <Button disabled={isCollecting} onclick={() => collect('downloadWork')}>
           {words.download}
-        </button>
+        </Button>
       {/if}
       <LookButtons />
     </div>

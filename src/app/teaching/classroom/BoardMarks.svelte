@@ -4,6 +4,7 @@
   import LookButtons from '../../ui/LookButtons.svelte';
   import Notice from '../../ui/Notice.svelte';
   import Marks from '../marks/Marks.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
 
   let { onclose }: { onclose: () => void } = $props();
@@ -11,7 +12,7 @@
 
 <div class="catalogue">
   <header>
-    <button class="button" onclick={onclose}>← {messages.current.back}</button>
+    <Button onclick={onclose}>← {messages.current.back}</Button>
     <LookButtons />
   </header>
   <Marks title={messages.current.marks} />
@@ -24,7 +25,7 @@
     padding: 6px var(--s2);
     border-bottom: 1px solid var(--hairline);
   }
-  button {
+  header > :global(:first-child) {
     margin-right: auto;
   }
 </style>

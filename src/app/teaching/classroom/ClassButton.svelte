@@ -3,6 +3,7 @@
   import { attendance } from './attendance.svelte.ts';
   import { messages } from './messages.ts';
   import { reporter } from './reporter.svelte.ts';
+  import Button from '../../ui/Button.svelte';
 
   const words = $derived(messages.current);
   const { name } = $derived(attendance);
@@ -12,14 +13,9 @@
   );
 </script>
 
-<button
-  class="button"
-  title={label}
-  aria-label={label}
-  onclick={() => (attendance.isDialogOpen = true)}
->
+<Button {label} onclick={() => (attendance.isDialogOpen = true)}>
   <i class:on={name !== undefined} class:off={isOffline}></i><span>{label}</span>
-</button>
+</Button>
 
 <style>
   i {

@@ -5,6 +5,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { profile } from '../../storage/profile.ts';
   import LookButtons from '../../ui/LookButtons.svelte';
+  import Button from '../../ui/Button.svelte';
   import { notify } from '../../ui/notices.svelte.ts';
   import { attendance } from './attendance.svelte.ts';
   import './class-dialog.css';
@@ -94,14 +95,12 @@
       {/if}
       <footer role="none">
         {#if view === 'member'}
-          <button class="button first" onclick={() => (chosen = 'leave')}>{words.leave}</button>
+          <Button class="first" onclick={() => (chosen = 'leave')}>{words.leave}</Button>
         {/if}
-        <button class="button outlined" onclick={() => (chosen = 'join')}>
-          {words.notMe(name)}
-        </button>
-        <button class="button strong" data-focus onclick={() => attendance.continueIn(profile())}>
+        <Button variant="outlined" onclick={() => (chosen = 'join')}>{words.notMe(name)}</Button>
+        <Button variant="strong" data-focus onclick={() => attendance.continueIn(profile())}>
           {view === 'confirm' ? words.continueAs(name) : words.close}
-        </button>
+        </Button>
       </footer>
     {/if}
   {/if}

@@ -13,6 +13,7 @@
   import Notice from '../../ui/Notice.svelte';
   import { goalTextOf, stepNumberOf, titleOf, workTitleOf } from './lesson-texts.svelte.ts';
   import LookButtons from '../../ui/LookButtons.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { liveKeyOf, openCopy, refuseChange, startReadOnly } from './open-copy.ts';
   import { askAsTeacher } from './teacher.ts';
@@ -69,11 +70,11 @@
 
 <div class="copy">
   <header>
-    <a class="button" href="?board">← {words.back}</a>
+    <Button href="?board">← {words.back}</Button>
     <h1><bdi>{learner?.name}</bdi></h1>
     <span class="badge">{words.readOnly}</span>
     <div class="tools">
-      <button class="button" disabled={isLoading} onclick={load}>{words.refresh}</button>
+      <Button disabled={isLoading} onclick={load}>{words.refresh}</Button>
       <LookButtons />
     </div>
     {#if problem}<p class="problem" role="alert">{words[problem]}</p>
@@ -137,9 +138,6 @@
     border-bottom: 1px solid var(--hairline);
     background: var(--paper);
     overflow-wrap: anywhere;
-  }
-  a {
-    text-decoration: none;
   }
   h1 {
     margin: 0;

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Asks for a name. A learner who has joined this class in this browser continues as themselves. */
   import { classLimits, readName } from '../../../lib/classroom.ts';
+  import Button from '../../ui/Button.svelte';
   import { profile } from '../../storage/profile.ts';
   import { attendance } from './attendance.svelte.ts';
   import { type LocalLearner, localLearners } from './membership.ts';
@@ -64,15 +65,15 @@
   <p class="quiet">{words.earlierWorkAbout(name)}</p>
   {@render alert()}
   <footer>
-    <button class="button first" disabled={isBusy} onclick={() => (earlier = undefined)}>
+    <Button class="first" disabled={isBusy} onclick={() => (earlier = undefined)}>
       {words.goBack}
-    </button>
-    <button class="button outlined" disabled={isBusy} onclick={() => join(name)}>
+    </Button>
+    <Button variant="outlined" disabled={isBusy} onclick={() => join(name)}>
       {words.startEmpty}
-    </button>
-    <button class="button outlined" disabled={isBusy} onclick={() => join(name, own)}>
+    </Button>
+    <Button variant="outlined" disabled={isBusy} onclick={() => join(name, own)}>
       {words.bringWork}
-    </button>
+    </Button>
   </footer>
 {:else}
   {#if attendance.refusal}
@@ -82,13 +83,9 @@
   {#await classmates then known}
     <div class="returning">
       {#each known?.filter(({ name }) => name && name !== attendance.name) ?? [] as one (one.profile)}
-        <button
-          class="button outlined"
-          disabled={isBusy}
-          onclick={() => join(one.name, one.profile)}
-        >
+        <Button variant="outlined" disabled={isBusy} onclick={() => join(one.name, one.profile)}>
           {one.is === 'member' ? words.continueAs(one.name) : words.rejoinAs(one.name)}
-        </button>
+        </Button>
       {/each}
     </div>
   {/await}
@@ -100,19 +97,14 @@
     {@render alert()}
     <footer>
       {#if onback}
-        <button type="button" class="button first" disabled={isBusy} onclick={onback}>
+        <Button class="first" type="button" disabled={isBusy} onclick={onback}>
           {words.goBack}
-        </button>
+        </Button>
       {/if}
-      <button
-        type="button"
-        class="button"
-        disabled={isBusy}
-        onclick={() => run(() => attendance.decline())}
-      >
+      <Button type="button" disabled={isBusy} onclick={() => run(() => attendance.decline())}>
         {words.decline}
-      </button>
-      <button class="button strong" disabled={isBusy}>{words.join}</button>
+      </Button>
+      <Button variant="strong" disabled={isBusy}>{words.join}</Button>
     </footer>
   </form>
 {/if}

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** One learner on the board. A click opens the read-only copy of their cluster. */
   import type { BoardRow, HandedInExam } from '../../../lib/classroom.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import {
     examProgressOf,
     examTitleOf,
@@ -87,14 +87,7 @@
       {/if}
     </span>
   </a>
-  <button
-    class="button danger"
-    aria-label={words.remove(name)}
-    title={words.remove(name)}
-    onclick={onremove}
-  >
-    <Icon name="close" />
-  </button>
+  <Button variant="danger" icon="close" label={words.remove(name)} onclick={onremove} />
 </li>
 
 <style>

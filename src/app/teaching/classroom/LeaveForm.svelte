@@ -3,6 +3,7 @@
   import { attendance } from './attendance.svelte.ts';
   import { messages } from './messages.ts';
   import { reporter } from './reporter.svelte.ts';
+  import Button from '../../ui/Button.svelte';
 
   let { oncancel }: { oncancel: () => void } = $props();
 
@@ -15,8 +16,8 @@
 <label class="choice"><input type="checkbox" bind:checked={deletesWork} />{words.deleteWork}</label>
 {#if deletesWork}<p class="problem" role="alert">{words.deleteWarning}</p>{/if}
 <footer>
-  <button class="button outlined" onclick={() => attendance.leave(deletesWork)}>
+  <Button variant="outlined" onclick={() => attendance.leave(deletesWork)}>
     {deletesWork ? words.leaveAndDelete : words.leaveAndKeep}
-  </button>
-  <button class="button strong" data-focus onclick={oncancel}>{words.stay}</button>
+  </Button>
+  <Button variant="strong" data-focus onclick={oncancel}>{words.stay}</Button>
 </footer>

@@ -5,6 +5,7 @@
    * (`?embed=https://school.example`), the parent must have that origin.
    */
   import { onMount } from 'svelte';
+  import Button from '../../ui/Button.svelte';
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
   import { pageOptions } from '../../route/page-options.ts';
@@ -16,7 +17,6 @@
   import { saver } from '../../state/sessions/saver.ts';
   import { profile } from '../../storage/profile.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import Icon from '../../ui/Icon.svelte';
   import { examListeners, type ExamResult } from '../../exams/review/exam-result.ts';
   import { fetchLesson, missingLesson } from '../../learning/library/fetch-lesson.ts';
   import { closeCatalogue } from '../../state/navigation.svelte.ts';
@@ -164,13 +164,20 @@
 
 <!-- Another window would have neither this session nor a host that records the progress. -->
 {#if can.useStorage && profile() === ''}
-  <a class="button" href={fullPageAddress} target="_blank" rel="noopener" title={ownWindow}>
-    <Icon name="external" /><span class="unseen">{ownWindow}</span>
-  </a>
+  <Button
+    class="own-window"
+    icon="external"
+    href={fullPageAddress}
+    target="_blank"
+    rel="noopener"
+    title={ownWindow}
+  >
+    <span class="unseen">{ownWindow}</span>
+  </Button>
 {/if}
 
 <style>
-  a {
+  :global(.button.own-window) {
     position: fixed;
     top: 4px;
     right: 6px;

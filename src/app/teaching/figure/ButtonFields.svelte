@@ -5,7 +5,7 @@
   import type { SessionFile } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import Popover from '../../ui/Popover.svelte';
   import { draft } from './draft.svelte.ts';
   import { type FigureButton, MAX_BUTTONS, MAX_LABEL_LENGTH } from './link.ts';
@@ -62,9 +62,7 @@
         bind:value={button.action}
         onchange={() => (button.action = withLookups(button.action, world.model))}
       />
-      <button class="button" aria-label={words.remove(i + 1)} onclick={() => remove(i)}>
-        <Icon name="close" />
-      </button>
+      <Button icon="close" aria-label={words.remove(i + 1)} onclick={() => remove(i)} />
       {#if button.action.trim() === ''}<p class="warning">{words.noAction}</p>{/if}
       {#if [...button.label.trim()].length > MAX_LABEL_LENGTH}<p class="warning">
           {words.longLabel(MAX_LABEL_LENGTH)}
@@ -113,7 +111,7 @@
   .fields > * {
     grid-column: 1;
   }
-  .fields > button {
+  .fields > :global(.button) {
     grid-area: 1 / 2;
   }
   .action {

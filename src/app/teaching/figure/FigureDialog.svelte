@@ -8,7 +8,7 @@
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { copyText } from '../../ui/clipboard.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import ButtonFields from './ButtonFields.svelte';
@@ -71,9 +71,7 @@
 <dialog class="make-figure" bind:this={dialog} aria-labelledby="figure-title" {onclose}>
   <header role="none">
     <h2 id="figure-title">{words.title}</h2>
-    <button class="button" aria-label={i18n.current.close} onclick={() => dialog.close()}>
-      <Icon name="close" />
-    </button>
+    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
   </header>
   <div class="body">
     <p class="about">{words.about}</p>
@@ -139,12 +137,12 @@
           </label>{/if}
       {/if}
     </p>
-    <button class="button" disabled={!isComplete} onclick={() => copyOut(link)}>
+    <Button variant="outlined" disabled={!isComplete} onclick={() => copyOut(link)}>
       {words.copyLink}
-    </button>
-    <button class="button strong" disabled={!isComplete} onclick={() => copyOut(code)}>
+    </Button>
+    <Button variant="strong" disabled={!isComplete} onclick={() => copyOut(code)}>
       {words.copyCode}
-    </button>
+    </Button>
   </footer>
 </dialog>
 
@@ -189,9 +187,6 @@
   footer {
     flex-wrap: wrap;
     border-top: 1px solid var(--hairline);
-  }
-  footer .button {
-    border: 1px solid var(--hairline);
   }
   h2 {
     margin: 0 auto 0 0;

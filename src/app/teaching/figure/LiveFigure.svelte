@@ -8,7 +8,7 @@
   import { selection } from '../../state/selection.svelte.ts';
   import { stall } from '../../state/stall-recovery.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { currentNotice } from '../../ui/notices.svelte.ts';
   import { ButtonError } from './button-error.ts';
   import FigurePicture from './FigurePicture.svelte';
@@ -79,27 +79,25 @@
       <div class="failure" role="alert">
         <p><b>{alert.title}</b> {alert.detail}</p>
         {#if alert === player.failure}
-          <button
-            class="button"
+          <Button
+            icon="close"
             aria-label={i18n.current.dismiss}
             onclick={() => (player.failure = undefined)}
-          >
-            <Icon name="close" />
-          </button>
+          />
         {/if}
       </div>
     {/if}
   </div>
   <div class="actions">
     {#each figure.buttons as button, i (i)}
-      <button
-        class="button strong"
+      <Button
+        variant="strong"
         title={`${button.label}\n${button.action}`.trim()}
         disabled={!isOpen}
         onclick={() => void player.press(button)}
       >
         <span>{buttonText(button)}</span>
-      </button>
+      </Button>
     {/each}
   </div>
   <p class="result" role="status" title={player.line}>
@@ -112,34 +110,21 @@
     {:else}<code>{player.line}</code>{/if}
   </p>
   <div class="controls">
-    <button
-      class="button"
-      aria-label={pauseText}
-      title={pauseText}
+    <Button
+      icon={player.isPaused ? 'play' : 'pause'}
+      label={pauseText}
       disabled={!isOpen}
       onclick={() => (player.isPaused = !player.isPaused)}
-    >
-      <Icon name={player.isPaused ? 'play' : 'pause'} />
-    </button>
-    <button
-      class="button"
-      aria-label={words.startAgain}
-      title={words.startAgain}
-      onclick={startAgain}
-    >
-      <Icon name="undo" />
-    </button>
+    />
+    <Button icon="undo" label={words.startAgain} onclick={startAgain} />
     {#if player.fragment}
-      <a
-        class="button"
+      <Button
+        icon="external"
         href={linkTo(player.fragment)}
         target="_blank"
         rel="noopener"
-        aria-label={words.openFull}
-        title={words.openFull}
-      >
-        <Icon name="external" />
-      </a>
+        label={words.openFull}
+      />
     {/if}
   </div>
 </div>
@@ -193,7 +178,7 @@
     gap: 6px;
     padding-inline: var(--s2);
   }
-  .actions .button {
+  .actions > :global(.button) {
     min-width: 64px;
     height: auto;
     min-height: 28px;
@@ -231,7 +216,7 @@
         'view view' minmax(0, 1fr)
         'actions actions' auto 'result controls' 36px / minmax(0, 1fr) auto;
     }
-    .actions .button {
+    .actions > :global(.button) {
       flex: 1;
       min-height: 36px;
       padding-inline: var(--s1);

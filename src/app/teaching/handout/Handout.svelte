@@ -13,6 +13,7 @@
   import HandoutPage from './HandoutPage.svelte';
   import { messages } from './messages.ts';
   import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
+  import Button from '../../ui/Button.svelte';
 
   const id = (lessonInAddress() || courses[0].lessons[0]?.id) ?? '';
   let hasSolution = $state(true);
@@ -68,9 +69,7 @@
       {messages.current.withSolution}
     </label>
     <span></span>
-    <button class="button" lang={i18n.next.tag} onclick={switchLanguage}>
-      {i18n.next.button}
-    </button>
+    <Button lang={i18n.next.tag} onclick={switchLanguage}>{i18n.next.button}</Button>
     <button class="print" disabled={picture === ''} onclick={() => print()}>
       {messages.current.print}
     </button>

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { marksCsv } from '../../../worker/for-lessons.ts';
   import { download } from '../../ui/download.ts';
+  import Button from '../../ui/Button.svelte';
   import { markBook, type MarkEntry } from './mark-book.svelte.ts';
   import { markFiles } from './mark-files.ts';
   import MarkRow from './MarkRow.svelte';
@@ -39,8 +40,12 @@
 </script>
 
 {#snippet choosers()}
-  <button class="action" onclick={() => choose(false)}>{words.chooseFiles}</button>
-  <button class="action" onclick={() => choose(true)}>{words.chooseFolder}</button>
+  <Button variant="outlined" size="medium" onclick={() => choose(false)}>
+    {words.chooseFiles}
+  </Button>
+  <Button variant="outlined" size="medium" onclick={() => choose(true)}>
+    {words.chooseFolder}
+  </Button>
 {/snippet}
 
 <main class="marks" tabindex="-1" bind:this={main}>
@@ -62,10 +67,12 @@
           {isDone ? words.summary(marked, done - marked) : words.progress(done, entries.length)}
         </p>
         {@render choosers()}
-        <button class="action" onclick={() => markBook.clear()}>{words.clear}</button>
-        <button class="action save" disabled={!isDone} onclick={downloadCsv}>
+        <Button variant="outlined" size="medium" onclick={() => markBook.clear()}>
+          {words.clear}
+        </Button>
+        <Button variant="strong" size="medium" disabled={!isDone} onclick={downloadCsv}>
           {words.download}
-        </button>
+        </Button>
       </div>
       <table>
         <thead>
@@ -108,15 +115,6 @@
   .tools p {
     flex: 1 0 220px;
     font-weight: 600;
-  }
-  .save {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
-    font-weight: 620;
-  }
-  .save:disabled {
-    opacity: 0.45;
   }
   .quiet {
     color: var(--quiet);

@@ -10,7 +10,7 @@
   import { adoptSession } from '../../state/sessions/lesson-sessions.ts';
   import { keeper } from '../../state/sessions/saver.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import type { MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
 
@@ -59,14 +59,12 @@
   onkeydown={(event) => event.stopPropagation()}
 >
   <header role="none">
-    <button class="button strong" onclick={() => dialog.close()}>
-      <Icon name="left" />{words.back}
-    </button>
+    <Button variant="strong" icon="left" onclick={() => dialog.close()}>{words.back}</Button>
     <b>{name}</b>
     {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
     <span class="about">{words.notSaved}</span>
     {#if can.adoptWork}
-      <button class="button own" onclick={() => void continueAsOwn()}>{words.continueAsOwn}</button>
+      <Button class="own" onclick={() => void continueAsOwn()}>{words.continueAsOwn}</Button>
     {/if}
   </header>
   <iframe title={words.sessionOf(name)} src={address} class:ready={isReady} bind:this={frame}
@@ -101,13 +99,13 @@
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  button {
+  header > :global(.button) {
     flex: none;
   }
   .about {
     color: var(--quiet);
   }
-  .own {
+  header > :global(.own) {
     margin-left: auto;
   }
   iframe {

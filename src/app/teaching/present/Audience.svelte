@@ -23,6 +23,7 @@
   import Caption from './Caption.svelte';
   import { consoleRowsFor } from './console-rows.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
   import type { PresenterState } from './channel.ts';
   import { remoteCommandOf } from './remote.ts';
@@ -134,9 +135,9 @@
 </div>
 {#if !lifecycle.hasStarted}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
 {#if !isFull && document.fullscreenEnabled}
-  <button class="button full" onclick={toggleFullScreen}>
+  <Button class="full" onclick={toggleFullScreen}>
     {messages.current.fullScreen} <kbd>F</kbd>
-  </button>
+  </Button>
 {/if}
 {#if presenter?.isBlack}<div class="black"></div>{/if}
 
@@ -173,7 +174,7 @@
     color: var(--quiet);
     font-size: 24px;
   }
-  .full {
+  :global(.button.full) {
     position: fixed;
     right: 8px;
     bottom: 8px;

@@ -3,10 +3,10 @@
    * The presenter's panel: speaker notes, the next action, and controls. The audience does not see
    * it.
    */
+  import Button from '../../ui/Button.svelte';
   import { addressOfHandout } from '../../route/address.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import Icon from '../../ui/Icon.svelte';
   import Blocks from '../../learning/lesson/Blocks.svelte';
   import CommandText from '../../learning/lesson/CommandText.svelte';
   import Cue from '../../learning/lesson/Cue.svelte';
@@ -119,7 +119,7 @@
 <div class="windows">
   {#if audience.windows.size > 0}
     <p role="status"><strong>{messages.current.isOpen}</strong> {messages.current.openAbout}</p>
-    <button class="button quiet" onclick={() => audience.open()}>{messages.current.another}</button>
+    <Button onclick={() => audience.open()}>{messages.current.another}</Button>
   {:else}
     {#if audience.isBlocked}
       <p role="alert">
@@ -127,35 +127,23 @@
         <a href={audience.address} target="_blank" rel="noopener">{messages.current.open}</a>
       </p>
     {:else}
-      <button class="button" onclick={() => audience.open()}>
-        <Icon name="present" />{messages.current.open}
-      </button>
+      <Button icon="present" onclick={() => audience.open()}>{messages.current.open}</Button>
     {/if}
-    <button class="button quiet" onclick={present}>{messages.current.here}</button>
+    <Button onclick={present}>{messages.current.here}</Button>
   {/if}
 </div>
 <div class="foot">
-  <button
-    class="button"
-    aria-label={messages.current.back}
-    title={messages.current.back}
-    onclick={() => press('back')}
-  >
-    <Icon name="left" />
-  </button>
+  <Button icon="left" label={messages.current.back} onclick={() => press('back')} />
   <NextButton
     text={forwardLabel}
     onclick={() => (phase === 'end' ? void demo.restart() : press('forward'))}
   />
-  <button
-    class="button"
+  <Button
+    icon="moon"
     aria-pressed={demo.isBlack}
-    aria-label={messages.current.black}
-    title={messages.current.black}
+    label={messages.current.black}
     onclick={() => press('black')}
-  >
-    <Icon name="moon" />
-  </button>
+  />
 </div>
 
 <style>

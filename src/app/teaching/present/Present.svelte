@@ -6,6 +6,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
 
   let { onact, onleave }: { onact: (action: Action) => void; onleave: () => void } = $props();
 </script>
@@ -15,7 +16,7 @@
     <OneScreen {onact} {onleave} />
   {/await}
 {/if}
-<button class="button leave" onclick={onleave}>{i18n.current.presentLeave}</button>
+<Button class="leave" onclick={onleave}>{i18n.current.presentLeave}</Button>
 
 <style>
   /* The smallest font size: 24 px at 1920 x 1080, and proportional on other screens. */
@@ -45,7 +46,7 @@
     font-size: var(--letter);
   }
 
-  .leave {
+  :global(.button.leave) {
     position: fixed;
     top: 8px;
     right: 8px;
@@ -53,8 +54,8 @@
     opacity: 0.6;
     z-index: 30;
   }
-  .leave:hover,
-  .leave:focus-visible {
+  :global(.button.leave:hover),
+  :global(.button.leave:focus-visible) {
     opacity: 1;
   }
 </style>

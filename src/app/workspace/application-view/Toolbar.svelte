@@ -2,7 +2,7 @@
   /** The bar below the picture: the folded namespaces, and the view's options. */
   import type { SvelteSet } from 'svelte/reactivity';
   import type { FoldedNamespace } from '../../../scene/application/build-graph.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
 
   let {
@@ -30,47 +30,38 @@
 <div class="toolbar">
   <div class="folded" role="group" aria-label={words.system}>
     {#each folded as { name, pods, ready } (name)}
-      <button
-        class="button"
+      <Button
+        size="tiny"
+        icon="down"
         aria-expanded={opened.has(name)}
         title="{words.system} · {words.readyPods(ready, pods)}"
         onclick={() => opened.delete(name) || opened.add(name)}
       >
-        <Icon name="down" />{name}
+        {name}
         {#if ready < pods}<span class="number">{ready}/{pods}</span>{/if}
-      </button>
+      </Button>
     {/each}
   </div>
-  {#if onmore}<button class="button strong" onclick={onmore}>{words.scroll}</button>{/if}
+  {#if onmore}<Button variant="strong" size="tiny" onclick={onmore}>{words.scroll}</Button>{/if}
   {#if !isEmpty}
-    <button
-      class="button"
-      aria-label={words.showDetails}
-      title={words.showDetails}
+    <Button
+      size="tiny"
+      icon="magnify"
+      label={words.showDetails}
       aria-pressed={isDetailed}
       disabled={isText}
       onclick={() => (isDetailed = !isDetailed)}
-    >
-      <Icon name="magnify" />
-    </button>
-    <button
-      class="button"
-      aria-label={words.asText}
-      title={words.asText}
+    />
+    <Button
+      size="tiny"
+      icon="text"
+      label={words.asText}
       aria-pressed={isText}
       onclick={() => (isText = !isText)}
-    >
-      <Icon name="text" />
-    </button>
-    <button
-      class="button"
-      aria-label={words.save}
-      title={words.save}
-      disabled={isText}
-      onclick={onsave}
-    >
-      <Icon name="download" />SVG
-    </button>
+    />
+    <Button size="tiny" icon="download" label={words.save} disabled={isText} onclick={onsave}>
+      SVG
+    </Button>
   {/if}
 </div>
 
@@ -90,15 +81,12 @@
     overflow-x: auto;
     scrollbar-width: none;
   }
-  .button {
-    flex: none;
+  .toolbar :global(.button) {
     gap: 3px;
-    height: 24px;
     padding: 0 6px;
-    font-size: var(--type-small);
     outline-offset: -2px;
   }
-  [aria-expanded='false'] :global(svg) {
+  .folded > :global([aria-expanded='false'] svg) {
     rotate: -90deg;
   }
   .number {

@@ -10,9 +10,9 @@
   import { OPEN_SCALE } from '../../../scene/pack.ts';
   import { createRenderer, type SceneRenderer } from '../../../scene/renderer.ts';
   import { BASE_FONT_SIZE, unitOf } from '../../../scene/unit.ts';
+  import Button from '../../ui/Button.svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { selection } from '../../state/selection.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -450,31 +450,10 @@
     {/await}
   {/if}
   <div class="lens">
-    <button
-      class="button"
-      aria-label={i18n.current.zoomIn}
-      title={i18n.current.zoomIn}
-      onclick={() => zoomBy(1.5)}
-    >
-      <Icon name="plus" />
-    </button>
-    <button
-      class="button"
-      aria-label={i18n.current.zoomOut}
-      title={i18n.current.zoomOut}
-      onclick={() => zoomBy(1 / 1.5)}
-    >
-      <Icon name="minus" />
-    </button>
+    <Button size="tiny" icon="plus" label={i18n.current.zoomIn} onclick={() => zoomBy(1.5)} />
+    <Button size="tiny" icon="minus" label={i18n.current.zoomOut} onclick={() => zoomBy(1 / 1.5)} />
     {#if isZoomed}
-      <button
-        class="button"
-        aria-label={i18n.current.zoomFit}
-        title={i18n.current.zoomFit}
-        onclick={() => showAll()}
-      >
-        <Icon name="fit" />
-      </button>
+      <Button size="tiny" icon="fit" label={i18n.current.zoomFit} onclick={() => showAll()} />
     {/if}
   </div>
 </section>
@@ -540,9 +519,7 @@
     opacity: 0.75;
   }
   /* The layout keeps this corner free: ZOOM_BUTTONS in machine-boxes.ts. */
-  .lens .button {
-    min-width: 24px;
-    height: 24px;
+  .lens > :global(.button) {
     padding: 0;
   }
   .lens:hover,

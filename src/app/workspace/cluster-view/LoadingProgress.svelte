@@ -8,6 +8,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
 
   /** Real ms before anything is shown. */
   const DELAY_MS = 700;
@@ -61,9 +62,7 @@
       {#if !lifecycle.isDemo}<p>{i18n.current.startingType}</p>{/if}
       <!-- The server may have a newer release by now, with other file names. -->
       {#if workerDownload.failures > 1 && workerDownload.percent === undefined}
-        <button class="button strong" onclick={() => location.reload()}>
-          {i18n.current.reload}
-        </button>
+        <Button variant="strong" onclick={() => location.reload()}>{i18n.current.reload}</Button>
       {/if}
     </div>
   {:else if isLong && isLoading}
@@ -124,7 +123,7 @@
     color: var(--quiet);
     font-size: var(--type-small);
   }
-  button {
+  .way > :global(.button) {
     pointer-events: auto;
     margin-top: 8px;
   }

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The frame of a note below a terminal. */
   import type { Snippet } from 'svelte';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
 
   interface Props {
     closeLabel: string;
@@ -14,14 +14,13 @@
 
 <div class="command-note">
   <div class="body">{@render children()}</div>
-  <button
-    class="button close"
+  <Button
+    class="close"
+    icon="close"
     aria-label={closeLabel}
     onmousedown={(event) => event.preventDefault()}
     onclick={onclose}
-  >
-    <Icon name="close" />
-  </button>
+  />
 </div>
 
 <style>
@@ -44,7 +43,7 @@
     min-width: 0;
     overflow-wrap: anywhere;
   }
-  .close {
+  .command-note > :global(.close) {
     position: sticky;
     top: 3px;
     flex: none;

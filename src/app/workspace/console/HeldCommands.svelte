@@ -2,6 +2,7 @@
   /** Says that commands wait for the session, or lists those that did not run. It takes no row. */
   import type { Input } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
   import { messages } from './messages.ts';
 
@@ -16,7 +17,7 @@
 {:else if dropped.length > 0}
   <div class="held">
     {messages.current.dropped}
-    <button class="button" onclick={() => (heldInputs.dropped = [])}>{i18n.current.close}</button>
+    <Button onclick={() => (heldInputs.dropped = [])}>{i18n.current.close}</Button>
     <pre>{dropped.join('\n')}</pre>
   </div>
 {/if}

@@ -12,6 +12,7 @@
   import { type ConsoleTerminal, PASTE_MAX } from './terminal.svelte.ts';
   import { pointInText } from '../pointing/point-in-text.ts';
   import { messages } from './messages.ts';
+  import Button from '../../ui/Button.svelte';
   import {
     lastLines,
     markTableRows,
@@ -231,19 +232,19 @@
       onkeydown={press}
       onpaste={paste}
     />
-    <button class="button" type="submit">{i18n.current.run}</button>
+    <Button type="submit">{i18n.current.run}</Button>
   </form>
   <div class="keys">
     {#each TOUCH_KEYS as [caption, description, data] (data)}
       <!-- Pressing one leaves the focus, and so the on-screen keyboard, as it is. -->
-      <button
-        class="button key"
+      <Button
+        class="key"
         aria-label={messages.current[description]}
         onmousedown={(event) => event.preventDefault()}
         onclick={() => sendKey(data)}
       >
         {caption}
-      </button>
+      </Button>
     {/each}
     <ScrollCue {position} onjump={jump} />
   </div>
@@ -281,7 +282,7 @@
     min-height: 26px;
     margin: 0 var(--s1) 0 auto;
   }
-  .key {
+  .keys > :global(.key) {
     display: none;
     flex: none;
     min-width: 36px;
@@ -294,7 +295,7 @@
     touch-action: manipulation;
   }
   @media (any-pointer: coarse), (max-width: 640px) {
-    .key {
+    .keys > :global(.key) {
       display: inline-flex;
     }
   }

@@ -4,7 +4,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { can } from '../../route/capabilities.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { isNarrow } from '../layout/breakpoints.ts';
   import { shell } from './console.svelte.ts';
   import { messages } from './messages.ts';
@@ -48,27 +48,26 @@
             <b>{number}</b><span>{title}</span>{#if hasNews}<i></i>{/if}
           </button>
           {#if number > 1 && can.interact}
-            <button
-              class="button"
+            <Button
+              icon="close"
               aria-label={words.closeTerminal(number)}
               title="{words.closeTerminal(number)} (Alt+Shift+Q)"
               onclick={() => shell.close(terminal)}
-            >
-              <Icon name="close" />
-            </button>
+            />
           {/if}
         </div>
       {/each}
       {#if index === groups.length - 1 && shell.hasRoom && can.interact}
-        <button
-          class="button split"
+        <Button
+          class="split"
+          icon="column"
           aria-pressed={shell.isSplit}
           title="{words.sideBySide} (Alt+Shift+V)"
           onmousedown={(event) => event.preventDefault()}
           onclick={() => shell.toggleSplit()}
         >
-          <Icon name="column" />{words.sideBySide}
-        </button>
+          {words.sideBySide}
+        </Button>
       {/if}
     </div>
   {/each}
@@ -105,7 +104,7 @@
     min-width: 0;
     padding: 0 0.4em 0 0.8em;
   }
-  button {
+  .group :global(button) {
     outline-offset: -2px;
   }
   b {
@@ -130,7 +129,7 @@
     border-radius: 50%;
   }
   /* Above the handle of the console's divider. */
-  .button {
+  .group :global(.button) {
     z-index: 8;
     flex: none;
     min-width: 24px;
@@ -139,7 +138,7 @@
     padding: 0;
     font-size: inherit;
   }
-  .split {
+  .group > :global(.split) {
     margin-left: auto;
     padding: 0 8px;
   }

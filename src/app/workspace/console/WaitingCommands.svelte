@@ -5,6 +5,7 @@
   import { messages } from './messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
   import { clearPromptBlocker, promptBlocker } from './prompt-blocker.ts';
@@ -44,14 +45,14 @@
     </ol>
   </div>
   {#if other && why !== 'paused'}
-    <button class="button way" onclick={() => runIn(other)}>
+    <Button variant="outlined" onclick={() => runIn(other)}>
       {other.isOpen ? messages.current.runIn(other.number) : messages.current.runInNew}
-    </button>
+    </Button>
   {/if}
-  {#if remedy}<button class="button way" onclick={() => void clearPromptBlocker(terminal.feed)}>
+  {#if remedy}<Button variant="outlined" onclick={() => void clearPromptBlocker(terminal.feed)}>
       {remedy}
-    </button>{/if}
-  <button class="button" onclick={() => terminal.cancelWaiting()}>{i18n.current.cancel}</button>
+    </Button>{/if}
+  <Button onclick={() => terminal.cancelWaiting()}>{i18n.current.cancel}</Button>
 </div>
 
 <style>
@@ -83,9 +84,5 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
-  }
-  .way {
-    border: 1px solid var(--rim);
-    color: var(--ink);
   }
 </style>

@@ -5,7 +5,7 @@
    */
   import type { DiagramView } from '../../../worker/protocol.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { choices } from './choices.svelte.ts';
   import './diagram.css';
   import { fitDrawing } from './fit.ts';
@@ -66,13 +66,9 @@
     {#if view.kinds.length > 1 && !isReadOnly}
       <div class="switch" role="group" aria-label={messages.current.choose}>
         {#each view.kinds as kind (kind)}
-          <button
-            class="button"
-            aria-pressed={kind === view.kind}
-            onclick={() => (choices.preferred = kind)}
-          >
+          <Button aria-pressed={kind === view.kind} onclick={() => (choices.preferred = kind)}>
             {diagrams[kind].messages.current.title}
-          </button>
+          </Button>
         {/each}
       </div>
     {:else}<h2 class:unseen={definition.isLegend}>{words.title}</h2>{/if}
@@ -80,26 +76,22 @@
       <div class="options" role="group" aria-label={words.options.label}>
         <span class="quiet">{words.options.label}</span>
         {#each offered as [key, name] (key)}
-          <button
-            class="button"
+          <Button
             aria-pressed={key === chosen}
             onclick={() => (choices.option = key === chosen ? undefined : key)}
           >
             {name}
-          </button>
+          </Button>
         {/each}
       </div>
     {/if}
     {#if !isReadOnly}
-      <button
-        class="button"
+      <Button
+        icon="text"
         aria-pressed={isText}
-        aria-label={messages.current.asText}
-        title={messages.current.asText}
+        label={messages.current.asText}
         onclick={() => (choices.isText = !isText)}
-      >
-        <Icon name="text" />
-      </button>
+      />
     {/if}
   </header>
   <div
@@ -170,12 +162,12 @@
     justify-content: flex-end;
     padding: 2px 4px;
   }
-  .button {
+  :is(.switch, .options, header) > :global(.button) {
     height: 2em;
     padding: 0 0.5em;
     font-size: 1em;
   }
-  .button[aria-pressed='true'] {
+  :is(.switch, .options, header) > :global(.button[aria-pressed='true']) {
     font-weight: 600;
   }
   h2 {

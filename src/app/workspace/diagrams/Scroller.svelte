@@ -1,6 +1,7 @@
 <script lang="ts">
   /** An area that scrolls if its content is too high, with a button while there is more below. */
   import type { Snippet } from 'svelte';
+  import Button from '../../ui/Button.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { messages } from './messages.ts';
 
@@ -38,9 +39,9 @@
   </div>
   {#if contentHeight - height - top > SLACK}
     <div class="cue">
-      <button class="button" tabindex="-1" onclick={() => viewport.scrollBy(0, 0.8 * height)}>
+      <Button tabindex="-1" onclick={() => viewport.scrollBy(0, 0.8 * height)}>
         {messages.current.more}<Icon name="down" />
-      </button>
+      </Button>
     </div>
   {/if}
 </div>
@@ -72,8 +73,8 @@
     text-align: right;
     pointer-events: none;
   }
-  .cue .button,
-  .cue .button:hover {
+  .cue > :global(.button),
+  .cue > :global(.button:hover) {
     gap: 2px;
     height: 24px;
     border: 1px solid var(--rim);

@@ -2,6 +2,7 @@
   /** Names the address of a missing file, and offers to download it or to use the learner's copy. */
   import { downloadSource } from '../../../lib/downloads.ts';
   import ConsoleNote from '../console/ConsoleNote.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { downloadOffer as offer } from './offer.svelte.ts';
 
@@ -33,17 +34,17 @@
       </p>
       <div class="buttons">
         {#if source}
-          <button
-            class="button strong"
+          <Button
+            variant="strong"
             aria-disabled={offer.busy !== undefined}
             onclick={() => offer.busy ?? offer.download()}
           >
             {offer.busy ? words.downloading : words.download}
-          </button>
+          </Button>
         {/if}
-        <button class="button" class:strong={!source} onclick={() => picker?.click()}>
+        <Button variant={!source ? 'strong' : 'plain'} onclick={() => picker?.click()}>
           {words.choose}
-        </button>
+        </Button>
       </div>
       <input
         bind:this={picker}

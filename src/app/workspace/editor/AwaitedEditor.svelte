@@ -6,6 +6,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { unsavedEditors } from '../console/close-guard.ts';
+  import Button from '../../ui/Button.svelte';
   import { guide } from '../guide.ts';
   import { AwaitedFile } from './awaited-file.svelte.ts';
   import AwaitedText from './AwaitedText.svelte';
@@ -98,25 +99,21 @@
       </code>
     {/if}
     {#if awaited.keys !== 'ordinary' && !guide.current.hasPlainVim}
-      <button class="button" onclick={() => (awaited.keys = 'ordinary')}>
-        {words.useOrdinary}
-      </button>
+      <Button onclick={() => (awaited.keys = 'ordinary')}>{words.useOrdinary}</Button>
     {/if}
     <span class="ways-out">
       {#if awaited.keys === 'vim'}
-        <button
-          class="button escape"
+        <Button
+          class="escape"
           onmousedown={(event) => event.preventDefault()}
           onclick={() => typeAheadOf(file.terminal).add({ key: 'Escape' })}
         >
           Esc
-        </button>
+        </Button>
       {/if}
-      <button class="button" onclick={close}>{words.closeUnsaved}</button>
+      <Button onclick={close}>{words.closeUnsaved}</Button>
       {#if !file.isViewOnly || awaited.isModified}
-        <button class="button strong" onclick={() => void saveAndClose()}>
-          {words.saveAndClose}
-        </button>
+        <Button variant="strong" onclick={() => void saveAndClose()}>{words.saveAndClose}</Button>
       {/if}
       {@render children()}
     </span>
@@ -126,9 +123,9 @@
       <p class="note">
         <span><CodeText text={note} /></span>
         {#if error !== undefined}
-          <button class="button" onclick={() => (isNaming = true)}>{words.saveAs}</button>
+          <Button size="tiny" onclick={() => (isNaming = true)}>{words.saveAs}</Button>
         {:else if awaited.isRestored}
-          <button class="button" onclick={() => awaited.open()}>{words.discardRestored}</button>
+          <Button size="tiny" onclick={() => awaited.open()}>{words.discardRestored}</Button>
         {/if}
       </p>
     {/if}
@@ -169,17 +166,17 @@
     padding: 1px 4px 1px 6px;
     border-bottom: 1px solid var(--hairline);
   }
-  .button {
+  :is(.row, .note) :global(.button) {
     flex: none;
     padding-inline: 6px;
   }
-  .strong {
+  .ways-out > :global(.strong) {
     height: 26px;
     margin-inline: 4px;
     padding-inline: 9px;
   }
   @media not all and (any-pointer: coarse) {
-    .escape {
+    .ways-out > :global(.escape) {
       display: none;
     }
   }
@@ -206,8 +203,7 @@
     justify-content: space-between;
     background: color-mix(in srgb, var(--warning) 14%, transparent);
   }
-  .note .button {
-    height: 24px;
+  .note > :global(.button) {
     font-size: inherit;
     text-decoration: underline;
   }

@@ -5,7 +5,7 @@
   import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
   import { notify } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { guide } from '../guide.ts';
   import { messages } from './messages.ts';
   import { settings } from '../../state/settings.svelte.ts';
@@ -332,15 +332,12 @@
             {name}{files.hasDraft(name) ? ' •' : ''}
           </option>{/each}
       </select>
-      <button
-        class="button"
-        aria-label={messages.current.newFile}
-        title={messages.current.newFile}
+      <Button
+        icon="plus"
+        label={messages.current.newFile}
         disabled={files.isReadOnly}
         onclick={() => (isNaming = true)}
-      >
-        <Icon name="plus" />
-      </button>
+      />
     {/if}
     <span class="space"></span>
     {#if comparison}
@@ -355,33 +352,28 @@
             </option>{/each}
         </select>
       {/if}
-      <button class="button" onclick={leaveComparison}>{messages.current.backToEditing}</button>
+      <Button onclick={leaveComparison}>{messages.current.backToEditing}</Button>
     {:else}
-      <button class="button" title={messages.current.diffHint} onclick={() => void compare()}>
+      <Button title={messages.current.diffHint} onclick={() => void compare()}>
         {messages.current.diff}
-      </button>
-      <button class="button" disabled={files.isReadOnly} onclick={() => void save()}>
+      </Button>
+      <Button disabled={files.isReadOnly} onclick={() => void save()}>
         {messages.current.save}
-      </button>
+      </Button>
     {/if}
-    {#if !isOtherText}<button
-        class="button strong apply"
+    {#if !isOtherText}<Button
+        variant="strong"
+        class="apply"
+        icon="play"
         title={messages.current.applyHint}
         disabled={files.isReadOnly || text === undefined}
         aria-busy={isApplying}
         onclick={() => void apply()}
       >
-        <Icon name="play" />{i18n.current.apply}
-      </button>{/if}
+        {i18n.current.apply}
+      </Button>{/if}
     {@render children?.()}
-    <button
-      class="button close"
-      aria-label={messages.current.closeEditor}
-      title={messages.current.closeEditor}
-      onclick={onclose}
-    >
-      <Icon name="close" />
-    </button>
+    <Button class="close" icon="close" label={messages.current.closeEditor} onclick={onclose} />
   </div>
   <div class="sheets">
     {#if hasFailed || (hasField && isReady && text !== undefined)}
@@ -458,19 +450,19 @@
   .space {
     flex: 1;
   }
-  .row .button {
+  .row > :global(.button) {
     flex: none;
     padding-inline: 6px;
   }
-  .row .strong {
+  .row > :global(.strong) {
     height: 26px;
     padding-inline: 9px;
   }
-  .apply :global(svg) {
+  .row > :global(.apply svg) {
     width: 13px;
     fill: currentColor;
   }
-  .apply[aria-busy='true'] {
+  .row > :global(.apply[aria-busy='true']) {
     opacity: 0.7;
   }
   .empty {
@@ -483,12 +475,12 @@
   }
   /* The switch above the editor closes it too, and the file's name needs the room. */
   @media (max-width: 1279px) {
-    .close,
-    .apply :global(svg) {
+    .row > :global(.close),
+    .row > :global(.apply svg) {
       display: none;
     }
   }
-  .strong {
+  .row > :global(.strong) {
     margin-inline: 4px;
   }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The first error in the editor's text, with its fix. */
+  import Button from '../../ui/Button.svelte';
   import CodeText from '../../ui/CodeText.svelte';
   import { messages } from './messages.ts';
   import type { Diagnostic } from './monaco.ts';
@@ -22,9 +23,15 @@
     <CodeText text={slip.message} />
   </button>
   {#if onfix}
-    <button class="button strong" title="Alt+Enter" aria-keyshortcuts="Alt+Enter" onclick={onfix}>
+    <Button
+      variant="strong"
+      size="tiny"
+      title="Alt+Enter"
+      aria-keyshortcuts="Alt+Enter"
+      onclick={onfix}
+    >
       {messages.current.fix}
-    </button>
+    </Button>
   {/if}
 </div>
 
@@ -50,9 +57,7 @@
   .slip:hover {
     text-decoration: underline;
   }
-  .button {
-    flex: none;
-    height: 24px;
+  .problem > :global(.button) {
     font-size: inherit;
   }
 </style>

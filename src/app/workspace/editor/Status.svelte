@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Below the editor: kubectl's answer, the first error with its fix, and whether the file is saved. */
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import type { ApplyAnswer } from './apply.ts';
   import type { EditorFiles } from './files.svelte.ts';
@@ -44,9 +45,9 @@
   <div class="state" class:outdated={files.isOutdated}>
     <span role="status">{state}</span>
     {#if files.isOutdated || (files.isUnsaved && files.onLaptop !== undefined)}
-      <button class="button" title={messages.current.revertHint} onclick={() => files.discard()}>
+      <Button size="tiny" title={messages.current.revertHint} onclick={() => files.discard()}>
         {files.isOutdated ? messages.current.loadFile : messages.current.revert}
-      </button>
+      </Button>
     {/if}
   </div>
 </div>
@@ -89,9 +90,7 @@
   .outdated {
     color: var(--warning);
   }
-  .button {
-    flex: none;
-    height: 24px;
+  .state > :global(.button) {
     font-size: inherit;
   }
 </style>

@@ -8,6 +8,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
 
   let { card, tables }: { card: CardView; tables: Inspection['tables'] } = $props();
 
@@ -55,9 +56,9 @@
       {/each}
     </dl>
     {#if card.kind === 'Secret'}
-      <button class="button" onclick={() => (revealedUid = isHidden ? card.uid : '')}>
+      <Button onclick={() => (revealedUid = isHidden ? card.uid : '')}>
         {isHidden ? inspectorMessages.current.showValues : inspectorMessages.current.hideValues}
-      </button>
+      </Button>
     {/if}
   {:else}
     <table>
@@ -125,7 +126,7 @@
     font-size: var(--type-small);
     font-weight: 560;
   }
-  .data + .button {
+  .data + :global(.button) {
     margin: 6px -8px 0;
   }
   td,

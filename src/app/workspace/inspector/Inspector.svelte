@@ -11,7 +11,7 @@
   import { workspaceParts } from '../parts.ts';
   import { chartChoices } from '../statecharts/choices.svelte.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { clusterOf, nameOf, subjectOf, termOf } from '../actions/subject.ts';
   import { meanings } from '../../locales/meanings.ts';
   import type { PageMessages } from '../../locales/en/page.ts';
@@ -142,26 +142,16 @@
       </div>
       <h2 tabindex="-1">{name}</h2>
     </div>
-    <button
-      class="button"
-      aria-label={i18n.current.zoomTo}
-      title={i18n.current.zoomTo}
-      onclick={() => onzoom(key)}
-    >
-      <Icon name="fit" />
-    </button>
+    <Button icon="fit" label={i18n.current.zoomTo} onclick={() => onzoom(key)} />
     {@render children?.()}
-    <button
-      class="button"
-      aria-label={i18n.current.close}
-      title={i18n.current.close}
+    <Button
+      icon="close"
+      label={i18n.current.close}
       onclick={(event) => {
         if (event.detail === 0) leaveInspector();
         selection.select(undefined);
       }}
-    >
-      <Icon name="close" />
-    </button>
+    />
   </div>
   {#if meaning !== ''}<p class="meaning">{meaning}</p>{/if}
   {#if isGone}<p class="gone" role="status">{inspectorMessages.current.gone}</p>{/if}

@@ -2,6 +2,7 @@
   /** The object as highlighted, read-only YAML, to copy or to open in the editor. */
   import { copyText } from '../../ui/clipboard.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { inspectorMessages } from './messages.ts';
 
   let { yaml, onedit }: { yaml: string; onedit: () => void } = $props();
@@ -32,10 +33,8 @@
 </script>
 
 <div class="row">
-  <button class="button" onclick={() => void copy()}>
-    {isCopied ? i18n.current.copied : i18n.current.copy}
-  </button>
-  <button class="button" onclick={onedit}>{inspectorMessages.current.openInEditor}</button>
+  <Button onclick={() => void copy()}>{isCopied ? i18n.current.copied : i18n.current.copy}</Button>
+  <Button onclick={onedit}>{inspectorMessages.current.openInEditor}</Button>
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <pre

@@ -5,7 +5,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import TerminalPane from '../console/TerminalPane.svelte';
   import { shell } from '../console/console.svelte.ts';
@@ -45,25 +45,21 @@
 <section class="console-pane" aria-label={i18n.current.console} bind:clientWidth={width}>
   <div class="tools">
     {@render children?.()}
-    <button
-      class="button"
+    <Button
+      icon="terminal"
       aria-label={i18n.current.newTerminal}
       aria-keyshortcuts="Alt+Shift+Enter"
       title="{i18n.current.newTerminal} (Alt+Shift+Enter)"
       onclick={() => shell.openNew()}
-    >
-      <Icon name="terminal" />
-    </button>
-    <button
-      class="button"
-      bind:this={plainButton}
+    />
+    <Button
+      icon="text"
+      bind:element={plainButton}
       aria-pressed={settings.isPlainConsole}
       aria-label={i18n.current.plainText}
       title={i18n.current.plainTextHint}
       onclick={() => (settings.isPlainConsole = !settings.isPlainConsole)}
-    >
-      <Icon name="text" />
-    </button>
+    />
   </div>
   <div id="pane-console" onfocusin={({ target }) => takesText(target as Element) && ontype?.()}>
     {#if !settings.isPlainConsole}<p class="unseen" id="console-keys">
@@ -97,7 +93,7 @@
     align-items: center;
     padding-top: 6px;
   }
-  .button {
+  .tools > :global(.button) {
     padding: 0;
   }
 </style>

@@ -11,6 +11,7 @@
   import type { RecoveryOption } from '../../session/recovery.ts';
   import { crashMessages } from './crash-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
 
   let dialog: HTMLDialogElement;
 
@@ -38,14 +39,14 @@
     <p>{crashMessages.current.crashText}</p>
     <pre>{crash.message}</pre>
     <div class="row">
-      <button class="button" onclick={() => saveBugReport(crash.message, crash.session)}>
+      <Button onclick={() => saveBugReport(crash.message, crash.session)}>
         {i18n.current.saveBugReport}
-      </button>
-      <button class="button strong" onclick={() => recover(option)}>
+      </Button>
+      <Button variant="strong" onclick={() => recover(option)}>
         {option.without === undefined
           ? crashMessages.current.crashGoOn
           : crashMessages.current.crashGoBack} · {formatClock(option.at)}
-      </button>
+      </Button>
     </div>
   {/if}
 </dialog>

@@ -2,7 +2,7 @@
   /** The help dialog: shortcuts, the legend of the cluster view, and settings. */
   import { type Snippet, onMount } from 'svelte';
   import { currentRelease } from '../../../lib/release.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { helpMessages } from './help-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -130,9 +130,7 @@
     <span class="small">{messages.appName} {currentRelease}</span>
     <a class="small" href="licences.txt" target="_blank" rel="noopener">{messages.licences}</a>
     <!-- svelte-ignore a11y_autofocus (the dialog would focus the link otherwise) -->
-    <button class="button" autofocus aria-label={messages.close} onclick={() => dialog.close()}>
-      <Icon name="close" />
-    </button>
+    <Button icon="close" autofocus aria-label={messages.close} onclick={() => dialog.close()} />
   </div>
   <p>{messages.helpIntro}</p>
   <div class="columns">

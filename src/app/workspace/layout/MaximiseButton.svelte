@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The button that maximises a pane, and then restores the layout. */
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
 
@@ -16,19 +16,18 @@
   );
 </script>
 
-<button
-  class="button maximise"
-  class:strong={isMaximised}
+<Button
+  variant={isMaximised ? 'strong' : 'plain'}
+  class="maximise"
+  icon={isMaximised ? 'restore' : 'maximise'}
   aria-label={label}
   aria-keyshortcuts="Alt+M"
   title="{label} (Alt+M)"
   onclick={() => (layout.maximised = isMaximised ? undefined : pane)}
->
-  <Icon name={isMaximised ? 'restore' : 'maximise'} />
-</button>
+/>
 
 <style>
-  .button.maximise {
+  :global(.button.maximise) {
     flex: none;
     width: 28px;
     padding: 0;

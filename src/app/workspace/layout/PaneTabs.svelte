@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The editor's switch, and the tabs that choose what the main pane shows. */
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { shownDiagram } from '../diagrams/shown.svelte.ts';
   import MaximiseButton from './MaximiseButton.svelte';
   import { MAIN_VIEWS, type MainView, panes } from './panes.svelte.ts';
@@ -25,14 +25,14 @@
 </script>
 
 <div class="pane-tabs" data-pane="main">
-  <button
-    class="button"
+  <Button
+    icon="pencil"
     id="toggle-editor"
     aria-pressed={panes.isShown('editor')}
     onclick={toggleEditor}
   >
-    <Icon name="pencil" /><span>{i18n.current.editor}</span>
-  </button>
+    <span>{i18n.current.editor}</span>
+  </Button>
   <span class="space"></span>
   <div role="tablist" aria-label={i18n.current.paneNames.main} tabindex="-1" onkeydown={press}>
     {#each views as view (view)}
@@ -64,7 +64,7 @@
     min-height: 34px;
     padding-inline: 8px;
   }
-  .button {
+  :global(#toggle-editor) {
     flex: none;
     border: 1px solid var(--hairline);
   }
@@ -116,10 +116,10 @@
       gap: 2px;
       padding-inline: 4px;
     }
-    .button {
+    :global(#toggle-editor) {
       padding-inline: 5px;
     }
-    .button :global(svg) {
+    :global(#toggle-editor svg) {
       display: none;
     }
     [role='tablist'] {

@@ -6,6 +6,7 @@
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { guide } from '../guide.ts';
   import type { PhoneTab } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
@@ -39,15 +40,14 @@
 
 <nav aria-label={i18n.current.appName}>
   {#each TABS as tab (tab)}
-    <button
-      class="button"
-      class:news={hasNews[tab]}
+    <Button
+      class={{ news: hasNews[tab] }}
       aria-pressed={tab === (panes.maximised ?? panes.layout.areas.panel)}
       disabled={tab === 'inspector' && selection.selected === undefined}
       onclick={() => choose(tab)}
     >
       {i18n.current[tab === 'panel' ? 'reader' : tab]}
-    </button>
+    </Button>
   {/each}
 </nav>
 
@@ -61,13 +61,13 @@
     background: var(--paper);
     border-top: 1px solid var(--hairline);
   }
-  .button {
+  nav > :global(.button) {
     height: 36px;
   }
-  .news {
+  nav > :global(.news) {
     color: var(--accent);
   }
-  .news::after {
+  nav > :global(.news::after) {
     content: '';
     width: 7px;
     height: 7px;

@@ -5,6 +5,7 @@
   import { formatClock } from '../../ui/format-time.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Scroller from '../diagrams/Scroller.svelte';
+  import Button from '../../ui/Button.svelte';
   import {
     armedStates,
     isSameScope,
@@ -98,18 +99,14 @@
     {#if owner.scopes.length > 1 && !isReadOnly}
       <div class="charts" role="group" aria-label={text.chooseChart}>
         {#each owner.scopes as { chart } (chart)}
-          <button
-            class="button"
-            aria-pressed={chart === shape.id}
-            onclick={() => choose({ chart })}
-          >
+          <Button aria-pressed={chart === shape.id} onclick={() => choose({ chart })}>
             {dictionaryOf(chart, i18n.language).name}
-          </button>
+          </Button>
         {/each}
       </div>
     {/if}
     <div class="title">
-      {#if onenlarge}<button class="button" onclick={onenlarge}>{text.enlarge}</button>{/if}
+      {#if onenlarge}<Button variant="outlined" onclick={onenlarge}>{text.enlarge}</Button>{/if}
       <p>
         {#if owner.scopes.length === 1 || selected === undefined}<b>{words.name}</b>{/if}
         {#if selected === undefined}<b>· {data.controller ?? owner.name}</b>{/if}
@@ -279,22 +276,21 @@
     flex-wrap: wrap;
     gap: 2px;
   }
-  .charts .button {
+  .charts > :global(.button) {
     height: 2em;
     padding: 0 0.5em;
     font-size: 0.94em;
   }
-  .charts .button[aria-pressed='true'] {
+  .charts > :global(.button[aria-pressed='true']) {
     font-weight: 600;
   }
   .title {
     font-size: 0.94em;
   }
-  .title .button {
+  .title > :global(.button) {
     float: right;
     height: 2em;
     margin: 0.2em 0 0 0.5em;
-    border: 1px solid var(--rim);
     font-size: 1em;
   }
   label {

@@ -7,7 +7,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import ChartBody from './ChartBody.svelte';
   import { messages } from './messages.ts';
@@ -46,9 +46,7 @@
 >
   <header role="none">
     <h2>{data.owner.name}</h2>
-    <button class="button" aria-label={playLabel} title={playLabel} onclick={world.toggle}>
-      <Icon name={isPlaying ? 'pause' : 'play'} />
-    </button>
+    <Button icon={isPlaying ? 'pause' : 'play'} label={playLabel} onclick={world.toggle} />
     <input
       type="range"
       min={openAt}
@@ -64,23 +62,13 @@
       }}
     />
     <span class="number">{formatClock(dragged ?? world.now, 1)}</span>
-    <button
-      class="button"
+    <Button
+      icon="text"
       aria-pressed={isText}
-      aria-label={messages.current.asText}
-      title={messages.current.asText}
+      label={messages.current.asText}
       onclick={() => (isText = !isText)}
-    >
-      <Icon name="text" />
-    </button>
-    <button
-      class="button"
-      aria-label={i18n.current.close}
-      title={i18n.current.close}
-      onclick={() => dialog.close()}
-    >
-      <Icon name="close" />
-    </button>
+    />
+    <Button icon="close" label={i18n.current.close} onclick={() => dialog.close()} />
   </header>
   <div class="content" aria-busy={lifecycle.isPreviewing} bind:clientHeight={height}>
     {#if lifecycle.isPreviewing}<LoadingNote />{/if}

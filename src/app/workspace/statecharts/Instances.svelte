@@ -2,6 +2,7 @@
   /** Lists a chart's running and recent instances, and the path of the highlighted one. */
   import type { ChartInstanceView, StatechartData } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
+  import Button from '../../ui/Button.svelte';
   import { eventOf } from './describe.ts';
   import { messages } from './messages.ts';
   import type { ChartDictionary } from './dictionary.ts';
@@ -61,7 +62,7 @@
     {#if data.omitted > 0}<li class="quiet">{text.omitted(data.omitted)}</li>{/if}
   </ul>
   {#if chosen === instance?.id && data.instances.length > 1}
-    <button class="button follow" onclick={() => onchoose(undefined)}>{text.latest}</button>
+    <Button class="follow" onclick={() => onchoose(undefined)}>{text.latest}</Button>
   {/if}
 {/if}
 {#if instance}
@@ -126,7 +127,7 @@
   .quiet {
     color: var(--quiet);
   }
-  .follow {
+  :global(.button.follow) {
     height: 2em;
     font-size: 0.92em;
   }

@@ -3,7 +3,7 @@
   import type { Breakpoint } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { formatClock, formatSpeed } from '../../ui/format-time.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import Popover from '../../ui/Popover.svelte';
   import type { PageMessages } from '../../locales/en/page.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -76,30 +76,26 @@
   {/if}
   <div class="playback">
     <div class="controls">
-      <button
-        class="button step"
+      <Button
+        class="step"
+        icon="back"
         aria-label={i18n.current.stepBack}
         title="{i18n.current.stepBack} (Shift+F8)"
         onclick={() => world.step(-1)}
-      >
-        <Icon name="back" />
-      </button>
-      <button
-        class="button play"
-        aria-label={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
-        title={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
+      />
+      <Button
+        class="play"
+        icon={world.playback.isPlaying ? 'pause' : 'play'}
+        label={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
         onclick={world.toggle}
-      >
-        <Icon name={world.playback.isPlaying ? 'pause' : 'play'} />
-      </button>
-      <button
-        class="button step"
+      />
+      <Button
+        class="step"
+        icon="forward"
         aria-label={i18n.current.stepForward}
         title="{i18n.current.stepForward} (F8)"
         onclick={() => world.step(1)}
-      >
-        <Icon name="forward" />
-      </button>
+      />
     </div>
     <div class="time">
       <label class="pace" title={i18n.current.explainHint}>
@@ -145,26 +141,17 @@
           {i18n.current.stoppedBy(world.playback.stoppedBy)}
         </span>
       {:else if isBehind && (world.playback.isKept || !world.playback.isSeeking)}
-        <button
-          class="button"
+        <Button
+          icon="latest"
           aria-label={i18n.current.toNow}
           title="{i18n.current.toNow}. {world.playback.isServed
             ? i18n.current.servedPast
             : i18n.current.inPast}"
           onclick={() => world.seek(world.playback.until)}
-        >
-          <Icon name="latest" />
-        </button>
+        />
       {/if}
       {#if world.playback.canUndo && !lifecycle.isDemo}
-        <button
-          class="button"
-          aria-label={i18n.current.undo}
-          title={i18n.current.undo}
-          onclick={world.undo}
-        >
-          <Icon name="undo" />
-        </button>
+        <Button icon="undo" label={i18n.current.undo} onclick={world.undo} />
       {/if}
     </div>
     <div class="controls rare">
@@ -257,7 +244,7 @@
     font-size: 14px;
     line-height: 16px;
   }
-  .play {
+  .controls > :global(.play) {
     color: var(--accent);
   }
   select {
@@ -339,7 +326,8 @@
     order: 1;
   }
   .compact .factor,
-  .small :is(.said, .step),
+  .small .said,
+  .small .controls > :global(.step),
   .folded .rare {
     display: none;
   }

@@ -4,6 +4,7 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import type { TimeSpan } from '../timeline/scale.ts';
+  import Button from '../../ui/Button.svelte';
   import { canSendVisitors } from './actions.ts';
   import { type ChartTraffic, fromSource, requestKey } from './branch-traffic.ts';
   import { bucketsIn } from './chart-layout.ts';
@@ -114,11 +115,11 @@
   >
     {#each rows as request (requestKey(request))}
       <li>
-        <button class="button" onclick={() => onFailure(request)}>
+        <Button onclick={() => onFailure(request)}>
           {formatClock(request.endedAt, 1)}
           <code>GET {request.path}</code>
           <span>{outcomeLabel(request)}</span>
-        </button>
+        </Button>
       </li>
     {/each}
   </ul>
@@ -170,7 +171,7 @@
     padding: 0;
     list-style: none;
   }
-  li .button {
+  li > :global(.button) {
     display: flex;
     width: 100%;
     height: 24px;

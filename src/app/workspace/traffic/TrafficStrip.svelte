@@ -4,7 +4,7 @@
   import { sumBuckets } from '../../../lib/traffic-buckets.ts';
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { workspaceParts } from '../parts.ts';
   import type { TimeAxis } from '../timeline/scale.ts';
   import WhatIfButton from '../what-if/WhatIfButton.svelte';
@@ -77,16 +77,13 @@
 <svelte:window onkeydowncapture={({ key }) => key === 'Escape' && closeDetails()} />
 
 {#snippet stepTo(request: VisitorRequest | undefined, label: string, isNext: boolean)}
-  <button
-    class="button step"
-    class:turned={isNext}
-    aria-label={label}
-    title={label}
+  <Button
+    class={['step', { turned: isNext }]}
+    icon="left"
+    {label}
     aria-disabled={request === undefined}
     onclick={() => show(request)}
-  >
-    <Icon name="left" />
-  </button>
+  />
 {/snippet}
 
 <section
@@ -100,16 +97,16 @@
   <div class="head" bind:this={head}>
     {#if isReadOnly}<b class="title">{words.visitors}</b>
     {:else}
-      <button
-        class="button title"
-        class:turned={isFolded}
+      <Button
+        class={['title', { turned: isFolded }]}
+        icon="down"
         aria-label={words.visitors}
         aria-expanded={!isFolded}
         title={isFolded ? words.unfold : words.fold}
         onclick={() => (isFolded = !isFolded)}
       >
-        <Icon name="down" /><span class="wide">{words.visitors}</span>
-      </button>
+        <span class="wide">{words.visitors}</span>
+      </Button>
     {/if}
     {#if shown.streams.some(({ to }) => to)}
       <span class="rate wide">{rate > 0 ? words.perSecond(rate) : words.stopped}</span>
@@ -124,15 +121,15 @@
         {@render stepTo(next, words.nextFailure, true)}
       {/if}
       <WhatIfButton hasText={width >= SMALL} />
-      <button
-        class="button"
+      <Button
+        icon={hasDetails ? 'restore' : 'maximise'}
         aria-label={words.details}
         aria-expanded={hasDetails}
-        bind:this={detailsButton}
+        bind:element={detailsButton}
         onclick={() => (hasDetails = !hasDetails)}
       >
-        <Icon name={hasDetails ? 'restore' : 'maximise'} /><span class="wide">{words.details}</span>
-      </button>
+        <span class="wide">{words.details}</span>
+      </Button>
     {/if}
   </div>
   {#if hasDetails}
@@ -198,13 +195,13 @@
     font-size: inherit;
     outline-offset: -2px;
   }
-  .head > .title {
+  .head > :global(.title) {
     padding: 0 6px;
     background: none;
     color: var(--ink);
     font-weight: 600;
   }
-  .turned :global(svg) {
+  .head :global(.turned svg) {
     transform: rotate(180deg);
   }
   .rate,
@@ -220,10 +217,10 @@
     color: var(--failed);
     font-weight: 600;
   }
-  .step {
+  .head :global(.step) {
     color: var(--failed);
   }
-  .step[aria-disabled='true'] {
+  .head :global(.step[aria-disabled='true']) {
     cursor: default;
     opacity: 0.4;
   }

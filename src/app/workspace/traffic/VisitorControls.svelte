@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Starts and stops one target's visitors, and sets their rate. */
   import { defaultVisitorRate, type VisitorTarget } from '../../../lib/visitors.ts';
+  import Button from '../../ui/Button.svelte';
   import { hasTaskVisitors, isTaskTarget, setVisitorRate, streamOf } from './actions.ts';
   import { targetLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';
@@ -31,14 +32,13 @@
   {:else if rate === 0 && hasTaskVisitors()}
     <span>{words.onlyLessonVisitors}</span>
   {:else}
-    <button
+    <Button
+      variant={rate === 0 ? 'strong' : 'outlined'}
       type="button"
-      class="button"
-      class:strong={rate === 0}
       onclick={(event) => (rate === 0 ? submit(event) : setVisitorRate(target, 0))}
     >
       {rate === 0 ? words.start : words.stop}
-    </button>
+    </Button>
     <input
       class="number"
       inputmode="decimal"
@@ -50,7 +50,7 @@
       oninput={() => (problem = undefined)}
     />
     <span>{words.rateUnit}</span>
-    {#if rate > 0}<button class="button">{words.setRate}</button>{/if}
+    {#if rate > 0}<Button variant="outlined">{words.setRate}</Button>{/if}
     {#if problem}<p id={problemId} role="alert">{problem}</p>{/if}
   {/if}
 </form>
@@ -63,10 +63,9 @@
     gap: var(--s1) 6px;
     font-size: var(--type-small);
   }
-  .button {
+  form > :global(.button) {
     font-size: inherit;
   }
-  .button:not(.strong),
   input {
     border: 1px solid var(--rim);
     color: var(--ink);

@@ -8,6 +8,7 @@
   import { formatLatency } from '../traffic/labels.ts';
   import TrafficChart from '../traffic/TrafficChart.svelte';
   import TrafficLegend from '../traffic/TrafficLegend.svelte';
+  import Button from '../../ui/Button.svelte';
   import { inputLabel, letterOf } from './labels.ts';
   import { messages } from './messages.ts';
   import { whatIf } from './what-if.svelte.ts';
@@ -49,9 +50,7 @@
       {#if firstOwn}<code>{inputLabel(firstOwn)}</code>{:else if side === 0}{words.unchanged}{/if}
     </span>
     {#if id === world.playback.branch}<small>{words.here}</small>
-    {:else}<button class="button" onclick={() => void whatIf.switchTo(id)}>
-        {words.switchTo(letter)}
-      </button>{/if}
+    {:else}<Button onclick={() => void whatIf.switchTo(id)}>{words.switchTo(letter)}</Button>{/if}
   </div>
   {#if requests > 0}
     <div class="totals number">

@@ -6,6 +6,7 @@
   import { formatClock } from '../../ui/format-time.ts';
   import Popover from '../../ui/Popover.svelte';
   import { shell } from '../console/console.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { inputLabel } from './labels.ts';
   import { messages } from './messages.ts';
   import { whatIf } from './what-if.svelte.ts';
@@ -54,16 +55,16 @@
       {/each}
     </Popover>
   {/if}
-  <button
-    class="button strong"
+  <Button
+    variant="strong"
     disabled={isEditing || hasWaitingLines || changeCount + leftOut.size === 0}
     onclick={() => void whatIf.replay([...leftOut])}
   >
     {words.replay}
-  </button>
-  <button class="button" onclick={() => void whatIf.abandon()}>
+  </Button>
+  <Button onclick={() => void whatIf.abandon()}>
     {whatIf.isChanging ? words.cancel : words.dismiss}
-  </button>
+  </Button>
 </div>
 
 <style>

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** Two branches' charts on equal scales, beside their different inputs and objects. */
   import type { BranchComparison, InputNote } from '../../../worker/protocol.ts';
+  import Button from '../../ui/Button.svelte';
   import BranchChart from './BranchChart.svelte';
   import FieldDifferences from './FieldDifferences.svelte';
   import InputDifferences from './InputDifferences.svelte';
@@ -53,7 +54,7 @@
   <div class="differences">
     <FieldDifferences {fields} />
     <InputDifferences {inputs} />
-    <button class="button" onclick={() => void tryAnother()}>{words.tryAnother}</button>
+    <Button onclick={() => void tryAnother()}>{words.tryAnother}</Button>
   </div>
 </div>
 
@@ -91,7 +92,7 @@
     border: 1px solid var(--hairline);
     color: var(--ink);
   }
-  .button {
+  .differences > :global(.button) {
     margin-top: var(--s3);
   }
 </style>

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The objects and fields that differ between two branches. */
   import type { FieldDifference } from '../../../worker/protocol.ts';
+  import Button from '../../ui/Button.svelte';
   import { letterOf } from './labels.ts';
   import { messages } from './messages.ts';
 
@@ -29,9 +30,7 @@
   </div>
 {:else}<p class="aside">{words.sameFields}</p>{/each}
 {#if fields.length > limit}
-  <button class="button" onclick={() => (limit = Infinity)}>
-    {words.more(fields.length - limit)}
-  </button>
+  <Button onclick={() => (limit = Infinity)}>{words.more(fields.length - limit)}</Button>
 {/if}
 
 <style>

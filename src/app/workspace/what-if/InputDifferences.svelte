@@ -1,6 +1,7 @@
 <script lang="ts">
   /** The inputs of two branches after their fork, and what happened differently on the second. */
   import type { ComparedInput } from '../../../worker/protocol.ts';
+  import Button from '../../ui/Button.svelte';
   import { describeNote, inputLabel, isNotApplied, isOverwrite, letterOf } from './labels.ts';
   import { messages } from './messages.ts';
 
@@ -35,9 +36,7 @@
   {/each}
 </ul>
 {#if shown.length < inputs.length}
-  <button class="button" onclick={() => (showsAll = true)}>
-    {words.more(inputs.length - shown.length)}
-  </button>
+  <Button onclick={() => (showsAll = true)}>{words.more(inputs.length - shown.length)}</Button>
 {/if}
 
 <style>

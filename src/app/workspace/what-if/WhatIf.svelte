@@ -3,6 +3,7 @@
   import { onDestroy } from 'svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import ChangeControls from './ChangeControls.svelte';
   import { letterOf } from './labels.ts';
   import { messages } from './messages.ts';
@@ -26,10 +27,8 @@
       {#key original}<ChangeControls />{/key}
     {:else}
       <p>{words.onBranch(letterOf(side))}</p>
-      <button class="button" onclick={() => whatIf.open('comparison')}>
-        {words.showComparison}
-      </button>
-      <button class="button" onclick={() => whatIf.reset()}>{words.close}</button>
+      <Button onclick={() => whatIf.open('comparison')}>{words.showComparison}</Button>
+      <Button onclick={() => whatIf.reset()}>{words.close}</Button>
     {/if}
   </section>
 {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The button beside the visitors' chart. */
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { whatIf } from './what-if.svelte.ts';
 
@@ -8,18 +8,19 @@
 </script>
 
 {#if whatIf.isAvailable && !whatIf.isChanging}
-  <button
-    class="button"
+  <Button
+    class="what-if-button"
+    icon="branch"
     aria-haspopup="dialog"
     title={messages.current.intro}
     onclick={() => whatIf.open('moments')}
   >
-    <Icon name="branch" /><span class:unseen={!hasText}>{messages.current.whatIf}</span>
-  </button>
+    <span class:unseen={!hasText}>{messages.current.whatIf}</span>
+  </Button>
 {/if}
 
 <style>
-  .button {
+  :global(.button.what-if-button) {
     color: var(--accent);
     font-weight: 600;
   }

@@ -4,7 +4,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { nameOfBranch } from '../timeline/branch-lines.ts';
   import ComparisonReport from './ComparisonReport.svelte';
   import { messages } from './messages.ts';
@@ -50,11 +50,9 @@
       {titles[whatIf.screen ?? 'moments']}
     </h2>
     {#if whatIf.isWorking}
-      <button class="button" onclick={() => dialog.close()}>{words.cancel}</button>
+      <Button onclick={() => dialog.close()}>{words.cancel}</Button>
     {:else}
-      <button class="button" aria-label={words.close} onclick={() => dialog.close()}>
-        <Icon name="close" />
-      </button>
+      <Button icon="close" aria-label={words.close} onclick={() => dialog.close()} />
     {/if}
   </header>
   {#if whatIf.isWorking}
