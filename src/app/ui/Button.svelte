@@ -8,7 +8,7 @@
   interface Props
     extends
       HTMLAttributes<HTMLElement>,
-      Pick<HTMLButtonAttributes, 'type' | 'disabled'>,
+      Pick<HTMLButtonAttributes, 'type' | 'disabled' | 'form'>,
       Pick<HTMLAnchorAttributes, 'href' | 'target' | 'rel' | 'download'> {
     variant?: 'plain' | 'outlined' | 'strong' | 'danger';
     /** 24, 34 or 42 px high instead of 28. Only a big button wraps its text. */

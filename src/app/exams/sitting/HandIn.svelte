@@ -5,7 +5,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { formatClock } from '../../ui/format-time.ts';
-  import Confirm from './Confirm.svelte';
+  import Confirm from '../../ui/Confirm.svelte';
   import { messages } from './messages.ts';
   import type { Sitting } from './sitting.svelte.ts';
 
@@ -35,6 +35,7 @@
   <label>
     {words.name}
     <input
+      data-focus
       autocomplete="name"
       maxlength="80"
       value={progress.name}

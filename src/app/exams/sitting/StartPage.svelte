@@ -15,7 +15,6 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { msLeft } from './clock.ts';
   import Conditions from './Conditions.svelte';
-  import Confirm from './Confirm.svelte';
   import Facts from './Facts.svelte';
   import { messages } from './messages.ts';
   import Results from './Results.svelte';
@@ -28,6 +27,7 @@
   } from './running.ts';
   import { baseRelease, latestRelease, minorOf } from '../../../lib/kubernetes/releases.ts';
   import Button from '../../ui/Button.svelte';
+  import Confirm from '../../ui/Confirm.svelte';
 
   let { entry, askedSeed }: { entry: ExamEntry; askedSeed: string | undefined } = $props();
 
@@ -208,12 +208,10 @@
 {#if isDiscarding}
   <Confirm
     title={words.discard}
-    action={words.discard}
+    text={words.discardAbout}
     onconfirm={discard}
     onclose={() => (isDiscarding = false)}
-  >
-    <p>{words.discardAbout}</p>
-  </Confirm>
+  />
 {/if}
 
 <style>

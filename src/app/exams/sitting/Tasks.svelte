@@ -7,8 +7,8 @@
   import NotSimulated from '../../learning/lesson/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Confirm from '../../ui/Confirm.svelte';
   import { keepJudgeWorker } from '../../learning/practice/judge.ts';
-  import Confirm from './Confirm.svelte';
   import DocLinks from './DocLinks.svelte';
   import { handleExamKey } from './exam-keys.ts';
   import Flag from './Flag.svelte';
@@ -128,12 +128,10 @@
 {#if isResetting}
   <Confirm
     title={words.reset}
-    action={words.reset}
+    text={words.resetAbout}
     onconfirm={() => runner.show(task, true)}
     onclose={() => (isResetting = false)}
-  >
-    <p>{words.resetAbout}</p>
-  </Confirm>
+  />
 {/if}
 
 <style>

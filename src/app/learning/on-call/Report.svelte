@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The report of an incident that is over. */
-  import { onMount } from 'svelte';
   import { incidentCodeOf } from '../../../lib/incident-name.ts';
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import type { Incident } from '../../../worker/for-lessons.ts';
@@ -11,6 +10,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import { showFailedRequest } from '../failed-request/show-failed-request.ts';
   import { outcomeLabel } from '../../workspace/traffic/labels.ts';
   import Blocks from '../lesson/Blocks.svelte';
@@ -28,8 +28,7 @@
 
   let { incident, report, onact, onclose }: Props = $props();
 
-  let dialog: HTMLDialogElement;
-  let content: HTMLElement;
+  let dialog: Dialog;
   const words = $derived(messages.current);
   const { begunAt, recoveredAt, served, failed, failures, actions } = $derived(report);
 
@@ -44,31 +43,25 @@
   }
 
   $effect(() => prepareRandomIncident(incident.name.level));
-  onMount(() => {
-    dialog.showModal();
-    content.focus();
-  });
 </script>
 
 <svelte:window onhashchange={() => dialog.close()} />
 
-<dialog aria-labelledby="incident-report-title" bind:this={dialog} {onclose}>
-  <header role="none">
-    <h2 id="incident-report-title">{words.report(incidentCodeOf(incident.name))}</h2>
+<Dialog
+  title={words.report(incidentCodeOf(incident.name))}
+  width={1200}
+  bind:this={dialog}
+  {onclose}
+>
+  {#snippet tools()}
     <span class="verdict" class:solved={!report.isGivenUp}>
       {words.outcomes[report.isGivenUp ? 'given-up' : 'solved']}
     </span>
     {#if can.save}<Button variant="strong" onclick={next}>
         {words.next}
       </Button>{/if}
-    <Button
-      class="close"
-      icon="close"
-      aria-label={i18n.current.close}
-      onclick={() => dialog.close()}
-    />
-  </header>
-  <div class="content" tabindex="-1" bind:this={content}>
+  {/snippet}
+  <div class="content">
     <dl class="number">
       <div>
         <dt>{words.recovery}</dt>
@@ -123,45 +116,10 @@
       {/if}
     </section>
   </div>
-</dialog>
+</Dialog>
 
 <style>
-  dialog {
-    width: min(1200px, 100vw - 16px);
-    max-width: none;
-    max-height: calc(100dvh - 16px);
-    padding: 0;
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    background: var(--paper);
-    color: var(--ink);
-    box-shadow: 0 24px 80px var(--shade);
-  }
-  dialog[open] {
-    display: flex;
-    flex-direction: column;
-  }
-  dialog::backdrop {
-    background: #04101599;
-  }
-  header {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 12px;
-    padding: 10px 52px 10px 20px;
-    border-bottom: 1px solid var(--hairline);
-  }
-  h2 {
-    overflow-wrap: anywhere;
-  }
-  header > :global(.close) {
-    position: absolute;
-    top: 10px;
-    right: 12px;
-  }
   .verdict {
-    margin-right: auto;
     color: var(--quiet);
     font-weight: 600;
   }
@@ -172,9 +130,6 @@
     display: grid;
     grid-template: auto 1fr / minmax(0, 5fr) minmax(0, 6fr);
     gap: 12px 32px;
-    padding: 14px 20px 18px;
-    outline: none;
-    overflow: auto;
   }
   .causes {
     grid-area: 1 / 1 / 3;

@@ -3,6 +3,7 @@
   import { onMount } from 'svelte';
   import { plainText } from '../../../worker/for-lessons.ts';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import type { Certificate } from './certificate-data.ts';
@@ -13,7 +14,6 @@
 
   let { certificate, onclose }: { certificate: Certificate; onclose: () => void } = $props();
 
-  let dialog: HTMLDialogElement;
   const { module, steps, reached, date } = $derived(certificate);
   const isOwn = $derived(certificate.name === undefined);
   const name = $derived((certificate.name ?? progress.name).trim());
@@ -33,34 +33,28 @@
   }
 
   onMount(() => {
-    dialog.showModal();
     document.documentElement.classList.add('has-certificate');
     return () => document.documentElement.classList.remove('has-certificate');
   });
 </script>
 
-<dialog class="certificate" aria-labelledby="certificate-title" bind:this={dialog} {onclose}>
-  <div class="tools">
+<Dialog class="certificate" title={messages.current.certificate} width={780} {onclose}>
+  {#snippet heading()}
     {#if isOwn}
       <input
+        data-focus
         aria-label={messages.current.yourName}
         placeholder={messages.current.yourName}
         autocomplete="name"
         maxlength="80"
         bind:value={progress.name}
       />
-      <Button size="medium" onclick={() => void downloadResult(progress.name)}>
+      <Button onclick={() => void downloadResult(progress.name)}>
         {messages.current.saveFile}
       </Button>
     {/if}
-    <Button variant="strong" size="medium" onclick={() => print()}>{messages.current.print}</Button>
-    <Button
-      size="medium"
-      icon="close"
-      aria-label={i18n.current.close}
-      onclick={() => dialog.close()}
-    />
-  </div>
+    <Button variant="strong" onclick={() => print()}>{messages.current.print}</Button>
+  {/snippet}
   <article>
     <p class="brand">
       <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -71,7 +65,7 @@
         <rect x="6" y="7.5" width="12" height="6" rx="3" />
       </svg>{i18n.current.appName}
     </p>
-    <h2 id="certificate-title">{messages.current.certificate}</h2>
+    <h2>{messages.current.certificate}</h2>
     <p class="name">{name}</p>
     <p class="quiet">
       {reached.length === steps.length
@@ -91,31 +85,12 @@
   <p class="about">
     {isOwn ? messages.current.certificateAbout : messages.current.certificateReplayed}
   </p>
-</dialog>
+</Dialog>
 
 <style>
-  .certificate {
-    width: min(760px, calc(100vw - 16px));
-    max-width: none;
-    max-height: calc(100dvh - 16px);
-    padding: 14px;
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    background: var(--raised);
-    color: var(--ink);
-    box-shadow: 0 24px 80px var(--shade);
-  }
-  .certificate::backdrop {
-    background: #04101599;
-  }
-  .tools {
-    display: flex;
-    justify-content: end;
-    gap: 6px;
-    margin-bottom: 12px;
-  }
   input {
-    flex: 1;
+    flex: 1 1 140px;
+    height: 28px;
     min-width: 0;
     padding: 0 10px;
     border: 1px solid var(--rim);
@@ -227,9 +202,9 @@
   }
   @media print {
     :global(.has-certificate body > :not(.certificate)),
-    .tools,
-    .about,
-    .certificate::backdrop {
+    :global(.has-certificate dialog.certificate > header),
+    :global(.certificate::backdrop),
+    .about {
       display: none;
     }
     :global(html.has-certificate),
@@ -239,7 +214,7 @@
       color-scheme: light;
       overflow: visible;
     }
-    .certificate {
+    :global(.has-certificate dialog.certificate[open]) {
       position: absolute;
       inset: 0 0 auto;
       width: auto;
@@ -248,7 +223,6 @@
       padding: 0;
       border: 0;
       background: none;
-      box-shadow: none;
     }
     article {
       background: none;

@@ -8,7 +8,7 @@
   import { messages } from '../lesson/messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { i18n } from '../../locales/i18n.svelte.ts';
+  import Dialog from '../../ui/Dialog.svelte';
   import { storageMessages } from '../../storage/messages.ts';
   import { learningParts } from '../parts.ts';
   import { type BestResult, bestResultOf } from './best-results.ts';
@@ -17,8 +17,6 @@
 
   let { onclose }: { onclose: () => void } = $props();
 
-  let dialog: HTMLDialogElement;
-  let field: HTMLInputElement;
   let savedAs = $state<string | undefined>();
   let best = $state.raw<BestResult | undefined>();
   const { isForeign } = lifecycle;
@@ -42,17 +40,11 @@
     // The file has the whole history, so the count must be that of its end.
     if (lifecycle.isInPast) world.seek(world.playback.until);
     void bestResultOf(world.lessonId ?? '').then((found) => (best = found));
-    dialog.showModal();
-    field.focus();
   });
 </script>
 
 <!-- There is no form, because a sandboxed frame may forbid forms. -->
-<dialog aria-labelledby="hand-in-title" bind:this={dialog} {onclose}>
-  <header role="none">
-    <h2 id="hand-in-title">{messages.current.handIn}</h2>
-    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
-  </header>
+<Dialog title={messages.current.handIn} {onclose}>
   <p>{lesson.words?.title}<br /><b>{messages.current.stepsOf(solved, steps.length)}</b></p>
   {#if isForeign}<p>{storageMessages.current.handsInOwn}</p>{:else if better}<p>
       {storageMessages.current.handsInBest}
@@ -64,7 +56,7 @@
       id="hand-in-name"
       autocomplete="name"
       maxlength="80"
-      bind:this={field}
+      data-focus
       bind:value={progress.name}
       onkeydown={({ key, isComposing }) => key === 'Enter' && !isComposing && void save()}
     />
@@ -75,34 +67,9 @@
   <p role="status" class:quiet={savedAs === undefined}>
     {savedAs === undefined ? messages.current.handInAbout : messages.current.handInSaved(savedAs)}
   </p>
-</dialog>
+</Dialog>
 
 <style>
-  dialog {
-    width: min(440px, calc(100vw - 16px));
-    max-width: none;
-    padding: 14px 20px 20px;
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    background: var(--raised);
-    color: var(--ink);
-    box-shadow: 0 24px 80px var(--shade);
-    font-size: 14px;
-    overflow-wrap: anywhere;
-  }
-  dialog::backdrop {
-    background: #04101599;
-  }
-  header {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    margin-right: -8px;
-  }
-  h2 {
-    margin: 0;
-    font-size: 18px;
-  }
   p {
     margin: 10px 0 0;
   }

@@ -49,6 +49,7 @@ export const messages = {
     unknown: (name: string) =>
       `This is not the class that ${name} joined. That work stays in this browser.`,
   },
+  importAsOwn: 'Import as my work',
   confirmImport: (name: string) =>
     `This file does not have your name. Its lessons and exams would go to your teacher as the work of ${name}. Is it your own work?`,
   allSent: 'Your teacher has all your work.',

@@ -123,7 +123,6 @@ export const messages = {
   openingCluster: 'Preparing this task’s cluster…',
   openFailed: 'This task’s cluster could not be opened. Try again, or reset the task.',
   clusterView: 'Cluster view',
-  cancel: 'Cancel',
   handIn: 'Hand in',
   handInTitle: 'Hand in the exam?',
   handInAbout: (left: string) =>

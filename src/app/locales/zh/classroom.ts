@@ -49,6 +49,7 @@ export const messages: typeof english = {
     removed: (name) => `老师已将 ${name} 移出这个课堂，学习记录仍然保留。`,
     unknown: (name) => `这不是 ${name} 之前加入的课堂。原来的学习记录仍保存在这个浏览器里。`,
   },
+  importAsOwn: '作为我的作业导入',
   confirmImport: (name) =>
     `这个文件里的姓名不是你的。其中的课程和考试会作为 ${name} 的作业发给老师。这是你自己完成的吗？`,
   allSent: '老师已收到你的全部作业。',

@@ -115,7 +115,6 @@ export const messages: typeof english = {
   openingCluster: '正在准备本题的集群…',
   openFailed: '无法打开本题的集群。请重试，或重置本题。',
   clusterView: '集群视图',
-  cancel: '取消',
   handIn: '交卷',
   handInTitle: '确定交卷吗？',
   handInAbout: (left) => `还剩 ${left}。交卷后不能再修改。`,

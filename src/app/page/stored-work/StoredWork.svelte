@@ -22,6 +22,7 @@
   import { keeper } from '../../state/sessions/saver.ts';
   import { download } from '../../ui/download.ts';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import { storageMessages } from '../../storage/messages.ts';
   import ProgressButtons from '../../learning/progress/ProgressButtons.svelte';
   import StorageWarning from '../../learning/progress/StorageWarning.svelte';
@@ -29,7 +30,7 @@
 
   let { onclose }: { onclose: () => void } = $props();
 
-  let dialog: HTMLDialogElement;
+  let dialog: Dialog;
   let sessions = $state.raw<StoredSessions | undefined>();
   /** The sessions that were deleted here. They keep their rows, with an Undo button. */
   let deleted = $state.raw<StoredSessions>(new Map());
@@ -87,17 +88,12 @@
 
   onMount(() => {
     const load = (): void => void loadSessions().then((found) => (sessions = found));
-    dialog.showModal();
     load();
     return database.watch('sessions', load);
   });
 </script>
 
-<dialog aria-labelledby="stored-work-title" bind:this={dialog} {onclose}>
-  <header role="none">
-    <h2 id="stored-work-title">{words.title}</h2>
-    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
-  </header>
+<Dialog title={words.title} width={620} bind:this={dialog} {onclose}>
   <p>{words.about}</p>
   <div class="file"><ProgressButtons onimport={() => dialog.close()} /></div>
   <StorageWarning />
@@ -131,49 +127,33 @@
       {#if sessions}<li>{words.none}</li>{/if}
     {/each}
   </ul>
-</dialog>
+</Dialog>
 
 <style>
-  dialog {
-    width: min(620px, calc(100vw - 16px));
-    max-width: none;
-    padding: 14px 20px;
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    background: var(--raised);
-    color: var(--ink);
-    box-shadow: 0 24px 80px var(--shade);
-    font-size: 14px;
-  }
-  dialog::backdrop {
-    background: #04101599;
-  }
-  header,
   li,
   .file {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     gap: 8px;
   }
-  h2 {
-    flex: 1;
-    margin: 0;
-    font-size: 18px;
-  }
   p {
-    margin: 10px 0;
+    margin: 0 0 10px;
   }
   ul {
     margin: 14px 0 0;
     padding: 0;
   }
   li {
+    justify-content: end;
+    row-gap: 0;
     padding: 8px 0;
     border-top: 1px solid var(--hairline);
   }
+  /* On a phone the text takes the whole row, and the buttons follow below. */
   li div {
     display: grid;
-    flex: 1;
+    flex: 1 1 320px;
     min-width: 0;
     overflow-wrap: anywhere;
   }

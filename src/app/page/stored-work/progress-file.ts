@@ -46,7 +46,7 @@ async function importProgress(text: string): Promise<void> {
   if (typeof file === 'string') return notify(file, 'bad');
   if (can.joinClass) {
     const { confirmImport } = await import('../../teaching/classroom/confirm-import.ts');
-    if (!confirmImport(file['name'])) return;
+    if (!(await confirmImport(file['name']))) return;
   }
   notify(storageMessages.current.importing, 'good');
   progress.import(file);

@@ -1,8 +1,7 @@
 <script lang="ts">
   /** The dialog in which a teacher turns the session into an assignment. */
-  import { onMount } from 'svelte';
   import Button from '../../ui/Button.svelte';
-  import { i18n } from '../../locales/i18n.svelte.ts';
+  import Dialog from '../../ui/Dialog.svelte';
   import ActionList from './ActionList.svelte';
   import type { AssignmentDraft } from './draft.svelte.ts';
   import { assignmentMessages } from './messages.ts';
@@ -10,25 +9,29 @@
   import { languages, lessonLanguages } from '../../../lib/languages.ts';
 
   let { draft, onclose }: { draft: AssignmentDraft; onclose: () => void } = $props();
-  let dialog: HTMLDialogElement;
+  let dialog: Dialog;
   const words = $derived(assignmentMessages.current);
   const saved = $derived(draft.saved);
   const isReady = $derived(draft.actions !== undefined && draft.split >= 0);
 
   const maxHints = 5;
 
-  onMount(() => dialog.showModal());
   $effect(() => draft.save());
   $effect(() => draft.follow());
 </script>
 
-<dialog class="assignment" bind:this={dialog} aria-labelledby="assignment-title" {onclose}>
-  <header role="none">
-    <h2 id="assignment-title">{words.title}</h2>
-    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
-  </header>
+{#snippet sharing()}<Sharing {draft} close={() => dialog.close()} />{/snippet}
+
+<Dialog
+  class="assignment"
+  title={words.title}
+  width={760}
+  footer={isReady ? sharing : undefined}
+  bind:this={dialog}
+  {onclose}
+>
   {#if !isReady}
-    <p class="body" role="status">
+    <p role="status">
       {#if draft.failure !== undefined}{words.failure(draft.failure)}
       {:else}{draft.actions === undefined ? words.reading : words.nothingDone}{/if}
     </p>
@@ -101,42 +104,12 @@
         <Button variant="outlined" onclick={() => saved.hints.push('')}>{words.addHint}</Button>
       {/if}
     </div>
-    <Sharing {draft} close={() => dialog.close()} />
   {/if}
-</dialog>
+</Dialog>
 
 <style>
-  dialog {
-    --side: 28px;
-    width: min(760px, calc(100vw - 16px));
-    max-width: none;
-    max-height: calc(100dvh - 32px);
-    padding: 0;
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    background: var(--raised);
-    color: var(--ink);
-  }
-  dialog[open] {
-    display: flex;
-    flex-direction: column;
-  }
-  dialog::backdrop {
-    background: var(--shade);
-  }
-  header {
-    display: flex;
-    justify-content: space-between;
-    align-items: center;
-    padding: var(--s4) var(--side) var(--s1);
-  }
-  h2 {
-    margin: 0;
-    font-size: 18px;
-  }
   .body {
-    padding: 0 var(--side) var(--s4);
-    overflow-y: auto;
+    font-size: var(--type);
   }
   h3 {
     margin: var(--s4) 0 2px;
@@ -203,10 +176,5 @@
   }
   .bad {
     color: var(--failed);
-  }
-  @media (max-width: 640px) {
-    dialog {
-      --side: 14px;
-    }
   }
 </style>

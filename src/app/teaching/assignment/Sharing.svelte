@@ -58,7 +58,7 @@
   }
 </script>
 
-<footer>
+<div class="sharing">
   <div role="status">
     {#if draft.failure !== undefined}<p class="bad">{words.failure(draft.failure)}</p>
     {:else if draft.isChecking}<p>{words.checking}</p>
@@ -102,12 +102,12 @@
       {words.copyLink}
     </Button>
   </div>
-</footer>
+</div>
 
 <style>
-  footer {
-    padding: var(--s3) var(--side) var(--s4);
-    border-top: 1px solid var(--hairline);
+  .sharing {
+    width: 100%;
+    font-size: var(--type);
   }
   [role='status'] {
     max-height: 25vh;

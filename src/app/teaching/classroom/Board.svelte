@@ -7,6 +7,7 @@
   import LearnerRow from './LearnerRow.svelte';
   import LookButtons from '../../ui/LookButtons.svelte';
   import Button from '../../ui/Button.svelte';
+  import { askToConfirm } from '../../ui/ask-to-confirm.ts';
   import { messages } from './messages.ts';
   import Predictions from './Predictions.svelte';
   import type { RequestProblem } from './request.ts';
@@ -53,7 +54,7 @@
   }
 
   async function remove({ id }: BoardRow, name: string): Promise<void> {
-    if (!confirm(words.confirmRemove(name))) return;
+    if (!(await askToConfirm(words.remove(name), words.confirmRemove(name)))) return;
     hasFailed = 'problem' in (await askAsTeacher(`learners/${id}`, 'DELETE'));
   }
 

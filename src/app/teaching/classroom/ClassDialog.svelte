@@ -6,6 +6,7 @@
   import { profile } from '../../storage/profile.ts';
   import LookButtons from '../../ui/LookButtons.svelte';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import { notify } from '../../ui/notices.svelte.ts';
   import { attendance } from './attendance.svelte.ts';
   import './class-dialog.css';
@@ -16,13 +17,13 @@
   import { reporter } from './reporter.svelte.ts';
   import SharedData from './SharedData.svelte';
 
-  let dialog: HTMLDialogElement;
   let chosen = $state<'join' | 'leave'>();
   let isDownloaded = $state(false);
 
   const words = $derived(messages.current);
   const name = $derived(attendance.name ?? '');
   const needsAnswer = $derived(!attendance.isConfirmed || attendance.refusal !== undefined);
+  const hidesPage = $derived(needsAnswer && attendance.membership !== undefined);
   const isOpen = $derived(needsAnswer || attendance.isDialogOpen);
   const view = $derived(name === '' ? 'join' : (chosen ?? (needsAnswer ? 'confirm' : 'member')));
   const titles = $derived({
@@ -36,10 +37,7 @@
   onMount(() => void lifecycle.started.then(downloadAhead).then(() => (isDownloaded = true)));
 
   $effect(() => {
-    void view;
-    if (isOpen) return show();
-    dialog.close();
-    chosen = undefined;
+    if (!isOpen) chosen = undefined;
   });
   $effect(() => {
     // "Hand in" offers this name.
@@ -49,35 +47,25 @@
     if (reporter.isTooLarge) notify(words.sessionTooLarge, 'bad');
   });
 
-  function show(): void {
-    if (!dialog.open) dialog.showModal();
-    dialog.querySelector<HTMLElement>('[data-focus]')?.focus();
-  }
-
-  /** Escape must not let a newcomer into another learner's work. */
   function onclose(): void {
-    if (dialog.open) return;
     attendance.isDialogOpen = false;
     if (attendance.membership === undefined) void attendance.decline();
-    else if (needsAnswer) show();
   }
 
   const back = (): void => (chosen = undefined);
 </script>
 
-<dialog
-  class="class-dialog"
-  class:hides-page={needsAnswer && attendance.membership !== undefined}
-  aria-labelledby="class-title"
-  bind:this={dialog}
-  {onclose}
-  onkeydown={(event) => event.stopPropagation()}
->
-  {#if isOpen}
-    <header role="none">
-      <h2 id="class-title">{titles[view]}</h2>
-      <LookButtons />
-    </header>
+{#if isOpen}
+  <Dialog
+    class={['class-dialog', { 'hides-page': hidesPage }]}
+    title={titles[view]}
+    width={520}
+    screen={view}
+    closedBy={hidesPage ? 'none' : view === 'join' ? 'escape' : 'any'}
+    hasCloseButton={false}
+    {onclose}
+  >
+    {#snippet tools()}<LookButtons />{/snippet}
     {#if view === 'join'}<JoinForm onback={name === '' ? undefined : back} />
     {:else if view === 'leave'}<LeaveForm oncancel={back} />
     {:else}
@@ -103,5 +91,5 @@
         </Button>
       </footer>
     {/if}
-  {/if}
-</dialog>
+  </Dialog>
+{/if}

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** The dialog in which a teacher makes a figure. */
-  import { onMount } from 'svelte';
   import { languages } from '../../../lib/languages.ts';
   import type { SessionFile } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -9,6 +8,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { copyText } from '../../ui/clipboard.ts';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import { shownDiagram } from '../../workspace/diagrams/shown.svelte.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import ButtonFields from './ButtonFields.svelte';
@@ -37,7 +37,6 @@
     });
   }
 
-  let dialog: HTMLDialogElement;
   let view = $state([...views.keys()].find((name) => name === panes.main) ?? 'nodes');
   /** The last text that the author asked to copy. */
   let copy = $state.raw<{ text: string; isDone: boolean }>();
@@ -64,15 +63,9 @@
   async function copyOut(text = ''): Promise<void> {
     copy = { text, isDone: await copyText(text) };
   }
-
-  onMount(() => dialog.showModal());
 </script>
 
-<dialog class="make-figure" bind:this={dialog} aria-labelledby="figure-title" {onclose}>
-  <header role="none">
-    <h2 id="figure-title">{words.title}</h2>
-    <Button icon="close" aria-label={i18n.current.close} onclick={() => dialog.close()} />
-  </header>
+<Dialog class="make-figure" title={words.title} width={1120} {onclose}>
   <div class="body">
     <p class="about">{words.about}</p>
     <div>
@@ -124,7 +117,7 @@
       {#if isLocal}<p>{words.localAddress}</p>{/if}
     </div>
   </div>
-  <footer role="none">
+  {#snippet footer()}
     <p role="status">
       {#if copy && [link, code].includes(copy.text)}
         {#if copy.isDone}{copy.text === link ? words.linkCopied : words.codeCopied}
@@ -143,54 +136,18 @@
     <Button variant="strong" disabled={!isComplete} onclick={() => copyOut(code)}>
       {words.copyCode}
     </Button>
-  </footer>
-</dialog>
+  {/snippet}
+</Dialog>
 
 <style>
-  dialog {
-    --side: 24px;
-    width: min(1120px, calc(100vw - 16px));
-    max-width: none;
-    max-height: calc(100dvh - 24px);
-    padding: 0;
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    background: var(--raised);
-    color: var(--ink);
-  }
-  dialog[open] {
-    display: flex;
-    flex-direction: column;
-  }
-  dialog::backdrop {
-    background: var(--shade);
-  }
-  dialog :global(:is(input, select)) {
+  input,
+  .body :global(:is(input, select)) {
     width: 100%;
     height: 28px;
     padding: 0 var(--s2);
     border: 1px solid var(--rim);
     border-radius: 6px;
     background: var(--paper);
-  }
-  header,
-  footer {
-    display: flex;
-    align-items: center;
-    justify-content: end;
-    gap: var(--s2);
-    padding: var(--s3) var(--side);
-  }
-  header {
-    padding-bottom: 0;
-  }
-  footer {
-    flex-wrap: wrap;
-    border-top: 1px solid var(--hairline);
-  }
-  h2 {
-    margin: 0 auto 0 0;
-    font-size: 18px;
   }
   p {
     margin: 0;
@@ -200,8 +157,7 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr) 640px;
     gap: var(--s2) var(--side);
-    padding: 0 var(--side) var(--s3);
-    overflow-y: auto;
+    font-size: var(--type);
   }
   .about {
     grid-column: 1 / -1;
@@ -219,12 +175,9 @@
     color: var(--warning);
   }
   @media (max-width: 999px) {
-    dialog {
-      --side: 12px;
-      max-width: 666px;
-    }
     .body {
-      grid-template-columns: minmax(0, 1fr);
+      grid-template-columns: minmax(0, 640px);
+      justify-content: center;
     }
   }
 </style>

@@ -1,6 +1,5 @@
 <script lang="ts">
   /** A learner's session, in a frame of its own that stores nothing. The teacher's session stays as it is. */
-  import { onMount } from 'svelte';
   import { sanitize } from '../../../worker/for-lessons.ts';
   import { ordinaryPath } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
@@ -11,12 +10,13 @@
   import { keeper } from '../../state/sessions/saver.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import type { MarkEntry } from './mark-book.svelte.ts';
   import { markMessages } from './messages.ts';
 
   let { entry, onclose }: { entry: MarkEntry; onclose: () => void } = $props();
 
-  let dialog: HTMLDialogElement;
+  let dialog: Dialog;
   let frame: HTMLIFrameElement;
   let isReady = $state(false);
   const words = $derived(markMessages.current);
@@ -44,82 +44,53 @@
     await sessionParts.current.openFileText(text, file);
     if (keeper.slot !== slot) await adoptSession();
   }
-
-  onMount(() => dialog.showModal());
 </script>
 
 <svelte:window onmessage={(event) => void onMessage(event)} />
 
-<!-- Escape closes only this dialog, and not the marks page too. -->
-<dialog
+<Dialog
   class="review"
-  aria-label={words.sessionOf(name)}
+  title={words.sessionOf(name)}
+  width="full"
+  hasCloseButton={false}
   bind:this={dialog}
   {onclose}
-  onkeydown={(event) => event.stopPropagation()}
 >
-  <header role="none">
-    <Button variant="strong" icon="left" onclick={() => dialog.close()}>{words.back}</Button>
+  {#snippet heading()}
+    <Button variant="strong" icon="left" data-focus onclick={() => dialog.close()}>
+      {words.back}
+    </Button>
     <b>{name}</b>
     {#if row.mark}<span class="mark">{words.count(row.mark.solved, row.mark.steps ?? 0)}</span>{/if}
     <span class="about">{words.notSaved}</span>
     {#if can.adoptWork}
-      <Button class="own" onclick={() => void continueAsOwn()}>{words.continueAsOwn}</Button>
+      <Button onclick={() => void continueAsOwn()}>{words.continueAsOwn}</Button>
     {/if}
-  </header>
+  {/snippet}
   <iframe title={words.sessionOf(name)} src={address} class:ready={isReady} bind:this={frame}
   ></iframe>
-</dialog>
+</Dialog>
 
 <style>
-  dialog[open] {
-    display: flex;
-    flex-direction: column;
-    width: 100vw;
-    max-width: none;
-    height: 100dvh;
-    max-height: none;
-    padding: 0;
-    border: 0;
-    background: var(--paper);
-    color: var(--ink);
-    font-size: 14px;
-  }
-  header {
-    display: flex;
-    flex: none;
-    align-items: center;
-    gap: 12px;
-    height: 44px;
-    padding: 0 var(--s2);
-    border-bottom: 1px solid var(--accent);
-    white-space: nowrap;
-  }
   b {
     overflow: hidden;
     text-overflow: ellipsis;
-  }
-  header > :global(.button) {
-    flex: none;
+    white-space: nowrap;
   }
   .about {
+    margin-right: auto;
     color: var(--quiet);
   }
-  header > :global(.own) {
-    margin-left: auto;
-  }
   iframe {
-    flex: 1;
-    min-height: 0;
+    width: 100%;
+    height: 100%;
     border: 0;
+    border-top: 1px solid var(--accent);
   }
   iframe:not(.ready) {
     opacity: 0;
   }
   @media (max-width: 760px) {
-    header {
-      gap: 8px;
-    }
     .about,
     .mark {
       display: none;

@@ -12,13 +12,7 @@
   import { crashMessages } from './crash-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
-
-  let dialog: HTMLDialogElement;
-
-  $effect(() => {
-    if (lifecycle.crash !== undefined) dialog.showModal();
-    else dialog.close();
-  });
+  import Dialog from '../../ui/Dialog.svelte';
 
   function recover(option: RecoveryOption): void {
     // The line that caused the crash will never be echoed.
@@ -27,18 +21,13 @@
   }
 </script>
 
-<dialog
-  bind:this={dialog}
-  aria-labelledby="crash-title"
-  oncancel={(event) => event.preventDefault()}
->
-  {#if lifecycle.crash}
-    {@const crash = lifecycle.crash}
-    {@const option = nextRecovery(crash)}
-    <h2 id="crash-title">{crashMessages.current.crashTitle}</h2>
+{#if lifecycle.crash}
+  {@const crash = lifecycle.crash}
+  {@const option = nextRecovery(crash)}
+  <Dialog title={crashMessages.current.crashTitle} width={560} closedBy="none">
     <p>{crashMessages.current.crashText}</p>
     <pre>{crash.message}</pre>
-    <div class="row">
+    {#snippet footer()}
       <Button onclick={() => saveBugReport(crash.message, crash.session)}>
         {i18n.current.saveBugReport}
       </Button>
@@ -47,26 +36,11 @@
           ? crashMessages.current.crashGoOn
           : crashMessages.current.crashGoBack} · {formatClock(option.at)}
       </Button>
-    </div>
-  {/if}
-</dialog>
+    {/snippet}
+  </Dialog>
+{/if}
 
 <style>
-  dialog {
-    max-width: 560px;
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    padding: 20px 24px;
-    background: var(--raised);
-    color: var(--ink);
-  }
-  dialog::backdrop {
-    background: var(--shade);
-  }
-  h2 {
-    margin: 0 0 8px;
-    font-size: 18px;
-  }
   pre {
     max-height: 180px;
     overflow: auto;
@@ -75,11 +49,5 @@
     background: var(--screen);
     white-space: pre-wrap;
     overflow-wrap: anywhere;
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

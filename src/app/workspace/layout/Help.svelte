@@ -1,18 +1,15 @@
 <script lang="ts">
   /** The help dialog: shortcuts, the legend of the cluster view, and settings. */
-  import { type Snippet, onMount } from 'svelte';
+  import type { Snippet } from 'svelte';
   import { currentRelease } from '../../../lib/release.ts';
-  import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { helpMessages } from './help-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
 
   let { isOpen = $bindable(false) }: { isOpen: boolean } = $props();
-  let dialog: HTMLDialogElement;
 
   const messages = $derived({ ...i18n.current, ...helpMessages.current });
-
-  onMount(() => dialog.showModal());
 
   type Keys = readonly (readonly [string, keyof typeof messages])[];
   const isApple = /Mac|iPhone|iPad/.test(navigator.platform);
@@ -124,14 +121,11 @@
   <circle class="buoy" cx="20" cy="12" r="8" />
 {/snippet}
 
-<dialog bind:this={dialog} aria-labelledby="help-title" onclose={() => (isOpen = false)}>
-  <div class="head">
-    <h2 id="help-title">{messages.helpTitle}</h2>
+<Dialog title={messages.helpTitle} width={780} onclose={() => (isOpen = false)}>
+  {#snippet tools()}
     <span class="small">{messages.appName} {currentRelease}</span>
     <a class="small" href="licences.txt" target="_blank" rel="noopener">{messages.licences}</a>
-    <!-- svelte-ignore a11y_autofocus (the dialog would focus the link otherwise) -->
-    <Button icon="close" autofocus aria-label={messages.close} onclick={() => dialog.close()} />
-  </div>
+  {/snippet}
   <p>{messages.helpIntro}</p>
   <div class="columns">
     <section>
@@ -169,30 +163,9 @@
       </label>
     </section>
   </div>
-</dialog>
+</Dialog>
 
 <style>
-  dialog {
-    width: min(780px, calc(100vw - 32px));
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    padding: 20px 28px 24px;
-    background: var(--raised);
-    color: var(--ink);
-  }
-  dialog::backdrop {
-    background: var(--shade);
-  }
-  .head {
-    display: flex;
-    gap: 16px;
-    align-items: center;
-  }
-  h2 {
-    margin: 0 auto 0 0;
-    font-size: 20px;
-    font-weight: 640;
-  }
   h3 {
     margin: 16px 0 6px;
     font-size: var(--type-small);
@@ -203,6 +176,7 @@
     display: grid;
     grid-template-columns: 3fr 2fr;
     gap: 32px;
+    font-size: var(--type);
   }
   ul {
     margin: 0;

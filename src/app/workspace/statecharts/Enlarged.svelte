@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A statechart that fills the window. It covers the timeline, so it has its own playback controls. */
-  import { onMount } from 'svelte';
+  import { onDestroy } from 'svelte';
   import type { StatechartData } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { shownDiagram } from '../diagrams/shown.svelte.ts';
@@ -8,6 +8,7 @@
   import { formatClock } from '../../ui/format-time.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import ChartBody from './ChartBody.svelte';
   import { messages } from './messages.ts';
@@ -18,7 +19,6 @@
     onclose,
   }: { data: StatechartData; selected: string | undefined; onclose: () => void } = $props();
 
-  let dialog: HTMLDialogElement;
   let height = $state(0);
   let isText = $state(false);
   /** The slider's value while it is dragged. */
@@ -27,24 +27,15 @@
   const { isPlaying, openAt, until } = $derived(world.playback);
   const playLabel = $derived(isPlaying ? i18n.current.pause : i18n.current.play);
 
-  onMount(() => {
-    dialog.showModal();
-    return () => (shownDiagram.enlarged = undefined);
-  });
+  onDestroy(() => (shownDiagram.enlarged = undefined));
   $effect(() => {
     const view = { kind: 'statechart', kinds: ['statechart'], now: 0, data } as const;
     shownDiagram.enlarged = { view, option: undefined };
   });
 </script>
 
-<!-- Escape must close only the dialog, and not also the inspector. -->
-<dialog
-  bind:this={dialog}
-  aria-label="{i18n.current.chart}: {data.owner.name}"
-  {onclose}
-  onkeydown={(event) => event.key === 'Escape' && event.stopPropagation()}
->
-  <header role="none">
+<Dialog title="{i18n.current.chart}: {data.owner.name}" width="full" {onclose}>
+  {#snippet heading()}
     <h2>{data.owner.name}</h2>
     <Button icon={isPlaying ? 'pause' : 'play'} label={playLabel} onclick={world.toggle} />
     <input
@@ -68,34 +59,14 @@
       label={messages.current.asText}
       onclick={() => (isText = !isText)}
     />
-    <Button icon="close" label={i18n.current.close} onclick={() => dialog.close()} />
-  </header>
+  {/snippet}
   <div class="content" aria-busy={lifecycle.isPreviewing} bind:clientHeight={height}>
     {#if lifecycle.isPreviewing}<LoadingNote />{/if}
     <ChartBody {data} {selected} {isText} maxHeight={Math.max(360, height - 8)} />
   </div>
-</dialog>
+</Dialog>
 
 <style>
-  dialog[open] {
-    display: flex;
-    flex-direction: column;
-    gap: 0.6em;
-    width: 100vw;
-    max-width: none;
-    height: 100dvh;
-    max-height: none;
-    padding: 0.6em 1em;
-    border: 0;
-    background: var(--paper);
-    color: var(--ink);
-    font-size: max(13px, min(1.25vw, 2.2223vh));
-  }
-  header {
-    display: flex;
-    align-items: center;
-    gap: 0.4em;
-  }
   h2 {
     flex: 1;
     min-width: 0;
@@ -110,8 +81,8 @@
     accent-color: var(--accent);
   }
   .content {
-    flex: 1;
-    min-height: 0;
+    padding-inline: 1em;
+    font-size: max(13px, min(1.25vw, 2.2223vh));
     overflow: hidden auto;
   }
 </style>

@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The dialog in which the learner chooses a moment or a branch, waits, and reads the comparison. */
-  import { onMount } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Dialog from '../../ui/Dialog.svelte';
   import { nameOfBranch } from '../timeline/branch-lines.ts';
   import ComparisonReport from './ComparisonReport.svelte';
   import { messages } from './messages.ts';
@@ -12,8 +12,6 @@
   import TimedChoice from './TimedChoice.svelte';
   import { whatIf } from './what-if.svelte.ts';
 
-  let dialog: HTMLDialogElement;
-  let heading: HTMLElement;
   let progress = $state(0);
 
   const words = $derived(messages.current);
@@ -24,14 +22,10 @@
     comparing: words.comparing,
     comparison: words.comparison,
   });
+  const title = $derived(titles[whatIf.screen ?? 'moments']);
 
   const query = replayProgressQuery(() => whatIf.isWorking && whatIf.screen);
 
-  onMount(() => dialog.showModal());
-  $effect(() => {
-    heading.focus();
-    void whatIf.isWorking;
-  });
   $effect(() => {
     const { now = 0, until = 0 } = query.current ?? {};
     if (query.isStale) progress = 0;
@@ -39,79 +33,47 @@
   });
 </script>
 
-<dialog
-  bind:this={dialog}
-  class:wide={whatIf.screen === 'comparison'}
-  aria-labelledby="what-if-title"
+<Dialog
+  {title}
+  width={whatIf.screen === 'comparison' ? 1200 : 600}
+  screen={whatIf.screen}
+  closedBy={whatIf.isWorking ? 'escape' : 'any'}
   onclose={() => whatIf.close()}
 >
-  <header role="none">
-    <h2 id="what-if-title" tabindex="-1" bind:this={heading}>
-      {titles[whatIf.screen ?? 'moments']}
-    </h2>
+  {#snippet tools()}
+    {#if whatIf.isWorking}<Button onclick={() => whatIf.close()}>{words.cancel}</Button>{/if}
+  {/snippet}
+  <div>
     {#if whatIf.isWorking}
-      <Button onclick={() => dialog.close()}>{words.cancel}</Button>
-    {:else}
-      <Button icon="close" aria-label={words.close} onclick={() => dialog.close()} />
+      <progress value={progress} aria-label={title}></progress>
+    {:else if whatIf.screen === 'moments'}
+      {#await world.director?.whatIfInputs() then inputs}
+        {#if inputs}<MomentList {inputs} />{/if}
+      {/await}
+    {:else if whatIf.screen === 'branches'}
+      {#each world.playback.branches.slice(1) as branch (branch.id)}
+        <TimedChoice
+          at={branch.forkedAt}
+          onclick={() => void whatIf.compare(branch.id, world.playback.branch)}
+        >
+          <code>{nameOfBranch(branch, i18n.current)}</code>
+        </TimedChoice>
+      {/each}
+    {:else if whatIf.comparison}
+      <ComparisonReport comparison={whatIf.comparison} />
     {/if}
-  </header>
-  {#if whatIf.isWorking}
-    <progress value={progress} aria-labelledby="what-if-title"></progress>
-  {:else if whatIf.screen === 'moments'}
-    {#await world.director?.whatIfInputs() then inputs}
-      {#if inputs}<MomentList {inputs} />{/if}
-    {/await}
-  {:else if whatIf.screen === 'branches'}
-    {#each world.playback.branches.slice(1) as branch (branch.id)}
-      <TimedChoice
-        at={branch.forkedAt}
-        onclick={() => void whatIf.compare(branch.id, world.playback.branch)}
-      >
-        <code>{nameOfBranch(branch, i18n.current)}</code>
-      </TimedChoice>
-    {/each}
-  {:else if whatIf.comparison}
-    <ComparisonReport comparison={whatIf.comparison} />
-  {/if}
-</dialog>
+  </div>
+</Dialog>
 
 <style>
-  dialog {
-    width: 600px;
-    max-width: calc(100vw - 16px);
-    max-height: calc(100dvh - 16px);
-    padding: 0 var(--s4) var(--s4);
-    border: 1px solid var(--hairline);
-    border-radius: 16px;
-    background: var(--paper);
-    color: var(--ink);
+  div {
+    font-size: var(--type);
   }
-  .wide {
-    width: 1200px;
-  }
-  dialog::backdrop {
-    background: var(--shade);
-  }
-  header {
-    position: sticky;
-    top: 0;
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    padding: var(--s3) 0 var(--s1);
-    background: var(--paper);
-    z-index: 21;
-  }
-  h2 {
-    margin: 0;
-    font-size: var(--type-large);
-    outline: none;
-  }
-  dialog :global(h3) {
+  div :global(h3) {
     margin: var(--s3) 0 var(--s1);
     font-size: var(--type);
   }
-  dialog :global(.aside) {
+  div :global(.aside) {
     margin: var(--s2) 0 0;
     color: var(--quiet);
     font-size: var(--type-small);
