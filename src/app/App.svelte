@@ -203,7 +203,7 @@
 {/if}
 {#if menu}
   {@const { key, ...at } = menu}
-  {#await import('./ui/Menu.svelte') then { default: Menu }}
+  {#await import('./workspace/cluster-view/ObjectMenu.svelte') then { default: Menu }}
     <Menu {at} {key} onact={act} onclose={() => (menu = undefined)} onzoom={zoomTo} />
   {/await}
 {/if}

@@ -1,56 +1,31 @@
 <script lang="ts">
   /** A glossary term in a sentence. A tap, Enter or Space shows its definition. */
   import type { Snippet } from 'svelte';
+  import { on } from 'svelte/events';
   import type { Term } from '../../../worker/protocol.ts';
+  import Floating from '../../ui/Floating.svelte';
 
   let { term, children }: { term: Term; children: Snippet } = $props();
 
-  /** Pixels between the definition and the term, and between it and the window's edge. */
-  const GAP = 8;
-
   const uid = $props.id();
-  let anchor: HTMLElement;
+  let anchor = $state<HTMLElement>();
   let isOpen = $state(false);
 
-  /** Moves the definition out of the scrolling panel, and places it above or below the term. */
-  function place(card: HTMLElement): () => void {
-    document.body.append(card);
-    const at = anchor.getClientRects()[0] ?? anchor.getBoundingClientRect();
-    const left = Math.min(at.left - GAP, innerWidth - card.offsetWidth - GAP);
-    const fitsBelow = at.bottom + card.offsetHeight + 2 * GAP < innerHeight;
-    card.style.left = `${Math.max(GAP, left)}px`;
-    card.style.top = `${fitsBelow ? at.bottom + GAP : at.top - card.offsetHeight - GAP}px`;
+  const close = (): void => void (isOpen = false);
 
-    const listening = new AbortController();
-    const options = { capture: true, signal: listening.signal };
-    const isInside = ({ target }: Event): boolean =>
-      target instanceof Node && (anchor.contains(target) || card.contains(target));
-    const close = (): void => void (isOpen = false);
-    addEventListener('pointerdown', (event) => isInside(event) || close(), options);
-    addEventListener('wheel', close, options);
-    addEventListener('resize', close, options);
-    addEventListener(
-      'keydown',
-      (event) => {
-        // Escape closes the definition and nothing else.
-        if (event.key === 'Escape') event.stopPropagation();
-        if (event.target !== anchor || !isToggleKey(event)) close();
-      },
-      options,
-    );
-    return () => {
-      listening.abort();
-      card.remove();
-    };
+  /** Moves the definition out of the sentence and its styles. Outside an open dialog it would be inert. */
+  function moveOut(card: HTMLElement): () => void {
+    (card.closest('dialog') ?? document.body).append(card);
+    return () => card.remove();
   }
 
-  const isToggleKey = ({ key }: KeyboardEvent): boolean => key === 'Enter' || key === ' ';
-
   function press(event: KeyboardEvent): void {
-    if (!isToggleKey(event)) return;
+    if (event.key !== 'Enter' && event.key !== ' ') return close();
     event.preventDefault();
     isOpen = !isOpen;
   }
+
+  $effect(() => (isOpen ? on(window, 'wheel', close, { capture: true }) : undefined));
 </script>
 
 <!-- Not a <button>, which could not wrap with the sentence. -->
@@ -65,10 +40,17 @@
   onkeydown={press}
 >
   {@render children()}
-</span>{#if isOpen}<span hidden>
-    <span class="definition" id={uid} role="tooltip" {@attach place}>
-      <b>{term.name}</b>{term.definition}
-    </span>
+</span>{#if isOpen && anchor}<span hidden>
+    <Floating
+      id={uid}
+      role="tooltip"
+      {anchor}
+      placement="bottom-start"
+      ondismiss={close}
+      {@attach moveOut}
+    >
+      <span class="definition"><b>{term.name}</b>{term.definition}</span>
+    </Floating>
   </span>{/if}
 
 <style>
@@ -83,18 +65,10 @@
     text-decoration-color: currentColor;
   }
   .definition {
-    position: fixed;
-    top: 0;
-    left: 0;
-    z-index: 70;
     display: grid;
     gap: 2px;
-    width: min(320px, calc(100vw - 16px));
-    padding: 10px 14px 12px;
-    border: 1px solid var(--rim);
-    border-radius: 10px;
-    background: var(--raised);
-    box-shadow: 0 10px 30px var(--shade);
+    max-width: 306px;
+    padding: 4px 8px 6px;
     font-size: 14px;
   }
   b {

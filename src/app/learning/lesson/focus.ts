@@ -7,7 +7,7 @@ import { takesText } from '../../workspace/layout/shortcuts.ts';
 export function canTakeFocus(): boolean {
   const here = document.activeElement ?? document.body;
   if (!can.takeFocus && !document.hasFocus()) return false;
-  if (here.closest('[data-popover], [role=menu], [role=slider]') !== null) return false;
+  if (here.closest('.floating, [role=slider]') !== null) return false;
   if (!takesText(here)) return true;
   if (here.matches('.plain input')) return (here as HTMLInputElement).value === '';
   const terminal = here.closest('.xterm');

@@ -12,9 +12,9 @@
   import { chartChoices } from '../statecharts/choices.svelte.ts';
   import LoadingNote from '../../ui/LoadingNote.svelte';
   import Button from '../../ui/Button.svelte';
+  import Tabs from '../../ui/Tabs.svelte';
   import { clusterOf, nameOf, subjectOf, termOf } from '../actions/subject.ts';
   import { meanings } from '../../locales/meanings.ts';
-  import type { PageMessages } from '../../locales/en/page.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -106,13 +106,6 @@
     ),
   );
   const shown = $derived(tabs.includes(tab) ? tab : 'summary');
-  const WORDS: Readonly<Record<Tab, keyof PageMessages>> = {
-    summary: 'summary',
-    why: 'why',
-    events: 'events',
-    chart: 'chart',
-    yaml: 'yaml',
-  };
 
   /** In a low inspector, a chart needs the room of the heading and the actions too. */
   function revealChart(): void {
@@ -120,15 +113,6 @@
     if (!tabList || !parent) return;
     const top = tabList.getBoundingClientRect().top - parent.getBoundingClientRect().top;
     if (parent.clientHeight - top < MIN_CHART_HEIGHT) parent.scrollBy(0, top);
-  }
-
-  function onTabKey(event: KeyboardEvent): void {
-    const by = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (by === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    tab = tabs[(tabs.indexOf(shown) + by + tabs.length) % tabs.length] as Tab;
-    document.getElementById(`inspect-${tab}`)?.focus();
   }
 </script>
 
@@ -174,21 +158,20 @@
       {/each}
     </div>
   {/if}
-  <div class="tabs" bind:this={tabList} role="tablist" tabindex="-1" onkeydown={onTabKey}>
-    {#each tabs as each (each)}
-      <button
-        role="tab"
-        id="inspect-{each}"
-        aria-selected={shown === each}
-        tabindex={shown === each ? 0 : -1}
-        onclick={() => (tab = each)}
-      >
-        {i18n.current[WORDS[each]]}
-      </button>
-    {/each}
+  <div class="tabs" bind:this={tabList}>
+    <Tabs
+      {tabs}
+      selected={shown}
+      idPrefix="inspect"
+      panelId="inspector-panel"
+      onselect={(each) => (tab = each)}
+    >
+      {#snippet children(each)}{i18n.current[each]}{/snippet}
+    </Tabs>
   </div>
   <div
     class="body"
+    id="inspector-panel"
     role="tabpanel"
     aria-labelledby="inspect-{shown}"
     tabindex="-1"
@@ -292,29 +275,13 @@
     color: var(--failed);
   }
   .tabs {
-    display: flex;
+    --tab-padding: 7px;
     flex: none;
-    flex-wrap: wrap;
     padding: 0 0 0 9px;
     border-bottom: 1px solid var(--hairline);
   }
-  .tabs button {
-    position: relative;
-    height: 34px;
-    padding: 0 7px;
-    color: var(--quiet);
-    white-space: nowrap;
-  }
-  .tabs button[aria-selected='true'] {
-    color: var(--ink);
-    font-weight: 560;
-  }
-  .tabs button[aria-selected='true']::after {
-    content: '';
-    position: absolute;
-    inset: auto 6px -1px;
-    height: 2px;
-    background: var(--accent);
+  .tabs > :global([role='tablist']) {
+    flex-wrap: wrap;
   }
   .body {
     flex: 1;

@@ -64,7 +64,7 @@
       if (!isInClusterView && wantsConsole(target)) ontype();
       return;
     }
-    // Escape also closes dialogs and menus, so it is not prevented.
+    // Escape also closes other things, so it is not prevented.
     if (event.key === 'Escape') return onescape();
     const isForField = keys.takesText(target) && !shell.hasBorrowedFocus;
     if (event.key === 'F6') focusNextArea(event.shiftKey ? -1 : 1);
@@ -75,7 +75,6 @@
       if (name === undefined) return;
       actions?.[name]();
     } else if (keys.isCharacterKey(event) && wantsConsole(target)) {
-      target.closest<HTMLElement>('[popover]')?.hidePopover();
       ontype();
       shell.handleInput(event.key);
     } else return;
@@ -117,8 +116,7 @@
     lendTimer = setTimeout(() => {
       const isSelecting = getSelection()?.isCollapsed === false;
       const here = document.activeElement ?? document.body;
-      const isKept =
-        keys.takesText(here) || here.closest('[popover], [data-popover], [role=menu]') !== null;
+      const isKept = keys.takesText(here) || here.closest('.floating') !== null;
       if (isFree() && !isSelecting && !isKept) shell.active.borrowFocus();
     });
   }

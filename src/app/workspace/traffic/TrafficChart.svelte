@@ -4,6 +4,7 @@
   import type { TrafficBucket, VisitorRequest } from '../../../lib/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import type { TimeScale } from '../timeline/scale.ts';
+  import Floating from '../../ui/Floating.svelte';
   import {
     columnsOf,
     failureMarks,
@@ -60,7 +61,6 @@
   const ROW = 16;
   /** A pointer that is this many pixels from a failure points at it. */
   const REACH = 14;
-  const TIP_WIDTH = 270;
   /** The latency's axis reaches at least this far, so that jitter does not look like trouble. */
   const MIN_LATENCY_MS = 50;
 
@@ -139,6 +139,12 @@
     return { x, failure, column, flags: flags.filter((flag) => Math.abs(flag.x - x) <= REACH) };
   }
   const pointed = $derived(pointerX === undefined ? undefined : pointAt(pointerX));
+
+  /** Returns the place in the window that the tip for a position must leave free. */
+  function anchorAt(x: number): DOMRectInit {
+    const box = element.getBoundingClientRect();
+    return { x: box.x + x - REACH, y: box.y, width: 2 * REACH, height: box.height };
+  }
 </script>
 
 <div
@@ -229,15 +235,18 @@
   {/each}
   {#if pointed && (pointed.column || pointed.flags.length > 0)}
     {@const { x, column, failure } = pointed}
-    {@const left = x + REACH + TIP_WIDTH < width ? x + REACH : Math.max(0, x - REACH - TIP_WIDTH)}
-    <div class="tip" role="tooltip" style:left="{left}px" style:width="{TIP_WIDTH}px">
+    <Floating
+      role="tooltip"
+      anchor={anchorAt(x)}
+      placement={isCompact ? 'top-start' : 'right-start'}
+    >
       {#if column}<IntervalNumbers bucket={column.bucket} {versions} />{/if}
       {#each pointed.flags.slice(0, 4) as { label }, index (index)}<code>{label}</code>{/each}
       {#if failure}
         <div class="outcome">{formatClock(failure.endedAt, 1)} {outcomeLabel(failure)}</div>
         {#if onFailure}<div>{words.clickFailure}</div>{/if}
       {/if}
-    </div>
+    </Floating>
   {/if}
 </div>
 
@@ -336,21 +345,11 @@
     background: var(--paper);
     color: var(--failed);
   }
-  .tip {
-    position: absolute;
-    top: 0;
-    padding: 6px 10px;
-    border: 1px solid var(--hairline);
-    border-radius: var(--radius);
-    background: var(--raised);
-    box-shadow: 0 6px 20px var(--shade);
+  .traffic-chart > :global([role='tooltip']) {
+    width: 270px;
+    padding-inline: 10px;
     font-size: var(--type-small);
     pointer-events: none;
-    z-index: 20;
-  }
-  .compact .tip {
-    top: auto;
-    bottom: calc(100% + var(--s1));
   }
   .outcome {
     color: var(--failed);
