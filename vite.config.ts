@@ -8,6 +8,7 @@ import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
 import { licences } from './build/licences.ts';
 import { offline } from './build/offline.ts';
+import { resolveWidths } from './src/app/ui/widths.ts';
 
 /** monaco-editor's export map has no `esm/vs`, which its YAML companion still asks for. */
 const monacoAlias = {
@@ -21,6 +22,12 @@ const prettierAlias = {
   replacement: fileURLToPath(new URL('./src/app/workspace/editor/no-prettier.ts', import.meta.url)),
 };
 
+/** Lets style sheets write `@media (--phone)`, which browsers do not support yet. */
+const namedWidths = {
+  postcssPlugin: 'named-widths',
+  AtRule: { media: (rule: { params: string }) => void (rule.params = resolveWidths(rule.params)) },
+};
+
 const visit = firstVisit('src/app/state/opening.ts');
 const credits = licences();
 
@@ -31,6 +38,7 @@ export default defineConfig({
   base: './',
   define: { RELEASE_COMMIT: JSON.stringify(currentCommit()) },
   resolve: { alias: [monacoAlias, prettierAlias] },
+  css: { postcss: { plugins: [namedWidths] } },
   plugins: [
     svelte(),
     lessons(),

@@ -88,7 +88,7 @@
   .tabs {
     grid-area: tabs;
   }
-  @media (min-width: 1200px) {
+  @media (--above-small-laptop) {
     .start {
       min-width: min(26.35vw, 460px);
     }
@@ -127,12 +127,12 @@
     color: var(--accent);
     font-size: var(--type-small);
   }
-  @media (max-width: 1279px) {
+  @media (--small-laptop) {
     .end .word {
       display: none;
     }
   }
-  @media (min-width: 641px) and (max-width: 999px) {
+  @media (--above-phone) and (--tablet) {
     .word {
       display: none;
     }
@@ -141,7 +141,7 @@
       font-size: 0;
     }
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .word,
     .end > :global(.wide) {
       display: none;
@@ -154,21 +154,21 @@
     }
   }
   /* The logo replaces the name when the buttons need the room. */
-  @media (max-width: 420px) {
+  @media (--upright-phone) {
     .crowded,
     h1:not(:first-child) {
       gap: 0;
       font-size: 0;
     }
   }
-  @media (max-width: 385px) {
+  @media (--small-phone) {
     h1 {
       gap: 0;
       font-size: 0;
     }
   }
   /* A phone in landscape. */
-  @media (max-width: 1000px) and (max-height: 500px) {
+  @media (--tablet) and (max-height: 500px) {
     .end > :global(.wide) {
       display: none;
     }

@@ -88,7 +88,7 @@
     border-color: var(--warning);
   }
   /* On a phone the prompt and the buttons are at the bottom. */
-  @media (max-width: 640px) {
+  @media (--phone) {
     .place {
       inset: 112px 0 auto;
       justify-items: center;

@@ -155,7 +155,7 @@
     color: var(--accent);
     text-underline-offset: 0.22em;
   }
-  @media (max-width: 860px) {
+  @media (--tablet) {
     article {
       grid-template-columns: 24px minmax(0, 1fr);
       column-gap: 6px;

@@ -238,7 +238,7 @@
     opacity: 0.45;
     cursor: progress;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     summary {
       gap: 8px;
       padding-inline: 0;

@@ -92,7 +92,7 @@
     right: -5px;
     display: grid;
   }
-  @media (max-width: 760px), (max-height: 500px) {
+  @media (--tablet), (max-height: 500px) {
     nav {
       grid-template-columns: none;
       grid-auto-columns: 36px;

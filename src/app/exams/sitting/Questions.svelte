@@ -100,7 +100,7 @@
     margin: 0;
     accent-color: var(--accent);
   }
-  @media (max-width: 760px), (max-height: 500px) {
+  @media (--tablet), (max-height: 500px) {
     main {
       grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
       padding: 0;

@@ -146,7 +146,7 @@
     font-weight: 620;
     text-align: center;
   }
-  @media (max-width: 520px) {
+  @media (--upright-phone) {
     h1 {
       position: absolute;
       clip-path: inset(50%);

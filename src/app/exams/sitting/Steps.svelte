@@ -48,7 +48,7 @@
     color: var(--ink);
     font-size: 14px;
   }
-  @media (max-width: 760px), (max-height: 500px) {
+  @media (--tablet), (max-height: 500px) {
     .steps {
       padding: 4px 16px;
     }

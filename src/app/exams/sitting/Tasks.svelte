@@ -202,7 +202,7 @@
     background: var(--screen);
     color: var(--quiet);
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     main {
       grid-template: minmax(0, 11fr) minmax(0, 9fr) / minmax(0, 1fr);
     }

@@ -119,7 +119,7 @@
   .editing {
     flex: 0 0 100px;
   }
-  @media (max-width: 640px), (max-height: 500px) {
+  @media (--phone), (max-height: 500px) {
     .editing {
       display: none;
     }

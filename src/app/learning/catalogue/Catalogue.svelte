@@ -153,12 +153,10 @@
     justify-self: end;
     gap: 2px;
   }
-  @media (max-width: 900px) {
+  @media (--tablet) {
     .settings > :global(.docs) {
       display: none;
     }
-  }
-  @media (max-width: 760px) {
     nav {
       gap: 0;
     }
@@ -174,7 +172,7 @@
     }
   }
   /* On a phone the pages get a row of their own. */
-  @media (max-width: 600px) {
+  @media (--phone) {
     header {
       grid-template: 40px 36px / 1fr auto;
       height: auto;
@@ -188,7 +186,7 @@
       font-size: var(--type);
     }
   }
-  @media (max-width: 384px) {
+  @media (--small-phone) {
     nav [href='#marks'] {
       display: none;
     }

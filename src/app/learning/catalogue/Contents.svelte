@@ -88,7 +88,7 @@
   .done {
     color: var(--ready);
   }
-  @media (max-width: 860px) {
+  @media (--tablet) {
     nav {
       top: 0;
       z-index: 2;

@@ -146,7 +146,7 @@
     border-top: 1px solid var(--hairline);
     font-size: 14px;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .name {
       grid-column: 1 / -1;
     }

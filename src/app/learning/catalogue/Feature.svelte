@@ -67,7 +67,7 @@
     gap: 4px 16px;
     margin-top: 10px;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .feature {
       flex-direction: column;
       align-items: stretch;

@@ -87,7 +87,7 @@
     background: var(--accent);
     color: var(--on-accent);
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     span {
       display: none;
     }

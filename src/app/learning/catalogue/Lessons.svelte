@@ -161,13 +161,13 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 40px;
   }
-  @media (max-width: 1100px) {
+  @media (--small-laptop) {
     .columns {
       grid-template-columns: 200px minmax(0, 1fr);
       column-gap: 28px;
     }
   }
-  @media (max-width: 860px) {
+  @media (--tablet) {
     .listing {
       display: block;
       padding-top: 0;

@@ -170,7 +170,7 @@
   .above {
     margin-bottom: 12px;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .sections {
       padding-top: 20px;
     }

@@ -58,7 +58,7 @@
     font-size: 14px;
     text-align: right;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     li {
       flex-direction: column;
     }

@@ -66,7 +66,7 @@
     font-size: 11px;
     font-weight: 500;
   }
-  @media (max-width: 640px), (max-width: 1000px) and (max-height: 500px) {
+  @media (--phone), (--tablet) and (max-height: 500px) {
     kbd {
       display: none;
     }

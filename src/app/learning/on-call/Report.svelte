@@ -191,7 +191,7 @@
     color: var(--accent);
     text-decoration: underline;
   }
-  @media (max-width: 800px) {
+  @media (--tablet) {
     .content {
       grid-template: none / minmax(0, 1fr);
       gap: 18px;

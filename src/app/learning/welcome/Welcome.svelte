@@ -77,7 +77,7 @@
     text-wrap: balance;
     font-size: 25px;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     /* Leaves room for the button that hides the lesson panel. */
     .welcome.body h2 {
       font-size: 19px;

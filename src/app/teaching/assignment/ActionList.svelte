@@ -61,7 +61,7 @@
   b {
     color: var(--warning);
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     small {
       grid-area: 2 / 2;
     }

@@ -231,7 +231,7 @@
     margin: var(--s3) 0 0;
     padding: 0;
   }
-  @media (max-width: 860px) {
+  @media (--tablet) {
     main {
       grid-template-columns: minmax(0, 1fr);
     }

@@ -39,7 +39,7 @@
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  @media (max-width: 1100px) {
+  @media (--small-laptop) {
     span {
       display: none;
     }

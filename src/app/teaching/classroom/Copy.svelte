@@ -214,7 +214,7 @@
   .side > :global(.inspector) {
     flex: 1;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .side {
       grid-area: main;
       justify-self: end;

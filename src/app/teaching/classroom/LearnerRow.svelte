@@ -158,7 +158,7 @@
     border-style: dashed;
     background: none;
   }
-  @media (max-width: 560px) {
+  @media (--upright-phone) {
     a {
       grid-template:
         'name status' auto 'lesson lesson' auto 'details details' auto / minmax(0, 1fr)

@@ -174,7 +174,7 @@
   .warning {
     color: var(--warning);
   }
-  @media (max-width: 999px) {
+  @media (--tablet) {
     .body {
       grid-template-columns: minmax(0, 640px);
       justify-content: center;

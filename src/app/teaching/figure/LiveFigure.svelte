@@ -210,7 +210,7 @@
     align-items: center;
     padding-right: var(--s1);
   }
-  @media (max-width: 520px) {
+  @media (--upright-phone) {
     .figure {
       grid-template:
         'view view' minmax(0, 1fr)

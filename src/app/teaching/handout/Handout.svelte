@@ -166,7 +166,7 @@
   @page {
     margin: 15mm;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     main {
       margin: 0;
       padding: 20px;

@@ -145,7 +145,7 @@
   i {
     background: var(--ready);
   }
-  @media (max-width: 860px) {
+  @media (--tablet) {
     tr {
       display: grid;
       grid-template-columns: minmax(0, 1fr) auto;

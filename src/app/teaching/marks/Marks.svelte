@@ -140,7 +140,7 @@
     text-align: left;
     white-space: nowrap;
   }
-  @media (max-width: 860px) {
+  @media (--tablet) {
     thead {
       display: none;
     }

@@ -90,7 +90,7 @@
   iframe:not(.ready) {
     opacity: 0;
   }
-  @media (max-width: 760px) {
+  @media (--tablet) {
     .about,
     .mark {
       display: none;

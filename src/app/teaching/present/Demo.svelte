@@ -208,7 +208,7 @@
     border-top: 1px solid var(--hairline);
   }
   /* On a small screen the speaker notes get all the room. */
-  @media (max-width: 899px), (max-height: 500px) {
+  @media (--tablet), (max-height: 500px) {
     .then,
     .windows p[role='status'] {
       display: none;
@@ -225,7 +225,7 @@
       display: none;
     }
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .windows {
       display: none;
     }

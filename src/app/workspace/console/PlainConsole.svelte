@@ -294,12 +294,12 @@
     font-family: var(--sans);
     touch-action: manipulation;
   }
-  @media (any-pointer: coarse), (max-width: 640px) {
+  @media (any-pointer: coarse), (--phone) {
     .keys > :global(.key) {
       display: inline-flex;
     }
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .plain {
       grid-template: 'log' minmax(0, 1fr) 'keys' auto 'form' auto / minmax(0, 1fr);
     }
@@ -336,7 +336,7 @@
     /* Phones zoom in on a focused field with a smaller font. */
     font-size: 16px;
   }
-  @media (min-width: 641px) {
+  @media (--above-phone) {
     input {
       font-size: 13px;
     }

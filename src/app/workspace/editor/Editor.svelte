@@ -474,7 +474,7 @@
     pointer-events: none;
   }
   /* The switch above the editor closes it too, and the file's name needs the room. */
-  @media (max-width: 1279px) {
+  @media (--small-laptop) {
     .row > :global(.close),
     .row > :global(.apply svg) {
       display: none;

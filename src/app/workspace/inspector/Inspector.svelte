@@ -296,7 +296,7 @@
     flex: none;
     overflow: visible;
   }
-  @media (max-width: 640px), (max-height: 500px) {
+  @media (--phone), (max-height: 500px) {
     .inspector {
       display: block;
       overflow: hidden auto;

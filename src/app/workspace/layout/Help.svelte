@@ -272,7 +272,7 @@
     font-size: var(--type-small);
     color: var(--quiet);
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .columns {
       grid-template-columns: 1fr;
       gap: 0;

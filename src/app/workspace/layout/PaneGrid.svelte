@@ -133,7 +133,7 @@
     --second: 0fr;
   }
   /* In landscape, they are side by side. */
-  @media (min-width: 561px) and (max-height: 500px) {
+  @media (--above-upright-phone) and (max-height: 500px) {
     .page:not(.tall) {
       --second: 0.8fr;
       grid-template:
@@ -148,7 +148,7 @@
     }
   }
   /* The on-screen keyboard is open, and the bars give their room to the panes. */
-  @media (max-width: 560px) and (max-height: 500px) and (pointer: coarse) {
+  @media (--upright-phone) and (max-height: 500px) and (pointer: coarse) {
     .page:has(:global(:is(input, textarea, .native-edit-context):focus)) :is(.top, .playback) {
       display: none;
     }

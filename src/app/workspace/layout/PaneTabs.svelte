@@ -71,12 +71,12 @@
   small::before {
     content: '· ';
   }
-  @media (max-width: 1199px) {
+  @media (--small-laptop) {
     small {
       display: none;
     }
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     .pane-tabs {
       gap: 2px;
       padding-inline: 4px;

@@ -1,11 +1,12 @@
 /** The page's layout breakpoints. */
 import { MediaQuery } from 'svelte/reactivity';
+import { resolveWidths } from '../../ui/widths.ts';
 
 /** A phone in portrait or landscape. */
-export const NARROW = '(max-width: 640px), (max-width: 1000px) and (max-height: 500px)';
+export const NARROW = resolveWidths('(--phone), (--tablet) and (max-height: 500px)');
 
 const narrow = new MediaQuery(NARROW);
-const column = new MediaQuery('(min-width: 1200px)');
+const column = new MediaQuery(resolveWidths('(--above-small-laptop)'));
 
 /** Whether the page shows one part at a time, chosen by tabs. */
 export const isNarrow = (): boolean => narrow.current;

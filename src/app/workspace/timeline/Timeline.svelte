@@ -331,7 +331,7 @@
   .folded .rare {
     display: none;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     /* The height must not depend on the measured width: that would be a ResizeObserver loop. */
     .timeline:not(.projected) .playback {
       height: 56px;
