@@ -7,115 +7,75 @@
   import Icon from '../../ui/Icon.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { messages } from './messages.ts';
+  import * as geometry from './scroll-geometry.ts';
 
   let { children }: { children: Snippet } = $props();
 
-  /** Pixels: the height of the button, and the empty space after the text. */
-  const BUTTON = 28;
-  const END = 12;
-  /** Pixels of the earlier text that stay in view after scrolling. */
-  const OVERLAP = 36;
-  /** Pixels: a note's title and first line. */
-  const NOTE_START = 48;
-
   let box: HTMLElement;
   let flow: HTMLElement;
-  let hasMore = $state(false);
-  let isUnread = $state(false);
-  let label = $state<string>();
+  /** Set while there is text below. It is unread until its end has been in view. */
+  let more = $state.raw<{ label: string | undefined; isUnread: boolean }>();
+  /** Set while the start of the newest note has not been in view. */
+  let quote = $state.raw<{ note: HTMLElement; text: string; tint: string; isAbove: boolean }>();
   /** The text's height when its end was last in view. */
   let readHeight: number | undefined;
-  /** The newest note, until its start has been in view. */
-  let note: HTMLElement | undefined;
-  let quote = $state.raw<{ text: string; tint: string; isAbove: boolean }>();
-  /** The element to reveal as soon as the panel is displayed. */
-  let pending: HTMLElement | undefined;
+  /** The children's latest requests. They wait here while the panel is hidden. */
+  let requests: { reveal?: HTMLElement; announce?: HTMLElement } = {};
 
-  /** Whether the end of the present text has not been in view yet. */
-  export const hasUnread = (): boolean => isUnread;
-
+  export const hasUnread = (): boolean => more?.isUnread ?? false;
   export const focus = (): void => box.focus({ preventScroll: true });
-
-  /** Scrolls down as far as possible without skipping a line. */
-  export function readOn(): void {
-    scrollBy(pageOf(box.scrollHeight - box.clientHeight - box.scrollTop));
-  }
-
-  /** Scrolls up in the same way. */
-  export const readBack = (): void => scrollBy(-pageOf(box.scrollTop));
-
-  /** Returns how many of the remaining pixels to scroll at once. */
-  function pageOf(rest: number): number {
-    const visible = box.clientHeight - BUTTON;
-    return rest <= visible ? rest : Math.max(visible - OVERLAP, OVERLAP);
-  }
+  export const readOn = (): void => scrollBy(geometry.pageOf(box, geometry.restBelow(box)));
+  export const readBack = (): void => scrollBy(-geometry.pageOf(box, box.scrollTop));
 
   const scrollBy = (top: number): void =>
     box.scrollBy({ top, behavior: settings.isMotionReduced ? 'instant' : 'smooth' });
 
-  const topOf = (element: Element): number =>
-    element.getBoundingClientRect().top - box.getBoundingClientRect().top;
+  function measureMore(): typeof more {
+    if (!geometry.hasTextBelow(box)) return undefined;
+    const labelled = [...flow.querySelectorAll<HTMLElement>('[data-below]')];
+    const label = labelled.find((each) => geometry.isBelow(box, each))?.dataset['below'];
+    return { label, isUnread: readHeight !== flow.offsetHeight };
+  }
 
-  /** Whether fewer than `height` pixels of an element are above the button. */
-  const isBelow = (element: HTMLElement, height: number): boolean =>
-    topOf(element) + Math.min(height, element.offsetHeight) > box.clientHeight - BUTTON;
-
-  const isOutOfView = (element: HTMLElement): boolean =>
-    topOf(element) < 0 || (hasMore && isBelow(element, NOTE_START));
-
-  const quoteOf = (element: HTMLElement): typeof quote => ({
-    text: element.innerText.trim().replaceAll(/\n+/g, ' · '),
-    tint: getComputedStyle(element).borderLeftColor,
-    isAbove: topOf(element) < 0,
-  });
-
-  function reveal(element: HTMLElement): void {
-    const toStart = topOf(element) - OVERLAP;
-    const toEnd = topOf(element) + element.offsetHeight + BUTTON + END - box.clientHeight;
-    // An element that nearly fits gets the whole height.
-    const fits = element.offsetHeight <= box.clientHeight + OVERLAP;
-    scrollBy(Math.min(fits && toEnd > 0 ? topOf(element) - 2 : toStart, Math.max(0, toEnd)));
+  function quoteOf(note: HTMLElement | undefined): typeof quote {
+    if (!note?.isConnected) return undefined;
+    const place = geometry.placeOfNote(box, note);
+    if (place === 'in view') return undefined;
+    const text = note.innerText.trim().replaceAll(/\n+/g, ' · ');
+    return { note, text, tint: getComputedStyle(note).borderLeftColor, isAbove: place === 'above' };
   }
 
   function showNote(): void {
-    if (note !== undefined) reveal(note);
-    note = quote = undefined;
+    if (quote) scrollBy(geometry.distanceTo(box, quote.note));
+    quote = undefined;
     focus();
   }
 
   function update(): void {
     // A scroll event can arrive after the component was removed.
     if (!box || box.clientHeight === 0) return;
-    if (pending?.isConnected) reveal(pending);
-    pending = undefined;
-    hasMore = box.scrollHeight - box.clientHeight - box.scrollTop > END + 1;
-    if (!hasMore) readHeight = flow.offsetHeight;
-    isUnread = hasMore && readHeight !== flow.offsetHeight;
-    if (!note?.isConnected || !isOutOfView(note)) note = undefined;
-    quote = note && quoteOf(note);
-    label = [...flow.querySelectorAll<HTMLElement>('[data-below]')].find((each) =>
-      isBelow(each, 3 * OVERLAP),
-    )?.dataset['below'];
+    if (requests.reveal?.isConnected) scrollBy(geometry.distanceTo(box, requests.reveal));
+    quote = quoteOf(requests.announce ?? quote?.note);
+    requests = {};
+    more = measureMore();
+    if (more === undefined) readHeight = flow.offsetHeight;
   }
 
   onMount(() => {
     const sizes = new ResizeObserver(update);
     sizes.observe(box);
     sizes.observe(flow);
-    flow.addEventListener('reveal', ({ target }) => {
-      pending = target as HTMLElement;
-      update();
-    });
-    flow.addEventListener('announce', ({ target }) => {
-      note = target as HTMLElement;
-      update();
-    });
+    for (const type of ['reveal', 'announce'] as const)
+      flow.addEventListener(type, ({ target }) => {
+        requests[type] = target as HTMLElement;
+        update();
+      });
     queueMicrotask(update);
     return () => sizes.disconnect();
   });
 </script>
 
-<div class="scrolling" style:--button="{BUTTON}px" style:--end="{END}px">
+<div class="scrolling" style:--button="{geometry.BUTTON}px" style:--end="{geometry.END}px">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroller" tabindex="0" bind:this={box} onscroll={update}>
     <div class="flow" bind:this={flow}>{@render children()}</div>
@@ -129,10 +89,10 @@
     >
       <span data-text={quote.text}><Icon name="down" /></span>
     </button>
-  {:else if hasMore}
+  {:else if more}
     <!-- The keyboard scrolls the text itself. -->
-    <button class="below" class:named={label !== undefined} tabindex="-1" onclick={readOn}>
-      <span>{label ?? messages.current.moreBelow}<Icon name="down" /></span>
+    <button class="below" class:named={more.label !== undefined} tabindex="-1" onclick={readOn}>
+      <span>{more.label ?? messages.current.moreBelow}<Icon name="down" /></span>
     </button>
   {/if}
 </div>
