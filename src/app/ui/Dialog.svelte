@@ -58,6 +58,11 @@
       close();
   }
 
+  /** A resize can hide the pane that contains the dialog, which would then block the page unseen. */
+  function closeIfHidden(): void {
+    if (dialog?.closest('[hidden]')) close();
+  }
+
   function press(event: KeyboardEvent): void {
     if (event.key === 'Escape' && closedBy === 'none') event.preventDefault();
     // The page behind gets only keys such as Ctrl-C, which stops a stalled simulation.
@@ -71,6 +76,7 @@
   style:--dialog-width={width === 'full' ? '100vw' : `${width}px`}
   aria-label={title}
   bind:this={dialog}
+  bind:offsetWidth={null, closeIfHidden}
   onclose={() => (closedBy === 'none' ? dialog.showModal() : props.onclose?.())}
   onkeydown={press}
   oninput={() => (hasInput = true)}
