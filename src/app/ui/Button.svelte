@@ -10,7 +10,8 @@
       HTMLAttributes<HTMLElement>,
       Pick<HTMLButtonAttributes, 'type' | 'disabled' | 'form'>,
       Pick<HTMLAnchorAttributes, 'href' | 'target' | 'rel' | 'download'> {
-    variant?: 'plain' | 'outlined' | 'strong' | 'danger';
+    /** An underlined button looks like a link in a text, and has no size. */
+    variant?: 'plain' | 'underlined' | 'outlined' | 'strong' | 'danger';
     /** 24, 34 or 42 px high instead of 28. Only a big button wraps its text. */
     size?: 'tiny' | 'medium' | 'big';
     icon?: ComponentProps<typeof Icon>['name'] | undefined;
@@ -27,7 +28,7 @@
   aria-label={label}
   title={label}
   {...rest}
-  class={['button', variant !== 'plain' && variant, size, rest.class]}
+  class={[variant !== 'underlined' && 'button', variant !== 'plain' && variant, size, rest.class]}
   bind:this={element}
 >
   {#if icon}<Icon name={icon} />{/if}{@render children?.()}

@@ -16,6 +16,7 @@
   /** The page `#lessons`: search and filters, and below them the results or the whole catalogue. */
   import { tick, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import Browse from './Browse.svelte';
   import Contents from './Contents.svelte';
   import Filters from './Filters.svelte';
@@ -104,8 +105,12 @@
         <h1>{messages.current.heading}</h1>
         <p>
           {messages.current.intro(contents.path.length, contents.challenges.length)}
-          <button onclick={() => void jump('challenges')}>{messages.current.toChallenges}</button>
-          · <button onclick={() => void jump('on-call')}>{messages.current.toIncidents}</button>
+          <Button variant="underlined" onclick={() => void jump('challenges')}>
+            {messages.current.toChallenges}
+          </Button>
+          · <Button variant="underlined" onclick={() => void jump('on-call')}>
+            {messages.current.toIncidents}
+          </Button>
         </p>
       </div>
       <div class="tools">
@@ -138,11 +143,6 @@
   .intro {
     grid-column: 1 / -1;
     margin-bottom: 20px;
-  }
-  .intro button {
-    color: var(--accent);
-    text-decoration: underline;
-    text-underline-offset: 3px;
   }
   .tools {
     display: grid;

@@ -2,6 +2,7 @@
   /** Offers visitors for the learner's web Service, until the session has had some. */
   import { world } from '../../state/world.svelte.ts';
   import { messages } from '../lesson/messages.ts';
+  import Button from '../../ui/Button.svelte';
 
   const WEB_PORTS = new Set([80, 8080]);
 
@@ -22,20 +23,17 @@
 </script>
 
 {#if service}
-  <button onclick={() => void send(service.uid)}>
-    {messages.current.tryVisitors(service.name)}
-  </button>
+  <div>
+    <Button variant="underlined" onclick={() => void send(service.uid)}>
+      {messages.current.tryVisitors(service.name)}
+    </Button>
+  </div>
 {/if}
 
 <style>
-  button {
-    display: block;
-    min-height: 24px;
+  div {
     margin-top: var(--s2);
-    color: var(--accent);
     font-size: var(--type);
-    text-align: left;
-    text-decoration: underline;
     overflow-wrap: anywhere;
   }
 </style>

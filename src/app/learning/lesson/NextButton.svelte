@@ -15,7 +15,7 @@
 
   let { text, onclick, isWaiting = false, scroller }: Props = $props();
 
-  let button: HTMLElement;
+  let button = $state<HTMLElement>();
   const hasUnread = $derived(scroller?.hasUnread() === true);
 
   function proceed({ detail }: UIEvent): void {
@@ -27,7 +27,7 @@
 
   function press(event: KeyboardEvent): void {
     if (event.key !== 'F9' || event.repeat || event.defaultPrevented) return;
-    if (button.closest('.layer.covered') !== null) return;
+    if (button?.closest('.layer.covered')) return;
     event.preventDefault();
     event.stopPropagation();
     proceed(event);

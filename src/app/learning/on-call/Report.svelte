@@ -108,7 +108,11 @@
                 <td><code>{first.path}</code></td>
                 <td>{outcomeLabel(first)}</td>
                 <td>{count}</td>
-                <td><button onclick={() => showFailure(first)}>{words.showFirst}</button></td>
+                <td>
+                  <Button variant="underlined" onclick={() => showFailure(first)}>
+                    {words.showFirst}
+                  </Button>
+                </td>
               </tr>
             {/each}
           </tbody>
@@ -185,11 +189,6 @@
   }
   td:last-child {
     text-align: right;
-  }
-  td button {
-    min-height: 24px;
-    color: var(--accent);
-    text-decoration: underline;
   }
   @media (--tablet) {
     .content {

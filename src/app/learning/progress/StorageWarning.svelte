@@ -1,5 +1,6 @@
 <script lang="ts">
   /** Says that the browser does not save the learner's work, or may delete it, and offers to ask for persistent storage. */
+  import Button from '../../ui/Button.svelte';
   import { sessionParts } from '../../state/parts.ts';
   import { storageMessages } from '../../storage/messages.ts';
   import { storageProblems } from '../../storage/problems.ts';
@@ -26,14 +27,14 @@
         {problem === undefined ? words.notPersistent : words.problems[problem]}
       {/if}
       {#if hasButton}
-        <button onclick={sessionParts.current.exportProgress}>
+        <Button variant="underlined" onclick={sessionParts.current.exportProgress}>
           {words.exportProgress}
-        </button>
+        </Button>
       {/if}
       {#if canAsk}
         <span class="request">
           {#if answer !== 'granted'}
-            <button onclick={requestPersistence}>{words.persist}</button>
+            <Button variant="underlined" onclick={requestPersistence}>{words.persist}</Button>
           {/if}
           <span aria-live="polite">{words.persistence[answer]}</span>
         </span>
@@ -55,15 +56,5 @@
     flex-wrap: wrap;
     align-items: baseline;
     column-gap: 8px;
-  }
-  button {
-    min-height: 24px;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--ink);
-    font: inherit;
-    text-decoration: underline;
-    cursor: pointer;
   }
 </style>

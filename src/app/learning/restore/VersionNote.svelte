@@ -3,6 +3,7 @@
   import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { restore } from './restore.svelte.ts';
 
@@ -14,12 +15,13 @@
   <p class="version-note">
     {messages.current.versionGap(gap.session, gap.lesson)}
     {#if canMove}
-      <button
+      <Button
+        variant="underlined"
         disabled={lifecycle.isInPast || lesson.isPreparing}
         onclick={() => void restore.ask()}
       >
         {messages.current.continueOn(gap.lesson)}
-      </button>
+      </Button>
     {/if}
   </p>
 {/if}
@@ -28,15 +30,5 @@
   p.version-note {
     color: var(--quiet);
     font-size: var(--type-small);
-  }
-  button {
-    min-height: 24px;
-    padding: 0;
-    color: var(--accent);
-    text-decoration: underline;
-    text-underline-offset: 3px;
-  }
-  button:disabled {
-    opacity: 0.5;
   }
 </style>

@@ -7,6 +7,7 @@
   } from '../../../lib/starting-points.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import Command from '../lesson/Command.svelte';
+  import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
 
   let { start, onact }: { start: StartingPoint; onact: (action: Action) => void } = $props();
@@ -18,16 +19,6 @@
 {#each suggestedCommands[start] as command (command)}
   <Command {command} look="ready" {onact} />
 {/each}
-<button onclick={() => onact({ id: 'try', text: path, editor: { path } })}>
+<Button variant="underlined" onclick={() => onact({ id: 'try', text: path, editor: { path } })}>
   {messages.current.openManifest(path)}
-</button>
-
-<style>
-  button {
-    min-height: 24px;
-    color: var(--accent);
-    font-size: var(--type);
-    text-align: left;
-    text-decoration: underline;
-  }
-</style>
+</Button>

@@ -81,24 +81,18 @@
   <div class="buttons">
     <Button
       variant={pack === '' ? 'strong' : 'outlined'}
-      size="medium"
       disabled={draft.missing !== undefined}
       onclick={() => draft.isChecking || void draft.check()}
     >
       {words.check}
     </Button>
-    <Button
-      variant={pack !== '' ? 'strong' : 'outlined'}
-      size="medium"
-      disabled={pack === ''}
-      onclick={tryIt}
-    >
+    <Button variant={pack !== '' ? 'strong' : 'outlined'} disabled={pack === ''} onclick={tryIt}>
       {words.tryIt}
     </Button>
-    <Button variant="outlined" size="medium" disabled={pack === ''} onclick={save}>
+    <Button variant="outlined" disabled={pack === ''} onclick={save}>
       {words.download}
     </Button>
-    <Button variant="outlined" size="medium" disabled={pack === ''} onclick={copyLink}>
+    <Button variant="outlined" disabled={pack === ''} onclick={copyLink}>
       {words.copyLink}
     </Button>
   </div>

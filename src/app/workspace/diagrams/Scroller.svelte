@@ -39,7 +39,7 @@
   </div>
   {#if contentHeight - height - top > SLACK}
     <div class="cue">
-      <Button tabindex="-1" onclick={() => viewport.scrollBy(0, 0.8 * height)}>
+      <Button tabindex={-1} onclick={() => viewport.scrollBy(0, 0.8 * height)}>
         {messages.current.more}<Icon name="down" />
       </Button>
     </div>

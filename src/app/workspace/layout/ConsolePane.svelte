@@ -28,7 +28,7 @@
   /** The width in pixels from which two terminals fit side by side. */
   const SPLIT_WIDTH = 800;
 
-  let plainButton: HTMLElement;
+  let plainButton = $state<HTMLElement>();
   let width = $state(0);
   $effect(() => {
     if (width > 0) shell.hasRoom = width >= SPLIT_WIDTH && !isNarrow();
@@ -67,7 +67,7 @@
       </p>{/if}
     <TerminalGrid>
       {#snippet children(terminal)}
-        <TerminalPane {terminal} {onopen} onleave={() => plainButton.focus()} />
+        <TerminalPane {terminal} {onopen} onleave={() => plainButton?.focus()} />
       {/snippet}
     </TerminalGrid>
     <div aria-live="polite">
