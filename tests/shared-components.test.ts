@@ -11,6 +11,7 @@ const files = readdirSync(app, { recursive: true, encoding: 'utf8' })
 
 it.each([
   ['a dialog element', /<dialog\b/, ['ui/Dialog.svelte']],
+  ['the class of a button', /class="button\b/, []],
   ['a tab list', /role="tablist"/, ['ui/Tabs.svelte']],
   ['a menu', /role="menu"/, ['ui/Menu.svelte']],
   ['Floating UI', /@floating-ui/, ['ui/Floating.svelte']],
@@ -20,7 +21,7 @@ it.each([
   [
     'an unnamed width',
     /(@media|matchMedia|MediaQuery\().*width\s*[:<>]/,
-    ['workspace/browser/Browser.svelte', 'workspace/browser/dashboard-style.ts'],
+    ['workspace/browser/dashboard-style.ts'],
   ],
 ])('no other file has %s', (_, pattern, allowed) => {
   expect(

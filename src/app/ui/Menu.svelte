@@ -41,7 +41,7 @@
   onkeydown={press}
 >
   <div class="title" aria-hidden="true" bind:this={heading}>{title}</div>
-  {#each items as { text, isDangerous, run }, index (text)}
+  {#each items as { text, isDangerous, run }, index (index)}
     {#if isDangerous && !items[index - 1]?.isDangerous}<hr />{/if}
     <button
       class="item"

@@ -6,6 +6,7 @@
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import { help } from './help.svelte.ts';
   import { messages } from '../../workspace/browser/messages.ts';
+  import Button from '../../ui/Button.svelte';
   import { shownFailure } from './shown-failure.svelte.ts';
 
   let {
@@ -46,9 +47,7 @@
     <h3>{messages.current.why}</h3>
     {#if hadCause && !result.diagnosis}
       <p>{messages.current.causeGone}</p>
-      <button class="button strong" onclick={() => onvisit(url)}>
-        {messages.current.tryAgain}
-      </button>
+      <Button variant="strong" onclick={() => onvisit(url)}>{messages.current.tryAgain}</Button>
     {:else if !help.showsCauses}
       <AskForDiagnosis />
     {:else if outcome === 404 && !result.diagnosis}
@@ -85,7 +84,7 @@
   p {
     margin: 0;
   }
-  .button {
+  .why > :global(.button) {
     margin-top: 8px;
   }
 </style>

@@ -3,7 +3,7 @@
   import type { Input } from '../../../worker/protocol.ts';
   import { can } from '../../route/capabilities.ts';
   import { LiveQuery } from '../../state/live-query.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import Lazy from '../../ui/Lazy.svelte';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import { world } from '../../state/world.svelte.ts';
@@ -58,38 +58,31 @@
       visit(typed ?? shown);
     }}
   >
-    <button
-      class="button"
+    <Button
+      icon="left"
       type="button"
-      aria-label={messages.current.back}
-      title={messages.current.back}
+      label={messages.current.back}
       disabled={view?.back === undefined}
       onclick={() => visit(view?.back ?? '', { way: 'back' })}
-    >
-      <Icon name="left" />
-    </button>
-    <button
-      class="button turned"
+    />
+    <Button
+      class="turned"
+      icon="left"
       type="button"
-      aria-label={messages.current.forward}
-      title={messages.current.forward}
+      label={messages.current.forward}
       disabled={view?.forward === undefined}
       onclick={() => visit(view?.forward ?? '', { way: 'forward' })}
-    >
-      <Icon name="left" />
-    </button>
-    <button
-      class="button"
+    />
+    <Button
       type="button"
-      aria-label={messages.current.reload}
-      title={messages.current.reload}
+      label={messages.current.reload}
       disabled={shown === ''}
       onclick={() => visit(shown)}
     >
       <svg viewBox="0 0 16 16" aria-hidden="true">
         <path d="M13 8a5 5 0 1 1-1.500-3.600L13 6M13 2.800V6H9.800" />
       </svg>
-    </button>
+    </Button>
     <input
       bind:this={field}
       value={typed ?? shown}
@@ -163,7 +156,7 @@
     padding: 2px 4px;
     background: var(--paper);
   }
-  .turned :global(svg) {
+  .bar > :global(.turned svg) {
     transform: scaleX(-1);
   }
   input {
@@ -180,7 +173,7 @@
   input::-webkit-calendar-picker-indicator {
     display: none !important;
   }
-  @media (max-width: 640px) {
+  @media (--phone) {
     input {
       /* Phones zoom in on a focused field with a smaller font. */
       font-size: 16px;

@@ -2,16 +2,16 @@
   /** The button below a token in the plain console. On a phone, a long text is hard to select. */
   import { copyToken } from './copy-token.ts';
   import { messages } from './messages.ts';
+  import Button from '../../ui/Button.svelte';
 
   let { token }: { token: string } = $props();
 </script>
 
-<button class="button" onclick={() => copyToken(token)}>{messages.current.copyToken}</button>
+<Button variant="outlined" onclick={() => copyToken(token)}>{messages.current.copyToken}</Button>
 
 <style>
-  button {
+  ROOT > :global(.button) {
     display: flex;
     margin: 4px 0;
-    border: 1px solid var(--hairline);
   }
 </style>

@@ -4,6 +4,7 @@
   import type { PageView } from '../../../worker/protocol.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { workspaceParts } from '../parts.ts';
+  import Button from '../../ui/Button.svelte';
   import { hostOf } from './address.ts';
   import ErrorPage from './ErrorPage.svelte';
   import PageFrame from './PageFrame.svelte';
@@ -43,9 +44,9 @@
     {onvisit}
   >
     {#if problem === 'ERR_CERT_AUTHORITY_INVALID'}
-      <button class="button proceed" onclick={() => ontrust(page.url)}>
+      <Button class="proceed" onclick={() => ontrust(page.url)}>
         {messages.current.proceed(host)}
-      </button>
+      </Button>
     {/if}
   </ErrorPage>
 {:else if content?.bytes === 0 && status >= 400}
@@ -68,7 +69,7 @@
   />{/if}
 
 <style>
-  .proceed {
+  ROOT > :global(.proceed) {
     margin: 12px 0 0 -8px;
     text-decoration: underline;
     text-underline-offset: 3px;

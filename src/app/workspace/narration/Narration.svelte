@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The narration in the playback bar: its newest sentence, and on request all of them above it. */
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import NarrationList from './NarrationList.svelte';
   import CurrentSentence from './CurrentSentence.svelte';
@@ -38,16 +38,7 @@
 <svelte:window onkeydown={closeOnEscape} />
 
 {#if !isSmall || !isOpen}<CurrentSentence hasCountdown={!isSmall} />{/if}
-<button
-  class="button"
-  aria-expanded={isOpen}
-  aria-label={label}
-  title={label}
-  bind:this={button}
-  onclick={toggle}
->
-  <Icon name="down" />
-</button>
+<Button icon="down" aria-expanded={isOpen} {label} bind:element={button} onclick={toggle} />
 {#if isOpen}
   <div class="earlier" class:below={room < ROOM_MIN} style:--room="{room}px" bind:this={sheet}>
     <NarrationList />
@@ -55,12 +46,12 @@
 {/if}
 
 <style>
-  .button {
+  ROOT > :global(.button) {
     flex: none;
     margin-left: auto;
     padding: 0;
   }
-  .button[aria-expanded='false'] :global(svg) {
+  ROOT > :global(.button[aria-expanded='false'] svg) {
     transform: scaleY(-1);
   }
   .earlier {

@@ -6,7 +6,7 @@
   import { untrack } from 'svelte';
   import type { Activity } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { isSlow, drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -116,15 +116,13 @@
         <SentenceButton {activity} tabindex={activity === newest ? 0 : -1} />
         {#if activity === newestOfCluster}<WaitCountdown {activity} />{/if}
         {#if activity !== newest}
-          <button
-            class="button there"
+          <Button
+            class="there"
+            icon="undo"
             tabindex="-1"
-            aria-label={i18n.current.goThere}
-            title={i18n.current.goThere}
+            label={i18n.current.goThere}
             onclick={() => world.seek(activity.at)}
-          >
-            <Icon name="undo" />
-          </button>
+          />
         {/if}
       </li>
     {:else}
@@ -197,7 +195,7 @@
   :global(:lang(zh)) li {
     line-height: 1.65;
   }
-  .there {
+  li > :global(.there) {
     position: absolute;
     top: 5px;
     right: 0;
@@ -206,8 +204,8 @@
     padding: 0;
     opacity: 0;
   }
-  li:hover .there,
-  .there:focus-visible {
+  li:hover > :global(.there),
+  li > :global(.there:focus-visible) {
     opacity: 1;
   }
 </style>

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Buttons that step to the previous and the next sentence. */
-  import Icon from '../../ui/Icon.svelte';
+  import Button from '../../ui/Button.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
 
@@ -12,21 +12,17 @@
   }
 </script>
 
-<button
-  class="button"
+<Button
+  icon="back"
   aria-label={i18n.current.sentenceBefore}
   title="{i18n.current.sentenceBefore} (Shift+F8)"
   aria-keyshortcuts="Shift+F8"
   onclick={() => step(-1)}
->
-  <Icon name="back" />
-</button>
-<button
-  class="button"
+/>
+<Button
+  icon="forward"
   aria-label={i18n.current.sentenceNext}
   title="{i18n.current.sentenceNext} (F8)"
   aria-keyshortcuts="F8"
   onclick={() => step(1)}
->
-  <Icon name="forward" />
-</button>
+/>
