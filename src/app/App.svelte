@@ -24,7 +24,7 @@
   import PaneGrid from './workspace/layout/PaneGrid.svelte';
   import PaneTabs from './workspace/layout/PaneTabs.svelte';
   import { panes } from './workspace/layout/panes.svelte.ts';
-  import { isNarrow } from './workspace/layout/breakpoints.ts';
+  import { isNarrow } from './ui/breakpoints.ts';
   import { applySettings, settings, switchLanguage } from './state/settings.svelte.ts';
   import type { Shortcut } from './workspace/layout/shortcuts.ts';
   import { shownDiagram } from './workspace/diagrams/shown.svelte.ts';

@@ -1,7 +1,7 @@
 /** The user's settings. They are stored in this browser and are not part of a session. */
 import { can } from '../route/capabilities.ts';
 import { pageOptions } from '../route/page-options.ts';
-import { NARROW } from '../workspace/layout/breakpoints.ts';
+import { NARROW } from '../ui/breakpoints.ts';
 import { migrateStorage } from '../session/storage-format.ts';
 import { isObject } from '../../lib/json.ts';
 import { changedFields, StoredValue } from '../storage/stored-value.ts';

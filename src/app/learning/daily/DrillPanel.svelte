@@ -6,7 +6,7 @@
   import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import GoalList from '../practice/GoalList.svelte';
-  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import Blocks from '../lesson/Blocks.svelte';
   import { demonstration } from '../lesson/demonstration.svelte.ts';
   import Demonstration from '../lesson/Demonstration.svelte';

@@ -5,7 +5,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
-  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import Command from '../lesson/Command.svelte';
   import CodeText from '../../ui/CodeText.svelte';

@@ -9,7 +9,7 @@
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Button from '../../ui/Button.svelte';
-  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import { messages } from './messages.ts';
   import RequestStops from './RequestStops.svelte';

@@ -2,7 +2,7 @@
   /** The panel in free play: a suggestion for what to try next, with a button that runs it. */
   import { can } from '../../route/capabilities.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { hasColumn } from '../../workspace/layout/breakpoints.ts';
+  import { hasColumn } from '../../ui/breakpoints.ts';
   import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

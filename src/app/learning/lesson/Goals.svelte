@@ -4,7 +4,7 @@
   import type { GoalView, StepWords } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { help } from '../diagnosis/help.svelte.ts';
   import { watchFindings } from '../findings/goal-findings.svelte.ts';
   import { type Disclosure, textOfBlock } from '../findings/spoilers.ts';

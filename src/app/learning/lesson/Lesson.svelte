@@ -7,7 +7,7 @@
   import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { quotedTerms } from './quoted-terms.ts';
-  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { challengeMessages } from '../challenges/messages.ts';

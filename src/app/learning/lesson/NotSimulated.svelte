@@ -2,7 +2,7 @@
   /** Lists the user's settings that have no effect in the simulation. */
   import { messages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { hasColumn } from '../../workspace/layout/breakpoints.ts';
+  import { hasColumn } from '../../ui/breakpoints.ts';
 
   const views = $derived.by(() => {
     void world.version;

@@ -4,7 +4,7 @@
   import type { StepWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { isNarrow } from '../../workspace/layout/breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Blocks, { type ButtonState } from './Blocks.svelte';

@@ -5,7 +5,7 @@
   import { can } from '../../route/capabilities.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
-  import { isNarrow } from '../layout/breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { shell } from './console.svelte.ts';
   import { messages } from './messages.ts';
   import { terminalTitle } from './terminal-title.ts';

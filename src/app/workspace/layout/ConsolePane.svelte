@@ -10,7 +10,7 @@
   import TerminalPane from '../console/TerminalPane.svelte';
   import { shell } from '../console/console.svelte.ts';
   import TerminalGrid from '../console/TerminalGrid.svelte';
-  import { isNarrow } from './breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { takesText } from './shortcuts.ts';
 
   let {

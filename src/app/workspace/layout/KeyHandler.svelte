@@ -6,7 +6,7 @@
    * it.
    */
   import { stall } from '../../state/stall-recovery.ts';
-  import { isNarrow } from './breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import { focusNextArea, paneOf } from './focus-areas.ts';
   import { shell } from '../console/console.svelte.ts';
   import { stepDirectionOf } from '../narration/narration-keys.ts';

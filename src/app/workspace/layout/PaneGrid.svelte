@@ -4,7 +4,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
   import { guide } from '../guide.ts';
-  import { isNarrow } from './breakpoints.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
 

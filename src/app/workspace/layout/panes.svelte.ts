@@ -12,7 +12,7 @@ import { shell } from '../console/console.svelte.ts';
 import { shownDiagram } from '../diagrams/shown.svelte.ts';
 import type { EditorRequest } from '../editor/request.ts';
 import { guide } from '../guide.ts';
-import { isNarrow } from './breakpoints.ts';
+import { isNarrow } from '../../ui/breakpoints.ts';
 import { layoutFor, type Pane, PANES, type PhoneTab } from './pane-areas.ts';
 
 export type MainView = LessonPane | 'events';

@@ -6,7 +6,7 @@ import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { keeper } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
-import { isNarrow } from './breakpoints.ts';
+import { isNarrow } from '../../ui/breakpoints.ts';
 import { panes } from './panes.svelte.ts';
 import { read, write } from '../../session/session-keeper.ts';
 import { collectSnapshotParts } from '../../session/snapshot-parts.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** In free play, the narration takes the rest of the panel. */
-  import { hasColumn } from '../layout/breakpoints.ts';
+  import { hasColumn } from '../../ui/breakpoints.ts';
   import NarrationList from './NarrationList.svelte';
 </script>
 

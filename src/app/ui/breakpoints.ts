@@ -1,6 +1,6 @@
 /** The page's layout breakpoints. */
 import { MediaQuery } from 'svelte/reactivity';
-import { resolveWidths } from '../../ui/widths.ts';
+import { resolveWidths } from './widths.ts';
 
 /** A phone in portrait or landscape. */
 export const NARROW = resolveWidths('(--phone), (--tablet) and (max-height: 500px)');
