@@ -2,7 +2,7 @@
   /** The top bar: the app's name, the session menu, the panes' tabs, sharing, looks and help. */
   import type { Snippet } from 'svelte';
   import Button from '../ui/Button.svelte';
-  import LookButtons from '../ui/LookButtons.svelte';
+  import LookButtons from '../workspace/layout/LookButtons.svelte';
   import { settings } from '../state/settings.svelte.ts';
   import { learningParts } from '../learning/parts.ts';
   import { can } from '../route/capabilities.ts';

@@ -8,7 +8,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import { formatClock } from '../../ui/format-time.ts';
   import Button from '../../ui/Button.svelte';
-  import LookButtons from '../../ui/LookButtons.svelte';
+  import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { warningMinutes } from './clock.ts';
   import { handleExamKey, shortcutAttributes } from './exam-keys.ts';

@@ -4,7 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import { can } from '../../route/capabilities.ts';
   import Lazy from '../../ui/Lazy.svelte';
-  import LookButtons from '../../ui/LookButtons.svelte';
+  import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import { closeCatalogue, navigation } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

@@ -5,7 +5,7 @@
   import { closeCatalogue, showCatalogue, navigation } from '../../state/navigation.svelte.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
   import LearnerRow from './LearnerRow.svelte';
-  import LookButtons from '../../ui/LookButtons.svelte';
+  import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import Button from '../../ui/Button.svelte';
   import { askToConfirm } from '../../ui/ask-to-confirm.ts';
   import { messages } from './messages.ts';

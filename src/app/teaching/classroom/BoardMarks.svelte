@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The marks page, in place of the board. */
   import '../../learning/catalogue/catalogue.css';
-  import LookButtons from '../../ui/LookButtons.svelte';
+  import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import Notice from '../../ui/Notice.svelte';
   import Marks from '../marks/Marks.svelte';
   import Button from '../../ui/Button.svelte';

@@ -4,7 +4,7 @@
   import { progress } from '../../learning/progress/progress.svelte.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { profile } from '../../storage/profile.ts';
-  import LookButtons from '../../ui/LookButtons.svelte';
+  import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { notify } from '../../ui/notices.svelte.ts';

@@ -12,7 +12,7 @@
   import Timeline from '../../workspace/timeline/Timeline.svelte';
   import Notice from '../../ui/Notice.svelte';
   import { goalTextOf, stepNumberOf, titleOf, workTitleOf } from './lesson-texts.svelte.ts';
-  import LookButtons from '../../ui/LookButtons.svelte';
+  import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { liveKeyOf, openCopy, refuseChange, startReadOnly } from './open-copy.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The buttons for the language and the theme. */
-  import { settings, switchLanguage } from '../state/settings.svelte.ts';
-  import Button from './Button.svelte';
-  import { i18n } from '../locales/i18n.svelte.ts';
+  import { settings, switchLanguage } from '../../state/settings.svelte.ts';
+  import Button from '../../ui/Button.svelte';
+  import { i18n } from '../../locales/i18n.svelte.ts';
 
   const isDark = $derived(settings.theme === 'abyss');
 </script>
