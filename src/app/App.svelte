@@ -46,6 +46,9 @@
   $effect.pre(() => applySettings());
 
   onMount(() => void startPage());
+  onMount(() =>
+    shell.pastesForEditor.add((text) => panes.openEditor({ path: 'pasted.yaml', text })),
+  );
 
   function act(action: Action): void {
     menu = undefined;
@@ -221,7 +224,7 @@
   {#await import('./workspace/layout/CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog
     />{/await}
 {/if}
-<Notice onopen={(text) => panes.openEditor({ path: 'pasted.yaml', text })} />
+<Notice />
 {#if isDropping}<div class="drop">{i18n.current.dropHere}</div>{/if}
 
 <style>

@@ -1,53 +1,35 @@
 <script lang="ts">
   /** Shows one notice at a time, with an optional action button. */
-  import { shell } from '../workspace/console/console.svelte.ts';
   import Button from './Button.svelte';
   import { i18n } from '../locales/i18n.svelte.ts';
   import { currentNotice, closeNotice } from './notices.svelte.ts';
-
-  let { onopen }: { onopen: (text: string) => void } = $props();
 
   const notice = $derived(currentNotice());
 
   $effect(() => {
     // A notice with an action stays until the user responds.
-    if (notice === undefined || notice.action !== undefined || shell.refusedPaste !== undefined)
-      return;
-    const timer = setTimeout(close, notice.kind === 'good' && !notice.offer ? 6_000 : 20_000);
+    if (notice === undefined || notice.action !== undefined) return;
+    const timer = setTimeout(closeNotice, notice.kind === 'good' && !notice.offer ? 6_000 : 20_000);
     return () => clearTimeout(timer);
   });
-
-  function close(): void {
-    closeNotice();
-    shell.refusedPaste = undefined;
-  }
-
-  function open(): void {
-    const text = shell.refusedPaste;
-    close();
-    if (text !== undefined) onopen(text);
-  }
 </script>
 
 <div class="place" aria-live="polite">
   {#if notice}
     <div class="notice" data-kind={notice.kind}>
       <span>{notice.text}</span>
-      {#if shell.refusedPaste !== undefined}
-        <Button variant="strong" onclick={open}>{i18n.current.pasteToEditor}</Button>
-      {:else}
-        {#each [notice.action, notice.offer].filter((each) => each !== undefined) as action (action)}
-          <Button
-            variant="strong"
-            onclick={() => {
-              action.run();
-              close();
-            }}
-          >
-            {action.text}
-          </Button>{/each}
-      {/if}
-      <Button icon="close" aria-label={i18n.current.dismiss} onclick={close} />
+      {#each [notice.action, notice.offer].filter((each) => each !== undefined) as action (action)}
+        <Button
+          variant="strong"
+          onclick={() => {
+            const { run } = action;
+            closeNotice();
+            run();
+          }}
+        >
+          {action.text}
+        </Button>{/each}
+      <Button icon="close" aria-label={i18n.current.dismiss} onclick={closeNotice} />
     </div>
   {/if}
 </div>

@@ -28,10 +28,6 @@
     if (isEditing) hasEditor = true;
     else if (hasEditor) void tick().then(() => shell.view?.focus());
   });
-  // The laptop's own editor, which would take a large paste, is not part of an exam.
-  $effect(() => {
-    if (shell.refusedPaste !== undefined) shell.refusedPaste = undefined;
-  });
 
   const layout = $state<{ maximised: Pane | undefined }>({ maximised: undefined });
   /** The pane above the console. Without one, the console has all the room already. */

@@ -17,7 +17,7 @@
   </header>
   <Marks title={messages.current.marks} />
 </div>
-<Notice onopen={onclose} />
+<Notice />
 
 <style>
   header {

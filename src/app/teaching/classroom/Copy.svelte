@@ -120,7 +120,7 @@
     </div>
   {/if}
 </div>
-<Notice onopen={refuseChange} />
+<Notice />
 
 <style>
   .copy {

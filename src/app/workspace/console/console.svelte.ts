@@ -4,6 +4,7 @@
  */
 import { tick } from 'svelte';
 import { i18n } from '../../locales/i18n.svelte.ts';
+import { Listeners } from '../../state/listeners.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { settings } from '../../state/settings.svelte.ts';
 import { stall } from '../../state/stall-recovery.ts';
@@ -18,7 +19,8 @@ import {
 } from './terminal.svelte.ts';
 
 class Console implements SharedState {
-  refusedPaste = $state<string | undefined>();
+  /** Called when the user sends a paste that was too large for the console to the editor. */
+  readonly pastesForEditor = new Listeners<string>();
   hasBorrowedFocus = false;
   typed = $state.raw<ReadonlySet<string>>(new Set());
   beforeLine: (() => Promise<void>) | undefined;

@@ -1,5 +1,6 @@
 /** One terminal's state: the line, history, completion and pasting. Both console views share it. */
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
+import type { Listeners } from '../../state/listeners.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { stall } from '../../state/stall-recovery.ts';
 import { showNotice, notify } from '../../ui/notices.svelte.ts';
@@ -66,8 +67,7 @@ interface ClickedCommand extends RunOptions {
 /** The state that all terminals have in common. */
 export interface SharedState {
   readonly active: ConsoleTerminal;
-  /** A paste too large for a line: offered to the editor instead. */
-  refusedPaste: string | undefined;
+  readonly pastesForEditor: Listeners<string>;
   /**
    * Whether the console has the focus only because nothing else needed it. Until something is
    * typed, keys other than characters still go to the page and the browser.
@@ -252,10 +252,11 @@ export class ConsoleTerminal {
   }
 
   refusePaste(text: string): void {
-    this.#shared.refusedPaste = text;
+    const run = (): void => this.#shared.pastesForEditor.emit(text);
     notify(
       i18n.current.pasteTooLarge(`${Math.ceil(text.length / 1024).toLocaleString('en')} kB`),
       'bad',
+      offersAids.current ? { text: i18n.current.pasteToEditor, run } : undefined,
     );
   }
 
