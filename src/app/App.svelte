@@ -9,6 +9,7 @@
   import { selection } from './state/selection.svelte.ts';
   import './page/parts.ts';
   import { startPage } from './state/start-page.ts';
+  import Lazy from './ui/Lazy.svelte';
   import type { Action } from './workspace/actions/actions.ts';
   import Router from './page/Router.svelte';
   import { leaveInspector } from './workspace/layout/focus-areas.ts';
@@ -190,30 +191,33 @@
     {/snippet}
   </PaneGrid>
   {#if selection.selected ?? panes.hasStepDiagram}
-    {#await import('./workspace/diagrams/DiagramQuery.svelte') then { default: DiagramQuery }}<DiagramQuery
-      />{/await}
+    <Lazy load={() => import('./workspace/diagrams/DiagramQuery.svelte')} />
   {/if}
   {#if lifecycle.hasStarted && !lifecycle.isDemo}
-    {#await import('./workspace/narration/NarrationAnnouncer.svelte') then { default: NarrationAnnouncer }}<NarrationAnnouncer
-      />{/await}
+    <Lazy load={() => import('./workspace/narration/NarrationAnnouncer.svelte')} />
   {/if}
 {/if}
 
 {#if panes.isPresenting}
-  {#await import('./teaching/present/Present.svelte') then { default: Present }}
-    <Present onact={act} onleave={() => (panes.isPresenting = false)} />
-  {/await}
+  <Lazy
+    load={() => import('./teaching/present/Present.svelte')}
+    onact={act}
+    onleave={() => (panes.isPresenting = false)}
+  />
 {/if}
 {#if menu}
   {@const { key, ...at } = menu}
-  {#await import('./workspace/cluster-view/ObjectMenu.svelte') then { default: Menu }}
-    <Menu {at} {key} onact={act} onclose={() => (menu = undefined)} onzoom={zoomTo} />
-  {/await}
+  <Lazy
+    load={() => import('./workspace/cluster-view/ObjectMenu.svelte')}
+    {at}
+    {key}
+    onact={act}
+    onclose={() => (menu = undefined)}
+    onzoom={zoomTo}
+  />
 {/if}
 {#if pageOptions.embed !== undefined}
-  {#await import('./teaching/embed/Embed.svelte') then { default: Embed }}<Embed
-      onact={act}
-    />{/await}
+  <Lazy load={() => import('./teaching/embed/Embed.svelte')} onact={act} />
 {/if}
 {#if isHelpOpen}
   {#await import('./workspace/layout/Help.svelte') then { default: Help }}<Help
@@ -221,8 +225,7 @@
     />{/await}
 {/if}
 {#if lifecycle.crash}
-  {#await import('./workspace/layout/CrashDialog.svelte') then { default: CrashDialog }}<CrashDialog
-    />{/await}
+  <Lazy load={() => import('./workspace/layout/CrashDialog.svelte')} />
 {/if}
 <Notice />
 {#if isDropping}<div class="drop">{i18n.current.dropHere}</div>{/if}

@@ -2,10 +2,11 @@
   /** Shows a running exam, or else the catalogue. */
   import Catalogue from '../learning/catalogue/Catalogue.svelte';
   import { navigation } from '../state/navigation.svelte.ts';
+  import Lazy from '../ui/Lazy.svelte';
 
   let { onclosed }: { onclosed: () => void } = $props();
 </script>
 
 {#if navigation.page === 'attempt'}
-  {#await import('../exams/sitting/Room.svelte') then { default: Room }}<Room />{/await}
+  <Lazy load={() => import('../exams/sitting/Room.svelte')} />
 {:else}<Catalogue {onclosed} />{/if}

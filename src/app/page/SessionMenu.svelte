@@ -4,6 +4,7 @@
   import { openFresh } from '../state/sessions/sandbox-sessions.ts';
   import { openStored } from '../state/sessions/saved-sessions.ts';
   import { keeper } from '../state/sessions/saver.ts';
+  import Lazy from '../ui/Lazy.svelte';
   import Popover from '../ui/Popover.svelte';
   import type { PageMessages } from '../locales/en/page.ts';
   import { i18n } from '../locales/i18n.svelte.ts';
@@ -135,9 +136,10 @@
   {/if}
 </Popover>
 {#if isStoredWorkOpen}
-  {#await import('./stored-work/StoredWork.svelte') then { default: StoredWork }}
-    <StoredWork onclose={() => (isStoredWorkOpen = false)} />
-  {/await}
+  <Lazy
+    load={() => import('./stored-work/StoredWork.svelte')}
+    onclose={() => (isStoredWorkOpen = false)}
+  />
 {/if}
 
 <style>

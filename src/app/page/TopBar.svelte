@@ -44,7 +44,7 @@
     <Button icon="book" href="#lessons" title={i18n.current.catalogue}>
       <span class="word">{i18n.current.catalogue}</span>
     </Button>
-    {#await import('./SessionMenu.svelte') then { default: SessionMenu }}<SessionMenu />{/await}
+    <Lazy load={() => import('./SessionMenu.svelte')} />
     {#if world.playback.isServed}
       <span class="badge" title={i18n.current.servedAbout}>{i18n.current.served}</span>
     {/if}

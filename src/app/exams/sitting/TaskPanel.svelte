@@ -5,6 +5,7 @@
   import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { navigation } from '../../state/navigation.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { addressOfAttempt, readAttempt } from './running.ts';
 
@@ -26,11 +27,7 @@
 </script>
 
 {#if name?.set === drillSet}
-  {#await import('../../learning/daily/DrillPanel.svelte') then { default: DrillPanel }}
-    <DrillPanel {id} {onact} />
-  {/await}
+  <Lazy load={() => import('../../learning/daily/DrillPanel.svelte')} {id} {onact} />
 {:else if !isRunning}
-  {#await import('../review/TaskReview.svelte') then { default: TaskReview }}
-    <TaskReview {id} {onact} />
-  {/await}
+  <Lazy load={() => import('../review/TaskReview.svelte')} {id} {onact} />
 {/if}

@@ -101,7 +101,7 @@
   {:else if page === 'exams' && navigation.catalogue}
     <Lazy load={learningParts.current.examPages} route={navigation.catalogue} />
   {:else if page === 'review'}
-    {#await import('../daily/Daily.svelte') then { default: Daily }}<Daily />{/await}
+    <Lazy load={() => import('../daily/Daily.svelte')} />
   {:else if page === 'marks'}
     <Lazy load={learningParts.current.marksPage} title={name} />
   {:else}<Lessons />{/if}

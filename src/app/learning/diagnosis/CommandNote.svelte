@@ -4,6 +4,7 @@
   import type { CommandProblem } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { LiveQuery } from '../../state/live-query.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from './describe-cause.ts';
@@ -84,9 +85,7 @@
 </script>
 
 {#if terminal === shell.active && world.missingFiles.length > 0}
-  {#await import('../../workspace/downloads/DownloadOffer.svelte') then { default: DownloadOffer }}
-    <DownloadOffer />
-  {/await}
+  <Lazy load={() => import('../../workspace/downloads/DownloadOffer.svelte')} />
 {/if}
 {#if note}
   <ConsoleNote closeLabel={words.close} onclose={dismiss}>

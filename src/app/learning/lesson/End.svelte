@@ -2,6 +2,7 @@
   /** The end of a lesson: its recap, the certificate, and the next lesson. */
   import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import StorageWarning from '../progress/StorageWarning.svelte';
@@ -52,7 +53,7 @@
     <Blocks blocks={recap.blocks} {onact} />
   {/if}
   {#if can.navigate}
-    {#await import('../daily/DueReview.svelte') then { default: DueReview }}<DueReview />{/await}
+    <Lazy load={() => import('../daily/DueReview.svelte')} />
   {/if}
   {#if lesson.isLast}<ChallengesLink />{/if}
   <div class="others">

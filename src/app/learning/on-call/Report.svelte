@@ -4,6 +4,7 @@
   import type { VisitorRequest } from '../../../lib/visitors.ts';
   import type { Incident } from '../../../worker/for-lessons.ts';
   import type { IncidentReport } from '../../../worker/protocol.ts';
+  import { onNavigate } from '../../route/address.ts';
   import { can } from '../../route/capabilities.ts';
   import LessonLink from '../practice/LessonLink.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -43,9 +44,9 @@
   }
 
   $effect(() => prepareRandomIncident(incident.name.level));
-</script>
 
-<svelte:window onhashchange={() => dialog.close()} />
+  $effect(() => onNavigate(() => dialog.close()));
+</script>
 
 <Dialog
   title={words.report(incidentCodeOf(incident.name))}

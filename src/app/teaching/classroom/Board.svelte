@@ -4,6 +4,7 @@
   import { type BoardRow, type BoardState, classTimes } from '../../../lib/classroom.ts';
   import { closeCatalogue, showCatalogue, navigation } from '../../state/navigation.svelte.ts';
   import { applySettings } from '../../state/settings.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import LearnerRow from './LearnerRow.svelte';
   import LookButtons from '../../workspace/layout/LookButtons.svelte';
   import Button from '../../ui/Button.svelte';
@@ -86,9 +87,7 @@
 />
 
 {#if navigation.page === 'marks'}
-  {#await import('./BoardMarks.svelte') then { default: BoardMarks }}
-    <BoardMarks onclose={closeCatalogue} />
-  {/await}
+  <Lazy load={() => import('./BoardMarks.svelte')} onclose={closeCatalogue} />
 {/if}
 <div class="board" hidden={navigation.page === 'marks'}>
   <header>

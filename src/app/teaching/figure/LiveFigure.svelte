@@ -9,6 +9,7 @@
   import { stall } from '../../state/stall-recovery.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import { currentNotice } from '../../ui/notices.svelte.ts';
   import { ButtonError } from './button-error.ts';
   import FigurePicture from './FigurePicture.svelte';
@@ -103,10 +104,11 @@
   <p class="result" role="status" title={player.line}>
     {#if player.isPaused}{words.paused}
     {:else if figure.pace === 'explain'}
-      {#await import('./FigureSentence.svelte') then { default: FigureSentence }}<FigureSentence
-          since={player.pressedAt}
-          line={player.line}
-        />{/await}
+      <Lazy
+        load={() => import('./FigureSentence.svelte')}
+        since={player.pressedAt}
+        line={player.line}
+      />
     {:else}<code>{player.line}</code>{/if}
   </p>
   <div class="controls">

@@ -3,6 +3,7 @@
    * Presentation mode, enlarged for a projector: the cluster view, the current sentence and four
    * lines of console. The playback controls appear while the pointer is on the sentence.
    */
+  import Lazy from '../../ui/Lazy.svelte';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -12,9 +13,7 @@
 </script>
 
 {#if lesson.isDemo}
-  {#await import('./OneScreen.svelte') then { default: OneScreen }}
-    <OneScreen {onact} {onleave} />
-  {/await}
+  <Lazy load={() => import('./OneScreen.svelte')} {onact} {onleave} />
 {/if}
 <Button class="leave" onclick={onleave}>{i18n.current.presentLeave}</Button>
 

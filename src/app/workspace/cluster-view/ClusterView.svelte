@@ -17,6 +17,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { isSlow, requestDraw, startRenderLoop } from '../../state/render-loop.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { Camera, SCALE_MAX, transformToFit } from './camera.ts';
   import { annotated, cued } from './cued.svelte.ts';
   import { hintFor } from './hint.ts';
@@ -440,10 +441,7 @@
       </div>
     {/if}
   </div>
-  {#await import('./ClusterTree.svelte') then { default: ClusterTree }}<ClusterTree
-      {onmenu}
-      onzoom={zoomTo}
-    />{/await}
+  <Lazy load={() => import('./ClusterTree.svelte')} {onmenu} onzoom={zoomTo} />
   {#if visited && width > 0}
     {#await import('../visitor-flows/VisitorOverlay.svelte') then { default: VisitorOverlay }}
       {#if visited}<VisitorOverlay drawn={visited} camera={position} />{/if}

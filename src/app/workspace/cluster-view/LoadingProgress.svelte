@@ -9,6 +9,7 @@
   import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
 
   /** Real ms before anything is shown. */
   const DELAY_MS = 700;
@@ -70,9 +71,7 @@
   {/if}
 </div>
 {#if progress && !isStarting}
-  {#await import('./ReplayLine.svelte') then { default: ReplayLine }}<ReplayLine
-      {progress}
-    />{/await}
+  <Lazy load={() => import('./ReplayLine.svelte')} {progress} />
 {/if}
 {#if world.version === 0 && !isStarting}
   <div class="opening">{i18n.current.loading}</div>

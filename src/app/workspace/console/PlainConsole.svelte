@@ -5,6 +5,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { isInputMethodKey } from '../layout/shortcuts.ts';
   import '../editor/type-ahead.ts';
   import './close-guard.ts';
@@ -206,9 +207,10 @@
               onclick={() => onopen(text)}
             >
               {text}
-            </button>{:else}{text}{/if}{/each}{#each line.text.match(TOKEN) ?? [] as token, index (index)}{#await import('../browser/CopyToken.svelte') then { default: CopyToken }}<CopyToken
-              {token}
-            />{/await}{/each}
+            </button>{:else}{text}{/if}{/each}{#each line.text.match(TOKEN) ?? [] as token, index (index)}<Lazy
+            load={() => import('../browser/CopyToken.svelte')}
+            {token}
+          />{/each}
       </div>{/each}
   </div>
   <form

@@ -4,6 +4,7 @@
   import { can } from '../../route/capabilities.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
   import type { Screen } from './screen.ts';
@@ -108,13 +109,13 @@
 <div class="screen" data-ready={isReady}>
   <div class="host" bind:this={host}></div>
   {#if position && terminal.pagerRows && can.interact}
-    {#await import('./pager/PagerKeys.svelte') then { default: PagerKeys }}
-      <PagerKeys {terminal} {position} />
-    {/await}
+    <Lazy load={() => import('./pager/PagerKeys.svelte')} {terminal} {position} />
   {:else if position && can.interact}
-    {#await import('./TerminalTips.svelte') then { default: TerminalTips }}
-      <TerminalTips {position} onjump={(target) => screen?.scrollTo(target)} />
-    {/await}
+    <Lazy
+      load={() => import('./TerminalTips.svelte')}
+      {position}
+      onjump={(target) => screen?.scrollTo(target)}
+    />
   {/if}
 </div>
 

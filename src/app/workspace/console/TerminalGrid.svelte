@@ -2,6 +2,7 @@
   /** Lays out the open terminals. A hidden one stays in the page, and so keeps its scrollback. */
   import type { Snippet } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
 
@@ -24,8 +25,7 @@
 <div class="terminals" class:split={shell.shown.length > 1} style:--columns={columns}>
   {#if hasTabs}
     <div class="tabs">
-      {#await import('./TerminalTabs.svelte') then { default: TerminalTabs }}<TerminalTabs
-        />{/await}
+      <Lazy load={() => import('./TerminalTabs.svelte')} />
     </div>
   {/if}
   <div class="row">

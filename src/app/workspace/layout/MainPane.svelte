@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import ClusterView from '../cluster-view/ClusterView.svelte';
   import type { OpenDiagram } from '../diagrams/shown.svelte.ts';
   import { movePods } from './move-pods.ts';
@@ -57,15 +58,17 @@
             />{/if}
         {/await}
       {:else if view === 'application'}
-        {#await import('../application-view/ApplicationView.svelte') then { default: ApplicationView }}
-          <ApplicationView {onmenu} {isReadOnly} />
-        {/await}
+        <Lazy
+          load={() => import('../application-view/ApplicationView.svelte')}
+          {onmenu}
+          {isReadOnly}
+        />
       {:else if view === 'browser'}
         <div id="pane-browser" inert={isReadOnly}>
-          {#await import('../browser/Browser.svelte') then { default: Browser }}<Browser />{/await}
+          <Lazy load={() => import('../browser/Browser.svelte')} />
         </div>
       {:else if view === 'events'}
-        {#await import('../timeline/Events.svelte') then { default: Events }}<Events />{/await}
+        <Lazy load={() => import('../timeline/Events.svelte')} />
       {/if}
     </div>
   {/if}

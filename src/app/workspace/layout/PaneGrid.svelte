@@ -2,6 +2,7 @@
   /** The page's grid. Panes only change their area, so they keep their state in every layout. */
   import type { Snippet } from 'svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { shell } from '../console/console.svelte.ts';
   import { guide } from '../guide.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
@@ -30,7 +31,7 @@
     {@render content[pane]()}
   </div>
   {#if pane !== 'main' && areas[pane] && !isNarrow() && !(panes.isPresenting && pane === 'console')}
-    {#await import('./Divider.svelte') then { default: Divider }}<Divider {pane} />{/await}
+    <Lazy load={() => import('./Divider.svelte')} {pane} />
   {/if}
 {/snippet}
 
@@ -60,7 +61,7 @@
     {@render place('inspector')}
   </main>
   {#if isNarrow()}
-    {#await import('./PhoneTabs.svelte') then { default: PhoneTabs }}<PhoneTabs />{/await}
+    <Lazy load={() => import('./PhoneTabs.svelte')} />
   {/if}
 </div>
 

@@ -2,6 +2,7 @@
   /** The playback bar: play, step, speed, the clock, the narration and the timeline's track. */
   import type { Breakpoint } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { formatClock, formatSpeed } from '../../ui/format-time.ts';
   import Button from '../../ui/Button.svelte';
   import Popover from '../../ui/Popover.svelte';
@@ -67,12 +68,10 @@
   bind:clientWidth={width}
 >
   {#if world.playback.branches.length > 1 || hasChart}
-    {#await import('../what-if/WhatIf.svelte') then { default: WhatIf }}<WhatIf />{/await}
+    <Lazy load={() => import('../what-if/WhatIf.svelte')} />
   {/if}
   {#if axis && hasChart}
-    {#await import('../traffic/TrafficStrip.svelte') then { default: TrafficStrip }}
-      <TrafficStrip {axis} {isPresenting} />
-    {/await}
+    <Lazy load={() => import('../traffic/TrafficStrip.svelte')} {axis} {isPresenting} />
   {/if}
   <div class="playback">
     <div class="controls">
@@ -119,9 +118,7 @@
         {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
       </output>
     </div>
-    {#await import('./Track.svelte') then { default: Track }}
-      <Track onredraw={(drawn) => (axis = drawn)} />
-    {/await}
+    <Lazy load={() => import('./Track.svelte')} onredraw={(drawn) => (axis = drawn)} />
     <div class="narration">
       {#if !isPresenting && !lifecycle.isDemo && (lifecycle.hasStarted || lifecycle.snapshot || guide.current.step)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}
@@ -170,9 +167,7 @@
               {#if isHere}<small>{i18n.current.branchHere}</small>{/if}
             </button>
           {/each}
-          {#await import('../what-if/BranchActions.svelte') then { default: BranchActions }}
-            <BranchActions />
-          {/await}
+          <Lazy load={() => import('../what-if/BranchActions.svelte')} />
         </Popover>
       {/if}
       {#if !world.playback.isServed || hasArmedStates}
@@ -193,17 +188,14 @@
             </label>
           {/each}
           {#if hasArmedStates}
-            {#await import('../statecharts/ArmedStates.svelte') then { default: ArmedStates }}<ArmedStates
-              />{/await}
+            <Lazy load={() => import('../statecharts/ArmedStates.svelte')} />
           {/if}
         </Popover>
       {/if}
     </div>
   </div>
   {#if isPresenting}
-    {#await import('../narration/CurrentSentence.svelte') then { default: CurrentSentence }}
-      <CurrentSentence />
-    {/await}
+    <Lazy load={() => import('../narration/CurrentSentence.svelte')} />
   {/if}
 </section>
 

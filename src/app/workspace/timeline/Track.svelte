@@ -7,6 +7,7 @@
   import type { Branch, ClusterPreview, Tick } from '../../../worker/protocol.ts';
   import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import { LiveQuery } from '../../state/live-query.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import { formatClock } from '../../ui/format-time.ts';
   import { drawLater } from '../../state/render-loop.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -247,9 +248,7 @@
   {/if}
   {#if peeked}
     <div class="peek" style:left="{peekLeft(peekX ?? 0)}px">
-      {#await import('./Preview.svelte') then { default: Preview }}
-        <Preview at={peeked.at} ticks={peeked.ticks} {preview} />
-      {/await}
+      <Lazy load={() => import('./Preview.svelte')} at={peeked.at} ticks={peeked.ticks} {preview} />
     </div>
   {:else if peekedBranch}
     {@const x = scale.toX(peekedBranch.forkedAt)}

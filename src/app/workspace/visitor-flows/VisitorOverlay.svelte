@@ -8,6 +8,7 @@
   import { isAddOn } from '../../../scene/text.ts';
   import { applicationPicture, nodePicture } from '../../../scene/traffic/pictures.ts';
   import { world } from '../../state/world.svelte.ts';
+  import Lazy from '../../ui/Lazy.svelte';
   import {
     canSendVisitors,
     hasTaskVisitors,
@@ -48,7 +49,7 @@
   style:transform="translate({camera.x}px,{camera.y}px) scale({camera.k})"
 >
   {#if hasVisitors}
-    {#await import('./Flows.svelte') then { default: Flows }}<Flows {scene} />{/await}
+    <Lazy load={() => import('./Flows.svelte')} {scene} />
   {/if}
   {#each entrances as { key, box, target, stream } (key)}
     {@const rate = stream?.rate ?? 0}

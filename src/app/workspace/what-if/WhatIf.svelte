@@ -4,6 +4,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import Lazy from '../../ui/Lazy.svelte';
   import ChangeControls from './ChangeControls.svelte';
   import { letterOf } from './labels.ts';
   import { messages } from './messages.ts';
@@ -33,7 +34,7 @@
   </section>
 {/if}
 {#if whatIf.screen !== undefined}
-  {#await import('./WhatIfDialog.svelte') then { default: WhatIfDialog }}<WhatIfDialog />{/await}
+  <Lazy load={() => import('./WhatIfDialog.svelte')} />
 {/if}
 
 <style>
