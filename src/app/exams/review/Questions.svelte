@@ -6,7 +6,7 @@
 <script lang="ts">
   /** The questions of a reviewed exam, each with the chosen and the right option, and its explanation. */
   import { domainOf, type Exam, type ExamFile, rightOption } from '../../../worker/for-lessons.ts';
-  import RichText from '../../learning/lesson/RichText.svelte';
+  import RichText from '../../learning/lesson/text/RichText.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import LessonLink from '../../learning/practice/LessonLink.svelte';

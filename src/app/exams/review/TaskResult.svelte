@@ -12,7 +12,7 @@
   } from '../../../worker/for-lessons.ts';
   import { keyOfResult } from '../sitting/attempts.ts';
   import DocLinks from '../sitting/DocLinks.svelte';
-  import Blocks from '../../learning/lesson/Blocks.svelte';
+  import Blocks from '../../learning/lesson/text/Blocks.svelte';
   import { formatClock } from '../../ui/format-time.ts';
   import Button from '../../ui/Button.svelte';
   import Icon from '../../ui/Icon.svelte';

@@ -14,12 +14,12 @@
   import type { SessionFile } from '../../../worker/protocol.ts';
   import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
   import DiagnosisNote from '../../learning/diagnosis/DiagnosisNote.svelte';
-  import Blocks from '../../learning/lesson/Blocks.svelte';
+  import Blocks from '../../learning/lesson/text/Blocks.svelte';
   import Command from '../../learning/lesson/Command.svelte';
   import { demonstration } from '../../learning/lesson/demonstration.svelte.ts';
   import PanelPlace from '../../learning/lesson/PanelPlace.svelte';
   import PastBanner from '../../learning/lesson/PastBanner.svelte';
-  import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
+  import ScrollingText from '../../learning/lesson/text/ScrollingText.svelte';
   import { messages } from '../../learning/lesson/messages.ts';
   import { judgeTask } from '../../learning/practice/judge.ts';
   import { loadExam, loadTask } from '../../learning/practice/library.ts';

@@ -2,7 +2,7 @@
   /** A task's host and text. A click copies a name, the `ssh` command or a listing. */
   import { copyText } from '../../ui/clipboard.ts';
   import { type Task, taskStep } from '../../../worker/for-lessons.ts';
-  import Listing from '../../learning/lesson/Listing.svelte';
+  import Listing from '../../learning/lesson/text/Listing.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { showNotice, notify } from '../../ui/notices.svelte.ts';

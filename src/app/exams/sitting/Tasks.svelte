@@ -3,7 +3,7 @@
   import { onMount, untrack } from 'svelte';
   import type { Task } from '../../../worker/for-lessons.ts';
   import { prepareLesson } from '../../learning/library/prepare-lesson.ts';
-  import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
+  import ScrollingText from '../../learning/lesson/text/ScrollingText.svelte';
   import NotSimulated from '../../learning/lesson/NotSimulated.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';

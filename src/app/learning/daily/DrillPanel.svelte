@@ -7,15 +7,15 @@
   import { shell } from '../../workspace/console/console.svelte.ts';
   import GoalList from '../practice/GoalList.svelte';
   import { isNarrow } from '../../ui/breakpoints.ts';
-  import Blocks from '../lesson/Blocks.svelte';
+  import Blocks from '../lesson/text/Blocks.svelte';
   import { demonstration } from '../lesson/demonstration.svelte.ts';
   import Demonstration from '../lesson/Demonstration.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import NextButton from '../lesson/NextButton.svelte';
   import PanelPlace from '../lesson/PanelPlace.svelte';
   import PastBanner from '../lesson/PastBanner.svelte';
-  import { reveal } from '../lesson/reveal.ts';
-  import ScrollingText from '../lesson/ScrollingText.svelte';
+  import { reveal } from '../lesson/text/reveal.ts';
+  import ScrollingText from '../lesson/text/ScrollingText.svelte';
   import { showCatalogue } from '../../state/navigation.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { courses } from '../library/lessons.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The button that requests a diagnosis, of one object or of the cluster. An exam has none. */
   import { tick } from 'svelte';
-  import { reveal } from '../lesson/reveal.ts';
+  import { reveal } from '../lesson/text/reveal.ts';
   import Button from '../../ui/Button.svelte';
   import { help } from './help.svelte.ts';
   import { diagnosisMessages } from './messages.ts';

@@ -2,7 +2,7 @@
   /** The causes that may be shown for one object or for the cluster, or the answer that there is none. */
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import Note from '../lesson/Note.svelte';
+  import Note from '../lesson/text/Note.svelte';
   import { help } from './help.svelte.ts';
   import { diagnosisMessages } from './messages.ts';
 

@@ -6,7 +6,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import './action.css';
-  import type { ButtonState } from './Blocks.svelte';
+  import type { ButtonState } from './text/Blocks.svelte';
   import CommandText from './CommandText.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';

@@ -15,7 +15,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { paceFor } from '../../workspace/timeline/paces.ts';
-  import RichText from './RichText.svelte';
+  import RichText from './text/RichText.svelte';
   import { keyOf } from './object-name.ts';
   import { messages } from './messages.ts';
 

@@ -12,12 +12,12 @@
   import { lesson } from './lesson.svelte.ts';
   import NextButton from './NextButton.svelte';
   import OpenFile from './OpenFile.svelte';
-  import RichText from './RichText.svelte';
+  import RichText from './text/RichText.svelte';
   import { demonstration } from './demonstration.svelte.ts';
-  import ScrollingText from './ScrollingText.svelte';
-  import { reveal } from './reveal.ts';
+  import ScrollingText from './text/ScrollingText.svelte';
+  import { reveal } from './text/reveal.ts';
   import { messages } from './messages.ts';
-  import Note from './Note.svelte';
+  import Note from './text/Note.svelte';
   import { describeVisitors } from './describe-visitors.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** The text of a solved step, to be read again. The cluster stays in the present. */
   import type { Action } from '../../workspace/actions/actions.ts';
-  import Blocks from './Blocks.svelte';
+  import Blocks from './text/Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
   import NextButton from './NextButton.svelte';
-  import RichText from './RichText.svelte';
-  import ScrollingText from './ScrollingText.svelte';
+  import RichText from './text/RichText.svelte';
+  import ScrollingText from './text/ScrollingText.svelte';
 
   let { index, onact }: { index: number; onact: (action: Action) => void } = $props();
 

@@ -6,14 +6,14 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import StorageWarning from '../progress/StorageWarning.svelte';
-  import Blocks from './Blocks.svelte';
+  import Blocks from './text/Blocks.svelte';
   import ChallengesLink from '../challenges/ChallengesLink.svelte';
   import { showOwnCertificate } from '../progress/certificate.ts';
   import { lesson } from './lesson.svelte.ts';
   import { goToLesson } from '../../state/navigation.svelte.ts';
   import { restartLesson } from '../progress/resets.ts';
   import Button from '../../ui/Button.svelte';
-  import ScrollingText from './ScrollingText.svelte';
+  import ScrollingText from './text/ScrollingText.svelte';
   import { messages } from './messages.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();

@@ -4,7 +4,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
-  import type { ButtonState } from './Blocks.svelte';
+  import type { ButtonState } from './text/Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
 

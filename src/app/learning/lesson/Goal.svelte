@@ -9,7 +9,7 @@
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import AnswerInput from './AnswerInput.svelte';
-  import RichText from './RichText.svelte';
+  import RichText from './text/RichText.svelte';
   import type { GoalExplanation } from './explain-goal.ts';
   import { messages } from './messages.ts';
 

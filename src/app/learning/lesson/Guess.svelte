@@ -3,7 +3,7 @@
   import type { PredictionView, StepWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import RichText from './RichText.svelte';
+  import RichText from './text/RichText.svelte';
   import { messages } from './messages.ts';
 
   let {

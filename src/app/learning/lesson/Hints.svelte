@@ -3,9 +3,9 @@
   import type { StepWords } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Blocks from './Blocks.svelte';
+  import Blocks from './text/Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import Note from './Note.svelte';
+  import Note from './text/Note.svelte';
   import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
   import { messages } from './messages.ts';
 

@@ -6,7 +6,7 @@
   import { can } from '../../route/capabilities.ts';
   import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { quotedTerms } from './quoted-terms.ts';
+  import { quotedTerms } from './text/quoted-terms.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
   import { settings } from '../../state/settings.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

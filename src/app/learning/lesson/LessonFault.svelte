@@ -3,7 +3,7 @@
   import { SCRIPTED_FAULT_USER } from '../../locales/phrases.ts';
   import { world } from '../../state/world.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import Note from './Note.svelte';
+  import Note from './text/Note.svelte';
   import { visibleNarration } from './visible-narration.ts';
   import SentenceText from '../../workspace/narration/SentenceText.svelte';
 

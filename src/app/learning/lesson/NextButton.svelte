@@ -3,7 +3,7 @@
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
-  import type ScrollingText from './ScrollingText.svelte';
+  import type ScrollingText from './text/ScrollingText.svelte';
 
   interface Props {
     text: string;

@@ -2,13 +2,13 @@
   /** The outcome of a solved step: the prediction's result, and what the cluster did. */
   import type { StepWords } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import Blocks from './Blocks.svelte';
+  import Blocks from './text/Blocks.svelte';
   import { challengeMessages } from '../challenges/messages.ts';
   import ChangeCount from '../challenges/ChangeCount.svelte';
   import Guess from './Guess.svelte';
   import { lesson } from './lesson.svelte.ts';
   import NewSteps from '../progress/NewSteps.svelte';
-  import { reveal } from './reveal.ts';
+  import { reveal } from './text/reveal.ts';
   import { messages } from './messages.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();

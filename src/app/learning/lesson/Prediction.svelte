@@ -4,8 +4,8 @@
   import type { StepWords } from '../../../worker/protocol.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { lesson } from './lesson.svelte.ts';
-  import { reveal } from './reveal.ts';
-  import RichText from './RichText.svelte';
+  import { reveal } from './text/reveal.ts';
+  import RichText from './text/RichText.svelte';
   import { offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
 

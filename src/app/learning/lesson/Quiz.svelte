@@ -8,8 +8,8 @@
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { lesson } from './lesson.svelte.ts';
-  import { reveal } from './reveal.ts';
-  import RichText from './RichText.svelte';
+  import { reveal } from './text/reveal.ts';
+  import RichText from './text/RichText.svelte';
   import { offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
 

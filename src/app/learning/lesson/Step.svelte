@@ -7,7 +7,7 @@
   import { isNarrow } from '../../ui/breakpoints.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import Blocks, { type ButtonState } from './Blocks.svelte';
+  import Blocks, { type ButtonState } from './text/Blocks.svelte';
   import { challengeMessages } from '../challenges/messages.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import Cue from './Cue.svelte';
@@ -19,15 +19,15 @@
   import NextButton from './NextButton.svelte';
   import OpenFile from './OpenFile.svelte';
   import Outcome from './Outcome.svelte';
-  import Note from './Note.svelte';
+  import Note from './text/Note.svelte';
   import Prediction from './Prediction.svelte';
   import Quiz from './Quiz.svelte';
   import Prerequisite from './Prerequisite.svelte';
   import { restartLesson, resetStep } from '../progress/resets.ts';
-  import { reveal } from './reveal.ts';
+  import { reveal } from './text/reveal.ts';
   import { demonstration } from './demonstration.svelte.ts';
   import LessonFault from './LessonFault.svelte';
-  import ScrollingText from './ScrollingText.svelte';
+  import ScrollingText from './text/ScrollingText.svelte';
   import { canTakeFocus, isFocusLost, offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
   import { restore } from '../restore/restore.svelte.ts';

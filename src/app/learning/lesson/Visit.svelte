@@ -3,7 +3,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import './action.css';
-  import type { ButtonState } from './Blocks.svelte';
+  import type { ButtonState } from './text/Blocks.svelte';
   import { lesson } from './lesson.svelte.ts';
   import { messages } from './messages.ts';
 

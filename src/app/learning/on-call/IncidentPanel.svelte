@@ -7,7 +7,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
-  import Blocks from '../lesson/Blocks.svelte';
+  import Blocks from '../lesson/text/Blocks.svelte';
   import Goals from '../lesson/Goals.svelte';
   import Hints from '../lesson/Hints.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -15,7 +15,7 @@
   import PanelPlace from '../lesson/PanelPlace.svelte';
   import PastBanner from '../lesson/PastBanner.svelte';
   import { showCatalogue } from '../../state/navigation.svelte.ts';
-  import ScrollingText from '../lesson/ScrollingText.svelte';
+  import ScrollingText from '../lesson/text/ScrollingText.svelte';
   import HandInButton from '../progress/HandInButton.svelte';
   import { resetStep } from '../progress/resets.ts';
   import SessionBanner from '../progress/SessionBanner.svelte';

@@ -2,7 +2,7 @@
   /** The commands and files of a cause's repair. */
   import { actionText, type IncidentCause } from '../../../worker/for-lessons.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import Listing from '../lesson/Listing.svelte';
+  import Listing from '../lesson/text/Listing.svelte';
 
   let { actions }: { actions: IncidentCause['repair'] } = $props();
 </script>

@@ -14,7 +14,7 @@
   import Dialog from '../../ui/Dialog.svelte';
   import { showFailedRequest } from '../failed-request/show-failed-request.ts';
   import { outcomeLabel } from '../../workspace/traffic/labels.ts';
-  import Blocks from '../lesson/Blocks.svelte';
+  import Blocks from '../lesson/text/Blocks.svelte';
   import { prepareRandomIncident, startRandomIncident } from './actions.ts';
   import CommandChart from './CommandChart.svelte';
   import { messages } from './messages.ts';

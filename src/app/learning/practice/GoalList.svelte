@@ -10,7 +10,7 @@
     taskStep,
   } from '../../../worker/for-lessons.ts';
   import type { Span } from '../../../worker/protocol.ts';
-  import RichText from '../lesson/RichText.svelte';
+  import RichText from '../lesson/text/RichText.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { describeMiss } from './describe-miss.ts';
   import { goalMessages } from './goal-messages.ts';

@@ -4,7 +4,7 @@
   import CodeText from '../../ui/CodeText.svelte';
   import { help } from '../diagnosis/help.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import Note from '../lesson/Note.svelte';
+  import Note from '../lesson/text/Note.svelte';
   import { messages } from './messages.ts';
   import { missingObject } from './missing-object.svelte.ts';
   import { fetchSolutions, restore } from './restore.svelte.ts';

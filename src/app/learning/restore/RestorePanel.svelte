@@ -3,7 +3,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { replayProgressQuery } from '../../state/live-query.svelte.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import ScrollingText from '../lesson/ScrollingText.svelte';
+  import ScrollingText from '../lesson/text/ScrollingText.svelte';
   import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import { restore } from './restore.svelte.ts';

@@ -6,10 +6,10 @@
   import type { Block } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { isButton } from '../../learning/lesson/is-button.ts';
-  import Blocks from '../../learning/lesson/Blocks.svelte';
+  import Blocks from '../../learning/lesson/text/Blocks.svelte';
   import Cue from '../../learning/lesson/Cue.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-  import RichText from '../../learning/lesson/RichText.svelte';
+  import RichText from '../../learning/lesson/text/RichText.svelte';
   import { world } from '../../state/world.svelte.ts';
   import { shownOptions } from '../shown-options.ts';
   import { messages } from './messages.ts';

@@ -7,14 +7,14 @@
   import { addressOfHandout } from '../../route/address.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import Blocks from '../../learning/lesson/Blocks.svelte';
+  import Blocks from '../../learning/lesson/text/Blocks.svelte';
   import CommandText from '../../learning/lesson/CommandText.svelte';
   import Cue from '../../learning/lesson/Cue.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import NextButton from '../../learning/lesson/NextButton.svelte';
   import { showCatalogue } from '../../state/navigation.svelte.ts';
-  import RichText from '../../learning/lesson/RichText.svelte';
-  import ScrollingText from '../../learning/lesson/ScrollingText.svelte';
+  import RichText from '../../learning/lesson/text/RichText.svelte';
+  import ScrollingText from '../../learning/lesson/text/ScrollingText.svelte';
   import StepProgress from '../../learning/lesson/StepProgress.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';

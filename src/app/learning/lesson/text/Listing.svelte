@@ -1,8 +1,8 @@
 <script lang="ts">
   /** Code that is shown and is not a button: YAML, sample output, or the form of a command. */
-  import { pointInText } from '../../workspace/pointing/point-in-text.ts';
+  import { pointInText } from '../../../workspace/pointing/point-in-text.ts';
   import { highlight, type Token } from './highlight.ts';
-  import WrappedCode from '../../ui/WrappedCode.svelte';
+  import WrappedCode from '../../../ui/WrappedCode.svelte';
 
   let { listing, language }: { listing: string; language: 'yaml' | 'sh' | 'text' } = $props();
 

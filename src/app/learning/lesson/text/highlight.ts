@@ -1,5 +1,5 @@
 /** Light syntax highlighting for the listings in a lesson. */
-import { labelLines } from '../../workspace/editor/label-lines.ts';
+import { labelLines } from '../../../workspace/editor/label-lines.ts';
 
 export interface Token {
   readonly text: string;

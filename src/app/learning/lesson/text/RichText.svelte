@@ -1,13 +1,13 @@
 <script lang="ts">
   /** A sentence of a lesson. A label has the colour that it has in the cluster view. */
-  import { textOfSpan } from '../../../worker/for-lessons.ts';
-  import type { Span } from '../../../worker/protocol.ts';
-  import { hueOf } from '../../../scene/text.ts';
-  import { pointInText } from '../../workspace/pointing/point-in-text.ts';
-  import { LONGEST_WHOLE } from '../../ui/code-breaks.ts';
-  import { lesson } from './lesson.svelte.ts';
+  import { textOfSpan } from '../../../../worker/for-lessons.ts';
+  import type { Span } from '../../../../worker/protocol.ts';
+  import { hueOf } from '../../../../scene/text.ts';
+  import { pointInText } from '../../../workspace/pointing/point-in-text.ts';
+  import { LONGEST_WHOLE } from '../../../ui/code-breaks.ts';
+  import { lesson } from '../lesson.svelte.ts';
   import Term from './Term.svelte';
-  import WrappedCode from '../../ui/WrappedCode.svelte';
+  import WrappedCode from '../../../ui/WrappedCode.svelte';
 
   let {
     spans,

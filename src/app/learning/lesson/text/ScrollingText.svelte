@@ -4,9 +4,9 @@
    * button with `data-below`, and ask to be shown with the functions of reveal.ts.
    */
   import { onMount, type Snippet } from 'svelte';
-  import Icon from '../../ui/Icon.svelte';
-  import { settings } from '../../state/settings.svelte.ts';
-  import { messages } from './messages.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { settings } from '../../../state/settings.svelte.ts';
+  import { messages } from '../messages.ts';
   import * as geometry from './scroll-geometry.ts';
 
   let { children }: { children: Snippet } = $props();

@@ -5,13 +5,13 @@
 
 <script lang="ts">
   /** The text of a lesson: paragraphs, lists, listings, and buttons. */
-  import type { Block } from '../../../worker/protocol.ts';
-  import type { Action } from '../../workspace/actions/actions.ts';
-  import Command from './Command.svelte';
-  import Fault from './Fault.svelte';
+  import type { Block } from '../../../../worker/protocol.ts';
+  import type { Action } from '../../../workspace/actions/actions.ts';
+  import Command from '../Command.svelte';
+  import Fault from '../Fault.svelte';
   import Listing from './Listing.svelte';
   import RichText from './RichText.svelte';
-  import Visit from './Visit.svelte';
+  import Visit from '../Visit.svelte';
 
   let {
     blocks,

@@ -1,4 +1,4 @@
-import type { Span, StepWords } from '../../../worker/protocol.ts';
+import type { Span, StepWords } from '../../../../worker/protocol.ts';
 
 const codeIn = (spans: readonly Span[]): string[] =>
   spans.flatMap((span) => (typeof span === 'object' && 'code' in span ? span.code : []));

@@ -2,8 +2,8 @@
   /** A glossary term in a sentence. A tap, Enter or Space shows its definition. */
   import type { Snippet } from 'svelte';
   import { on } from 'svelte/events';
-  import type { Term } from '../../../worker/protocol.ts';
-  import Floating from '../../ui/Floating.svelte';
+  import type { Term } from '../../../../worker/protocol.ts';
+  import Floating from '../../../ui/Floating.svelte';
 
   let { term, children }: { term: Term; children: Snippet } = $props();
 
