@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The actions of the solution that is being played, up to the current one. */
-  import { demonstration } from '../../learning/lesson/demonstration.svelte.ts';
+  import { demonstration } from '../../learning/lesson/actions/demonstration.svelte.ts';
   import Listing from '../../learning/lesson/text/Listing.svelte';
   import { reviewMessages } from './messages.ts';
 

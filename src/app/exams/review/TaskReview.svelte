@@ -15,8 +15,8 @@
   import AskForDiagnosis from '../../learning/diagnosis/AskForDiagnosis.svelte';
   import DiagnosisNote from '../../learning/diagnosis/DiagnosisNote.svelte';
   import Blocks from '../../learning/lesson/text/Blocks.svelte';
-  import Command from '../../learning/lesson/Command.svelte';
-  import { demonstration } from '../../learning/lesson/demonstration.svelte.ts';
+  import Command from '../../learning/lesson/actions/Command.svelte';
+  import { demonstration } from '../../learning/lesson/actions/demonstration.svelte.ts';
   import PanelPlace from '../../learning/lesson/PanelPlace.svelte';
   import PastBanner from '../../learning/lesson/PastBanner.svelte';
   import ScrollingText from '../../learning/lesson/text/ScrollingText.svelte';

@@ -3,7 +3,7 @@
   import type { StepWords } from '../../../worker/protocol.ts';
   import { help } from '../diagnosis/help.svelte.ts';
   import { diagnosisMessages } from '../diagnosis/messages.ts';
-  import { isButton } from '../lesson/is-button.ts';
+  import { isButton } from '../lesson/actions/is-button.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from '../lesson/messages.ts';
 

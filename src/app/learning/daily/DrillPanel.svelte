@@ -8,8 +8,8 @@
   import GoalList from '../practice/GoalList.svelte';
   import { isNarrow } from '../../ui/breakpoints.ts';
   import Blocks from '../lesson/text/Blocks.svelte';
-  import { demonstration } from '../lesson/demonstration.svelte.ts';
-  import Demonstration from '../lesson/Demonstration.svelte';
+  import { demonstration } from '../lesson/actions/demonstration.svelte.ts';
+  import Demonstration from '../lesson/actions/Demonstration.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import NextButton from '../lesson/NextButton.svelte';
   import PanelPlace from '../lesson/PanelPlace.svelte';

@@ -7,7 +7,7 @@
   import { shell } from '../../workspace/console/console.svelte.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
   import { panes } from '../../workspace/layout/panes.svelte.ts';
-  import Command from '../lesson/Command.svelte';
+  import Command from '../lesson/actions/Command.svelte';
   import CodeText from '../../ui/CodeText.svelte';
   import { describeCause } from './describe-cause.ts';
   import { diagnosisMessages } from './messages.ts';

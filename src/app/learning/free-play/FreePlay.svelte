@@ -13,7 +13,7 @@
   import { help } from '../diagnosis/help.svelte.ts';
   import type { Suggestion } from './suggestions.ts';
   import { suggestionFor } from './suggestions.ts';
-  import Command from '../lesson/Command.svelte';
+  import Command from '../lesson/actions/Command.svelte';
   import { messages } from '../lesson/messages.ts';
   import { minorOf } from '../../../lib/kubernetes/releases.ts';
   import VisitorsSuggestion from './VisitorsSuggestion.svelte';

@@ -4,7 +4,7 @@ import { applyUpdate, emptyModel } from '../../../scene/model.ts';
 import { hueOf } from '../../../scene/text.ts';
 import type { ViewUpdate, Tick } from '../../../worker/protocol.ts';
 import { messages as page } from '../../locales/en/page.ts';
-import { splitAtLabels, splitIntoWords } from '../lesson/command-labels.ts';
+import { splitAtLabels, splitIntoWords } from '../lesson/actions/command-labels.ts';
 import { suggestionFor } from './suggestions.ts';
 import { messages as en } from '../../locales/en/lesson.ts';
 import { messages as zh } from '../../locales/zh/lesson.ts';

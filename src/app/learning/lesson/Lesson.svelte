@@ -21,7 +21,7 @@
   import { prepareLesson } from '../library/prepare-lesson.ts';
   import { showCatalogue } from '../../state/navigation.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
-  import Demonstration from './Demonstration.svelte';
+  import Demonstration from './actions/Demonstration.svelte';
   import SessionBanner from '../progress/SessionBanner.svelte';
   import Step from './Step.svelte';
   import StepProgress from './StepProgress.svelte';

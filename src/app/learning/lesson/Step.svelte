@@ -17,7 +17,7 @@
   import { lesson } from './lesson.svelte.ts';
   import NewSteps from '../progress/NewSteps.svelte';
   import NextButton from './NextButton.svelte';
-  import OpenFile from './OpenFile.svelte';
+  import OpenFile from './actions/OpenFile.svelte';
   import Outcome from './Outcome.svelte';
   import Note from './text/Note.svelte';
   import Prediction from './Prediction.svelte';
@@ -25,7 +25,7 @@
   import Prerequisite from './Prerequisite.svelte';
   import { restartLesson, resetStep } from '../progress/resets.ts';
   import { reveal } from './text/reveal.ts';
-  import { demonstration } from './demonstration.svelte.ts';
+  import { demonstration } from './actions/demonstration.svelte.ts';
   import LessonFault from './LessonFault.svelte';
   import ScrollingText from './text/ScrollingText.svelte';
   import { canTakeFocus, isFocusLost, offerFocus } from './focus.ts';

@@ -12,7 +12,7 @@ import { shell } from '../../workspace/console/console.svelte.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { messages as lessonMessages } from '../lesson/messages.ts';
 import { messages } from './messages.ts';
-import { untilOpen } from '../lesson/perform.ts';
+import { untilOpen } from '../lesson/actions/perform.ts';
 
 /** Loads the open lesson's solutions. If that fails, it shows a notice and returns undefined. */
 export async function fetchSolutions(): Promise<Solutions | undefined> {

@@ -6,7 +6,7 @@
     suggestedCommands,
   } from '../../../lib/starting-points.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import Command from '../lesson/Command.svelte';
+  import Command from '../lesson/actions/Command.svelte';
   import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
 

@@ -7,7 +7,7 @@ import type { LearnerAction } from '../../../worker/protocol.ts';
 import { showSession } from '../../state/sessions/switch-session.ts';
 import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-import { sleep, performAction, waitUntil } from '../../learning/lesson/perform.ts';
+import { sleep, performAction, waitUntil } from '../../learning/lesson/actions/perform.ts';
 import { world } from '../../state/world.svelte.ts';
 
 /** Simulated seconds per second, or as fast as the computer allows. */

@@ -5,7 +5,7 @@
    */
   import type { Block } from '../../../worker/protocol.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import { isButton } from '../../learning/lesson/is-button.ts';
+  import { isButton } from '../../learning/lesson/actions/is-button.ts';
   import Blocks from '../../learning/lesson/text/Blocks.svelte';
   import Cue from '../../learning/lesson/Cue.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';

@@ -8,7 +8,7 @@
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
   import Blocks from '../../learning/lesson/text/Blocks.svelte';
-  import CommandText from '../../learning/lesson/CommandText.svelte';
+  import CommandText from '../../learning/lesson/actions/CommandText.svelte';
   import Cue from '../../learning/lesson/Cue.svelte';
   import { lesson } from '../../learning/lesson/lesson.svelte.ts';
   import NextButton from '../../learning/lesson/NextButton.svelte';

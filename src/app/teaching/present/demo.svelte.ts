@@ -6,7 +6,7 @@ import type { LearnerAction, Solutions } from '../../../worker/protocol.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import type { Action } from '../../workspace/actions/actions.ts';
 import { lesson } from '../../learning/lesson/lesson.svelte.ts';
-import { performAction, waitUntil } from '../../learning/lesson/perform.ts';
+import { performAction, waitUntil } from '../../learning/lesson/actions/perform.ts';
 import { world } from '../../state/world.svelte.ts';
 import { paceFor } from '../../workspace/timeline/paces.ts';
 

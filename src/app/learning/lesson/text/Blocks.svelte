@@ -7,11 +7,11 @@
   /** The text of a lesson: paragraphs, lists, listings, and buttons. */
   import type { Block } from '../../../../worker/protocol.ts';
   import type { Action } from '../../../workspace/actions/actions.ts';
-  import Command from '../Command.svelte';
-  import Fault from '../Fault.svelte';
+  import Command from '../actions/Command.svelte';
+  import Fault from '../actions/Fault.svelte';
   import Listing from './Listing.svelte';
   import RichText from './RichText.svelte';
-  import Visit from '../Visit.svelte';
+  import Visit from '../actions/Visit.svelte';
 
   let {
     blocks,

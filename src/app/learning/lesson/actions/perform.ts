@@ -1,5 +1,5 @@
 /** Performs a solution's actions visibly: typing, clicking or waiting. */
-import { parseTerminalComment } from '../../../lib/terminal-name.ts';
+import { parseTerminalComment } from '../../../../lib/terminal-name.ts';
 import {
   betweenCommandsMs,
   endsInPrompt,
@@ -8,13 +8,13 @@ import {
   parseInterruption,
   actionText,
   visitorsInput,
-} from '../../../worker/for-lessons.ts';
-import type { LearnerAction } from '../../../worker/protocol.ts';
-import { lifecycle } from '../../state/lifecycle.svelte.ts';
-import type { Action } from '../../workspace/actions/actions.ts';
-import { shell } from '../../workspace/console/console.svelte.ts';
-import { world } from '../../state/world.svelte.ts';
-import { lesson } from './lesson.svelte.ts';
+} from '../../../../worker/for-lessons.ts';
+import type { LearnerAction } from '../../../../worker/protocol.ts';
+import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+import type { Action } from '../../../workspace/actions/actions.ts';
+import { shell } from '../../../workspace/console/console.svelte.ts';
+import { world } from '../../../state/world.svelte.ts';
+import { lesson } from '../lesson.svelte.ts';
 
 /** Real ms to wait for typing, for reading a file, and for looking at a result. */
 const TYPED_MS = 900;
@@ -93,7 +93,7 @@ export async function performAction(
 
 /** Presses groups of keys in the vim that a command is opening, and waits for that command's end. */
 async function pressInVim(groups: readonly string[], isCurrent: () => boolean): Promise<void> {
-  const { editorKeys } = await import('../../workspace/editor/type-ahead.ts');
+  const { editorKeys } = await import('../../../workspace/editor/type-ahead.ts');
   const hasEnded = (): boolean => !isCurrent() || shell.isIdle;
   await waitUntil(() => hasEnded() || world.openFiles.length > 0);
   for (const group of groups) {
@@ -107,7 +107,7 @@ async function pressInVim(groups: readonly string[], isCurrent: () => boolean): 
 
 /** Waits until the open file is shown, and for a moment to read it. */
 async function pauseInEditor(isCurrent: () => boolean): Promise<void> {
-  const { typeAheadOf } = await import('../../workspace/editor/type-ahead.ts');
+  const { typeAheadOf } = await import('../../../workspace/editor/type-ahead.ts');
   await waitUntil(() => !isCurrent() || typeAheadOf(world.terminal).isDone);
   await sleep(READ_FILE_MS);
 }

@@ -1,4 +1,4 @@
-import type { Block } from '../../../worker/protocol.ts';
+import type { Block } from '../../../../worker/protocol.ts';
 
 export const isButton = (block: Block): boolean =>
   'command' in block || 'fault' in block || 'visit' in block;

@@ -1,24 +1,24 @@
 <script lang="ts">
   /** The panel during "Show me": the actions so far, the goals, and a button to return. */
-  import { parseTaskName } from '../../../worker/for-lessons.ts';
-  import type { StepWords } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import type { Action } from '../../workspace/actions/actions.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import { parseTaskName } from '../../../../worker/for-lessons.ts';
+  import type { StepWords } from '../../../../worker/protocol.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import type { Action } from '../../../workspace/actions/actions.ts';
+  import { world } from '../../../state/world.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
   import CommandText from './CommandText.svelte';
   import Fault from './Fault.svelte';
-  import Goals from './Goals.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import NextButton from './NextButton.svelte';
+  import Goals from '../Goals.svelte';
+  import { lesson } from '../lesson.svelte.ts';
+  import NextButton from '../NextButton.svelte';
   import OpenFile from './OpenFile.svelte';
-  import RichText from './text/RichText.svelte';
+  import RichText from '../text/RichText.svelte';
   import { demonstration } from './demonstration.svelte.ts';
-  import ScrollingText from './text/ScrollingText.svelte';
-  import { reveal } from './text/reveal.ts';
-  import { messages } from './messages.ts';
-  import Note from './text/Note.svelte';
-  import { describeVisitors } from './describe-visitors.ts';
+  import ScrollingText from '../text/ScrollingText.svelte';
+  import { reveal } from '../text/reveal.ts';
+  import { messages } from '../messages.ts';
+  import Note from '../text/Note.svelte';
+  import { describeVisitors } from '../describe-visitors.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 

@@ -1,12 +1,12 @@
 <script lang="ts">
   /** A button that injects a fault. No command is typed. */
-  import { parseFault } from '../../../worker/for-lessons.ts';
-  import type { Action } from '../../workspace/actions/actions.ts';
-  import Icon from '../../ui/Icon.svelte';
-  import { i18n } from '../../locales/i18n.svelte.ts';
-  import type { ButtonState } from './text/Blocks.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import { messages } from './messages.ts';
+  import { parseFault } from '../../../../worker/for-lessons.ts';
+  import type { Action } from '../../../workspace/actions/actions.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { i18n } from '../../../locales/i18n.svelte.ts';
+  import type { ButtonState } from '../text/Blocks.svelte';
+  import { lesson } from '../lesson.svelte.ts';
+  import { messages } from '../messages.ts';
 
   let {
     fault,

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** A command as text. Its labels have the same colours as in the cluster view. */
-  import { parseTerminalComment } from '../../../lib/terminal-name.ts';
-  import { pointInText } from '../../workspace/pointing/point-in-text.ts';
-  import { lesson } from './lesson.svelte.ts';
+  import { parseTerminalComment } from '../../../../lib/terminal-name.ts';
+  import { pointInText } from '../../../workspace/pointing/point-in-text.ts';
+  import { lesson } from '../lesson.svelte.ts';
   import { type Piece, splitIntoWords } from './command-labels.ts';
-  import { messages } from './messages.ts';
-  import WrappedCode from '../../ui/WrappedCode.svelte';
+  import { messages } from '../messages.ts';
+  import WrappedCode from '../../../ui/WrappedCode.svelte';
 
   let { command }: { command: string } = $props();
 

@@ -1,8 +1,8 @@
 /** Performs a solution's `visit`: opens the address, accepts its certificate, and submits a form. */
-import { pressButton } from '../../../lib/html-form.ts';
-import type { LearnerAction } from '../../../worker/protocol.ts';
-import { world } from '../../state/world.svelte.ts';
-import { lesson } from './lesson.svelte.ts';
+import { pressButton } from '../../../../lib/html-form.ts';
+import type { LearnerAction } from '../../../../worker/protocol.ts';
+import { world } from '../../../state/world.svelte.ts';
+import { lesson } from '../lesson.svelte.ts';
 
 /** @param load runs a function that starts a page load, and resolves to false if it was cancelled. */
 export async function finishVisit(

@@ -1,11 +1,11 @@
 <script lang="ts">
   /** A button that opens an address in the laptop's browser. */
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import type { Action } from '../../workspace/actions/actions.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import type { Action } from '../../../workspace/actions/actions.ts';
   import './action.css';
-  import type { ButtonState } from './text/Blocks.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import { messages } from './messages.ts';
+  import type { ButtonState } from '../text/Blocks.svelte';
+  import { lesson } from '../lesson.svelte.ts';
+  import { messages } from '../messages.ts';
 
   let {
     address,

@@ -1,15 +1,15 @@
 <script lang="ts">
   /** A button that types its command into the console. Typing it by hand also counts. */
-  import { parseTerminalComment } from '../../../lib/terminal-name.ts';
-  import { isReadOnlyCommand } from '../../../worker/for-lessons.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import type { Action } from '../../workspace/actions/actions.ts';
-  import { shell } from '../../workspace/console/console.svelte.ts';
+  import { parseTerminalComment } from '../../../../lib/terminal-name.ts';
+  import { isReadOnlyCommand } from '../../../../worker/for-lessons.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import type { Action } from '../../../workspace/actions/actions.ts';
+  import { shell } from '../../../workspace/console/console.svelte.ts';
   import './action.css';
-  import type { ButtonState } from './text/Blocks.svelte';
+  import type { ButtonState } from '../text/Blocks.svelte';
   import CommandText from './CommandText.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import { messages } from './messages.ts';
+  import { lesson } from '../lesson.svelte.ts';
+  import { messages } from '../messages.ts';
 
   let {
     command,

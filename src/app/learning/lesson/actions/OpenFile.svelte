@@ -1,9 +1,9 @@
 <script lang="ts">
   /** A button that opens the step's manifest in the editor. */
   import './action.css';
-  import type { Action } from '../../workspace/actions/actions.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import { messages } from './messages.ts';
+  import type { Action } from '../../../workspace/actions/actions.ts';
+  import { world } from '../../../state/world.svelte.ts';
+  import { messages } from '../messages.ts';
 
   let { path, onact }: { path: string; onact: (action: Action) => void } = $props();
 </script>

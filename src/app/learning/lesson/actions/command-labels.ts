@@ -1,5 +1,5 @@
 /** Finds the labels in a command, each with the hue that it has in the cluster view. */
-import { hueOf } from '../../../scene/text.ts';
+import { hueOf } from '../../../../scene/text.ts';
 
 export interface Piece {
   readonly text: string;

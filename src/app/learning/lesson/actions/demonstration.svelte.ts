@@ -11,18 +11,18 @@ import {
   marginMs,
   parseTaskName,
   pauseBefore,
-} from '../../../worker/for-lessons.ts';
-import type { LearnerAction, OpenRequest, Pace } from '../../../worker/protocol.ts';
-import { lifecycle } from '../../state/lifecycle.svelte.ts';
-import { openBeside } from '../../state/sessions/lesson-sessions.ts';
-import type { Action } from '../../workspace/actions/actions.ts';
-import { shell } from '../../workspace/console/console.svelte.ts';
-import { clearPromptBlocker } from '../../workspace/console/prompt-blocker.ts';
-import { world } from '../../state/world.svelte.ts';
-import { lesson } from './lesson.svelte.ts';
+} from '../../../../worker/for-lessons.ts';
+import type { LearnerAction, OpenRequest, Pace } from '../../../../worker/protocol.ts';
+import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+import { openBeside } from '../../../state/sessions/lesson-sessions.ts';
+import type { Action } from '../../../workspace/actions/actions.ts';
+import { shell } from '../../../workspace/console/console.svelte.ts';
+import { clearPromptBlocker } from '../../../workspace/console/prompt-blocker.ts';
+import { world } from '../../../state/world.svelte.ts';
+import { lesson } from '../lesson.svelte.ts';
 import { sleep, performAction, typeLines, untilOpen, waitUntil } from './perform.ts';
-import { fetchSolutions, restore } from '../restore/restore.svelte.ts';
-import { withTimeLimit } from './time-limit.ts';
+import { fetchSolutions, restore } from '../../restore/restore.svelte.ts';
+import { withTimeLimit } from '../time-limit.ts';
 
 /** Real ms to read each action before it runs. */
 const READ_MS = 1_400;
@@ -184,7 +184,7 @@ class Demonstration {
 
 /** Opens a task on the release that its solutions need. Returns the session that it had to leave. */
 async function leaveOutdatedTask(lessonId: string): Promise<OpenRequest | undefined> {
-  const { lesson: task } = await (await import('../library/lessons.ts')).loadLesson(lessonId);
+  const { lesson: task } = await (await import('../../library/lessons.ts')).loadLesson(lessonId);
   if (!isOutdated(world.playback.world ?? task.world.name, task.world)) return undefined;
   const session = await world.director?.export();
   if (session === undefined || !(await openBeside({ lesson: task }))) return undefined;
@@ -194,7 +194,7 @@ async function leaveOutdatedTask(lessonId: string): Promise<OpenRequest | undefi
 
 /** Returns the `ssh` command that a task's solutions begin with, if it has a host. */
 async function loginOf(lessonId: string): Promise<readonly LearnerAction[]> {
-  const { host } = await (await import('../practice/library.ts')).loadTask(lessonId);
+  const { host } = await (await import('../../practice/library.ts')).loadTask(lessonId);
   return host === undefined ? [] : [{ command: `ssh ${host}` }];
 }
 
