@@ -1,7 +1,7 @@
 /** The sentences that a learner reads below a missed goal. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeMiss } from '../../src/app/learning/practice/describe-miss.ts';
-import { explainGoal } from '../../src/app/learning/lesson/explain-goal.ts';
+import { explainGoal } from '../../src/app/learning/lesson/goals/explain-goal.ts';
 import { messages as review } from '../../src/app/locales/en/exam-goals.ts';
 import { messages } from '../../src/app/locales/en/lesson.ts';
 import { readerOf } from '../../src/cli/lesson/folder.ts';

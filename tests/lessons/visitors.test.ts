@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { describeFinding } from '../../src/app/learning/findings/describe-finding.ts';
-import { explainGoal } from '../../src/app/learning/lesson/explain-goal.ts';
+import { explainGoal } from '../../src/app/learning/lesson/goals/explain-goal.ts';
 import { messages as en } from '../../src/app/locales/en/lesson.ts';
 import { messages as zh } from '../../src/app/locales/zh/lesson.ts';
 import { draftStep } from '../../src/cli/lesson/author/record.ts';

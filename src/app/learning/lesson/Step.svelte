@@ -11,7 +11,7 @@
   import { challengeMessages } from '../challenges/messages.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import Cue from './Cue.svelte';
-  import Goals from './Goals.svelte';
+  import Goals from './goals/Goals.svelte';
   import Guess from './Guess.svelte';
   import Hints from './Hints.svelte';
   import { lesson } from './lesson.svelte.ts';

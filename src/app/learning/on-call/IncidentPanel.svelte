@@ -8,7 +8,7 @@
   import type { Action } from '../../workspace/actions/actions.ts';
   import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import Blocks from '../lesson/text/Blocks.svelte';
-  import Goals from '../lesson/Goals.svelte';
+  import Goals from '../lesson/goals/Goals.svelte';
   import Hints from '../lesson/Hints.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages as lessonMessages } from '../lesson/messages.ts';

@@ -9,7 +9,7 @@ import {
   toSpans,
 } from '../findings/describe-finding.ts';
 import { exampleOf } from '../findings/pattern-example.ts';
-import { describeRequest } from '../lesson/describe-request.ts';
+import { describeRequest } from '../lesson/goals/describe-request.ts';
 
 /** A sentence. `listing` is a value that is too long for it, and follows it. */
 export interface Text {

@@ -14,7 +14,7 @@
   import type { PlayedStep } from './handout-player.svelte.ts';
   import HandoutText from './HandoutText.svelte';
   import { messages } from './messages.ts';
-  import { describeVisitors } from '../../learning/lesson/describe-visitors.ts';
+  import { describeVisitors } from '../../learning/lesson/goals/describe-visitors.ts';
 
   let {
     lesson,

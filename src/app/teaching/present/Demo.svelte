@@ -24,7 +24,7 @@
   import Remote from './Remote.svelte';
   import type { RemoteCommand } from './remote.ts';
   import { messages } from './messages.ts';
-  import { describeVisitors } from '../../learning/lesson/describe-visitors.ts';
+  import { describeVisitors } from '../../learning/lesson/goals/describe-visitors.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 

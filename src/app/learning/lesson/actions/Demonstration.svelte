@@ -8,7 +8,7 @@
   import Button from '../../../ui/Button.svelte';
   import CommandText from './CommandText.svelte';
   import Fault from './Fault.svelte';
-  import Goals from '../Goals.svelte';
+  import Goals from '../goals/Goals.svelte';
   import { lesson } from '../lesson.svelte.ts';
   import NextButton from '../NextButton.svelte';
   import OpenFile from './OpenFile.svelte';
@@ -18,7 +18,7 @@
   import { reveal } from '../text/reveal.ts';
   import { messages } from '../messages.ts';
   import Note from '../text/Note.svelte';
-  import { describeVisitors } from '../describe-visitors.ts';
+  import { describeVisitors } from '../goals/describe-visitors.ts';
 
   let { words, onact }: { words: StepWords; onact: (action: Action) => void } = $props();
 

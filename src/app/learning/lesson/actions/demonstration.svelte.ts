@@ -22,7 +22,7 @@ import { world } from '../../../state/world.svelte.ts';
 import { lesson } from '../lesson.svelte.ts';
 import { sleep, performAction, typeLines, untilOpen, waitUntil } from './perform.ts';
 import { fetchSolutions, restore } from '../../restore/restore.svelte.ts';
-import { withTimeLimit } from '../time-limit.ts';
+import { withTimeLimit } from '../goals/time-limit.ts';
 
 /** Real ms to read each action before it runs. */
 const READ_MS = 1_400;

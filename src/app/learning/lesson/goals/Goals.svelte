@@ -1,19 +1,19 @@
 <script lang="ts">
   /** The step's goals, pinned below its text. Folded, only those that need attention are shown. */
   import { untrack } from 'svelte';
-  import type { GoalView, StepWords } from '../../../worker/protocol.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
-  import { isNarrow } from '../../ui/breakpoints.ts';
-  import { help } from '../diagnosis/help.svelte.ts';
-  import { watchFindings } from '../findings/goal-findings.svelte.ts';
-  import { type Disclosure, textOfBlock } from '../findings/spoilers.ts';
-  import { missingObject } from '../restore/missing-object.svelte.ts';
+  import type { GoalView, StepWords } from '../../../../worker/protocol.ts';
+  import { world } from '../../../state/world.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { isNarrow } from '../../../ui/breakpoints.ts';
+  import { help } from '../../diagnosis/help.svelte.ts';
+  import { watchFindings } from '../../findings/goal-findings.svelte.ts';
+  import { type Disclosure, textOfBlock } from '../../findings/spoilers.ts';
+  import { missingObject } from '../../restore/missing-object.svelte.ts';
   import { hasAttempted } from './attempts.ts';
   import { explainGoal } from './explain-goal.ts';
   import Goal from './Goal.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import { messages } from './messages.ts';
+  import { lesson } from '../lesson.svelte.ts';
+  import { messages } from '../messages.ts';
 
   let { words }: { words: Pick<StepWords, 'task' | 'goals' | 'fails' | 'hints'> } = $props();
 

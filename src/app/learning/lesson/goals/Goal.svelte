@@ -3,15 +3,15 @@
    * One goal: whether it is met and, if not, why. If it failed for good, a button seeks to that
    * time.
    */
-  import type { GoalView, StepWords } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import { formatClock } from '../../ui/format-time.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import Button from '../../ui/Button.svelte';
+  import type { GoalView, StepWords } from '../../../../worker/protocol.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import { formatClock } from '../../../ui/format-time.ts';
+  import { world } from '../../../state/world.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
   import AnswerInput from './AnswerInput.svelte';
-  import RichText from './text/RichText.svelte';
+  import RichText from '../text/RichText.svelte';
   import type { GoalExplanation } from './explain-goal.ts';
-  import { messages } from './messages.ts';
+  import { messages } from '../messages.ts';
 
   let {
     goal,

@@ -1,9 +1,9 @@
 /** Explains why a goal is not met: first what was found, then the author's advice. */
-import { type Finding, plainText, valuesOf } from '../../../worker/for-lessons.ts';
-import type { GoalView, UnmetReason, Span, StepWords } from '../../../worker/protocol.ts';
-import type { LessonMessages } from '../../locales/en/lesson.ts';
-import { describeFinding, isObscure, toSpans } from '../findings/describe-finding.ts';
-import { type Disclosure, statedText, withoutSpoilers } from '../findings/spoilers.ts';
+import { type Finding, plainText, valuesOf } from '../../../../worker/for-lessons.ts';
+import type { GoalView, UnmetReason, Span, StepWords } from '../../../../worker/protocol.ts';
+import type { LessonMessages } from '../../../locales/en/lesson.ts';
+import { describeFinding, isObscure, toSpans } from '../../findings/describe-finding.ts';
+import { type Disclosure, statedText, withoutSpoilers } from '../../findings/spoilers.ts';
 import { describeRequest } from './describe-request.ts';
 
 export interface GoalExplanation {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { GoalView } from '../../../worker/protocol.ts';
+import type { GoalView } from '../../../../worker/protocol.ts';
 import { hasAttempted } from './attempts.ts';
 
 const values = { actual: '', want: '' };

@@ -1,5 +1,5 @@
 /** Limits a wait of "Show me" in simulated time, and speeds the simulation up if the wait is long. */
-import { world } from '../../state/world.svelte.ts';
+import { world } from '../../../state/world.svelte.ts';
 
 /** After this many real ms, the wait continues at `FAST_PACE`. */
 const PATIENCE_MS = 20_000;

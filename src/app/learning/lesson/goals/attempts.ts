@@ -1,6 +1,6 @@
 /** Decides whether the learner has tried to reach a goal. Before that, it needs no advice. */
-import { isReadOnlyCommand } from '../../../worker/for-lessons.ts';
-import type { GoalView } from '../../../worker/protocol.ts';
+import { isReadOnlyCommand } from '../../../../worker/for-lessons.ts';
+import type { GoalView } from '../../../../worker/protocol.ts';
 
 /** A command line, a visit or a fault, with its simulated time. */
 interface TimedAction {

@@ -2,14 +2,14 @@
   /**
    * The input for a goal that asks a question. The answer is typed, or clicked in the cluster view.
    */
-  import type { GoalView } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import { selection } from '../../state/selection.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import { objectNameOf } from './object-name.ts';
-  import { messages } from './messages.ts';
+  import type { GoalView } from '../../../../worker/protocol.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import { selection } from '../../../state/selection.svelte.ts';
+  import { world } from '../../../state/world.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { lesson } from '../lesson.svelte.ts';
+  import { objectNameOf } from '../object-name.ts';
+  import { messages } from '../messages.ts';
 
   let { goal, labelledby }: { goal: GoalView; labelledby: string } = $props();
 
