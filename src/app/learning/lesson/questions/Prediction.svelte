@@ -1,13 +1,13 @@
 <script lang="ts">
   /** Asks for a guess before the action. */
   import './question.css';
-  import type { StepWords } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import { lesson } from './lesson.svelte.ts';
-  import { reveal } from './text/reveal.ts';
-  import RichText from './text/RichText.svelte';
-  import { offerFocus } from './focus.ts';
-  import { messages } from './messages.ts';
+  import type { StepWords } from '../../../../worker/protocol.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import { lesson } from '../lesson.svelte.ts';
+  import { reveal } from '../text/reveal.ts';
+  import RichText from '../text/RichText.svelte';
+  import { offerFocus } from '../focus.ts';
+  import { messages } from '../messages.ts';
 
   let { question }: { question: NonNullable<StepWords['predict']> } = $props();
 

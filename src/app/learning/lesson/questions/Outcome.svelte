@@ -1,15 +1,15 @@
 <script lang="ts">
   /** The outcome of a solved step: the prediction's result, and what the cluster did. */
-  import type { StepWords } from '../../../worker/protocol.ts';
-  import type { Action } from '../../workspace/actions/actions.ts';
-  import Blocks from './text/Blocks.svelte';
-  import { challengeMessages } from '../challenges/messages.ts';
-  import ChangeCount from '../challenges/ChangeCount.svelte';
+  import type { StepWords } from '../../../../worker/protocol.ts';
+  import type { Action } from '../../../workspace/actions/actions.ts';
+  import Blocks from '../text/Blocks.svelte';
+  import { challengeMessages } from '../../challenges/messages.ts';
+  import ChangeCount from '../../challenges/ChangeCount.svelte';
   import Guess from './Guess.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import NewSteps from '../progress/NewSteps.svelte';
-  import { reveal } from './text/reveal.ts';
-  import { messages } from './messages.ts';
+  import { lesson } from '../lesson.svelte.ts';
+  import NewSteps from '../../progress/NewSteps.svelte';
+  import { reveal } from '../text/reveal.ts';
+  import { messages } from '../messages.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 </script>

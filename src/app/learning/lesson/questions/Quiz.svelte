@@ -2,16 +2,16 @@
   /** A quiz question. A wrong answer gets feedback, and the learner can try again. */
   import './question.css';
   import { untrack } from 'svelte';
-  import { plainText } from '../../../worker/for-lessons.ts';
-  import type { QuizView, QuizWords } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import { world } from '../../state/world.svelte.ts';
-  import Button from '../../ui/Button.svelte';
-  import { lesson } from './lesson.svelte.ts';
-  import { reveal } from './text/reveal.ts';
-  import RichText from './text/RichText.svelte';
-  import { offerFocus } from './focus.ts';
-  import { messages } from './messages.ts';
+  import { plainText } from '../../../../worker/for-lessons.ts';
+  import type { QuizView, QuizWords } from '../../../../worker/protocol.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import { world } from '../../../state/world.svelte.ts';
+  import Button from '../../../ui/Button.svelte';
+  import { lesson } from '../lesson.svelte.ts';
+  import { reveal } from '../text/reveal.ts';
+  import RichText from '../text/RichText.svelte';
+  import { offerFocus } from '../focus.ts';
+  import { messages } from '../messages.ts';
 
   let {
     quiz,

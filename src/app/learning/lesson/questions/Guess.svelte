@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The learner's answer to a prediction and, once it is known, what really happened. */
-  import type { PredictionView, StepWords } from '../../../worker/protocol.ts';
-  import { lifecycle } from '../../state/lifecycle.svelte.ts';
-  import { lesson } from './lesson.svelte.ts';
-  import RichText from './text/RichText.svelte';
-  import { messages } from './messages.ts';
+  import type { PredictionView, StepWords } from '../../../../worker/protocol.ts';
+  import { lifecycle } from '../../../state/lifecycle.svelte.ts';
+  import { lesson } from '../lesson.svelte.ts';
+  import RichText from '../text/RichText.svelte';
+  import { messages } from '../messages.ts';
 
   let {
     words,
