@@ -1,7 +1,7 @@
 /** Selects journal entries by the options and matches of `journalctl`. */
 import { formatTime, parseTime } from '../kernel/calendar.ts';
 import { linearRegExp } from '../kernel/regexp/linear.ts';
-import type { ParsedArgs } from '../lib/getopt.ts';
+import type { ParsedArgs } from '../lib/flags/getopt.ts';
 import { bootIdOf, fieldsOf, type JournalEntry, priorityOf } from './journal-format.ts';
 import type { Machine } from './machine.ts';
 import { matchesUnit } from './systemd-text.ts';

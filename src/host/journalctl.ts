@@ -5,7 +5,7 @@
  * kernel. `journalctl` never starts a pager.
  */
 import type { Coroutine } from '../kernel/index.ts';
-import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
+import type { OptionSpec, ParsedArgs } from '../lib/flags/getopt.ts';
 import { Inbox } from './inbox.ts';
 import { JournalArgumentError, journalFilter, parseSpan } from './journal-filter.ts';
 import { bootIdOf, explain, formatEntry, type JournalEntry } from './journal-format.ts';

@@ -14,7 +14,7 @@ import {
   type ParsedArgs,
   parseOptions,
   withDashes,
-} from '../lib/getopt.ts';
+} from '../lib/flags/getopt.ts';
 import { noEffectNote } from '../lib/settings.ts';
 import type { Process } from './process.ts';
 import type { Program } from './program.ts';

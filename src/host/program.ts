@@ -1,7 +1,7 @@
 import type { CoroutineRequest, Coroutine } from '../kernel/index.ts';
 import type { Source } from './inbox.ts';
 import type { Process } from './process.ts';
-import type { OptionSpec } from '../lib/getopt.ts';
+import type { OptionSpec } from '../lib/flags/getopt.ts';
 
 export type Signal =
   | 'SIGTERM'

@@ -7,7 +7,7 @@ import type { Service } from './service.ts';
 import { type ShutdownMode, type Systemd, systemdOf } from './systemd-manager.ts';
 import { enabledState, statusText } from './unit-status.ts';
 import { programWithOptions, refuseNotSimulated } from './options.ts';
-import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
+import type { OptionSpec, ParsedArgs } from '../lib/flags/getopt.ts';
 import { listUnitFiles, listUnits, showProperties } from './unit-lists.ts';
 import { matchesUnit, versionText } from './systemd-text.ts';
 import { isUnsimulatedService, unsimulatedMessage } from './unsimulated.ts';

@@ -1,5 +1,5 @@
 /** The output of `systemctl list-units`, `list-unit-files` and `show`. */
-import type { ParsedArgs } from '../lib/getopt.ts';
+import type { ParsedArgs } from '../lib/flags/getopt.ts';
 import { refuseNotSimulated } from './options.ts';
 import type { Process } from './process.ts';
 import type { Service } from './service.ts';

@@ -24,7 +24,7 @@ import {
 } from './numbers.ts';
 import { errnoMessage } from './streams.ts';
 import { programWithOptions } from '../host/options.ts';
-import type { OptionSpec, ParsedArgs } from '../lib/getopt.ts';
+import type { OptionSpec, ParsedArgs } from '../lib/flags/getopt.ts';
 import { noteUnsimulatedFile } from '../host/unsimulated-files.ts';
 import { isOnLaptop } from '../host/laptop-files.ts';
 

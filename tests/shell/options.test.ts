@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { type Machine, type Program, type SpawnOptions } from '../../src/host/index.ts';
 import { runningContainers } from '../../src/host/runtime/index.ts';
-import { declaredOptions, withDashes } from '../../src/lib/getopt.ts';
+import { declaredOptions, withDashes } from '../../src/lib/flags/getopt.ts';
 import { parseSettingList } from '../../src/lib/settings.ts';
 import { Player } from '../../src/session/player.ts';
 import { Collector } from '../../src/shell/streams.ts';

@@ -15,7 +15,7 @@ import type {
   Signal,
 } from '../../host/index.ts';
 import { type Site, assert } from '../../kernel/index.ts';
-import { invalidFlagValue } from '../../lib/pflag.ts';
+import { invalidFlagValue } from '../../lib/flags/pflag.ts';
 import { klog } from '../client/klog.ts';
 import { commandFailed, exitingDaemon, isFlags, parseStartupFlags } from '../client/start-up.ts';
 import { type ClientMessage, describeApiMessage } from '../client/wire.ts';

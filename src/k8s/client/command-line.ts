@@ -2,7 +2,7 @@
  * Parses the command lines of Kubernetes components, with pflag's error messages. Upstream:
  * github.com/spf13/pflag (flag.go), component-base/cli/flag.
  */
-import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
+import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/flags/pflag.ts';
 import { parseSettingList, type SettingsDeclaration, settingType } from '../../lib/settings.ts';
 import { type VersionedSettings } from '../../lib/kubernetes/release-settings.ts';
 import { controlPlaneFlagChanges } from '../../lib/kubernetes/component-changes.ts';

@@ -3,7 +3,7 @@
  *
  * Simplified (etcd): A member checks its own peer certificate and key, but not those of its peers.
  */
-import { flagValueError } from '../../lib/pflag.ts';
+import { flagValueError } from '../../lib/flags/pflag.ts';
 import { type SettingsDeclaration, settingType } from '../../lib/settings.ts';
 import { type VersionedSettings } from '../../lib/kubernetes/release-settings.ts';
 

@@ -3,7 +3,7 @@
  * Upstream: cmd/kubelet/app/options/options.go (AddKubeletConfigFlags, ValidateKubeletFlags).
  */
 import { isLabelValue, isQualifiedName } from '../../api/name-rules.ts';
-import { invalidFlagValue } from '../../lib/pflag.ts';
+import { invalidFlagValue } from '../../lib/flags/pflag.ts';
 import { settingType } from '../../lib/settings.ts';
 import { type ConfigValues, entriesOf } from './config-file.ts';
 import type { NodeTaint } from './config.ts';

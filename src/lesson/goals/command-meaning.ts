@@ -5,7 +5,7 @@
 import { kinds } from '../../api/kinds/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { findCommand } from '../../programs/kubectl/find-command.ts';
-import { parseFlags } from '../../lib/flags.ts';
+import { parseFlags } from '../../lib/flags/flags.ts';
 import { globalFlags } from '../../programs/kubectl/help/flags.ts';
 
 export interface CommandMeaning {

@@ -6,7 +6,7 @@ import {
   subjectOfRequest,
 } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
 import { type CertificateSubject, subjectWith } from '../../lib/x509/certificate.ts';
 import { publicKeyOfPrivateKey } from '../../lib/x509/keys.ts';

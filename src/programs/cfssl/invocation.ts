@@ -2,7 +2,7 @@
 import { normalizePath, type Process, type Program } from '../../host/index.ts';
 import { readOptions } from '../../host/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json.ts';
 import { noEffectNote } from '../../lib/settings.ts';
 import { readInput } from '../../shell/command.ts';

@@ -2,7 +2,7 @@
 import type { Process } from '../../host/index.ts';
 import type { CertificateRequest } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import type { Json } from '../../lib/json.ts';
 import {

@@ -5,7 +5,7 @@
  * Without them, crictl uses containerd's socket and prints no warning.
  */
 import { type Process, normalizePath } from '../../host/index.ts';
-import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { CrictlError } from './errors.ts';
 
 const defaults =

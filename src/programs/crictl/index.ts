@@ -7,7 +7,7 @@ import {
   type UrfaveSpec,
   describeUrfaveFlags,
   parseUrfaveFlags,
-} from '../../lib/urfave-flags.ts';
+} from '../../lib/flags/urfave-flags.ts';
 import { configure, runtimeEndpoint } from './config.ts';
 import { CrictlError } from './errors.ts';
 import { showInfo } from './info.ts';

@@ -4,7 +4,7 @@ import { criPlugin, runtimePlugin } from '../../host/runtime/containerd/defaults
 import { earlierContainerd, goVersionOf } from '../../host/runtime/containerd/releases.ts';
 import type { ContainerRuntime } from '../../host/runtime/index.ts';
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
-import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { formatOutput } from './output.ts';
 
 /** Returns the JSON name that containerd gives a key of config.toml. */

@@ -8,7 +8,7 @@ import {
 } from '../../host/runtime/index.ts';
 import { defaultPath } from '../../host/login.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { standInLabels } from '../../host/runtime/stand-ins.ts';
 import { criImageOf, findImage, imageStatus, listImages } from './images.ts';
 import { containerLabels, filterContainers, filterPods, sandboxSummary } from './lists.ts';

@@ -8,7 +8,7 @@ import {
   type Sandbox,
 } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 import { criImageOf, findImage, listImages } from './images.ts';
 

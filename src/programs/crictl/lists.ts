@@ -3,7 +3,7 @@ import type { Container, ContainerRuntime, Image, Sandbox } from '../../host/run
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { standInLabels } from '../../host/runtime/stand-ins.ts';
 import type { Json } from '../../lib/json.ts';
-import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { CrictlError } from './errors.ts';
 import { findImage, imageStatus, listImages } from './images.ts';
 import { formatOutput } from './output.ts';

@@ -11,7 +11,7 @@ import {
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
-import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { findByIdPrefix, notFoundMessage, CrictlError } from './errors.ts';
 
 function findContainer(runtime: ContainerRuntime, id = ''): Container {

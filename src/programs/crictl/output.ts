@@ -1,7 +1,7 @@
 /** crictl's formats for `--output`. */
 import { TemplateError, TemplateRunner, parseTemplate } from '../../lib/go-template/index.ts';
 import { type Json, isList, isObject } from '../../lib/json.ts';
-import type { UrfaveArgs } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { CrictlError } from './errors.ts';
 

@@ -3,7 +3,7 @@ import type { Process } from '../../host/index.ts';
 import type { ContainerRuntime } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { TabWriter } from '../../lib/go/tab-writer.ts';
-import type { UrfaveArgs, UrfaveSpec } from '../../lib/urfave-flags.ts';
+import type { UrfaveArgs, UrfaveSpec } from '../../lib/flags/urfave-flags.ts';
 
 /** A fatal error. The message is printed after `ctr:`. */
 export class CtrError extends Error {}

@@ -8,7 +8,7 @@ import {
   type UrfaveSpec,
   describeUrfaveFlags,
   parseUrfaveFlags,
-} from '../../lib/urfave-flags.ts';
+} from '../../lib/flags/urfave-flags.ts';
 import { exportImages, importImages } from './archive.ts';
 import { type CtrCommand, CtrError } from './call.ts';
 import { checkImages, listImages, pullImage, removeImages, tagImage } from './images.ts';

@@ -1,7 +1,7 @@
 /** `--filter` and `--label`, and the question before a prune. */
 import type { Coroutine } from '../../kernel/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { invalidFlagValue } from '../../lib/pflag.ts';
+import { invalidFlagValue } from '../../lib/flags/pflag.ts';
 import { readLine } from '../../shell/read-line.ts';
 import type { CommandContext } from './command.ts';
 import { EngineError, NotSimulatedError } from './engine/errors.ts';

@@ -1,6 +1,6 @@
 /** Parses the flags of a subcommand. */
 import { parseBool } from '../../lib/go/strconv.ts';
-import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
+import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/flags/pflag.ts';
 import type { DockerCommand, Flags } from './command.ts';
 import { type Flavor, NotSimulatedError } from './engine/errors.ts';
 

@@ -2,7 +2,7 @@
 import { type Process, normalizePath } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { type OptionSpec, type ParsedArgs, parseOptions } from '../../lib/getopt.ts';
+import { type OptionSpec, type ParsedArgs, parseOptions } from '../../lib/flags/getopt.ts';
 import { commit, revert } from './commit.ts';
 import { runConfig } from './config.ts';
 import { fatal, notSimulated } from './errors.ts';

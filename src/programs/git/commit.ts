@@ -5,7 +5,7 @@
  * message. A revert that conflicts is refused, and changes nothing.
  */
 import { CommandError } from '../../lib/command-error.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { compareSnapshots, mergeTexts, statOf, summaryOf } from './changes.ts';
 import { fatal, notSimulated } from './errors.ts';
 import { formatDate } from './history.ts';

@@ -1,7 +1,7 @@
 /** git's configuration files, and `git config`. */
 import type { Process } from '../../host/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { fatal, notSimulated, writeFile } from './errors.ts';
 
 /** The keys that have their effect. `pull` always behaves as with `pull.ff=only`. */

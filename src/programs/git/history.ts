@@ -1,7 +1,7 @@
 /** The commands that read the history: `log`, `show`, `diff`, `branch` and `rev-parse`. */
 import { civilTime, monthNames, twoDigits, weekdayNames } from '../../kernel/calendar.ts';
 import type { CommandError } from '../../lib/command-error.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { type FileChange, compareSnapshots, patchOf, statOf } from './changes.ts';
 import { fatal, notSimulated } from './errors.ts';
 import { type Commit, type Snapshot, shortId, snapshotOf, subjectOf } from './objects.ts';

@@ -8,7 +8,7 @@
 import { type Process, normalizePath } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { compareSnapshots, statOf, summaryOf } from './changes.ts';
 import { fatal, notSimulated } from './errors.ts';
 import { isBranchName, shortId, snapshotOf } from './objects.ts';

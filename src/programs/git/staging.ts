@@ -1,6 +1,6 @@
 /** The commands that change the index and the working tree: `add`, `rm`, `mv` and `restore`. */
 import { CommandError } from '../../lib/command-error.ts';
-import type { ParsedArgs } from '../../lib/getopt.ts';
+import type { ParsedArgs } from '../../lib/flags/getopt.ts';
 import { fatal } from './errors.ts';
 import { isSameFile, snapshotOf } from './objects.ts';
 import { type Repository, setFile } from './repository.ts';

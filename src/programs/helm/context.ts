@@ -3,7 +3,7 @@
  * Follows helm/helm pkg/cli/environment.go.
  */
 import { type FileError, type Process, normalizePath, parentOf } from '../../host/index.ts';
-import { parseFlags } from '../../lib/flags.ts';
+import { parseFlags } from '../../lib/flags/flags.ts';
 import { parseBool } from '../../lib/go/strconv.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { errnoMessage } from '../../shell/streams.ts';

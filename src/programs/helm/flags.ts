@@ -1,5 +1,5 @@
 /** The functions that define flags, and the flags that several commands share. */
-import type { Flag, FlagType, FlagValue } from '../../lib/flag-types.ts';
+import type { Flag, FlagType, FlagValue } from '../../lib/flags/flag-types.ts';
 import type { SettingsDeclaration } from '../../lib/settings.ts';
 
 export interface HelmFlag<T extends FlagType = FlagType> extends Flag {

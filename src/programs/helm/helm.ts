@@ -8,8 +8,8 @@
  */
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { type Parsed, byLetter, parseFlags, takesValue } from '../../lib/flags.ts';
-import { invalidFlagValue } from '../../lib/pflag.ts';
+import { type Parsed, byLetter, parseFlags, takesValue } from '../../lib/flags/flags.ts';
+import { invalidFlagValue } from '../../lib/flags/pflag.ts';
 import { describeNotSimulated } from '../../lib/settings.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 import { type Command, nameOf } from './command.ts';

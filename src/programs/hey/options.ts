@@ -3,7 +3,7 @@ import { normalizePath, type Process } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
-import { parseUrfaveFlags, type UrfaveArgs } from '../../lib/urfave-flags.ts';
+import { parseUrfaveFlags, type UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { maxVisitorRate } from '../../lib/visitors.ts';
 import type { ClientRequest } from '../../shell/commands/net/http-messages.ts';
 import { parseUrl, type WebAddress } from '../../shell/commands/net/url.ts';

@@ -7,7 +7,7 @@
 import type { Process, Program } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { parseFlags } from '../../lib/flags.ts';
+import { parseFlags } from '../../lib/flags/flags.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';
 import type { KubeadmEvent } from '../../trace/setup-records.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';

@@ -4,7 +4,7 @@
  */
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import type { FlagType, FlagValue, PositionalArgs } from '../../lib/flag-types.ts';
+import type { FlagType, FlagValue, PositionalArgs } from '../../lib/flags/flag-types.ts';
 import type { globalFlags } from './help/flags.ts';
 import type { Help } from './help/types.ts';
 

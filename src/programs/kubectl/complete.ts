@@ -9,7 +9,13 @@ import type { Command } from './command.ts';
 import { type NameSource, serverNames } from './completion-names.ts';
 import { Context } from './context.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { byLetter, defaultsOf, parseFlags, takesValue, type FlagTable } from '../../lib/flags.ts';
+import {
+  byLetter,
+  defaultsOf,
+  parseFlags,
+  takesValue,
+  type FlagTable,
+} from '../../lib/flags/flags.ts';
 import { globalFlags } from './help/flags.ts';
 import { loadConfig } from './kubeconfig.ts';
 import { commandsOf, findCommand } from './find-command.ts';

@@ -2,7 +2,7 @@
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { type FlagTable, byLetter, takesValue } from '../../lib/flags.ts';
+import { type FlagTable, byLetter, takesValue } from '../../lib/flags/flags.ts';
 import { globalFlags } from './help/flags.ts';
 import { type HasDifference, isAvailable } from './release.ts';
 import { suggestionsFor } from '../../lib/suggestions.ts';

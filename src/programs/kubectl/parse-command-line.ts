@@ -1,7 +1,7 @@
 /** Parses kubectl's arguments with the commands and flags of its own release. */
 import type { Process } from '../../host/index.ts';
 import { CommandError } from '../../lib/command-error.ts';
-import { defaultsOf, type Parsed, parseFlags } from '../../lib/flags.ts';
+import { defaultsOf, type Parsed, parseFlags } from '../../lib/flags/flags.ts';
 import type { Command } from './command.ts';
 import { commands } from './commands/index.ts';
 import { findCommand } from './find-command.ts';

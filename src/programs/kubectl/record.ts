@@ -6,7 +6,7 @@
  * Only `kubectl scale` sends a separate request for it.
  */
 import type { JsonObject } from '../../lib/json.ts';
-import type { FlagTable } from '../../lib/flags.ts';
+import type { FlagTable } from '../../lib/flags/flags.ts';
 
 /** The commands that have the flag. */
 const recorders = new Set([

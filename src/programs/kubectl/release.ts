@@ -1,7 +1,7 @@
 /** Selects the commands, flags and output formats of one release from kubectl's declarations. */
 import type { Process } from '../../host/index.ts';
 import { releaseOf } from '../../k8s/client/index.ts';
-import { byLetter } from '../../lib/flags.ts';
+import { byLetter } from '../../lib/flags/flags.ts';
 import {
   addedInNote,
   type Difference,

@@ -9,7 +9,7 @@ import { groups } from './help/groups.ts';
 import { globalFlags } from './help/flags.ts';
 import type { DeclaredFlags, Example } from './help/types.ts';
 import { type HasDifference, inRelease, isAvailable, listedFlags } from './release.ts';
-import type { Flag } from '../../lib/flag-types.ts';
+import type { Flag } from '../../lib/flags/flag-types.ts';
 
 const footer = 'Use "kubectl options" to list the flags that every command accepts.';
 const subcommandHint = (path: string): string =>

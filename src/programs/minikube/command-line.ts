@@ -1,7 +1,7 @@
 /** Reads minikube's command line, and prints its help. */
 import { noteOption } from '../../host/options.ts';
-import { type DeclaredOption, declaredOptions, withDashes } from '../../lib/getopt.ts';
-import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
+import { type DeclaredOption, declaredOptions, withDashes } from '../../lib/flags/getopt.ts';
+import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/flags/pflag.ts';
 import { type MinikubeCall, MinikubeExitError } from './call.ts';
 import {
   aliases,

@@ -1,6 +1,6 @@
 /** minikube's subcommands, with their flags and help texts. */
 import type { Coroutine } from '../../kernel/index.ts';
-import type { OptionSpec } from '../../lib/getopt.ts';
+import type { OptionSpec } from '../../lib/flags/getopt.ts';
 import { runChildProgram } from '../kubectl/external.ts';
 import { disableAddon, enableAddon, listAddons } from './addons.ts';
 import type { MinikubeCall } from './call.ts';
@@ -15,7 +15,7 @@ import { start } from './start.ts';
 import { tunnel } from './tunnel.ts';
 import { matchingKubectl } from './version.ts';
 
-/** A subcommand. Its flags are declared as in `lib/getopt.ts`, with the long name first. */
+/** A subcommand. Its flags are declared as in `lib/flags/getopt.ts`, with the long name first. */
 export interface Subcommand extends Partial<OptionSpec> {
   readonly summary: string;
   /** The operands in its usage line. Without them it takes none. */

@@ -5,7 +5,7 @@ import { type Published, publishedOf } from '../../host/runtime/published.ts';
 import { type ImageReference, fullNameOf, parseReference } from '../../host/runtime/reference.ts';
 import { type StandInOptions, standInPrefix } from '../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { type OptionProblem, parseOptions } from '../../lib/getopt.ts';
+import { type OptionProblem, parseOptions } from '../../lib/flags/getopt.ts';
 import { TabWriter, tableTabs } from '../../lib/go/tab-writer.ts';
 import { failWith, reportError } from '../../shell/command.ts';
 import { UsageError } from '../../shell/numbers.ts';

@@ -1,7 +1,7 @@
 /** The options of `standin`, which say how a stand-in's containers behave. */
 import { formatQuantity, quantityOf, quantityProblem, quantityValue } from '../../api/quantity.ts';
 import type { StandInOptions } from '../../host/runtime/stand-ins.ts';
-import type { OptionSpec, ParsedArgs } from '../../lib/getopt.ts';
+import type { OptionSpec, ParsedArgs } from '../../lib/flags/getopt.ts';
 import { formatGoDuration, parseGoDuration } from '../../lib/go/duration.ts';
 import { UsageError } from '../../shell/numbers.ts';
 

@@ -1,6 +1,6 @@
 /** yq's command line. Follows mikefarah/yq cmd/root.go. */
 import { parseBool } from '../../lib/go/strconv.ts';
-import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/pflag.ts';
+import { flagValueError, invalidFlagValue, scanFlags } from '../../lib/flags/pflag.ts';
 import { NotSimulatedError, YqError } from './errors.ts';
 
 type Flag = readonly [name: string, letter: string, type: 'bool' | 'int' | 'string', help: string];

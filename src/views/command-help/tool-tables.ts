@@ -1,8 +1,8 @@
 /** The subcommands and flags of the programs, converted from their own tables to one form. */
 import { realCommand } from '../../host/real-options-data.ts';
 import { systemctl, verbs as unitVerbs } from '../../host/systemctl.ts';
-import { type FlagTable, takesValue } from '../../lib/flags.ts';
-import { declaredOptions } from '../../lib/getopt.ts';
+import { type FlagTable, takesValue } from '../../lib/flags/flags.ts';
+import { declaredOptions } from '../../lib/flags/getopt.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { latestRelease } from '../../lib/kubernetes/releases.ts';
 import { commands as crictlCommands, globalSpec } from '../../programs/crictl/index.ts';
@@ -57,7 +57,7 @@ const fromTable = (table: FlagTable): ToolFlag[] => [
   help,
 ];
 
-/** Converts lists in the format of `lib/getopt.ts`. */
+/** Converts lists in the format of `lib/flags/getopt.ts`. */
 const fromLists = (...lists: readonly (string | undefined)[]): ToolFlag[] => [
   ...declaredOptions({ simulated: lists.join(' ') }).map(({ names, takes }) => ({
     names: names.toSorted((a, b) => b.length - a.length),

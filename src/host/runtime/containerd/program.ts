@@ -5,7 +5,7 @@ import {
   type UrfaveArgs,
   describeUrfaveFlags,
   parseUrfaveFlags,
-} from '../../../lib/urfave-flags.ts';
+} from '../../../lib/flags/urfave-flags.ts';
 import { normalizePath } from '../../files.ts';
 import { reportNotSimulated } from '../../not-simulated.ts';
 import type { Process } from '../../process.ts';

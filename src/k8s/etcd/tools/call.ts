@@ -3,7 +3,7 @@ import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { type Process } from '../../../host/index.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type FlagSet, scanFlags } from '../../../lib/pflag.ts';
+import { type FlagSet, scanFlags } from '../../../lib/flags/pflag.ts';
 import { callEtcd } from '../client.ts';
 import type { EtcdDisk } from '../disk.ts';
 import type { EtcdRequestBody, EtcdAnswer } from '../protocol.ts';

@@ -1,7 +1,7 @@
 /** Parses `--volume`, `--mount` and `--tmpfs`. */
 import { normalizePath } from '../../../host/index.ts';
 import { parseBool } from '../../../lib/go/strconv.ts';
-import { invalidFlagValue } from '../../../lib/pflag.ts';
+import { invalidFlagValue } from '../../../lib/flags/pflag.ts';
 import { clientError, type CommandContext } from '../command.ts';
 import { EngineError, NotSimulatedError } from '../engine/errors.ts';
 import type { MountSpec } from '../engine/spec.ts';

@@ -3,7 +3,7 @@ import { anyAddress } from '../../../host/bind.ts';
 import { normalizePath, type Signal } from '../../../host/index.ts';
 import { isIp } from '../../../host/net/address.ts';
 import { isUnsimulatedSignal, parseSignal } from '../../../host/program.ts';
-import { invalidFlagValue } from '../../../lib/pflag.ts';
+import { invalidFlagValue } from '../../../lib/flags/pflag.ts';
 import { clientError, type CommandContext, type FlagDefinitions } from '../command.ts';
 import { EngineError, NotSimulatedError } from '../engine/errors.ts';
 import type { ContainerSpec, PortBinding, RestartPolicy } from '../engine/spec.ts';

@@ -2,7 +2,7 @@
 import type { Process } from '../../../host/index.ts';
 import { collectionPath, objectPath, type Resource } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { type FlagTable, parseFlags } from '../../../lib/flags.ts';
+import { type FlagTable, parseFlags } from '../../../lib/flags/flags.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { GlobalFlags } from '../../kubectl/command.ts';
 import { Context, type RequestOptions } from '../../kubectl/context.ts';

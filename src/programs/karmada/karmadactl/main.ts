@@ -7,7 +7,7 @@
 import type { Process } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { type FlagTable, parseFlags } from '../../../lib/flags.ts';
+import { type FlagTable, parseFlags } from '../../../lib/flags/flags.ts';
 import { suggestionsFor } from '../../../lib/suggestions.ts';
 import { cmdError } from '../../kubectl/errors.ts';
 import { karmadaVersion } from '../api.ts';

@@ -14,7 +14,7 @@ import {
   releaseOf,
 } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Parsed } from '../../../lib/flags.ts';
+import type { Parsed } from '../../../lib/flags/flags.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import type { KubeadmEvent } from '../../../trace/setup-records.ts';
 import { type Difference, releaseHas } from '../../../lib/kubernetes/differences.ts';

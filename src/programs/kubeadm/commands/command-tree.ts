@@ -2,7 +2,7 @@
  * Builds the command tree from the outline, and finds a command line's command. Follows
  * spf13/cobra.
  */
-import { byLetter, takesValue } from '../../../lib/flags.ts';
+import { byLetter, takesValue } from '../../../lib/flags/flags.ts';
 import { allFlags } from './flags.ts';
 import { outline } from './outline.ts';
 

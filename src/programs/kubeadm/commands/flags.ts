@@ -1,5 +1,5 @@
 /** The flags of all kubeadm commands, with their types and usage texts. */
-import type { FlagTable } from '../../../lib/flags.ts';
+import type { FlagTable } from '../../../lib/flags/flags.ts';
 import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 
 /** One flag per line: `name,letter type: usage`. The default type is string. */

@@ -15,7 +15,7 @@ import { createHelp } from '../help/create.ts';
 import { nameFromArgs, requireFlags } from '../pairs.ts';
 import { fieldAt } from '../pod-spec.ts';
 import { fetchAll, metadataOf } from '../targets.ts';
-import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 
 const { children } = createHelp;
 const deployments = builtInResource('apps/v1', 'Deployment', 'deployments');

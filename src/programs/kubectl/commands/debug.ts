@@ -22,7 +22,7 @@ import { type Info, fetchAll } from '../targets.ts';
 import { withoutNulls } from '../three-way.ts';
 import { watchUntil } from '../watch-until.ts';
 import { printLogs } from './logs.ts';
-import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 
 type DebugFlags = FlagsOf<(typeof debugHelp)['flags']>;
 

@@ -16,7 +16,7 @@ import { execHelp } from '../help/exec.ts';
 import { usageError } from '../pairs.ts';
 import { execInContainer } from '../streams.ts';
 import { fetchAll } from '../targets.ts';
-import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 
 export const exec = command(execHelp, function* (context, words, flags) {
   const { target, typed } = split(context, words, flags.filename.length > 0);

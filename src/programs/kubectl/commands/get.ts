@@ -24,7 +24,7 @@ import {
   metadataOf,
 } from '../targets.ts';
 import { listPages } from '../list-pages.ts';
-import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 
 type GetFlags = FlagsOf<(typeof getHelp)['flags']>;
 

@@ -1,7 +1,7 @@
 /** `kubectl kuberc view` and `set`, at first under `alpha`. Follows kubectl pkg/cmd/kuberc. */
 import { take } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { type Command, type FlagsOf, command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';

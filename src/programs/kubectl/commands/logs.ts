@@ -22,7 +22,7 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { logsHelp } from '../help/logs.ts';
 import { fetchAll } from '../targets.ts';
-import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 
 type LogsFlags = FlagsOf<(typeof logsHelp)['flags']>;

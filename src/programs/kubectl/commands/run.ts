@@ -29,7 +29,7 @@ import { withMetadata } from '../targets.ts';
 import { withLastApplied } from '../three-way.ts';
 import { watchUntil } from '../watch-until.ts';
 import { printLogs } from './logs.ts';
-import type { PositionalArgs } from '../../../lib/flag-types.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { deletedText } from '../printers/deleted.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';

@@ -2,7 +2,7 @@
  * The declaration of a kubectl command. Names, types, defaults and usage lines are those of the
  * real kubectl. The descriptions and examples are Kubarium's own.
  */
-import type { Flag } from '../../../lib/flag-types.ts';
+import type { Flag } from '../../../lib/flags/flag-types.ts';
 import type { Difference } from '../../../lib/kubernetes/differences.ts';
 
 /** The differences that added and removed something. */

@@ -1,7 +1,7 @@
 /** Rewrites a command line with a kuberc file's aliases and defaults. Follows kubectl pkg/kuberc. */
 import type { Process } from '../../../host/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';
-import { type FlagTable, parseFlags } from '../../../lib/flags.ts';
+import { type FlagTable, parseFlags } from '../../../lib/flags/flags.ts';
 import { bareMessage, cmdError } from '../errors.ts';
 import { findCommand } from '../find-command.ts';
 import { globalFlags } from '../help/flags.ts';

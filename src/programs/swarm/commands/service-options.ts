@@ -3,7 +3,7 @@ import { familiarName, fullNameOf } from '../../../host/runtime/reference.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
-import { invalidFlagValue } from '../../../lib/pflag.ts';
+import { invalidFlagValue } from '../../../lib/flags/pflag.ts';
 import type { CommandContext, FlagDefinitions } from '../../docker/command.ts';
 import { bindingsOf, environmentOf } from '../../docker/containers/options.ts';
 import { NotSimulatedError } from '../../docker/engine/errors.ts';

@@ -1,6 +1,6 @@
 /** The parts that the lists of nodes, services and tasks share. */
 import { formatMicroTime } from '../../../kernel/calendar.ts';
-import { invalidFlagValue } from '../../../lib/pflag.ts';
+import { invalidFlagValue } from '../../../lib/flags/pflag.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { CommandContext } from '../../docker/command.ts';
 import { EngineError, NotSimulatedError } from '../../docker/engine/errors.ts';

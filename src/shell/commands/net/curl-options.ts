@@ -4,7 +4,7 @@ import { parseSecondsToMs } from '../../numbers.ts';
 import { CookieJar } from './curl-cookies.ts';
 import { readInput } from '../../command.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { findOption, type OptionSpec } from '../../../lib/getopt.ts';
+import { findOption, type OptionSpec } from '../../../lib/flags/getopt.ts';
 import { noteOption, realOptionsOf } from '../../../host/options.ts';
 
 /** curl's parsed command line. */

@@ -1,5 +1,5 @@
 /** The options of `apt`, `apt-get` and their companions. */
-import type { OptionSpec } from '../../../lib/getopt.ts';
+import type { OptionSpec } from '../../../lib/flags/getopt.ts';
 import { notSimulatedError, type ParsedArgs } from '../../command.ts';
 
 /** Returns apt's message for an unknown option. */

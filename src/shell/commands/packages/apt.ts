@@ -19,7 +19,7 @@ import {
 } from './archive.ts';
 import { aptOptions, assumesYes, refuseUnsimulated } from './apt-options.ts';
 import { command, notSimulatedError } from '../../command.ts';
-import { withDashes } from '../../../lib/getopt.ts';
+import { withDashes } from '../../../lib/flags/getopt.ts';
 import { type ContainerPackage, hasContents, installContents, removeContents } from './contents.ts';
 import { type AptSource, readAptSources } from './machine/sources.ts';
 import { isWrongPackage, leaveOut } from './missing-packages.ts';

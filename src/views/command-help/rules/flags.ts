@@ -1,6 +1,6 @@
 /** The spelling of flags, the spaces around them, and their values. */
 import { kinds } from '../../../api/kinds/index.ts';
-import { withDashes } from '../../../lib/getopt.ts';
+import { withDashes } from '../../../lib/flags/getopt.ts';
 import { readArguments, type TypedFlag } from '../arguments.ts';
 import { partOf, replaceSpan, type Word } from '../command-line.ts';
 import {

@@ -1,5 +1,5 @@
 /** Reads nano's settings from ~/.nanorc and its arguments. */
-import { parseOptions } from '../../../../lib/getopt.ts';
+import { parseOptions } from '../../../../lib/flags/getopt.ts';
 import { nanoOptions } from '../../../../lib/nano-options.ts';
 import type { KeyModeFile } from '../key-mode.ts';
 

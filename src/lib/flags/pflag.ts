@@ -3,8 +3,8 @@
  * etcdctl share: `--name=value`, `--name value`, combined one-letter flags, `--`, and positional
  * arguments between flags. Follows spf13/pflag flag.go.
  */
-import { goDurationProblem, parseGoDuration } from './go/duration.ts';
-import { parseBool, strconvError } from './go/strconv.ts';
+import { goDurationProblem, parseGoDuration } from '../go/duration.ts';
+import { parseBool, strconvError } from '../go/strconv.ts';
 
 /** The flags that a program accepts. */
 export interface FlagSet {

@@ -1,7 +1,7 @@
 /** Parses a command line into typed values, for kubectl and kubeadm. `pflag.ts` has the syntax. */
-import { CommandError } from './command-error.ts';
+import { CommandError } from '../command-error.ts';
 import type { Flag, PositionalArgs } from './flag-types.ts';
-import { parseBool } from './go/strconv.ts';
+import { parseBool } from '../go/strconv.ts';
 import { type FlagSet, flagValueError, invalidFlagValue, scanFlags } from './pflag.ts';
 
 export type FlagTable = Readonly<Record<string, Flag>>;

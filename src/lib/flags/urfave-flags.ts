@@ -1,5 +1,5 @@
 /** Parses a command line as github.com/urfave/cli does, which containerd, ctr and crictl use. */
-import { parseGoDuration } from './go/duration.ts';
+import { parseGoDuration } from '../go/duration.ts';
 
 /**
  * The flags of one command, separated by spaces. `tail,n=int` has the alias `n` and takes an

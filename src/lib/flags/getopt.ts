@@ -1,5 +1,5 @@
 /** Parses a command line as GNU's getopt_long does, against a declaration of the command's options. */
-import { pushAll } from '../kernel/lists.ts';
+import { pushAll } from '../../kernel/lists.ts';
 
 /**
  * The options of a command. Each word of a list is one option: its names, separated by commas, and
