@@ -15,7 +15,7 @@ import {
 } from '../host/runtime/containerd/releases.ts';
 import { packagedUnits } from '../host/systemd.ts';
 import { bytesOf, textOf } from '../kernel/bytes.ts';
-import { hexDigest } from '../lib/sha256.ts';
+import { hexDigest } from '../lib/hashes/sha256.ts';
 import { writeTar } from '../lib/tar-archive.ts';
 import {
   minorOf,

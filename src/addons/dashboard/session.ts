@@ -2,7 +2,7 @@
 import type { HttpRequest } from '../../host/net/http.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { decodeBase64Url, encodeBase64Url } from '../../lib/base64.ts';
-import { hexDigest } from '../../lib/sha256.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 
 export interface SessionSettings {
   readonly cookieName: string;

@@ -15,7 +15,7 @@ import {
 import { rotate } from '../../images/nginx/upstream.ts';
 import { compilePattern } from '../../images/nginx/values.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
-import { md5 } from '../../lib/digests.ts';
+import { md5 } from '../../lib/hashes/digests.ts';
 import { when } from './location-template.ts';
 import type { Backend } from './routes.ts';
 

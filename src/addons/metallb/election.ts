@@ -4,7 +4,7 @@
  */
 import type { EndpointSlice, Node, Service } from '../../api/types.gen.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
-import { hexDigest } from '../../lib/sha256.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 import { type Pool, matchesAny } from './pools.ts';
 import type { L2Advertisement } from './resources.ts';
 

@@ -2,7 +2,7 @@
  * The CNI plugin `calico`: a Pod gets one address out of its node's blocks, and a veth pair that the
  * node routes to, without a bridge. Upstream: projectcalico/calico, cni-plugin/pkg/dataplane/linux.
  */
-import { hexDigest } from '../../lib/sha256.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 import type { Files } from '../files.ts';
 import { ipText, parseCidr } from './address.ts';
 import { type BridgeHost, macFor } from './bridge.ts';

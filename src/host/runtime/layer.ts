@@ -3,7 +3,7 @@
  * the OCI image specification.
  */
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
-import { hexDigest } from '../../lib/sha256.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 import { type TarEntry, readTar, writeTar } from '../../lib/tar-archive.ts';
 import { normalizePath } from '../file-paths.ts';
 import { fileSize } from '../large-files.ts';

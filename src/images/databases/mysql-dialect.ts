@@ -1,7 +1,7 @@
 /** MySQL's users, variables and error messages. */
 import type { Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { sha256 } from '../../lib/sha256.ts';
+import { sha256 } from '../../lib/hashes/sha256.ts';
 import { hasDataDictionary, type MysqlFlavor } from './mysql-versions.ts';
 import type { Accounts } from './sql/accounts.ts';
 import { socketClient, type SqlServer } from './sql/server.ts';

@@ -3,7 +3,7 @@ import { endOnSignal, type Process, type Program, sleep } from '../../host/index
 import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { sha256 } from '../../lib/sha256.ts';
+import { sha256 } from '../../lib/hashes/sha256.ts';
 import {
   catchStartError,
   changeOwner,

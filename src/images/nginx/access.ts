@@ -5,7 +5,7 @@
 import { isInCidr, isIp } from '../../host/net/address.ts';
 import type { HttpResponse } from '../../host/net/http.ts';
 import { byteLength } from '../../kernel/bytes.ts';
-import { verifyPassword } from '../../lib/password-hash.ts';
+import { verifyPassword } from '../../lib/hashes/password-hash.ts';
 import { type ConfigScope, directiveArgs, findDirectives } from './configuration.ts';
 import { defaultStatusPage } from './pages.ts';
 import {

@@ -10,7 +10,7 @@ import { blobDigestOf } from '../../host/runtime/layer.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { chartArtifact } from '../../lib/chart-artifact.ts';
-import { hexDigest } from '../../lib/sha256.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 import { simplifiedChartPrefix } from '../../lib/simplified-chart.ts';
 import { writeTar } from '../../lib/tar-archive.ts';
 import { yamlText } from '../../lib/yaml/print.ts';

@@ -1,5 +1,5 @@
 /** Cluster membership and the rules for changing it. Upstream: server/etcdserver/api/membership. */
-import { sha1 } from '../../lib/digests.ts';
+import { sha1 } from '../../lib/hashes/digests.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Member, MemberChange } from './protocol.ts';
 import type { Configuration } from './raft/messages.ts';

@@ -2,7 +2,7 @@
 import { stringify } from 'yaml';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Ms } from '../../kernel/index.ts';
-import { hexDigest } from '../../lib/sha256.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 import type { LessonPack } from '../pack.ts';
 import { wordsFiles } from '../read/languages.ts';
 import { namesIn } from '../read/names.ts';

@@ -11,7 +11,7 @@ import { serveHttp } from '../../host/net/serve-http.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { hexDigest } from '../../lib/sha256.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 import { type Commit, subjectOf } from '../git/objects.ts';
 import { RemoteRepository, TransportError } from '../git/transport.ts';
 import { FluxController, ReconcileError, type Reconciler, intervalMs } from './controller.ts';

@@ -5,7 +5,7 @@
  * sent as JSON with all its files, not as compressed trees and blobs.
  */
 import { bytesOf, concatBytes } from '../../kernel/bytes.ts';
-import { sha1 } from '../../lib/digests.ts';
+import { sha1 } from '../../lib/hashes/digests.ts';
 import { isObject } from '../../lib/json.ts';
 
 export interface TrackedFile {

@@ -2,7 +2,7 @@
  * The hash suffix of a generated ConfigMap's name: the first ten digits of a SHA-256 digest, with
  * some replaced so that they cannot spell words. Follows kubectl pkg/util/hash/hash.go.
  */
-import { sha256 } from '../../lib/sha256.ts';
+import { sha256 } from '../../lib/hashes/sha256.ts';
 
 const exchanged: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
 

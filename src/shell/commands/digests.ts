@@ -1,7 +1,7 @@
 /** cksum, md5sum, sha1sum and sha256sum. */
 import { normalizePath, type Process, type Program } from '../../host/index.ts';
-import { md5, sha1 } from '../../lib/digests.ts';
-import { hexDigest } from '../../lib/sha256.ts';
+import { md5, sha1 } from '../../lib/hashes/digests.ts';
+import { hexDigest } from '../../lib/hashes/sha256.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { command, failWith, splitLines, readOperand, type ParsedArgs } from '../command.ts';

@@ -6,8 +6,8 @@
 import { type Process, normalizePath, take } from '../../host/index.ts';
 import { refuseNotSimulated } from '../../host/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { bcrypt, maxBcryptCost } from '../../lib/bcrypt.ts';
-import { cryptLetters, md5Crypt, shaHash, verifyPassword } from '../../lib/password-hash.ts';
+import { bcrypt, maxBcryptCost } from '../../lib/hashes/bcrypt.ts';
+import { cryptLetters, md5Crypt, shaHash, verifyPassword } from '../../lib/hashes/password-hash.ts';
 import { type ParsedArgs, command, failWith, splitLines } from '../command.ts';
 
 const usage = `Usage:

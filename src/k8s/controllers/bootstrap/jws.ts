@@ -3,7 +3,7 @@
  * Upstream: cluster-bootstrap token/jws.
  */
 import { base64UrlOfBytes, encodeBase64Url } from '../../../lib/base64.ts';
-import { sha256OfBytes } from '../../../lib/sha256.ts';
+import { sha256OfBytes } from '../../../lib/hashes/sha256.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 
 /** Signs a text with the token `id.secret`. Returns `header..signature`. */

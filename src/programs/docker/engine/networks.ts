@@ -12,7 +12,7 @@ import type { Namespace } from '../../../host/net/namespace.ts';
 import { type IptablesRule, jump } from '../../../host/net/rule.ts';
 import { type NetStack, stackOf } from '../../../host/net/stack.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
-import { hexDigest } from '../../../lib/sha256.ts';
+import { hexDigest } from '../../../lib/hashes/sha256.ts';
 import { EngineError, type Flavor } from './errors.ts';
 import { newId, shortId } from './ids.ts';
 

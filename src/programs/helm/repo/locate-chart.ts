@@ -6,7 +6,7 @@
  */
 import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { hexDigest } from '../../../lib/sha256.ts';
+import { hexDigest } from '../../../lib/hashes/sha256.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError, messageOf, withErrorPrefix } from '../errors.ts';
 import type { FlagValues, chartPathFlags } from '../flags.ts';

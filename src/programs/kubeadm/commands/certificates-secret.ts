@@ -4,7 +4,7 @@
  */
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
-import { sha256 } from '../../../lib/sha256.ts';
+import { sha256 } from '../../../lib/hashes/sha256.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type ClientConfig, credentialPaths } from '../../../k8s/client/index.ts';
 import { tokenSecret } from '../phases/bootstrap-token.ts';

@@ -1,5 +1,5 @@
 /** Builds the `kubeadm join` command, with the hash of the CA to trust. */
-import { sha256 } from '../../../lib/sha256.ts';
+import { sha256 } from '../../../lib/hashes/sha256.ts';
 import { decodeCertificate, publicKeyOf } from '../../../k8s/client/index.ts';
 import {
   type ClusterConfiguration,

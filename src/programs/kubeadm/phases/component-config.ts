@@ -1,7 +1,7 @@
 /** Helpers for the component configurations that kubeadm writes. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { mergePatch } from '../../../api/patch/index.ts';
-import { sha256 } from '../../../lib/sha256.ts';
+import { sha256 } from '../../../lib/hashes/sha256.ts';
 import { writeSortedYaml } from '../../../lib/yaml/write.ts';
 import { readYaml } from '../../../k8s/client/index.ts';
 

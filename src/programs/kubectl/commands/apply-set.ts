@@ -5,7 +5,7 @@
 import type { Coroutine } from '../../../kernel/index.ts';
 import { base64UrlOfBytes } from '../../../lib/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
-import { sha256 } from '../../../lib/sha256.ts';
+import { sha256 } from '../../../lib/hashes/sha256.ts';
 import type { Context } from '../context.ts';
 import { groupVersion, type Resource, resourceName, resourcePath } from '../discovery.ts';
 import { cmdError, isNotFound } from '../errors.ts';

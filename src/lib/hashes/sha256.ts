@@ -2,7 +2,7 @@
  * A small SHA-256 (FIPS 180-4) for the names of kube-proxy's chains and kubectl's ConfigMaps.
  * Upstream uses Go's crypto/sha256, e.g. in pkg/proxy/iptables/proxier.go (portProtoHash).
  */
-import { bytesOf } from '../kernel/bytes.ts';
+import { bytesOf } from '../../kernel/bytes.ts';
 
 /** The digest of a text's UTF-8 bytes: eight unsigned 32-bit words. */
 export const sha256 = (text: string): Uint32Array => sha256OfBytes(bytesOf(text));

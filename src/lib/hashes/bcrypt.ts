@@ -1,5 +1,5 @@
 /** bcrypt, as in "A Future-Adaptable Password Scheme" by Provos and Mazières. */
-import { bytesOf } from '../kernel/bytes.ts';
+import { bytesOf } from '../../kernel/bytes.ts';
 
 /** Each step doubles the work, and the simulation stands still meanwhile. */
 export const maxBcryptCost = 10;
