@@ -5,7 +5,7 @@
  */
 import { bytesOf, concatBytes } from '../kernel/bytes.ts';
 import { parseTime } from '../kernel/calendar.ts';
-import { bytesOfBase64 } from '../lib/base64.ts';
+import { bytesOfBase64 } from '../lib/formats/base64.ts';
 import { type Json, type JsonObject, isObject } from '../lib/json.ts';
 import messages from './schema/protobuf-fields.json' with { type: 'json' };
 

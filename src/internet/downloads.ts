@@ -16,7 +16,7 @@ import {
 import { packagedUnits } from '../host/systemd.ts';
 import { bytesOf, textOf } from '../kernel/bytes.ts';
 import { hexDigest } from '../lib/hashes/sha256.ts';
-import { writeTar } from '../lib/tar-archive.ts';
+import { writeTar } from '../lib/formats/tar-archive.ts';
 import {
   minorOf,
   findRelease,

@@ -1,5 +1,5 @@
 /** The built-in files as they were before a correction, for the sessions of earlier releases. */
-import { decodeBase64 } from '../lib/base64.ts';
+import { decodeBase64 } from '../lib/formats/base64.ts';
 import { type Correction, hasCorrection } from '../lib/corrections.ts';
 import data from './earlier-files.json' with { type: 'json' };
 

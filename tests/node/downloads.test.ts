@@ -6,7 +6,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
-import { writeTar } from '../../src/lib/tar-archive.ts';
+import { writeTar } from '../../src/lib/formats/tar-archive.ts';
 import { downloadFile } from '../../src/worker/download-file.ts';
 import { greeting, startDownloadServer } from '../fixtures/download-server.ts';
 

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Table } from '../../api/table.ts';
 import type { Deployment, Pod } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import type { Json } from '../../lib/json.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { card, type Content, facts, hiddenField, type Html, markup, table } from './html.ts';

@@ -26,7 +26,7 @@ import { httpConnection, listenOrExit, sendResponse } from '../../images/http-se
 import { type ApiClient, exitingDaemon, isOk } from '../../k8s/client/index.ts';
 import { fromTlsRequest, rejectPlainHttp, toTlsResponse } from '../../k8s/client/tls-port.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 import type { Json } from '../../lib/json.ts';
 import { callOne, errorOf, runHandler } from './api-calls.ts';
 import { dashboardFlags, headlampFlags } from './flags.ts';

@@ -1,7 +1,7 @@
 /** The cookie of a signed-in visitor, and the CSRF token of that visitor's forms. */
 import type { HttpRequest } from '../../host/net/http.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
-import { decodeBase64Url, encodeBase64Url } from '../../lib/base64.ts';
+import { decodeBase64Url, encodeBase64Url } from '../../lib/formats/base64.ts';
 import { hexDigest } from '../../lib/hashes/sha256.ts';
 
 export interface SessionSettings {

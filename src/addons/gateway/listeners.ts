@@ -1,6 +1,6 @@
 /** Validates the listeners of a Gateway. Upstream: internal/controller/state/graph/gateway_listener.go. */
 import type { Secret } from '../../api/types.gen.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import { gatewayGroup } from './api/schema.ts';
 import type { Gateway, GatewayListener, RouteKind } from './api/types.ts';

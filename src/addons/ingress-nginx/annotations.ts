@@ -1,7 +1,7 @@
 /** Reads an Ingress's annotations. Upstream: internal/ingress/annotations/annotations.go. */
 import { keyOf } from '../../api/object.ts';
 import type { Ingress, Secret } from '../../api/types.gen.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { parseSettingList } from '../../lib/settings.ts';
 import { isParsedKind, isValidValue, normalizeBool, risks, ruleOf } from './annotation-rules.ts';
 import type { ControllerConfig, Warn } from './config-map.ts';

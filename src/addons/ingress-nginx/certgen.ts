@@ -10,7 +10,7 @@ import { inClusterConfig } from '../../k8s/client/in-cluster.ts';
 import { ApiClient, type ApiResponse, type Method, isOk } from '../../k8s/client/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 import type { Json } from '../../lib/json.ts';
 import { encodeCertificate } from '../../lib/x509/certificate.ts';
 import { derivePublicKey, encodePrivateKey } from '../../lib/x509/keys.ts';

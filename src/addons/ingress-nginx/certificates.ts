@@ -3,7 +3,7 @@
  * internal/ingress/controller/controller.go (createServers), store/backend_ssl.go.
  */
 import { matchesHost } from '../../images/nginx/server.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { decodeCertificate, encodeCertificate } from '../../lib/x509/certificate.ts';
 import {
   derivePublicKey,

@@ -14,7 +14,7 @@ import {
   resources,
 } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { type Allocation, addressOf, allocateAddresses, deprecatedPrefix } from './allocator.ts';
 import { type Component, log, startComponent } from './component.ts';
 import { controllerFlags } from './flags.ts';

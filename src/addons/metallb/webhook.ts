@@ -17,7 +17,7 @@ import {
 } from '../../k8s/client/index.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import { decodeCertificate, encodeCertificate } from '../../lib/x509/certificate.ts';
 import { derivePublicKey, encodePrivateKey } from '../../lib/x509/keys.ts';
 import { backdateMs, handshakeProblem, signatureOf, yearMs } from '../../lib/x509/verify.ts';

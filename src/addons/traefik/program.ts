@@ -18,7 +18,7 @@ import {
   resources,
 } from '../../k8s/client/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import type { Json } from '../../lib/json.ts';
 import { type Certificate, decodeCertificate } from '../../lib/x509/certificate.ts';
 import { TraefikProxy } from './proxy.ts';

@@ -2,7 +2,7 @@
  * Follows pkg/apis/certificates/validation/validation.go. The contents of the request (ASN.1,
  * signature) and of the certificate are not checked.
  */
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../field.ts';
 import { goQuote, type GoText } from '../../lib/go/text.ts';
 import type { WriteContext } from '../kind.ts';

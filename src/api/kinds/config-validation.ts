@@ -7,7 +7,7 @@ import { goJsonError } from '../../lib/go/json-syntax.ts';
 import { isConfigMapKey, nameIsDnsSubdomain } from '../names.ts';
 import type { ConfigMap, Secret } from '../types.gen.ts';
 import { validateImmutable } from '../validation/object-meta.ts';
-import { base64Length, decodeBase64 } from '../../lib/base64.ts';
+import { base64Length, decodeBase64 } from '../../lib/formats/base64.ts';
 import { checkRule, type Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 import { byteLength } from '../../kernel/bytes.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
-import { type TarEntry, readTar, writeTar } from '../../lib/tar-archive.ts';
+import { type TarEntry, readTar, writeTar } from '../../lib/formats/tar-archive.ts';
 import type { Program } from '../program.ts';
 import { type LayerChanges, builtImageOf, createLayer, runnableImage } from './built-image.ts';
 import { createRootFiles } from './container.ts';

@@ -4,7 +4,7 @@
 import type { Site } from '../../kernel/index.ts';
 import { type FileEntry, Files } from '../files.ts';
 import { type ResourceConsumer, cpuMsOf } from './cpu.ts';
-import { allCpus, formatCpuList } from '../../lib/cpu-list.ts';
+import { allCpus, formatCpuList } from '../../lib/formats/cpu-list.ts';
 
 /** The CPU scheduler's period in µs, and the smallest quota that the kubelet sets. */
 const period = 100_000;

@@ -2,7 +2,7 @@
 import type { Connection, Process } from '../../host/index.ts';
 import type { HttpRequest, HttpResponse } from '../../host/net/http.ts';
 import { formatTime } from '../../kernel/calendar.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { memoize } from '../../lib/memoize.ts';
 import { commonLogTime, slashTime, zoneSuffix, localClock } from '../log-times.ts';
 import {

@@ -5,7 +5,7 @@ import { registryStartedKey } from '../../host/runtime/distribution/client.ts';
 import { parseCredentials } from '../../host/runtime/distribution/credentials.ts';
 import { publishedOf } from '../../host/runtime/published.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { verifyPassword } from '../../lib/hashes/password-hash.ts';
 import { StartError, reportStartError } from '../entry-point.ts';
 import { serveHttp } from '../http-server.ts';

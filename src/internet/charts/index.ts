@@ -12,7 +12,7 @@ import { formatTime } from '../../kernel/calendar.ts';
 import { chartArtifact } from '../../lib/chart-artifact.ts';
 import { hexDigest } from '../../lib/hashes/sha256.ts';
 import { simplifiedChartPrefix } from '../../lib/simplified-chart.ts';
-import { writeTar } from '../../lib/tar-archive.ts';
+import { writeTar } from '../../lib/formats/tar-archive.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
 import { gatewayFabricChart, metricsServerChart } from './add-ons.ts';
 import type { ChartSource } from './chart-source.ts';

@@ -2,7 +2,7 @@
  * Bootstrap tokens, with which a new machine authenticates. Each is a Secret in kube-system.
  * Upstream: plugin/pkg/auth/authenticator/token/bootstrap.
  */
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import type { Secret } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
 import type { Server, User } from './request-context.ts';

@@ -4,7 +4,7 @@
  */
 import type { JsonObject } from '../../lib/json.ts';
 import { StatusError, badRequest } from '../../api/status.ts';
-import { decodeBase64Url, encodeBase64Url } from '../../lib/base64.ts';
+import { decodeBase64Url, encodeBase64Url } from '../../lib/formats/base64.ts';
 
 interface Position {
   readonly key: string;

@@ -9,7 +9,7 @@
 import { StatusError, internalError } from '../../api/status.ts';
 import type { Process } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
-import { bytesOfBase64 } from '../../lib/base64.ts';
+import { bytesOfBase64 } from '../../lib/formats/base64.ts';
 import { readConfigFile } from '../client/config-file.ts';
 import type { Resource } from './resource.ts';
 import { encryptionProviders } from './settings.ts';

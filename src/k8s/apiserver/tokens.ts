@@ -4,7 +4,7 @@
  * Those stored in Secrets have the legacy claims.
  */
 import type { Json } from '../../lib/json.ts';
-import { decodeBase64Url } from '../../lib/base64.ts';
+import { decodeBase64Url } from '../../lib/formats/base64.ts';
 import { hasValidSignature } from '../client/service-account-token.ts';
 import { readBootstrapToken } from './bootstrap-tokens.ts';
 import type { Server, User } from './request-context.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import { clientConfig, parseKubeconfig, parseServer, writeKubeconfig } from './kubeconfig.ts';
 
 it('parses the kubeconfig that it writes', () => {

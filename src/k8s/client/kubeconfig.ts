@@ -5,7 +5,7 @@
  */
 import { writeSortedYaml } from '../../lib/yaml/write.ts';
 import type { Endpoint } from '../../host/index.ts';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import {
   type Certificate,
   decodeCertificate,

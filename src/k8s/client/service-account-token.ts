@@ -3,7 +3,7 @@
  * /etc/kubernetes/pki/sa.key. The format is the real one (pkg/serviceaccount/jwt.go), but the
  * signature is only a hash, which simulated programs have no means to compute.
  */
-import { encodeBase64Url } from '../../lib/base64.ts';
+import { encodeBase64Url } from '../../lib/formats/base64.ts';
 import { fnv32a } from '../../api/names.ts';
 import type { JsonObject } from '../../lib/json.ts';
 import { hexIdFrom } from '../../host/machine-id.ts';

@@ -3,7 +3,7 @@
  * Upstream: tools/clientcmd/validation.go, transport/transport.go.
  */
 import { memoize } from '../../lib/memoize.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import { readPemBlocks } from '../../lib/x509/pem.ts';
 import { decodeCertificate } from '../../lib/x509/certificate.ts';

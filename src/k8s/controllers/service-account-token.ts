@@ -6,7 +6,7 @@
  * Simplified (Authentication and authorization): Legacy ServiceAccount tokens are not cleaned up
  * after a year without use.
  */
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { keyOf } from '../../api/object.ts';
 import type { Secret } from '../../api/types.gen.ts';
 import {

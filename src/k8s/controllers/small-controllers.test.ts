@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { bootstrapSigner, tokenCleaner } from './bootstrap/bootstrap.ts';
 import { detachedSignature } from './bootstrap/jws.ts';
 import { csrApproving, csrCleaner, csrSigning } from './certificates/certificates.ts';

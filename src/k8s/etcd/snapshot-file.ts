@@ -7,7 +7,7 @@
  */
 import { freeze } from '../../api/freeze.ts';
 import { fnv32a } from '../../api/names.ts';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import type { Database, DatabaseImage } from './database.ts';
 import { formatVersions } from './value-bytes.ts';
 

@@ -8,7 +8,7 @@
  * that kubeadm gave it. A real one replaces it at once, so `kubectl get csr` shows one request.
  */
 import { hexIdFrom } from '../../host/machine-id.ts';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import type { Process } from '../../host/index.ts';
 import type { CertificateSigningRequest } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';

@@ -8,7 +8,7 @@ import { goDurationProblem, parseGoDuration } from '../../lib/go/duration.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import { type ConfigValues, entriesOf } from './config-file.ts';
 import { defaultEvictionHard, type EvictionThreshold } from './config.ts';
-import { allCpus, formatCpuList, parseCpuList } from '../../lib/cpu-list.ts';
+import { allCpus, formatCpuList, parseCpuList } from '../../lib/formats/cpu-list.ts';
 
 /** Returns the hard thresholds and then the soft ones, or an error message. */
 export function parseThresholds(

@@ -10,7 +10,7 @@ import type { ConfigValues } from './config-file.ts';
 import { isTaintEffect } from './config-flags.ts';
 import type { NodeTaint } from './config.ts';
 import { aggregate } from './request-error.ts';
-import { parseCpuList } from '../../lib/cpu-list.ts';
+import { parseCpuList } from '../../lib/formats/cpu-list.ts';
 
 /** The fields that kubeadm sets. This file has no rule for them. */
 const fieldsWithoutRules =

@@ -9,7 +9,7 @@ import { qosOf } from '../../api/kinds/pod/qos.ts';
 import { amountOf } from '../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../api/types.gen.ts';
 import type { Files } from '../../host/index.ts';
-import { allCpus, formatCpuList, parseCpuList } from '../../lib/cpu-list.ts';
+import { allCpus, formatCpuList, parseCpuList } from '../../lib/formats/cpu-list.ts';
 import { goQuote } from '../../lib/go/text.ts';
 import type { ConfigValues } from './config-file.ts';
 import type { NodeContext } from './context.ts';

@@ -17,7 +17,7 @@ import type {
   FileKeySelector,
 } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { normalizePath } from '../../host/index.ts';
 import { expandVariables } from './expansion.ts';
 import { envFileValue } from './env-file.ts';

@@ -23,7 +23,7 @@ import { BackOff } from './back-off.ts';
 import { events } from './events.ts';
 import type { StartFailure } from './status.ts';
 import { waitFor } from './task.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 
 type Done = (outcome: RuntimeResult<PullResult>) => void;

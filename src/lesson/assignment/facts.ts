@@ -3,7 +3,7 @@
  * correct solutions, such as the names of containers, volumes and ports.
  */
 import type { ApiObject } from '../../api/object.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { isObject, type Json, type JsonObject } from '../../lib/json.ts';
 import type { Bilingual } from '../course.ts';
 

@@ -1,7 +1,7 @@
 /** Builds shell commands that carry arbitrary text. */
 import { maxTerminals } from '../../lib/terminal-name.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 
 const delimiter = 'END_OF_INPUT';
 

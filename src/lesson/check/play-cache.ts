@@ -1,5 +1,5 @@
 /** The cache of recorded plays, which lets a changed goal or hint be checked without playing again. */
-import { base64UrlOfBytes } from '../../lib/base64.ts';
+import { base64UrlOfBytes } from '../../lib/formats/base64.ts';
 import { sha256 } from '../../lib/hashes/sha256.ts';
 import type { Recording } from './recording.ts';
 

@@ -1,5 +1,5 @@
 /** One handed-in file, as a row of the marks table and of its CSV file, in the terminal and on the page. */
-import { type CsvCell, formatCsv } from '../../lib/csv.ts';
+import { type CsvCell, formatCsv } from '../../lib/formats/csv.ts';
 import { currentRelease } from '../../lib/release.ts';
 import type { ExamMark } from '../exam/exam-mark.ts';
 import { exams } from '../exams-data.ts';

@@ -1,6 +1,6 @@
 /** Go's text/template on decoded JSON, as kubectl, crictl and CoreDNS use it. */
 import { Nesting, StepBudget } from '../../kernel/limits.ts';
-import { decodeBase64 } from '../base64.ts';
+import { decodeBase64 } from '../formats/base64.ts';
 import { type Json, isList } from '../json.ts';
 import { builtins } from './builtins.ts';
 import { fail, fn } from './function.ts';

@@ -1,6 +1,6 @@
 /** The password hashes of htpasswd files: MD5 crypt, bcrypt, SHA-1 and plain text. */
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
-import { encodeBase64 } from '../base64.ts';
+import { encodeBase64 } from '../formats/base64.ts';
 import { bcrypt, maxBcryptCost } from './bcrypt.ts';
 import { md5, sha1 } from './digests.ts';
 

@@ -3,7 +3,7 @@
  * and a signature. See keys.ts for their key pairs.
  */
 import { memoize } from '../memoize.ts';
-import { decodeBase64 } from '../base64.ts';
+import { decodeBase64 } from '../formats/base64.ts';
 import { decodeRealCertificate } from './der.ts';
 import { encodePem, readPemBlocks } from './pem.ts';
 

@@ -4,7 +4,7 @@
  */
 import { textOf } from '../../kernel/bytes.ts';
 import { parseTime } from '../../kernel/calendar.ts';
-import { bytesOfBase64 } from '../base64.ts';
+import { bytesOfBase64 } from '../formats/base64.ts';
 
 interface DerValue {
   readonly tag: number;

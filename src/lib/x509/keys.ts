@@ -7,7 +7,7 @@
  */
 import { bytesOf } from '../../kernel/bytes.ts';
 import { hexIdFrom } from '../../kernel/fnv.ts';
-import { decodeBase64 } from '../base64.ts';
+import { decodeBase64 } from '../formats/base64.ts';
 import { hexDigest } from '../hashes/sha256.ts';
 import { type Certificate, decodeCertificate, publicKeyOf } from './certificate.ts';
 import { decodeRealPrivateKey, decodeRealPublicKey } from './der.ts';

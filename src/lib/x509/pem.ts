@@ -1,5 +1,5 @@
 /** Reads and writes PEM blocks. Upstream: Go's encoding/pem. */
-import { encodeBase64 } from '../base64.ts';
+import { encodeBase64 } from '../formats/base64.ts';
 
 export interface PemBlock {
   /** The label, such as `CERTIFICATE` or `RSA PRIVATE KEY`. */

@@ -2,7 +2,7 @@
  * Resolves the type of a plain scalar: YAML 1.1's booleans and octal numbers, but no date values
  * and no base-60 numbers. Follows go-yaml v2's resolve.go.
  */
-import { bytesOfBase64 } from '../base64.ts';
+import { bytesOfBase64 } from '../formats/base64.ts';
 import { textOf } from '../../kernel/bytes.ts';
 import { YamlError } from './errors.ts';
 

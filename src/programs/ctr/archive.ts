@@ -18,7 +18,7 @@ import { type Image, parseReference, reportTransfer } from '../../host/runtime/i
 import { fullNameOf } from '../../host/runtime/reference.ts';
 import { textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { type TarEntry, writeTar } from '../../lib/tar-archive.ts';
+import { type TarEntry, writeTar } from '../../lib/formats/tar-archive.ts';
 import { readInput } from '../../shell/command.ts';
 import { decompress } from '../../shell/commands/gzip.ts';
 import { errnoMessage } from '../../shell/streams.ts';

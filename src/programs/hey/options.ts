@@ -1,7 +1,7 @@
 /** Parses hey's command line. */
 import { normalizePath, type Process } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { parseUrfaveFlags, type UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { maxVisitorRate } from '../../lib/visitors.ts';

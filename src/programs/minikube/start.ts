@@ -9,7 +9,7 @@ import type { Node } from '../../api/types.gen.ts';
 import { sleep } from '../../host/index.ts';
 import { containerdRelease } from '../../host/runtime/containerd/releases.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { releaseOf } from '../../k8s/client/release.ts';
 import { applyAddons, checkAddon, defaultAddons } from './addons.ts';
 import type { MinikubeCall } from './call.ts';

@@ -1,7 +1,7 @@
 /** yq's functions for strings, encodings, files and environment variables. */
 import { checkListLength, checkTextLength } from '../../kernel/limits.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import { YqError } from './errors.ts';
 import type { FunctionCall, FunctionTable, YqFunction } from './function-call.ts';
 import { writeJson } from './json.ts';

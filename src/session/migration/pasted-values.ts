@@ -4,7 +4,7 @@
  */
 import { homeOf } from '../../host/home.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
-import { decodeBase64Url } from '../../lib/base64.ts';
+import { decodeBase64Url } from '../../lib/formats/base64.ts';
 import { decodeForm, encodeForm, findForms } from '../../lib/html-form.ts';
 import { isObject } from '../../lib/json.ts';
 import { resolveUrl } from '../../lib/resolve-url.ts';

@@ -2,7 +2,7 @@
 import { checkLimit, checkTextLength } from '../../kernel/limits.ts';
 import { type Process, type Program, normalizePath, parentOf } from '../../host/index.ts';
 import { noteImageProgram } from '../../host/unsimulated-files.ts';
-import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
 import { command, failWith, readOperand } from '../command.ts';
 import { errnoMessage } from '../streams.ts';
 import { copyCommands } from './copy.ts';

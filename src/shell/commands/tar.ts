@@ -10,7 +10,7 @@ import { failWith, readInput, command, notSimulatedError } from '../command.ts';
 import { isGnu } from './gnu.ts';
 import { patternToRegExp } from '../pattern.ts';
 import { errnoMessage } from '../streams.ts';
-import { readTar, type TarEntry, writeTar } from '../../lib/tar-archive.ts';
+import { readTar, type TarEntry, writeTar } from '../../lib/formats/tar-archive.ts';
 
 interface TarArgs {
   readonly letters: ReadonlySet<string>;

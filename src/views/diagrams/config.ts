@@ -1,7 +1,7 @@
 /** Builds the diagram of a ConfigMap or Secret: its stored values, and those in each container. */
 import type { ApiObject } from '../../api/object.ts';
 import type { ConfigMap, Pod, Secret } from '../../api/types.gen.ts';
-import { decodeBase64 } from '../../lib/base64.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 import type { Observer } from '../observer/observer.ts';
 import { byName, type DiagramBuilder, type DiagramSource } from './builder.ts';
 import { latestOf, podsOf, podSummary } from './builder.ts';

@@ -1,5 +1,5 @@
 /** Decodes HTTP responses for display: text as text, images as data URLs. */
-import { encodeBase64 } from '../../lib/base64.ts';
+import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { byteLength, bytesOf } from '../../kernel/bytes.ts';
 import type { Subresource, PageResponse } from '../../programs/browser/record.ts';
 import type { PageContent, PartView } from '../queries/browser-view.ts';

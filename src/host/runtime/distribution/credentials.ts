@@ -1,5 +1,5 @@
 /** Registry credentials, in the format of Docker's config.json and of image pull Secrets. */
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { objectIn, textIn, tryJson } from './json-fields.ts';
 
 export interface Credentials {

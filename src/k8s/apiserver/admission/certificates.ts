@@ -6,7 +6,7 @@
  * Simplified (Certificates and TLS): When it admits a CertificateSigningRequest, the API server
  * reads only the organizations in the subject.
  */
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';

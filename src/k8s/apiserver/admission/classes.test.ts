@@ -1,6 +1,6 @@
 /** Tests admission of default classes, claim expansion, runtime classes and certificate signers. */
 import { describe, expect, it } from 'vitest';
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Ingress, PersistentVolumeClaim, Pod } from '../../../api/types.gen.ts';

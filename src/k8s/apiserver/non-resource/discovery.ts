@@ -8,7 +8,7 @@ import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import { aggregatedApiResources, aggregatedVersions, backendUnavailable } from '../aggregation.ts';
 import { type RequestContext, header, emptyMetadata } from '../request-context.ts';
-import { base64Letters } from '../../../lib/base64.ts';
+import { base64Letters } from '../../../lib/formats/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
 import { groupOrder, subresourceInfo, virtualResources } from './discovery-data.ts';
 

@@ -4,7 +4,7 @@
  * pkg/serviceaccount/openidmetadata.go and pkg/routes/openidmetadata.go.
  */
 import { keyIdOf } from '../../client/service-account-token.ts';
-import { base64UrlLetters } from '../../../lib/base64.ts';
+import { base64UrlLetters } from '../../../lib/formats/base64.ts';
 import { fnv32a } from '../../../api/names.ts';
 import type { ApiResponse } from '../../client/wire.ts';
 import type { RequestContext } from '../request-context.ts';

@@ -4,7 +4,7 @@
  * pkg/controller/bootstrap (tokencleaner.go, bootstrapsigner.go, jws.go).
  */
 import { isDeepEqual } from '../../../api/equal.ts';
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { keyOf } from '../../../api/object.ts';
 import type { Secret } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';

@@ -2,7 +2,7 @@
  * A detached JSON Web Signature (RFC 7515, appendix F), HMAC with SHA-256.
  * Upstream: cluster-bootstrap token/jws.
  */
-import { base64UrlOfBytes, encodeBase64Url } from '../../../lib/base64.ts';
+import { base64UrlOfBytes, encodeBase64Url } from '../../../lib/formats/base64.ts';
 import { sha256OfBytes } from '../../../lib/hashes/sha256.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 

@@ -3,7 +3,7 @@
  * approved requests and delete old ones. Upstream: pkg/controller/certificates
  * (approver/sarapprove.go, signer/signer.go, cleaner/cleaner.go).
  */
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import {

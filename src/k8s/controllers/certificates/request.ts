@@ -1,5 +1,5 @@
 /** Helpers that inspect a CertificateSigningRequest. Upstream: pkg/controller/certificates. */
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import type { CertificateSigningRequest } from '../../../api/types.gen.ts';
 import { type CertificateSubject, subjectOfRequest } from '../../client/index.ts';
 

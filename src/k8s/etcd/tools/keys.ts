@@ -1,5 +1,5 @@
 /** `etcdctl get`, `put` and `del`. Upstream: etcdctl/ctlv3/command. */
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { prefixEnd, type RangeResult } from '../protocol.ts';

@@ -4,7 +4,7 @@
  */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Deployment, Secret } from '../../../api/types.gen.ts';
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { inCopyFolder } from '../../../lib/copy-folders.ts';
 import type { Lesson, StarterFile } from '../../lesson.ts';
 import { goalExpressions } from '../expressions.ts';

@@ -1,7 +1,7 @@
 /** Explains a wrong typed answer without revealing the right one. */
 import type { ASTNode } from '@marcbachmann/cel-js';
 import type { ConfigMap, Node, Pod, Secret, Service } from '../../../api/types.gen.ts';
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { CompiledExpression } from '../scope.ts';
 import type { AnswerFinding } from './finding.ts';

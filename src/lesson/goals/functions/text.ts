@@ -1,5 +1,5 @@
 /** Functions that read and convert text. */
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { toCel } from '../../../api/cel/index.ts';
 import { shortenImages } from '../image-names.ts';
 import { cleanPath, normalizeCron } from '../meaning.ts';

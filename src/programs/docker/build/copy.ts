@@ -1,7 +1,7 @@
 /** Writes the files of `COPY`, `ADD` and `WORKDIR` into an image's file system. */
 import { type FileEntry, type Files, normalizePath, parentOf } from '../../../host/files.ts';
 import { bytesOf } from '../../../kernel/bytes.ts';
-import { readTar } from '../../../lib/tar-archive.ts';
+import { readTar } from '../../../lib/formats/tar-archive.ts';
 import { accountId } from '../../../shell/commands/accounts.ts';
 import { decompress } from '../../../shell/commands/gzip.ts';
 import { BuildError } from './build-error.ts';

@@ -3,7 +3,7 @@ import { errnoMessage } from '../../../host/errno.ts';
 import { type Files, normalizePath, parentOf } from '../../../host/index.ts';
 import { isStdoutTerminal } from '../../../host/terminal.ts';
 import { textOf } from '../../../kernel/bytes.ts';
-import { type TarEntry, writeTar } from '../../../lib/tar-archive.ts';
+import { type TarEntry, writeTar } from '../../../lib/formats/tar-archive.ts';
 import { clientError, type CommandContext, type DockerCommand } from '../command.ts';
 import type { EngineContainer } from '../engine/container.ts';
 import { EngineError, NotSimulatedError } from '../engine/errors.ts';

@@ -10,7 +10,7 @@ import type { ContainerSpec, PortBinding, RestartPolicy } from '../engine/spec.t
 import { labelsOf, splitPair } from '../filters.ts';
 import { FlagError } from '../flags.ts';
 import { mountsOf } from './mount-options.ts';
-import { envFileLines } from '../../../lib/env-file.ts';
+import { envFileLines } from '../../../lib/formats/env-file.ts';
 
 /** The flags that `exec` has too. */
 export const processFlags: FlagDefinitions = {

@@ -5,10 +5,10 @@ import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { LimitError } from '../../../kernel/limits.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 import type { Json } from '../../../lib/json.ts';
-import { type TarEntry, readTar, writeTar } from '../../../lib/tar-archive.ts';
+import { type TarEntry, readTar, writeTar } from '../../../lib/formats/tar-archive.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { type Chart, ChartError, type ChartFile } from './chart.ts';
-import { gunzipWithin } from '../../../lib/gunzip.ts';
+import { gunzipWithin } from '../../../lib/formats/gunzip.ts';
 
 /** Helm's own limit for one file, in bytes. */
 export const maxFileSize = 5 * 1024 * 1024;

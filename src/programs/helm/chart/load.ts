@@ -3,7 +3,7 @@ import type { Files } from '../../../host/files.ts';
 import { normalizePath } from '../../../host/index.ts';
 import { checkLimit, checkNesting } from '../../../kernel/limits.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 import { parseValuesFile, valuesFromJson, valuesToJson } from '../values/values.ts';

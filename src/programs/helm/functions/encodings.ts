@@ -1,7 +1,7 @@
 /** The functions for YAML, JSON, TOML, base64, URLs and digests. */
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import { checkNesting } from '../../../kernel/limits.ts';
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
 import { sha1 } from '../../../lib/hashes/digests.ts';
 import { percentEncode } from '../../../lib/go-template/builtins.ts';

@@ -2,7 +2,7 @@
 import { type StepBudget, checkListLength } from '../../../kernel/limits.ts';
 import type { SeededRandom } from '../../../kernel/random.ts';
 import { textOf } from '../../../kernel/bytes.ts';
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { bcrypt, bcryptLetters } from '../../../lib/hashes/bcrypt.ts';
 import { formatValue } from '../../../lib/go-template/format.ts';
 import { fail, fn } from '../../../lib/go-template/function.ts';

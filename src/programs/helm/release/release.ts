@@ -4,7 +4,7 @@
  */
 import { gzipSync } from 'fflate';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
-import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { bytesOfBase64, decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { type JsonObject, isObject } from '../../../lib/json.ts';
 import { gunzip } from '../chart/archive.ts';
 import { structJson } from '../output.ts';

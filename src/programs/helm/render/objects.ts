@@ -1,5 +1,5 @@
 /** The built-in objects of a template: `.Values`, `.Release`, `.Chart`, `.Files` and `.Capabilities`. */
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import { fail, fn } from '../../../lib/go-template/function.ts';
 import {
   GoBytes,

@@ -4,7 +4,7 @@ import { exchange } from '../../../host/net/exchange.ts';
 import type { HttpResponse } from '../../../host/net/http.ts';
 import { resolve } from '../../../host/net/resolver.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import { publicCaVerifyOptions, verifyOptionsFor } from '../../../lib/x509/verify.ts';
 import {
   isPlainResponseToTls,

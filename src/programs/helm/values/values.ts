@@ -14,7 +14,7 @@ import {
   setKey,
   sortedKeys,
 } from '../../../lib/go-template/value.ts';
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { keepDigits } from '../../../lib/long-integers.ts';
 import { ChartError, withPrefix } from '../chart/chart.ts';

@@ -14,7 +14,7 @@ import {
   verifyOptionsFor,
 } from '../../../k8s/client/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { type Cluster, clusters, karmadaVersion, managedLabel } from '../api.ts';
 import type { Caches } from '../runner.ts';
 

@@ -2,7 +2,7 @@
  * The phase `upload-certs`: stores the certificates that control planes share in a Secret, which is
  * encrypted with one key and deleted after two hours. Follows cmd/kubeadm/app/phases/copycerts.
  */
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { sha256 } from '../../../lib/hashes/sha256.ts';
 import type { Coroutine } from '../../../kernel/index.ts';

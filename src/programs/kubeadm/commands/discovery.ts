@@ -3,7 +3,7 @@
  * checks its signature with the token's secret, and checks the CA in it against a hash.
  * Alternatively a kubeconfig names the server and the CA. Follows cmd/kubeadm/app/discovery.
  */
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { publicCaVerifyOptions } from '../../../lib/x509/verify.ts';
 import { sleep } from '../../../host/index.ts';
 import {

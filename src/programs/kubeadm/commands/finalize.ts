@@ -2,7 +2,7 @@
  * The phase `kubelet-finalize`: moves the kubelet's certificate from its kubeconfig to a separate
  * file, which the kubelet rotates.
  */
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import {
   certificateFileOf,
   credentialPaths,

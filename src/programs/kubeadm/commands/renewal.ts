@@ -2,7 +2,7 @@
  * Renews certificates: the same subject and names, with a new key and validity period. Follows
  * cmd/kubeadm/app/phases/certs/renewal.
  */
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import {
   type Certificate,
   decodeCertificate,

@@ -1,7 +1,7 @@
 /**
  * `kubeadm token`: manages the bootstrap tokens for joining. Follows cmd/kubeadm/app/cmd/token.go.
  */
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { shortHumanDuration } from '../../../api/duration.ts';
 import { parseGoDuration } from '../../../lib/go/duration.ts';
 import type { Secret } from '../../../api/types.gen.ts';

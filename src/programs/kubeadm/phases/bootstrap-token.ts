@@ -2,7 +2,7 @@
  * The phase `bootstrap-token`: a token with which machines can join for a day, its permissions, and
  * the public cluster-info ConfigMap. Follows cmd/kubeadm/app/phases/bootstraptoken.
  */
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import {

@@ -3,7 +3,7 @@
  * their kinds and namespaces. Follows kubectl pkg/cmd/apply/applyset.go and applyset_pruner.go.
  */
 import type { Coroutine } from '../../../kernel/index.ts';
-import { base64UrlOfBytes } from '../../../lib/base64.ts';
+import { base64UrlOfBytes } from '../../../lib/formats/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { sha256 } from '../../../lib/hashes/sha256.ts';
 import type { Context } from '../context.ts';

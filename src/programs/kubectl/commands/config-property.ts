@@ -1,5 +1,5 @@
 /** `kubectl config set` and `unset`: one property by its path. Follows kubectl pkg/cmd/config/set.go. */
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { Json } from '../../../lib/json.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';

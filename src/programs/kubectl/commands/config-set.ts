@@ -1,5 +1,5 @@
 /** `kubectl config set-cluster`, `set-credentials`, `set-context`. */
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normalizePath } from '../../../host/index.ts';
 import { type FlagsOf, command } from '../command.ts';

@@ -1,7 +1,7 @@
 /** `kubectl config`: views and edits kubeconfig files. Follows kubectl pkg/cmd/config. */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normalizePath } from '../../../host/index.ts';
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';

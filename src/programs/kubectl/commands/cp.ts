@@ -10,7 +10,7 @@ import { Inbox, type Process, normalizePath, parentOf } from '../../../host/inde
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { inboxOf } from '../../../shell/streams.ts';
-import { type TarEntry, readTar, writeTar } from '../../../lib/tar-archive.ts';
+import { type TarEntry, readTar, writeTar } from '../../../lib/formats/tar-archive.ts';
 import { command } from '../command.ts';
 import { defaultContainer, checkContainer } from '../containers.ts';
 import type { Context } from '../context.ts';

@@ -4,7 +4,7 @@ import { isConfigMapKey, isEnvName } from '../../../api/name-rules.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { type Process, normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import { command, commandGroup } from '../command.ts';
 import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
@@ -22,7 +22,7 @@ import { nameFromArgs } from '../pairs.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 import { configMapFields } from '../config-map-data.ts';
 import { isStdinPath, readAll } from '../manifest/read.ts';
-import { envFileLines } from '../../../lib/env-file.ts';
+import { envFileLines } from '../../../lib/formats/env-file.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 
 const { configmap, secret } = createHelp.children;

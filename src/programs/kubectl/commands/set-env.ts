@@ -1,7 +1,7 @@
 /** `kubectl set env`. Follows kubectl pkg/cmd/set/set_env.go. */
 import { isEnvName } from '../../../api/name-rules.ts';
 import type { EnvVar } from '../../../api/types.gen.ts';
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';

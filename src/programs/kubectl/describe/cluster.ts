@@ -5,7 +5,7 @@ import type {
   IPAddress,
   ServiceCIDR,
 } from '../../../api/types.gen.ts';
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { humanDuration } from '../../../api/duration.ts';
 import { formatLabels } from '../../../api/selectors.ts';
 import { subjectOfRequest } from '../../../k8s/client/index.ts';

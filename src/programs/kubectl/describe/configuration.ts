@@ -8,7 +8,7 @@ import type {
   ServiceAccount,
 } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { base64Length, decodeBase64 } from '../../../lib/base64.ts';
+import { base64Length, decodeBase64 } from '../../../lib/formats/base64.ts';
 import { ServerError } from '../errors.ts';
 import { itemsOf } from '../targets.ts';
 import { type Describer, type DescribeTarget, eventsOf, writeHead } from './describer.ts';

@@ -2,7 +2,7 @@
  * Generates ConfigMaps and Secrets from literals, files and env files. Follows kustomize
  * api/internal/generators and api/kv/kv.go.
  */
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import { isConfigMapKey } from '../../../api/name-rules.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { bareMessage, cmdError } from '../errors.ts';
@@ -12,7 +12,7 @@ import type { Loader } from './loader.ts';
 import { type Behavior, Resource } from './resource.ts';
 import { compactJson } from '../../../lib/go/json.ts';
 import { configMapFields } from '../config-map-data.ts';
-import { envFileLines } from '../../../lib/env-file.ts';
+import { envFileLines } from '../../../lib/formats/env-file.ts';
 
 type Pair = readonly [key: string, value: string];
 type Texts = Readonly<Record<string, string>>;

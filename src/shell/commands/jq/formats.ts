@@ -1,7 +1,7 @@
 /** jq's format strings: `@base64`, `@csv` and others. */
 import { checkWhole } from './limits.ts';
 import { type Json, isList } from '../../../lib/json.ts';
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { JqError, describeValue } from './values.ts';
 
 const plain = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));

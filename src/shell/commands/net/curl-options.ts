@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../../../lib/base64.ts';
+import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import { normalizePath, type Process } from '../../../host/index.ts';
 import { parseSecondsToMs } from '../../numbers.ts';
 import { CookieJar } from './curl-cookies.ts';

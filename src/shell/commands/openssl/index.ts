@@ -6,7 +6,7 @@ import { checkLimit } from '../../../kernel/limits.ts';
 import type { Process, Program } from '../../../host/index.ts';
 import { bytesOf, textOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { base64Letters } from '../../../lib/base64.ts';
+import { base64Letters } from '../../../lib/formats/base64.ts';
 import { md5, sha1 } from '../../../lib/hashes/digests.ts';
 import { md5Crypt } from '../../../lib/hashes/password-hash.ts';
 import { hexDigest } from '../../../lib/hashes/sha256.ts';

@@ -1,6 +1,6 @@
 /** Compares a Pod's ConfigMaps, Secrets and volumes with what its containers use. */
 import type { ConfigMap, Pod } from '../../../api/types.gen.ts';
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { bindingsOf, type ConfigBinding } from '../../diagrams/config-bindings.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, namespaceFlag } from '../examination.ts';

@@ -1,5 +1,5 @@
 /** Tables for an object other than a Pod: its `kubectl get` row, and its contents. */
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64 } from '../../../lib/formats/base64.ts';
 import { kindByGvk } from '../../../api/kinds/index.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { ConfigMap, Ingress, IngressBackend, Secret } from '../../../api/types.gen.ts';

@@ -7,7 +7,7 @@ import type { Status } from '../../../../api/status.ts';
 import type { Service } from '../../../../api/types.gen.ts';
 import type { CloseReason, Endpoint } from '../../../../host/index.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
-import { decodeBase64 } from '../../../../lib/base64.ts';
+import { decodeBase64 } from '../../../../lib/formats/base64.ts';
 import { type JsonObject, isObject } from '../../../../lib/json.ts';
 import { publicCaVerifyOptions, verifyOptionsFor } from '../../../../lib/x509/verify.ts';
 import { plainHttpResponseError } from '../../../client/tls-port.ts';

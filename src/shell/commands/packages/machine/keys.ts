@@ -1,5 +1,5 @@
 /** The OpenPGP keys of repositories. A key is a line of metadata, without real key material. */
-import { decodeBase64, encodeBase64 } from '../../../../lib/base64.ts';
+import { decodeBase64, encodeBase64 } from '../../../../lib/formats/base64.ts';
 
 export interface SigningKey {
   /** The id of the signing key or subkey. */

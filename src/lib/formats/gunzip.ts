@@ -1,6 +1,6 @@
 import { Gunzip } from 'fflate';
-import { concatBytes } from '../kernel/bytes.ts';
-import { checkLimit } from '../kernel/limits.ts';
+import { concatBytes } from '../../kernel/bytes.ts';
+import { checkLimit } from '../../kernel/limits.ts';
 
 const step = 8192;
 

@@ -1,5 +1,5 @@
 /** Reads files of `NAME=value` lines, as kubectl, kustomize and Docker do. */
-import { bytesOf, isUtf8 } from '../kernel/bytes.ts';
+import { bytesOf, isUtf8 } from '../../kernel/bytes.ts';
 
 /** A line that is not valid UTF-8, such as the first one of a file in UTF-16. */
 export interface InvalidLine {

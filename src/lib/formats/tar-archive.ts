@@ -2,7 +2,7 @@
  * The tar format (POSIX ustar, with GNU and pax long names), used by `tar` and `kubectl cp`.
  * Entries carry the time at which they were written.
  */
-import { bytesOf, concatBytes, textOf } from '../kernel/bytes.ts';
+import { bytesOf, concatBytes, textOf } from '../../kernel/bytes.ts';
 
 export interface TarEntry {
   readonly name: string;

@@ -2,7 +2,7 @@
  * Base64 (RFC 4648) for text and bytes, because the simulation cannot use the platform's: the
  * standard form with padding, and the URL form without.
  */
-import { bytesOf, textOf } from '../kernel/bytes.ts';
+import { bytesOf, textOf } from '../../kernel/bytes.ts';
 
 const common = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 export const base64Letters = `${common}+/`;
