@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { unifiedDiff } from '../../src/lib/unified-diff.ts';
+import { unifiedDiff } from '../../src/lib/diff/unified-diff.ts';
 import { ConsoleWorld } from '../parity/worlds.ts';
 import { isRewriting } from '../rewriting.ts';
 import { comparable, type Transcript, transcriptsOf } from './scenario-text.ts';

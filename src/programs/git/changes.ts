@@ -3,8 +3,8 @@
  *
  * Simplified (Git and Flux): git detects a rename only if the file's content is unchanged.
  */
-import { type Edit, editScript, splitForDiff } from '../../lib/edit-script.ts';
-import { hunksOf, hunkText } from '../../lib/unified-diff.ts';
+import { type Edit, editScript, splitForDiff } from '../../lib/diff/edit-script.ts';
+import { hunksOf, hunkText } from '../../lib/diff/unified-diff.ts';
 import { type Snapshot, type TrackedFile, blobId, isSameFile, shortId } from './objects.ts';
 
 /** A file that was added, deleted, modified or renamed. `path` is its newer name. */

@@ -1,5 +1,5 @@
 /** The output formats of `diff` other than unified: normal, context and side by side. */
-import type { Edit } from '../../lib/edit-script.ts';
+import type { Edit } from '../../lib/diff/edit-script.ts';
 
 /** Groups edits into runs of unchanged lines and runs of changed lines. */
 function runsOf(edits: readonly Edit[]): readonly (readonly Edit[])[] {

@@ -3,7 +3,7 @@
  * seconds, so it is recognised by its text and its fraction of a second, and nothing has to be saved.
  */
 import { second } from '../../kernel/index.ts';
-import { editScript } from '../../lib/edit-script.ts';
+import { editScript } from '../../lib/diff/edit-script.ts';
 import {
   isAddress,
   isNodePort,

@@ -2,8 +2,8 @@
  * The unified diff of go-difflib. It keeps the longest common run of lines and repeats that on both
  * sides of it, so its hunks can differ from those of `diff -u`.
  */
-import type { Edit } from '../../../lib/edit-script.ts';
-import { hunksOf, hunkText, unifiedDiff } from '../../../lib/unified-diff.ts';
+import type { Edit } from '../../../lib/diff/edit-script.ts';
+import { hunksOf, hunkText, unifiedDiff } from '../../../lib/diff/unified-diff.ts';
 
 /** A line number in each of the two texts. */
 type Position = readonly [before: number, after: number];

@@ -14,7 +14,7 @@ import {
 } from '../../../k8s/client/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { formatGoDuration } from '../../../lib/go/duration.ts';
-import { unifiedDiff } from '../../../lib/unified-diff.ts';
+import { unifiedDiff } from '../../../lib/diff/unified-diff.ts';
 import { type ClusterConfiguration } from '../configuration.ts';
 import { tokenRbacObjects } from '../phases/bootstrap-token.ts';
 import { uploadedConfig } from '../phases/upload-config.ts';

@@ -15,7 +15,7 @@ import { withoutManagedFields } from '../printers/output.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
 import { patchToApply, patchType, withoutNulls } from '../three-way.ts';
-import { unifiedDiff } from '../../../lib/unified-diff.ts';
+import { unifiedDiff } from '../../../lib/diff/unified-diff.ts';
 import { notSimulatedError } from '../settings.ts';
 import { prunableKinds, visitPruned } from './apply-prune.ts';
 

@@ -1,5 +1,5 @@
 /** Compares two texts as `diff -u` does, with lines of context around each change. */
-import { pushAll } from '../kernel/lists.ts';
+import { pushAll } from '../../kernel/lists.ts';
 import { type Edit, editScript, splitForDiff } from './edit-script.ts';
 
 /** Returns the hunks, without the two header lines that name the files. */
