@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { downloadOrigins } from '../src/lib/downloads.ts';
+import { downloadOrigins } from '../src/lib/web/downloads.ts';
 
 /**
  * The content security policy: no eval, and no other origin except for a learner's downloads. Monaco,

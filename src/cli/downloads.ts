@@ -10,7 +10,7 @@ import {
   downloadSource,
   isProgramUrl,
   maxDownloadBytes,
-} from '../lib/downloads.ts';
+} from '../lib/web/downloads.ts';
 import type { Input, TimedInput, World } from '../world/index.ts';
 import { UsageError } from './command.ts';
 

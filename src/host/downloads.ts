@@ -1,6 +1,6 @@
 /** The real files that the learner has added to the simulated internet. */
 import { bytesOf, textOf } from '../kernel/bytes.ts';
-import { downloadKey } from '../lib/downloads.ts';
+import { downloadKey } from '../lib/web/downloads.ts';
 import { gunzipWithin } from '../lib/formats/gunzip.ts';
 
 const maxUnpackedBytes = 20_000_000;

@@ -1,10 +1,15 @@
 /** The notes of a command that asks for a file that the simulated internet lacks. */
-import { downloadKey, downloadSource, isProgramUrl, type MissingFile } from '../lib/downloads.ts';
+import {
+  downloadKey,
+  downloadSource,
+  isProgramUrl,
+  type MissingFile,
+} from '../lib/web/downloads.ts';
 import { networkAlternativeTo } from './network-plugins.ts';
 import { toolAlternativeAt } from './tool-alternatives.ts';
 import type { Process } from './process.ts';
 import { isPublic } from './net/address.ts';
-import { originalUrl } from '../lib/mirror-urls.ts';
+import { originalUrl } from '../lib/web/mirror-urls.ts';
 import { noteInConsole } from './not-simulated.ts';
 
 export type MissingFileRecord = { readonly type: 'missing-file'; readonly file: MissingFile };

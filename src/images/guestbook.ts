@@ -11,7 +11,7 @@ import { exchange } from '../host/net/exchange.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { decodeForm } from '../lib/html-form.ts';
+import { decodeForm } from '../lib/web/html-form.ts';
 import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { defineImage } from './define-image.ts';
 import { escapeHtml, pathOf, queryOf, sendResponse } from './http-server.ts';

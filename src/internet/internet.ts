@@ -17,7 +17,7 @@ import { stackOf } from '../host/net/stack.ts';
 import { publishedOf } from '../host/runtime/published.ts';
 import type { ClientMessage } from '../k8s/client/wire.ts';
 import { serveGit } from './git-server.ts';
-import { downloadKey } from '../lib/downloads.ts';
+import { downloadKey } from '../lib/web/downloads.ts';
 import { addressDomains, wildcardAddressOf } from './wildcard-dns.ts';
 
 /**

@@ -18,7 +18,7 @@ import { addons } from '../addons/index.ts';
 import { programAddons } from '../programs/index.ts';
 import { baseRelease } from '../lib/kubernetes/releases.ts';
 import { downloadedFile } from './downloads.ts';
-import { originalUrl } from '../lib/mirror-urls.ts';
+import { originalUrl } from '../lib/web/mirror-urls.ts';
 import { currentRevision } from '../lib/corrections.ts';
 import { earlierFile } from './earlier-files.ts';
 

@@ -2,7 +2,7 @@
 import { homeOf } from '../host/home.ts';
 import { normalizePath } from '../host/index.ts';
 import type { Ms } from '../kernel/index.ts';
-import { pressButton } from '../lib/html-form.ts';
+import { pressButton } from '../lib/web/html-form.ts';
 import type { VisitRequest } from '../programs/browser/browser.ts';
 import type { PageResponse } from '../programs/browser/record.ts';
 import type { Input, World } from '../world/index.ts';

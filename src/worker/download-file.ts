@@ -6,7 +6,7 @@ import {
   downloadSource,
   maxDownloadBytes,
   maxDownloadSeconds,
-} from '../lib/downloads.ts';
+} from '../lib/web/downloads.ts';
 
 /** Returns the file that a URL stands for, as text that holds any bytes, or why it failed. */
 export async function downloadFile(

@@ -85,7 +85,7 @@ import { dpkgReconfigure } from '../shell/commands/packages/contents.ts';
 import { microdnf } from '../shell/commands/packages/microdnf.ts';
 import { packagedNginxVersions } from '../shell/commands/packages/nginx.ts';
 import { Visitors } from './visitors/visitors.ts';
-import { originalUrl } from '../lib/mirror-urls.ts';
+import { originalUrl } from '../lib/web/mirror-urls.ts';
 import { revisionOf } from '../lib/corrections.ts';
 
 /** The programs that every machine has. */

@@ -2,7 +2,7 @@
 import { actionText, type LearnerAction } from '../../src/lesson/course.ts';
 import type { Step } from '../../src/lesson/lesson.ts';
 import { type LessonSource, namesIn, withNames } from '../../src/lesson/read/index.ts';
-import { pressButton } from '../../src/lib/html-form.ts';
+import { pressButton } from '../../src/lib/web/html-form.ts';
 import type { VisitRequest } from '../../src/programs/browser/browser.ts';
 import { parseInterruption } from '../../src/session/interruption.ts';
 import { parseFault } from '../../src/world/inputs/parse-fault.ts';

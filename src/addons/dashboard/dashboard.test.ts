@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Deployment } from '../../api/types.gen.ts';
-import { pressButton } from '../../lib/html-form.ts';
+import { pressButton } from '../../lib/web/html-form.ts';
 import { HeadlessEngine } from '../../session/headless-engine.ts';
 import { migrateHistory } from '../../session/migration/migrate-history.ts';
 import { buildSessionRecord } from '../../session/migration/session-record.ts';

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { isOk } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { decodeForm } from '../../lib/html-form.ts';
+import { decodeForm } from '../../lib/web/html-form.ts';
 import { deletePage, scalePage } from './change-pages.ts';
 import { callOne } from './api-calls.ts';
 import { detailPage, logsPage } from './detail-pages.ts';

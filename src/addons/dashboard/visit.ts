@@ -1,7 +1,7 @@
 /** One page request of a signed-in visitor: its parameters, and its requests to the API server. */
 import { type ApiRequest, type ApiResponse, isOk } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { encodeForm } from '../../lib/html-form.ts';
+import { encodeForm } from '../../lib/web/html-form.ts';
 import { callAll, errorOf } from './api-calls.ts';
 import type { Html } from './html.ts';
 import { type ShownKind, shownKinds } from './kinds.ts';

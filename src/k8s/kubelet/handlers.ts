@@ -13,7 +13,7 @@ import { waitFor } from './task.ts';
 import { fromTls, overTls, plainHttpResponseError } from '../client/tls-port.ts';
 import { grpcPreface, isServing } from '../../host/net/grpc.ts';
 import { minorOf } from '../../lib/kubernetes/releases.ts';
-import { resolveUrl } from '../../lib/resolve-url.ts';
+import { resolveUrl } from '../../lib/web/resolve-url.ts';
 
 export interface ExecResult {
   readonly code: number;

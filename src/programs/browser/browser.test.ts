@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { Player } from '../../session/player.ts';
-import { resolveUrl } from '../../lib/resolve-url.ts';
+import { resolveUrl } from '../../lib/web/resolve-url.ts';
 import { findSubresources } from './page-load.ts';
 import { visitOf, type VisitRecord } from './record.ts';
 

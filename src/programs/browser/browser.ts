@@ -1,6 +1,6 @@
 /** The web browser on the laptop. It shows one page at a time, each loaded by a process. */
 import type { Machine, Process } from '../../host/index.ts';
-import type { FormRequest } from '../../lib/html-form.ts';
+import type { FormRequest } from '../../lib/web/html-form.ts';
 import { CookieStore } from '../../shell/commands/net/cookie-store.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import { homeOf } from '../../host/home.ts';

@@ -13,7 +13,7 @@ import {
   requestTo,
   isPlainResponseToTls,
 } from '../../shell/commands/net/http-messages.ts';
-import type { FormRequest } from '../../lib/html-form.ts';
+import type { FormRequest } from '../../lib/web/html-form.ts';
 import type { CookieStore } from '../../shell/commands/net/cookie-store.ts';
 import { parseUrl, type WebAddress } from '../../shell/commands/net/url.ts';
 import type { PageProblem, PageResponse } from './record.ts';

@@ -10,8 +10,8 @@
 import type { Process, Program } from '../../host/index.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { attributeIn, type FormRequest } from '../../lib/html-form.ts';
-import { resolveUrl } from '../../lib/resolve-url.ts';
+import { attributeIn, type FormRequest } from '../../lib/web/html-form.ts';
+import { resolveUrl } from '../../lib/web/resolve-url.ts';
 import type { CookieStore } from '../../shell/commands/net/cookie-store.ts';
 import { type FetchFailure, fetchUrl } from './fetch-url.ts';
 import type { Subresource, PageResponse, VisitRecord } from './record.ts';

@@ -35,7 +35,7 @@ import { differencesOf } from './release.ts';
 import { noteNewerKind } from './newer-api.ts';
 import { readUrl } from '../../host/missing-files.ts';
 import { noteOptionalApi } from './optional-apis.ts';
-import { resolveUrl } from '../../lib/resolve-url.ts';
+import { resolveUrl } from '../../lib/web/resolve-url.ts';
 
 /** Returns the simulated internet's manifest at a URL, if there is one. */
 export type FetchUrl = (url: string) => string | undefined;

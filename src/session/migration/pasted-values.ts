@@ -5,9 +5,9 @@
 import { homeOf } from '../../host/home.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import { decodeBase64Url } from '../../lib/formats/base64.ts';
-import { decodeForm, encodeForm, findForms } from '../../lib/html-form.ts';
+import { decodeForm, encodeForm, findForms } from '../../lib/web/html-form.ts';
 import { isObject } from '../../lib/json.ts';
-import { resolveUrl } from '../../lib/resolve-url.ts';
+import { resolveUrl } from '../../lib/web/resolve-url.ts';
 import { type PageResponse, visitOf } from '../../programs/browser/record.ts';
 import type { Input } from '../../world/inputs/input.ts';
 import type { ReplayEngine } from './replay-engine.ts';

@@ -36,7 +36,7 @@ import { Terminals } from './terminals.ts';
 import { TickLog, tickOf } from './ticks.ts';
 import { type Pane, panes, type ViewChanges } from './view-changes.ts';
 import type { MissingFileRecord } from '../../host/missing-files.ts';
-import type { MissingFile } from '../../lib/downloads.ts';
+import type { MissingFile } from '../../lib/web/downloads.ts';
 
 /** A scheduling decision, as the scheduler traced it. */
 export interface DecisionFacts {

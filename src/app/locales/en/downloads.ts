@@ -1,5 +1,5 @@
 /** The offer to add a real file that a command has asked for. */
-import { describeDownloadProblem, type DownloadProblem } from '../../../lib/downloads.ts';
+import { describeDownloadProblem, type DownloadProblem } from '../../../lib/web/downloads.ts';
 
 export const messages = {
   label: 'Missing file',

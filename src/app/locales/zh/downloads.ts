@@ -1,4 +1,4 @@
-import { maxDownloadMegabytes, maxDownloadSeconds } from '../../../lib/downloads.ts';
+import { maxDownloadMegabytes, maxDownloadSeconds } from '../../../lib/web/downloads.ts';
 import type { messages as english } from '../en/downloads.ts';
 
 const problems = {

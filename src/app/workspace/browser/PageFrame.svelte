@@ -4,7 +4,7 @@
    * shares this page's origin only so that its links and forms can be handled from here.
    */
   import { onDestroy } from 'svelte';
-  import type { FormRequest } from '../../../lib/html-form.ts';
+  import type { FormRequest } from '../../../lib/web/html-form.ts';
   import type { PageView } from '../../../worker/protocol.ts';
   import { linkForKey, requestOf, restoreFields, saveFields } from './forms.ts';
   import { linkNumber, sandboxPage } from './sandboxed-page.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Shows the result of a visit: the page, a note about a file, or an error page. */
-  import type { FormRequest } from '../../../lib/html-form.ts';
+  import type { FormRequest } from '../../../lib/web/html-form.ts';
   import type { PageView } from '../../../worker/protocol.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { workspaceParts } from '../parts.ts';

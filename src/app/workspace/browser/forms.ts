@@ -2,7 +2,7 @@
  * Forms in a frame that may not submit any. Each submit button is put inside a link. When that link
  * is followed, the page around the frame reads the fields and makes a simulated request.
  */
-import { type FormFields, formRequest, type FormRequest } from '../../../lib/html-form.ts';
+import { type FormFields, formRequest, type FormRequest } from '../../../lib/web/html-form.ts';
 
 export interface FormTarget {
   readonly action: string;

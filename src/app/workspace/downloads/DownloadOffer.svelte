@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Names the address of a missing file, and offers to download it or to use the learner's copy. */
-  import { downloadSource } from '../../../lib/downloads.ts';
+  import { downloadSource } from '../../../lib/web/downloads.ts';
   import ConsoleNote from '../console/ConsoleNote.svelte';
   import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';

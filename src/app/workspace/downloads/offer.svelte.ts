@@ -7,7 +7,7 @@ import {
   fileNameIn,
   maxDownloadBytes,
   type MissingFile,
-} from '../../../lib/downloads.ts';
+} from '../../../lib/web/downloads.ts';
 import { downloadFile } from '../../../worker/download-file.ts';
 import { textOf } from '../../../worker/saved.ts';
 import { can } from '../../route/capabilities.ts';

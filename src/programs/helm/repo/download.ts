@@ -12,7 +12,7 @@ import {
   responseOf,
 } from '../../../shell/commands/net/http-messages.ts';
 import { parseUrl } from '../../../shell/commands/net/url.ts';
-import { resolveUrl } from '../../../lib/resolve-url.ts';
+import { resolveUrl } from '../../../lib/web/resolve-url.ts';
 import { userAgent } from '../build-info.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError, withErrorPrefix } from '../errors.ts';

@@ -5,7 +5,7 @@
 import type { Coroutine } from '../../../kernel/index.ts';
 import { isList, isObject } from '../../../lib/json.ts';
 import { releaseHas } from '../../../lib/kubernetes/differences.ts';
-import { resolveUrl } from '../../../lib/resolve-url.ts';
+import { resolveUrl } from '../../../lib/web/resolve-url.ts';
 import { decodeYaml } from '../../kubectl/manifest/decode.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError, messageOf } from '../errors.ts';

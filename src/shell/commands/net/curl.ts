@@ -22,8 +22,8 @@ import { byteLength } from '../../../kernel/bytes.ts';
 import { fileSink } from '../../streams.ts';
 import { readOptions } from '../../../host/options.ts';
 import { printDownloadNote } from '../../../host/missing-files.ts';
-import { downloadKey } from '../../../lib/downloads.ts';
-import { resolveUrl } from '../../../lib/resolve-url.ts';
+import { downloadKey } from '../../../lib/web/downloads.ts';
+import { resolveUrl } from '../../../lib/web/resolve-url.ts';
 import { copyStream, startsStream } from './curl-stream.ts';
 import { refuseFile } from '../../../host/file-refusals.ts';
 

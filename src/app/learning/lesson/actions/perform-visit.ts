@@ -1,5 +1,5 @@
 /** Performs a solution's `visit`: opens the address, accepts its certificate, and submits a form. */
-import { pressButton } from '../../../../lib/html-form.ts';
+import { pressButton } from '../../../../lib/web/html-form.ts';
 import type { LearnerAction } from '../../../../worker/protocol.ts';
 import { world } from '../../../state/world.svelte.ts';
 import { lesson } from '../lesson.svelte.ts';
