@@ -11,8 +11,12 @@ import { fromSource, withFuture } from '../src/app/workspace/traffic/branch-traf
 import { columnsOf, failureMarks, linearScale } from '../src/app/workspace/traffic/chart-layout.ts';
 import { parseRate, rateProblem } from '../src/app/workspace/traffic/rates.ts';
 import { SeededRandom } from '../src/kernel/random.ts';
-import { heySource, sumBuckets } from '../src/lib/traffic-buckets.ts';
-import { maxListedFailures, type VisitorRequest, type VisitorStream } from '../src/lib/visitors.ts';
+import { heySource, sumBuckets } from '../src/lib/traffic/traffic-buckets.ts';
+import {
+  maxListedFailures,
+  type VisitorRequest,
+  type VisitorStream,
+} from '../src/lib/traffic/visitors.ts';
 import { TrafficObserver } from '../src/views/traffic/traffic-observer.ts';
 
 const hourMs = 3_600_000;

@@ -1,9 +1,9 @@
 /** The visitors that a lesson sends itself. Goals count only these. */
-import type { VisitorsInput, VisitorTarget } from '../lib/visitors.ts';
+import type { VisitorsInput, VisitorTarget } from '../lib/traffic/visitors.ts';
 import type { Lesson, ScriptedFault, Setup, SetupAction, Visitors } from './lesson.ts';
 import { worldByName } from '../world/definition.ts';
 import { visitorsInput } from './visitors-action.ts';
-import { visitorStreamId } from '../lib/visitor-input.ts';
+import { visitorStreamId } from '../lib/traffic/visitor-input.ts';
 
 const visitorsIn = (actions: readonly (SetupAction | ScriptedFault)[] = []): Visitors[] =>
   actions.flatMap((action) => ('visitors' in action ? action.visitors : []));

@@ -1,7 +1,7 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
 import type { RequestTarget } from '../trace/goal-request.ts';
 import type { LessonWorld } from './lesson-world.ts';
-import type { VisitorsInput } from '../lib/visitors.ts';
+import type { VisitorsInput } from '../lib/traffic/visitors.ts';
 
 export type { LessonMove } from '../session/session-file.ts';
 export type * from './progress/lesson-view.ts';

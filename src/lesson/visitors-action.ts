@@ -1,5 +1,5 @@
 /** Converts a lesson's change of visitors to an input, and back to its written form. */
-import type { VisitorsInput, VisitorTarget } from '../lib/visitors.ts';
+import type { VisitorsInput, VisitorTarget } from '../lib/traffic/visitors.ts';
 import type { Visitors } from './lesson.ts';
 
 export const visitorsInput = ({ to, rate }: Visitors): VisitorsInput => ({

@@ -1,7 +1,7 @@
 /** Builds the tree of one visitor's request from the records of its calls. */
 import type { CallOutcome, CallRecord } from '../host/net/call-tracer.ts';
 import type { TraceEntry } from '../kernel/index.ts';
-import type { PacketDrop } from '../lib/visitors.ts';
+import type { PacketDrop } from '../lib/traffic/visitors.ts';
 
 export interface CallNode {
   readonly begin: CallRecord & { readonly step: 'begin' };

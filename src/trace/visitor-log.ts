@@ -3,7 +3,12 @@ import type { ApiObject } from '../api/object.ts';
 import type { Pod, Service } from '../api/types.gen.ts';
 import type { CallRecord, RequestStart, VisitorRecord } from '../host/net/call-tracer.ts';
 import type { TraceEntry } from '../kernel/index.ts';
-import type { VisitedObject, VisitorCall, VisitorRequest, VisitorStream } from '../lib/visitors.ts';
+import type {
+  VisitedObject,
+  VisitorCall,
+  VisitorRequest,
+  VisitorStream,
+} from '../lib/traffic/visitors.ts';
 import { buildCallTree, type CallNode, callRecordOf } from './call-tree.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { isIngressController, isTraefik } from './ingress-controller.ts';

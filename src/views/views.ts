@@ -8,7 +8,7 @@ import type { HollowNodeView, MachineView, Wait } from './machine-views.ts';
 import type { BrowserView } from './queries/browser-view.ts';
 import type { BackendView, NamespacedName, PortMapping, Requirement } from './reference-views.ts';
 import type { MissingFile } from '../lib/web/downloads.ts';
-import type { TrafficUpdate } from '../lib/visitors.ts';
+import type { TrafficUpdate } from '../lib/traffic/visitors.ts';
 
 export type * from './queries/browser-view.ts';
 export type * from './activity.ts';

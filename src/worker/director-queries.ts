@@ -14,7 +14,7 @@ import { findYamlProblems } from '../views/yaml/find-problems.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
 import { inspect } from '../views/queries/inspect.ts';
 import { diagnose } from '../views/diagnosis/diagnose.ts';
-import type { VisitorRequest } from '../lib/visitors.ts';
+import type { VisitorRequest } from '../lib/traffic/visitors.ts';
 import { explainRequest } from '../views/failed-request/explain-request.ts';
 import { diagnoseAddress } from '../views/diagnosis/diagnose-address.ts';
 import type { Engine } from './engine.ts';

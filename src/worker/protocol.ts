@@ -26,7 +26,7 @@ import type {
   StateHit,
 } from '../views/diagrams/types.ts';
 import type { Inspection, InspectorSubject } from '../views/inspection.ts';
-import type { VisitorRequest } from '../lib/visitors.ts';
+import type { VisitorRequest } from '../lib/traffic/visitors.ts';
 import type { RequestExplanation } from '../views/failed-request/explanation.ts';
 import type { AddressDiagnosis, RequestOrigin, RootCause } from '../views/diagnosis/diagnosis.ts';
 import type { ClusterPreview, ViewUpdate } from '../views/views.ts';

@@ -22,7 +22,7 @@ import {
   type ParseResult,
   readLesson,
 } from '../../src/lesson/read/read-lesson.ts';
-import type { VisitorsInput } from '../../src/lib/visitors.ts';
+import type { VisitorsInput } from '../../src/lib/traffic/visitors.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
 
 function readChanged(old = '', by = ''): ParseResult<LessonSource> {

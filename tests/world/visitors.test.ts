@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { visitorSession } from '../../src/cli/bench/visitor-scenarios.ts';
 import type { TraceEntry } from '../../src/kernel/index.ts';
-import type { VisitorRequest, VisitorTarget } from '../../src/lib/visitors.ts';
+import type { VisitorRequest, VisitorTarget } from '../../src/lib/traffic/visitors.ts';
 import { Player } from '../../src/session/player.ts';
 import { ClusterState } from '../../src/trace/cluster-state.ts';
 import { VisitorLog } from '../../src/trace/visitor-log.ts';

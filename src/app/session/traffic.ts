@@ -1,5 +1,9 @@
 /** The page's copy of the observer's traffic. */
-import { maxListedFailures, maxListedRequests, type TrafficUpdate } from '../../lib/visitors.ts';
+import {
+  maxListedFailures,
+  maxListedRequests,
+  type TrafficUpdate,
+} from '../../lib/traffic/visitors.ts';
 import type { Playback, ViewUpdate } from '../../worker/protocol.ts';
 
 export type Traffic = Required<TrafficUpdate>;

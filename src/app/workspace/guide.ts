@@ -2,7 +2,7 @@
  * Everything that the workspace knows about the task that its user is working on. Lessons, incidents
  * and exams provide a guide. Its members are reactive.
  */
-import type { VisitorRequest, VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorRequest, VisitorTarget } from '../../lib/traffic/visitors.ts';
 import type { Activity, LessonPane, RootCause } from '../../worker/protocol.ts';
 import { Slot } from '../state/slot.svelte.ts';
 import { world } from '../state/world.svelte.ts';

@@ -1,5 +1,5 @@
 /** The places in the workspace that higher layers fill. */
-import type { VisitorRequest } from '../../lib/visitors.ts';
+import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { Slot } from '../state/slot.svelte.ts';
 import type { LazyComponent } from '../ui/lazy-component.ts';
 import type { ConsoleTerminal } from './console/terminal.svelte.ts';

@@ -1,5 +1,5 @@
 /** The applications and the traffic that the benchmark of visitors runs. */
-import type { VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { defaultEpoch } from '../../world/definition.ts';
 import type { Input } from '../../world/index.ts';

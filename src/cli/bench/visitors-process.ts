@@ -2,7 +2,7 @@
  * A process that runs steady traffic with the page's observer, and prints its figures as JSON.
  * Arguments: the scenario, and the simulated minutes.
  */
-import { sumBuckets } from '../../lib/traffic-buckets.ts';
+import { sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
 import { InlineEngine, unlimited } from '../../worker/engine.ts';
 import { cpuSeconds, heapBytes, type TrafficFigures } from './process-figures.ts';
 import { type VisitorScenario, visitorSession } from './visitor-scenarios.ts';

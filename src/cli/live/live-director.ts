@@ -6,7 +6,7 @@
 import { diagnose } from '../../views/diagnosis/diagnose.ts';
 import { findYamlProblems } from '../../views/yaml/find-problems.ts';
 import type { GoalFindings } from '../../lesson/goals/finding/finding.ts';
-import type { VisitorRequest } from '../../lib/visitors.ts';
+import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { diagnoseAddress } from '../../views/diagnosis/diagnose-address.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';

@@ -11,7 +11,7 @@ import type {
   VisitedObject,
   VisitorProblem,
   VisitorStream,
-} from '../../lib/visitors.ts';
+} from '../../lib/traffic/visitors.ts';
 import { type HttpResponse, isHttpResponse } from './http.ts';
 
 export interface CallTarget {

@@ -24,10 +24,10 @@ import {
   type VisitAction,
   visitRequest,
 } from '../action-inputs.ts';
-import type { VisitorsInput } from '../../lib/visitors.ts';
+import type { VisitorsInput } from '../../lib/traffic/visitors.ts';
 import { allowsVisitors, inputsAtBegin } from '../lesson-visitors.ts';
 import { visitorsInput } from '../visitors-action.ts';
-import { visitorStreamId } from '../../lib/visitor-input.ts';
+import { visitorStreamId } from '../../lib/traffic/visitor-input.ts';
 
 /** Simulated ms between two checks of a condition. */
 const pollMs = 100;

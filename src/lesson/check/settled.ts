@@ -11,7 +11,7 @@ import {
   clusterNamesOf,
   type WorldDefinition,
 } from '../../world/definition.ts';
-import { visitorTimeoutMs } from '../../lib/visitors.ts';
+import { visitorTimeoutMs } from '../../lib/traffic/visitors.ts';
 import { recentMs } from '../goals/visitors/visitor-tracker.ts';
 
 /** How long nothing must change before the cluster counts as settled. */

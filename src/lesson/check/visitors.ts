@@ -1,10 +1,10 @@
 /** Checks that a lesson's visitors can be sent, and that a learner can do what its solutions do. */
-import { maxVisitorRate } from '../../lib/visitors.ts';
+import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import { stepExpressions } from '../goals/expressions.ts';
 import { allowsVisitors, scriptedVisitors } from '../lesson-visitors.ts';
 import type { Lesson, Visitors } from '../lesson.ts';
 import type { LessonSource, Problems, SourceLocation } from '../read/index.ts';
-import { visitorStreamId } from '../../lib/visitor-input.ts';
+import { visitorStreamId } from '../../lib/traffic/visitor-input.ts';
 
 const readsCounts = /(?<![\w."'/-])visitors\.\w/;
 

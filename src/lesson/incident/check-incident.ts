@@ -1,6 +1,6 @@
 /** Proves that the shop was healthy, and that each cause hurts visitors, lasts, and can be repaired. */
 import { type Ms, minute } from '../../kernel/index.ts';
-import { visitorTimeoutMs } from '../../lib/visitors.ts';
+import { visitorTimeoutMs } from '../../lib/traffic/visitors.ts';
 import type { Verdict } from '../check/check.ts';
 import { clickButton, clicksIn } from '../check/click.ts';
 import { checkExpressions } from '../check/expressions.ts';

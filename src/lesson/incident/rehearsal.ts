@@ -1,6 +1,6 @@
 /** Plays an incident for the checker, and keeps what its visitors got. */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import type { VisitorRequest } from '../../lib/visitors.ts';
+import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { VisitorLog } from '../../trace/visitor-log.ts';
 import { Learner } from '../check/learner.ts';
 import type { Lesson } from '../lesson.ts';

@@ -1,7 +1,7 @@
 /** A learner's progress at one point in history. It contains only ids; the page has the texts. */
 import type { DiagramKind, LessonPane, StepCost, Quiz } from '../lesson.ts';
 import type { RequestProblem } from '../../trace/goal-request.ts';
-import type { VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
 
 export interface LessonView {
   readonly id: string;

@@ -1,9 +1,13 @@
 /** Parses visitors: the key of a setup, and the action `{visitors: svc/web, rate: 10}`. */
-import { defaultVisitorRate, maxVisitorRate, type VisitorTarget } from '../../lib/visitors.ts';
+import {
+  defaultVisitorRate,
+  maxVisitorRate,
+  type VisitorTarget,
+} from '../../lib/traffic/visitors.ts';
 import type { Visitors } from '../lesson.ts';
 import { readNumber } from './request-part.ts';
 import type { YamlPart } from './yaml-part.ts';
-import { maxPaths } from '../../lib/visitor-input.ts';
+import { maxPaths } from '../../lib/traffic/visitor-input.ts';
 
 const optionKeys = ['rate', 'namespace', 'port', 'host', 'paths'] as const;
 type Options = Partial<Record<(typeof optionKeys)[number], YamlPart>>;

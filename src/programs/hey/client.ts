@@ -10,7 +10,7 @@ import {
 } from '../../host/net/visitor-client.ts';
 import type { Endpoint } from '../../host/socket.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { maxVisitorRate } from '../../lib/visitors.ts';
+import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import { hintFor } from '../../shell/commands/net/connection-pool.ts';
 import {
   type ClientRequest,

@@ -7,7 +7,7 @@
 import { Inbox, type Process, type Program, select, take } from '../../host/index.ts';
 import { TaskGroup } from '../../host/task-group.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { maxVisitorRate } from '../../lib/visitors.ts';
+import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import { HeyClient } from './client.ts';
 import { type HeyOptions, parseOptions } from './options.ts';
 import { HeyReport } from './report.ts';

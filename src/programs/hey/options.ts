@@ -4,7 +4,7 @@ import { byteLength } from '../../kernel/bytes.ts';
 import { encodeBase64 } from '../../lib/formats/base64.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { parseUrfaveFlags, type UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
-import { maxVisitorRate } from '../../lib/visitors.ts';
+import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import type { ClientRequest } from '../../shell/commands/net/http-messages.ts';
 import { parseUrl, type WebAddress } from '../../shell/commands/net/url.ts';
 

@@ -1,6 +1,6 @@
 /** Sums requests up by the lines and the boxes of a picture. */
-import { failedCallsOf } from '../../lib/failed-calls.ts';
-import type { VisitorCall, VisitorRequest } from '../../lib/visitors.ts';
+import { failedCallsOf } from '../../lib/traffic/failed-calls.ts';
+import type { VisitorCall, VisitorRequest } from '../../lib/traffic/visitors.ts';
 import type { SceneModel } from '../model.ts';
 import { matchesSelector } from '../text.ts';
 import type { FlowPicture } from './pictures.ts';

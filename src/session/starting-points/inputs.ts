@@ -7,7 +7,7 @@ import {
   startingPoints,
 } from '../../lib/starting-points.ts';
 import { terminalName } from '../../lib/terminal-name.ts';
-import type { VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
 import type { Input, TimedInput } from '../../world/inputs/input.ts';
 import { manifests } from './manifests.ts';
 

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test, vi } from 'vitest';
-import type { VisitorRequest, VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorRequest, VisitorTarget } from '../../lib/traffic/visitors.ts';
 import { observedPlayer } from '../diagnosis/testing.ts';
 import { explainRequest } from './explain-request.ts';
 

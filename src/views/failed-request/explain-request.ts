@@ -1,7 +1,7 @@
 /** Explains a visitor's failed request from its calls, and from the world at the time when it ended. */
 import type { Pod, Service } from '../../api/types.gen.ts';
-import { failedCallsOf } from '../../lib/failed-calls.ts';
-import type { VisitorCall, VisitorRequest, VisitorStream } from '../../lib/visitors.ts';
+import { failedCallsOf } from '../../lib/traffic/failed-calls.ts';
+import type { VisitorCall, VisitorRequest, VisitorStream } from '../../lib/traffic/visitors.ts';
 import { isIngressController, isTraefik } from '../../trace/ingress-controller.ts';
 import { examine } from '../diagnosis/diagnose.ts';
 import type { Examination } from '../diagnosis/examination.ts';

@@ -1,5 +1,5 @@
 /** The path and the cause of a visitor's failed request, as the page receives them. */
-import type { VisitorProblem } from '../../lib/visitors.ts';
+import type { VisitorProblem } from '../../lib/traffic/visitors.ts';
 import type { Diagnosis } from '../diagnosis/diagnosis.ts';
 
 export interface RequestStop {

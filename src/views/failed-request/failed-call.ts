@@ -1,5 +1,5 @@
 import type { Pod, Service } from '../../api/types.gen.ts';
-import type { VisitorCall, VisitorRequest } from '../../lib/visitors.ts';
+import type { VisitorCall, VisitorRequest } from '../../lib/traffic/visitors.ts';
 import type { Examination } from '../diagnosis/examination.ts';
 
 /** The call at which a request failed, with its objects as they were when the request ended. */

@@ -3,7 +3,7 @@ import { isPodReady } from '../../api/kinds/pod/queries.ts';
 import type { Container, Pod } from '../../api/types.gen.ts';
 import { findPort } from '../../k8s/controllers/endpoints/backends.ts';
 import type { Ms } from '../../kernel/index.ts';
-import { isUnanswered } from '../../lib/failed-calls.ts';
+import { isUnanswered } from '../../lib/traffic/failed-calls.ts';
 import type { ContainerRecord } from '../../trace/records.ts';
 import type { Examination } from '../diagnosis/examination.ts';
 import { listOf } from '../diagnosis/findings.ts';

@@ -1,6 +1,6 @@
 /** Finds why a request was sent to no application Pod. A diagnosis counts only if it fits what happened. */
 import type { Ingress } from '../../api/types.gen.ts';
-import type { VisitorStream, VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorStream, VisitorTarget } from '../../lib/traffic/visitors.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import { diagnoseAddress } from '../diagnosis/diagnose-address.ts';
 import type { Cause, Diagnosis } from '../diagnosis/diagnosis.ts';

@@ -1,7 +1,7 @@
 /** Records an incident from the moment when the learner takes over until it is solved. */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import { sumBuckets } from '../../lib/traffic-buckets.ts';
-import type { VisitorRequest } from '../../lib/visitors.ts';
+import { sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
+import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { BucketSeries } from '../traffic/bucket-series.ts';
 import { ActionLog } from './action-log.ts';
 import type { FailureGroup, IncidentReport } from './report.ts';

@@ -1,5 +1,5 @@
 /** The course of an incident, for its report. Times are simulated ms. */
-import type { TrafficBucket, VisitorRequest } from '../../lib/visitors.ts';
+import type { TrafficBucket, VisitorRequest } from '../../lib/traffic/visitors.ts';
 
 /** A command, a page visit or a fault of the learner. */
 export interface IncidentAction {

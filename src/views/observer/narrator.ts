@@ -3,7 +3,7 @@
  * into one sentence; any other activity starts a new one.
  */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import type { VisitorRequest } from '../../lib/visitors.ts';
+import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { recordOf } from '../../trace/records.ts';
 import type { Activity, NarratedObject } from '../views.ts';
 import { type ActivityDraft, learner } from './activity/draft.ts';

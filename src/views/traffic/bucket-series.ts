@@ -1,6 +1,6 @@
 /** The buckets of a whole history. Old ones are merged, and the totals stay exact. */
-import { bucketMs, bucketOf, sumBuckets } from '../../lib/traffic-buckets.ts';
-import type { TrafficBucket, VisitorRequest } from '../../lib/visitors.ts';
+import { bucketMs, bucketOf, sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
+import type { TrafficBucket, VisitorRequest } from '../../lib/traffic/visitors.ts';
 
 /** Each doubling of the age doubles the buckets' length, and has at most this many of them. */
 const bucketsPerLength = 150;

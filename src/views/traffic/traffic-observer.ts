@@ -1,5 +1,5 @@
 /** Keeps the visitors' chart and their latest requests. */
-import { sourceOf } from '../../lib/traffic-buckets.ts';
+import { sourceOf } from '../../lib/traffic/traffic-buckets.ts';
 import {
   maxListedFailures,
   maxListedRequests,
@@ -7,7 +7,7 @@ import {
   type TrafficUpdate,
   type VisitorRequest,
   type VisitorStream,
-} from '../../lib/visitors.ts';
+} from '../../lib/traffic/visitors.ts';
 import { BucketSeries } from './bucket-series.ts';
 
 export class LatestRequests {

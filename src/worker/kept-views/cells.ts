@@ -5,7 +5,7 @@ import {
   type TrafficBucket,
   type VisitorRequest,
   type VisitorStream,
-} from '../../lib/visitors.ts';
+} from '../../lib/traffic/visitors.ts';
 import { groupObjectViews, type ObjectView } from '../../views/observer/object-views.ts';
 import type {
   Activity,

@@ -1,6 +1,6 @@
 /** Reads the views that have changed from an observer, without consuming the page's updates. */
 import type { Progress } from '../../lesson/progress/progress.ts';
-import type { VisitorRequest } from '../../lib/visitors.ts';
+import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import type { Observer } from '../../views/observer/observer.ts';
 import { ViewChanges } from '../../views/observer/view-changes.ts';
 import type { LatestRequests } from '../../views/traffic/traffic-observer.ts';

@@ -1,5 +1,5 @@
 /** The data of "What if?" that the page receives. */
-import type { TrafficBucket } from '../../lib/visitors.ts';
+import type { TrafficBucket } from '../../lib/traffic/visitors.ts';
 
 /** Marks a branch on which the learner is making a change. */
 export interface PendingWhatIf {

@@ -1,6 +1,6 @@
 /** Counts the requests in a branch's compared span. The observer's old buckets are too coarse for that. */
-import { bucketMs, bucketOf, sumBuckets } from '../../lib/traffic-buckets.ts';
-import type { TrafficBucket, VisitorRequest } from '../../lib/visitors.ts';
+import { bucketMs, bucketOf, sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
+import type { TrafficBucket, VisitorRequest } from '../../lib/traffic/visitors.ts';
 import type { BranchSpan } from './align-branches.ts';
 import type { ComparedBranch } from './comparison.ts';
 

@@ -2,8 +2,8 @@
 import type { EditRequest } from '../../host/editing.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import { isObject } from '../../lib/json.ts';
-import { hasVisitorsShape } from '../../lib/visitor-input.ts';
-import type { VisitorsInput } from '../../lib/visitors.ts';
+import { hasVisitorsShape } from '../../lib/traffic/visitor-input.ts';
+import type { VisitorsInput } from '../../lib/traffic/visitors.ts';
 import { type GoalRequestInput, isGoalRequest } from '../../trace/goal-request.ts';
 
 /** An external input to the world. A world, a seed and its inputs determine a history. */

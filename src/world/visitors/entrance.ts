@@ -11,7 +11,7 @@ import type { Machine } from '../../host/index.ts';
 import { reportDrop } from '../../host/net/call-tracer.ts';
 import { stackOf } from '../../host/net/stack.ts';
 import type { EtcdDisk } from '../../k8s/etcd/index.ts';
-import type { VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
 import { isNode, machinesOf, type WorldDefinition } from '../definition.ts';
 import { findVisitorRoute, type VisitorRoute } from './route.ts';
 import { VisitorSender } from './sender.ts';

@@ -12,7 +12,7 @@ import type {
 import type { StoredValue } from '../../k8s/apiserver/stored.ts';
 import { prefixEnd } from '../../k8s/etcd/index.ts';
 import type { Store } from '../../k8s/etcd/store.ts';
-import type { VisitorTarget } from '../../lib/visitors.ts';
+import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
 import { isIngressController, isServedBy, isTraefik } from '../../trace/ingress-controller.ts';
 import type { ServiceLookup } from './name-cache.ts';
 

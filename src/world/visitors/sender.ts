@@ -4,7 +4,7 @@ import type { RequestStart } from '../../host/net/call-tracer.ts';
 import { httpRequest } from '../../host/net/http.ts';
 import { VisitorClient } from '../../host/net/visitor-client.ts';
 import { overTls } from '../../k8s/client/tls-port.ts';
-import { type VisitorTarget, visitorTimeoutMs } from '../../lib/visitors.ts';
+import { type VisitorTarget, visitorTimeoutMs } from '../../lib/traffic/visitors.ts';
 import { NameCache } from './name-cache.ts';
 import type { VisitorRoute } from './route.ts';
 

@@ -10,8 +10,8 @@ import type { ServingContainer } from '../../host/net/call-tracer.ts';
 import { usageRecorderOf } from '../../host/runtime/standalone.ts';
 import type { EtcdDisk } from '../../k8s/etcd/index.ts';
 import type { TimerHandle } from '../../kernel/index.ts';
-import { visitorStreamId, visitorsProblem } from '../../lib/visitor-input.ts';
-import type { VisitorStream, VisitorsInput, VisitorTarget } from '../../lib/visitors.ts';
+import { visitorStreamId, visitorsProblem } from '../../lib/traffic/visitor-input.ts';
+import type { VisitorStream, VisitorsInput, VisitorTarget } from '../../lib/traffic/visitors.ts';
 import type { WorldDefinition } from '../definition.ts';
 import { type ArrivingRequest, Entrance, entranceSites } from './entrance.ts';
 

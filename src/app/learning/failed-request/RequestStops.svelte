@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The way from the visitor to the place where a request failed. */
-  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import type { RequestStop } from '../../../worker/protocol.ts';
   import { trafficMessages } from '../../workspace/traffic/messages.ts';
   import { messages } from './messages.ts';

@@ -1,5 +1,5 @@
 import { mount, unmount } from 'svelte';
-import type { VisitorRequest } from '../../../lib/visitors.ts';
+import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import { shownRequest } from './shown-request.svelte.ts';
 
 let card: object | undefined;

@@ -1,5 +1,5 @@
 /** The failed request that the page shows, and the way back from it. */
-import type { VisitorRequest } from '../../../lib/visitors.ts';
+import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { RequestExplanation } from '../../../worker/protocol.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { help } from '../diagnosis/help.svelte.ts';

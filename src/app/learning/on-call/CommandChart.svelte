@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The learner's numbered commands, on the visitors' chart and as a list. */
-  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import type { IncidentReport } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { linearScale } from '../../workspace/traffic/chart-layout.ts';

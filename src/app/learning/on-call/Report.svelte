@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The report of an incident that is over. */
   import { incidentCodeOf } from '../../../lib/incident-name.ts';
-  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import type { Incident } from '../../../worker/for-lessons.ts';
   import type { IncidentReport } from '../../../worker/protocol.ts';
   import { onNavigate } from '../../route/address.ts';

@@ -1,5 +1,5 @@
 /** The texts of the visitors' chart and its controls. */
-import type { VisitorProblem } from '../../../lib/visitors.ts';
+import type { VisitorProblem } from '../../../lib/traffic/visitors.ts';
 
 const count = (value: number): string => value.toLocaleString('en');
 

@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The numbers of the chart's interval under the pointer. */
-  import { meanMsOf } from '../../../lib/traffic-buckets.ts';
-  import type { TrafficBucket } from '../../../lib/visitors.ts';
+  import { meanMsOf } from '../../../lib/traffic/traffic-buckets.ts';
+  import type { TrafficBucket } from '../../../lib/traffic/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import { formatLatency, versionLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';

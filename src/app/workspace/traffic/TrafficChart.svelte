@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Draws requests over time: served ones by version, failed ones, and the latency. */
-  import { meanMsOf, sumBuckets } from '../../../lib/traffic-buckets.ts';
-  import type { TrafficBucket, VisitorRequest } from '../../../lib/visitors.ts';
+  import { meanMsOf, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
+  import type { TrafficBucket, VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import type { TimeScale } from '../timeline/scale.ts';
   import Floating from '../../ui/Floating.svelte';

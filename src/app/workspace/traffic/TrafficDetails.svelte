@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The enlarged chart with axes, the controls of each target, and the list of failed requests. */
-  import { heySource, sourceOf, sumBuckets } from '../../../lib/traffic-buckets.ts';
-  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import { heySource, sourceOf, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
+  import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import type { TimeSpan } from '../timeline/scale.ts';
   import Button from '../../ui/Button.svelte';

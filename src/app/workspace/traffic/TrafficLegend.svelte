@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Names the chart's line and colours, with the mean latency and each version's requests. */
-  import { meanMsOf } from '../../../lib/traffic-buckets.ts';
-  import type { TrafficBucket } from '../../../lib/visitors.ts';
+  import { meanMsOf } from '../../../lib/traffic/traffic-buckets.ts';
+  import type { TrafficBucket } from '../../../lib/traffic/visitors.ts';
   import { formatLatency, versionLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';
   import Swatch from './Swatch.svelte';

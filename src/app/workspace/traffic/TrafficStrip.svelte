@@ -1,8 +1,8 @@
 <script lang="ts">
   /** The visitors' totals and their compact chart, on the scale of the timeline's track. */
   import { untrack } from 'svelte';
-  import { sumBuckets } from '../../../lib/traffic-buckets.ts';
-  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import { sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
+  import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { workspaceParts } from '../parts.ts';
@@ -11,7 +11,7 @@
   import { withFuture } from './branch-traffic.ts';
   import { bucketsIn, versionsOf } from './chart-layout.ts';
   import { trafficMessages } from './messages.ts';
-  import { totalRate } from '../../../lib/visitor-input.ts';
+  import { totalRate } from '../../../lib/traffic/visitor-input.ts';
   import TrafficChart from './TrafficChart.svelte';
   import TrafficDetails from './TrafficDetails.svelte';
   import TrafficLegend from './TrafficLegend.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Starts and stops one target's visitors, and sets their rate. */
-  import { defaultVisitorRate, type VisitorTarget } from '../../../lib/visitors.ts';
+  import { defaultVisitorRate, type VisitorTarget } from '../../../lib/traffic/visitors.ts';
   import Button from '../../ui/Button.svelte';
   import { hasTaskVisitors, isTaskTarget, setVisitorRate, streamOf } from './actions.ts';
   import { targetLabel } from './labels.ts';

@@ -1,10 +1,10 @@
 /** Starts, changes and stops visitors from the page. */
-import { totalRate, visitorStreamId } from '../../../lib/visitor-input.ts';
+import { totalRate, visitorStreamId } from '../../../lib/traffic/visitor-input.ts';
 import {
   defaultVisitorRate,
   type VisitorStream,
   type VisitorTarget,
-} from '../../../lib/visitors.ts';
+} from '../../../lib/traffic/visitors.ts';
 import { can } from '../../route/capabilities.ts';
 import { world } from '../../state/world.svelte.ts';
 import { notify } from '../../ui/notices.svelte.ts';

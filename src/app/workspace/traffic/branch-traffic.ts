@@ -1,6 +1,6 @@
 /** Combines the traffic up to the shown time with what the branch is known to have after it. */
-import { sourceOf } from '../../../lib/traffic-buckets.ts';
-import type { VisitorRequest } from '../../../lib/visitors.ts';
+import { sourceOf } from '../../../lib/traffic/traffic-buckets.ts';
+import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { Traffic } from '../../session/traffic.ts';
 
 export type ChartTraffic = Omit<Traffic, 'requests'>;

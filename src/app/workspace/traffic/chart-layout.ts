@@ -1,6 +1,6 @@
 /** Turns buckets into the shapes of the visitors' chart. */
-import { sumBuckets } from '../../../lib/traffic-buckets.ts';
-import type { TrafficBucket, VisitorRequest } from '../../../lib/visitors.ts';
+import { sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
+import type { TrafficBucket, VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { TimeScale, TimeSpan } from '../timeline/scale.ts';
 
 /** Narrower buckets are drawn together. */

@@ -1,5 +1,5 @@
 /** Short labels for latencies, versions, targets and failed requests. */
-import type { VisitorRequest, VisitorTarget } from '../../../lib/visitors.ts';
+import type { VisitorRequest, VisitorTarget } from '../../../lib/traffic/visitors.ts';
 import { trafficMessages } from './messages.ts';
 
 export function formatLatency(ms: number): string {

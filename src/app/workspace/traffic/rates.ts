@@ -1,6 +1,6 @@
 /** Reads and checks the rate that a learner types. */
-import { minVisitorRate } from '../../../lib/visitor-input.ts';
-import { maxVisitorRate } from '../../../lib/visitors.ts';
+import { minVisitorRate } from '../../../lib/traffic/visitor-input.ts';
+import { maxVisitorRate } from '../../../lib/traffic/visitors.ts';
 import type { messages } from '../../locales/en/traffic.ts';
 
 /** Reads a decimal number, also in full-width digits. Returns NaN for anything else. */

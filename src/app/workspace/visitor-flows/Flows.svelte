@@ -1,7 +1,7 @@
 <script lang="ts">
   /** The recent requests on a picture: their lines, each Pod's rate, and where they failed. */
   import { onDestroy, untrack } from 'svelte';
-  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import { type Point, round } from '../../../scene/geometry.ts';
   import {
     type FlowContext,

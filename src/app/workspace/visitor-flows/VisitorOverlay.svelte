@@ -1,7 +1,7 @@
 <script lang="ts">
   /** Lies over the node view or the application view: the buttons that start visitors, and their requests. */
   import { untrack } from 'svelte';
-  import type { VisitorTarget } from '../../../lib/visitors.ts';
+  import type { VisitorTarget } from '../../../lib/traffic/visitors.ts';
   import type { ApplicationLayout } from '../../../scene/application/layout.ts';
   import type { Camera } from '../../../scene/canvas.ts';
   import type { Frame } from '../../../scene/frame.ts';

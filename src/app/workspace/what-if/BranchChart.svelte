@@ -1,6 +1,6 @@
 <script lang="ts">
   /** One branch of a comparison: its name, its totals and its chart. */
-  import type { VisitorRequest } from '../../../lib/visitors.ts';
+  import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import type { BranchComparison } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { workspaceParts } from '../parts.ts';

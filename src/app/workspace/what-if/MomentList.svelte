@@ -1,6 +1,6 @@
 <script lang="ts">
   /** Lists the moments to go back to, the latest first. */
-  import { sumBuckets } from '../../../lib/traffic-buckets.ts';
+  import { sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
   import type { WhatIfInputs } from '../../../worker/protocol.ts';
   import { PRESENT_MS } from '../../session/playback-position.ts';
   import { world } from '../../state/world.svelte.ts';

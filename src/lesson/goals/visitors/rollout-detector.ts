@@ -5,7 +5,7 @@
 import type { ApiObject } from '../../../api/object.ts';
 import type { Deployment, Service } from '../../../api/types.gen.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
-import type { VisitorRequest, VisitorTarget } from '../../../lib/visitors.ts';
+import type { VisitorRequest, VisitorTarget } from '../../../lib/traffic/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 
 const watchedKinds: ReadonlySet<string> = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);

@@ -1,6 +1,6 @@
 /** The values of the variable `visitors`; lessons/FORMAT.md describes each field. */
 import { type Ms, second } from '../../../kernel/index.ts';
-import type { VisitorRequest } from '../../../lib/visitors.ts';
+import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import { familiarName } from '../../../host/runtime/reference.ts';
 
 export interface CountValue {

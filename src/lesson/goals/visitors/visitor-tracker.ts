@@ -3,14 +3,18 @@
  * first failure in it, so the cost of goals does not grow with the rate.
  */
 import { type Ms, second, type TraceEntry } from '../../../kernel/index.ts';
-import type { VisitorRequest, VisitorStream, VisitorTarget } from '../../../lib/visitors.ts';
+import type {
+  VisitorRequest,
+  VisitorStream,
+  VisitorTarget,
+} from '../../../lib/traffic/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { recordOf } from '../../../trace/records.ts';
 import { VisitorLog } from '../../../trace/visitor-log.ts';
 import type { Visitors } from '../../lesson.ts';
 import { RolloutDetector } from './rollout-detector.ts';
 import { type Period, VisitorCount, type VisitorsValue } from './visitor-count.ts';
-import { visitorStreamId } from '../../../lib/visitor-input.ts';
+import { visitorStreamId } from '../../../lib/traffic/visitor-input.ts';
 
 /** The length of the period `visitors.recent`. */
 export const recentMs: Ms = 10 * second;

@@ -1,7 +1,7 @@
 /** Narrates visitors: their start and stop, and the start and end of each outage. */
 import type { VisitorRecord } from '../../../host/net/call-tracer.ts';
 import type { Ms, TraceEntry } from '../../../kernel/index.ts';
-import type { VisitorRequest, VisitorStream } from '../../../lib/visitors.ts';
+import type { VisitorRequest, VisitorStream } from '../../../lib/traffic/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { Activity, ActivityType } from '../../views.ts';
 import { type ActivityDraft, draft } from './draft.ts';

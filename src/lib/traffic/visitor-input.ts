@@ -1,5 +1,5 @@
 /** Identifies and validates `visitors` inputs. */
-import { isObject } from './json.ts';
+import { isObject } from '../json.ts';
 import {
   maxVisitorRate,
   type VisitorStream,
