@@ -1,6 +1,6 @@
 /** Collects what the console's terminals print, including those that were closed. */
 import type { TraceEntry } from '../kernel/index.ts';
-import { terminalNumber } from '../lib/terminal-name.ts';
+import { terminalNumber } from '../lib/terminal/terminal-name.ts';
 
 export class ConsoleLog {
   private readonly texts = new Map<number, string>();

@@ -4,7 +4,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import type { Machine } from '../host/index.ts';
-import type { Completion } from '../lib/tab-completion.ts';
+import type { Completion } from '../lib/terminal/tab-completion.ts';
 import { completeInPod } from '../views/queries/complete.ts';
 import type { ClientMessage, ServerMessage } from '../k8s/client/wire.ts';
 import { timeResolution, roundTime } from '../kernel/index.ts';

@@ -5,7 +5,7 @@
  * starts a history expansion.
  */
 import { checkLimit, LimitError } from '../kernel/limits.ts';
-import { historyWords } from '../lib/history-words.ts';
+import { historyWords } from '../lib/terminal/history-words.ts';
 
 export type HistoryExpansion =
   /** With `:p`, the line is only printed and added to the history. */

@@ -7,7 +7,7 @@ import type { CommandExplanation } from '../views/command-help/explanation.ts';
 import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
 import type { HomeFile } from '../lib/file-import.ts';
-import type { Completion } from '../lib/tab-completion.ts';
+import type { Completion } from '../lib/terminal/tab-completion.ts';
 import type { Lesson, LessonMove } from '../lesson/lesson.ts';
 import type { SessionProblem, SessionFile } from '../session/session-file.ts';
 import type { LessonModule, Solutions } from '../lesson/course.ts';

@@ -3,7 +3,7 @@ import { deleteCommand, healingOf } from '../../src/app/learning/welcome/healing
 import { DEFAULT_WORLD } from '../../src/app/session/first-sessions.ts';
 import { noTraffic, updatedTraffic } from '../../src/app/session/traffic.ts';
 import { type StartingPoint, suggestedCommands } from '../../src/lib/starting-points.ts';
-import { terminalName } from '../../src/lib/terminal-name.ts';
+import { terminalName } from '../../src/lib/terminal/terminal-name.ts';
 import { sumBuckets } from '../../src/lib/traffic/traffic-buckets.ts';
 import { applyUpdate, emptyModel } from '../../src/scene/model.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';

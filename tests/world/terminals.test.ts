@@ -6,7 +6,7 @@ import { lastChange } from '../../src/lesson/exam/last-change.ts';
 import { type CommandMeaning, normalizeCommand } from '../../src/lesson/goals/command-meaning.ts';
 import { UsedCommands } from '../../src/lesson/goals/used-commands.ts';
 import { EffortMeter } from '../../src/lesson/progress/effort-meter.ts';
-import { terminalName } from '../../src/lib/terminal-name.ts';
+import { terminalName } from '../../src/lib/terminal/terminal-name.ts';
 import { CommandOutcomes } from '../../src/session/migration/command-outcomes.ts';
 import { recordOf } from '../../src/trace/records.ts';
 import { lastCommandOf } from '../../src/views/command-help/last-command.ts';

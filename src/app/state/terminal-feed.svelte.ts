@@ -1,5 +1,5 @@
 /** Keeps one terminal's text, and passes what is printed to its listeners. */
-import { terminalName } from '../../lib/terminal-name.ts';
+import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import type { TerminalText } from '../../worker/protocol.ts';
 
 export type TerminalListener = (text: TerminalText, isWhole: boolean) => void;

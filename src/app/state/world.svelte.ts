@@ -19,7 +19,7 @@ import type {
   ViewUpdate,
 } from '../../worker/protocol.ts';
 import { errorDetails } from '../../lib/error-details.ts';
-import { maxTerminals } from '../../lib/terminal-name.ts';
+import { maxTerminals } from '../../lib/terminal/terminal-name.ts';
 import { applyUpdate, emptyModel } from '../../scene/model.ts';
 import { can } from '../route/capabilities.ts';
 import { pageOptions } from '../route/page-options.ts';

@@ -5,7 +5,7 @@ import type {
   ServerMessage,
   WatchEvent,
 } from '../../k8s/client/wire.ts';
-import type { Completion } from '../../lib/tab-completion.ts';
+import type { Completion } from '../../lib/terminal/tab-completion.ts';
 
 /** One client's connection to the API server of a world. */
 export interface ApiConnection {

@@ -3,7 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import { createMergePatch } from '../../api/patch/index.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { JsonObject } from '../../lib/json.ts';
-import { terminalNumber } from '../../lib/terminal-name.ts';
+import { terminalNumber } from '../../lib/terminal/terminal-name.ts';
 import { replay } from '../../session/replay.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';

@@ -1,5 +1,5 @@
 /** Builds shell commands that carry arbitrary text. */
-import { maxTerminals } from '../../lib/terminal-name.ts';
+import { maxTerminals } from '../../lib/terminal/terminal-name.ts';
 import { cleanPastedText } from '../../api/pasted-text.ts';
 import { encodeBase64 } from '../../lib/formats/base64.ts';
 

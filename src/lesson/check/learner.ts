@@ -1,7 +1,7 @@
 /** A simulated learner, who takes a lesson on a cluster and records what happens. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import { parseTerminalComment, terminalName } from '../../lib/terminal-name.ts';
+import { parseTerminalComment, terminalName } from '../../lib/terminal/terminal-name.ts';
 import type { VisitRequest } from '../../programs/browser/browser.ts';
 import { actionText } from '../course.ts';
 import type { Lesson, LessonMove, LessonView, Visitors } from '../lesson.ts';

@@ -1,6 +1,6 @@
 /** Finds `# terminal N` comments that have no effect. */
 import { isPair, parseDocument, visit } from 'yaml';
-import { maxTerminals, parseTerminalComment } from '../../lib/terminal-name.ts';
+import { maxTerminals, parseTerminalComment } from '../../lib/terminal/terminal-name.ts';
 import { isPractice } from '../exam/check/check-practice.ts';
 import { challengeFile } from '../read/challenge.ts';
 import { type Problem, Problems, type ReadFile } from '../read/index.ts';

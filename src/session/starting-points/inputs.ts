@@ -6,7 +6,7 @@ import {
   type StartingPoint,
   startingPoints,
 } from '../../lib/starting-points.ts';
-import { terminalName } from '../../lib/terminal-name.ts';
+import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
 import type { Input, TimedInput } from '../../world/inputs/input.ts';
 import { manifests } from './manifests.ts';

@@ -6,7 +6,7 @@
 import { type EditorState, type EditRequest, openEditors } from '../../host/editing.ts';
 import { type Process, type Program, select } from '../../host/index.ts';
 import type { Coroutine, TraceRecord } from '../../kernel/index.ts';
-import { nanoOptions } from '../../lib/nano-options.ts';
+import { nanoOptions } from '../../lib/terminal/nano-options.ts';
 import { command, type CommandOptions, failWith, type ParsedArgs } from '../command.ts';
 import { EditorFile, readFile } from './editor-file.ts';
 import { applySedScript } from './sed/index.ts';

@@ -8,7 +8,7 @@ import { builtins } from '../../shell/builtins.ts';
 import { completeDocker } from '../../programs/docker/complete.ts';
 import type { ApiObject } from '../../api/object.ts';
 import { completeKubectl } from './complete-kubectl.ts';
-import type { Completion } from '../../lib/tab-completion.ts';
+import type { Completion } from '../../lib/terminal/tab-completion.ts';
 
 /** The maximum number of candidates returned. */
 const maxCandidates = 200;

@@ -6,7 +6,7 @@ import { readHomeFiles } from '../../world/inputs/home-files.ts';
 import { machineOfTerminal, namesObjects } from './complete.ts';
 import { observerOfContext } from './current-context.ts';
 import type { ObservedWorld } from '../observed-world.ts';
-import type { Completion } from '../../lib/tab-completion.ts';
+import type { Completion } from '../../lib/terminal/tab-completion.ts';
 import { latestRelease } from '../../lib/kubernetes/releases.ts';
 import { serverReleaseOf } from './server-release.ts';
 

@@ -35,7 +35,7 @@ import { reflectorTable } from './inspect/component.ts';
 import { type Table, machineTables, podTables, processTable } from './inspect/tables.ts';
 import { sampleUsage, type UsageSample } from '../diagrams/node-usage.ts';
 import type { DecisionFacts } from '../observer/observer.ts';
-import type { Completion } from '../../lib/tab-completion.ts';
+import type { Completion } from '../../lib/terminal/tab-completion.ts';
 
 export type MachineQuery =
   | ShellQuery

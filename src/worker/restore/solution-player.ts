@@ -20,7 +20,7 @@ import {
   marginMs,
   pauseBefore,
 } from '../../lesson/solution-limits.ts';
-import { parseTerminalComment, terminalName } from '../../lib/terminal-name.ts';
+import { parseTerminalComment, terminalName } from '../../lib/terminal/terminal-name.ts';
 import { type PageResponse, visitOf } from '../../programs/browser/record.ts';
 import { parseInterruption, stayingCommand } from '../../session/interruption.ts';
 import { type Input, mainTerminal } from '../../world/index.ts';

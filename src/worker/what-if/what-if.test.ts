@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { terminalName } from '../../lib/terminal-name.ts';
+import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import type { BranchComparison, Fault, Input, Lesson, OpenRequest } from '../protocol.ts';
 import { DirectorHarness } from '../testing.ts';
 

@@ -7,7 +7,7 @@ import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
 import type { ApiPort } from './api-port.ts';
-import { terminalName } from '../../lib/terminal-name.ts';
+import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { LoginTerminals } from './login-terminals.ts';
 import { browserOf } from '../../programs/browser/browser.ts';
 import { noteInConsole } from '../../host/not-simulated.ts';

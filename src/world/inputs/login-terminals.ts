@@ -2,7 +2,7 @@
 import { homeOf } from '../../host/home.ts';
 import { loginEnvironment, type Machine, type Process, Terminal } from '../../host/index.ts';
 import { assert } from '../../kernel/index.ts';
-import { defaultColumns, terminalNumber } from '../../lib/terminal-name.ts';
+import { defaultColumns, terminalNumber } from '../../lib/terminal/terminal-name.ts';
 import { hangUp } from '../../shell/hang-up.ts';
 import { EndedPrograms } from '../../trace/ended-programs.ts';
 import type { Input } from './input.ts';

@@ -2,7 +2,7 @@
  * Runs the actions of a figure's buttons. A command is typed in the first free terminal, so it has the
  * author's folder and variables there, and the full page shows it later.
  */
-import { defaultColumns, maxTerminals, terminalName } from '../../../lib/terminal-name.ts';
+import { defaultColumns, maxTerminals, terminalName } from '../../../lib/terminal/terminal-name.ts';
 import type { SceneModel } from '../../../scene/model.ts';
 import type { Input, TerminalText } from '../../../worker/protocol.ts';
 import { commandStart } from '../../workspace/console/output.ts';

@@ -2,7 +2,7 @@
  * Plays a lesson's first solution to get what the handout needs: the final cluster, the object
  * names in its text, and the outcome of each prediction.
  */
-import { terminalName } from '../../../lib/terminal-name.ts';
+import { terminalName } from '../../../lib/terminal/terminal-name.ts';
 import type { LearnerAction } from '../../../worker/protocol.ts';
 import { showSession } from '../../state/sessions/switch-session.ts';
 import type { Action } from '../../workspace/actions/actions.ts';

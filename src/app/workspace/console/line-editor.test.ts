@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyCompletion, formatColumns } from '../../../lib/tab-completion.ts';
+import { applyCompletion, formatColumns } from '../../../lib/terminal/tab-completion.ts';
 import { LineEditor } from './line-editor.ts';
 
 /** Feeds keys to a line editor. Returns its text, with `|` at the cursor. */

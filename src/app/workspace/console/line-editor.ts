@@ -2,8 +2,8 @@
  * The line editor: text, cursor, history and search. It is independent of the terminal and the
  * page: it takes keys and returns actions.
  */
-import { historyWords } from '../../../lib/history-words.ts';
-import type { Line } from '../../../lib/tab-completion.ts';
+import { historyWords } from '../../../lib/terminal/history-words.ts';
+import type { Line } from '../../../lib/terminal/tab-completion.ts';
 import { cleanPastedText } from '../../../worker/protocol.ts';
 
 export type EditorAction =

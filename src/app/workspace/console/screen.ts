@@ -7,7 +7,7 @@ import '@xterm/xterm/css/xterm.css';
 import { LABEL_HUES } from '../../../scene/text.ts';
 import { isInputMethodKey } from '../layout/shortcuts.ts';
 import { blinkCursor } from './cursor.ts';
-import type { Line } from '../../../lib/tab-completion.ts';
+import type { Line } from '../../../lib/terminal/tab-completion.ts';
 import { moveToRowEnd, resize, setFontSize } from './geometry.ts';
 import { linkAddresses } from './links.ts';
 import { linkMentions } from './mention-links.ts';

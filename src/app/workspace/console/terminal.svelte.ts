@@ -6,7 +6,7 @@ import { stall } from '../../state/stall-recovery.ts';
 import { showNotice, notify } from '../../ui/notices.svelte.ts';
 import { offersAids, guide } from '../guide.ts';
 import { appendToHistory, storedHistory } from './stored-history.ts';
-import { defaultColumns } from '../../../lib/terminal-name.ts';
+import { defaultColumns } from '../../../lib/terminal/terminal-name.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
 import type { TerminalFeed } from '../../state/terminal-feed.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
@@ -361,7 +361,7 @@ export class ConsoleTerminal {
     const { line } = this.editor;
     const [found, { applyCompletion, formatColumns }] = await Promise.all([
       world.director?.complete(this.feed.terminal, line.text, line.cursor),
-      import('../../../lib/tab-completion.ts'),
+      import('../../../lib/terminal/tab-completion.ts'),
     ]);
     if (found === undefined || this.editor.line.text !== line.text) return;
     const { line: next, choices } = applyCompletion(line, found);

@@ -1,5 +1,5 @@
 /** Keeps over a reload what is not in the session yet: unfinished lines, waiting inputs and the open file. */
-import type { Line } from '../../../lib/tab-completion.ts';
+import type { Line } from '../../../lib/terminal/tab-completion.ts';
 import type { Input, SessionFile } from '../../../worker/protocol.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';

@@ -1,5 +1,9 @@
 import { stripVTControlCharacters } from 'node:util';
-import { type Completion, applyCompletion, formatColumns } from '../../../lib/tab-completion.ts';
+import {
+  type Completion,
+  applyCompletion,
+  formatColumns,
+} from '../../../lib/terminal/tab-completion.ts';
 
 /**
  * A terminal's line discipline (Linux n_tty, cooked mode), with a shell's history and Tab completion.

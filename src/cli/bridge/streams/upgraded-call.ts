@@ -2,7 +2,7 @@
 import type { ApiRequest, ApiResponse, WatchEvent } from '../../../k8s/client/wire.ts';
 import { channels } from '../../../k8s/client/wire.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
-import type { Completion } from '../../../lib/tab-completion.ts';
+import type { Completion } from '../../../lib/terminal/tab-completion.ts';
 import type { ApiCall, ResponseListener } from '../api-link.ts';
 import { LineDiscipline } from './line-discipline.ts';
 import type { Transport, WorldSide } from './transport.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A button that types its command into the console. Typing it by hand also counts. */
-  import { parseTerminalComment } from '../../../../lib/terminal-name.ts';
+  import { parseTerminalComment } from '../../../../lib/terminal/terminal-name.ts';
   import { isReadOnlyCommand } from '../../../../worker/for-lessons.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
   import type { Action } from '../../../workspace/actions/actions.ts';

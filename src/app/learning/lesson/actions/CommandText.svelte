@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A command as text. Its labels have the same colours as in the cluster view. */
-  import { parseTerminalComment } from '../../../../lib/terminal-name.ts';
+  import { parseTerminalComment } from '../../../../lib/terminal/terminal-name.ts';
   import { pointInText } from '../../../workspace/pointing/point-in-text.ts';
   import { lesson } from '../lesson.svelte.ts';
   import { type Piece, splitIntoWords } from './command-labels.ts';

@@ -1,5 +1,5 @@
 /** Performs a solution's actions visibly: typing, clicking or waiting. */
-import { parseTerminalComment } from '../../../../lib/terminal-name.ts';
+import { parseTerminalComment } from '../../../../lib/terminal/terminal-name.ts';
 import {
   betweenCommandsMs,
   endsInPrompt,

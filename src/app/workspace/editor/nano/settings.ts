@@ -1,6 +1,6 @@
 /** Reads nano's settings from ~/.nanorc and its arguments. */
 import { parseOptions } from '../../../../lib/flags/getopt.ts';
-import { nanoOptions } from '../../../../lib/nano-options.ts';
+import { nanoOptions } from '../../../../lib/terminal/nano-options.ts';
 import type { KeyModeFile } from '../key-mode.ts';
 
 /** The settings that are on or off, with their options. */

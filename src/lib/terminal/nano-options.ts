@@ -1,4 +1,4 @@
-import type { OptionSpec } from './flags/getopt.ts';
+import type { OptionSpec } from '../flags/getopt.ts';
 
 /** nano's options. The program checks them, and the page applies them. */
 export const nanoOptions: OptionSpec = {
