@@ -7,7 +7,11 @@ import {
 } from '../../../host/runtime/distribution/json-fields.ts';
 import { blobDigestOf } from '../../../host/runtime/layer.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { chartArtifact, chartConfigType, chartLayerType } from '../../../lib/chart-artifact.ts';
+import {
+  chartArtifact,
+  chartConfigType,
+  chartLayerType,
+} from '../../../lib/helm/chart-artifact.ts';
 import { loadArchive } from '../chart/load.ts';
 import { compareVersions, parseVersion } from '../chart/semver.ts';
 import type { HelmContext } from '../context.ts';

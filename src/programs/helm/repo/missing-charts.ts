@@ -1,5 +1,5 @@
 /** Kubarium's notes on charts and versions that a real repository may have, but its simulated copy lacks. */
-import { isSimplifiedChart } from '../../../lib/simplified-chart.ts';
+import { isSimplifiedChart } from '../../../lib/helm/simplified-chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import type { ChartIndex } from './index-file.ts';
 

@@ -1,6 +1,6 @@
 /** Warns about values that a real chart may have, but that Kubarium's simplified chart ignores. */
 import { type Value, getKey, isMap, isNil, sortedKeys } from '../../../lib/go-template/value.ts';
-import { isSimplifiedChart } from '../../../lib/simplified-chart.ts';
+import { isSimplifiedChart } from '../../../lib/helm/simplified-chart.ts';
 import type { Chart, Warn } from '../chart/chart.ts';
 import { filterKeys } from '../functions/collections.ts';
 import type { Values } from './values.ts';

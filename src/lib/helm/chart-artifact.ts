@@ -1,6 +1,6 @@
 /** A Helm chart as an OCI registry stores it: a manifest, and two blobs. */
-import { bytesOf } from '../kernel/bytes.ts';
-import { hexDigest } from './hashes/sha256.ts';
+import { bytesOf } from '../../kernel/bytes.ts';
+import { hexDigest } from '../hashes/sha256.ts';
 
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
 export const chartConfigType = 'application/vnd.cncf.helm.config.v1+json';
