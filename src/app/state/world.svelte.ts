@@ -44,7 +44,7 @@ export type SessionChange = 'input' | 'output' | 'step' | 'branch';
 /** A recorded update, which is shown until the director sends its first. */
 export type Picture = UpdateMessage & Pick<Partial<ViewSnapshot>, 'furthestTraffic'>;
 
-class World {
+class ShownWorld {
   readonly model = emptyModel();
   playback = $state.raw<Playback>(IDLE_PLAYBACK);
   now = $state(0);
@@ -313,4 +313,4 @@ class World {
 }
 
 /** Read-only, so that the compiler rejects an assignment from outside. */
-export const world: Readonly<World> = new World();
+export const world: Readonly<ShownWorld> = new ShownWorld();
