@@ -25,6 +25,22 @@ const simulation = [
 ];
 /** All folders of src/, lowest first. A folder never imports a later one. */
 const layers = [...simulation, 'views', 'worker', 'scene', 'app', 'cli'];
+/** The folders of src/app, lowest first. Its own files, such as main.ts, are above them all. */
+const pageLayers = [
+  'older-browsers',
+  'route',
+  'locales',
+  'storage',
+  'ui',
+  'session',
+  'state',
+  'workspace',
+  'updates',
+  'learning',
+  'exams',
+  'teaching',
+  'page',
+];
 const base = ['kernel', 'lib', 'api', 'host'];
 /** Folders that may import only some of the lower ones. */
 const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
@@ -114,6 +130,18 @@ describe('imports', () => {
     expect(forbidden(isAllowed)).toEqual([]);
   });
 
+  it('every folder of src/app is a layer, and no import points to a higher one', () => {
+    const folders = sources
+      .filter((file) => isWithin(file, 'app') && segment(file, 2) !== '')
+      .map((file) => segment(file, 1));
+    expect(new Set(folders)).toEqual(new Set(pageLayers));
+    const levelOf = (file: string) =>
+      segment(file, 2) === '' ? Infinity : pageLayers.indexOf(segment(file, 1));
+    expect(forbidden((from, to) => !isWithin(to, 'app') || levelOf(to) <= levelOf(from))).toEqual(
+      [],
+    );
+  });
+
   it('components and add-ons reach each other only through the API', () => {
     const isAllowed = (from: string, to: string) => {
       const parent = segment(from, 0);
@@ -152,6 +180,40 @@ describe('imports', () => {
       .filter((name) => statSync(`src/addons/${name}`).isDirectory())
       .filter((name) => !textOf('addons/index.ts').includes(`'./${name}/index.ts'`));
     expect(unlisted).toEqual([]);
+  });
+});
+
+describe("the page's state has one owner", () => {
+  const filesWith = (pattern: RegExp) =>
+    sources.filter((file) => isWithin(file, 'app') && pattern.test(textOf(file)));
+
+  it.each([
+    [
+      'uses the address',
+      /\blocation\.(hash|search|pathname)|\bhistory\.(state|\w+State)|hashchange/,
+      ['route'],
+    ],
+    [
+      "sends events to the session's machine",
+      /\blifecycle\.send\(/,
+      ['state', 'workspace/what-if'],
+    ],
+    [
+      'opens a session in the director',
+      /\bdirector\??\.open\(/,
+      ['state/sessions/switch-session.ts'],
+    ],
+    [
+      'reads the lesson',
+      /\b(world|lifecycle)\.lesson/,
+      ['state', 'learning', 'exams', 'teaching', 'page', 'App.svelte'],
+    ],
+  ])('no other file %s', (_, pattern, owners) => {
+    const files = filesWith(pattern);
+    expect(files).not.toEqual([]);
+    expect(files.filter((file) => !owners.some((owner) => isWithin(file, `app/${owner}`)))).toEqual(
+      [],
+    );
   });
 });
 
