@@ -7,10 +7,12 @@
   let { token }: { token: string } = $props();
 </script>
 
-<Button variant="outlined" onclick={() => copyToken(token)}>{messages.current.copyToken}</Button>
+<Button class="copy-token" variant="outlined" onclick={() => copyToken(token)}>
+  {messages.current.copyToken}
+</Button>
 
 <style>
-  ROOT > :global(.button) {
+  :global(.button.copy-token) {
     display: flex;
     margin: 4px 0;
   }

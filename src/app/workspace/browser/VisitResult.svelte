@@ -69,7 +69,7 @@
   />{/if}
 
 <style>
-  ROOT > :global(.proceed) {
+  :global(.button.proceed) {
     margin: 12px 0 0 -8px;
     text-decoration: underline;
     text-underline-offset: 3px;

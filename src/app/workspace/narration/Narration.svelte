@@ -14,7 +14,7 @@
     isSmall: boolean;
   } = $props();
 
-  let button: HTMLElement;
+  let button = $state.raw() as HTMLElement;
   let sheet = $state<HTMLElement>();
   /** The height between the window's top and the bar, in pixels. */
   let room = $state(0);
@@ -38,7 +38,14 @@
 <svelte:window onkeydown={closeOnEscape} />
 
 {#if !isSmall || !isOpen}<CurrentSentence hasCountdown={!isSmall} />{/if}
-<Button icon="down" aria-expanded={isOpen} {label} bind:element={button} onclick={toggle} />
+<Button
+  class="narration-toggle"
+  icon="down"
+  aria-expanded={isOpen}
+  {label}
+  bind:element={button}
+  onclick={toggle}
+/>
 {#if isOpen}
   <div class="earlier" class:below={room < ROOM_MIN} style:--room="{room}px" bind:this={sheet}>
     <NarrationList />
@@ -46,12 +53,12 @@
 {/if}
 
 <style>
-  ROOT > :global(.button) {
+  :global(.button.narration-toggle) {
     flex: none;
     margin-left: auto;
     padding: 0;
   }
-  ROOT > :global(.button[aria-expanded='false'] svg) {
+  :global(.button.narration-toggle[aria-expanded='false'] svg) {
     transform: scaleY(-1);
   }
   .earlier {

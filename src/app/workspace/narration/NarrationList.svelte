@@ -119,7 +119,7 @@
           <Button
             class="there"
             icon="undo"
-            tabindex="-1"
+            tabindex={-1}
             label={i18n.current.goThere}
             onclick={() => world.seek(activity.at)}
           />
