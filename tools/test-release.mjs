@@ -48,6 +48,12 @@ const parts = {
       { ...playwright(`several tabs with seed ${seed}`, 'interleaved-tabs'), after: buildPage },
     ),
   ),
+  page: [
+    withEnv(
+      { CHAOS_SEEDS: '6-35', CHAOS_ACTIONS: '30' },
+      { ...playwright('random actions in the page', 'chaos.spec'), after: buildPage },
+    ),
+  ],
 };
 
 const allNames = Object.keys(parts);
@@ -57,7 +63,7 @@ if (unknown !== undefined)
   fail(`Unknown part "${unknown}". The parts are: ${allNames.join(', ')}.`);
 
 installPackages();
-if (names.includes('tabs')) ensureBrowser('chromium');
+if (names.includes('tabs') || names.includes('page')) ensureBrowser('chromium');
 
 const steps = names.flatMap((name) => parts[name]);
 const builds = new Set(steps.flatMap(({ after }) => after ?? []));

@@ -1,0 +1,112 @@
+/** The ways to start, and the actions. An action works in any state: it first makes what it needs. */
+import { advance } from '../page.ts';
+import { names } from './names.ts';
+import * as navigation from './navigation.ts';
+import { compareWithCopy } from './same-view.ts';
+import * as time from './time-travel.ts';
+import * as typing from './typing.ts';
+import type { User } from './user.ts';
+
+interface Action {
+  /** How often it is chosen, relative to the others. */
+  readonly weight: number;
+  readonly variants?: readonly string[];
+  readonly run: (user: User, variant: string) => Promise<void>;
+}
+
+export const starts: Readonly<Record<string, (user: User) => Promise<void>>> = {
+  'at-lesson-with-editor': (user) => user.open('./#lesson=your-first-manifest'),
+  'at-empty': (user) => user.open('./?empty'),
+  'at-web': (user) => user.open('./#start=web'),
+  'at-lesson': (user) => user.open(`./#lesson=${navigation.firstLesson}`),
+  'at-first-screen': (user) => user.open('./'),
+  async 'begin-and-back'(user) {
+    await navigation.begin(user);
+    await navigation.goBack(user);
+    await user.see(
+      'Back after Begin shows the first screen',
+      user.button(names.page((m) => m.demoDelete)),
+    );
+  },
+  begin: navigation.begin,
+};
+
+const commands: Readonly<Record<string, string>> = {
+  get: 'kubectl get pods',
+  create: time.createWebsite,
+  scale: 'kubectl scale deploy web --replicas=2',
+  delete: 'kubectl delete pods -l app=web --wait=false',
+  typo: 'kubctl get pods',
+};
+
+const editWith =
+  (program: 'vim' | 'kubectl'): Action['run'] =>
+  async (user, variant) => {
+    await typing.startEditing(user, program);
+    if (variant === 'save') await typing.saveAndClose(user);
+  };
+
+export const actions: Readonly<Record<string, Action>> = {
+  command: {
+    weight: 8,
+    variants: Object.keys(commands),
+    run: (user, name) => typing.runCommand(user, commands[name]!),
+  },
+  'half-line': { weight: 6, run: typing.typeHalfLine },
+  editor: {
+    weight: 3,
+    variants: ['leave', 'save'],
+    run: (user, variant) => typing.editFile(user, variant === 'save'),
+  },
+  'toggle-editor': { weight: 3, run: typing.toggleEditor },
+  vim: { weight: 4, variants: ['leave', 'leave', 'save'], run: editWith('vim') },
+  'kubectl-edit': { weight: 2, variants: ['leave', 'save'], run: editWith('kubectl') },
+  'open-terminal': { weight: 3, run: typing.openTerminal },
+  'close-terminal': { weight: 1, run: typing.closeTerminal },
+  'switch-terminal': { weight: 3, run: typing.switchTerminal },
+  wait: { weight: 4, run: ({ page }) => advance(page, 5_000) },
+  drag: {
+    weight: 8,
+    variants: ['0', '50', '80', '100'],
+    run: (user, percent) => time.drag(user, Number(percent)),
+  },
+  latest: { weight: 6, run: time.goToLatest },
+  undo: { weight: 3, run: time.undo },
+  'type-in-past': { weight: 2, run: time.typeInPast },
+  'switch-branch': { weight: 3, run: time.switchBranch },
+  'what-if': { weight: 2, run: time.startWhatIf },
+  compare: { weight: 1, run: time.compareWhatIf },
+  visitors: { weight: 1, run: time.toggleVisitors },
+  catalogue: { weight: 1, run: navigation.openCatalogue },
+  dialog: { weight: 2, variants: ['help', 'stored-work'], run: navigation.visitDialog },
+  lesson: {
+    weight: 1,
+    variants: [navigation.firstLesson, 'your-first-manifest'],
+    run: navigation.goToLesson,
+  },
+  sandbox: { weight: 1, run: navigation.goToSandbox },
+  'starting-point': { weight: 1, run: navigation.goToStartingPoint },
+  solve: { weight: 1, run: navigation.solveStep },
+  language: {
+    weight: 3,
+    async run(user) {
+      const button = user.page.getByRole('banner').locator('button[lang]');
+      const language = await button.getAttribute('lang');
+      await user.click(button);
+      await user.see('the language changes', user.page.locator(`html[lang=${language}]`));
+    },
+  },
+  resize: {
+    weight: 4,
+    variants: ['1366x650', '1024x700', '390x750'],
+    async run({ page }, size) {
+      const [width = 0, height = 0] = size.split('x').map(Number);
+      await page.setViewportSize({ width, height });
+    },
+  },
+  back: { weight: 2, run: navigation.goBack },
+  forward: { weight: 1, run: navigation.goForward },
+  reload: { weight: 3, run: navigation.reload },
+  // Every sequence also ends with this one, which is the most expensive.
+  copy: { weight: 0, run: compareWithCopy },
+};

@@ -1,0 +1,38 @@
+/** Accessible names that match in both languages. */
+import { messages as enCatalogue } from '../../../src/app/locales/en/catalogue.ts';
+import { messages as enConsole } from '../../../src/app/locales/en/console.ts';
+import { messages as enEditor } from '../../../src/app/locales/en/editor.ts';
+import { messages as enLesson } from '../../../src/app/locales/en/lesson.ts';
+import { messages as enPage } from '../../../src/app/locales/en/page.ts';
+import { messages as enStarts } from '../../../src/app/locales/en/starting-points.ts';
+import { messages as enTraffic } from '../../../src/app/locales/en/traffic.ts';
+import { messages as enWhatIf } from '../../../src/app/locales/en/what-if.ts';
+import { messages as zhCatalogue } from '../../../src/app/locales/zh/catalogue.ts';
+import { messages as zhConsole } from '../../../src/app/locales/zh/console.ts';
+import { messages as zhEditor } from '../../../src/app/locales/zh/editor.ts';
+import { messages as zhLesson } from '../../../src/app/locales/zh/lesson.ts';
+import { messages as zhPage } from '../../../src/app/locales/zh/page.ts';
+import { messages as zhStarts } from '../../../src/app/locales/zh/starting-points.ts';
+import { messages as zhTraffic } from '../../../src/app/locales/zh/traffic.ts';
+import { messages as zhWhatIf } from '../../../src/app/locales/zh/what-if.ts';
+
+type NameOf<Messages> = (select: (messages: Messages) => string) => RegExp;
+
+/** In a selected text, `*` stands for anything. */
+function namesIn<Messages>(...languages: Messages[]): NameOf<Messages> {
+  return (select) => {
+    const texts = languages.map((each) => select(each).replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&'));
+    return new RegExp(`^\\s*(${texts.join('|').replaceAll('*', '.*')})\\s*$`);
+  };
+}
+
+export const names = {
+  catalogue: namesIn(enCatalogue, zhCatalogue),
+  console: namesIn(enConsole, zhConsole),
+  editor: namesIn(enEditor, zhEditor),
+  lesson: namesIn(enLesson, zhLesson),
+  page: namesIn(enPage, zhPage),
+  starts: namesIn(enStarts, zhStarts),
+  traffic: namesIn(enTraffic, zhTraffic),
+  whatIf: namesIn(enWhatIf, zhWhatIf),
+};

@@ -1,0 +1,166 @@
+/** Going to lessons, dialogs and other sessions, and using the browser's own buttons. */
+import type { Locator } from '@playwright/test';
+import { storeText } from '../page.ts';
+import { names } from './names.ts';
+import { expectSameView, readView } from './same-view.ts';
+import { goToLatest, isInWhatIf, replayButton } from './time-travel.ts';
+import { runCommand } from './typing.ts';
+import { isShown, type User } from './user.ts';
+import { readWorld, waitForTurn } from './world.ts';
+
+declare const navigation: { readonly canGoBack: boolean; readonly canGoForward: boolean };
+
+export const firstLesson = 'what-is-kubernetes';
+
+const catalogueExit = (user: User): Locator =>
+  user
+    .button(names.catalogue((m) => m.backToLesson))
+    .or(user.button(names.catalogue((m) => m.backToCluster)));
+
+const isCatalogueOpen = ({ page }: User): Promise<boolean> =>
+  page.evaluate(() => location.hash === '#lessons');
+
+/** Waits until the page shows what its address names. */
+async function arrive(user: User): Promise<void> {
+  await user.until('the page follows its address', async () => {
+    const hash = await user.page.evaluate(() => location.hash);
+    const isCovered = await isShown(catalogueExit(user));
+    if (hash === '#lessons') return isCovered;
+    const { lessonId, session } = await readWorld(user.page);
+    const wanted = /^#lesson=(.*)/.exec(hash)?.[1];
+    return (
+      (!isCovered && lessonId === wanted && session.lesson?.id === wanted) ||
+      `“${hash}” shows ${lessonId}`
+    );
+  });
+  await user.settle();
+}
+
+/** A draft that has been saved belongs to its session, and need not outlast a visit as a draft. */
+async function forgetSavedDraft(user: User): Promise<void> {
+  const { session } = await readWorld(user.page);
+  if (user.draft && JSON.stringify(session).includes(user.draft.word)) user.draft = undefined;
+}
+
+async function leave(user: User, gesture: () => Promise<unknown>): Promise<void> {
+  await forgetSavedDraft(user);
+  user.halfLine = undefined;
+  await gesture();
+  await arrive(user);
+}
+
+export async function openCatalogue(user: User): Promise<void> {
+  await user.click(user.page.getByRole('link', { name: names.page((m) => m.catalogue) }));
+  await user.see('the catalogue opens', catalogueExit(user));
+}
+
+export async function closeCatalogue(user: User): Promise<void> {
+  if (!(await isCatalogueOpen(user))) return;
+  await user.click(catalogueExit(user));
+  await arrive(user);
+}
+
+export async function goToLesson(user: User, id: string): Promise<void> {
+  await leave(user, () => user.page.goto(new URL(`#lesson=${id}`, user.page.url()).href));
+}
+
+export async function goToSandbox(user: User): Promise<void> {
+  await openCatalogue(user);
+  await leave(user, () => user.click(user.button(names.catalogue((m) => `${m.ownCluster}*`))));
+}
+
+async function chooseInSessionMenu(user: User, name: RegExp): Promise<void> {
+  await user.click(user.button(names.page((m) => m.session)));
+  await user.click(user.choice(name));
+}
+
+export async function goToStartingPoint(user: User): Promise<void> {
+  user.commands.delete(undefined);
+  await leave(user, async () => {
+    await chooseInSessionMenu(
+      user,
+      names.starts((m) => `${m.web.title}*`),
+    );
+    await user.until('a starting point opens', async () => {
+      const { session } = await readWorld(user.page);
+      const inputs = JSON.stringify(session.inputs);
+      return !session.lesson && inputs.includes('visitors') && !/w\d+x/.test(inputs);
+    });
+  });
+}
+
+export async function visitDialog(user: User, which: string): Promise<void> {
+  if (which === 'help') await user.click(user.button(names.page((m) => m.help)));
+  else
+    await chooseInSessionMenu(
+      user,
+      names.page((m) => m.storedWork),
+    );
+  const dialog = user.page.getByRole('dialog');
+  await user.see('a dialog opens', dialog);
+  await user.page.keyboard.press('Escape');
+  await user.until('Escape closes a dialog', async () => !(await isShown(dialog)));
+}
+
+export async function goBack(user: User): Promise<void> {
+  if (!(await user.page.evaluate(() => navigation.canGoBack))) await openCatalogue(user);
+  await leave(user, () => user.page.goBack());
+}
+
+export async function goForward(user: User): Promise<void> {
+  if (!(await user.page.evaluate(() => navigation.canGoForward))) await goBack(user);
+  await leave(user, () => user.page.goForward());
+}
+
+export async function begin(user: User): Promise<void> {
+  await user.open('./');
+  await user.click(user.button(names.page((m) => m.begin)));
+  await user.page.waitForURL(/#lesson=/);
+  await arrive(user);
+}
+
+/** The page saves within a second of a change. An earlier reload would race with that. */
+async function waitForSave(user: User): Promise<void> {
+  for (let turn = 0; turn < 20; turn++) await waitForTurn(user.page);
+  const { session } = await readWorld(user.page);
+  const lastWord = JSON.stringify(session.inputs).match(/w\d+x/g)?.at(-1) ?? '';
+  await user.until('the session is stored', async () =>
+    (await storeText(user.page)).includes(lastWord),
+  );
+}
+
+export async function reload(user: User): Promise<void> {
+  await waitForSave(user);
+  const wasInWhatIf = await isInWhatIf(user);
+  // A session without work is not stored.
+  const hasWork = user.commands.has((await readWorld(user.page)).lessonId);
+  const { time } = await readView(user);
+  await forgetSavedDraft(user);
+  await user.page.reload();
+  await user.settle();
+  if (wasInWhatIf) await user.see('What if? survives a reload', replayButton(user));
+  if (hasWork)
+    await expectSameView('a reload returns to the same moment', user, async () => ({ time }));
+}
+
+/** Solves the first lesson's first step, or else its second. */
+export async function solveStep(user: User): Promise<void> {
+  const { page } = user;
+  if ((await readWorld(page)).lessonId !== firstLesson) await goToLesson(user, firstLesson);
+  await goToLatest(user);
+  const isSolved = async (index: number): Promise<boolean> =>
+    (await readWorld(page)).lesson?.steps[index]?.solvedAt !== undefined;
+  const index = (await isSolved(0)) ? 1 : 0;
+  const step = (await readWorld(page)).lesson!.steps[index]!.id;
+  await user.playUntil('F9 starts the next step', async () => {
+    if ((await readWorld(page)).lesson?.step === step) return true;
+    await page.keyboard.press('F9');
+    return false;
+  });
+  await runCommand(
+    user,
+    index === 0 ? 'kubectl get nodes' : 'kubectl run web --image=nginx; kubectl get pods',
+  );
+  await user.playUntil('a solution solves its step', () => isSolved(index));
+  user.solvedSteps.add(step);
+}
