@@ -2,7 +2,7 @@
  * Compares sessions by their work: the inputs and the lesson's moves. Time that passes and a window
  * that changes its size are not work. A stored session may be damaged.
  */
-import type { SessionFile, TimedInput } from '../../worker/protocol.ts';
+import type { SessionFile, TimedInput, Input } from '../../worker/protocol.ts';
 
 const listOf = <Item>(list: readonly Item[] | undefined): readonly Item[] =>
   Array.isArray(list) ? list : [];
@@ -42,3 +42,6 @@ export function lastCommand(session: SessionFile): string | undefined {
   const lines = inputsOf(session).map((each) => each?.input?.type === 'line' && each.input.text);
   return lines.findLast((text): text is string => typeof text === 'string' && text.trim() !== '');
 }
+
+export const hasInput = ({ inputs }: SessionFile, wanted: Input): boolean =>
+  inputs.some(({ input }) => JSON.stringify(input) === JSON.stringify(wanted));

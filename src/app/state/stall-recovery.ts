@@ -5,6 +5,7 @@ import { currentNotice, showNotice, closeNotice } from '../ui/notices.svelte.ts'
 import type { Watchdog } from './connection/watchdog.ts';
 import { lifecycle } from './lifecycle.svelte.ts';
 import { Listeners } from './listeners.ts';
+import { heldInputs } from './sessions/held-inputs.svelte.ts';
 import { keeper, saver } from './sessions/saver.ts';
 
 class StallRecovery {
@@ -49,6 +50,7 @@ class StallRecovery {
       if (!watchdog.isOpening) saver.saveSoon();
       return;
     }
+    if (!watchdog.isOpening) heldInputs.unsaved = [];
     if (this.#isInterrupting) return void this.#restart(watchdog);
     const { session } = watchdog.fallback;
     // A new session has nothing to undo while it starts.

@@ -6,7 +6,7 @@ type LineInput = Extract<Input, { type: 'line' }>;
 class HeldInputs {
   isHolding = true;
   inputs = $state.raw<readonly Input[]>([]);
-  /** The inputs that were released, until the session is saved with them. */
+  /** The inputs that were sent, until the session is saved with them. A reload sends them again. */
   unsaved: readonly Input[] = [];
   /** The inputs that did not run, as when their session did not open. */
   dropped = $state.raw<readonly Input[]>([]);

@@ -4,7 +4,7 @@ import { can } from '../../route/capabilities.ts';
 import { AutoSaver } from '../../session/auto-saver.ts';
 import { SessionKeeper } from '../../session/session-keeper.ts';
 import { hasUnstoredSessions } from '../../session/store.ts';
-import { hasWork } from '../../session/work.ts';
+import { hasWork, hasInput } from '../../session/work.ts';
 import { lifecycle } from '../lifecycle.svelte.ts';
 import { world } from '../world.svelte.ts';
 import { heldInputs } from './held-inputs.svelte.ts';
@@ -26,9 +26,16 @@ class Saver {
   #original: { readonly session: SessionFile; readonly reported: Set<string> } | undefined;
 
   constructor() {
+    world.inputs.add((input) => {
+      const { unsaved } = heldInputs;
+      if (can.save && keeper.slot && !unsaved.includes(input))
+        heldInputs.unsaved = [...unsaved, input];
+    });
     world.changes.add((change) => {
+      // A reload must not repeat an input that was undone.
+      if (change === 'branch') heldInputs.unsaved = [];
       this.saveSoon(change !== 'output');
-      if (change === 'step') this.flush();
+      if (change === 'step' || change === 'branch') this.flush();
     });
     world.updates.add(() => this.#saveIfSolved());
   }
@@ -92,6 +99,7 @@ class Saver {
     const { slot } = keeper;
     if (slot === undefined || this.isSuspended || !can.save) return true;
     const changes = this.#changes;
+    const exported = heldInputs.unsaved;
     const { director } = world;
     const [counted, differences] = await Promise.all([
       director?.exportCounted(),
@@ -102,7 +110,10 @@ class Saver {
     this.reportDifferences(differences);
     await keeper.save(counted);
     this.#savedChanges = changes;
-    if (!this.hasUnsavedWork) heldInputs.unsaved = [];
+    if (slot === keeper.slot)
+      heldInputs.unsaved = heldInputs.unsaved.filter(
+        (input) => !exported.includes(input) && !hasInput(counted.session, input),
+      );
     if (hasWork(counted.session)) this.#markWorked();
     return !hasUnstoredSessions();
   }

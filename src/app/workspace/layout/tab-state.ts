@@ -1,6 +1,7 @@
 /** Keeps over a reload what is not in the session yet: unfinished lines, waiting inputs and the open file. */
 import type { Line } from '../../../lib/terminal/tab-completion.ts';
 import type { Input, SessionFile } from '../../../worker/protocol.ts';
+import { hasInput } from '../../session/work.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
 import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
 import { keeper } from '../../state/sessions/saver.ts';
@@ -68,6 +69,3 @@ export function restoreTabState(key?: string, session?: SessionFile): void {
     terminal.view?.redraw();
   }
 }
-
-const hasInput = ({ inputs }: SessionFile, wanted: Input): boolean =>
-  inputs.some(({ input }) => JSON.stringify(input) === JSON.stringify(wanted));

@@ -77,15 +77,14 @@ class WhatIf {
     this.reset();
     shell.cancelWaiting();
     await world.director?.startWhatIf(at);
-    saver.saveSoon();
-    saver.flush();
+    world.changes.emit('branch');
     await tick();
     panes.focusConsole();
   }
 
   async abandon(): Promise<void> {
     await world.director?.abandonWhatIf();
-    saver.saveSoon();
+    world.changes.emit('branch');
   }
 
   async replay(leftOut: readonly number[]): Promise<void> {
