@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { SessionFile } from '../../worker/protocol.ts';
+import { parseRoute } from '../route/route.ts';
 import { checkSession, isRefusal, parseSession } from './check.ts';
-import { fromFragment, isSessionLink, toFragment } from './share.ts';
+import { fromFragment, toFragment } from './share.ts';
 
 const session: SessionFile = {
   format: 'kubarium-session',
@@ -25,7 +26,7 @@ describe('a session in a link', () => {
   const link = toFragment(session) as string;
 
   it('round-trips', () => {
-    expect(isSessionLink(link)).toBe(true);
+    expect(parseRoute(link).is).toBe('session');
     expect(fromFragment(link)).toEqual(session);
   });
 

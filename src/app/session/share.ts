@@ -12,8 +12,6 @@ export const LINK_MAX = 30_000;
 /** A link that unpacks to more than this is not opened. */
 const UNPACKED_MAX = 16 * 1024 * 1024;
 
-export const isSessionLink = (hash: string): boolean => hash.startsWith(MARK);
-
 /**
  * Returns a session's fragment, or undefined if it is too long for a link. The record of its final
  * state is left out if there is no room for it.
