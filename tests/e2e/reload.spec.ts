@@ -1,5 +1,6 @@
 /** Reading and typing after a reload, while the session is replayed. */
 import { expect, type Page, test } from '@playwright/test';
+import type { Director } from '../../src/worker/protocol.ts';
 import {
   advanceUntil,
   collectErrors,
@@ -11,6 +12,8 @@ import {
   waitForPrompt,
   waitUntilStored,
 } from './page.ts';
+
+declare const kubarium: { readonly world: { readonly director: Director } };
 
 /** Delays a script until the returned function is called. */
 async function delay(page: Page, script: RegExp): Promise<() => void> {
@@ -72,4 +75,20 @@ test('what is typed during a replay survives another reload, and runs once and i
   await run(page, ' log).');
   await expectConsole('\none configmap/meanwhile.');
   expect(errors).toEqual([]);
+});
+
+test('a command runs once if the page is reloaded before it is saved', async ({ page }) => {
+  await openHeld(page);
+  await run(page, 'echo one >> log');
+  await waitUntilStored(page, 'echo one');
+  await page.evaluate(() => {
+    kubarium.world.director.exportCounted = () => new Promise(() => undefined);
+  });
+  await run(page, 'echo two >> log');
+  await page.reload();
+  await waitUntilStored(page, 'echo two');
+  await page.reload();
+  await waitForPrompt(page);
+  await run(page, 'echo $(cat log).');
+  await expect.poll(() => consoleText(page)).toContain('\none two.');
 });

@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
-import { advance, collectErrors, openHeld, reloadHeld, run } from './page.ts';
+import { advance, collectErrors, openHeld, reloadHeld, run, waitUntilStored } from './page.ts';
 
 test('What if? repeats a drain with a budget, and compares the branches', async ({ page }) => {
   const errors = collectErrors(page);
@@ -21,6 +21,8 @@ test('What if? repeats a drain with a budget, and compares the branches', async 
   await dialog.getByRole('button', { name: /kubectl drain.*failed/ }).click();
   await expect(page.getByRole('button', { name: '1 later input' })).toBeVisible();
   await run(page, 'kubectl create pdb web --selector app=web --min-available 1');
+  await waitUntilStored(page, 'create pdb');
+  await reloadHeld(page);
   await click('Replay and compare');
   const verdict = /\d+ requests failed on A, and none on B/;
   await expect(dialog).toContainText(verdict, { timeout: 60_000 });

@@ -119,7 +119,7 @@ export async function begin(user: User): Promise<void> {
   await arrive(user);
 }
 
-/** The page saves within a second of a change. An earlier reload would race with that. */
+/** After an earlier reload, the last command would run again, so the moment would differ. */
 async function waitForSave(user: User): Promise<void> {
   for (let turn = 0; turn < 20; turn++) await waitForTurn(user.page);
   const { session } = await readWorld(user.page);

@@ -146,8 +146,8 @@ export async function editFile(user: User, isSaved: boolean): Promise<void> {
   const sheet = page.locator('.sheet[data-ready=true]:visible');
   await user.see('an editor opens', sheet);
   const word = user.newWord();
-  await user.click(user.button(names.lesson((m) => m.newFile)));
-  await page.getByRole('textbox', { name: names.lesson((m) => m.newFileName) }).fill(`${word}.txt`);
+  await user.click(user.button(names.editor((m) => m.newFile)));
+  await page.getByRole('textbox', { name: names.editor((m) => m.newFileName) }).fill(`${word}.txt`);
   await page.keyboard.press('Enter');
   await user.see('an editor opens', editorText(user).filter({ hasNotText: /\S/ }));
   await user.click(sheet);
