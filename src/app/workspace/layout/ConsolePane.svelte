@@ -85,7 +85,10 @@
     height: 100%;
     background: var(--screen);
   }
-  #pane-console,
+  #pane-console {
+    grid-area: text;
+    position: relative;
+  }
   .tools {
     grid-area: tools;
     display: flex;
