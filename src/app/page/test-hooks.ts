@@ -1,5 +1,6 @@
 /** Lets browser tests wait for commands and advance simulated time (tests/e2e/clock.ts). */
 import { lifecycle } from '../state/lifecycle.svelte.ts';
+import { selection } from '../state/selection.svelte.ts';
 import { openLesson } from '../state/sessions/lesson-sessions.ts';
 import { openSandbox } from '../state/sessions/sandbox-sessions.ts';
 import { saver } from '../state/sessions/saver.ts';
@@ -11,6 +12,7 @@ export function exposeTestHooks(): void {
     opened: { value: lifecycle.started },
     isOpen: { get: () => lifecycle.hasStarted },
     isOpening: { get: () => lifecycle.isOpening },
+    hovered: { get: () => selection.hovered },
     crash: { get: () => lifecycle.crash },
     openLesson: { value: (id: string, isAnew: boolean) => openLesson(id, { isAnew }) },
     sessions: { value: { openSandbox, saveNow: () => saver.saveNow() } },
