@@ -20,7 +20,7 @@ await import(pathToFileURL(program).href);
 function isFresh() {
   if (!existsSync(program)) return false;
   // An installed package has no source: it was built before it was packed.
-  if (!existsSync(path.join(root, 'src/cli'))) return true;
+  if (!existsSync(path.join(root, 'src/cli/main.ts'))) return true;
   const builtAt = statSync(program).mtimeMs;
   // `help` and `exec` do not run the simulation. Checking its files would double their run time.
   const isLight =
