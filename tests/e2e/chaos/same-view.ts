@@ -22,6 +22,8 @@ export async function readView(user: User): Promise<View> {
   const view: Record<string, string | undefined> = {};
   for (const [name, part] of Object.entries(parts))
     view[name] = (await part.allTextContents()).join(' | ').replaceAll(/\s+/g, ' ');
+  // Before the first request, only a page that has played the future has a chart.
+  if (!/[1-9]/.test(view['visitors'] ?? '')) view['visitors'] = 'none';
   if (!(await isShown(page.locator('#stage-tree')))) view['objects'] = undefined;
   const { text, isEditing } = await readTerminal(user);
   // A half-typed line is not part of the session.
