@@ -21,6 +21,8 @@ const isSame = (a: unknown, b: unknown): boolean =>
 export class SentViews {
   /** The last view of each object, by uid. */
   private readonly objects = new Map<string, object>();
+  /** The list that each object is in. On another branch, its uid may belong to another kind. */
+  private readonly lists = new Map<string, string>();
   private readonly machines = new Map<string, object>();
   private readonly hollowNodes = new Map<string, object>();
   private readonly terminals = new Set<string>();
@@ -33,8 +35,10 @@ export class SentViews {
     const { objects, hollowNodes, terminals } = this;
     this.jumpedTo = undefined;
     if (update.reset)
-      for (const known of [objects, this.machines, hollowNodes, terminals]) known.clear();
-    for (const uid of update.removed) objects.delete(uid);
+      for (const known of [objects, this.lists, this.machines, hollowNodes, terminals])
+        known.clear();
+    for (const uid of update.removed) for (const known of [objects, this.lists]) known.delete(uid);
+    for (const [uid, list] of listsOf(update)) this.lists.set(uid, list);
     for (const card of update.cards ?? []) objects.set(card.uid, card);
     for (const node of update.hollowNodes ?? []) hollowNodes.set(node.name, node);
     for (const { terminal, isClosed } of update.terminals) {
@@ -74,13 +78,14 @@ export class SentViews {
     const names = new Set(hollowNodes.map(({ name }) => name));
     // Only a reset can remove a hollow node.
     if ([...this.hollowNodes.keys()].some((name) => !names.has(name))) return this.omitKnown(whole);
-    const uids = new Set([...pods, ...owners, ...services, ...cards].map(({ uid }) => uid));
+    const lists = new Map(listsOf(whole));
+    const isMoved = (uid: string): boolean => this.lists.get(uid) !== lists.get(uid);
     const isOther = (view: { readonly uid: string }): boolean => objects.get(view.uid) !== view;
     const otherCards = cards.filter((view) => !isSame(objects.get(view.uid), view));
     const otherNodes = hollowNodes.filter((view) => !isSame(this.hollowNodes.get(view.name), view));
-    const order = [...uids];
+    const order = [...lists.keys()];
     const changes = this.omitKnown({
-      ...(order.some((uid) => !objects.has(uid)) && { order }),
+      ...(order.some(isMoved) && { order }),
       ...{ now, reset: false, flights, ticks },
       machines: whole.machines.filter((view) => this.machines.get(view.name) !== view),
       pods: pods.filter(isOther),
@@ -88,7 +93,7 @@ export class SentViews {
       services: services.filter(isOther),
       ...(otherCards.length > 0 && { cards: otherCards }),
       ...(otherNodes.length > 0 && { hollowNodes: otherNodes }),
-      removed: [...objects.keys()].filter((uid) => !uids.has(uid)),
+      removed: [...objects.keys()].filter(isMoved),
       terminals: this.changedTerminals(whole),
     });
     this.sentences.clear();
@@ -123,6 +128,12 @@ export class SentViews {
     return { story, ...(storyChanges.length > 0 && { storyChanges }) };
   }
 }
+
+const objectLists = ['pods', 'owners', 'services', 'cards'] as const;
+
+/** Returns the uid of each object in an update, and the list that has it. */
+const listsOf = (update: ViewUpdate): (readonly [string, string])[] =>
+  objectLists.flatMap((list) => (update[list] ?? []).map(({ uid }) => [uid, list] as const));
 
 /** Stores a view, and returns the previous one. */
 function replace<View extends object>(
