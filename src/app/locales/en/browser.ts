@@ -33,7 +33,7 @@ const problems: Readonly<Record<PageProblem, ErrorPageText>> = {
 
 export const messages = {
   address: 'Address',
-  addressHint: 'Address: 192.168.56.11:30080, localhost:8080…',
+  addressHint: 'Address: NODE-IP:PORT or localhost:PORT',
   back: 'Back',
   forward: 'Forward',
   reload: 'Reload',

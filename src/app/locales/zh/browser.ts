@@ -8,7 +8,7 @@ const moved = (host: string): string =>
 
 export const messages: BrowserMessages = {
   address: '网址',
-  addressHint: '网址：192.168.56.11:30080、localhost:8080……',
+  addressHint: '网址：节点 IP:端口，或 localhost:端口',
   back: '后退',
   forward: '前进',
   reload: '重新加载',
