@@ -121,8 +121,10 @@ export class SessionDirector extends DirectorQueries implements Director {
 
   async act(input: Input): Promise<void> {
     const { runner } = this;
-    // An input before a lesson's setup would start a branch without it.
+    // An input before a lesson's first step would start a branch without it.
     await this.opening;
+    const { begunAt } = runner.timeline;
+    if (begunAt !== undefined && (runner.now ?? begunAt) < begunAt) void runner.goTo(begunAt);
     runner.seeking.resume();
     await runner.seeking.whenIdle();
     // Wait for the shards, which could otherwise run past the input's time.

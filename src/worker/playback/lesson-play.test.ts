@@ -119,6 +119,20 @@ describe('a lesson in the director', () => {
     expect(viewOf(again)).toEqual(begun);
   });
 
+  it('runs commands that are typed in a rewound setup at the start of the first step', async () => {
+    const harness = await opened();
+    const { director } = harness;
+    const begun = viewOf(harness);
+    await director.seek(harness.playback.openAt);
+    await Promise.all([director.act(line('echo one')), director.act(line('echo two'))]);
+    await harness.pass(200);
+    expect(viewOf(harness)).toMatchObject({ step: 'scale', steps: begun.steps });
+    expect((await director.export()).inputs.slice(-2)).toMatchObject([
+      { input: line('echo one') },
+      { input: line('echo two') },
+    ]);
+  });
+
   it("restarting a step undoes the learner's inputs but keeps the setup", async () => {
     const harness = await opened();
     const { director } = harness;

@@ -146,13 +146,15 @@ export class Timeline {
     this.current.until = Math.max(this.current.until, now);
   }
 
+  /** The time at which the lesson's first step began. */
+  get begunAt(): number | undefined {
+    return this.current.inputs.find((entry) => isMove(entry) && entry.move.do === 'begin')?.at;
+  }
+
   /** The earliest time that can be shown. An incident's setup and the building of a working cluster stay hidden. */
   get earliest(): number {
-    const { inputs } = this.current;
-    const start =
-      parseIncidentId(this.lesson?.id ?? '') &&
-      inputs.find((entry) => isMove(entry) && entry.move.do === 'begin');
-    return (restoreOf(inputs) ?? start)?.at ?? 0;
+    const start = parseIncidentId(this.lesson?.id ?? '') && this.begunAt;
+    return restoreOf(this.current.inputs)?.at ?? start ?? 0;
   }
 
   /** Returns the timeline's part of the playback state at `now`. */
