@@ -64,8 +64,7 @@ export async function compareWithCopy(user: User): Promise<void> {
   const link = new URL(await readClipboard());
   link.search = `view=nodes&lang=${await page.evaluate(() => document.documentElement.lang.slice(0, 2))}`;
   const { number } = await readTerminal(user);
-  // The first screen's demo has no narration.
-  const isDemo = (await page.locator('.welcome.with-demo').count()) > 0;
+  const isDemo = await user.isInDemo();
   const copy = await User.create(page.context().browser()!, page.viewportSize());
   try {
     await copy.open(link.href);

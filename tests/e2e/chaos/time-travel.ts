@@ -72,7 +72,11 @@ async function changeBranch(user: User, gesture: () => Promise<void>): Promise<v
 }
 
 export async function undo(user: User): Promise<void> {
-  if (!(await readWorld(user.page)).playback.canUndo || user.commands.size === 0)
+  if (
+    !(await readWorld(user.page)).playback.canUndo ||
+    user.commands.size === 0 ||
+    (await user.isInDemo())
+  )
     await changeCluster(user);
   const name = names.page((m) => m.undo);
   await changeBranch(user, () => clickInBar(user, name));

@@ -121,6 +121,11 @@ export class User {
     await control.first().click({ timeout: 15_000 * slowdown() });
   }
 
+  /** Whether the page shows the first screen's demo, which has no undo, narration or chart. */
+  async isInDemo(): Promise<boolean> {
+    return (await this.page.locator('.welcome.with-demo').count()) > 0;
+  }
+
   /** Shows a pane that a phone may hide. */
   async showPane(pane: 'console' | 'inspector'): Promise<void> {
     const name = names.page((m) => m[pane]);
