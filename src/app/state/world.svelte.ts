@@ -163,7 +163,7 @@ class ShownWorld {
     const isFirst = lifecycle.isOpening && update.reset;
     const snapshot = isFirst ? lifecycle.snapshot : undefined;
     if (isFirst) this.#forgetFuture(snapshot && { ...snapshot, playback });
-    else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(playback);
+    else if (playback.branch !== this.playback.branch) this.#dropFutureTicks(update, playback);
     lifecycle.follow(update, playback);
     this.#apply(update, playback, snapshot !== undefined && update.now >= this.now);
   }
@@ -212,10 +212,12 @@ class ShownWorld {
   }
 
   /** Drops the ticks after the fork, which belong to the branch that was left. */
-  #dropFutureTicks({ branches }: Playback): void {
-    const left = branches.find(({ id }) => id === this.playback.branch) ?? branches[0];
-    const parted = left?.forkedAt ?? 0;
-    this.model.ticks = this.model.ticks.filter(({ at }) => at < parted);
+  #dropFutureTicks({ isJump, reset }: ViewUpdate, { branches }: Playback): void {
+    const left = branches.find(({ id }) => id === this.playback.branch);
+    // An input in the past forks at the time that is shown, and no seek sends the earlier ticks again.
+    const isFork = left === undefined && !(isJump ?? reset);
+    const parted = (left ?? branches[0])?.forkedAt ?? 0;
+    this.model.ticks = this.model.ticks.filter(({ at }) => (isFork ? at <= this.now : at < parted));
   }
 
   onTerminal(listener: TerminalListener): () => void {
