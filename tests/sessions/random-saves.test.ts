@@ -68,11 +68,11 @@ async function playAndSave(random, seed) {
     ),
   );
   await harness.pass(8_000);
-  expect(director.host.isParallel).toBe(isParallel);
+  expect(director.runner.host.isParallel).toBe(isParallel);
   // This pace stops between the events of one moment.
   if (!isParallel) await director.setPace('explain');
   const saves = [await director.export()];
-  const laptop = () => director.host.engine.machines.get('laptop');
+  const laptop = () => director.runner.host.engine.machines.get('laptop');
   const open = Object.values(activities).map((activity) => activity(laptop));
   while (open.length > 0) {
     const index = random.below(open.length);
