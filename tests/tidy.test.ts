@@ -58,6 +58,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
     'worker/director.worker',
     'worker/builtins',
     'worker/editor-yaml',
+    'worker/fault-syntax',
     'worker/for-lessons',
     'worker/saved',
     'worker/download-file',

@@ -75,7 +75,6 @@ export {
   withProblem,
 } from '../lesson/results/result-row.ts';
 export { parseInterruption } from '../session/interruption.ts';
-export { faultForms, parseFault } from '../world/inputs/parse-fault.ts';
 export type { Tasks } from './tasks.ts';
 export type { Marker } from './sessions/marker.ts';
 export {

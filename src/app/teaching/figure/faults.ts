@@ -1,6 +1,6 @@
 /** Reads the faults of a figure's buttons. */
 import type { SceneModel } from '../../../scene/model.ts';
-import { faultForms, parseFault } from '../../../worker/for-lessons.ts';
+import { faultForms, parseFault } from '../../../worker/fault-syntax.ts';
 import type { Fault } from '../../../worker/protocol.ts';
 import { ButtonError } from './button-error.ts';
 

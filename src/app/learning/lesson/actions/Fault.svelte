@@ -1,6 +1,6 @@
 <script lang="ts">
   /** A button that injects a fault. No command is typed. */
-  import { parseFault } from '../../../../worker/for-lessons.ts';
+  import { parseFault } from '../../../../worker/fault-syntax.ts';
   import type { Action } from '../../../workspace/actions/actions.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { i18n } from '../../../locales/i18n.svelte.ts';

@@ -1,10 +1,10 @@
 /** Performs a solution's actions visibly: typing, clicking or waiting. */
 import { parseTerminalComment } from '../../../../lib/terminal/terminal-name.ts';
+import { parseFault } from '../../../../worker/fault-syntax.ts';
 import {
   betweenCommandsMs,
   endsInPrompt,
   lineToType,
-  parseFault,
   parseInterruption,
   actionText,
   visitorsInput,
