@@ -95,6 +95,14 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
   let unwritten: (() => string) | undefined;
   let scrollbackTimer: ReturnType<typeof setTimeout> | undefined;
   let isScrubbing = false;
+  /** xterm draws only while it is in view. A resize at another time leaves its scrollbar wrong. */
+  let isInView = true;
+  const visibility = new IntersectionObserver((entries) => {
+    const wasInView = isInView;
+    isInView = entries.at(-1)?.isIntersecting === true;
+    if (isInView && !wasInView) fit();
+  });
+  visibility.observe(host.querySelector('.xterm-screen') ?? host);
 
   const enterPage = (): string => (page ? ENTER_PAGE + drawPage(page, terminal.rows) : '');
 
@@ -145,7 +153,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     if (page) terminal.write(LEAVE_PAGE);
     terminal.write(tail === '' ? SAVE_CURSOR : ERASE_TYPED, () => {
       const columns = terminal.cols;
-      if (host.clientWidth > 0 && host.clientHeight > 0) applySize();
+      if (isInView && host.clientWidth > 0 && host.clientHeight > 0) applySize();
       const text = (terminal.cols === columns ? '' : moveToRowEnd(terminal)) + held;
       held = undefined;
       terminal.write(text + enterPage());
@@ -246,6 +254,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     dispose() {
       document.fonts.removeEventListener('loadingdone', measure);
       clearTimeout(scrollbackTimer);
+      visibility.disconnect();
       stopBlinking();
       terminal.dispose();
     },
