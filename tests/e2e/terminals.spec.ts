@@ -8,6 +8,7 @@ import {
   reloadHeld,
   run,
   startCommand,
+  waitForAnimations,
   waitUntilStored,
 } from './page.ts';
 
@@ -109,4 +110,45 @@ test('another terminal works while an editor waits, and closing a terminal ends 
   await advance(page, 100);
   await expect(editor).toHaveCount(0);
   await expect(terminal(page, 1).locator('textarea')).toBeFocused();
+});
+
+test('a terminal that was hidden while the window shrank shows its prompt', async ({ page }) => {
+  // As on a busy computer: the page has no idle time, and learns late what has come into view.
+  await page.addInitScript(`
+    requestIdleCallback = (run) => setTimeout(run, 1000, { timeRemaining: () => 50 });
+    cancelIdleCallback = clearTimeout;
+    IntersectionObserver = class extends IntersectionObserver {
+      constructor(report, options) {
+        super((all) => setTimeout(report, all.at(-1).isIntersecting ? 500 : 0, all), options);
+      }
+    };`);
+  await page.setViewportSize({ width: 1024, height: 950 });
+  await openHeld(page);
+  await run(page, 'seq 100');
+  await page.keyboard.press('Alt+Shift+Enter');
+  await advanceUntil(page, rows(page, 2, '$'));
+  await expect(terminal(page, 1)).toBeHidden();
+  await page.setViewportSize({ width: 1024, height: 600 });
+  const allRows = rows(page, 1, '');
+  const before = await allRows.count();
+  await page.getByRole('button', { name: 'Terminal 1' }).click();
+  await expect.poll(() => allRows.count()).toBeLessThan(before);
+  await waitForAnimations(page);
+  await expect(allRows.last()).toContainText('learner@laptop');
+});
+
+test('a line can be edited after a rewind has closed the terminal beside it', async ({ page }) => {
+  await openHeld(page);
+  await advance(page, 2_000);
+  await run(page, 'true');
+  await page.keyboard.type('unfinished');
+  await page.keyboard.press('Alt+Shift+Enter');
+  await advanceUntil(page, rows(page, 2, '$'));
+  await page.getByRole('banner').click({ position: { x: 1000, y: 20 } });
+  await expect(terminal(page, 2).locator('textarea')).toBeFocused();
+  await page.getByRole('slider', { name: 'Position on the timeline' }).press('Home');
+  await expect(terminal(page, 2)).toHaveCount(0);
+  await expect(rows(page, 1, 'unfinished')).toBeVisible();
+  await terminal(page, 1).locator('textarea').press('Control+u');
+  await expect(rows(page, 1, 'unfinished')).toHaveCount(0);
 });

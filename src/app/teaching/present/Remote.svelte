@@ -9,7 +9,7 @@
   function onKey(event: KeyboardEvent): void {
     if (isInputMethodKey(event)) return;
     const { line, searchPrompt } = shell.editor;
-    const { hasBorrowedFocus } = shell;
+    const { hasBorrowedFocus } = shell.active;
     // A command that the demo types does not count as the user's typing.
     const hasText = !hasBorrowedFocus && (line.text !== '' || searchPrompt !== undefined);
     const press = remoteCommandOf(event, { hasText, hasBorrowedFocus });

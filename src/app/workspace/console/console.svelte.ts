@@ -21,7 +21,6 @@ import {
 class Console implements SharedState {
   /** Called when the user sends a paste that was too large for the console to the editor. */
   readonly pastesForEditor = new Listeners<string>();
-  hasBorrowedFocus = false;
   typed = $state.raw<ReadonlySet<string>>(new Set());
   beforeLine: (() => Promise<void>) | undefined;
   /** Whether the console is wide enough for two terminals. */
@@ -76,6 +75,11 @@ class Console implements SharedState {
     this.active.handleInput(data);
   }
 
+  /** From now on, a terminal that has the focus takes all keys. */
+  endBorrowedFocus(): void {
+    for (const each of this.all) each.hasBorrowedFocus = false;
+  }
+
   cancelWaiting(): void {
     for (const each of this.all) each.cancelWaiting();
   }
@@ -96,7 +100,7 @@ class Console implements SharedState {
   /** Selects a terminal, and gives it the focus once it is visible. */
   focus(terminal: ConsoleTerminal): void {
     this.select(terminal);
-    this.hasBorrowedFocus = false;
+    this.endBorrowedFocus();
     void tick().then(() => this.active.focus());
   }
 

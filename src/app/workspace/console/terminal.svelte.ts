@@ -68,11 +68,6 @@ interface ClickedCommand extends RunOptions {
 export interface SharedState {
   readonly active: ConsoleTerminal;
   readonly pastesForEditor: Listeners<string>;
-  /**
-   * Whether the console has the focus only because nothing else needed it. Until something is
-   * typed, keys other than characters still go to the page and the browser.
-   */
-  hasBorrowedFocus: boolean;
   /** The clicked commands that have been typed. */
   typed: ReadonlySet<string>;
   /** Runs before a line goes to the shell. */
@@ -90,6 +85,11 @@ export class ConsoleTerminal {
   editorInput: EditorInput | undefined;
   /** Set while an editor shows this terminal's file. */
   readEditor: (() => EditorView) | undefined;
+  /**
+   * Whether it has the focus only because nothing else needed it. Until something is
+   * typed, keys other than characters still go to the page and the browser.
+   */
+  hasBorrowedFocus = false;
   readonly #shared: SharedState;
   #view: ConsoleView | undefined;
   #wantsFocus = false;
@@ -218,7 +218,7 @@ export class ConsoleTerminal {
   /** Handles input in the form that a terminal sends. */
   handleInput(data: string): void {
     this.#finishTyping();
-    this.#shared.hasBorrowedFocus = false;
+    this.hasBorrowedFocus = false;
     if (data.length > PASTE_MAX) return this.refusePaste(data);
     if (this.#afterTab && data !== '\x03') return void this.#afterTab.push(data);
     this.#afterTab?.splice(0);
@@ -236,7 +236,7 @@ export class ConsoleTerminal {
 
   borrowFocus(): void {
     this.view?.focus();
-    this.#shared.hasBorrowedFocus = this.editor.line.text === '';
+    this.hasBorrowedFocus = this.editor.line.text === '';
   }
 
   /** Whether a key should go to the page instead of the terminal. */
@@ -244,7 +244,7 @@ export class ConsoleTerminal {
     const { key, ctrlKey, metaKey, altKey } = event;
     if (/^F\d/.test(key)) return true;
     if (key === 'Escape') return this.editor.searchPrompt === undefined && !this.pagerRows;
-    if (!this.#shared.hasBorrowedFocus || this.pagerRows || event.getModifierState('AltGraph'))
+    if (!this.hasBorrowedFocus || this.pagerRows || event.getModifierState('AltGraph'))
       return false;
     // Ctrl+C always interrupts the running command.
     if (ctrlKey && key === 'c') return false;
@@ -267,7 +267,7 @@ export class ConsoleTerminal {
     const { text } = this.editor.line;
     if (!line.startsWith(text) && !this.editor.history.includes(text)) this.#setAside ||= text;
     this.editor.set(line);
-    this.#shared.hasBorrowedFocus = false;
+    this.hasBorrowedFocus = false;
     this.view?.redraw();
     this.view?.focus();
   }
@@ -420,7 +420,7 @@ export class ConsoleTerminal {
     this.#typing = job;
     this.#shared.typed = new Set(this.#shared.typed).add(command);
     if (takesFocus) this.view?.focus();
-    this.#shared.hasBorrowedFocus = !isDraft && before.text === '';
+    this.hasBorrowedFocus = !isDraft && before.text === '';
     const start = performance.now();
     const step = (time: number): void => {
       const share = Math.min(1, Math.max(0, (time - start) / TYPING_MS));

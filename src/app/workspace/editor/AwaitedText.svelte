@@ -169,7 +169,7 @@
   /** Takes the focus, unless the user has gone to another terminal. */
   function focus(): void {
     if (typeAhead.terminal !== shell.active) return;
-    shell.hasBorrowedFocus = false;
+    shell.endBorrowedFocus();
     if (!frame?.contains(document.activeElement)) editor?.focus();
   }
 

@@ -66,7 +66,7 @@
     }
     // Escape also closes other things, so it is not prevented.
     if (event.key === 'Escape') return onescape();
-    const isForField = keys.takesText(target) && !shell.hasBorrowedFocus;
+    const isForField = keys.takesText(target) && !shell.active.hasBorrowedFocus;
     if (event.key === 'F6') focusNextArea(event.shiftKey ? -1 : 1);
     else if (isStopKey(event)) shell.handleInput('\x03');
     else if (actions && keys.isUndo(event) && !isForField) void world.undo();
@@ -93,7 +93,7 @@
       ontype();
       if (!event.repeat) terminalAction();
     } else if (onmaximise && keys.isMaximiseKey(event)) {
-      const focused = shell.hasBorrowedFocus ? undefined : paneOf(event.target as Element);
+      const focused = shell.active.hasBorrowedFocus ? undefined : paneOf(event.target as Element);
       if (!event.repeat) onmaximise(focused ?? clickedPane ?? 'main');
     } else return;
     event.preventDefault();
@@ -126,7 +126,7 @@
   onpointerdowncapture={(event) => {
     isByMouse = event.pointerType === 'mouse';
     clickedPane = paneOf(event.target as Element);
-    shell.hasBorrowedFocus = false;
+    shell.endBorrowedFocus();
   }}
   onkeydowncapture={capture}
   onkeydown={press}
