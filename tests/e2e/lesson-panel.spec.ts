@@ -227,3 +227,14 @@ test('a new step opens at its task, also with a diagnosis', async ({ page }) => 
   await expect(inPanel(page, '.scroller')).toHaveJSProperty('scrollTop', 0);
   await expect(inPanel(page, '.task p').first()).toBeInViewport({ ratio: 1 });
 });
+
+test('a very low panel scrolls, and does not cover the tabs below it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 750 });
+  await openLesson(page, 'what-is-kubernetes');
+  await atStep(page, 0);
+  await page.setViewportSize({ width: 390, height: 330 });
+  await inPanel(page, '.task .term').first().click({ trial: true });
+  await page.getByRole('button', { name: 'Restart this step' }).click({ trial: true });
+  await page.getByRole('button', { name: 'Console', exact: true }).click();
+  await expect(page.getByLabel('Command', { exact: true })).toBeVisible();
+});

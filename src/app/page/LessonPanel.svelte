@@ -62,6 +62,9 @@
     min-width: 0;
     min-height: 0;
     height: 100%;
+    /* In a very low panel, even the parts around the text do not fit. */
+    overflow: hidden auto;
+    scrollbar-width: thin;
     background: var(--paper);
     container-type: size;
     /* The margin beside the text. In a wide panel, it limits the length of a line. */

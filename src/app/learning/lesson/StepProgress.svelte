@@ -55,7 +55,7 @@
     flex: 1;
     height: 5px;
     border-radius: 5px;
-    background: linear-gradient(90deg, var(--accent) 50%, var(--hairline) 50%);
+    background: linear-gradient(90deg, var(--accent) 50%, var(--hairline) 50%) no-repeat;
     background-size: 204% 100%;
     background-position: 100% 0;
     transition:
