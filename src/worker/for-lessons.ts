@@ -1,7 +1,4 @@
-/**
- * The values that the page needs for lessons and the catalogue. They are not in protocol.ts, because
- * every value there is loaded before the page's first picture.
- */
+/** The values that the page needs for lessons, exams and marks. They load before its first picture. */
 export { withEarlierValues } from '../lesson/earlier-values.ts';
 export { isOutdated, lessonWorldAt } from '../lesson/lesson-world.ts';
 export type { RecordedAction } from '../lesson/assignment/actions.ts';

@@ -13,6 +13,9 @@ export const lessonGuide: Guide = {
   get task() {
     return world.lessonId;
   },
+  get ignoresSharedDrafts() {
+    return parseTaskName(world.lessonId ?? '') !== undefined;
+  },
   get step() {
     if (world.lesson === undefined) return undefined;
     const { id, step, pane, diagram } = world.lesson;

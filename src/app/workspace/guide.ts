@@ -21,6 +21,8 @@ export interface GuideStep {
 export interface Guide {
   /** Names the task, and keeps its drafts apart from others. Undefined in the sandbox. */
   readonly task?: string | undefined;
+  /** Whether to ignore the drafts that earlier releases stored without a task's name. */
+  readonly ignoresSharedDrafts?: boolean;
   readonly step?: GuideStep | undefined;
   /** Changes when the side panel has something new to read. */
   readonly news?: string;

@@ -1,6 +1,5 @@
 /** Stores the unsaved text of a file that a program has opened, like vim's swap file. */
 import { fnv1a } from '../../../kernel/fnv.ts';
-import { parseTaskName } from '../../../worker/for-lessons.ts';
 import type { OpenFile } from '../../../worker/protocol.ts';
 import { loadDrafts, rescueDraft, saveDraft } from '../../session/drafts.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -38,7 +37,7 @@ export class AwaitedDraft {
 
   async load(file: OpenFile): Promise<string | undefined> {
     if (this.#isOff) return undefined;
-    const earlierReleaseKey = `edit:${parseTaskName(guide.current.task ?? '') ? this.#prefix : ''}${file.path}\n${file.text}`;
+    const earlierReleaseKey = `edit:${guide.current.ignoresSharedDrafts ? this.#prefix : ''}${file.path}\n${file.text}`;
     const drafts = await loadDrafts().catch(() => undefined);
     for (const key of [earlierReleaseKey, this.#keyOf(file)]) {
       const text = drafts?.get(key);
