@@ -90,3 +90,15 @@ test('a held key moves through time, and closes an editor only when it is releas
   await page.keyboard.up('ArrowLeft');
   await expect(editor).toHaveCount(0);
 });
+
+test('a command a few seconds in the past keeps the events before it', async ({ page }) => {
+  await openHeld(page);
+  await run(page, 'kubectl create configmap first');
+  await advance(page, 20_000);
+  await page.evaluate('kubarium.world.moveInTime("seek", kubarium.world.now - 10000)');
+  await holdClock(page);
+  await run(page, 'kubectl create configmap second');
+  await page.getByRole('tab', { name: 'Events' }).click();
+  const commands = page.getByRole('tabpanel', { name: 'Events' }).getByText('kubectl create');
+  await expect(commands).toHaveText([/second/, /first/]);
+});
