@@ -261,3 +261,35 @@ test('a member of 63f09cf5 keeps their work, and sends what the class lacks', as
   );
   await context.close();
 });
+
+test("importing a classmate's progress and removing a learner both ask first", async ({ page }) => {
+  const address = await start('0');
+  const dialog = page.getByRole('dialog');
+  const answer = (name) => dialog.getByRole('button', { name }).click();
+  await page.goto(`${address.origin}#lessons`);
+  await joinAs(page, 'Anna');
+  for (const [id, choice] of [
+    ['rbac', 'Cancel'],
+    ['helm', 'Import as my work'],
+  ]) {
+    const file = { format: 'kubarium-progress', version: 1, name: 'Bo', steps: {}, finished: [id] };
+    const buffer = Buffer.from(JSON.stringify(file));
+    await page
+      .getByLabel('Import progress')
+      .setInputFiles({ name: 'bo.json', mimeType: 'application/json', buffer });
+    await answer(choice);
+    await expect(dialog).toHaveCount(0);
+  }
+  await expect(page.locator('.notice')).toContainText('was added to yours.');
+  const stored = await page.evaluate(() => JSON.stringify(localStorage));
+  expect(stored).toContain('"helm');
+  expect(stored).not.toContain('"rbac');
+
+  await page.goto(address.href);
+  for (const choice of ['Cancel', 'Remove Anna']) {
+    await button(page, 'Remove Anna').click();
+    await answer(choice);
+    await expect(dialog).toHaveCount(0);
+  }
+  await expect(page.getByRole('link', { name: 'Anna' })).toHaveCount(0);
+});
