@@ -407,3 +407,17 @@ test("without vim as a condition, an exam's editor shows kubectl's syntax error,
   await expect(page.locator('.editor .slip')).toContainText('cannot start any token');
   await expect(page.getByRole('button', { name: 'Fix', exact: true })).toBeHidden();
 });
+
+test('an editor that loads late does not take the rest of a command', async ({ page }) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route('**/assets/monaco-*.js', (route) => released.then(() => route.continue()));
+  await openHeld(page);
+  await page.getByRole('button', { name: 'Editor', exact: true }).click();
+  await page.locator('.xterm-screen').click();
+  await page.keyboard.type('echo before');
+  release();
+  await expect(page.locator('.view-lines')).toContainText('apiVersion');
+  await page.keyboard.type(' after');
+  await expect.poll(() => consoleText(page)).toContain('echo before after');
+});

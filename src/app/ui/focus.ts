@@ -10,6 +10,14 @@ export function rememberFocus(): () => void {
     });
 }
 
+/** Returns whether something that loads late may still take the focus: until the next key or click. */
+export function claimFocus(): () => boolean {
+  const claim = new AbortController();
+  for (const type of ['keydown', 'pointerdown'])
+    addEventListener(type, () => claim.abort(), { capture: true, signal: claim.signal });
+  return () => !claim.signal.aborted;
+}
+
 /** Handles the arrow keys, Home and End in a list. Returns the item that it has focused. */
 export function moveFocus(
   event: KeyboardEvent & { currentTarget: Element },

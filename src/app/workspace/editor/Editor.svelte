@@ -27,12 +27,15 @@
   let {
     request = $bindable(),
     isVisible,
+    mayTakeFocus,
     onapplied,
     onclose,
     children,
   }: {
     request: EditorRequest | undefined;
     isVisible: boolean;
+    /** Returns false if the user has gone on elsewhere since the request. */
+    mayTakeFocus: () => boolean;
     /** Called unless kubectl reports an error, which is shown in the editor. */
     onapplied?: () => void;
     onclose?: () => void;
@@ -70,7 +73,7 @@
   let comparison = $state.raw<{ name: string; before: string; after: string }[] | undefined>();
   let compared = $state(0);
   let isNaming = $state(false);
-  let wantsFocus = $state(false);
+  let wantsFocus = $state<() => boolean>();
   /** Counts the files that were asked for by name. */
   let opened = 0;
   let requested: { path: string; task: string | undefined } | undefined;
@@ -168,7 +171,7 @@
     if (request.terms !== undefined) subject = request;
     request = undefined;
     if (path !== undefined) untrack(() => open(path, draft));
-    if (takesFocus) focus();
+    if (takesFocus) wantsFocus = mayTakeFocus;
   });
 
   $effect(() => {
@@ -211,11 +214,9 @@
   // Monaco can be focused only when it has a model.
   $effect(() => {
     if (!wantsFocus || !isReady || text === undefined) return;
-    wantsFocus = false;
-    void tick().then(() => (field ?? editor)?.focus());
+    if (wantsFocus()) void tick().then(() => (field ?? editor)?.focus());
+    wantsFocus = undefined;
   });
-
-  const focus = (): void => void (wantsFocus = true);
 
   function open(path: string, draft?: string): void {
     opened += 1;
@@ -307,7 +308,7 @@
     isNaming = false;
     // A file that exists is opened, not overwritten.
     if (name !== '') open(name, files.names.includes(name) ? undefined : '');
-    focus();
+    wantsFocus = () => true;
   }
 
   $effect(() => watchDrafts(() => void files.load()));

@@ -54,6 +54,7 @@
       <Editor
         bind:request={panes.editorRequest}
         isVisible={panes.isShown('editor') && !isAwaited}
+        mayTakeFocus={() => panes.mayEditorTakeFocus()}
         onapplied={() => panes.showEffect()}
         onclose={close}
       >

@@ -10,6 +10,7 @@ import { settings } from '../../state/settings.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { shownDiagram } from '../diagrams/shown.svelte.ts';
+import { claimFocus } from '../../ui/focus.ts';
 import type { EditorRequest } from '../editor/request.ts';
 import { guide } from '../guide.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
@@ -39,6 +40,7 @@ class Panes {
   isEditorOpen = $state(false);
   /** Waits here until the editor has loaded. */
   editorRequest = $state.raw<EditorRequest | undefined>();
+  mayEditorTakeFocus = (): boolean => false;
   #phoneTab = $state<PhoneTab>('panel');
   #isOutputAbove = $state(false);
   /** The view of `?view=`. It holds until the user chooses another, or goes on to another step. */
@@ -166,6 +168,7 @@ class Panes {
   }
 
   openEditor(asked: EditorRequest): void {
+    if (asked.takesFocus) this.mayEditorTakeFocus = claimFocus();
     const isSameFile = asked.path === undefined || asked.path === this.editorRequest?.path;
     this.editorRequest = isSameFile ? { ...this.editorRequest, ...asked } : asked;
     if (asked.staysHidden === true) return;
