@@ -19,7 +19,7 @@
 
   let savedAs = $state<string | undefined>();
   let best = $state.raw<BestResult | undefined>();
-  const { isForeign } = lifecycle;
+  const isForeign = $derived(lifecycle.isForeign);
   const solvedHere = $derived(
     world.lesson === undefined || isForeign ? 0 : solvedStepsOf(world.lesson).length,
   );
