@@ -68,3 +68,12 @@ it('stops when its component is destroyed', async () => {
   await after(destroy);
   expect(questions).toHaveLength(1);
 });
+
+it('keeps asking a question that follows the clock', async () => {
+  destroy();
+  let count = 0;
+  const options = { about: () => true, ask: async () => (count += 1), follows: 'clock' };
+  [query, destroy] = inEffectRoot(() => new LiveQuery(options));
+  await after(() => undefined);
+  expect(query.current).toBeGreaterThan(10);
+});

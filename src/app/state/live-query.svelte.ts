@@ -48,6 +48,13 @@ export class LiveQuery<Subject, Answer> {
   #askedAt: unknown;
   #tookMs = 0;
   #isClosed = false;
+  /** The number of the answer that is out of date, or 0. In a constructor, Svelte would not track private state. */
+  readonly #outdated = $derived.by(() => {
+    const answers = this.isStale ? 0 : this.#answers;
+    return answers > 0 && (this.#options.follows === 'clock' || this.#stamp() !== this.#askedAt)
+      ? answers
+      : 0;
+  });
 
   constructor(options: QueryOptions<Subject, Answer>) {
     const { follows = 'time', delayMs = 0, intervalMs = 400 } = options;
@@ -60,14 +67,8 @@ export class LiveQuery<Subject, Answer> {
       const timer = setTimeout(() => void this.refresh(), delayMs);
       return () => clearTimeout(timer);
     });
-    /** The number of the answer that is out of date, or 0. */
-    const outdated = $derived(
-      !this.isStale && this.#answers > 0 && (follows === 'clock' || this.#stamp() !== this.#askedAt)
-        ? this.#answers
-        : 0,
-    );
     $effect(() => {
-      if (outdated === 0) return undefined;
+      if (this.#outdated === 0) return undefined;
       const rest = Math.min(REST_FACTOR * this.#tookMs, MAX_REST_MS);
       const timer = drawLater(Math.max(intervalMs, rest), () => void this.refresh());
       return () => clearTimeout(timer);
