@@ -1,5 +1,6 @@
 /** Parses JSON that a user may have edited by hand or copied from a chat. */
-import { lookalikeSpaces, stripCodeFence, invisibleCharacters } from './pasted-text.ts';
+import { invisibleCharacters, lookalikeSpaces } from '../lib/lookalikes.ts';
+import { stripCodeFence } from './pasted-text.ts';
 import { findJsonError } from '../lib/go/json-syntax.ts';
 
 /** A JSON syntax error and its position. Lines and columns count from 1. */

@@ -69,8 +69,8 @@ const invalidEdits: readonly (readonly [string, string, string, string])[] = [
   [
     'lesson.yaml',
     "when: 'size(pods)",
-    'when: \'machines["worker-7"].isOn || size(pods)',
-    'unknown machine "worker-7" (did you mean "worker-1"?)',
+    'when: \'machines["wroker-1"].isOn || size(pods)',
+    'unknown machine "wroker-1" (did you mean "worker-1"?)',
   ],
   [
     'lesson.yaml',

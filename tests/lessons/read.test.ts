@@ -112,8 +112,8 @@ const invalidEdits: readonly (readonly [string, string, string, string, string?]
   [
     'lesson.yaml',
     'cel: ',
-    'sel: ',
-    'an item of goals has an unknown field "sel" (did you mean "cel"?)',
+    'cle: ',
+    'an item of goals has an unknown field "cle" (did you mean "cel"?)',
   ],
   ['lesson.yaml', 'assert: {kind: Deployment, ', 'assert: {', "assert must name the object's kind"],
   [

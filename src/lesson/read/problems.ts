@@ -1,5 +1,5 @@
 /** Collects the problems in a lesson's files, each with its location. */
-import { editDistance } from '../../lib/suggestions.ts';
+import { nearMiss } from '../../lib/near-miss.ts';
 
 export interface SourceLocation {
   /** The path for `ReadFile`: `ID/lesson.yaml`. */
@@ -34,11 +34,6 @@ export const formatProblem = ({ file, line, cause }: Problem): string =>
 
 /** Returns a suggestion for a mistyped name, ` (did you mean "web"?)`, or an empty string. */
 export function suggestName(name: string, known: Iterable<string>): string {
-  let best = '';
-  let least = Math.max(1, Math.floor(name.length / 3)) + 1;
-  for (const other of known) {
-    const distance = editDistance(name, other);
-    if (distance < least) [best, least] = [other, distance];
-  }
-  return best === '' ? '' : ` (did you mean "${best}"?)`;
+  const best = nearMiss(name, known);
+  return best === undefined ? '' : ` (did you mean "${best}"?)`;
 }

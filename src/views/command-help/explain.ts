@@ -13,7 +13,7 @@ import type { CommandExplanation, CommandProblem } from './explanation.ts';
 import type { CommandFinding, Invocation } from './invocation.ts';
 import { podsOf, scopeOf, targetObject } from './kubectl-scope.ts';
 import { type LastCommand, lastCommandOf } from './last-command.ts';
-import { only } from './near-miss.ts';
+import { only } from './only.ts';
 import { rules } from './rules/index.ts';
 import { checkLine } from './rules/line.ts';
 import { checkPlaceholders } from './rules/placeholders.ts';

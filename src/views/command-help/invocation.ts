@@ -1,10 +1,10 @@
 /** One command of a line, with everything that the rules can read about it. */
+import { nearMiss } from '../../lib/near-miss.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { Arguments } from './arguments.ts';
 import { replaceSpan, type Word } from './command-line.ts';
 import type { CommandNoun, CommandProblem } from './explanation.ts';
 import type { LastCommand } from './last-command.ts';
-import { nearMiss } from './near-miss.ts';
 import type { PathFacts, ShellAddress, ShellFacts } from './shell-reader.ts';
 
 export interface Invocation extends Arguments {

@@ -3,12 +3,13 @@ import { defaultPath, type Machine, normalizePath, type Process } from '../../ho
 import { runtimeOf } from '../../host/runtime/runtime.ts';
 import { systemdOf } from '../../host/systemd.ts';
 import { parseKubeconfig } from '../../k8s/client/kubeconfig.ts';
+import { nearMiss } from '../../lib/near-miss.ts';
 import { completeDocker } from '../../programs/docker/complete.ts';
 import { builtins } from '../../shell/builtins.ts';
 import { type LastPrompt, lastPrompts } from '../../shell/last-prompt.ts';
 import { adviceForMissing } from '../../shell/missing-programs.ts';
 import { releaseOfProgram } from '../program-release.ts';
-import { nearMiss, only } from './near-miss.ts';
+import { only } from './only.ts';
 
 /** The place of a command: an interactive shell, a Pod's container, or else a login over ssh. */
 export interface ShellAddress {

@@ -1,20 +1,9 @@
 /** Finds full-width and typographic characters that stand for YAML's syntax or are part of a name. */
 import type { Schema } from '../../api/schema.ts';
+import { toAscii } from '../../lib/lookalikes.ts';
 import { type OutlineLine, readLine, readOutline, schemaAtPath } from './lines.ts';
 import type { YamlCause, YamlProblem } from './problem.ts';
 
-const REPLACEMENTS: readonly (readonly [RegExp, string])[] = [
-  [/[\u200b\u2060\ufeff]/g, ''],
-  [/[\u00a0\u2000-\u200a\u202f\u3000]/g, ' '],
-  [/[“”„]/g, '"'],
-  [/[‘’]/g, "'"],
-  [/[\u2010-\u2015\u2212]/g, '-'],
-  [/【/g, '['],
-  [/】/g, ']'],
-  [/。/g, '.'],
-  [/、/g, ','],
-];
-const FULL_WIDTH_OFFSET = 0xfee0;
 /** Fields whose values are the user's own text. */
 const FREE_TEXT =
   /^(data|stringData|annotations|value|args|command|description|message\w*|note|expression|status)$/;
@@ -22,12 +11,6 @@ const FREE_TEXT =
 const NAME_FIELD = /^(apiVersion|kind|name|namespace|image|repository|tag|newName|newTag)$/;
 const ANY_QUOTED =
   /("(?:[^"\\]|\\.)*"(?=\s*(?:[,，、:：\]］】}｝]|$))|'[^']*'|[“”＂"][^“”＂"]*[“”＂"]|[‘’'][^‘’']*[‘’'])/;
-
-export const toAscii = (text: string): string =>
-  REPLACEMENTS.reduce((result, [pattern, ascii]) => result.replace(pattern, ascii), text).replace(
-    /[\uff01-\uff5e]/g,
-    (wide) => String.fromCharCode(wide.charCodeAt(0) - FULL_WIDTH_OFFSET),
-  );
 
 const isAscii = (text: string): boolean => /^[\t -~]*$/.test(text);
 /** Whether a text has no real words of another script. */

@@ -3,9 +3,9 @@ import { apiVersionOf } from '../../api/kind.ts';
 import { kindByGvk, kindByName, kinds } from '../../api/kinds/index.ts';
 import { fieldsOf, type Schema, schemaOf } from '../../api/schema.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
+import { nearMiss } from '../../lib/near-miss.ts';
 import { readYaml, YamlError } from '../../lib/yaml/index.ts';
 import { type FieldPath, parentAt } from './lines.ts';
-import { misspelling, nearestName } from './names.ts';
 import type { WantedValue, YamlCause } from './problem.ts';
 
 export interface ParsedDocument {
@@ -58,7 +58,7 @@ function isCustom(apiVersion: string): boolean {
   const group = groupOf(apiVersion);
   const builtIn = kinds.map((kind) => groupOf(apiVersionOf(kind)));
   if (builtIn.some((name) => name.startsWith(group))) return false;
-  return /\.[a-z]/.test(group) && nearestName(group, builtIn) === undefined;
+  return /\.[a-z]/.test(group) && nearMiss(group, builtIn) === undefined;
 }
 
 /** Returns the schema of a built-in kind, even if the version is wrong. */
@@ -88,6 +88,12 @@ export function checkManifest(value: Json, path: FieldPath = []): Violation[] {
   return isNamed ? [] : [missingField('name', [...path, 'metadata'])];
 }
 
+const misspelling = (found: string, wanted: string): YamlCause => ({
+  key: found.toLowerCase() === wanted.toLowerCase() ? 'wrongCase' : 'misspelt',
+  found,
+  wanted,
+});
+
 const missingField = (field: string, path: FieldPath): Violation => ({
   path,
   cause: { key: 'missingField', field, parent: parentAt(path) },
@@ -95,7 +101,8 @@ const missingField = (field: string, path: FieldPath): Violation => ({
 
 /** Checks a document that lacks `apiVersion` or `kind`, if it is clearly meant as a manifest. */
 function checkHeader(value: JsonObject, path: FieldPath): Violation[] {
-  const keyFor = (field: string): string | undefined => nearestName(field, Object.keys(value));
+  const keyFor = (field: string): string | undefined =>
+    field in value ? field : nearMiss(field, Object.keys(value));
   if (['apiVersion', 'kind', 'metadata'].filter(keyFor).length < 2) return [];
   return ['apiVersion', 'kind']
     .filter((field) => typeof value[field] !== 'string')
@@ -119,7 +126,7 @@ function checkKind(apiVersion: string, found: string, path: FieldPath): Violatio
     return [{ path: [...path, 'apiVersion'], cause, newValue: wanted }];
   }
   const names = kinds.map(({ kind }) => kind);
-  const wanted = nearestName(found, names) ?? kindByName(found.toLowerCase())?.kind;
+  const wanted = nearMiss(found, names) ?? kindByName(found.toLowerCase())?.kind;
   const at = [...path, 'kind'];
   if (wanted !== undefined)
     return [{ path: at, cause: misspelling(found, wanted), newValue: wanted }];
@@ -188,7 +195,7 @@ class SchemaChecker {
   ): Violation {
     const path = [...own.path, field];
     const fields = fieldsOf(own.schema);
-    const near = nearestName(field, fields.keys());
+    const near = nearMiss(field, fields.keys());
     const isLabel = fields.has('matchLabels') && typeof siblings[field] === 'string';
     const home = isLabel
       ? [...own.path, 'matchLabels']
@@ -315,7 +322,7 @@ function checkText(
       : { path, cause: { key: 'quantity', field, found } };
   // An empty value selects the default.
   if (values !== undefined && found !== '' && !values.includes(found)) {
-    const wanted = typeof value === 'string' ? nearestName(found, values) : undefined;
+    const wanted = typeof value === 'string' ? nearMiss(found, values) : undefined;
     if (wanted !== undefined) return { path, cause: misspelling(found, wanted), newValue: wanted };
     return { path, cause: { key: 'unknownValue', field, found, values } };
   }

@@ -1,6 +1,7 @@
 /** Names the causes of the errors in a YAML text. It depends on nothing but its arguments. */
 import type { Schema } from '../../api/schema.ts';
-import { findCharacterProblems, toAscii } from './characters.ts';
+import { toAscii } from '../../lib/lookalikes.ts';
+import { findCharacterProblems } from './characters.ts';
 import {
   checkManifest,
   parse,

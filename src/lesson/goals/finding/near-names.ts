@@ -1,9 +1,7 @@
 /** Finds the object or the file that the learner probably meant to be the missing one. */
 import type { ApiObject } from '../../../api/object.ts';
-import { editDistance } from '../../../lib/suggestions.ts';
+import { mayMean } from '../../../lib/near-miss.ts';
 import type { Subject } from './finding.ts';
-
-const maxNameLength = 100;
 
 /** The kinds that beginners create in place of each other. */
 const relatedKinds: readonly (readonly string[])[] = [
@@ -12,18 +10,6 @@ const relatedKinds: readonly (readonly string[])[] = [
   ['Role', 'ClusterRole'],
   ['RoleBinding', 'ClusterRoleBinding'],
 ];
-
-/** Whether two names are equal but for case, punctuation or a typo. `web-1` is not near `web-2`. */
-export function isNearName(one: string, other: string): boolean {
-  if (Math.max(one.length, other.length) > maxNameLength) return false;
-  const [a = '', b = ''] = [one, other].map((name) => name.toLowerCase().replaceAll(/[-_.]/g, ''));
-  if (a === b) return true;
-  const stem = (name: string): string => name.replace(/(\d+|-[a-z])(\.\w+)?$/, '#');
-  const length = Math.min(a.length, b.length);
-  if (stem(one) === stem(other) || length < 3) return false;
-  const isShuffled = a.split('').sort().join('') === b.split('').sort().join('');
-  return editDistance(a, b) <= (isShuffled || length > 7 ? 2 : 1);
-}
 
 export const subjectOfObject = ({ kind, metadata }: ApiObject, cluster?: string): Subject => ({
   kind,
@@ -50,7 +36,7 @@ export function findNearObject(
   return (
     elsewhere ??
     ofKind.find(
-      (each) => isInPlace(each) && each.name !== name && isNearName(each.name ?? '', name),
+      (each) => isInPlace(each) && each.name !== name && mayMean(each.name ?? '', name),
     ) ??
     candidates.find(
       (each) => each.name === name && isInPlace(each) && related?.includes(each.kind ?? ''),
@@ -65,7 +51,7 @@ export function findNearPath(wanted: string, paths: readonly string[]): string |
   return paths.find(
     (path) =>
       path !== wanted &&
-      (isNearName(path, wanted) ||
+      (mayMean(path, wanted) ||
         path === stemOf(wanted) ||
         path === `${wanted}.txt` ||
         path === nameOf(wanted) ||

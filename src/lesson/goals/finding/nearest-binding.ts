@@ -1,10 +1,11 @@
 /** Finds the binding that grants a permission, or that was probably meant to. */
 import type { Role, RoleBinding } from '../../../api/types.gen.ts';
 import { isAllowedByRule, isSubject } from '../../../k8s/apiserver/rbac.ts';
+import { mayMean } from '../../../lib/near-miss.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { attributesOf, bindingsOf, userOf } from '../functions/permissions.ts';
 import type { Finding, NearestBinding, PermissionFinding } from './finding.ts';
-import { isNearName, subjectOfObject } from './near-names.ts';
+import { subjectOfObject } from './near-names.ts';
 
 interface Candidate {
   readonly binding: NearestBinding;
@@ -37,7 +38,7 @@ function candidateOf(
   const lastPart = (name: string): string => name.slice(name.lastIndexOf(':') + 1);
   const bound = subjects.find((each) => isSubject(each, userOf(finding.user), namespace ?? ''));
   const grantee =
-    bound ?? subjects.find(({ name }) => isNearName(lastPart(name), lastPart(finding.user)));
+    bound ?? subjects.find(({ name }) => mayMean(lastPart(name), lastPart(finding.user)));
   const isBuiltIn = /^(system|kubeadm):/.test(metadata.name);
   if (grantee === undefined || (isBuiltIn && finding.isWanted)) return undefined;
   const roleNamespace = roleRef.kind === 'Role' ? namespace : undefined;

@@ -1,7 +1,7 @@
 /** Chooses the item of a list that comes closest to a condition. */
 import type { ASTNode } from '@marcbachmann/cel-js';
+import { mayMean } from '../../../lib/near-miss.ts';
 import type { Frame } from './frame.ts';
-import { isNearName } from './near-names.ts';
 import { conditionsOn, conjunctsOf, type Loop, loopOf } from './syntax.ts';
 import { isMap, objectIn } from './values.ts';
 
@@ -12,14 +12,14 @@ export function closeness(node: ASTNode, frame: Frame): number {
   if (node.op === '||') return Math.max(...node.args.map((each) => closeness(each, frame)));
   if (node.op === '==') {
     const [actual, want] = node.args.map((each) => frame.valueOf(each));
-    return typeof actual === 'string' && typeof want === 'string' && isNearName(actual, want)
+    return typeof actual === 'string' && typeof want === 'string' && mayMean(actual, want)
       ? 0.5
       : 0;
   }
   if (node.op === 'in') {
     const [key, map] = node.args.map((each) => frame.valueOf(each));
     const keys = isMap(map) ? Object.keys(map) : [];
-    return typeof key === 'string' && keys.some((each) => isNearName(each, key)) ? 0.5 : 0;
+    return typeof key === 'string' && keys.some((each) => mayMean(each, key)) ? 0.5 : 0;
   }
   const loop = loopOf(node);
   if (loop === undefined) return 0;

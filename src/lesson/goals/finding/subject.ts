@@ -1,11 +1,11 @@
 /** Finds the object, file or field that a part of an expression reads. */
 import type { ASTNode } from '@marcbachmann/cel-js';
+import { mayMean } from '../../../lib/near-miss.ts';
 import { isComparison } from '../functions/access/index.ts';
 import { containersOf, type Workload } from '../functions/pod-spec.ts';
 import { kindOfVariable, namespaceOfVariable } from '../resources.ts';
 import type { Finding, Subject } from './finding.ts';
 import type { Binding, Frame } from './frame.ts';
-import { isNearName } from './near-names.ts';
 import { callOf, childrenOf, conjunctsOf, type Loop, loopOf, pathOf } from './syntax.ts';
 import { isMap, objectIn, printValue } from './values.ts';
 
@@ -167,7 +167,7 @@ export function member(of: ASTNode, key: string, frame: Frame): Source {
   const isUserMap = /(abels|annotations|data|env|elector)$/.test(source.field ?? '');
   const keys = value === undefined && isUserMap && isMap(map) ? Object.keys(map) : [];
   const near =
-    keys.find((each) => isNearName(each, key)) ?? (source.field === 'data' && keys.join(', '));
+    keys.find((each) => mayMean(each, key)) ?? (source.field === 'data' && keys.join(', '));
   return { ...withField(source, key), ...(near && { missing: lacks(source, key, near) }) };
 }
 

@@ -1,31 +1,12 @@
 /** Characters that look like shell syntax, and come from a word processor or an input method. */
-import { invisibleCharacters, lookalikeSpaces } from '../../../api/pasted-text.ts';
+import { lookalikeDashes as dashes, lookalikes, toAscii } from '../../../lib/lookalikes.ts';
 import type { CommandFinding } from '../invocation.ts';
 import type { LastCommand } from '../last-command.ts';
 import { hasFlagBelow, tableOf } from '../tool-tables.ts';
 
-const lookalikes: Readonly<Record<string, string>> = {
-  '“': '"',
-  '”': '"',
-  '„': '"',
-  '‘': "'",
-  '’': "'",
-  '。': '.',
-  '、': '/',
-  '《': '<',
-  '》': '>',
-  '【': '[',
-  '】': ']',
-  '「': '{',
-  '」': '}',
-  '￥': '$',
-};
-const dashes = '\u2010-\u2015\u2212\uff0d';
 const dash = new RegExp(`[${dashes}]`);
-const invisible = new RegExp(`[${invisibleCharacters}]`);
-const space = new RegExp(`[${lookalikeSpaces}\u2002\u2003\u2009\u3000]`);
 const suspects = new RegExp(
-  `-?[${dashes}][-${dashes}]*|[ａ-ｚＡ-Ｚ０-９]+|[！-～${Object.keys(lookalikes).join('')}]|${invisible.source}|${space.source}`,
+  `-?[${dashes}][-${dashes}]*|[ａ-ｚＡ-Ｚ０-９]+|${lookalikes.source}`,
   'g',
 );
 const chinese = /\p{Script=Han}/u;
@@ -75,7 +56,7 @@ function mayBeMeant(
   typed: string,
   { hasFailed, output }: LastCommand,
 ): boolean {
-  if (invisible.test(typed)) return false;
+  if (toAscii(typed) === '') return false;
   const [before, after] = [line.slice(0, at), line.slice(at + typed.length)];
   if (!hasFailed && isSearched(before, after)) return true;
   if (isInsideName(before, typed, after)) return false;
@@ -127,11 +108,10 @@ const isInsideName = (before: string, typed: string, after: string): boolean =>
   !chinese.test(before + after);
 
 function plainForm(typed: string, before: string, after: string): string {
-  if (invisible.test(typed)) return '';
-  if (space.test(typed)) return ' ';
   if (dash.test(typed))
     return plainDashes(typed, before.normalize('NFKC'), after.normalize('NFKC'));
-  return lookalikes[typed] ?? typed.normalize('NFKC');
+  // A Chinese keyboard types its list comma for the slash.
+  return typed === '、' ? '/' : toAscii(typed);
 }
 
 /** Word processors turn both one and two hyphens into a dash, so the flag's name decides. */

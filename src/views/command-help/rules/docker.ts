@@ -1,4 +1,5 @@
 /** Errors of Docker and Podman. */
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { flagOf } from '../arguments.ts';
 import { replaceSpan } from '../command-line.ts';
 import {
@@ -11,7 +12,7 @@ import {
   respell,
   withWords,
 } from '../invocation.ts';
-import { nearMiss, only } from '../near-miss.ts';
+import { only } from '../only.ts';
 
 export async function checkBuild(invocation: Invocation): Promise<CommandFinding | undefined> {
   const { verb, args, line } = invocation;

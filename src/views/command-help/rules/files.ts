@@ -1,5 +1,6 @@
 /** Files and directories that a command does not find. */
 import type { Pod } from '../../../api/types.gen.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { isNode } from '../../../world/definition.ts';
 import { partOf, replaceSpan, type Word } from '../command-line.ts';
 import {
@@ -10,7 +11,6 @@ import {
   respell,
 } from '../invocation.ts';
 import { objectsOf, scopeOf } from '../kubectl-scope.ts';
-import { nearMiss } from '../near-miss.ts';
 import type { ShellAddress } from '../shell-reader.ts';
 import { isTool } from '../tool-tables.ts';
 import { isOnLaptop } from './machines.ts';

@@ -1,6 +1,7 @@
 /** The spelling of flags, the spaces around them, and their values. */
 import { kinds } from '../../../api/kinds/index.ts';
 import { withDashes } from '../../../lib/flags/getopt.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { readArguments, type TypedFlag } from '../arguments.ts';
 import { partOf, replaceSpan, type Word } from '../command-line.ts';
 import {
@@ -14,7 +15,7 @@ import {
   respell,
 } from '../invocation.ts';
 import { typeNamed } from '../kubectl-scope.ts';
-import { nearMiss, only } from '../near-miss.ts';
+import { only } from '../only.ts';
 import { flagNamed, isTool, tableOf } from '../tool-tables.ts';
 
 const unknownFlag =

@@ -1,13 +1,13 @@
 /** Values that Helm cannot read, or that it ignores or drops without an error. */
 import type { Secret } from '../../../api/types.gen.ts';
 import { isObject } from '../../../lib/json.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { decodeRelease, type Release } from '../../../programs/helm/release/release.ts';
 import { findYamlProblems } from '../../yaml/find-problems.ts';
 import { flagOf } from '../arguments.ts';
 import type { CommandProblem } from '../explanation.ts';
 import { type CommandFinding, errorOf, type Invocation, readPath } from '../invocation.ts';
 import { findObject, type Scope } from '../kubectl-scope.ts';
-import { nearMiss } from '../near-miss.ts';
 
 export async function checkValuesSyntax(
   invocation: Invocation,

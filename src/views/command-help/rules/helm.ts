@@ -1,4 +1,5 @@
 /** Helm's releases and repositories. */
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { splitWord } from '../command-line.ts';
 import {
   checkWord,
@@ -10,7 +11,6 @@ import {
   withWords,
 } from '../invocation.ts';
 import { findObject, type Scope } from '../kubectl-scope.ts';
-import { nearMiss } from '../near-miss.ts';
 import { inOtherNamespaces } from './kubectl-names.ts';
 
 export function checkRelease(invocation: Invocation, scope: Scope): CommandFinding | undefined {

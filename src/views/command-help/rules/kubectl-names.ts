@@ -1,5 +1,6 @@
 /** Objects that kubectl does not find: what the name may mean, and where the object is. */
 import type { ApiObject } from '../../../api/object.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { contextOf } from '../../queries/current-context.ts';
 import { flagOf } from '../arguments.ts';
 import { removeWord, replaceSpan, type Word } from '../command-line.ts';
@@ -23,7 +24,7 @@ import {
   targetsOf,
   typeNamed,
 } from '../kubectl-scope.ts';
-import { nearMiss, only } from '../near-miss.ts';
+import { only } from '../only.ts';
 
 const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job'];
 /** The random part of a Pod's name, after an optional template hash. Neither has vowels. */

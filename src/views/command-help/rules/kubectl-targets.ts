@@ -1,6 +1,7 @@
 /** The context, namespace, types and containers that a kubectl command names. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { flagOf } from '../arguments.ts';
 import { insertBefore, removeWord, replaceSpan, splitWord, type Word } from '../command-line.ts';
 import {
@@ -23,7 +24,7 @@ import {
   targetsOf,
   typeNamed,
 } from '../kubectl-scope.ts';
-import { nearMiss, only } from '../near-miss.ts';
+import { only } from '../only.ts';
 import { hasExisted, rename } from './kubectl-names.ts';
 
 export function checkContext(invocation: Invocation): CommandFinding | undefined {

@@ -12,7 +12,7 @@ import {
   isConfirmed,
 } from '../invocation.ts';
 import { findObject, type Scope, typeNamed } from '../kubectl-scope.ts';
-import { only } from '../near-miss.ts';
+import { only } from '../only.ts';
 
 /** Subcommands, their errors, and the format that each error asks for. */
 const formats: readonly (readonly [verb: RegExp, error: RegExp, form: string])[] = [

@@ -1,4 +1,5 @@
 /** Commands that ran on the wrong machine or as the wrong user, and names of hosts and units. */
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { isNode } from '../../../world/definition.ts';
 import { machineOfTerminal } from '../../queries/complete.ts';
 import { insertBefore, partOf, replaceSpan, splitWord, withoutPrefixes } from '../command-line.ts';
@@ -12,7 +13,6 @@ import {
   respell,
 } from '../invocation.ts';
 import { findObject, scopeOf } from '../kubectl-scope.ts';
-import { nearMiss } from '../near-miss.ts';
 import type { ShellFacts } from '../shell-reader.ts';
 
 const laptopName = ({ world }: Invocation): string =>

@@ -4,7 +4,7 @@ import { flagOf } from '../arguments.ts';
 import { replaceSpan } from '../command-line.ts';
 import { type CommandFinding, type Invocation, readPath } from '../invocation.ts';
 import type { Scope } from '../kubectl-scope.ts';
-import { only } from '../near-miss.ts';
+import { only } from '../only.ts';
 import { explainRefusal } from './refusals.ts';
 
 /** The errors of a manifest that cannot be read, or does not fit its schema. */

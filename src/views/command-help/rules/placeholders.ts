@@ -2,7 +2,7 @@
 import { removeWord, replaceSpan, type Word } from '../command-line.ts';
 import { type CommandFinding, type Invocation, isConfirmed, isDestructive } from '../invocation.ts';
 import { kubectlCommand, namesOf, objectsOf, scopeOf, targetsOf } from '../kubectl-scope.ts';
-import { only } from '../near-miss.ts';
+import { only } from '../only.ts';
 
 const nouns =
   'NAME|POD|NODE|NAMESPACE|CONTAINER|IMAGE|FILE|TYPE|KIND|RESOURCE|SERVICE|DEPLOYMENT|RELEASE|CHART|CONTEXT|HOST|ADDRESS|IP|PORT|ID|COUNT|COMMAND|MACHINE|DIRECTORY|VERSION|TAG|URL|UNIT|PLURAL';

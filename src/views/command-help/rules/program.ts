@@ -1,7 +1,7 @@
 /** A program that the shell does not find, or cannot run. */
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { insertBefore, replaceSpan } from '../command-line.ts';
 import { type CommandFinding, type Invocation, readPath, respell } from '../invocation.ts';
-import { nearMiss } from '../near-miss.ts';
 import { childNamed, isTool, tableOf } from '../tool-tables.ts';
 import { isOnLaptop, laptopFacts, runOnLaptop, runOnNode } from './machines.ts';
 

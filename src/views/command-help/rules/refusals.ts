@@ -1,4 +1,5 @@
 /** Objects that the API server refuses to create or to change. */
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { flagOf } from '../arguments.ts';
 import { replaceSpan } from '../command-line.ts';
 import type { CommandProblem, CommandProblems } from '../explanation.ts';
@@ -10,7 +11,6 @@ import {
   unknownWord,
 } from '../invocation.ts';
 import { findObject, kubectlCommand, namesOf, type Scope, typeNamed } from '../kubectl-scope.ts';
-import { nearMiss } from '../near-miss.ts';
 import { checkAdmission } from './admission.ts';
 
 /** The advice for an existing object, for the kinds that should not be deleted and created again. */

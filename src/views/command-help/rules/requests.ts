@@ -5,7 +5,7 @@ import { flagOf } from '../arguments.ts';
 import { replaceSpan, type Word } from '../command-line.ts';
 import type { CommandFinding, Invocation } from '../invocation.ts';
 import { scopeOf } from '../kubectl-scope.ts';
-import { only } from '../near-miss.ts';
+import { only } from '../only.ts';
 
 const noConnection =
   /^curl: \((6|7|28|52|56)\)|^wget: (bad address|can't connect|download timed out|unable to resolve)|\.\.\. failed: /m;

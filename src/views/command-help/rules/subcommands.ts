@@ -1,5 +1,6 @@
 /** Subcommands that a tool does not have. */
 import { kinds } from '../../../api/kinds/index.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { insertBefore, removeWord, replaceSpan, type Word } from '../command-line.ts';
 import {
   type CommandFinding,
@@ -10,7 +11,7 @@ import {
   unknownWord,
 } from '../invocation.ts';
 import { typeNamed } from '../kubectl-scope.ts';
-import { nearMiss, only } from '../near-miss.ts';
+import { only } from '../only.ts';
 import { childNamed } from '../tool-tables.ts';
 
 /** Words that mean the same in different tools. */

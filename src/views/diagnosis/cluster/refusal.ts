@@ -3,7 +3,7 @@ import type { Role, RoleBinding } from '../../../api/types.gen.ts';
 import type { AccessAttributes } from '../../../k8s/apiserver/authorization.ts';
 import { isAllowedByRule, subjectsOf } from '../../../k8s/apiserver/rbac.ts';
 import type { User } from '../../../k8s/apiserver/request-context.ts';
-import { editDistance } from '../../../lib/suggestions.ts';
+import { mayMean } from '../../../lib/near-miss.ts';
 import { quoteForTrace } from '../../../shell/reporting.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { fieldsOf, subjectIn } from '../../diagrams/rbac-grants.ts';
@@ -145,11 +145,7 @@ function ruleMismatches(
     const [miss, ...more] = fieldsOf(rule, attempted).filter(({ matches }) => !matches);
     if (miss === undefined || more.length > 0 || miss.name === 'nonResourceURLs') return [];
     const { name: field, values } = miss;
-    if (
-      field === 'resources' &&
-      !values.some((one) => editDistance(one.toLowerCase(), resource) <= 1)
-    )
-      return [];
+    if (field === 'resources' && !values.some((one) => mayMean(one, resource))) return [];
     const mismatch = {
       field,
       wanted: needed[field] ?? '',

@@ -1,7 +1,7 @@
 /** Finds the capability names that Linux does not have. The API server accepts any name. */
 import type { Pod } from '../../../api/types.gen.ts';
 import { allCapabilities, canonicalName } from '../../../host/runtime/capabilities.ts';
-import { nearestName } from '../../yaml/names.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, namespaceFlag } from '../examination.ts';
 import { originOf, quote } from './objects.ts';
@@ -21,7 +21,7 @@ export function checkCapabilities(pod: Pod, examination: Examination): RuleFindi
             is: 'capabilityUnknown',
             container: container.name,
             name: quote(name),
-            near: nearestName(canonicalName(name), known) ?? '',
+            near: nearMiss(canonicalName(name), known) ?? '',
             ...originOf(pod, examination),
           },
           command: `kubectl get pod ${metadata.name}${namespaceFlag(metadata.namespace)} -o jsonpath='{..capabilities}'`,

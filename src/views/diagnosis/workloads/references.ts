@@ -1,8 +1,8 @@
 /** Checks the ConfigMaps, Secrets and claims that a Pod or a Pod template requires. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { ConfigMap } from '../../../api/types.gen.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import type { Requirement } from '../../views.ts';
-import { nearestName } from '../../yaml/names.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination, linkTo, namespaceFlag } from '../examination.ts';
 import { listOf } from '../findings.ts';
@@ -18,7 +18,7 @@ export function missingObject(
   const { namespace } = user.metadata;
   const all = listAll(examination, kind);
   const near =
-    nearestName(name, all.filter(({ metadata }) => metadata.namespace === namespace).map(nameOf)) ??
+    nearMiss(name, all.filter(({ metadata }) => metadata.namespace === namespace).map(nameOf)) ??
     '';
   const elsewhere = all.find((one) => nameOf(one) === name)?.metadata.namespace ?? '';
   return {

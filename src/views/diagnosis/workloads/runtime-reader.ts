@@ -7,9 +7,9 @@ import { publishedOf } from '../../../host/runtime/published.ts';
 import { familiarName, fullNameOf } from '../../../host/runtime/reference.ts';
 import type { MissingImage } from '../../../host/runtime/registry.ts';
 import { standInOptionsOf } from '../../../host/runtime/stand-ins.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import { findEngine } from '../../../programs/docker/engine/engine.ts';
 import type { EngineName } from '../../diagrams/image-store-reader.ts';
-import { nearestName } from '../../yaml/names.ts';
 
 const maxLogLines = 30;
 
@@ -46,7 +46,7 @@ export function readImageAvailability(
     hasStandIn: standInOptionsOf(machine, fullNameOf(reference)) !== undefined,
     hasAccount: userRepositoryAt(machine, repository) !== undefined,
     answer: typeof found === 'object' ? 'found' : found,
-    nearRepository: known.has(name) ? undefined : nearestName(name, known),
+    nearRepository: nearMiss(name, known),
     nearTag: nearestTag(
       reference.tag ?? '',
       registry.images.filter((image) => image.repository === repository).map(({ tag }) => tag),
@@ -58,9 +58,7 @@ export function readImageAvailability(
 function nearestTag(tag: string, tags: readonly string[]): string | undefined {
   const numbersOf = (text: string): string | undefined => text.match(/\d+/g)?.join('.');
   const alike = tags.filter((other) => other !== tag && numbersOf(other) === numbersOf(tag));
-  return (
-    alike.find((other) => tag === `v${other}` || other === `v${tag}`) ?? nearestName(tag, alike)
-  );
+  return alike.find((other) => tag === `v${other}` || other === `v${tag}`) ?? nearMiss(tag, alike);
 }
 
 /** Returns the full names of the images in an engine's store that a user has built. */

@@ -15,7 +15,7 @@ import { type NodeInfo, podInfo } from '../../../k8s/scheduler/node-info.ts';
 import { defaultSchedulerName } from '../../../k8s/scheduler/plugin.ts';
 import { plugins } from '../../../k8s/scheduler/plugins/index.ts';
 import { findNodesThatFitPod, type RejectedNode } from '../../../k8s/scheduler/schedule.ts';
-import { nearestName } from '../../yaml/names.ts';
+import { nearMiss } from '../../../lib/near-miss.ts';
 import type { Cause, RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst, listOf } from '../findings.ts';
@@ -181,7 +181,7 @@ async function explainRejections(
 function taintCause({ spec: { tolerations = [] } }: Pod, taint: Taint, nodes: string): Cause {
   const { key, value = '', effect } = taint;
   const values = { nodes, taint: `${key}${value && `=${value}`}:${effect}` };
-  const nearKey = nearestName(
+  const nearKey = nearMiss(
     key,
     tolerations.flatMap((one) => one.key ?? []),
   );

@@ -5,7 +5,7 @@ import { isIp } from '../../../../host/net/address.ts';
 import { searchCandidates } from '../../../../host/net/resolver.ts';
 import { publicAddressOf } from '../../../../internet/internet.ts';
 import { backendOf } from '../../../../k8s/controllers/endpoints/backends.ts';
-import { editDistance } from '../../../../lib/suggestions.ts';
+import { nearMiss } from '../../../../lib/near-miss.ts';
 import type { AddressDiagnosis } from '../../diagnosis.ts';
 import { namespaceFlag } from '../../examination.ts';
 import { checkDnsService } from '../dns.ts';
@@ -80,14 +80,8 @@ function resolveOnMachine(request: Request): Resolution {
   const known = [
     ...(request.network?.hosts.flatMap(({ names }) => names) ?? []),
     ...request.clusters.flatMap(declaredHosts).map((one) => one.host),
-  ];
-  const distance = (name: string): number => editDistance(name, host.toLowerCase());
-  const [similar = ''] = known
-    .filter(
-      (name) =>
-        name !== host && !name.startsWith('*') && distance(name) <= Math.min(2, name.length / 4),
-    )
-    .sort((a, b) => distance(a) - distance(b));
+  ].filter((name) => !name.startsWith('*'));
+  const similar = nearMiss(host, known) ?? '';
   return (
     publicAddressOf(host.toLowerCase()) ?? {
       ...failsOn(request.machine, { is: 'hostUnknown', host, similar }, 'cat /etc/hosts'),

@@ -1,24 +1,23 @@
-/** Finds the name that a misspelt word probably means. */
-import { editDistance } from '../../lib/suggestions.ts';
+/** Finds the name that a misspelt word probably means. Simulated programs have their own rules. */
+import { editDistance, hasSwappedLetters } from './suggestions.ts';
 
-const normalize = (name: string): string => name.toLowerCase().replaceAll(/[-_]/g, '');
+/** Longer texts are no names, and take too long to compare. */
+const maxLength = 100;
+
+const normalize = (name: string): string => name.toLowerCase().replaceAll(/[-_]|(?<=\D)\./g, '');
 const withoutDigits = (name: string): string => name.replaceAll(/\d+/g, '');
-
-/** Whether two words differ only in the order of two neighbouring letters. */
-function isSwap(a: string, b: string): boolean {
-  const at = a.split('').findIndex((letter, index) => letter !== b[index]);
-  return at >= 0 && a.slice(0, at) + a.charAt(at + 1) + a.charAt(at) + a.slice(at + 2) === b;
-}
+const withoutSuffix = (name: string): string => name.replace(/-\w(?=(\.\w+)?$)/, '');
 
 /** Returns how unlikely it is that `typed` is a typo of `name`; Infinity if it is another word. */
 function cost(typed: string, name: string): number {
   if (typed.toLowerCase() === name.toLowerCase()) return 0;
+  if (typed.length > maxLength) return Infinity;
   const [a, b] = [normalize(typed), normalize(name)];
   if (a === b) return a === '' ? Infinity : 0.25;
   // `web-1` and `web-2` are two names, and so are `team-a` and `team-b`.
   if (Math.abs(a.length - b.length) > 2 || withoutDigits(a) === withoutDigits(b)) return Infinity;
-  if (typed.replace(/-\w$/, '') === name.replace(/-\w$/, '')) return Infinity;
-  if (isSwap(a, b)) return 0.5;
+  if (withoutSuffix(typed) === withoutSuffix(name)) return Infinity;
+  if (hasSwappedLetters(a, b)) return 0.5;
   const length = Math.max(a.length, b.length);
   if (length < 3 || (length < 5 && a[0] !== b[0])) return Infinity;
   const distance = editDistance(a, b);
@@ -27,6 +26,9 @@ function cost(typed: string, name: string): number {
   if (a.length === b.length) return distance + 0.2;
   return a.length < b.length ? distance : distance + 0.1;
 }
+
+/** Whether a word is a name, or a typo of it. */
+export const mayMean = (typed: string, name: string): boolean => cost(typed, name) < Infinity;
 
 /**
  * Returns the one name that is closest to a word, unless the word is itself a name.
@@ -47,7 +49,3 @@ export function nearMiss(
   if (second !== undefined && (isStrict || second.cost === best?.cost)) return undefined;
   return best?.name;
 }
-
-/** Returns the element of a list that has exactly one. */
-export const only = <T>(list: readonly T[]): T | undefined =>
-  list.length === 1 ? list[0] : undefined;
