@@ -20,7 +20,7 @@ test("a Service's button starts visitors, and a failure leads to its cause", asy
   await run(page, 'kubectl set selector service web app=wbe; sleep 5');
   await page.getByRole('button', { name: /failed at web\./ }).click();
   const card = page.getByRole('dialog', { name: /^Failed request/ });
-  await expect(card).toContainText('had no ready endpoint');
+  await expect(card).toContainText('has no ready endpoint');
   await expect(card).toContainText('app=wbe');
   await card.getByRole('button', { name: 'Back to now' }).click();
   await expect(card).toBeHidden();

@@ -1,4 +1,4 @@
-/** Finds why a request to an address fails, from the present state of a world. */
+/** Finds why a request to an address fails, from its recorded packets and the present state. */
 import type { Pod } from '../../api/types.gen.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import type { ObservedWorld } from '../observed-world.ts';
@@ -7,6 +7,7 @@ import type { AddressDiagnosis, RequestOrigin } from './diagnosis.ts';
 import { withTarget } from './kubectl-target.ts';
 import { followRequest } from './network/address/follow-request.ts';
 import { suggestAddresses, workingAddressFor } from './network/address/suggestions.ts';
+import { checkLastAttempt } from './requests/last-attempt.ts';
 
 /** No DNS name is longer. */
 const maxHostLength = 253;
@@ -35,7 +36,10 @@ export async function diagnoseAddress(
   if (url === '') return { suggestions: await suggestAddresses(client) };
   if (!address || address.host.length > maxHostLength) return {};
   const host = (from.hostHeader ?? address.host).replace(/:\d+$/, '').toLowerCase();
-  const result = await followRequest({ ...client, address, host });
+  const request = { ...client, address, host };
+  const present = await followRequest(request);
+  const recorded = await checkLastAttempt(request, from, present.diagnosis);
+  const result = recorded ? { ...present, diagnosis: recorded, instead: undefined } : present;
   const { diagnosis, instead } = result;
   if (diagnosis === undefined) return result;
   const cluster =

@@ -1,9 +1,10 @@
 /** The result of a diagnosis, as the page receives it. */
 import type { ClusterCauses } from './cluster/causes.ts';
 import type { NetworkCauses } from './network/causes.ts';
+import type { RequestCauses } from './requests/causes.ts';
 import type { WorkloadCauses } from './workloads/causes.ts';
 
-export type { ClusterCauses, NetworkCauses, WorkloadCauses };
+export type { ClusterCauses, NetworkCauses, RequestCauses, WorkloadCauses };
 
 /** The causes that objects of any kind can have. */
 export interface GeneralCauses {
@@ -12,7 +13,7 @@ export interface GeneralCauses {
 }
 
 /** The values that each cause's text needs, by the cause's name. */
-export type Causes = GeneralCauses & WorkloadCauses & NetworkCauses & ClusterCauses;
+export type Causes = GeneralCauses & WorkloadCauses & NetworkCauses & RequestCauses & ClusterCauses;
 
 export type Cause = { [Is in keyof Causes]: { readonly is: Is } & Causes[Is] }[keyof Causes];
 

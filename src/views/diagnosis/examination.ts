@@ -48,11 +48,19 @@ export class Examination {
   private readonly results = new Map<string, readonly Diagnosis[]>();
   private readonly values = new Map<unknown, unknown>();
 
-  /** @param rules for each object, the first rule with a certain, known cause decides. */
-  constructor(world: ObservedWorld, clusterName: string | undefined, rules: readonly Rules[]) {
+  /**
+   * @param rules for each object, the first rule with a certain, known cause decides.
+   * @param earlier objects to examine instead of the present ones.
+   */
+  constructor(
+    world: ObservedWorld,
+    clusterName: string | undefined,
+    rules: readonly Rules[],
+    earlier?: ClusterState,
+  ) {
     this.world = world;
     this.observer = world.observer.forCluster(clusterName);
-    this.cluster = this.observer.cluster;
+    this.cluster = earlier ?? this.observer.cluster;
     this.rules = rules;
   }
 

@@ -1,7 +1,13 @@
 /** Builds the findings and chains that several rules share. */
 import type { ApiObject } from '../../api/object.ts';
-import type { Diagnosis, RuleFinding } from './diagnosis.ts';
-import { type Examination, type Findings, linkTo, namespaceFlag } from './examination.ts';
+import type { Cause, Diagnosis, RuleFinding } from './diagnosis.ts';
+import {
+  describeCommand,
+  type Examination,
+  type Findings,
+  linkTo,
+  namespaceFlag,
+} from './examination.ts';
 import { nameOf } from './objects.ts';
 
 const maxListed = 5;
@@ -18,6 +24,18 @@ export const via = (object: ApiObject, findings: Findings): Diagnosis[] =>
     ...one,
     chain: [linkTo(object), ...('chain' in one ? one.chain : [])],
   }));
+
+export const causeAt = (
+  object: ApiObject,
+  cause: Cause,
+  command = describeCommand(object),
+): Diagnosis => ({ cause, command, chain: [linkTo(object)] });
+
+export const causeOn = (machine: string, cause: Cause, command: string): Diagnosis => ({
+  cause,
+  command,
+  chain: [{ kind: 'machine', name: machine }],
+});
 
 /** Returns the diagnoses of the first object that has any. */
 export async function followFirst(

@@ -6,10 +6,7 @@ import type { Observer } from '../observer/observer.ts';
 import type { ChartChoice, PodSummary } from './types.ts';
 
 /** The parts of an engine that a builder may read. */
-export type DiagramSource = Pick<
-  ObservedWorld,
-  'observer' | 'machines' | 'now' | 'epoch' | 'queryMachine' | 'lesson'
->;
+export type DiagramSource = ObservedWorld;
 
 /** An object, or a machine, which has the kind `machine` and no object. */
 export interface DiagramSubject {

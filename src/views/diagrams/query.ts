@@ -57,14 +57,22 @@ function sourceFor(
   source: DiagramSource,
   choice?: ChartChoice,
 ): DiagramSource {
-  const { observer, machines, now, epoch, lesson } = source;
-  if (observer.definition.clusters === undefined) return source;
+  const { definition, observer, machines, now, epoch, lesson } = source;
+  if (definition.clusters === undefined) return source;
   const cluster =
     observer.clusterOf(subject?.object?.metadata.uid ?? subject?.name ?? '') ??
     choice?.owner?.cluster ??
     contextOf(source)?.cluster;
   const queryMachine = source.queryMachine.bind(source);
-  return { observer: observer.forCluster(cluster), machines, now, epoch, lesson, queryMachine };
+  return {
+    definition,
+    observer: observer.forCluster(cluster),
+    machines,
+    now,
+    epoch,
+    lesson,
+    queryMachine,
+  };
 }
 
 function subjectOf(key: string, { observer }: DiagramSource): DiagramSubject | undefined {

@@ -1,3 +1,5 @@
+import type { Diagnosis } from '../diagnosis/diagnosis.ts';
+
 export interface RequestPathData {
   /** The latest requests, newest first. */
   readonly requests: readonly RequestPath[];
@@ -85,29 +87,11 @@ export interface ServiceEndpoint {
 }
 
 /** Why a request went no further. */
-export type PathProblem =
-  | { readonly reason: 'unknown-name' | 'dns-error'; readonly name: string }
-  | { readonly reason: 'no-endpoints'; readonly unready: number; readonly selector: string }
-  | { readonly reason: 'no-local-endpoints'; readonly policy: string }
-  | { readonly reason: 'service-port'; readonly port: string; readonly ports: readonly string[] }
-  | { readonly reason: 'closed-port'; readonly port: string; readonly ports: readonly string[] }
-  | { readonly reason: 'no-ingress-rule'; readonly target: string; readonly ignored: string }
-  /** `route` is empty, or names an HTTPRoute for the host that is not accepted. */
-  | {
-      readonly reason: 'no-gateway-rule';
-      readonly target: string;
-      readonly route: string;
-      readonly why: string;
-    }
-  | { readonly reason: 'invalid-backend'; readonly route: string; readonly why: string }
-  | { readonly reason: 'no-service'; readonly name: string }
-  | {
-      readonly reason: 'policy';
-      readonly side: 'Ingress' | 'Egress';
-      readonly pod: string;
-      readonly policies: readonly string[];
-    }
-  | { readonly reason: 'no-address' | 'no-route' | 'outside-cluster'; readonly address: string }
-  | { readonly reason: 'no-service-rule' | 'service-ping' | 'cable' | 'off' | 'blocked' | 'lost' }
-  /** `detail` is the chain of a filter rule, or the kernel's reason. */
-  | { readonly reason: 'firewall' | 'dropped' | 'reply-dropped'; readonly detail: string };
+export interface PathProblem {
+  /** The cause that its packets and the objects of that time show. */
+  readonly recorded: Diagnosis;
+  /** The fault behind that, for as long as it lasts. */
+  readonly diagnosis?: Diagnosis | undefined;
+  /** Whether the request arrived, and its reply was dropped. */
+  readonly isReply?: boolean | undefined;
+}

@@ -67,7 +67,7 @@ function summaryOf(step: PathStep): string {
     case 'link':
       return step.by;
     case 'problem':
-      return `${step.reason}@${step.machine}`;
+      return `${step.recorded.cause.is}@${step.machine}`;
     default:
       return step.type;
   }
@@ -84,6 +84,9 @@ async function summary(): Promise<string> {
   return `${steps.map(summaryOf).join(' ')} = ${end.replace(/-controller-.*/, '')}`;
 }
 
+const problem = (cause: object, ...names: string[]): object => ({
+  recorded: { cause, chain: names.map((name) => ({ name })) },
+});
 const inPod = (command: string, name = 'client') => `kubectl exec ${name} -- ${command}`;
 const viaIngress = (path: string, host = 'shop.test') =>
   `curl -H 'Host: ${host}' 192.168.56.11:30000${path}`;
@@ -97,49 +100,58 @@ test('probes and the traffic of the cluster are not shown', async () => {
 test.each([
   [inPod('curl web'), 'client dns(+) ClusterIP(web) overlay web-1 = 200 OK web-1'],
   [inPod('curl web.default'), 'client dns(-+) ClusterIP(web) overlay web-1 = 200 OK web-1'],
-  [inPod('curl nope'), 'client dns(----) unknown-name@worker-1 = unresolved'],
+  [inPod('curl nope'), 'client dns(----) nameUnresolved@worker-1 = unresolved'],
   [inPod('getent hosts web'), 'client dns(+) = answered'],
-  [inPod('curl empty'), 'client dns(+) ClusterIP(empty) no-endpoints@worker-1 = refused'],
+  [inPod('curl empty'), 'client dns(+) ClusterIP(empty) selectorMatchesNothing@worker-1 = refused'],
   [
     inPod('curl wrong'),
-    'client dns(+) ClusterIP(wrong) overlay web-1 closed-port@worker-2 = refused',
+    'client dns(+) ClusterIP(wrong) overlay web-1 podPortClosed@worker-2 = refused',
   ],
-  [inPod('curl -m 2 web:81'), 'client dns(+) ClusterIP(web) service-port@worker-1 = unanswered'],
-  [inPod('curl -m 2 db'), 'client dns(+) ClusterIP(db) overlay policy@worker-2 = unanswered'],
-  [inPod('curl -m 7 web', 'db'), 'db dns(-) ClusterIP(kube-dns) policy@worker-2 = unanswered'],
+  [
+    inPod('curl -m 2 web:81'),
+    'client dns(+) ClusterIP(web) servicePortUnknown@worker-1 = unanswered',
+  ],
+  [
+    inPod('curl -m 2 db'),
+    'client dns(+) ClusterIP(db) overlay policyBlocksRequest@worker-2 = unanswered',
+  ],
+  [
+    inPod('curl -m 7 web', 'db'),
+    'db dns(-) ClusterIP(kube-dns) policyBlocksRequest@worker-2 = unanswered',
+  ],
   [inPod('curl localhost'), 'client client = 200 OK client'],
   ['curl 192.168.56.11:30080', 'laptop network NodePort(web) source overlay web-1 = 200 OK web-1'],
   ['curl 192.168.56.12:30081', 'laptop network NodePort(local) web-1 = 200 OK web-1'],
   [
     'curl -m 2 192.168.56.11:30081',
-    'laptop network NodePort(local) no-local-endpoints@worker-1 = unanswered',
+    'laptop network NodePort(local) noLocalEndpoint@worker-1 = unanswered',
   ],
-  ['curl 192.168.56.11:30099', 'laptop network worker-1 closed-port@worker-1 = refused'],
-  [`curl -m 2 ${clusterIp}`, 'laptop outside-cluster@laptop = unanswered'],
+  ['curl 192.168.56.11:30099', 'laptop network worker-1 machinePortClosed@worker-1 = refused'],
+  [`curl -m 2 ${clusterIp}`, 'laptop addressOnlyInCluster@laptop = unanswered'],
   [
     `ssh worker-1 ping -c 1 -W 1 ${clusterIp}`,
-    'worker-1 ClusterIP(web) service-ping@worker-1 = unanswered',
+    'worker-1 ClusterIP(web) serviceIgnoresPing@worker-1 = unanswered',
   ],
   [
     viaIngress('/web'),
     `${toController} shop(shop.test/web) endpoints(web) overlay web-1 = 404 Not Found web-1`,
   ],
-  [viaIngress('/other'), `${toController} no-ingress-rule@worker-1 = 404 Not Found ingress-nginx`],
+  [viaIngress('/other'), `${toController} noRuleForPath@worker-1 = 404 Not Found ingress-nginx`],
   [
     viaIngress('/empty'),
-    `${toController} shop(shop.test/empty) endpoints(empty) no-endpoints@worker-1 = 503 Service Unavailable ingress-nginx`,
+    `${toController} shop(shop.test/empty) endpoints(empty) selectorMatchesNothing@worker-1 = 503 Service Unavailable ingress-nginx`,
   ],
   [
     viaIngress('/gone'),
-    `${toController} shop(shop.test/gone) no-service@worker-1 = 503 Service Unavailable ingress-nginx`,
+    `${toController} shop(shop.test/gone) routeTargetMissing@worker-1 = 503 Service Unavailable ingress-nginx`,
   ],
   [
     viaIngress('/port'),
-    `${toController} shop(shop.test/port) endpoints(db) service-port@worker-1 = 503 Service Unavailable ingress-nginx`,
+    `${toController} shop(shop.test/port) endpoints(db) backendPortUnknown@worker-1 = 503 Service Unavailable ingress-nginx`,
   ],
   [
     viaIngress('/wrong'),
-    `${toController} shop(shop.test/wrong) endpoints(wrong) overlay web-1 closed-port@worker-2 = 502 Bad Gateway ingress-nginx`,
+    `${toController} shop(shop.test/wrong) endpoints(wrong) overlay web-1 podPortClosed@worker-2 = 502 Bad Gateway ingress-nginx`,
   ],
   [
     'kubectl port-forward a 8080:80 & sleep 1; curl localhost:8080; kill %1',
@@ -152,9 +164,21 @@ test.each([
 
 test('names the NetworkPolicy, and an Ingress that the controller ignores', async () => {
   world.run(inPod('curl -m 1 db'));
-  expect((await latest()).steps.at(-1)).toMatchObject({ pod: 'db', policies: ['deny-in'] });
+  expect((await latest()).steps.at(-1)).toMatchObject(problem({ to: 'db' }, 'deny-in'));
   world.run(viaIngress('/', 'other.test'));
-  expect((await latest()).steps.at(-1)).toMatchObject({ ignored: 'classless' });
+  expect((await latest()).steps.at(-1)).toMatchObject(
+    problem({ is: 'ingressClassNotServed' }, 'classless'),
+  );
+});
+
+test('does not explain an earlier request by a later fault', async () => {
+  world.run(inPod('curl wrong'));
+  expect((await latest()).steps.at(-1)).toMatchObject({ diagnosis: { cause: { wanted: '8080' } } });
+  world.run(`kubectl patch service wrong -p '{"spec":{"ports":[{"port":80,"targetPort":81}]}}'`);
+  expect((await latest()).steps.at(-1)).toMatchObject({
+    ...problem({ wanted: '8080', found: '80' }, 'web-1'),
+    diagnosis: undefined,
+  });
 });
 
 test('counts an error response as a failure', async () => {
@@ -199,9 +223,13 @@ test("follows a request through a Gateway, and names a route's problem", async (
   };
   await stepsTo('web');
   expect(await summary()).toMatch(/ web\(web.example.com\/\) endpoints\(web\) .*= 200 OK web-1$/);
-  expect((await stepsTo('db')).at(-1)).toMatchObject({ route: 'db', why: 'NoMatchingParent' });
-  expect((await stepsTo('gone')).at(-1)).toMatchObject({ route: 'gone', why: 'BackendNotFound' });
-  expect((await stepsTo('empty')).at(-1)).toMatchObject({ reason: 'no-endpoints' });
+  expect((await stepsTo('db')).at(-1)).toMatchObject(problem({ is: 'listenerUnknown' }, 'db'));
+  expect((await stepsTo('gone')).at(-1)).toMatchObject(
+    problem({ is: 'routeTargetMissing' }, 'gone'),
+  );
+  expect((await stepsTo('empty')).at(-1)).toMatchObject(
+    problem({ is: 'selectorMatchesNothing' }, 'empty', 'empty'),
+  );
 }, 60_000);
 
 test('follows a visit in the browser to a cut cable', async () => {
@@ -211,6 +239,6 @@ test('follows a visit in the browser to a cut cable', async () => {
   world.give({ type: 'fault', fault: { do: 'cut-cable', machine: 'worker-2' } });
   world.give(visit);
   expect(await summary()).toBe(
-    'laptop network NodePort(web) source overlay cable@worker-2 = unanswered',
+    'laptop network NodePort(web) source overlay machineCableCut@worker-2 = unanswered',
   );
 });

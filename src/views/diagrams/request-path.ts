@@ -2,7 +2,8 @@
 import type { ApiObject } from '../../api/object.ts';
 import { type DiagramBuilder, type DiagramSource, userStartOf } from './builder.ts';
 import type { RequestPath, RequestPathData } from './request-path-data.ts';
-import { type MachineLookup, PathDescription, resultOf, titleOf } from './request-path/describe.ts';
+import { PathDescription, resultOf, titleOf } from './request-path/describe.ts';
+import { problemSteps } from './request-path/problem.ts';
 import { httpRequestOf, type TracedRequest } from './request-path/tracker.ts';
 
 /** The number of requests that the user can step back through. */
@@ -12,17 +13,17 @@ export const requestPath: DiagramBuilder<RequestPathData> = {
   appliesTo: ({ kind, object }, source) =>
     kind === 'Service' || kind === 'Ingress' || requestsOf(object, source, 1).length > 0,
 
-  build(subject, source) {
+  async build(subject, source) {
     const { now } = source;
-    const requests = requestsOf(subject?.object, source, maxShown).map(
-      ({ request, siblings, path }): RequestPath => ({
+    const requests: RequestPath[] = [];
+    for (const { request, siblings, path } of requestsOf(subject?.object, source, maxShown))
+      requests.push({
         at: request.at,
         title: titleOf(request),
-        steps: path.steps,
+        steps: [...path.steps, ...(await problemSteps(path, source))],
         result: resultOf(request, now),
         tally: tallyOf(request, siblings, now),
-      }),
-    );
+      });
     return requests.length === 0 ? undefined : { requests };
   },
 };
@@ -34,12 +35,6 @@ const finished = new WeakMap<TracedRequest, PathDescription>();
 function requestsOf(subject: ApiObject | undefined, source: DiagramSource, count: number) {
   const { observer } = source;
   const since = userStartOf(source);
-  const machines: MachineLookup = {
-    nameAt: (ip) => observer.definition.machines.find((machine) => machine.ip === ip)?.name,
-    clusterOf: (machine) =>
-      observer.definition.machines.find(({ name }) => name === machine)?.cluster,
-    isNode: (machine) => observer.nodeOn(machine) !== undefined,
-  };
   const isSubject = (object: ApiObject | undefined, levels = 2): boolean =>
     object !== undefined &&
     (object.metadata.uid === subject?.metadata.uid ||
@@ -53,7 +48,7 @@ function requestsOf(subject: ApiObject | undefined, source: DiagramSource, count
     .sort((a, b) => a.request.at - b.request.at);
   const found = [];
   for (const { request, siblings } of all.toReversed()) {
-    const path = finished.get(request) ?? new PathDescription(request, machines);
+    const path = finished.get(request) ?? new PathDescription(request, observer);
     if (request.call?.reply !== undefined) finished.set(request, path);
     if (subject === undefined || path.objects.some((each) => isSubject(each)))
       found.push({ request, siblings, path });

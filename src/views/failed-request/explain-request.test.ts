@@ -41,17 +41,18 @@ const cases: Record<string, Case> = {
   'a missing Service': { setup: [], cause: { is: 'targetMissing' }, path: 'Service' },
   'a wrong selector': {
     setup: [shop('web'), 'kubectl set selector service web app=wbe'],
-    cause: { is: 'noEndpoints' },
+    cause: { is: 'noReadyEndpoint' },
     diagnosis: 'selectorMismatch',
     path: 'Service',
   },
   'a slow start without a probe': {
     setup: [shop('web', 'START_SECONDS=60')],
     cause: { is: 'notListening', hasProbe: false },
+    diagnosis: 'podPortClosed',
   },
   'a wrong port': {
     setup: [shop('web', 'PORT=9090')],
-    cause: { is: 'wrongPort', port: 8080, open: '9090' },
+    diagnosis: 'targetPortClosed',
   },
   'a loopback address': { setup: [shop('web', 'BIND=127.0.0.1')], diagnosis: 'listensOnLoopback' },
   'a terminating Pod': {
@@ -147,7 +148,7 @@ const cases: Record<string, Case> = {
   },
   'a wrong port behind an Ingress': {
     setup: [shop('web', 'PORT=9090'), ingress()],
-    cause: { is: 'wrongPort', port: 8080 },
+    diagnosis: 'targetPortClosed',
     path: 'Ingress Service Pod',
   },
   'a terminating Pod behind an Ingress': {
@@ -174,7 +175,8 @@ const cases: Record<string, Case> = {
   'a node that is off': {
     setup: [shop('web'), 'kubectl -n kube-system rollout undo daemonset kube-proxy'],
     fault: 'power-off worker-2',
-    cause: { is: 'nodeDown', node: 'worker-2', isReady: true },
+    cause: { is: 'nodeStillReady', node: 'worker-2' },
+    diagnosis: 'machinePoweredOff',
   },
 };
 

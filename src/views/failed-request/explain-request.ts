@@ -70,9 +70,10 @@ async function findCause(
 ): Promise<RequestFinding> {
   const [first, last] = [chain[0], chain.at(-1)];
   if (first === undefined || last === undefined) return {};
-  const entry = checkNode(first.call.from, examination);
-  if (entry && first.call.status === undefined && first.call.machine !== entry.node)
-    return { cause: { is: 'entryDown', node: entry.node, isOff: entry.isOff } };
+  const node = first.call.from ?? '';
+  const entry = checkNode(node, examination);
+  if (entry && first.call.status === undefined && first.call.machine !== node)
+    return { cause: { is: 'entryDown', node }, diagnosis: entry };
   if (stream?.to && first.call.problem === 'no-address')
     return explainTarget(stream.to, examination);
   const status = isProxy(last.pod) ? last.call.status : undefined;

@@ -5,28 +5,26 @@ import { findPort } from '../../k8s/controllers/endpoints/backends.ts';
 import type { Ms } from '../../kernel/index.ts';
 import { isUnanswered } from '../../lib/traffic/failed-calls.ts';
 import type { ContainerRecord } from '../../trace/records.ts';
+import type { Cause, Diagnosis } from '../diagnosis/diagnosis.ts';
 import type { Examination } from '../diagnosis/examination.ts';
-import { listOf } from '../diagnosis/findings.ts';
+import { causeAt, listOf, via } from '../diagnosis/findings.ts';
+import { checkHardware } from '../diagnosis/network/address/request.ts';
 import { checkConnection } from '../diagnosis/network/policies.ts';
-import { checkLoopback, openPorts } from '../diagnosis/network/ports.ts';
+import { checkLoopback, checkTargetPort, openPorts } from '../diagnosis/network/ports.ts';
 import { selectedPods } from '../diagnosis/objects.ts';
+import { diagnoseDrop } from '../diagnosis/requests/drop.ts';
+import { isBehind } from '../diagnosis/requests/fitting-causes.ts';
 import { portOf } from '../diagrams/request-path/services.ts';
-import type { RequestCause, RequestFinding } from './explanation.ts';
+import type { RequestFinding } from './explanation.ts';
 import type { FailedCall } from './failed-call.ts';
 
 const sigkillExitCode = 137;
 
 /** Reports a machine that is powered off or has no network. */
-export function checkNode(
-  node: string | undefined = '',
-  { observer }: Examination,
-): (RequestCause & { is: 'nodeDown' }) | undefined {
-  const machine = observer.machines.get(node);
-  if (machine === undefined || (machine.isOn && !machine.isCableCut)) return undefined;
-  const { conditions = [] } = observer.nodeOn(node)?.status ?? {};
-  const isReady = conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
-  return { is: 'nodeDown', node, isOff: !machine.isOn, isReady };
-}
+export const checkNode = (
+  node: string | undefined,
+  examination: Examination,
+): Diagnosis | undefined => checkHardware({ examination }, node ?? '')?.diagnosis;
 
 export function explainAtPod(failed: FailedCall): RequestFinding {
   const { call, pod, examination } = failed;
@@ -37,7 +35,12 @@ export function explainAtPod(failed: FailedCall): RequestFinding {
     return { cause: { is: 'errorResponse', status, text, image: container?.image ?? '' } };
   if (problem === 'not-http') return { cause: { is: 'notHttp' } };
   const down = checkNode(call.machine, examination);
-  if (down && (down.isOff || call.from !== call.machine)) return { cause: down };
+  if (down && (down.cause.is === 'machinePoweredOff' || call.from !== call.machine)) {
+    const node = call.machine ?? '';
+    const { conditions = [] } = examination.observer.nodeOn(node)?.status ?? {};
+    const isReady = conditions.some((one) => one.type === 'Ready' && one.status === 'True');
+    return { cause: isReady ? { is: 'nodeStillReady', node } : undefined, diagnosis: down };
+  }
   if (hasArrived && isUnanswered(call))
     return call.drop ? explainDrop(failed, port) : { cause: { is: 'noResponse' } };
   if (pod === undefined)
@@ -45,7 +48,7 @@ export function explainAtPod(failed: FailedCall): RequestFinding {
   if (call.drop?.reason.startsWith('filter')) return explainDrop(failed, port);
   const ended = container && checkContainerEnd(failed, pod, container);
   if (ended) return { cause: ended };
-  if (problem === 'refused') return explainRefusal(pod, container, port, examination);
+  if (problem === 'refused') return explainRefusal(failed, pod, container, port);
   return hasArrived ? {} : explainDrop(failed, port);
 }
 
@@ -68,7 +71,7 @@ const servingContainer = (
       containers.length === 1 || ports?.some(({ containerPort }) => containerPort === port),
   );
 
-function terminating({ service, isProxied, examination }: FailedCall): RequestCause {
+function terminating({ service, isProxied, examination }: FailedCall): Cause {
   const hasOthers = service !== undefined && selectedPods(service, examination).some(isPodReady);
   return { is: 'terminating', isProxied, hasOthers };
 }
@@ -99,11 +102,7 @@ function lastEndOf(pod: Pod, container: Container, { observer }: Examination): C
   return end;
 }
 
-function checkContainerEnd(
-  failed: FailedCall,
-  pod: Pod,
-  container: Container,
-): RequestCause | undefined {
+function checkContainerEnd(failed: FailedCall, pod: Pod, container: Container): Cause | undefined {
   const { call, examination } = failed;
   const { killAt, hasFailedLiveness, exit } = lastEndOf(pod, container, examination);
   // A program that ignores SIGTERM still accepts connections.
@@ -127,21 +126,31 @@ function checkContainerEnd(
 }
 
 function explainRefusal(
+  { service, examination }: FailedCall,
   pod: Pod,
   container: Container | undefined,
   port: number | undefined,
-  examination: Examination,
 ): RequestFinding {
   const open = openPorts(pod, examination);
   if (open === undefined || !port) return {};
   if (open.includes(port)) return { diagnosis: checkLoopback(pod, port, examination)[0] };
-  if (open.length > 0) return { cause: { is: 'wrongPort', port, open: listOf(open) } };
+  const closed = causeAt(pod, { is: 'podPortClosed', wanted: `${port}`, found: listOf(open) });
+  const target = service?.spec.ports?.find((one) => findPort(pod, one) === port);
+  const found =
+    service && target && service.spec.clusterIP !== 'None'
+      ? via(
+          service,
+          checkTargetPort(service, target, selectedPods(service, examination), examination),
+        )
+      : [];
+  const diagnosis = found.find((one) => isBehind(closed, one)) ?? closed;
   const { observer, world } = examination;
   const run = observer.runtime.get(pod.metadata.uid)?.containers.get(container?.name ?? '');
-  if (run?.state !== 'running') return {};
+  if (open.length > 0 || run?.state !== 'running') return { diagnosis };
   const seconds = Math.round((world.now - run.since) / 100) / 10;
   return {
     cause: { is: 'notListening', seconds, hasProbe: container?.readinessProbe !== undefined },
+    diagnosis,
   };
 }
 
@@ -159,7 +168,7 @@ function explainDrop(
     drop.reason.startsWith('filter') && from && pod && port
       ? checkConnection({ from, to: pod, port }, examination)
       : [];
-  return diagnosis
-    ? { diagnosis }
-    : { cause: { is: 'packetDropped', node: drop.machine, reason: drop.reason } };
+  // On the Pod's own node, the packet may have been the reply.
+  const ip = drop.machine === call.machine ? undefined : pod?.status?.podIP;
+  return { diagnosis: diagnosis ?? diagnoseDrop(drop, examination.observer, ip) };
 }

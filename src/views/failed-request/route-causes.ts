@@ -3,38 +3,26 @@ import type { Ingress } from '../../api/types.gen.ts';
 import type { VisitorStream, VisitorTarget } from '../../lib/traffic/visitors.ts';
 import { parseUrl } from '../../shell/commands/net/url.ts';
 import { diagnoseAddress } from '../diagnosis/diagnose-address.ts';
-import type { Cause, Diagnosis } from '../diagnosis/diagnosis.ts';
+import type { Diagnosis } from '../diagnosis/diagnosis.ts';
 import type { Examination } from '../diagnosis/examination.ts';
 import { firstOf } from '../diagnosis/network/address/request.ts';
 import { checkIngressClass } from '../diagnosis/network/ingress.ts';
 import { checkBackends, dnsService } from '../diagnosis/network/service.ts';
 import { podsWithLabel } from '../diagnosis/objects.ts';
+import { diagnoseDrop } from '../diagnosis/requests/drop.ts';
+import { type CauseNames, causesBehind } from '../diagnosis/requests/fitting-causes.ts';
 import { hasReadyEndpoints, ipOf } from '../diagrams/request-path/services.ts';
 import type { RequestFinding } from './explanation.ts';
 import type { FailedCall } from './failed-call.ts';
 import { checkNode } from './pod-causes.ts';
 
-type CauseNames = readonly Cause['is'][];
-
-const nameCauses: CauseNames = [
-  'hostUnknown',
-  'hostOnlyInCluster',
-  'hostInOtherNamespace',
-  'hostIsNoService',
-  'dnsServiceMissing',
-  'dnsPolicySkipsCluster',
-  'policyBlocksDns',
-  'hostNotInHostsFile',
-];
 const addressCauses: CauseNames = [
   'servicePortUnknown',
   'addressUnused',
   'addressOnlyInCluster',
   'noLocalEndpoint',
-  'machinePortClosed',
-  'notTheNodePort',
-  'localPortClosed',
   'kubeProxyNotRunning',
+  ...(causesBehind.machinePortClosed ?? []),
 ];
 /** By the status that an Ingress controller answers with. */
 const ruleCauses: Readonly<Record<number, CauseNames>> = {
@@ -99,6 +87,12 @@ export function checkRulesUpdated({
     : { cause: { is: 'rulesOutdated', node, service: service.metadata.name } };
 }
 
+/** Reports a partition, or a firewall rule that is not of kube-proxy or of a NetworkPolicy. */
+const checkObstacle = ({ call: { drop }, examination }: FailedCall): Diagnosis | undefined =>
+  drop && /^(filter|blocked) /.test(drop.reason) && !/^(KUBE|KNP)-/.test(drop.chain ?? '')
+    ? diagnoseDrop(drop, examination.observer)
+    : undefined;
+
 export async function explainBeforePod(failed: FailedCall): Promise<RequestFinding> {
   const { call, service, isProxied, examination } = failed;
   const isEmpty = service !== undefined && !hasReadyEndpoints(examination.cluster, service);
@@ -110,11 +104,11 @@ export async function explainBeforePod(failed: FailedCall): Promise<RequestFindi
     call.problem === 'unresolved' ||
     call.drop?.comment?.endsWith('has no endpoints');
   if (service === undefined || !wasRejected)
-    return { diagnosis: await diagnoseCall(failed, addressCauses) };
+    return { diagnosis: checkObstacle(failed) ?? (await diagnoseCall(failed, addressCauses)) };
   const { name } = service.metadata;
   if (isEmpty)
     return {
-      cause: { is: 'noEndpoints', service: name },
+      cause: { is: 'noReadyEndpoint' },
       ...firstOf(service, await checkBackends(service, examination)),
     };
   return (
@@ -126,12 +120,13 @@ async function explainName(failed: FailedCall): Promise<RequestFinding> {
   const { call, caller, service, examination } = failed;
   const cause = { is: 'nameUnresolved', host: ipOf(call.address) } as const;
   // A Service's visitors ask the cluster DNS, and not their node's resolver.
-  const asksCluster = caller === undefined && service !== undefined;
-  const diagnosis = asksCluster ? undefined : await diagnoseCall(failed, nameCauses);
+  const asksCluster = caller === undefined && service?.metadata.name === cause.host.split('.')[0];
+  const diagnosis = asksCluster
+    ? undefined
+    : await diagnoseCall(failed, causesBehind.nameUnresolved ?? []);
   const dns = !diagnosis && (asksCluster || caller) && examination.once(dnsService);
   if (!dns) return { cause, diagnosis };
   if (!hasReadyEndpoints(examination.cluster, dns))
     return { cause, ...firstOf(dns, await checkBackends(dns, examination)) };
-  const lostAt = call.drop?.machine;
-  return { cause: lostAt && checkNode(lostAt, examination) ? { ...cause, lostAt } : cause };
+  return { cause, diagnosis: checkNode(call.drop?.machine, examination) ?? checkObstacle(failed) };
 }

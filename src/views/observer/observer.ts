@@ -184,7 +184,7 @@ export class Observer {
     const cluster = this.definition.machines[entry.site]?.cluster;
     this.history.take(entry, this.cluster.forCluster(cluster));
     if (fields['type'] === 'hop' && entry.at >= this.definition.openAt)
-      this.requests ??= new RequestTracker(this.cluster, (sandbox) => this.podIn(sandbox));
+      this.requests ??= new RequestTracker(this.cluster, this.runtime);
     this.requests?.take(entry);
     if (this.cluster.isErasedBy(entry)) this.erase(entry.at, cluster);
     const previous = this.cluster.apply(entry);

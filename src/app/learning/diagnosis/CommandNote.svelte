@@ -7,7 +7,7 @@
   import Lazy from '../../ui/Lazy.svelte';
   import AskForDiagnosis from './AskForDiagnosis.svelte';
   import CodeText from '../../ui/CodeText.svelte';
-  import { describeCause } from './describe-cause.ts';
+  import { describeCause } from '../../locales/describe-cause.ts';
   import { help } from './help.svelte.ts';
   import { messages as english } from '../../locales/en/command-note.ts';
   import { translated } from '../../locales/i18n.svelte.ts';

@@ -9,7 +9,7 @@
   import { panes } from '../../workspace/layout/panes.svelte.ts';
   import Command from '../lesson/actions/Command.svelte';
   import CodeText from '../../ui/CodeText.svelte';
-  import { describeCause } from './describe-cause.ts';
+  import { describeCause } from '../../locales/describe-cause.ts';
   import { diagnosisMessages } from './messages.ts';
 
   interface Props {

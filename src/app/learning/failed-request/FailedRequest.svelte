@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A failed request's path and cause. It covers the console, where a command would change the past. */
   import CodeText from '../../ui/CodeText.svelte';
-  import { describeCause } from '../diagnosis/describe-cause.ts';
+  import { describeCause } from '../../locales/describe-cause.ts';
   import { help } from '../diagnosis/help.svelte.ts';
   import { diagnosisMessages } from '../diagnosis/messages.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
@@ -31,7 +31,7 @@
   const cause = $derived.by(() => {
     if (explanation === undefined) return '';
     const { cause: found, diagnosis } = explanation;
-    const own = found && (words.causes[found.is] as (values: unknown) => string)(found);
+    const own = found && describeCause({ cause: found, chain: explanation.stops });
     const [caller, called] = stops
       .filter(({ kind }) => kind === 'Service' || kind === 'address')
       .slice(-2);
@@ -94,7 +94,7 @@
       {#if explanation === undefined}
         <p>{words.seeking}</p>
       {:else if shownRequest.showsCause}
-        <p data-cause={(explanation.cause ?? explanation.diagnosis?.cause)?.is ?? 'unknown'}>
+        <p data-cause={(explanation.diagnosis?.cause ?? explanation.cause)?.is ?? 'unknown'}>
           <b>{words.why}</b>
           <CodeText text={cause} />
         </p>

@@ -69,7 +69,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   policyBlocksDns: ({ pod, allowsTcp }, at) =>
     `${the(at)} blocks the DNS queries of the Pod \`${pod}\`. ${allowsTcp ? 'Port 53 is allowed only for TCP, but the queries need `protocol: UDP`' : 'No egress rule allows UDP port 53 to CoreDNS in `kube-system`'}.`,
   policyBlocksRequest: ({ side, from, to, port }, at) =>
-    `${the(at)} selects the Pod \`${side === 'egress' ? from : to}\`, and no ${side} rule allows connections ${side === 'egress' ? `to \`${to}\`` : `from \`${from}\``} on port ${port}.`,
+    `${the(at)} selects the Pod \`${side === 'egress' ? from : to}\`, and no ${side} rule allows connections ${side === 'egress' ? `to \`${to}\`` : `from \`${from}\``}${port ? ` on port ${port}` : ''}.`,
   policySelectsNothing: ({ selector }, at) =>
     `${the(at)} has no effect: no Pod in the namespace \`${at.namespace}\` matches \`${selector}\`.`,
   policyNotEnforced: (_, at) =>
@@ -102,10 +102,10 @@ export const messages: CauseTexts<NetworkCauses> = {
   serviceNotExposed: ({ port }, at) =>
     `${the(at)} has port ${port} only inside the cluster. To be reached through a node, it needs \`type: NodePort\`.`,
   servicePortUnknown: ({ wanted, found }, at) =>
-    `${the(at)} has no TCP port ${wanted}. Clients must use its \`port\`: ${found}.`,
+    `${the(at)} has no ${wanted.includes('/') ? '' : 'TCP '}port ${wanted}. Clients must use its \`port\`: ${found}.`,
   podPortClosed: ({ wanted, found }, at) =>
     `No program in the Pod \`${at.name}\` is listening on port ${wanted}.${found && ` Open ports: ${found}.`}`,
-  noReadyEndpoint: (_, at) => `${the(at)} has no ready Pod at the moment.`,
+  noReadyEndpoint: (_, at) => `${the(at)} has no ready endpoint, so no Pod gets the request.`,
   endpointBeingReplaced: (_, at) =>
     `${the(at)} still forwards to an old Pod that does not answer. The rollout has not finished.`,
   noLocalEndpoint: ({ node, field }, at) =>

@@ -68,7 +68,7 @@ export const messages: CauseTexts<NetworkCauses> = {
   policyBlocksDns: ({ pod, allowsTcp }, at) =>
     `${the(at)} 拦截了 Pod \`${pod}\` 的 DNS 查询。${allowsTcp ? '53 端口只放行了 TCP，而查询需要 `protocol: UDP`' : '没有出站规则允许访问 `kube-system` 中 CoreDNS 的 UDP 53 端口'}。`,
   policyBlocksRequest: ({ side, from, to, port }, at) =>
-    `${the(at)} 选中了 Pod ${side === 'egress' ? `\`${from}\`，但没有出站规则允许它连接 \`${to}\` ` : `\`${to}\`，但没有入站规则允许 \`${from}\` 连接它`}的 ${port} 端口。`,
+    `${the(at)} 选中了 Pod ${side === 'egress' ? `\`${from}\`，但没有出站规则允许它连接 \`${to}\` ` : `\`${to}\`，但没有入站规则允许 \`${from}\` 连接它`}${port ? `的 ${port} 端口` : ''}。`,
   policySelectsNothing: ({ selector }, at) =>
     `${the(at)} 不起作用：命名空间 \`${at.namespace}\` 中没有匹配 \`${selector}\` 的 Pod。`,
   policyNotEnforced: (_, at) =>
@@ -101,10 +101,10 @@ export const messages: CauseTexts<NetworkCauses> = {
   serviceNotExposed: ({ port }, at) =>
     `${the(at)} 的 ${port} 端口只能在集群内部使用。要通过节点访问，需要设置 \`type: NodePort\`。`,
   servicePortUnknown: ({ wanted, found }, at) =>
-    `${the(at)} 没有 TCP 端口 ${wanted}。客户端要连接的是它的 \`port\`：${found}。`,
+    `${the(at)} 没有${wanted.includes('/') ? '' : ' TCP '}端口 ${wanted}。客户端要连接的是它的 \`port\`：${found}。`,
   podPortClosed: ({ wanted, found }, at) =>
     `${the(at)} 中没有程序在监听 ${wanted} 端口。${found && `已打开的端口：${found}。`}`,
-  noReadyEndpoint: (_, at) => `${the(at)} 目前没有就绪的 Pod。`,
+  noReadyEndpoint: (_, at) => `${the(at)} 没有就绪的端点，所以没有 Pod 收到请求。`,
   endpointBeingReplaced: (_, at) => `更新还没有完成，${the(at)} 仍会把请求转给无法应答的旧 Pod。`,
   noLocalEndpoint: ({ node, field }, at) =>
     `${the(at)} 设置了 \`${field}: Local\`，只在有它的就绪 Pod 的节点上应答，而 \`${node}\` 上没有。`,

@@ -1,99 +1,5 @@
 import { earlierOptions } from '../earlier.ts';
-import type { messages as english, ProblemText } from '../en/diagram-request-path.ts';
-
-const describeProblem: ProblemText = (problem, machine) => {
-  switch (problem.reason) {
-    case 'unknown-name':
-      return ['域名不存在', `DNS 中没有 ${problem.name} 的地址，所以请求没有发出。`];
-    case 'dns-error':
-      return ['DNS 出错', `DNS 服务器无法解析 ${problem.name}。`];
-    case 'no-endpoints': {
-      const { unready, selector } = problem;
-      const cause =
-        unready > 0
-          ? '它的 Pod 都未就绪'
-          : selector
-            ? `没有运行中的 Pod 匹配选择算符 ${selector}`
-            : '它没有选择算符';
-      return ['没有就绪的端点', `Service 没有就绪的端点：${cause}。`];
-    }
-    case 'no-local-endpoints':
-      return [
-        '本节点没有端点',
-        `Service 设置了 ${problem.policy}: Local，而 ${machine} 上没有它的就绪 Pod。`,
-      ];
-    case 'service-port':
-      return [
-        `没有端口 ${problem.port}`,
-        `Service 没有端口 ${problem.port}，只有 ${problem.ports.join('、')}。`,
-      ];
-    case 'closed-port': {
-      const declared =
-        problem.ports.length > 0 ? `Pod 声明的端口是 ${problem.ports.join('、')}。` : '';
-      return [
-        `端口 ${problem.port} 未开放`,
-        `没有程序在这个地址的 ${problem.port} 端口上监听。${declared}`,
-      ];
-    }
-    case 'no-ingress-rule': {
-      const ignored =
-        problem.ignored && `Ingress ${problem.ignored} 没有使用它的 IngressClass，因此被忽略。`;
-      return [
-        '没有匹配的 Ingress 规则',
-        `没有 Ingress 规则匹配 ${problem.target}，所以由 Ingress 控制器自己响应。${ignored}`,
-      ];
-    }
-    case 'no-gateway-rule': {
-      const refused = problem.route && `HTTPRoute ${problem.route} 未被接受：${problem.why}。`;
-      return [
-        '没有匹配的路由',
-        `没有规则匹配 ${problem.target}，所以由 Gateway 自己响应。${refused}`,
-      ];
-    }
-    case 'invalid-backend':
-      return ['后端无效', `HTTPRoute ${problem.route} 的规则匹配了，但后端无效：${problem.why}。`];
-    case 'no-service':
-      return [
-        'Service 不存在',
-        `Ingress 规则指向 Service ${problem.name}，但同一命名空间中没有它。`,
-      ];
-    case 'policy': {
-      const names = problem.policies.join('、');
-      const side = problem.side === 'Ingress' ? '入站' : '出站';
-      return [
-        `NetworkPolicy ${names}`,
-        `NetworkPolicy ${names} 选中了 Pod ${problem.pod}，而没有${side}规则允许这个连接。`,
-      ];
-    }
-    case 'no-address':
-      return ['地址不存在', `地址 ${problem.address} 没有任何响应。`];
-    case 'no-route':
-      return ['没有路由', `${machine} 没有通往 ${problem.address} 的路由。`];
-    case 'outside-cluster':
-      return ['没有通往集群内部的路由', `${problem.address} 只能从集群内部访问。`];
-    case 'no-service-rule':
-      return ['本节点没有规则', `kube-proxy 没有在 ${machine} 上写入这个 Service 的规则。`];
-    case 'service-ping':
-      return [
-        '没有匹配 ping 的规则',
-        'ClusterIP 是虚拟地址：它的规则只匹配 Service 的端口，而 ping 不使用端口。',
-      ];
-    case 'cable':
-      return ['网络链路断开', `${machine} 与网络断开了。`];
-    case 'off':
-      return ['已关机', `${machine} 已关机。`];
-    case 'blocked':
-      return ['网络分区', '这两台机器之间的网络不通。'];
-    case 'lost':
-      return ['丢包', '数据包在网络中丢失了。'];
-    case 'firewall':
-      return ['防火墙', `${machine} 上的防火墙规则拦下了数据包（${problem.detail}）。`];
-    case 'dropped':
-      return ['被丢弃', `${machine} 丢弃了数据包：${problem.detail}。`];
-    case 'reply-dropped':
-      return ['响应被丢弃', `请求已经到达，但响应被丢弃了（${problem.detail}）。`];
-  }
-};
+import type { messages as english } from '../en/diagram-request-path.ts';
 
 export const messages: typeof english = {
   title: '请求路径',
@@ -124,7 +30,36 @@ export const messages: typeof english = {
   notReady: '未就绪',
   tally: (count) => `发往该地址的最近 ${count} 个请求`,
   failed: '失败',
-  problem: describeProblem,
+  labels: {
+    nameUnresolved: () => '域名不存在',
+    dnsError: () => 'DNS 出错',
+    noReadyEndpoint: () => '没有就绪的端点',
+    selectorMatchesNothing: () => '没有就绪的端点',
+    serviceWithoutSelector: () => '没有就绪的端点',
+    endpointsNotApplied: () => '没有就绪的端点',
+    noLocalEndpoint: () => '本节点没有端点',
+    servicePortUnknown: ({ wanted }) => `没有端口 ${wanted}`,
+    backendPortUnknown: ({ wanted }) => `没有端口 ${wanted}`,
+    podPortClosed: ({ wanted }) => `端口 ${wanted} 未开放`,
+    machinePortClosed: ({ port }) => `端口 ${port} 未开放`,
+    listensOnLoopback: ({ port }) => `端口 ${port} 未开放`,
+    routeTargetMissing: ({ kind }) => `${kind} 不存在`,
+    referenceNotGranted: () => '后端无效',
+    proxyResponse: ({ status }) => `HTTP ${status}`,
+    addressUnused: () => '地址不存在',
+    routeMissing: () => '没有路由',
+    addressOnlyInCluster: () => '没有通往集群内部的路由',
+    serviceRuleMissing: () => '本节点没有规则',
+    serviceIgnoresPing: () => '没有匹配 ping 的规则',
+    machineCableCut: () => '网络链路断开',
+    machinePoweredOff: () => '已关机',
+    networkPartitioned: () => '网络分区',
+    packetLost: () => '丢包',
+    firewallBlocks: () => '防火墙',
+    packetDropped: () => '被丢弃',
+  },
+  noRule: '没有匹配的规则',
+  replyDropped: '响应被丢弃',
   client: (who, program) => `${program} 在 ${who} 中发起请求。`,
   server: (who, address) => `请求到达 ${who}，地址为 ${address}。`,
   podOn: (pod, machine) => `${machine} 上的 Pod ${pod}`,

@@ -1,5 +1,6 @@
 <script lang="ts">
   /** The first row of a request's diagram: what was asked, its result, and when. */
+  import CodeText from '../../ui/CodeText.svelte';
   import { messages } from './messages.ts';
   import Sign from './Sign.svelte';
 
@@ -32,7 +33,7 @@
     {#if note}<span class="quiet small">{note}</span>{/if}
     <span class="end quiet small number">{messages.current.ago(ageMs / 1000)}</span>
   </div>
-  {#if explanation}<div class="small">{explanation}</div>{/if}
+  {#if explanation}<div class="small"><CodeText text={explanation} /></div>{/if}
 </div>
 
 <style>

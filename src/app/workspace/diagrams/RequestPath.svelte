@@ -6,7 +6,12 @@
   import { chosenRequest } from '../../locales/earlier.ts';
   import Headline from './Headline.svelte';
   import { messages } from './messages.ts';
-  import { requestPathMessages, resultText, tallyTotal } from './request-path-messages.ts';
+  import {
+    problemText,
+    requestPathMessages,
+    resultText,
+    tallyTotal,
+  } from './request-path-messages.ts';
   import RequestStep from './RequestStep.svelte';
 
   let { data, now, option }: DrawingProps<RequestPathData> = $props();
@@ -40,7 +45,7 @@
   {tone}
   result={resultText(request)}
   note={result.type === 'answered' && result.by ? words.by(shortPodName(result.by)) : ''}
-  explanation={problem ? words.problem(problem, problem.machine)[1] : ''}
+  explanation={problem ? problemText(problem) : ''}
   ageMs={now - request.at}
 />
 

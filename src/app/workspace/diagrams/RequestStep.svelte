@@ -3,7 +3,7 @@
   import { shortPodName } from '../../../scene/text.ts';
   import type { PathStep } from '../../../worker/protocol.ts';
   import PodName from './PodName.svelte';
-  import { requestPathMessages } from './request-path-messages.ts';
+  import { problemLabel, requestPathMessages } from './request-path-messages.ts';
   import Sign from './Sign.svelte';
 
   let { step }: { step: PathStep } = $props();
@@ -67,7 +67,7 @@
 {:else if step.type === 'problem'}
   <div class="box bad problem toned">
     <Sign tone="bad" />
-    {words.problem(step, step.machine)[0]}
+    {problemLabel(step)}
   </div>
 {/if}
 

@@ -1,5 +1,12 @@
-import type { PathStep, RequestPath, RequestPathData } from '../../../worker/protocol.ts';
+import type {
+  PathProblem,
+  PathStep,
+  RequestPath,
+  RequestPathData,
+} from '../../../worker/protocol.ts';
+import { describeCause } from '../../locales/describe-cause.ts';
 import { chosenRequest } from '../../locales/earlier.ts';
+import { guide } from '../guide.ts';
 import { messages } from './messages.ts';
 import { messages as english } from '../../locales/en/diagram-request-path.ts';
 import { translated } from '../../locales/i18n.svelte.ts';
@@ -15,6 +22,18 @@ export const resultText = ({ result }: RequestPath): string =>
 
 export const tallyTotal = ({ tally }: RequestPath): number =>
   tally.reduce((sum, { count }) => sum + count, 0);
+
+export function problemLabel({ recorded: { cause, chain }, isReply }: PathProblem): string {
+  const { labels, noRule, replyDropped } = requestPathMessages.current;
+  if (isReply) return replyDropped;
+  if (cause.is === 'policyBlocksRequest')
+    return `NetworkPolicy ${chain.map(({ name }) => name).join(', ')}`;
+  return (labels[cause.is] as ((values: unknown) => string) | undefined)?.(cause) ?? noRule;
+}
+
+/** Returns the cause's sentence. Where a diagnosis counts as a hint, it says only what was recorded. */
+export const problemText = ({ recorded, diagnosis = recorded }: PathProblem): string =>
+  describeCause(guide.current.helpLevel === 'automatic' ? diagnosis : recorded);
 
 export function describeRequestPath(data: RequestPathData, now: number, option?: string): string[] {
   const words = requestPathMessages.current;
@@ -59,6 +78,8 @@ function describeStep(step: PathStep): string | string[] {
     case 'link':
       return words.leaves(machine, words.links[step.by]);
     case 'problem':
-      return words.problem(step, machine)[1];
+      return (
+        (step.isReply ? `${words.replyDropped}: ` : '') + problemText(step).replaceAll('`', '')
+      );
   }
 }

@@ -1,12 +1,17 @@
 /** Turns a traced request into the steps of its path and its result. */
+import { gatewayLabel } from '../../../addons/gateway/provisioner.ts';
 import type { ApiObject } from '../../../api/object.ts';
-import type { Ingress, Pod, Service } from '../../../api/types.gen.ts';
+import type { Pod, Service } from '../../../api/types.gen.ts';
 import { isDnsAnswer } from '../../../host/net/dns.ts';
 import { isHttpRequest, isHttpResponse, reasons } from '../../../host/net/http.ts';
 import { fromTls, fromTlsRequest } from '../../../k8s/client/tls-port.ts';
-import { isIngressController, isServedBy } from '../../../trace/ingress-controller.ts';
+import { isIngressController } from '../../../trace/ingress-controller.ts';
 import { matchLocation } from '../../../lesson/goals/ingress-match.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
+import { causeAt, causeOn } from '../../diagnosis/findings.ts';
+import { diagnoseDrop } from '../../diagnosis/requests/drop.ts';
+import type { Observer } from '../../observer/observer.ts';
 import type {
   DnsLookup,
   PathEvent,
@@ -14,18 +19,9 @@ import type {
   PathStep,
   RequestResult,
 } from '../request-path-data.ts';
-import { explainDrop } from './drops.ts';
+import { explainDrop, explainRefusal, noServiceRule } from './drops.ts';
 import { describeGateway } from './gateway.ts';
-import {
-  type CalledService,
-  hasReadyEndpoints,
-  ipOf,
-  noEndpoints,
-  portOf,
-  portsOf,
-  serviceAt,
-  serviceStep,
-} from './services.ts';
+import { type CalledService, ipOf, portOf, serviceAt, serviceStep } from './services.ts';
 import {
   type Exchange,
   type Hop,
@@ -35,12 +31,13 @@ import {
   type TracedRequest,
 } from './tracker.ts';
 
-/** The machines of a world. */
-export interface MachineLookup {
-  /** Returns undefined for the laptop, and in a world with one cluster. */
-  clusterOf(machine: string): string | undefined;
-  nameAt(ip: string): string | undefined;
-  isNode(machine: string): boolean;
+/** Where a request ended without its answer. */
+export interface PathFailure extends PathProblem {
+  readonly machine: string;
+  /** The client's request, or one that an application sent to answer it. */
+  readonly request: TracedRequest;
+  /** Set if a proxy answered by itself. */
+  readonly proxy?: { readonly pod: Pod; readonly call: Exchange; readonly cluster: ClusterState };
 }
 
 /** Requests that a receiver makes are followed this many levels deep. */
@@ -48,7 +45,7 @@ const maxDepth = 4;
 /** A query or a ping without a reply counts as unanswered after this many ms. */
 const timeoutMs = 5_000;
 
-const statusOf = ({ reply }: Exchange): number | undefined =>
+export const statusOf = ({ reply }: Exchange): number | undefined =>
   (isHttpResponse(reply?.payload) ? reply.payload : fromTls(reply?.payload, () => ''))?.status;
 
 /** Returns the receiver's last request. An ingress controller's call to its own 404 page does not count. */
@@ -62,10 +59,13 @@ export class PathDescription {
   readonly steps: PathStep[] = [];
   /** The Pods, Services and Ingresses that took part. */
   readonly objects: ApiObject[] = [];
-  private readonly machines: MachineLookup;
+  failure: PathFailure | undefined;
+  private request: TracedRequest;
+  private readonly observer: Observer;
 
-  constructor(request: TracedRequest, machines: MachineLookup) {
-    this.machines = machines;
+  constructor(request: TracedRequest, observer: Observer) {
+    this.request = request;
+    this.observer = observer;
     const { pod, program, lookups, call } = request;
     const { machine, src } = (lookups[0] ?? (call as Exchange)).start;
     if (pod !== undefined) this.objects.push(pod);
@@ -82,30 +82,40 @@ export class PathDescription {
     this.steps.push({ machine, ...event });
   }
 
-  private fail(machine: string, problem: PathProblem): void {
-    this.add(machine, { type: 'problem', ...problem });
+  private fail(machine: string, recorded: Diagnosis, more?: Partial<PathFailure>): void {
+    this.failure ??= { machine, recorded, request: this.request, ...more };
+  }
+
+  private machineAt(address: string): string | undefined {
+    return this.observer.definition.machines.find(({ ip }) => ip === ipOf(address))?.name;
   }
 
   private follow({ lookups, call, cluster }: TracedRequest, depth: number): void {
-    const clusterOf = (machine = '') => this.machines.clusterOf(machine);
+    const clusterOf = (machine = ''): string | undefined =>
+      this.observer.definition.machines.find(({ name }) => name === machine)?.cluster;
     const own = clusterOf((lookups[0] ?? call)?.start.machine);
     if (lookups.length > 0) this.resolve(lookups, cluster.forCluster(own), call === undefined);
     if (call === undefined) return;
     // A node's address belongs to that node's cluster, and a ClusterIP to the sender's.
     const called =
-      clusterOf(this.machines.nameAt(ipOf(call.start.dst))) ??
-      clusterOf(call.packet.hops.at(-1)?.machine);
+      clusterOf(this.machineAt(call.start.dst)) ?? clusterOf(call.packet.hops.at(-1)?.machine);
     this.travel(call, cluster.forCluster(called));
     const { arrival } = call;
     if (arrival === undefined) return;
     const next = nextOf(call);
     const { hop, pod } = arrival;
-    if (pod !== undefined && isIngressController(pod))
-      this.route(call, pod, cluster.forCluster(called));
-    else if (pod?.metadata.labels?.['gateway.networking.k8s.io/gateway-name'] !== undefined)
-      this.routeAtGateway(call, pod, cluster.forCluster(called));
+    const isProxy = pod && (isIngressController(pod) || pod.metadata.labels?.[gatewayLabel]);
+    if (isProxy) {
+      const proxy = { pod, call, cluster: cluster.forCluster(called) };
+      if (isIngressController(pod)) this.route(call, pod, proxy.cluster);
+      else this.routeAtGateway(call, pod, proxy.cluster);
+      const status = statusOf(call) ?? 0;
+      if (next === undefined && [404, 500, 503].includes(status))
+        this.fail(hop.machine, causeAt(pod, { is: 'proxyResponse', status }), { proxy });
+    }
     if (next === undefined || depth >= maxDepth) return;
     if (next.program === 'pause') this.add(hop.machine, { type: 'link', by: 'port-forward' });
+    else if (!isProxy) this.request = next;
     this.follow(next, depth + 1);
   }
 
@@ -128,21 +138,23 @@ export class PathDescription {
     if (!isLast || lookups.some(({ isFound }) => isFound)) return;
     if (!isDnsAnswer(last.reply?.payload)) return this.travel(last, cluster);
     const isUnknown = lookups.every(({ answer }) => /^(NXDOMAIN|NOERROR)$/.test(answer));
-    this.fail(machine, { reason: isUnknown ? 'unknown-name' : 'dns-error', name });
+    const cause = { is: isUnknown ? 'nameUnresolved' : 'dnsError', host: name } as const;
+    this.fail(machine, causeOn(machine, cause, `nslookup ${name}`));
   }
 
   /** Adds the steps of a packet from its socket to its receiver, or to where it was dropped. */
   private travel(exchange: Exchange, cluster: ClusterState): void {
     const { packet, arrival, start } = exchange;
     const { hops, drop } = packet;
-    const target = this.machines.nameAt(ipOf(start.dst));
-    const isNode = this.machines.isNode(target ?? (isLoopback(start.dst) ? start.machine : ''));
-    const called = serviceAt(cluster, start.dst, isNode);
+    const { observer } = this;
+    const target = this.machineAt(start.dst);
+    const node = observer.nodeOn(target ?? (isLoopback(start.dst) ? start.machine : ''));
+    const called = serviceAt(cluster, start.dst, node !== undefined);
     if (called !== undefined) this.objects.push(called.service);
     hops.forEach((hop, index) => this.pass(hop, hops[index - 1] ?? hop, called, cluster));
     const last = hops.at(-1) as Hop;
     const unserved = last.dst === start.dst ? called : undefined;
-    const isOnNode = this.machines.isNode(last.machine);
+    const isOnNode = observer.nodeOn(last.machine) !== undefined;
     const isRefused = exchange.end === 'reset' && exchange.isConnected !== true;
     // A packet that is dropped on its way out has not left the machine.
     const isUnsent = (step: PathStep | undefined): boolean =>
@@ -151,28 +163,18 @@ export class PathDescription {
     if (unserved !== undefined && isOnNode && (drop?.machine === last.machine || isRefused))
       this.add(last.machine, serviceStep(cluster, unserved, start.dst, ''));
     if (drop !== undefined) {
-      const problem = explainDrop({ drop, last, cluster, called: unserved, isOnNode });
+      const problem = explainDrop({ drop, last, cluster, called: unserved, observer });
       return this.fail(drop.machine, problem);
     }
     if (arrival === undefined) return;
     const { hop, pod } = arrival;
     if (isRefused && unserved !== undefined)
-      return this.fail(hop.machine, { reason: 'no-service-rule' });
+      return this.fail(hop.machine, noServiceRule(hop.machine));
     if (pod !== undefined) this.objects.push(pod);
     this.add(hop.machine, { type: 'server', pod: pod?.metadata.name ?? '', address: hop.dst });
-    if (isRefused) {
-      const declared = (pod?.spec.containers ?? []).flatMap(({ ports = [] }) => ports);
-      const ports = declared.map(({ containerPort }) => `${containerPort}`);
-      const port = portOf(hop.dst);
-      this.fail(hop.machine, {
-        reason: 'closed-port',
-        port,
-        ports: ports.includes(port) ? [] : ports,
-      });
-    } else if (exchange.replyDrop !== undefined) {
-      const { machine, reason } = exchange.replyDrop;
-      this.fail(hop.machine, { reason: 'reply-dropped', detail: `${machine}: ${reason}` });
-    }
+    if (isRefused) this.fail(hop.machine, explainRefusal(hop, pod, exchange.openPorts));
+    else if (exchange.replyDrop)
+      this.fail(hop.machine, diagnoseDrop(exchange.replyDrop, observer), { isReply: true });
   }
 
   private pass(hop: Hop, before: Hop, called: CalledService | undefined, cluster: ClusterState) {
@@ -217,21 +219,10 @@ export class PathDescription {
     const location = matchLocation(cluster, controller, { host, path });
     const ingress = location?.owner?.ingress;
     if (location === undefined || ingress === undefined) {
-      if (status !== 404 || next !== undefined) return;
-      const all = [...cluster.of<Ingress>('Ingress').values()];
       // A request that no rule matches concerns every Ingress.
-      this.objects.push(...all);
-      const ignored = all.find(
-        (each) =>
-          !isServedBy(controller, each, cluster) &&
-          each.spec.rules?.some((rule) => (rule.host ?? host) === host),
-      );
-      const target = host + path;
-      return this.fail(machine, {
-        reason: 'no-ingress-rule',
-        target,
-        ignored: ignored?.metadata.name ?? '',
-      });
+      if (status === 404 && next === undefined)
+        this.objects.push(...cluster.of('Ingress').values());
+      return;
     }
     const { name, namespace } = ingress.metadata;
     const { serviceName, ingressPath } = location;
@@ -241,34 +232,13 @@ export class PathDescription {
     this.add(machine, { type: 'ingress', name, rule, service: serviceName });
     const service = cluster.find<Service>('Service', serviceName, namespace);
     if (service !== undefined) this.objects.push(service);
-    if (next === undefined && status !== 503) return;
-    if (service === undefined)
-      return this.fail(machine, { reason: 'no-service', name: serviceName });
+    if (service === undefined || (next === undefined && status !== 503)) return;
     // With `service-upstream`, the controller calls the ClusterIP like any other client.
     if (next !== undefined && ipOf(next.start.dst) === service.spec?.clusterIP) return;
     this.add(
       machine,
       serviceStep(cluster, { service, by: 'endpoints' }, '', next?.start.dst ?? ''),
     );
-    if (next !== undefined) return;
-    if (!hasReadyEndpoints(cluster, service))
-      return this.fail(machine, noEndpoints(cluster, service));
-    const { port } =
-      rules
-        .flatMap(({ http }) => http?.paths ?? [])
-        .find(
-          (each) =>
-            each.backend.service?.name === serviceName && (each.path ?? '/') === ingressPath,
-        )?.backend.service ?? {};
-    const exists = service.spec?.ports?.some((each) =>
-      port?.name === undefined ? each.port === port?.number : each.name === port.name,
-    );
-    if (port === undefined || exists === true) return;
-    this.fail(machine, {
-      reason: 'service-port',
-      port: `${port.name ?? port.number}`,
-      ports: portsOf(service),
-    });
   }
 }
 
@@ -285,9 +255,13 @@ function askedName(lookups: readonly DnsLookup[]): string {
   return lookups.map(({ name }) => name).sort((a, b) => a.length - b.length)[0] ?? '';
 }
 
-export function titleOf({ lookups, call, program }: TracedRequest): string {
-  const name = askedName(lookups.map(lookupOf));
-  if (call === undefined) return `DNS ${name}`;
+/** Returns the address and port that a request was sent to, or else the name that it looked up. */
+export const targetOf = ({ lookups, call }: TracedRequest): string =>
+  call?.start.dst ?? askedName(lookups.map(lookupOf));
+
+export function titleOf(request: TracedRequest): string {
+  const { call, program } = request;
+  if (call === undefined) return `DNS ${targetOf(request)}`;
   const { dst } = call.start;
   const { method, path = '', headers } = httpRequestOf(call.message) ?? {};
   if (method !== undefined) return `${method} ${headers?.['host'] ?? dst}${path}`;

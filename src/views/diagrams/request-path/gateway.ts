@@ -2,14 +2,13 @@
 import type { Gateway } from '../../../addons/gateway/api/types.ts';
 import { coversHost, graphOfClass } from '../../../addons/gateway/graph.ts';
 import { gatewayLabel } from '../../../addons/gateway/provisioner.ts';
-import { lastOfEachType } from '../../../addons/gateway/references.ts';
 import { type ServerMatch, matchesRequest, serversOf } from '../../../addons/gateway/servers.ts';
 import type { ApiObject } from '../../../api/object.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import type { HttpRequest } from '../../../host/net/http.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { PathEvent } from '../request-path-data.ts';
-import { hasReadyEndpoints, noEndpoints, serviceStep } from './services.ts';
+import { hasReadyEndpoints, serviceStep } from './services.ts';
 
 /** A request that a proxy received, and what it was seen to do. */
 export interface ProxiedRequest {
@@ -33,27 +32,19 @@ const none: GatewaySteps = { events: [], objects: [] };
  * returns nothing if the current objects do not explain what the proxy did.
  */
 export function describeGateway(cluster: ClusterState, seen: ProxiedRequest): GatewaySteps {
-  const { proxy, request, status, endpoint } = seen;
+  const { proxy, request } = seen;
   const { labels, namespace } = proxy.metadata;
   const source = cluster.find<Gateway>('Gateway', labels?.[gatewayLabel] ?? '', namespace);
   const list = <T extends ApiObject>(kind: string) => [...cluster.of<T>(kind).values()];
   const graph = source && graphOfClass(list, source.spec.gatewayClassName);
   const gateway = graph?.gateways.find((one) => one.source === source);
-  if (graph === undefined || gateway === undefined) return none;
+  if (gateway === undefined) return none;
   const host = (request.headers['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
   const [uri = '', query = ''] = request.path.split(/\?(.*)/s);
   const found = serversOf(gateway)
     .find((one) => one.listener.source.port === seen.port && coversHost(one.host, host))
     ?.matches.find(({ match }) => matchesRequest(match, { ...request, uri, query }));
-  if (found !== undefined) return describeRule(cluster, found, seen, host);
-  if (status !== 404 || endpoint !== '') return none;
-  const [refused] = [...graph.routes].flatMap(([{ source: route }, parents]) => {
-    const reason = parents.find((one) => one.gateway === gateway)?.problem?.reason;
-    const isMeant = (route.spec.hostnames ?? ['']).some((one) => coversHost(one, host));
-    return reason !== undefined && isMeant ? { route: route.metadata.name, why: reason } : [];
-  });
-  const problem = { reason: 'no-gateway-rule', target: host + uri, route: '', why: '' } as const;
-  return { events: [{ type: 'problem', ...problem, ...refused }], objects: [] };
+  return found ? describeRule(cluster, found, seen, host) : none;
 }
 
 // oxlint-disable-next-line max-params -- the host is derived from the request
@@ -71,22 +62,15 @@ function describeRule(
     rule: host + match.path.value,
     service,
   });
-  const invalid = lastOfEachType(route.conditions).find(({ type }) => type === 'ResolvedRefs');
-  if (endpoint === '' && status === 500 && invalid?.status === 'False') {
-    const problem = { reason: 'invalid-backend', route: name, why: invalid.reason } as const;
-    return { events: [{ type: 'problem', ...problem }], objects: [] };
-  }
   for (const { service } of rule.backends.flatMap(({ target }) => target ?? [])) {
     const step = serviceStep(cluster, { service, by: 'endpoints' }, '', endpoint);
     const events = [stepTo(service.metadata.name), step];
     // An address that is not among the Service's endpoints is listed under its IP address.
-    if (step.endpoints.some((one) => one.isChosen && !endpoint.startsWith(`${one.name}:`)))
+    const isChosen = step.endpoints.some(
+      (one) => one.isChosen && !endpoint.startsWith(`${one.name}:`),
+    );
+    if (isChosen || (endpoint === '' && status === 503 && !hasReadyEndpoints(cluster, service)))
       return { events, objects: [service] };
-    if (endpoint === '' && status === 503 && !hasReadyEndpoints(cluster, service))
-      return {
-        events: [...events, { type: 'problem', ...noEndpoints(cluster, service) }],
-        objects: [service],
-      };
   }
   return none;
 }

@@ -1,7 +1,7 @@
 /** Finds the Service behind an address, and describes it with its endpoints. */
 import type { EndpointSlice, Pod, Service } from '../../../api/types.gen.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
-import type { PathProblem, ServiceStep } from '../request-path-data.ts';
+import type { ServiceStep } from '../request-path-data.ts';
 
 const maxEndpoints = 6;
 
@@ -68,15 +68,6 @@ export function serviceStep(
 
 export const hasReadyEndpoints = (cluster: ClusterState, service: Service): boolean =>
   endpointsOf(cluster, service).some(({ conditions }) => conditions?.ready !== false);
-
-export const noEndpoints = (cluster: ClusterState, service: Service): PathProblem => ({
-  reason: 'no-endpoints',
-  unready: endpointsOf(cluster, service).filter(({ conditions }) => conditions?.ready === false)
-    .length,
-  selector: Object.entries(service.spec?.selector ?? {})
-    .map(([key, value]) => `${key}=${value}`)
-    .join(','),
-});
 
 export const portsOf = ({ spec }: Service): string[] =>
   (spec?.ports ?? []).map(({ port, protocol = 'TCP' }) =>

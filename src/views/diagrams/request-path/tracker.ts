@@ -9,7 +9,9 @@ import { type HttpRequest, isHttpRequest } from '../../../host/net/http.ts';
 import type { HopDetail } from '../../../host/net/packet.ts';
 import type { ClientMessage } from '../../../k8s/client/wire.ts';
 import type { TraceEntry } from '../../../kernel/index.ts';
+import type { PacketDrop } from '../../../lib/traffic/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { RuntimeObserver } from '../../observer/runtime.ts';
 
 /** A packet's hop as src/host/net/path.ts traces it. */
 export interface Hop {
@@ -26,11 +28,6 @@ export interface Hop {
   readonly detail?: HopDetail;
 }
 
-export interface PacketDrop {
-  readonly machine: string;
-  readonly reason: string;
-}
-
 export interface TracedPacket {
   readonly hops: Hop[];
   drop?: PacketDrop;
@@ -44,6 +41,8 @@ export interface Exchange {
   /** The packet that shows the path: the first one, or a later one that was dropped. */
   packet: TracedPacket;
   arrival?: { readonly at: number; readonly hop: Hop; readonly pod: Pod | undefined };
+  /** The open ports of the Pod that it reached. */
+  openPorts?: readonly number[] | undefined;
   /** The first message that the client sent. */
   message?: unknown;
   hasSent?: boolean;
@@ -73,7 +72,7 @@ const userPrograms =
   /^(curl|wget|nc|ncat|netcat|telnet|ping|nslookup|dig|host|getent|chromium|ab)$/;
 const systemNamespaces = /^(kube-|local-path|nginx-gateway$|ingress-nginx)/;
 const routingKinds =
-  /^(Pod|Service|EndpointSlice|Ingress|IngressClass|NetworkPolicy|Gateway|GatewayClass|HTTPRoute|ReferenceGrant|Namespace|Secret)$/;
+  /^(Pod|Service|EndpointSlice|Ingress|IngressClass|NetworkPolicy|Gateway|GatewayClass|HTTPRoute|ReferenceGrant|Namespace|Secret|CustomResourceDefinition)$/;
 /** A program's next lookup or connection follows an answer or a request within this many ms. */
 const followMs = 20;
 /** A resolver repeats an unanswered query within this many ms. */
@@ -99,7 +98,7 @@ export class RequestTracker {
   /** The recent requests of each network namespace, oldest first. */
   readonly byClient = new Map<string, TracedRequest[]>();
   private readonly cluster: ClusterState;
-  private readonly podIn: (sandbox: string) => ApiObject | undefined;
+  private readonly runtime: RuntimeObserver;
   private snapshot: ClusterState | undefined;
   /** Exchanges by the client's socket, and by the server's. */
   private readonly clients = new Map<string, Exchange>();
@@ -109,9 +108,9 @@ export class RequestTracker {
   /** The packets in flight, by id. A reply has no hops. */
   private readonly packets = new Map<number, { exchange: Exchange; packet?: TracedPacket }>();
 
-  constructor(cluster: ClusterState, podIn: (sandbox: string) => ApiObject | undefined) {
+  constructor(cluster: ClusterState, runtime: RuntimeObserver) {
     this.cluster = cluster;
-    this.podIn = podIn;
+    this.runtime = runtime;
   }
 
   take({ at, record }: TraceEntry): void {
@@ -127,8 +126,10 @@ export class RequestTracker {
     known?.packet?.hops.push(hop);
     if (hop.where !== 'socket') return;
     this.packets.delete(hop.id);
-    if (known?.packet === undefined) this.replied(at, hop);
-    else this.arrived(at, hop, known.exchange);
+    if (known?.packet === undefined) return this.replied(at, hop);
+    // A drop remains the cause while a retransmission is on its way.
+    if (known.exchange.packet.drop) known.exchange.packet = known.packet;
+    this.arrived(at, hop, known.exchange);
   }
 
   private drop(id: number, drop: PacketDrop): void {
@@ -162,7 +163,7 @@ export class RequestTracker {
       if (kind !== 'SYN') exchange.message = payload;
       if (!this.add(exchange)) return;
       remember(this.clients, key, exchange);
-    } else if (kind !== 'DATA' || exchange.packet.drop) exchange.packet = packet;
+    } else if (kind !== 'DATA' && !exchange.packet.drop) exchange.packet = packet;
     if (kind !== 'SYN') {
       exchange.message ??= payload;
       exchange.hasSent = true;
@@ -174,6 +175,7 @@ export class RequestTracker {
   private arrived(at: number, hop: Hop, exchange: Exchange): void {
     const pod = exchange.arrival?.pod ?? this.podAt(hop);
     exchange.arrival = { at, hop, pod };
+    exchange.openPorts = pod && this.runtime.get(pod.metadata.uid)?.listening;
     remember(this.servers, flowKey(hop, hop.dst, hop.src), exchange);
     if (hop.protocol !== 'tcp') return;
     const others = (this.serving.get(clientKey(hop)) ?? []).filter(
@@ -251,7 +253,7 @@ export class RequestTracker {
   }
 
   private podAt({ device }: Hop): Pod | undefined {
-    return device === 'host' ? undefined : (this.podIn(device) as Pod | undefined);
+    return this.cluster.of<Pod>('Pod').get(this.runtime.podIn(device) ?? '');
   }
 
   /** Returns a copy of the routing objects. Requests share it until one of those objects changes. */

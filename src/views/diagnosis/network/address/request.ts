@@ -1,16 +1,19 @@
 /** A request that is followed through the present state, without sending it. */
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Pod, Service } from '../../../../api/types.gen.ts';
+import type { HttpRequest } from '../../../../host/net/http.ts';
 import type { WebAddress } from '../../../../shell/commands/net/url.ts';
 import type { AddressDiagnosis, Cause } from '../../diagnosis.ts';
-import { describeCommand, type Examination, type Findings, isCertain } from '../../examination.ts';
-import { via } from '../../findings.ts';
+import { type Examination, type Findings, isCertain } from '../../examination.ts';
+import { causeAt, causeOn, via } from '../../findings.ts';
 import type { NetworkSettings } from '../network-reader.ts';
 
 export interface Request {
   readonly address: WebAddress;
   /** The name in the Host header, in lower case. */
   readonly host: string;
+  /** Known only for a recorded request. */
+  readonly http?: Partial<Pick<HttpRequest, 'method' | 'headers'>> | undefined;
   /** The client's machine; empty for a Pod that is gone. */
   readonly machine: string;
   /** Set if the client is or was a Pod. */
@@ -31,14 +34,12 @@ export function firstOf(object: ApiObject, findings: Findings): AddressDiagnosis
   return { diagnosis: all.find(isCertain) ?? all[0] };
 }
 
-export const failsAt = (
-  object: ApiObject,
-  cause: Cause,
-  command = describeCommand(object),
-): AddressDiagnosis => firstOf(object, [{ cause, command }]);
+export const failsAt = (object: ApiObject, cause: Cause, command?: string): AddressDiagnosis => ({
+  diagnosis: causeAt(object, cause, command),
+});
 
 export const failsOn = (machine: string, cause: Cause, command: string): AddressDiagnosis => ({
-  diagnosis: { cause, command, chain: [{ kind: 'machine', name: machine }] },
+  diagnosis: causeOn(machine, cause, command),
 });
 
 /** Puts an object at the start of a result's chain. */
@@ -76,7 +77,7 @@ export function nodePortAddress(
 
 /** Reports a machine that is off or has no network. */
 export function checkHardware(
-  { examination }: Request,
+  { examination }: Pick<Request, 'examination'>,
   name: string,
 ): AddressDiagnosis | undefined {
   const machine = examination.world.observer.machines.get(name);

@@ -127,7 +127,8 @@ async function routeByGateway(
   const servers = serversOf(gateway).filter(({ listener }) => listener.source.port === port);
   if (servers.length === 0) return { diagnosis: (await examination.follow(gateway.source))[0] };
   const { matches = [] } = servers.find((one) => coversHost(one.host, host)) ?? {};
-  const sent = { method: 'GET', uri, query, headers: {} };
+  const { method = 'GET', headers = {} } = request.http ?? {};
+  const sent = { method, uri, query, headers };
   const found = matches.find(({ match }) => matchesRequest(match, sent));
   if (found !== undefined) {
     const { source, rules } = found.route;
@@ -139,7 +140,7 @@ async function routeByGateway(
         .map((ref) => resolveRouteBackend(source, ref, examination)),
     };
   }
-  // The request's method and headers are not known here.
+  // The path has a rule, but for another method or other headers.
   if (matches.some(({ match: { path } }) => matchesRequest({ path }, sent))) return {};
   for (const route of allRoutes(examination)) {
     const { hostnames = [''], rules = [] } = route.spec;
