@@ -44,7 +44,7 @@ test('explains a wrong address, and offers the right one', async () => {
   const clusterIp = field('service web', '.spec.clusterIP');
   await check('192.168.56.11:80', { is: 'notTheNodePort', instead });
   await check('192.168.56.11:3080', { is: 'machinePortClosed', instead });
-  await check('localhost:30080', { is: 'localPortClosed', instead });
+  await check('localhost:30080', { is: 'nodePortOnLocalhost', instead });
   await check(clusterIp, { is: 'addressOnlyInCluster', instead });
   await check(clusterIp, undefined, { machine: 'worker-1' });
   await check(field('pods', '.items[0].status.podIP'), {

@@ -91,6 +91,8 @@ export const messages: CauseTexts<NetworkCauses> = {
     `\`${ip}\` is the ${at.kind === 'Pod' ? 'IP address' : 'ClusterIP'} of the ${at.kind} \`${at.name}\`. It works only inside the cluster, and this request comes from outside.`,
   localPortClosed: ({ port, forwarded }, at) =>
     `This address means \`${at.name}\` itself, and no program there listens on port ${port}. \`kubectl port-forward\` ${forwarded ? `is listening on ${forwarded}` : 'can forward the port to a Pod, for as long as it runs. Leave it running in a second terminal'}.`,
+  nodePortOnLocalhost: ({ port }, at) =>
+    `${port} is the node port of the Service \`${at.name}\`. It is open on the nodes, not on \`localhost\`.`,
   forwardedPortClosed: ({ wanted, found }, at) =>
     `\`kubectl port-forward\` has exited, because the Pod \`${at.name}\` does not listen on port ${wanted}.${found && ` Start it again for a port that is open: ${found}.`}`,
   machinePortClosed: ({ port, nodePorts }, at) =>

@@ -90,6 +90,8 @@ export const messages: CauseTexts<NetworkCauses> = {
     `\`${ip}\` 是 ${the(at)} 的 ${at.kind === 'Pod' ? 'IP 地址' : 'ClusterIP'}，只能在集群内部使用，而这个请求来自集群外部。`,
   localPortClosed: ({ port, forwarded }, at) =>
     `这个地址指的是 \`${at.name}\` 本机，它的 ${port} 端口上没有程序在监听。\`kubectl port-forward\` ${forwarded ? `正在监听的是 ${forwarded}` : '可以把这个端口转发到 Pod，但要保持运行，建议为它另开一个终端'}。`,
+  nodePortOnLocalhost: ({ port }, at) =>
+    `${port} 是 ${the(at)} 的节点端口。它开在节点上，不在 \`localhost\` 上。`,
   forwardedPortClosed: ({ wanted, found }, at) =>
     `${the(at)} 没有监听 ${wanted} 端口，所以 \`kubectl port-forward\` 退出了。${found && `请重新运行，转发到已打开的端口：${found}。`}`,
   machinePortClosed: ({ port, nodePorts }, at) =>

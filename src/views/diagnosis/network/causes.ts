@@ -62,6 +62,7 @@ interface AddressCauses {
   addressUnused: { readonly ip: string; readonly host: string };
   addressOnlyInCluster: { readonly ip: string };
   localPortClosed: { readonly port: number; readonly forwarded: string };
+  nodePortOnLocalhost: { readonly port: number };
   forwardedPortClosed: Mismatch;
   machinePortClosed: { readonly port: number; readonly nodePorts: string };
   machinePortOnLoopback: { readonly port: number };

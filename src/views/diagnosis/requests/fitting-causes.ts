@@ -24,6 +24,7 @@ export const causesBehind: { readonly [Is in Cause['is']]?: CauseNames } = {
     'machinePortClosed',
     'machinePortOnLoopback',
     'localPortClosed',
+    'nodePortOnLocalhost',
     'notTheNodePort',
     'serviceNotExposed',
   ],

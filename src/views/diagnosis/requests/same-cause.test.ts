@@ -40,6 +40,7 @@ test.each([
   { is: 'targetPortClosed', setup: patch('ports: [{port: 80, targetPort: 81}]') },
   { is: 'noLocalEndpoint', setup: patch('externalTrafficPolicy: Local') },
   { is: 'notTheNodePort', url: 'http://worker-1:80/' },
+  { is: 'nodePortOnLocalhost', url: 'http://localhost:30080/' },
   { is: 'hostUnknown', url: 'http://wroker-1:30080/' },
   { is: 'noRuleForPath', url: proxy, setup: ingress('/api=web:80') },
   { is: 'routeTargetMissing', url: proxy, setup: ingress('/=gone:80') },

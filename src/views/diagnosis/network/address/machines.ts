@@ -18,6 +18,12 @@ export const tcpPortsOf = (service: Service): Backend[] =>
     .filter(({ protocol }) => protocol === 'TCP')
     .map((port) => ({ service, port }));
 
+const findNodePort = ({ examination, address: { port } }: Request): Backend | undefined =>
+  examination
+    .once(allServices)
+    .flatMap(tcpPortsOf)
+    .find((one) => one.port.nodePort === port);
+
 export async function reachMachine(request: Request, name: string): Promise<AddressDiagnosis> {
   const {
     examination,
@@ -27,10 +33,7 @@ export async function reachMachine(request: Request, name: string): Promise<Addr
   const dead = name === request.machine ? undefined : checkHardware(request, name);
   if (dead !== undefined) return dead;
   const isNode = observer.nodeOn(name) !== undefined;
-  const backend = examination
-    .once(allServices)
-    .flatMap(tcpPortsOf)
-    .find((one) => one.port.nodePort === port);
+  const backend = findNodePort(request);
   const isExternal = request.namespace === undefined && name !== request.machine;
   if (backend && isNode)
     return reachService(
@@ -122,19 +125,18 @@ export async function reachLoopback(request: Request): Promise<AddressDiagnosis>
       { is: 'forwardedPortClosed', wanted: `${target.port}`, found: listOf(open) },
       socketsCommand(target.pod, examination),
     );
+  const backend = findNodePort(request);
+  if (backend !== undefined)
+    return {
+      ...failsAt(backend.service, { is: 'nodePortOnLocalhost', port }, 'kubectl get nodes -o wide'),
+      instead: addressAt(request, nodeIp(examination), port),
+    };
   const forwarded = network.sockets.filter((one) => one.isPortForward).map((one) => one.port);
   const result = failsOn(
     machine,
     { is: 'localPortClosed', port, forwarded: listOf(forwarded) },
     'ss -ltn',
   );
-  if (
-    examination
-      .once(allServices)
-      .flatMap(tcpPortsOf)
-      .some((one) => one.port.nodePort === port)
-  )
-    return { ...result, instead: addressAt(request, nodeIp(examination), port) };
   return forwarded[0] ? { ...result, instead: addressAt(request, host, forwarded[0]) } : result;
 }
 
