@@ -124,7 +124,9 @@ steps:
       - id: wrong-image
         when: '!deploy["blog"].spec.template.spec.containers.exists(c, c.image.matches("(^|/)httpd:2[.]4$"))'
       - id: selects-others
-        when: '!selects(svc["blog"].spec.selector, deploy["blog"].spec.template)'
+        when: >-
+          selects({"app": "blog"}, deploy["blog"].spec.template) && !svc["blog"].spec.selector.exists(k, k == "app" && svc["blog"].spec.selector[k] == "blog")
+          && !selects(svc["blog"].spec.selector, deploy["blog"].spec.template)
       - id: wrong-target-port
         when: 'svc["blog"].spec.ports.all(p, portOf(deploy["blog"], p.targetPort) != 80)'
       - id: no-node-port

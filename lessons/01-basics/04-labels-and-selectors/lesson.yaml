@@ -37,12 +37,12 @@ steps:
       - {id: read-the-tags}
       - id: not-without-overwrite
         when: >-
-          typed.exists(t, t.matches(" label .* app=") && !t.contains("--overwrite"))
+          typed.exists(t, t.matches(" label +(pods?|po)[ /].* app=") && !t.contains("--overwrite"))
           && pods.all(p, size(p.metadata.ownerReferences) > 0)
       - id: tag-on-the-boss
-        when: '"web" in deploy && deploy["web"].metadata.labels != start.deploy["web"].metadata.labels'
+        when: '"web" in deploy && deploy["web"].metadata.labels != start.deploy["web"].metadata.labels && stray == null'
       - id: all-of-them
-        when: 'pods.filter(p, size(p.metadata.ownerReferences) == 0).size() > 1'
+        when: 'pods.filter(p, size(p.metadata.ownerReferences) == 0 && p.metadata.generateName != "").size() > 1'
       - {id: deleted-one, when: 'start.pods.exists(s, !(s.metadata.name in po))'}
     wait: 30s
   - id: lose-the-family
@@ -149,9 +149,9 @@ steps:
       - {id: two-lines}
       - {id: like-the-first-step}
       - id: selects-the-blog
-        when: '"env" in svc["shop"].spec.selector && !("app" in svc["shop"].spec.selector)'
+        when: 'svc["shop"].spec.selector == {"env": "prod"}'
       - id: needs-overwrite
-        when: 'typed.exists(t, t.matches(" label .* (app|env)=") && !t.contains("--overwrite")) && size(faulty.metadata.ownerReferences) > 0 && faulty.metadata.uid == start.faulty.metadata.uid'
+        when: 'typed.exists(t, t.matches(" label +(pods?|po)[ /].* (app|env)=") && !t.contains("--overwrite")) && size(faulty.metadata.ownerReferences) > 0 && faulty.metadata.uid == start.faulty.metadata.uid'
       - id: added-a-label
         when: 'size(faulty.metadata.labels) > size(start.faulty.metadata.labels) && size(faulty.metadata.ownerReferences) > 0'
       - {id: deleted-the-faulty, when: '!(start.faulty.metadata.name in po)'}

@@ -178,7 +178,7 @@ steps:
       - id: labelled-by-hand
         when: 'pods.exists(p, "team" in p.metadata.labels) && !("team" in deploy["blog"].spec.template.metadata.labels)'
       - id: no-manifest
-        when: '"blog" in deploy && !("blog.yaml" in files && size(fromYaml(files["blog.yaml"])) > 0)'
+        when: '"blog" in deploy && !("blog.yaml" in files && files["blog.yaml"].contains("kind:"))'
       - id: command-replaced
         when: 'size(commandOf(deploy["blog"])) > 0 && !commandOf(deploy["blog"]).exists(w, w.contains("nginx"))'
     wait: 30s

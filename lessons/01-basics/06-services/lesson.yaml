@@ -72,7 +72,9 @@ steps:
       - {id: edit-the-type}
       - {id: in-the-browser}
       - id: another-number
-        when: 'typed.exists(t, t.matches("^(curl|wget) .*(worker-[12]|control-plane|192[.]168[.]56[.]1[0-2])(:80)?/?( |$)"))'
+        when: >-
+          typed.exists(t, t.matches("^(curl|wget) .*(worker-[12]|control-plane|192[.]168[.]56[.]1[0-2])(:80)?/?( |$)"))
+          && door.spec.type == "NodePort"
       - id: inner-address
         when: 'typed.exists(t, t.matches("^(curl|wget) ") && (t.contains(address) || t.matches(" web(:80)?/?( |$)")))'
     quiz:
@@ -93,7 +95,7 @@ steps:
         when: 'start.pods.exists(s, size(s.metadata.ownerReferences) > 0 && !(s.metadata.name in po)) && deploy["web"].spec.replicas > 0'
       - {id: sent-them-home, when: 'deploy["web"].spec.replicas == 0'}
       - id: new-ones-wear-it
-        when: 'start.pods.exists(s, s.metadata.name in po && po[s.metadata.name].metadata.labels != s.metadata.labels)'
+        when: 'start.pods.exists(s, s.metadata.name in po && selects({"app": "web"}, s) && !selects({"app": "web"}, po[s.metadata.name]))'
       - {id: its-own-tag, when: 'door.metadata.labels != start.door.metadata.labels'}
       - {id: no-address-at-all, when: 'size(services) < 2'}
     wait: 30s

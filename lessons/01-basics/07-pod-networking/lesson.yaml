@@ -86,11 +86,11 @@ steps:
     hints:
       - {id: the-same-hand}
       - id: no-wire-no-network
-        when: 'typed.exists(t, t.contains("flannel")) && machines.exists(m, machines[m].isCableCut)'
+        when: 'typed.exists(t, t.contains("flannel") && t.matches("delete|restart")) && machines.exists(m, machines[m].isCableCut)'
       - id: new-ones-elsewhere
         when: 'size(replicasets) > size(start.replicasets) && machines.exists(m, machines[m].isCableCut)'
       - id: how-should-it-hear-you
-        when: 'typed.exists(t, t.matches("^(ssh|ipmitool) ")) && machines.exists(m, machines[m].isCableCut)'
+        when: 'typed.exists(t, t.matches("^(ssh|ipmitool) ") && t.contains(cut.metadata.name)) && machines.exists(m, machines[m].isCableCut)'
     wait: 60s
   - id: without-a-word
     diagnosis: on-request
@@ -105,9 +105,9 @@ steps:
       - {id: who-has-to-leave-first}
       - {id: close-and-clear}
       - id: too-soon
-        when: 'ways.endpoints.exists(e, e.conditions.ready && machines[e.nodeName].isCableCut) && nodes.all(n, !n.spec.unschedulable)'
+        when: 'ways.endpoints.exists(e, e.conditions.ready && machines[e.nodeName].isCableCut) && nodes.all(n, !n.spec.unschedulable || !machines[n.metadata.name].isCableCut)'
       - id: only-a-closed-door
-        when: 'ways.endpoints.exists(e, e.conditions.ready && machines[e.nodeName].isCableCut) && nodes.exists(n, n.spec.unschedulable)'
+        when: 'ways.endpoints.exists(e, e.conditions.ready && machines[e.nodeName].isCableCut) && nodes.exists(n, n.spec.unschedulable && machines[n.metadata.name].isCableCut)'
       - id: still-on-their-way-out
         when: 'pods.exists(p, has(p.metadata.deletionTimestamp) && machines[p.spec.nodeName].isCableCut)'
       - id: one-on-each-machine
@@ -115,7 +115,7 @@ steps:
           typed.exists(t, t.contains(" drain ") && !t.contains("--ignore-daemonsets"))
           && nodes.exists(n, n.spec.unschedulable)
       - id: not-replaceable
-        when: 'no[here].spec.unschedulable && typed.exists(t, t.contains(" drain ")) && !typed.exists(t, t.contains("--force"))'
+        when: 'no[here].spec.unschedulable && typed.exists(t, t.contains(" drain ") && t.contains(here)) && !typed.exists(t, t.contains("--force"))'
     wait: 90s
   - id: your-turn
     edition: 2

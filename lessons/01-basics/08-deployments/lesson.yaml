@@ -79,7 +79,7 @@ steps:
       - {id: it-remembers}
       - {id: undo}
       - {id: same-order, when: 'wanted.contains("gren") && !(start.stuck.metadata.name in po) && !typed.exists(t, t.contains("restart"))'}
-      - {id: same-recipe, when: 'wanted.contains("gren") && typed.exists(t, t.contains("restart"))'}
+      - {id: same-recipe, when: 'wanted.contains("gren") && typed.exists(t, t.contains("rollout restart")) && size(replicasets) > size(start.replicasets)'}
       - {id: old-file, when: 'wanted.contains("blue") && deploy["web"].metadata.uid == start.deploy["web"].metadata.uid'}
       - {id: all-thrown-away, when: '!("web" in deploy) || deploy["web"].metadata.uid != start.deploy["web"].metadata.uid'}
     wait: 60s

@@ -138,7 +138,7 @@ steps:
       - id: another-key
         when: 'size(deploy["shop"].spec.template.spec.tolerations) > 0 && deploy["shop"].spec.template.spec.tolerations.all(t, t.key != "node.kubernetes.io/unreachable")'
       - id: tested-too-early
-        when: 'pods.exists(p, !machines[p.spec.nodeName].isOn && !has(p.metadata.deletionTimestamp) && p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 300))'
+        when: 'pods.exists(p, p.metadata.name.startsWith("shop-") && !machines[p.spec.nodeName].isOn && !has(p.metadata.deletionTimestamp) && p.spec.tolerations.exists(t, t.key == "node.kubernetes.io/unreachable" && t.tolerationSeconds == 300))'
     wait: 2m
 solutions:
   patient:
