@@ -110,7 +110,7 @@ steps:
             && !lines(files["price/Dockerfile"]).exists(l, l.matches("(?i)^ENTRYPOINT +([a-z./][^$]*|[^$]*dollars[^$]*)$"))
     hints:
       - {id: three-lines}
-      - {id: cmd-is-replaced, when: 'po["price"].status.containerStatuses[0].state.terminated.reason == "StartError"'}
+      - {id: cmd-is-replaced, when: 'po["price"].status.containerStatuses[0].state.terminated.reason == "StartError" && containerOf(po["price"]).command == []'}
       - {id: price-not-pushed, when: 'po["price"].status.containerStatuses[0].state.waiting.reason.contains("Image")'}
     diagram: {show: image-layers}
     wait: 15s

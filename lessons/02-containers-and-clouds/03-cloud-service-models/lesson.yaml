@@ -23,7 +23,7 @@ steps:
       - {id: node-ready, cel: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'}
     hints:
       - {id: start-it}
-      - {id: on-the-laptop, when: 'typed.exists(t, t.matches("^(sudo )?systemctl")) && !typed.exists(t, t.matches("^ssh worker-1 *$")) && machines["worker-1"].units["kubelet"] != "active"'}
+      - {id: on-the-laptop, when: 'typed.exists(t, t.matches("^(sudo )?systemctl")) && !typed.exists(t, t.matches("^ssh( +-[a-z]+)* +[^ ]+ *$")) && machines["worker-1"].units["kubelet"] != "active"'}
     wait: 15s
   - id: break-the-application
     setup:

@@ -70,7 +70,7 @@ steps:
     hints:
       - {id: scale-it}
       - id: not-a-manager
-        when: 'typed.exists(t, t.matches("^(ssh worker-. )?(sudo )?docker service")) && !typed.exists(t, t.matches("^ssh control-plane *$"))'
+        when: 'typed.exists(t, t.matches("^(ssh worker-. )?(sudo )?docker service")) && !typed.exists(t, t.matches("^ssh .*control-plane *$"))'
     wait: 10s
   - id: run-with-kubernetes
     goals:
