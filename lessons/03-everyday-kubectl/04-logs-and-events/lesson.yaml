@@ -56,7 +56,7 @@ steps:
       - id: wrong-container
         when: >-
           files["crash.log"].contains("metrics exporter")
-          || (typed.exists(t, t.contains("shipping") && t.matches("--previous| -p ")) && !typed.exists(t, t.contains("worker")))
+          || (typed.exists(t, t.contains("shipping") && t.matches("--previous| -p ") && !t.matches(" -c|-container")) && !typed.exists(t, t.contains("worker")))
       - {id: current-container, when: 'files["crash.log"].contains("waiting for parcels")'}
     wait: 5s
   - id: read-events
