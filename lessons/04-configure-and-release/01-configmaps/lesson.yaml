@@ -30,7 +30,7 @@ steps:
     hints:
       - {id: indentation}
       - id: not-mounted
-        when: 'size(deploy["shop"].spec.template.spec.volumes) > 0 && deploy["shop"].spec.template.spec.containers[0].volumeMounts.all(m, m.mountPath != "/etc/shop")'
+        when: 'size(deploy["shop"].spec.template.spec.volumes) > 0 && deploy["shop"].spec.template.spec.containers[0].volumeMounts.all(m, cleanPath(m.mountPath) != "/etc/shop")'
     wait: 20s
   - id: change-the-value
     pane: diagram

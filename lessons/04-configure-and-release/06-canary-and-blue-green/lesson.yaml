@@ -101,6 +101,7 @@ steps:
         when: >-
           deploy["blog-v2"].status.readyReplicas > 0 && svc["blog"].spec.selector.exists(k,
           !(k in deploy["blog-v2"].spec.template.metadata.labels) || deploy["blog-v2"].spec.template.metadata.labels[k] != svc["blog"].spec.selector[k])
+          && selects({"app": "blog"}, deploy["blog-v2"].spec.template)
       - id: selectors-overlap
         when: >-
           selects(deploy["blog-v1"].spec.selector, deploy["blog-v2"].spec.template)

@@ -100,9 +100,9 @@ steps:
     hints:
       - {id: start-from-staging}
       - {id: a-patch-for-replicas}
-      - {id: no-namespace, when: 'configmaps.exists(c, c.data["CURRENCY"] == "USD") && production == null'}
+      - {id: no-namespace, when: 'configmaps.exists(c, c.data["CURRENCY"] == "USD") && production == null && files["production/kustomization.yaml"].contains("USD") && !files["production/kustomization.yaml"].contains("namespace: production")'}
       - id: settings-replaced
-        when: 'containers.exists(c, c.namespace == "production" && !("GREETING" in c.env)) && files["production/kustomization.yaml"].contains("replace")'
+        when: 'containers.exists(c, c.namespace == "production" && !("GREETING" in c.env)) && files["production/kustomization.yaml"].matches("behavior: *.?replace")'
       - id: base-edited
         when: >-
           fromYaml(files["base/deployment.yaml"]) != fromYaml(start.files["base/deployment.yaml"])

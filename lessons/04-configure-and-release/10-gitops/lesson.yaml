@@ -46,7 +46,9 @@ steps:
       - {id: save-commit-push}
       - &not-pushed
         id: not-pushed
-        when: 'files["shop/.git/refs/heads/main"] != files["shop/.git/refs/remotes/origin/main"]'
+        when: >-
+          files["shop/.git/refs/heads/main"] != files["shop/.git/refs/remotes/origin/main"]
+          && !typed.exists(t, t.matches("git +reset|--amend"))
       - id: applied-by-hand
         when: 'deploy["web"].spec.template.spec.containers[0].image == "nginx:1.31" && files["shop/.git/refs/remotes/origin/main"] == start.files["shop/.git/refs/remotes/origin/main"]'
     wait: 15s
