@@ -153,7 +153,9 @@ steps:
       - {id: two-files}
       - {id: old-pool-remains, when: 'size(custom["IPAddressPool"]) > 1 && requests.exists(r, r.status == 0)'}
       - id: not-announced
-        when: 'size(custom["IPAddressPool"]) == 1 && requests.exists(r, r.status == 0) && custom["L2Advertisement"].all(a, a.spec.ipAddressPools == ["office"])'
+        when: >-
+          size(custom["IPAddressPool"]) == 1 && requests.exists(r, r.status == 0) && custom["L2Advertisement"].all(a, a.spec.ipAddressPools == ["office"])
+          && custom["IPAddressPool"].all(p, p.metadata.name != "office")
     wait: 3s
 solutions:
   with-manifests:

@@ -113,7 +113,7 @@ steps:
         when: 'ingresses.exists(i, i.metadata.name == "blog") && !allIngresses.exists(i, i.metadata.namespace == "blog")'
       - id: secret-elsewhere
         when: 'secrets.exists(s, s.metadata.name == "blog-tls") && !allSecrets.exists(s, s.metadata.name == "blog-tls" && s.metadata.namespace == "blog")'
-      - {id: no-class, when: 'blog != null && !has(blog.spec.ingressClassName)'}
+      - {id: no-class, when: 'blog != null && !has(blog.spec.ingressClassName) && !("kubernetes.io/ingress.class" in blog.metadata.annotations)'}
       - id: wrong-port
         when: 'blog.spec.rules.exists(r, r.http.paths.exists(p, p.backend.service.name == "comments" && p.backend.service.port.number == 80))'
       - id: only-the-start-page
