@@ -136,7 +136,7 @@ steps:
       - {id: node-commands}
       - {id: three-fields}
       - id: no-toleration
-        when: '!tolerates(deploy["payments"], "team=payments:NoSchedule") && no["worker-1"].spec.taints.exists(t, t.key == "team")'
+        when: '!tolerates(deploy["payments"], "team=payments:NoSchedule") && no["worker-1"].spec.taints.exists(t, t.key == "team" && t.value == "payments" && t.effect == "NoSchedule")'
       - id: only-tolerates
         when: 'deployments.exists(d, d.metadata.name == "payments" && size(d.spec.template.spec.tolerations) > 0 && size(d.spec.template.spec.nodeSelector) == 0 && !has(d.spec.template.spec.affinity))'
     wait: 20s
