@@ -91,7 +91,7 @@ steps:
       - {id: three-objects}
       - {id: generate-them}
       - {id: wrong-group, when: 'allRoles.exists(r, r.metadata.namespace == "shop" && r.rules.exists(x, "deployments" in x.resources && !("apps" in x.apiGroups) && !("*" in x.apiGroups)))'}
-      - {id: wrong-namespace, when: 'rolebindings.exists(b, b.subjects.exists(s, s.name == "monitor")) && !can("system:serviceaccount:shop:monitor", "list", "deployments", "shop")'}
+      - {id: wrong-namespace, when: 'rolebindings.exists(b, b.subjects.exists(s, s.name == "monitor")) && !can("system:serviceaccount:shop:monitor", "list", "deployments", "shop") && !allRolebindings.exists(b, b.metadata.namespace == "shop" && b.subjects.exists(s, s.name == "monitor"))'}
       - id: wrong-subject
         when: >-
           ["monitor", "system:serviceaccount:default:monitor"].exists(u, can(u, "list", "deployments", "shop"))

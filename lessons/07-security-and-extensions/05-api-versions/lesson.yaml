@@ -72,7 +72,7 @@ steps:
     hints:
       - {id: versions-first}
       - {id: compare-the-fields}
-      - {id: needs-a-selector, when: '!("shop" in deploy) && fromYaml(files["shop.yaml"]).exists(d, d.apiVersion == "apps/v1" && !has(d.spec.selector))'}
+      - {id: needs-a-selector, when: '!("shop" in deploy) && fromYaml(files["shop.yaml"]).exists(d, d.kind == "Deployment" && d.apiVersion == "apps/v1" && !has(d.spec.selector))'}
       - {id: old-backend, when: '!("shop" in ing) && files["shop.yaml"].contains("networking.k8s.io/v1\n") && files["shop.yaml"].contains("serviceName")'}
       - {id: only-the-root, when: 'ing["shop"].spec.rules.exists(r, r.http.paths.exists(p, p.pathType == "Exact")) && missingRoutes("ingress/shop in default", ["shop.example.com/*=shop:80"]) != []'}
     wait: 17s
