@@ -86,10 +86,14 @@ steps:
       - {id: ask-the-owner}
       - {id: which-namespace}
       - id: still-in-back-off
-        when: 'orders.status.replicas == 0 && allServiceaccounts.exists(a, a.metadata.namespace == "shop" && a.metadata.name == "orders")'
+        when: >-
+          orders.status.replicas == 0 && allServiceaccounts.exists(a, a.metadata.namespace == "shop" && a.metadata.name == "orders")
+          && orders.spec.replicas > 0 && podSpecOf(orders).serviceAccountName == "orders"
       - {id: identity-changed, when: 'orders.spec.template.spec.serviceAccountName != "orders"'}
       - id: restarted-too-early
-        when: 'allReplicasets.filter(r, r.metadata.namespace == "shop").size() > 1 && orders.status.replicas == 0 && !allServiceaccounts.exists(a, a.metadata.namespace == "shop" && a.metadata.name == "orders")'
+        when: >-
+          allReplicasets.filter(r, r.metadata.namespace == "shop").size() > 1 && orders.status.replicas == 0 && !allServiceaccounts.exists(a, a.metadata.namespace == "shop" && a.metadata.name == "orders")
+          && orders.spec.replicas > 0 && podSpecOf(orders).serviceAccountName == "orders"
     wait: 20s
 solutions:
   annotate:
