@@ -98,7 +98,7 @@ steps:
       - id: until-the-reboot
         when: 'worker.isOn && !worker.hasSwap && machines["worker-1"].files["/etc/fstab"].contains("\n/swap.img")'
       - id: written-on-the-laptop
-        when: 'typed.exists(t, t.matches("^ssh worker-1 echo [^>]*> */etc"))'
+        when: 'typed.exists(t, t.matches("^ssh worker-1 echo [^>]*> */etc[-a-zA-Z0-9_./]*( |;|$)"))'
     wait: 30s
 solutions:
   as-taught:

@@ -23,7 +23,7 @@ steps:
       - {id: images-take-time}
       - {id: all-at-once, when: '"kubelet-start" in box.kubeadm.done'}
       - id: nobody-to-sign
-        when: 'box.kubeadm.problem.contains("phase kubeconfig")'
+        when: 'box.kubeadm.problem.contains("phase kubeconfig") && !("certs" in box.kubeadm.done)'
     wait: 10s
   - id: a-folder
     diagnosis: on-request

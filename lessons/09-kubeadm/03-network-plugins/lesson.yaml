@@ -49,7 +49,7 @@ steps:
         cel: 'allPods.exists(p, !p.spec.hostNetwork && p.status.phase == "Running")'
     hints:
       - {id: in-its-own-words}
-      - {id: nothing-is-stuck, when: 'typed.exists(t, t.matches("restart|reboot|delete po")) && !("kube-flannel" in ns)'}
+      - {id: nothing-is-stuck, when: 'typed.exists(t, t.matches(" restart|reboot|delete po.*(kube-system|dns)")) && !("kube-flannel" in ns)'}
     wait: 40s
   - id: staff-only
     diagnosis: on-request

@@ -58,7 +58,9 @@ steps:
       - {id: the-same-again}
       - {id: let-it-be-written}
       - id: on-the-laptop
-        when: 'typed.exists(t, t.startsWith("kubeadm join")) && machines["worker-2"].kubeadm.command == ""'
+        when: >-
+          typed.exists(t, t.startsWith("kubeadm join")) && machines["worker-2"].kubeadm.command == ""
+          && !typed.exists(t, t.matches("^ssh( +-[a-z]+)* +[^ ]+ *$"))
       - {id: token-on-a-worker, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("ssh +worker-[12] +(sudo +)?kubeadm +token")'}
       - {id: a-second-cluster, when: 'machines["worker-2"].kubeadm.command == "init"'}
     wait: 40s
