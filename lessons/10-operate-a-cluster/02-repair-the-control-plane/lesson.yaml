@@ -73,7 +73,7 @@ steps:
       - id: restart-needed
         when: >-
           machines["worker-1"].files["/etc/kubernetes/kubelet.conf"].contains(":6443") && size(typed) > 0
-          && typed[size(typed) - 1].matches("get no") && !typed.exists(t, t.matches("restart|reboot"))
+          && typed[size(typed) - 1].matches("get no") && !typed.exists(t, t.matches("start|reboot"))
     wait: 15s
   - id: your-turn
     setup:

@@ -94,7 +94,7 @@ steps:
       - {id: created-again, when: '"orders" in deploy && !("team" in deploy["orders"].metadata.annotations)'}
       - id: no-bump
         # `typed` has only the first 200 characters of a line.
-        when: 'typed.exists(t, t.matches("snapshot restore") && size(t) < 200) && !typed.exists(t, t.matches("bump-revision"))'
+        when: 'typed.exists(t, t.matches("etcdutl .*snapshot restore.*[.]db") && size(t) < 200) && !typed.exists(t, t.matches("bump-revision"))'
         lasting: true
       - id: older-snapshot
         when: 'typed.exists(t, t.matches("restore.*nightly-b")) && !typed.exists(t, t.matches("restore.*nightly-a"))'

@@ -29,7 +29,7 @@ steps:
           && c.data["ClusterConfiguration"].contains("podSubnet: 10.244.0.0/16"))
     hints:
       - {id: use-the-button}
-      - {id: no-endpoint, when: 'first.kubeadm.outcome == "done" && typed.exists(t, t.contains("kubeadm init")) && !typed.exists(t, t.contains("control-plane-endpoint"))'}
+      - {id: no-endpoint, when: 'first.kubeadm.outcome == "done" && typed.exists(t, t.contains("kubeadm init") && !t.matches(" phase |--config|--dry-run")) && !typed.exists(t, t.contains("control-plane-endpoint"))'}
     wait: 5s
   - id: second-node
     setup:

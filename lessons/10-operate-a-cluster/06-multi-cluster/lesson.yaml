@@ -41,7 +41,7 @@ steps:
       - {id: two-in-member2, cel: 'deploy["web"].spec.replicas == 6 && web2.status.readyReplicas == 2'}
     hints:
       - {id: scale-the-original}
-      - {id: scaled-a-copy, when: 'deploy["web"].spec.replicas == 3 && typed.exists(t, t.contains("scale")) && (web1.metadata.generation > 2 || web2.metadata.generation > 2)'}
+      - {id: scaled-a-copy, when: 'deploy["web"].spec.replicas == 3 && typed.exists(t, t.contains("scale")) && (web1.metadata.generation > 2 || web2.metadata.generation > 2) && typed.exists(t, t.matches("context[= ]+member"))'}
     wait: 20s
   - id: override-a-copy
     setup: {files: [override.yaml]}
