@@ -37,7 +37,10 @@ wrong:
     run:
       - kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/master/deploy/local-path-storage.yaml
     # The claim has failed to bind again since the StorageClass was created.
-    when: 'storageclasses.exists(s, events.exists(e, e.involvedObject.name == "data" && e.lastTimestamp > s.metadata.creationTimestamp)) && pvc["data"].status.phase == "Pending"'
+    when: >-
+      storageclasses.exists(s, events.exists(e, e.involvedObject.name == "data" && e.lastTimestamp > s.metadata.creationTimestamp)) && pvc["data"].status.phase == "Pending"
+      && "local-path" in sc && persistentvolumeclaims.all(c, !has(c.spec.storageClassName))
+      && !storageclasses.exists(s, s.metadata.annotations.exists(k, k == "storageclass.kubernetes.io/is-default-class" && s.metadata.annotations[k] == "true"))
     en: >-
       The StorageClass `local-path` exists now, but the claim names no class. Such a claim uses the default
       StorageClass, and there is none yet.

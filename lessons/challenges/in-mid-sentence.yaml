@@ -53,6 +53,7 @@ wrong:
       pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && !c.ready)
       && p.spec.containers.exists(c, "memory" in c.resources.limits && c.resources.limits["memory"] != "100Mi"
       && c.resources.limits == containerOf(deploy["report"]).resources.limits))
+      && quantity(containerOf(deploy["report"]).resources.limits["memory"]).isLessThan(quantity("200Mi"))
     en: >-
       The container fails with the new limit, too. The program needs about 150 MB, so leave some room: try `256Mi`.
     zh: 换了新的限制，容器还是失败了。程序需要大约 150 MB，请留出余量，试试 `256Mi`。

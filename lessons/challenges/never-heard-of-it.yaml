@@ -15,7 +15,7 @@ wrong:
   restarted: ['kubectl rollout restart deployment web']
   wrong-container:
     run: ['kubectl set image deployment/web nginx=nginx:1.30']
-    when: 'typed.exists(t, t.contains(" nginx=nginx"))'
+    when: 'typed.exists(t, t.contains(" nginx=nginx")) && containerOf(deploy["web"]).name != "nginx"'
     en: >-
       The left side of `=` must be the container's name, and this container is not named `nginx`. `kubectl get
       deployment web -o wide` shows its name.

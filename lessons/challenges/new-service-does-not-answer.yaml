@@ -36,7 +36,7 @@ wrong:
   deleted-its-pods:
     run: ['kubectl delete pods -n kube-system -l k8s-app=kube-proxy']
     misses: [visited, every-node]
-    when: 'typed.exists(t, t.matches("delete .*kube-proxy")) && !typed.exists(t, t.matches("edit|undo|patch|replace|apply"))'
+    when: 'typed.exists(t, t.matches("delete (.* )?(pods?|po)[ /].*kube-proxy")) && !typed.exists(t, t.matches("edit|undo|patch|replace|apply"))'
     en: The new Pods come from the same template, so they crash in the same way. Read their log.
     zh: 新的 Pod 来自同一个模板，所以会以同样的方式崩溃。看看它们的日志。
 title:

@@ -67,6 +67,7 @@ wrong:
     when: >-
       pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0)
       && p.spec.containers.exists(c, has(c.startupProbe) || has(c.livenessProbe) && c.livenessProbe.initialDelaySeconds > 0))
+      && podSpecOf(deploy["web"]).containers.exists(c, [has(c.startupProbe) ? c.startupProbe : c.livenessProbe].all(p, p.initialDelaySeconds + p.periodSeconds * p.failureThreshold < 90))
     en: >-
       The new container was restarted, too. The probe must wait longer than the 60 seconds that the program needs.
       Allow 90.

@@ -18,7 +18,9 @@ wrong:
   deleted-the-pod: ['kubectl delete pods -l app=web']
   newer-image:
     run: ['kubectl set image deployment/web nginx=nginx:1.31']
-    when: 'deploy["web"].spec.template.spec.containers[0].image != start.deploy["web"].spec.template.spec.containers[0].image'
+    when: >-
+      deploy["web"].spec.template.spec.containers[0].image != start.deploy["web"].spec.template.spec.containers[0].image
+      && commandOf(deploy["web"]) == commandOf(start.deploy["web"])
     en: The original image was fine. Another image does not change how the Deployment starts the container.
     zh: 原来的镜像没有问题。换镜像并不会改变 Deployment 启动容器的方式。
   only-sleeps:

@@ -52,7 +52,9 @@ wrong:
   by-address:
     run: ['sed s,//web,//{address}, reports.yaml | kubectl apply -f -']
     misses: [by-name]
-    when: 'deploy["reports"].spec.template.spec.containers[0].readinessProbe.exec.command.exists(a, a.contains("//10."))'
+    when: >-
+      deploy["reports"].spec.template.spec.containers[0].readinessProbe.exec.command.exists(a, a.contains("//10."))
+      && isReady(deploy["reports"])
     en: The address works, so the network is fine. But it changes when the Service is created again. Make the name work.
     zh: 地址能用，说明网络没有问题。但 Service 重建后地址就会变，请让名字能用。
 title:

@@ -56,7 +56,7 @@ wrong:
   deleted-the-job:
     run: ['kubectl delete jobs --all']
     misses: [run-completes]
-    when: 'jobs.exists(j, !start.jobs.exists(s, s.metadata.uid == j.metadata.uid) && size(j.spec.template.spec.containers) > 1)'
+    when: 'jobs.exists(j, !start.jobs.exists(s, s.metadata.uid == j.metadata.uid) && start.jobs.exists(s, s.spec.template.spec.containers == j.spec.template.spec.containers))'
     en: A new Job has started. It comes from the same template, so it will block the schedule in the same way.
     zh: 新的 Job 启动了。但它来自同一个模板，所以也会同样挡住后面的运行。
   allowed-overlap:

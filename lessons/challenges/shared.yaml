@@ -103,8 +103,8 @@ advice:
     when: >-
       deployments.exists(d, d.metadata.name in start.deploy && d.spec.template.spec.containers.exists(c, size(c.ports) > 0
       && start.deploy[d.metadata.name].spec.template.spec.containers.all(s, s.ports != c.ports)))
-    en: '`containerPort` only describes a port. nginx does not read it, and still listens on port 80.'
-    zh: '`containerPort` 只是对端口的说明。nginx 不会读取它，仍然监听 80 端口。'
+    en: '`containerPort` only describes a port. nginx does not read it, and listens on port 80 unless its own configuration names another.'
+    zh: '`containerPort` 只是对端口的说明。nginx 不会读取它；只要它自己的配置没有指定别的端口，就仍然监听 80 端口。'
   only-sleeps:
     when: >-
       deployments.exists(d, d.metadata.name in start.deploy

@@ -23,7 +23,7 @@ wrong:
   asked-for-more:
     run: ['kubectl scale deployment web --replicas=6']
     misses: [ready]
-    when: 'deploy["web"].spec.replicas > 3'
+    when: 'deploy["web"].spec.replicas > 3 && pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulable"))'
     en: More replicas only add more `Pending` Pods. Scale back to three, and find out why the third does not fit.
     zh: 增加副本只会多出更多 `Pending` 的 Pod。请缩回三个，再查查第三个为什么放不下。
   lowered-too-little:
