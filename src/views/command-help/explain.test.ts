@@ -264,6 +264,7 @@ describe('a line that is explained without a guess', () => {
     kubeadm token list → runOnNode
     sudo systemctl restart kubelet → runOnNode
     ssh solo → sshToPod
+    nginx -s stop → runInPod
     kubectl exec solo -- jq → notInImage
     docker push learner/site → notLoggedIn
     docker push nginx → pushWithoutAccount
@@ -512,3 +513,11 @@ it("corrects a line only to flags that kubectl's release has", async () => {
   expect((await run('kubectl autoscal deploy web --max=2 --cpu=50%')).problems).toBe('misspelt');
   expect((await run('kubectl gte nodes -o kyaml')).problems).toBe('misspelt');
 }, 60_000);
+
+it('leads to kubectl exec once a Pod runs the program', async () => {
+  const own = consoleIn('three-nodes');
+  expect((await own.run('nginx -s stop')).note).toBeUndefined();
+  await own.run('kubectl run web --image=nginx:1.27; sleep 20');
+  for (const line of ['nginx -s stop', 'sudo nginx -s stop'])
+    expect((await own.run(line)).note?.corrected).toBe('kubectl exec web -- nginx -s stop');
+});

@@ -58,6 +58,7 @@ export interface CommandProblems {
 
   // Machines and files.
   notInImage: Texts<'program'>;
+  runInPod: Texts<'program' | 'example'>;
   runOnLaptop: Texts<'program'> & {
     readonly machine: string | undefined;
     readonly isInside: boolean;

@@ -86,6 +86,8 @@ const problems: {
 
   notInImage: ({ program }) =>
     `This container has no \`${program}\`. A container starts with only the programs of its image.`,
+  runInPod: ({ program, example }) =>
+    `\`${program}\` is in a Pod, not on the laptop. \`kubectl exec\` runs a command there, as in \`${example} …\`.`,
   runOnLaptop: ({ program, machine, isInside }) =>
     `This command ran ${machine ? `on \`${machine}\`` : 'in a container'}, where \`${program}\` is not set up. It works on the laptop${isInside ? ': `exit` leaves this shell' : ''}.`,
   runOnNode: ({ program, example }) =>

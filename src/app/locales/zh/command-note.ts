@@ -79,6 +79,8 @@ const problems: typeof english.problems = {
     `参数的个数不对。格式是 \`${usage}\`${/[A-Z]/.test(usage) ? '，大写部分要换成实际的值' : ''}。`,
 
   notInImage: ({ program }) => `这个容器里没有 \`${program}\`。容器启动时只有镜像自带的程序。`,
+  runInPod: ({ program, example }) =>
+    `\`${program}\` 在 Pod 里，不在笔记本电脑上。用 \`kubectl exec\` 可以在 Pod 里执行命令，例如 \`${example} …\`。`,
   runOnLaptop: ({ program, machine, isInside }) =>
     `这条命令是在${machine ? ` \`${machine}\` 上` : '容器里'}执行的，那里没有配置好的 \`${program}\`。它可以在笔记本电脑上使用${isInside ? '：输入 `exit` 退出当前 shell' : ''}。`,
   runOnNode: ({ program, example }) =>

@@ -1,4 +1,5 @@
 /** Commands that ran on the wrong machine or as the wrong user, and names of hosts and units. */
+import type { Pod } from '../../../api/types.gen.ts';
 import { nearMiss } from '../../../lib/near-miss.ts';
 import { isNode } from '../../../world/definition.ts';
 import { machineOfTerminal } from '../../queries/complete.ts';
@@ -12,7 +13,7 @@ import {
   readPath,
   respell,
 } from '../invocation.ts';
-import { findObject, scopeOf } from '../kubectl-scope.ts';
+import { findObject, objectsOf, scopeOf } from '../kubectl-scope.ts';
 import type { ShellFacts } from '../shell-reader.ts';
 
 const laptopName = ({ world }: Invocation): string =>
@@ -61,6 +62,34 @@ export function runOnNode({ world, program, verb }: Invocation): CommandFinding 
       program,
       example: node.name === 'minikube' ? 'minikube ssh' : `ssh ${node.name}`,
     },
+  };
+}
+
+/** Finds a running container whose image is named after the program. Of several, it names one as an example. */
+export function runInPod(invocation: Invocation): CommandFinding | undefined {
+  const { program, programWord, prefixes, line } = invocation;
+  const scope = scopeOf(invocation);
+  const commands = (scope ? objectsOf<Pod>(scope, 'Pod') : []).flatMap(
+    ({ metadata, spec, status }) =>
+      (status?.containerStatuses ?? [])
+        .filter(
+          ({ image, state }) =>
+            state?.running && image.split('/').at(-1)?.split(/[:@]/)[0] === program,
+        )
+        .map(
+          ({ name }) =>
+            `kubectl exec ${metadata.name}${spec.containers.length > 1 ? ` -c ${name}` : ''} -- ${program}`,
+        ),
+  );
+  const [example] = commands;
+  if (example === undefined) return undefined;
+  const { from } = prefixes.find(({ text }) => text === 'sudo') ?? programWord;
+  return {
+    problem: { is: 'runInPod', program, example },
+    corrected:
+      commands.length === 1 ? replaceSpan(line, { from, to: programWord.to }, example) : undefined,
+    revealsState: true,
+    isFinal: true,
   };
 }
 

@@ -3,7 +3,7 @@ import { nearMiss } from '../../../lib/near-miss.ts';
 import { insertBefore, replaceSpan } from '../command-line.ts';
 import { type CommandFinding, type Invocation, readPath, respell } from '../invocation.ts';
 import { childNamed, isTool, tableOf } from '../tool-tables.ts';
-import { isOnLaptop, laptopFacts, runOnLaptop, runOnNode } from './machines.ts';
+import { isOnLaptop, laptopFacts, runInPod, runOnLaptop, runOnNode } from './machines.ts';
 
 /** Programs that are never offered as a guess. */
 const dangerous = /^(rm|rmdir|mv|dd|kill|pkill|killall|reboot|halt|poweroff|shutdown)$/;
@@ -70,6 +70,8 @@ async function explainMissing(invocation: Invocation): Promise<CommandFinding | 
   if (isOnLaptop(invocation)) {
     if (nodePrograms.test(text)) return runOnNode(invocation);
     if (examTools.test(text) && !shell.programs.includes('kubectl')) return runOnNode(invocation);
+    const inPod = shell.hasAdvice ? runInPod(invocation) : undefined;
+    if (inPod !== undefined) return inPod;
   } else if (laptopPrograms.test(text) || (shell.isContainer && kubectlNames.test(text))) {
     return runOnLaptop(invocation);
   }
