@@ -64,7 +64,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
     'worker/download-file',
     'scene',
   ],
-  cli: [...simulation, 'views', 'worker'],
+  cli: [...simulation, 'views', 'worker', 'app/locales'],
 };
 /** Banned in the simulation, each with what to use instead. */
 const nondeterministic: readonly (readonly [RegExp, string])[] = [
@@ -137,7 +137,9 @@ describe('imports', () => {
       .map((file) => segment(file, 1));
     expect(new Set(folders)).toEqual(new Set(pageLayers));
     const levelOf = (file: string) =>
-      segment(file, 2) === '' ? Infinity : pageLayers.indexOf(segment(file, 1));
+      segment(file, 2) === '' || !isWithin(file, 'app')
+        ? Infinity
+        : pageLayers.indexOf(segment(file, 1));
     expect(forbidden((from, to) => !isWithin(to, 'app') || levelOf(to) <= levelOf(from))).toEqual(
       [],
     );

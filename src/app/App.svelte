@@ -173,6 +173,11 @@
         <MaximiseButton pane="console" />
       </ConsolePane>
     {/snippet}
+    {#snippet help()}
+      {#if lifecycle.hasStarted && !lifecycle.isDemo}
+        <Lazy load={() => import('./learning/help/HelpPlace.svelte')} onact={act} />
+      {/if}
+    {/snippet}
     {#snippet inspector()}
       {#if selection.selected !== undefined}
         {#await import('./workspace/inspector/Inspector.svelte') then { default: Inspector }}

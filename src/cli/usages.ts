@@ -105,6 +105,7 @@ export const usages = {
   lesson: {
     usage: [
       'lesson check [ID...] [--watch] [--all | --seeds N] [--step STEP | --dead-ends] [--threads N] [--port P] [--folder lessons]',
+      'lesson check [ID...] --messages [--mistakes N] [--seed N] [--step STEP]',
       'lesson play ID [WAY] [--seed N]',
       'lesson par ID',
       'lesson coverage',
@@ -125,6 +126,8 @@ export const usages = {
       watch: true,
       all: true,
       'dead-ends': true,
+      messages: true,
+      mistakes: 'how many mistakes to make in each lesson',
       accept: true,
       verify: true,
       csv: true,
@@ -134,7 +137,7 @@ export const usages = {
       seeds: 'the number of seeds to run each solution with',
       step: 'the id of a step, or last',
       threads: 'the most lessons to check at the same time',
-      seed: 'the seed of an exam task or a drill',
+      seed: 'the seed of an exam task, a drill or the mistakes',
     },
   },
   site: {

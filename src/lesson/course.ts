@@ -70,6 +70,12 @@ export function actionText(action: LearnerAction): string {
 /** A lesson's solutions, each with its actions by step. Fetched for "Show me". */
 export type Solutions = readonly Readonly<Record<string, readonly LearnerAction[]>>[];
 
+/** Returns the command lines of a step in all solutions. */
+export const commandsInStep = (solutions: Solutions, step = ''): string[] =>
+  solutions
+    .flatMap((solution) => solution[step] ?? [])
+    .flatMap((action) => ('command' in action ? action.command : []));
+
 /** Returns the solutions that differ in a step. */
 export function distinctSolutions(solutions: Solutions, step: string): Solutions {
   const texts = solutions.map((solution) => JSON.stringify(solution[step] ?? []));

@@ -1,4 +1,5 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
+import type { ControlGroup } from '../lib/controls.ts';
 import type { RequestTarget } from '../trace/goal-request.ts';
 import type { LessonWorld } from './lesson-world.ts';
 import type { VisitorsInput } from '../lib/traffic/visitors.ts';
@@ -56,6 +57,8 @@ export interface Lesson extends Syllabus {
   readonly setup: Setup;
   /** Names for objects, which commands in the prose (`{stray}`) and expressions use. */
   readonly names: Readonly<Record<string, Expression>>;
+  /** The only groups of controls that a newcomer is shown. Defaults to all. */
+  readonly controls?: readonly ControlGroup[];
   readonly steps: readonly Step[];
 }
 

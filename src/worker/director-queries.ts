@@ -1,6 +1,5 @@
 /** The director's read-only queries. `Director` in protocol.ts describes them. */
-import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
-import { explainLastCommand } from '../views/command-help/explain.ts';
+import { helpMessage } from '../views/help/help.ts';
 import { queryDiagram } from '../views/diagrams/query.ts';
 import {
   releaseAt,
@@ -40,7 +39,7 @@ export class DirectorQueries {
   readonly diagram = this.withEngine(queryDiagram);
   readonly diagnose = this.withEngine(diagnose);
   readonly diagnoseAddress = this.withEngine(diagnoseAddress);
-  readonly explainCommand = this.withEngine(explainLastCommand);
+  readonly help = this.withEngine(helpMessage);
   readonly complete = this.afterSeek(completeAt);
   readonly files = this.afterSeek(filesAt);
   readonly homeFiles = this.afterSeek(homeFilesOf);
@@ -71,11 +70,6 @@ export class DirectorQueries {
 
   async refusedIn(line: string): Promise<string | undefined> {
     return (await this.runner.loadedEngine())?.lesson?.forbiddenCommandIn(line);
-  }
-
-  async explainGoals(): Promise<GoalFindings> {
-    const engine = await this.runner.loadedEngine();
-    return engine?.lesson?.explainGoals(() => homeFilesOf(engine).map(({ path }) => path)) ?? {};
   }
 
   async incidentReport(): Promise<IncidentReport | undefined> {

@@ -4,7 +4,7 @@ export { isOutdated, lessonWorldAt } from '../lesson/lesson-world.ts';
 export type { RecordedAction } from '../lesson/assignment/actions.ts';
 export type { AssignmentProblem, Verdict } from '../lesson/assignment/check.ts';
 export type { ProposedGoal } from '../lesson/assignment/goals.ts';
-export { actionText, byCourseOrder, distinctSolutions } from '../lesson/course.ts';
+export { actionText, byCourseOrder, commandsInStep, distinctSolutions } from '../lesson/course.ts';
 export type { Visitors } from '../lesson/lesson.ts';
 export { formatTarget, visitorsInput } from '../lesson/visitors-action.ts';
 export { compareResult } from '../lesson/results/compare-result.ts';
@@ -82,3 +82,5 @@ export {
   pauseBefore,
 } from '../lesson/solution-limits.ts';
 export { missingObjects } from '../lesson/missing-objects.ts';
+export { helpLevelIn } from '../lesson/help-level.ts';
+export { incidentPhase } from '../lesson/incident/phase.ts';

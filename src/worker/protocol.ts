@@ -3,8 +3,7 @@
  * data. Times are simulated milliseconds since the world's epoch unless a name says otherwise.
  */
 import type { IncidentReport } from '../views/incident/report.ts';
-import type { CommandExplanation } from '../views/command-help/explanation.ts';
-import type { GoalFindings } from '../lesson/goals/finding/finding.ts';
+import type { HelpMessage, HelpRequest } from '../views/help/message.ts';
 import type { YamlProblem } from '../views/yaml/problem.ts';
 import type { HomeFile } from '../lib/file-import.ts';
 import type { Completion } from '../lib/terminal/tab-completion.ts';
@@ -49,6 +48,7 @@ export type {
 export type { FileCopy, SessionDifference };
 export * from '../views/views.ts';
 export type { Reason, ReasonArguments } from '../k8s/client/reason.ts';
+export type * from '../views/help/message.ts';
 export type * from '../lesson/lesson.ts';
 export type { ResultFile } from '../lesson/results/result.ts';
 export type * from '../lesson/words.ts';
@@ -217,8 +217,6 @@ export interface Director {
   act(input: Input): Promise<void>;
   /** Returns the command in a line that the lesson's step does not allow, if any. */
   refusedIn(line: string): Promise<string | undefined>;
-  /** Returns what the missed goals of the lesson's step have found. */
-  explainGoals(): Promise<GoalFindings>;
   /** Returns the course of an incident up to the shown time, once it is solved or given up. */
   incidentReport(): Promise<IncidentReport | undefined>;
   play(): Promise<void>;
@@ -262,8 +260,8 @@ export interface Director {
   /** Returns the path and the cause of a failed request of this branch. Seek to its end first. */
   explainRequest(request: VisitorRequest): Promise<RequestExplanation | undefined>;
   complete(terminal: string, line: string, cursor: number): Promise<Completion>;
-  /** Explains a terminal's last command, if it failed. `showsCauses` allows facts about the cluster. */
-  explainCommand(terminal: string, showsCauses: boolean): Promise<CommandExplanation | undefined>;
+  /** Returns the one message that helps with the last action or the lesson's step, if there is any. */
+  help(request: HelpRequest): Promise<HelpMessage | undefined>;
   /** Files on the console's machine: paths below the home directory. */
   files(): Promise<readonly string[]>;
   homeFiles(): Promise<readonly HomeFile[]>;

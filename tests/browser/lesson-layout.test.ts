@@ -58,8 +58,6 @@ beforeAll(async () => {
   // The lessons are here already; waiting for each would only cost time.
   vi.spyOn(lesson, 'fetch').mockResolvedValue();
   settings.isMotionReduced = true;
-  // The learner has acted, so that the first goal also says why it is not met.
-  world.model.ticks = [{ at: 0, kind: 'input', what: 'kubectl apply -f web.yaml' }];
   await page.viewport(1366, 650);
   app = mount(App, { target: document.body });
   setLessonId(modules[0]?.lesson.id);
@@ -117,7 +115,8 @@ async function faultsOf({ name, view, press: first, options, goals }: Screen): P
   }
   while (first === 'hints' && lesson.hasMoreHints) {
     const before = JSON.stringify(boxOf('.task'));
-    await press(part('.foot .help'));
+    lesson.askForHint();
+    await settle();
     if (JSON.stringify(boxOf('.task')) !== before) faults.push('a hint moves the task');
     if (!startsInView(inPanel('.hint').at(-1)) && inPanel('.quote').length === 0)
       faults.push('a hint is out of view');
@@ -241,14 +240,15 @@ describe('a long made-up step', () => {
     expect(await faultsIn(stepWith(long, 12), 'en')).toEqual([]);
   });
 
-  it('quotes a note that is below, and leaves the task where it is', async () => {
+  it('quotes a hint that is below, and leaves the task where it is', async () => {
     const { view } = await show('task');
     const { top } = boxOf('.task');
-    world.lesson = { ...view, advice: ['slip'] };
-    await expect.element(page.getByRole('button', { name: /^Note · A Pod runs/ })).toBeVisible();
+    world.lesson = { ...view, hints: ['slip'] };
+    lesson.askForHint();
+    await expect.element(page.getByRole('button', { name: /^Hint · A Pod runs/ })).toBeVisible();
     expect(boxOf('.task').top).toBe(top);
     await press(part('.quote'));
-    expect(startsInView(part('.advice'))).toBe(true);
+    expect(startsInView(part('.hint'))).toBe(true);
     expect(inPanel('.quote')).toEqual([]);
   });
 

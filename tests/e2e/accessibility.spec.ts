@@ -1,7 +1,7 @@
 /** axe must find no critical or serious accessibility violations in either theme. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { openHeld, waitForAnimations } from './page.ts';
+import { openHeld, run, waitForAnimations } from './page.ts';
 
 /** The themes differ only in colours, so the second needs only the contrast rule. */
 const rules = { abyss: undefined, chart: ['color-contrast'] } as const;
@@ -37,8 +37,12 @@ test('the page, a lesson, the catalogue and the editor have no serious axe viola
   await check('page');
   const reader = page.getByRole('region', { name: 'Lesson' });
   await reader.getByRole('button', { name: 'Begin' }).click();
-  await expect(reader.getByRole('button', { name: 'Hint' })).toBeVisible();
+  await expect(reader.getByRole('button', { name: 'I’m stuck' })).toBeVisible();
+  await run(page, 'kubctl get nodes');
+  await expect(page.locator('.help-message')).toBeVisible();
   await check('lesson');
+  await page.getByRole('button', { name: 'More controls' }).click();
+  await page.getByRole('button', { name: 'Show all' }).click();
   await page.getByRole('link', { name: 'Lessons', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Surprise me' })).toBeVisible();
   await check('catalogue');

@@ -18,6 +18,6 @@ test('a solved challenge is ticked in the catalogue, and Surprise me opens anoth
   await expect(entry).not.toContainText('In progress');
   await page.getByRole('button', { name: 'Surprise me' }).click();
   await expect(page).toHaveURL(/#lesson=(?!never-heard-of-it)/);
-  await expect(page.locator('.reader').getByRole('button', { name: 'Hint' })).toBeVisible();
+  await expect(page.locator('.reader').getByRole('button', { name: 'I’m stuck' })).toBeVisible();
   expect(errors).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { apply, askForHints, editorShows, press } from './lesson-panel.ts';
+import { apply, chooseHelp, editorShows, press } from './lesson-panel.ts';
 import {
   advanceUntil,
   collectErrors,
@@ -204,8 +204,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   await page.keyboard.press(keys.end);
   await page.keyboard.insertText('mine: 1');
 
-  await askForHints(page);
-  await page.getByRole('button', { name: 'Show me' }).click();
+  await chooseHelp(page, 'Show me');
   await expect(page.locator('.editor')).toContainText('Read-only');
   await expect(lines).not.toContainText('mine');
   await page.getByRole('button', { name: 'Stop and let me try' }).click();
@@ -216,7 +215,7 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   expect(await apply(page)).toContain('unknown field "mine"');
   await expect(page.locator('.editor .answer.error')).toBeVisible();
   await expect(page.locator('.editor')).not.toContainText('Revert');
-  await page.getByRole('button', { name: 'Restart this step' }).click();
+  await chooseHelp(page, 'Restart this step');
   await expect(page.getByRole('button', { name: 'Revert' })).toBeVisible();
   // The restart is stored as a branch; the first list in the store is that of the drafts.
   await waitUntilStored(page, '"branches"');

@@ -28,6 +28,8 @@ test('a lesson runs in Firefox, survives a reload, and replays in Node to the sa
 
   await page.goto(`${baseURL}/?lang=en#lesson=your-first-manifest`);
   await page.waitForSelector('.monaco-editor .view-lines ::-p-text(Deployment)');
+  await page.locator('[aria-label="More controls"]').click();
+  await page.locator('.floating button.item').click();
   await page.select('.pace select', '10');
   await page.locator('.editor .apply').click();
   await page.waitForSelector('.reader .outcome');

@@ -1,6 +1,6 @@
 /** The help that the page gives a beginner when something is stuck. */
 import { expect, test } from '@playwright/test';
-import { atStep, guess } from './lesson-panel.ts';
+import { atStep, chooseHelp, guess } from './lesson-panel.ts';
 import {
   advance,
   advanceToCount,
@@ -38,11 +38,11 @@ test('the panel explains a stuck object and suggests a command; a rollout marks 
   await page.evaluate(() => (location.hash = 'lesson=your-first-pod'));
   await atStep(page, 0);
   await guess(page);
-  await run(page, 'kubectl create service clusterip shop --tcp=80');
-  await advance(page, 10_000);
-  await advanceUntil(page, reader.locator('.diagnosis', { hasText: 'app=shop' }));
-  await run(page, 'kubectl run shop --image=nginx --labels=app=shop');
-  await expect(reader.locator('.diagnosis')).toHaveCount(0);
+  await run(page, 'kubectl cordon worker-1 worker-2; kubectl run web --image=nginx; sleep 30');
+  const diagnosis = page.locator('[data-message=diagnosis]');
+  await expect(diagnosis).toContainText('cordon');
+  await run(page, 'kubectl uncordon worker-1');
+  await expect(diagnosis).toHaveCount(0);
   expect(errors).toEqual([]);
 });
 
@@ -50,9 +50,9 @@ test('a challenge names its cause only on request, and counts that as a hint', a
   await openLesson(page, 'the-morning-after');
   await run(page, 'kubectl get pods; sleep 20');
   const reader = page.getByRole('region', { name: 'Lesson' });
-  const diagnosis = reader.locator('.diagnosis');
+  const diagnosis = page.locator('[data-message=diagnosis]');
   await expect(diagnosis).toHaveCount(0);
-  await reader.getByRole('button', { name: 'Diagnose' }).click();
+  await chooseHelp(page, 'Find the cause');
   await expect(diagnosis).toContainText('cordon');
   await run(page, 'kubectl uncordon worker-1');
   await expect(diagnosis).toHaveCount(0);

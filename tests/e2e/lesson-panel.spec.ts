@@ -3,6 +3,7 @@ import { expect, type Page, test } from '@playwright/test';
 import {
   askForHints,
   atStep,
+  chooseHelp,
   finishStep,
   guess,
   inPanel,
@@ -57,8 +58,7 @@ test('a guess comes before the action and is repeated after it; Show me earns no
   await press(page, `.option:has-text("${wrong}")`);
   await expect(command).toContainText('Run');
 
-  await askForHints(page);
-  await page.getByRole('button', { name: 'Show me' }).click();
+  await chooseHelp(page, 'Show me');
   await waitUntilStored(page, '"do":"show"');
   await page.getByRole('button', { name: 'Stop and let me try' }).click();
   await expect.poll(() => storeText(page)).not.toContain('"do":"show"');
@@ -89,9 +89,9 @@ test('the keyboard leads through a guess and a question, and rereads an earlier 
   await openLesson(page, 'what-is-kubernetes');
   await atStep(page, 0);
   await run(page, 'ls');
-  await expect(inPanel(page, '.goals small')).toHaveCount(0);
+  await expect(page.locator('.help-message')).toHaveCount(0);
   await run(page, 'kubectl get nodse');
-  await expect(inPanel(page, '.goals .found')).toHaveText('kubectl get nodse failed.');
+  await expect(page.locator('.help-message')).toContainText('You typed nodse');
   await run(page, 'kubectl get nodes');
   await advanceUntil(page, inPanel(page, '.outcome'));
   const explanation = await inPanel(page, '.outcome > p').first().innerText();
@@ -211,19 +211,20 @@ test("a lesson does not change the user's own cluster, and the user can return t
   await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
 });
 
-test('a new step opens at its task, also with a diagnosis', async ({ page }) => {
+test('a new step opens at its task, without the diagnosis of an unrelated object', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openLesson(page, 'helm');
   await run(page, 'helm repo add podinfo https://stefanprodan.github.io/podinfo');
   await run(page, 'helm install web podinfo/podinfo');
-  const note = inPanel(page, '.lesson-note.cause').filter({ hasText: 'lonely' });
+  const note = page.locator('.lesson-note, .help-message').filter({ hasText: 'lonely' });
   await run(page, 'kubectl create service clusterip lonely --tcp=80; sleep 20');
   await inPanel(page, '.goals input').fill('6.14.1');
   await page.keyboard.press('Enter');
   await finishStep(page);
   await atStep(page, 1);
-  await expect(note).toBeAttached();
-  await expect(inPanel(page, '.quote')).toBeVisible();
+  await expect(note).toHaveCount(0);
   await expect(inPanel(page, '.scroller')).toHaveJSProperty('scrollTop', 0);
   await expect(inPanel(page, '.task p').first()).toBeInViewport({ ratio: 1 });
 });
@@ -234,7 +235,7 @@ test('a very low panel scrolls, and does not cover the tabs below it', async ({ 
   await atStep(page, 0);
   await page.setViewportSize({ width: 390, height: 330 });
   await inPanel(page, '.task .term').first().click({ trial: true });
-  await page.getByRole('button', { name: 'Restart this step' }).click({ trial: true });
+  await inPanel(page, '.stuck').click({ trial: true });
   await page.getByRole('button', { name: 'Console', exact: true }).click();
   await expect(page.getByLabel('Command', { exact: true })).toBeVisible();
 });

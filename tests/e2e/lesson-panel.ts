@@ -50,12 +50,17 @@ export async function pressNext(page: Page | FrameLocator): Promise<void> {
   await page.locator('.reader .foot .big').click();
 }
 
+/** Chooses an item of "I'm stuck"; by default, the first. */
+export async function chooseHelp(page: Page, name = ''): Promise<void> {
+  await inPanel(page, '.stuck').click();
+  await page.locator('.floating').getByRole('button', { name }).first().click();
+}
+
 /** Asks for all hints. */
 export async function askForHints(page: Page): Promise<void> {
-  const button = inPanel(page, '.foot .help');
-  await expect(button).toBeVisible();
+  await expect(inPanel(page, '.stuck')).toBeVisible();
   const { hints } = await viewOf(page);
-  for (let asked = 0; asked < hints.length; asked++) await button.click();
+  for (let asked = 0; asked < hints.length; asked++) await chooseHelp(page);
 }
 
 /** Chooses the first option of the step's prediction. */

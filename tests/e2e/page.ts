@@ -1,6 +1,7 @@
 /** Test helpers that use the page through what a learner sees. */
-import type { Locator, Page } from '@playwright/test';
+import type { BrowserContext, Locator, Page } from '@playwright/test';
 import { expect } from '@playwright/test';
+import { controlGroups } from '../../src/lib/controls.ts';
 import { advanceUntil, holdClock, releaseClock, waitForPrompts } from './clock.ts';
 
 export { advance, advanceUntil, holdClock, releaseClock } from './clock.ts';
@@ -47,8 +48,16 @@ export async function openHeld(page: Page, query = ''): Promise<void> {
   await expectOpen(page);
 }
 
-/** Opens a lesson with simulated time stopped. */
+/** Makes the pages that load from now on show all controls, as they do for a returning user. */
+export async function showAllControls(context: BrowserContext): Promise<void> {
+  await context.addInitScript((shownControls) => {
+    if (origin !== 'null') localStorage['kubarium.settings'] ??= JSON.stringify({ shownControls });
+  }, controlGroups);
+}
+
+/** Opens a lesson with all controls, and with simulated time stopped. */
 export async function openLesson(page: Page, id: string): Promise<void> {
+  await showAllControls(page.context());
   await page.goto(addressOf(`#lesson=${id}`));
   await holdClock(page);
 }

@@ -4,7 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { toFragment } from '../../src/app/session/share.ts';
 import type { SessionFile } from '../../src/session/session-file.ts';
 import { latestRelease, minorOf } from '../../src/lib/kubernetes/releases.ts';
-import { askForHints, finishStep, guess, inPanel } from './lesson-panel.ts';
+import { chooseHelp, finishStep, guess, inPanel } from './lesson-panel.ts';
 import {
   collectErrors,
   consoleText,
@@ -66,8 +66,7 @@ test('a lesson that was left on 1.33 continues on its new version', async ({ pag
   await expect(page.locator('.version-note')).toContainText('You started on Kubernetes 1.33.');
   await expect(inPanel(page, '.task')).toContainText('nginx=nginx:1.28');
   await guess(page);
-  await askForHints(page);
-  await click(page, 'Show me');
+  await chooseHelp(page, 'Show me');
   await expect(page.locator('.version-note')).toHaveCount(0);
   await expect(page.locator('.reader')).toContainText('nginx=nginx:1.28');
   await expectWorld(page, 'three-nodes');

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { parse } from 'yaml';
 import { LessonFolder } from '../../src/cli/lesson/folder.ts';
-import { askForHints, atStep, finishStep, guess, inPanel, press } from './lesson-panel.ts';
+import { chooseHelp, atStep, finishStep, guess, inPanel, press } from './lesson-panel.ts';
 import {
   advanceUntil,
   collectErrors,
@@ -169,8 +169,7 @@ for (const [name, solution] of Object.entries(solutions)) {
 
 test('Show me presses the keys in vim', async ({ page }) => {
   await openLesson(page, id);
-  await askForHints(page);
-  await page.getByRole('button', { name: 'Show me', exact: true }).click();
+  await chooseHelp(page, 'Show me');
   await expect(inPanel(page, '.keys')).toContainText(':wq<Enter>');
   await releaseClock(page, 5);
   await expect.poll(() => consoleText(page)).toContain('deployment.apps/web configured');

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import {
-  askForHints,
   atStep,
+  chooseHelp,
   editorLines,
   editorShows,
   finishStep,
@@ -48,7 +48,7 @@ test('a deleted claim is no dead end, for Show me or for the learner', async ({ 
   await run(page, 'kubectl delete pvc notes; echo remember > mine.txt');
   await finishStep(page);
 
-  const note = inPanel(page, '.lesson-note').filter({
+  const note = page.locator('.help-message').filter({
     hasText: 'notes was deleted, and this step',
   });
   await expect(note).toBeVisible();
@@ -57,8 +57,7 @@ test('a deleted claim is no dead end, for Show me or for the learner', async ({ 
   await expect(note).toHaveCount(0);
   await finishStep(page);
 
-  await askForHints(page);
-  await button('Show me').click();
+  await chooseHelp(page, 'Show me');
   await expect(inPanel(page, 'ol .file')).toBeVisible();
   await releaseClock(page, 5);
   await expect(button('Your turn')).toBeVisible({ timeout: 90_000 });
@@ -73,7 +72,7 @@ test('a deleted claim is no dead end, for Show me or for the learner', async ({ 
   await editorShows(page, 'notes.yaml');
   await editorLines(page).click();
   await page.keyboard.insertText(' # unsaved');
-  await button('Start this step from a working cluster').click();
+  await chooseHelp(page, 'Start this step from a working cluster');
   await button('Start').dblclick();
   await waitUntilStored(page, '"do":"restore"');
   await expect(editorLines(page)).toContainText('unsaved');
@@ -87,7 +86,7 @@ test('a deleted claim is no dead end, for Show me or for the learner', async ({ 
   await applySolution('notes.yaml');
   await advanceUntil(page, inPanel(page, '.outcome'));
   await pressNext(page);
-  await inPanel(page, '.foot .button:not(.big)').click();
+  await inPanel(page, '.foot .button:not(.big, .stuck)').click();
   await atStep(page, 4);
   await applySolution('shop.yaml');
   await finishStep(page);

@@ -1,9 +1,9 @@
 /** The diagnosis names each challenge's planted cause or none, and is silent after every repair. */
 import { expect, test } from 'vitest';
 import { LessonFolder, readerOf } from '../../src/cli/lesson/folder.ts';
+import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
 import { type LessonSource, readLesson } from '../../src/lesson/read/index.ts';
 import { diagnose } from '../../src/views/diagnosis/diagnose.ts';
-import { observedLearner } from '../../src/views/diagnosis/testing.ts';
 import type { ObservedWorld } from '../../src/views/observed-world.ts';
 import { plantedCauses } from './planted-causes.ts';
 
@@ -29,13 +29,15 @@ test('every challenge has a row', () => {
 });
 
 test.each(ids)('%s', async (id) => {
-  const { lesson, proofs } = readLesson(readerOf('lessons'), id).value as LessonSource;
+  const source = readLesson(readerOf('lessons'), id).value as LessonSource;
+  const { proofs } = source;
   const expected = (plantedCauses[id] ?? []).map(({ at, ...cause }) => ({
     ...cause,
     at: expect.stringMatching(`^${at}$`),
   }));
   for (const [number, [name, repair]] of Object.entries(proofs.solutions).entries()) {
-    const { learner, world } = observedLearner(lesson);
+    const learner = new HelpedLearner(source);
+    const world = learner.observed;
     expect(learner.setUp()).toBe(true);
     learner.begin(step);
     if (number === 0) {
@@ -43,6 +45,14 @@ test.each(ids)('%s', async (id) => {
       expect.soft(await namedCauses(world), 'at the start').toMatchObject(atStart);
       learner.wait(60_000);
       expect.soft(await namedCauses(world), 'after a minute').toMatchObject(expected);
+      learner.do({ command: 'touch notes.txt; sleep 5' });
+      const unasked = await learner.read();
+      expect.soft(unasked?.diagnosis ?? unasked?.finding?.subject, 'unasked').toBeUndefined();
+      expect.soft(unasked?.is, 'a challenge does not heal by waiting').not.toBe('progress');
+      const asked = await learner.read({ askedAt: 'now' });
+      expect
+        .soft(asked?.diagnosis?.cause.is ?? 'unknown', 'on request')
+        .toBe(expected[0]?.is ?? 'unknown');
     }
     learner.act(repair[step] ?? []);
     expect(

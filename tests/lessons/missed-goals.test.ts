@@ -1,7 +1,8 @@
-/** The sentences that a learner reads below a missed goal. */
+/** The sentences that a learner reads about a missed goal. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeMiss } from '../../src/app/learning/practice/describe-miss.ts';
-import { explainGoal } from '../../src/app/learning/lesson/goals/explain-goal.ts';
+import { describeMessage } from '../../src/app/locales/describe-message.ts';
+import { messages as texts } from '../../src/app/locales/en/help-texts.ts';
 import { messages as review } from '../../src/app/locales/en/exam-goals.ts';
 import { messages } from '../../src/app/locales/en/lesson.ts';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
@@ -9,13 +10,19 @@ import { Learner } from '../../src/lesson/check/learner.ts';
 import { playAlone } from '../../src/lesson/check/play-attempts.ts';
 import { plainText } from '../../src/lesson/plain-text.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { goalMessage } from '../../src/views/help/goal-messages.ts';
 
-function explanationsOf(learner, words, disclosure, situation) {
+function explanationsOf(learner, words, disclosure, isAsked) {
   const findings = learner.evaluator.progress.explainGoals(() => ['web.yml', 'my-files/old.txt']);
   return learner.view.goals.map((goal) => {
-    const { found = [], advice = [] } =
-      explainGoal(goal, findings[goal.id], disclosure, words, messages, situation) ?? {};
-    return { found: plainText(found), advice: plainText(advice) };
+    const request = { text: { ...words, numbers: messages.numbers }, revealed: [] };
+    const message = goalMessage(
+      { ...goal, finding: findings[goal.id] },
+      { request, disclosure },
+      isAsked,
+    );
+    const [{ text }] = describeMessage(message, texts, words);
+    return { found: plainText(text).replace(/^The goal “.*?” [^.]*\. ?/, '') };
   });
 }
 
@@ -141,10 +148,7 @@ describe('a lesson without texts for its goals', () => {
       { never: 'deploy["web"].spec.replicas < 2' },
       'At that time: Deployment web, replicas: wanted at least 2, found 1.',
     ],
-    [
-      { history: { used: ['kubectl logs'], notUsed: [] } },
-      'kubectl logs wbe failed. Not used yet: kubectl logs',
-    ],
+    [{ history: { used: ['kubectl logs'], notUsed: [] } }, 'kubectl logs wbe failed.'],
     [
       { cel: 'svc["kubernetes"].spec.ports[0].port == 8443' },
       'Service kubernetes, ports.port: wanted 8443, found 443.',
@@ -158,7 +162,7 @@ describe('a lesson without texts for its goals', () => {
       {
         cel: 'allPods.exists(p, p.status.containerStatuses.exists(c, c.name == "uploads" && c.ready))',
       },
-      'No Pod meets the goal.',
+      '',
     ],
     [
       { cel: 'size(runningContainersOf(deploy["web"])) > 0' },
@@ -188,14 +192,8 @@ describe('a lesson without texts for its goals', () => {
       },
       wrongAnswer,
     ],
-    [
-      { cel: '"/etc/systemd/system/a.wants/b" in machines["laptop"].files' },
-      expect.stringContaining('There is no file'),
-    ],
-    [
-      { cel: 'pods[0].status.containerStatuses.exists(c, c.name == "ngnix" && c.ready)' },
-      expect.stringContaining('not ready'),
-    ],
+    [{ cel: '"/etc/systemd/system/a.wants/b" in machines["laptop"].files' }, ''],
+    [{ cel: 'pods[0].status.containerStatuses.exists(c, c.name == "ngnix" && c.ready)' }, ''],
     ...[
       ['kubernetes', 'You named the Service kubernetes. That is not the answer.'],
       ['system:basic-user', 'system:basic-user is not the answer.'],
@@ -223,8 +221,8 @@ describe('a lesson without texts for its goals', () => {
   ];
   const goals = cases.map(([goal], i) => ({ id: `${i}`, ...goal }));
   let learner;
-  const explain = (disclosure, task = '', fails = {}, situation = {}) =>
-    explanationsOf(learner, { task: [{ text: [task] }], goals: {}, fails }, disclosure, situation);
+  const explain = (disclosure, task = '', fails = {}, isAsked = false) =>
+    explanationsOf(learner, { task: [{ text: [task] }], goals: {}, fails }, disclosure, isAsked);
 
   beforeAll(() => {
     const steps = [{ id: 'step', goals, hints: [] }];
@@ -272,39 +270,15 @@ describe('a lesson without texts for its goals', () => {
     expect(explain('all', 'Run 4 replicas.')[indexOf('== 4 ||')].found).toContain('wanted 4');
   });
 
-  it.each(['.wants/', '"ngnix" && c.ready'])(
-    "prefers the author's text to the check %s",
-    (part) => {
-      const i = indexOf(part);
-      expect(explain('all', '', { [i]: ['Try it.'] })[i]).toEqual({ found: '', advice: 'Try it.' });
-    },
-  );
-
   it('leaves out the status while a prediction is open', () => {
     expect(explain('slips', 'Create web.')[1].found).toContain('0 ready');
     expect(explain('settings', 'Create web.')[1].found).toBe('');
   });
 
-  it.each([
-    [{}, ['Scale it.', 'Apply it.']],
-    [{ isCatchingUp: true }, ['Scale it.', '']],
-    [{ mustGoBack: true }, ['', '']],
-  ])("leaves out the author's text where it may be out of date: %j", (situation, texts) => {
-    const shown = explain('all', '', { 0: ['Scale it.'], 1: ['Apply it.'] }, situation);
-    expect(shown.slice(0, 2).map(({ advice }) => advice)).toEqual(texts);
-  });
-
-  it("adds the author's text, which may quote the values itself", () => {
-    const fails = {
-      0: ['Not yet. Scale it.'],
-      1: [{ strong: '{actual}' }, ' of {want}.'],
-      2: ['Not {actual}.'],
-    };
-    expect(explain('all', '', fails).slice(0, 3)).toEqual([
-      { found: cases[0][1], advice: 'Scale it.' },
-      { found: '', advice: '0 of 1.' },
-      { found: '', advice: '' },
-    ]);
+  it("adds the author's text only on request, with the values that it quotes", () => {
+    const fails = { 1: [{ strong: '{actual}' }, ' of {want}.'] };
+    expect(explain('all', '', fails)[1].found).toBe(cases[1][1]);
+    expect(explain('none', '', fails, true)[1].found).toBe(`${cases[1][1]} 0 of 1.`);
   });
 });
 

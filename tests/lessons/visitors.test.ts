@@ -1,10 +1,10 @@
 /** Visitors in lessons: the format, the counts, the missed goals, and what a learner may change. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { describeFinding } from '../../src/app/learning/findings/describe-finding.ts';
-import { explainGoal } from '../../src/app/learning/lesson/goals/explain-goal.ts';
-import { messages as en } from '../../src/app/locales/en/lesson.ts';
-import { messages as zh } from '../../src/app/locales/zh/lesson.ts';
+import { describeFinding } from '../../src/app/locales/describe-finding.ts';
+import { describeMessage } from '../../src/app/locales/describe-message.ts';
+import { messages as en } from '../../src/app/locales/en/help-texts.ts';
+import { messages as zh } from '../../src/app/locales/zh/help-texts.ts';
 import { draftStep } from '../../src/cli/lesson/author/record.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import { checkExpressions } from '../../src/lesson/check/expressions.ts';
@@ -14,7 +14,7 @@ import type { Finding } from '../../src/lesson/goals/finding/finding.ts';
 import { PartCompiler } from '../../src/lesson/goals/finding/frame.ts';
 import { visitorLimitsIn } from '../../src/lesson/goals/finding/visitor-conditions.ts';
 import { noVisitors } from '../../src/lesson/goals/visitors/visitor-count.ts';
-import type { GoalView, LessonView } from '../../src/lesson/lesson.ts';
+import type { LessonView } from '../../src/lesson/lesson.ts';
 import { plainText } from '../../src/lesson/plain-text.ts';
 import { Problems } from '../../src/lesson/read/problems.ts';
 import {
@@ -141,11 +141,17 @@ describe('in the director', () => {
 
     await director.act({ type: 'line', terminal: 'console', text: 'kubectl delete svc web' });
     await harness.playTo(harness.now + 5_000);
-    const { 'few-lost': finding } = await director.explainGoals();
-    const goal = viewOf(harness).goals[1] as GoalView;
-    const said = explainGoal(goal, finding, 'none', { task: [], goals: {}, fails: {} }, en);
-    expect(plainText(said?.found ?? [])).toMatch(/[3-7] of \d+ requests failed in this step/);
-    expect(plainText(said?.advice ?? [])).toContain('Restart this step');
+    const text = { task: [], goals: {}, fails: {}, numbers: [] };
+    const message = await director.help({
+      terminal: 'console',
+      text,
+      revealed: [],
+      askedAt: 'now',
+    });
+    expect(plainText(describeMessage(message, en)[0].text)).toMatch(
+      /[3-7] of \d+ requests failed in this step/,
+    );
+    expect(message.action).toEqual({ do: 'restart' });
 
     await director.restartStep();
     expect(await inputsOf(harness)).toEqual([visitors('web', 4)]);

@@ -6,6 +6,7 @@ difficulty: beginner
 bullets: [K1.1, K1.4]
 teaches: [cluster, node, container, image, kubectl]
 curriculum: {KCNA: [kubernetes-fundamentals]}
+controls: []
 world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {}
 steps:

@@ -7,6 +7,7 @@ difficulty: beginner
 bullets: [K1.1, D1.2]
 teaches: [manifest, manifest.apply, deployment, service.node-port]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
+controls: [editor, application, browser, layout]
 world:
   name: three-nodes
   seed: 1

@@ -7,6 +7,7 @@ difficulty: beginner
 bullets: [K1.1, K1.4, K3.2, D3.4]
 teaches: [pod, container.restart, pod.pause-container]
 curriculum: {KCNA: [kubernetes-fundamentals], CKAD: [application-design-and-build]}
+controls: [editor, application, browser, layout, events, components, time]
 world: {name: three-nodes, seed: 1, version: 1.37}
 setup: {}
 names:

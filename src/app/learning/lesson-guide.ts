@@ -1,13 +1,14 @@
 /** Describes the open lesson, incident or task to the workspace. */
-import { parseTaskName } from '../../worker/for-lessons.ts';
+import { incidentPhase, parseTaskName } from '../../worker/for-lessons.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
+import { lessonInAddress } from '../route/address.ts';
+import { settings } from '../state/settings.svelte.ts';
 import { world } from '../state/world.svelte.ts';
 import type { Guide } from '../workspace/guide.ts';
 import { help } from './diagnosis/help.svelte.ts';
 import { shownRequest } from './failed-request/shown-request.svelte.ts';
 import { lesson } from './lesson/lesson.svelte.ts';
 import { visibleNarration } from './lesson/visible-narration.ts';
-import { incidentPhase } from './on-call/phase.ts';
 
 export const lessonGuide: Guide = {
   get task() {
@@ -27,7 +28,7 @@ export const lessonGuide: Guide = {
     };
   },
   get news() {
-    return [world.lesson?.goals.map(({ isMet }) => isMet), world.lesson?.advice].join();
+    return lesson.goals.map(({ isMet }) => isMet).join();
   },
   get isDemonstrating() {
     return world.lesson?.isShown === true;
@@ -40,6 +41,16 @@ export const lessonGuide: Guide = {
   },
   get hasPlainVim() {
     return parseTaskName(world.lessonId ?? '')?.conditions?.includes('vim') === true;
+  },
+  get controls() {
+    const id = world.lessonId ?? (world.version === 0 ? lessonInAddress() : undefined);
+    if (id === undefined || parseTaskName(id)) return undefined;
+    if (lesson.module?.lesson.id === id) return lesson.module.lesson.controls;
+    // While the panel loads the lesson: controls may appear later, but must not disappear.
+    return lesson.hasFailed || settings.isReaderFolded ? undefined : [];
+  },
+  get showsFileErrors() {
+    return lesson.hasTask;
   },
   get helpLevel() {
     return help.level;

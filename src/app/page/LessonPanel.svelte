@@ -11,6 +11,7 @@
   import LessonPreview from '../learning/lesson/LessonPreview.svelte';
   import Welcome from '../learning/welcome/Welcome.svelte';
   import MaximiseButton from '../workspace/layout/MaximiseButton.svelte';
+  import { shows } from '../workspace/layout/controls.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
 
@@ -36,12 +37,14 @@
 {/snippet}
 
 <section class="reader" aria-label={i18n.current.reader}>
-  <Button
-    class="fold"
-    icon="column"
-    label={i18n.current.readerFold}
-    onclick={() => (settings.isReaderFolded = true)}
-  />
+  {#if shows('layout')}
+    <Button
+      class="fold"
+      icon="column"
+      label={i18n.current.readerFold}
+      onclick={() => (settings.isReaderFolded = true)}
+    />
+  {/if}
   <MaximiseButton pane="panel" />
   {#if world.version === 0 && world.lessonId === undefined}
     <!-- It is not yet known whether this is a new visitor. -->

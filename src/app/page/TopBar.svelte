@@ -9,6 +9,7 @@
   import { i18n } from '../locales/i18n.svelte.ts';
   import { world } from '../state/world.svelte.ts';
   import Lazy from '../ui/Lazy.svelte';
+  import { optionalControls, shows } from '../workspace/layout/controls.ts';
 
   let {
     onhelp,
@@ -52,14 +53,17 @@
   <div class="tabs">{@render children()}</div>
   <div class="end">
     <Lazy load={learningParts.current.classButton} />
-    {#if !world.playback.isServed}
+    {#if !world.playback.isServed && shows('sharing')}
       <Button icon="share" onclick={share} title={i18n.current.share}>
         <span class="word">{i18n.current.share}</span>
       </Button>
     {/if}
-    <Button class="wide" icon="present" onclick={onpresent} title={i18n.current.present}>
-      <span class="word">{i18n.current.present}</span>
-    </Button>
+    {#if shows('sharing')}
+      <Button class="wide" icon="present" onclick={onpresent} title={i18n.current.present}>
+        <span class="word">{i18n.current.present}</span>
+      </Button>
+    {/if}
+    {#if !optionalControls().every(shows)}<Lazy load={() => import('./ControlsMenu.svelte')} />{/if}
     <LookButtons />
     <Button icon="help" label={i18n.current.help} onclick={onhelp} />
   </div>

@@ -25,7 +25,6 @@ sessionParts.provide({
 guide.provide(lessonGuide);
 
 workspaceParts.provide({
-  commandNote: () => import('../learning/diagnosis/CommandNote.svelte'),
   objectNote: () => import('../learning/diagnosis/ObjectDiagnosis.svelte'),
   addressNote: () => import('../learning/diagnosis/FailureExplanation.svelte'),
   showFailedRequest,

@@ -1,5 +1,4 @@
 /** The parts of a snapshot that come from queries. Each component offers its own while it is mounted. */
-import type { GoalFindings } from '../../worker/for-lessons.ts';
 import type { StepWords } from '../../worker/protocol.ts';
 
 export interface SnapshotParts {
@@ -10,7 +9,6 @@ export interface SnapshotParts {
     readonly names: readonly string[];
     readonly read: { readonly key: string; readonly text: string | undefined } | undefined;
   };
-  readonly findings?: GoalFindings;
   /** The texts of an incident, which takes a worker to load. */
   readonly incident?: { readonly title: string | undefined; readonly step: StepWords | undefined };
 }

@@ -7,6 +7,7 @@ import { isObject } from '../../lib/json.ts';
 import { changedFields, StoredValue } from '../storage/stored-value.ts';
 import { setLanguage } from '../locales/i18n.svelte.ts';
 import { isLanguage, type Language, nextLanguage, preferredLanguage } from '../../lib/languages.ts';
+import { type ControlGroup, controlGroups } from '../../lib/controls.ts';
 
 export type Theme = 'abyss' | 'chart';
 
@@ -27,6 +28,8 @@ interface Settings {
   isReaderFolded: boolean;
   /** Whether the welcome screen has been dismissed. */
   hasLookedAround: boolean;
+  /** The controls that are shown even in a lesson that does not need them. */
+  shownControls: readonly ControlGroup[];
 }
 
 /** Earlier releases stored the console's height as `dockShare`, also when it was this default. */
@@ -51,6 +54,7 @@ function initial(): Settings {
     paneShares: {},
     isReaderFolded: false,
     hasLookedAround: false,
+    shownControls: [],
   };
   return { ...defaults, ...read(), ...settingsInAddress() };
 }
@@ -61,6 +65,9 @@ function read(): Partial<Settings> {
     migrateStorage(localStorage);
     const { language, dockShare = OLD_DOCK_SHARE, ...others } = stored.read();
     others.paneShares ??= dockShare === OLD_DOCK_SHARE ? {} : { console: dockShare };
+    // Users of earlier releases know all controls.
+    if (!Array.isArray(others.shownControls))
+      others.shownControls = others.hasLookedAround ? controlGroups : [];
     // A frame has another size, and could never save a change.
     if (pageOptions.embed !== undefined)
       Object.assign(others, { paneShares: {}, maximisedPane: undefined });

@@ -14,7 +14,8 @@
     side = 'above',
     onopen,
     children,
-  }: {
+    ...look
+  }: Pick<ComponentProps<typeof Button>, 'variant' | 'class'> & {
     label: string;
     icon?: ComponentProps<typeof Icon>['name'];
     text?: string;
@@ -37,12 +38,16 @@
     button?.focus();
     onopen?.();
     await tick();
-    document.getElementById(id)?.querySelector<HTMLElement>(ITEMS)?.focus();
+    const card = document.getElementById(id);
+    (
+      card?.querySelector<HTMLElement>('[data-focus]') ?? card?.querySelector<HTMLElement>(ITEMS)
+    )?.focus();
   }
 </script>
 
 <Button
-  class={{ marked: isMarked }}
+  {...look}
+  class={[look.class, { marked: isMarked }]}
   {icon}
   {label}
   aria-haspopup="true"

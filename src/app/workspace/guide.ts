@@ -2,6 +2,7 @@
  * Everything that the workspace knows about the task that its user is working on. Lessons, incidents
  * and exams provide a guide. Its members are reactive.
  */
+import type { ControlGroup } from '../../lib/controls.ts';
 import type { VisitorRequest, VisitorTarget } from '../../lib/traffic/visitors.ts';
 import type { Activity, LessonPane, RootCause } from '../../worker/protocol.ts';
 import { Slot } from '../state/slot.svelte.ts';
@@ -35,6 +36,11 @@ export interface Guide {
   /** Makes vim the default editor, and turns off all help with YAML and the ordinary editor. */
   readonly hasPlainVim?: boolean;
 
+  /** The only groups of controls that the task needs. Undefined for all. */
+  readonly controls?: readonly ControlGroup[] | undefined;
+
+  /** Whether the guide's message has the editor's first error, in place of the editor. */
+  readonly showsFileErrors?: boolean;
   readonly helpLevel: HelpLevel;
   /** The causes of problems that the views may mark. */
   readonly causes: readonly RootCause[];

@@ -2,11 +2,8 @@
 import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { Slot } from '../state/slot.svelte.ts';
 import type { LazyComponent } from '../ui/lazy-component.ts';
-import type { ConsoleTerminal } from './console/terminal.svelte.ts';
 
 interface WorkspaceParts {
-  /** Below a terminal's output. */
-  readonly commandNote?: LazyComponent<{ terminal: ConsoleTerminal }>;
   /** At the top of the inspector's summary. */
   readonly objectNote?: LazyComponent<{ key: string }>;
   /** On a page of the browser that did not load. A number is the status of a response. */

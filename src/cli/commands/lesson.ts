@@ -160,6 +160,9 @@ async function check(
   folder: string,
   requested: readonly string[],
 ): Promise<number> {
+  if (args.flags['messages'] === true) return await printMessages(args, folder, requested);
+  for (const flag of ['mistakes', 'seed'])
+    if (flag in args.flags) throw new UsageError(`in a check, --${flag} needs --messages`);
   const isRestoreOnly = args.flags['dead-ends'] === true;
   if (isRestoreOnly && ['all', 'seeds', 'step'].some((flag) => flag in args.flags))
     throw new UsageError('--dead-ends cannot be combined with --all, --seeds or --step');
@@ -192,6 +195,32 @@ async function check(
     printProblem(folder, problem);
     if (problem.gate !== undefined) console.log(`    ${problem.gate}`);
     isPassing = false;
+  }
+  return isPassing ? 0 : 1;
+}
+
+async function printMessages(
+  args: ParsedArguments,
+  folder: string,
+  requested: readonly string[],
+): Promise<number> {
+  const other = ['all', 'seeds', 'dead-ends', 'threads'].find((flag) => flag in args.flags);
+  if (other !== undefined) throw new UsageError(`--messages cannot be combined with --${other}`);
+  const { checkMessages } = await import('../lesson/messages/check-messages.ts');
+  const step = textFlag(args, 'step');
+  const options = {
+    step,
+    seed: numberFlag(args, 'seed', 1),
+    mistakes: numberFlag(args, 'mistakes', 0),
+  };
+  let isPassing = true;
+  for (const id of resolveIds(folder, requested)) {
+    if (step !== undefined) requireStep(folder, id, step);
+    const { lines, problems } = await checkMessages(loadLesson(folder, id), options);
+    for (const line of lines) console.log(line);
+    for (const problem of problems)
+      printProblem(folder, { ...problem, cause: `G18 ${problem.cause}` });
+    isPassing &&= problems.length === 0;
   }
   return isPassing ? 0 : 1;
 }

@@ -5,13 +5,12 @@
  */
 import { diagnose } from '../../views/diagnosis/diagnose.ts';
 import { findYamlProblems } from '../../views/yaml/find-problems.ts';
-import type { GoalFindings } from '../../lesson/goals/finding/finding.ts';
 import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { diagnoseAddress } from '../../views/diagnosis/diagnose-address.ts';
 import { type TraceEntry, timeResolution } from '../../kernel/index.ts';
 import { isInput } from '../../world/index.ts';
-import { explainLastCommand } from '../../views/command-help/explain.ts';
-import type { CommandExplanation } from '../../views/command-help/explanation.ts';
+import { helpMessage } from '../../views/help/help.ts';
+import type { HelpMessage, HelpRequest } from '../../views/help/message.ts';
 import { queryDiagram } from '../../views/diagrams/query.ts';
 import type { DiagramRequest, DiagramView } from '../../views/diagrams/types.ts';
 import { inspect } from '../../views/queries/inspect.ts';
@@ -228,15 +227,8 @@ export class LiveDirector implements Director {
     return await completeAt(this.live.world.engine, terminal, line, cursor);
   }
 
-  async explainCommand(
-    terminal: string,
-    showsCauses: boolean,
-  ): Promise<CommandExplanation | undefined> {
-    const { past, live } = this;
-    return (
-      past?.director.explainCommand(terminal, showsCauses) ??
-      explainLastCommand(live.world.engine, terminal, showsCauses)
-    );
+  async help(request: HelpRequest): Promise<HelpMessage | undefined> {
+    return this.past?.director.help(request) ?? helpMessage(this.live.world.engine, request);
   }
 
   /** A served world has no lesson. */
@@ -244,10 +236,6 @@ export class LiveDirector implements Director {
 
   async incidentReport(): Promise<undefined> {
     return undefined;
-  }
-
-  async explainGoals(): Promise<GoalFindings> {
-    return {};
   }
 
   async yamlProblems(text: string, mayBePatch: boolean): Promise<readonly YamlProblem[]> {

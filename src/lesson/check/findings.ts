@@ -1,7 +1,8 @@
 /** Collects the findings of the gates, each with its location, gate, and how to reproduce it. */
 import { type SourceLocation, type Problem, formatProblem, Problems } from '../read/index.ts';
 
-export type Gate = `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17}`;
+export type Gate =
+  `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18}`;
 
 export interface GateFinding extends Problem {
   /** Defaults to G1: the files are invalid. */

@@ -114,6 +114,10 @@ export class Learner {
     return this.cluster;
   }
 
+  get progress(): LessonEvaluator['progress'] {
+    return this.evaluator.progress;
+  }
+
   get view(): LessonView {
     return this.evaluator.view;
   }
@@ -264,6 +268,11 @@ export class Learner {
   /** Clicks a command button. A command that does not finish is interrupted after a while. */
   click(command: string): void {
     this.type(command, watchesMs);
+    this.interrupt();
+  }
+
+  /** Presses Ctrl+C if the last command is still running. */
+  interrupt(): void {
     if (this.printed.endsWith(stillRunning)) this.player.answer(this.terminal, '^C');
     this.catchUp();
   }

@@ -40,7 +40,7 @@ export interface StepSnapshot {
 export class LessonEvaluator {
   readonly cluster: ClusterState;
   private readonly lesson: Lesson;
-  private progress: Progress;
+  progress: Progress;
   /** Evaluates predictions with their options reversed, to detect when two are true. */
   private mirror: Progress | undefined;
   private readonly advised = new Set<string>();

@@ -47,6 +47,11 @@ export function playAlone(source: LessonSource, attempt: Attempt, learner: Learn
   player.play(learner, step, attempt);
 }
 
+/** Solves the steps before a step, with a learner who has not started the first one. */
+export function playUpTo(source: LessonSource, step: Step, learner: Learner): void {
+  new AttemptPlayer(source, learner).goToStep(step);
+}
+
 class AttemptPlayer {
   readonly recordings: Recording[] = [];
   private readonly source: LessonSource;
@@ -167,7 +172,7 @@ class AttemptPlayer {
 /**
  * Returns how long the cluster must be quiet before no goal or fault of a step can still trigger.
  */
-const minQuietMs = ({ goals, faults = [] }: Step): number =>
+export const minQuietMs = ({ goals, faults = [] }: Step): number =>
   Math.max(
     quietMs,
     ...goals.map(({ holdForMs = 0 }) => holdForMs + deadlineMarginMs),

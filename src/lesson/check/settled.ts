@@ -121,7 +121,7 @@ const isUnderWay = (reason = '', restarts = 0): boolean =>
   /Creating|Initializing/.test(reason) || (reason === 'CrashLoopBackOff' && restarts < 3);
 
 /** Returns how long after a container's start its probes can have reached their thresholds. */
-const probedMs = ({ startupProbe, readinessProbe, livenessProbe }: Container): Ms =>
+export const probedMs = ({ startupProbe, readinessProbe, livenessProbe }: Container): Ms =>
   Math.max(
     ...[startupProbe, readinessProbe, livenessProbe].map((probe) => {
       if (probe === undefined) return 0;
@@ -130,7 +130,7 @@ const probedMs = ({ startupProbe, readinessProbe, livenessProbe }: Container): M
     }),
   );
 
-function isReachable(machine: string, { hardware, hollowNodesOff }: ClusterState): boolean {
+export function isReachable(machine: string, { hardware, hollowNodesOff }: ClusterState): boolean {
   if (hollowNodesOff.has(machine)) return false;
   const state = hardware.get(machine);
   return state === undefined || (state.isOn && !state.isCableCut);

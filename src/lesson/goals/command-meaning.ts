@@ -39,7 +39,7 @@ export function normalizeCommand(args: readonly string[]): CommandMeaning | stri
 }
 
 /** Expands `deploy/web` to `deployments`, `web`. Comma-separated types are split. */
-function expandArgument(arg: string, at: number): readonly string[] {
+export function expandArgument(arg: string, at: number): readonly string[] {
   const [type = '', ...name] = arg.split('/');
   if (name.length === 0 && at > 0) return [arg];
   const types = type.split(',').map((one) => resources.get(one.toLowerCase()) ?? one);

@@ -95,6 +95,15 @@ export class Progress {
     return this.compiled.watch;
   }
 
+  get lesson(): Lesson {
+    return this.compiled.lesson;
+  }
+
+  /** Undefined during a setup. */
+  get currentStep(): StepProgress | undefined {
+    return this.preparing ? undefined : this.steps.at(-1);
+  }
+
   /** When the current step was solved. */
   get solvedAt(): Ms | undefined {
     return this.steps.at(-1)?.solvedAt;
@@ -204,7 +213,7 @@ export class Progress {
   }
 
   private trackDeletion(record: WriteRecord): void {
-    const current = this.preparing ? undefined : this.steps.at(-1);
+    const current = this.currentStep;
     if (this.deleted.handleWrite(record, current?.step.id, current?.solvedAt !== undefined))
       this.invalidateView();
   }

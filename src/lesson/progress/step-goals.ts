@@ -12,6 +12,8 @@ import { StepRequests } from './step-requests.ts';
 
 export class StepGoals {
   solvedAt: Ms | undefined;
+  /** When a goal was last met for the first time. */
+  advancedAt: Ms = 0;
   /** Set if the step has `request` goals. */
   readonly requests: StepRequests | undefined;
   private readonly all: readonly GoalProgress[];
@@ -100,7 +102,9 @@ export class StepGoals {
         this.active.add(progress);
         progress.evaluate(now);
       }
-      if (progress.isMet) this.wasMet.add(progress.goal.id);
+      if (!progress.isMet || this.wasMet.has(progress.goal.id)) continue;
+      this.wasMet.add(progress.goal.id);
+      this.advancedAt = now;
     }
     this.requests?.update(now);
     if (this.all.length > 0 && this.all.every(({ isMet }) => isMet)) this.solvedAt = now;

@@ -30,6 +30,8 @@ export class StepProgress {
   private readonly questionProgress: ReadonlyMap<string, QuizProgress>;
   /** When the last of them was answered correctly. */
   private answeredAt: Ms | undefined;
+  /** When each goal last got an answer. */
+  readonly answerTimes = new Map<string, Ms>();
   readonly automaticHints: AutomaticHints;
   private answer: string | undefined;
   private doneAt: Ms | undefined;
@@ -59,6 +61,12 @@ export class StepProgress {
 
   get solvedAt(): Ms | undefined {
     return this.stepGoals.solvedAt ?? this.answeredAt;
+  }
+
+  /** When a goal was last met, apart from those that were met from the start. */
+  get advancedAt(): Ms {
+    const { advancedAt } = this.stepGoals;
+    return this.solvedAt ?? (advancedAt > this.begunAt ? advancedAt : 0);
   }
 
   /** Whether the learner can still guess, because the predicted action has not been done. */
@@ -119,6 +127,7 @@ export class StepProgress {
 
   /** Submits an answer to a goal. */
   submitAnswer(now: Ms, goal: string, answer: Answer): void {
+    this.answerTimes.set(goal, now);
     this.stepGoals.submitAnswer(now, goal, answer);
     this.recordCost();
   }

@@ -1,4 +1,5 @@
 /** Parses `lesson.yaml`: the steps, their goals, and the solutions that test them. */
+import { type ControlGroup, controlGroups } from '../../lib/controls.ts';
 import type { Lesson, LessonKind, Step } from '../lesson.ts';
 import { defaultPane, readPane } from './pane-part.ts';
 import type { SourceLocation, Problems } from './problems.ts';
@@ -36,7 +37,7 @@ export function readLessonFile(
   const whole = parseYamlFile(file, text, problems);
   const fields = whole.fields(
     ['format', 'id', 'minutes', 'world', 'setup'],
-    ['kind', ...syllabusKeys, 'names', 'pane', ...tasks, 'waive'],
+    ['kind', ...syllabusKeys, 'names', 'pane', 'controls', ...tasks, 'waive'],
   );
   places.set('id', fields.id.place);
   if (fields.format.count() !== 1) fields.format.report('format must be 1');
@@ -57,6 +58,7 @@ export function readLessonFile(
     id: fields.id.id(),
     ...(kind === undefined ? {} : { kind }),
     ...readSyllabus(fields, places),
+    ...(fields.controls && { controls: fields.controls.items().map(readControlGroup) }),
     minutes: fields.minutes.count(),
     world: readLessonWorld(fields.world, places),
     setup: readSetup(fields.setup, places, readBeside),
@@ -105,6 +107,13 @@ function readKind(part: YamlPart): LessonKind {
   const kind = part.text();
   if (!kinds.includes(kind)) part.report(`unknown kind "${kind}"; available: ${kinds.join(', ')}`);
   return kind as LessonKind;
+}
+
+function readControlGroup(part: YamlPart): ControlGroup {
+  const group = part.text() as ControlGroup;
+  if (!controlGroups.includes(group))
+    part.report(`unknown controls "${group}"; available: ${controlGroups.join(', ')}`);
+  return group;
 }
 
 function readLessonWorld(part: YamlPart, places: SourceLocations): Lesson['world'] {

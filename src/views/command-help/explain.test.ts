@@ -69,6 +69,7 @@ describe('a line that can be corrected', () => {
     ssh worker-1 ss -tnp ｜ grep kubelet → characters → ssh worker-1 ss -tnp | grep kubelet
     kubectl apply -f base → kustomizationAsManifest → kubectl apply -k base
     kubectl apply -f base/kustomization.yaml → kustomizationAsManifest → kubectl apply -k base
+    kubectl create cronjob a --image=busybox --schedule=0 2 * * * -- date → unquotedValue → kubectl create cronjob a --image=busybox --schedule='0 2 * * *' -- date
     Kubectl get pods → wrongCase → kubectl get pods
     k Get pods → wrongCase → k get pods
     kubectl get pods -a → wrongCase → kubectl get pods -A
@@ -219,6 +220,10 @@ describe('a line that is explained without a guess', () => {
     kubectl delete cm api → noObject
     kubectl delete pods -a → unknownFlag
     kubectl get deployment solo → otherKind
+    sudo poweroff → runOnNode
+    kubectl logs worker-1 → otherKind
+    kubectl create job late --image=busybox -- echo --dry-run=client → flagAfterDash
+    ssh worker-1 true && systemctl restart kubelet → afterSsh
     kubectl get pods -n nowhere → noNamespace
     kubectl create cm e -n nowhere → noNamespace
     kubectl get pod db -A → nameInAllNamespaces

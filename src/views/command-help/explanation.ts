@@ -64,6 +64,7 @@ export interface CommandProblems {
     readonly isInside: boolean;
   };
   runOnNode: Texts<'program' | 'example'>;
+  afterSsh: Texts<'program' | 'machine' | 'operator'>;
   noKubeconfig: Texts<'machine'> & { readonly hasAdminConfig: boolean };
   noContext: object;
   misnamedKubeconfig: Texts<'path'>;
@@ -84,7 +85,7 @@ export interface CommandProblems {
   notExecutable: Texts<'path'>;
   manifestAsCommand: Texts<'path'>;
   sshToPod: Texts<'name'>;
-  fileOnNode: Texts<'path' | 'machine'>;
+  fileOnNode: Texts<'path'> & Lists<'machines'>;
   fileInPod: Texts<'path' | 'pod'>;
   noFile: Texts<'path'> & { readonly directory: string | undefined };
   fileElsewhere: Texts<'path' | 'found'>;
@@ -108,6 +109,8 @@ export interface CommandProblems {
 
   // Requests that kubectl or the API server refuses.
   missingDash: object;
+  flagAfterDash: Texts<'flag'>;
+  unquotedValue: Texts<'value'>;
   quotedCommand: Texts<'typed'>;
   kustomizationAsManifest: Texts<'path'>;
   createPod: object;

@@ -33,6 +33,7 @@ import { RuntimeObserver } from './runtime.ts';
 import { keyIn } from './service-slices.ts';
 import { Narrator } from './narrator.ts';
 import { Terminals } from './terminals.ts';
+import { UserActions } from './user-actions.ts';
 import { TickLog, tickOf } from './ticks.ts';
 import { type Pane, panes, type ViewChanges } from './view-changes.ts';
 import type { MissingFileRecord } from '../../host/missing-files.ts';
@@ -90,6 +91,7 @@ export class Observer {
   readonly messages = new FlightReader((ip) => this.machineObserver.endpointOf(ip));
   private readonly inFlight = new InFlightMessages();
   private readonly ticks = new TickLog();
+  readonly actions = new UserActions();
   readonly terminals = new Terminals();
   private readonly visitorLog = new VisitorLog(this.cluster);
   readonly traffic = new TrafficObserver(this.visitorLog.streams);
@@ -190,6 +192,7 @@ export class Observer {
     const previous = this.cluster.apply(entry);
     this.incident?.take(entry);
     this.machineObserver.trackSetup(entry);
+    this.actions.take(entry);
     const tick = tickOf(entry, this.definition.openAt, previous);
     if (tick !== undefined) this.ticks.add(tick);
     const record = fields as ObservedRecord;

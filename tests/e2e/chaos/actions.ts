@@ -1,5 +1,6 @@
 /** The ways to start, and the actions. An action works in any state: it first makes what it needs. */
 import { advance } from '../page.ts';
+import { askForHelp } from './help.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
 import { compareWithCopy } from './same-view.ts';
@@ -87,6 +88,7 @@ export const actions: Readonly<Record<string, Action>> = {
   sandbox: { weight: 1, run: navigation.goToSandbox },
   'starting-point': { weight: 1, run: navigation.goToStartingPoint },
   solve: { weight: 1, run: navigation.solveStep },
+  stuck: { weight: 2, run: askForHelp },
   language: {
     weight: 3,
     async run(user) {

@@ -1,7 +1,7 @@
 /** A user of one page: how they click and wait, and the work that they expect to find again. */
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser, Locator, Page, ViewportSize } from '@playwright/test';
-import { advance, collectErrors, consoleText, holdClock } from '../page.ts';
+import { advance, collectErrors, consoleText, holdClock, showAllControls } from '../page.ts';
 import { names } from './names.ts';
 import { holdClockFromStart, readWorld, waitForTurn } from './world.ts';
 
@@ -53,6 +53,7 @@ export class User {
   /** Returns a user with empty storage. */
   static async create(browser: Browser, viewport: ViewportSize | null): Promise<User> {
     const context = await browser.newContext({ viewport });
+    await showAllControls(context);
     await holdClockFromStart(context);
     return new User(await context.newPage());
   }
@@ -127,7 +128,7 @@ export class User {
   }
 
   /** Shows a pane that a phone may hide. */
-  async showPane(pane: 'console' | 'inspector'): Promise<void> {
+  async showPane(pane: 'console' | 'inspector' | 'reader'): Promise<void> {
     const name = names.page((m) => m[pane]);
     if ((this.page.viewportSize()?.width ?? 0) > 500) return;
     await this.click(this.choice(name));

@@ -11,7 +11,7 @@
 
   const isGuided = $derived(words.task.some(isButton));
   const actions = $derived(lesson.cost?.actions ?? 0);
-  const hints = $derived(lesson.hints.length + lesson.diagnoses.length);
+  const hints = $derived(lesson.hints.length + help.revealedCount);
 </script>
 
 {#if lesson.par > 0 && actions > 0 && !isGuided && !lesson.cost?.isEstimate}

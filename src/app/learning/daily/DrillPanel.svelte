@@ -29,6 +29,7 @@
   import { dailyMessages } from './messages.ts';
   import { reviews } from './reviews.svelte.ts';
   import { openNext } from './round.ts';
+  import { help } from '../diagnosis/help.svelte.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -65,7 +66,7 @@
   });
 
   $effect(() => {
-    if (lesson.diagnoses.length > 0) untrack(() => drill.record('hinted'));
+    if (help.revealedCount > 0) untrack(() => drill.record('hinted'));
   });
 
   // The editor starts with the drill's file, once the learner opens it.

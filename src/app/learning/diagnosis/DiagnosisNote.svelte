@@ -1,13 +1,10 @@
 <script lang="ts">
   /** The causes that may be shown for one object or for the cluster, or the answer that there is none. */
-  import { world } from '../../state/world.svelte.ts';
-  import { lesson } from '../lesson/lesson.svelte.ts';
   import Note from '../lesson/text/Note.svelte';
   import { help } from './help.svelte.ts';
   import { diagnosisMessages } from './messages.ts';
 
-  /** A quiet note appears only on request. */
-  let { subject, isQuiet = false }: { subject?: string; isQuiet?: boolean } = $props();
+  let { subject }: { subject?: string } = $props();
 
   const MAX_OTHERS = 9;
 
@@ -15,7 +12,7 @@
   const title = $derived(help.level === 'on-request' ? words.titleAsHint : words.title);
   const isAnswered = $derived(help.isAnswered(subject));
   const [first, ...others] = $derived(
-    help.causesOf(subject).filter(({ isNew }) => isAnswered || !(isQuiet || isNew)),
+    help.causesOf(subject).filter(({ isNew }) => isAnswered || !isNew),
   );
   // The causes' texts are large, and most visits need none.
   let loaded = $state.raw<typeof import('./DiagnosisText.svelte')>();
@@ -40,12 +37,7 @@
   {/key}
 {:else if !first && isAnswered && help.hasJustAsked}
   <Note kind="cause" {title}>
-    <p>
-      {subject === undefined && world.lesson?.advice.length
-        ? words.nothingMore
-        : words.nothingFound}
-      {#if subject === undefined && lesson.goals.length > 0}{words.seeGoals}{/if}
-    </p>
+    <p>{words.nothingFound}</p>
   </Note>
 {/if}
 

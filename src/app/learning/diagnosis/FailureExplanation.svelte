@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** The browser's "Why?": the diagnosis of an address, kept up to date while it is shown. */
+  /** The browser's "Why?": the diagnosis of an address, kept up to date while it is shown. During a task, the help message has it. */
   import { can } from '../../route/capabilities.ts';
   import { LiveQuery } from '../../state/live-query.svelte.ts';
   import AddressDiagnosisText from './AddressDiagnosisText.svelte';
@@ -8,6 +8,7 @@
   import { messages } from '../../workspace/browser/messages.ts';
   import Button from '../../ui/Button.svelte';
   import { shownFailure } from './shown-failure.svelte.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
 
   let {
     url,
@@ -42,7 +43,7 @@
   });
 </script>
 
-{#if result && isRelevant && help.level !== 'none'}
+{#if result && isRelevant && help.level !== 'none' && !(lesson.hasTask && !lesson.isOver && can.query)}
   <div class="why" class:below={typeof outcome === 'number'}>
     <h3>{messages.current.why}</h3>
     {#if hadCause && !result.diagnosis}

@@ -1,5 +1,5 @@
 /** Decides which causes the page may show, so that help does not spoil a task. */
-import { parseTaskName } from '../../../worker/for-lessons.ts';
+import { helpLevelIn, parseTaskName } from '../../../worker/for-lessons.ts';
 import type { RootCause } from '../../../worker/protocol.ts';
 import { can } from '../../route/capabilities.ts';
 import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -9,11 +9,13 @@ import { world } from '../../state/world.svelte.ts';
 import type { HelpLevel } from '../../workspace/guide.ts';
 import { lesson } from '../lesson/lesson.svelte.ts';
 import { learningParts } from '../parts.ts';
-import { helpLevelIn } from './help-level.ts';
 import { newestFirst } from './newest-first.ts';
 
 /** The subject of a request about the whole cluster. Other subjects are a uid or a machine's name. */
 const CLUSTER = '';
+
+/** Starts the id of a request that found nothing. */
+const NO_CAUSE = 'none/';
 
 const about = (causes: readonly RootCause[], subject: string): readonly RootCause[] =>
   subject === CLUSTER
@@ -24,7 +26,7 @@ const about = (causes: readonly RootCause[], subject: string): readonly RootCaus
 
 /** Identifies what a first request reveals: the first cause, or that the subject has none. */
 const answerId = (causes: readonly RootCause[], subject: string): string =>
-  about(causes, subject)[0]?.id ?? `none/${subject}`;
+  about(causes, subject)[0]?.id ?? NO_CAUSE + subject;
 
 function timeOfLastInput(): number | undefined {
   void world.version;
@@ -68,6 +70,11 @@ class Help {
       )
       .sort((a, b) => lesson.diagnoses.indexOf(b.id) - lesson.diagnoses.indexOf(a.id));
   });
+
+  /** The number of causes that were revealed. A request that found nothing does not count. */
+  get revealedCount(): number {
+    return lesson.diagnoses.filter((id) => !id.startsWith(NO_CAUSE)).length;
+  }
 
   get needsCauses(): boolean {
     return this.#isRequesting || this.level === 'automatic' || lesson.diagnoses.length > 0;

@@ -5,7 +5,7 @@
   import { help } from '../diagnosis/help.svelte.ts';
   import { diagnosisMessages } from '../diagnosis/messages.ts';
   import { lesson } from '../lesson/lesson.svelte.ts';
-  import { incidentPhase } from '../on-call/phase.ts';
+  import { incidentPhase } from '../../../worker/for-lessons.ts';
   import { world } from '../../state/world.svelte.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import Button from '../../ui/Button.svelte';

@@ -29,6 +29,7 @@
   import { restore } from '../restore/restore.svelte.ts';
   import RestorePanel from '../restore/RestorePanel.svelte';
   import Button from '../../ui/Button.svelte';
+  import { showAllControls, shows } from '../../workspace/layout/controls.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -51,6 +52,11 @@
   $effect(() => {
     if (!isLastSolved) lesson.isAtEnd = false;
     else if (lesson.isChallenge && isOwn) untrack(() => markFinished(id));
+  });
+
+  // A learner who has solved a whole lesson with all controls keeps them.
+  $effect(() => {
+    if (isLastSolved && isOwn && lesson.module?.lesson.controls === undefined) showAllControls();
   });
 
   const isAtLastStep = $derived(isLoaded && lesson.stepIndex === lesson.steps.length - 1);
@@ -120,7 +126,8 @@
         </span>
       {/if}
     {/if}
-    {#if isLoaded && !lesson.isSandbox && can.handIn}<HandInButton />{/if}
+    {#if isLoaded && !lesson.isSandbox && can.handIn && (shows('sharing') || can.joinClass || isLastSolved)}<HandInButton
+      />{/if}
   </div>
 </header>
 {#if can.save}<SessionBanner {id} />{/if}

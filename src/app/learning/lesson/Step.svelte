@@ -23,18 +23,18 @@
   import Prediction from './questions/Prediction.svelte';
   import Quiz from './questions/Quiz.svelte';
   import Prerequisite from './Prerequisite.svelte';
-  import { restartLesson, resetStep } from '../progress/resets.ts';
+  import { restartLesson } from '../progress/resets.ts';
   import { reveal } from './text/reveal.ts';
-  import { demonstration } from './actions/demonstration.svelte.ts';
   import LessonFault from './LessonFault.svelte';
   import ScrollingText from './text/ScrollingText.svelte';
   import { canTakeFocus, isFocusLost, offerFocus } from './focus.ts';
   import { messages } from './messages.ts';
   import { restore } from '../restore/restore.svelte.ts';
-  import RestoreButton from '../restore/RestoreButton.svelte';
   import RestoreNotes from '../restore/RestoreNotes.svelte';
   import VersionNote from '../restore/VersionNote.svelte';
   import Button from '../../ui/Button.svelte';
+  import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
+  import StuckButton from '../help/StuckButton.svelte';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
@@ -70,17 +70,6 @@
   /** A file that was open before this step was shown. Typed commands would go into it. */
   const earlierFile = untrack(() => world.openFiles[0]);
   const leftOpen = $derived(world.openFiles.find(({ pid }) => pid === earlierFile?.pid));
-
-  const helpLabel = $derived.by(() => {
-    if (!lesson.hasMoreHints) return messages.current.showMe;
-    return lesson.hints.length === 0 ? messages.current.hint : messages.current.nextHint;
-  });
-
-  function help({ detail }: MouseEvent): void {
-    if (lesson.hasMoreHints) lesson.askForHint();
-    // A double click on the last hint must not start Show me.
-    else if (detail <= 1) void demonstration.start(onact);
-  }
 
   function passQuestion(): void {
     const isLast = questionAt === questions.length - 1;
@@ -153,6 +142,7 @@
   {/if}
   {#if world.lesson?.troubleAt}<LessonFault />{/if}
   {#if !isSolved}<Hints words={step.hints} {onact} />{/if}
+  {#if lesson.isSandbox}<DiagnosisNote />{/if}
   {#if cue && !lifecycle.isInPast}
     {#key cue.id}<Note kind="caption"><Cue {cue} words={step.cues} {onact} /></Note>{/key}
   {/if}
@@ -164,6 +154,7 @@
 {#if !isAsking && !isInQuiz && lesson.goals.length > 0}<Goals words={step} />{/if}
 
 <div class="foot" bind:this={foot}>
+  {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
   {#if lesson.isPreparing}
     <p class="busy" role="status">{messages.current.preparingStep}</p>
   {:else if lesson.isSandbox}
@@ -187,53 +178,17 @@
         onclick={() => (wantsQuiz = true)}
       />
     {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
-  {:else if !isSolved}
-    <Button variant="outlined" class="help" onclick={help}>{helpLabel}</Button>
-    {#if !isAsking && lesson.goals.length > 0}<AskForDiagnosis isInFoot />{/if}
-    <span class="space"></span>
-    <Button
-      class={['again', { small: isNarrow() }]}
-      disabled={lifecycle.isInPast}
-      onclick={() => void resetStep()}
-    >
-      {messages.current.again}
-    </Button>
-  {:else if !lifecycle.isInPast}
+  {:else if isSolved && !lifecycle.isInPast}
     <p class="busy" role="status">{messages.current.watch}</p>
   {/if}
-  {#if !lesson.isSandbox && isNarrow()}<RestoreButton />{/if}
 </div>
-{#if !lesson.isSandbox && !isNarrow()}<RestoreButton />{/if}
 
 <style>
   .space {
     flex: 1;
   }
-  .foot > :global(.help) {
-    height: 32px;
-    padding: 0 14px;
-    font-weight: 540;
-  }
-  .foot > :global(.small) {
-    flex: 0 1 auto;
-    padding: 0 4px;
-    font-size: var(--type-small);
-    line-height: 1.2;
-    white-space: normal;
-  }
-  @container (max-width: 320px) {
-    .foot > :global(.help) {
-      padding: 0 8px;
-    }
-    .foot > :global(.help ~ .button) {
-      padding: 0 4px;
-      font-size: var(--type-small);
-    }
-    .foot > :global(.again) {
-      flex: 0 1 auto;
-      line-height: 1.2;
-      white-space: normal;
-    }
+  .foot > :global(.big) {
+    flex: 1;
   }
   .busy {
     display: flex;

@@ -148,6 +148,16 @@ class OpenLesson {
     return { session: minorOfWorld(name), lesson: minorOfWorld(own.world.name) };
   }
 
+  /** Whether a step of a lesson, a challenge or an incident is open, whose goals the help knows. */
+  get hasTask(): boolean {
+    const { id, kind = 'lesson' } = this.module?.lesson ?? {};
+    return (
+      id === world.lessonId &&
+      this.step !== undefined &&
+      (kind === 'lesson' || kind === 'challenge')
+    );
+  }
+
   /** Whether it is a sandbox, with nothing to solve. */
   get isSandbox(): boolean {
     return this.module?.lesson.kind === 'sandbox';
@@ -262,14 +272,14 @@ class OpenLesson {
     this.#hintCounts = { ...this.#hintCounts, [step]: this.hints.length + 1 };
   }
 
-  /** The ids of the diagnoses that were requested in this step. */
+  /** The ids of the diagnoses that were requested in this step, the latest last. */
   get diagnoses(): readonly string[] {
     return this.#diagnoses[this.#stepKey] ?? [];
   }
 
   addDiagnosis(id: string): void {
-    if (this.diagnoses.includes(id)) return;
-    this.#diagnoses = { ...this.#diagnoses, [this.#stepKey]: [...this.diagnoses, id] };
+    const others = this.diagnoses.filter((each) => each !== id);
+    this.#diagnoses = { ...this.#diagnoses, [this.#stepKey]: [...others, id] };
   }
 
   skip(): void {

@@ -3,7 +3,7 @@
  * faults to the learner. During an incident it has only the learner's own actions.
  */
 import { isLearnerUser } from '../../../lib/learner-user.ts';
-import { incidentPhase } from '../on-call/phase.ts';
+import { incidentPhase } from '../../../worker/for-lessons.ts';
 import type { Activity } from '../../../worker/protocol.ts';
 import { SCRIPTED_FAULT_USER } from '../../locales/phrases.ts';
 import { world } from '../../state/world.svelte.ts';

@@ -6,7 +6,6 @@
   import { offerToSnapshot } from '../../session/snapshot-parts.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import type { Action } from '../../workspace/actions/actions.ts';
-  import AskForDiagnosis from '../diagnosis/AskForDiagnosis.svelte';
   import Blocks from '../lesson/text/Blocks.svelte';
   import Goals from '../lesson/goals/Goals.svelte';
   import Hints from '../lesson/Hints.svelte';
@@ -26,6 +25,7 @@
   import { messages } from './messages.ts';
   import { OpenIncident } from './open-incident.svelte.ts';
   import Report from './Report.svelte';
+  import { currentMessage } from '../help/current-message.svelte.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -96,7 +96,9 @@
         <Button variant="outlined" onclick={() => lesson.askForHint()}>
           {lessonMessages.current[lesson.hints.length === 0 ? 'hint' : 'nextHint']}
         </Button>
-      {:else}<AskForDiagnosis isInFoot />{/if}
+      {:else}<Button onclick={({ detail }) => detail > 1 || currentMessage.askForCause()}>
+          {lessonMessages.current.findCause}
+        </Button>{/if}
       <Button class="again" onclick={() => void resetStep()}>{words.again}</Button>
       <Button onclick={() => (isConfirming = true)}>{words.giveUp}</Button>
     {/if}

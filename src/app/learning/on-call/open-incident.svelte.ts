@@ -5,7 +5,7 @@ import { can } from '../../route/capabilities.ts';
 import { lifecycle, holdWhileScrubbing } from '../../state/lifecycle.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { incidentHistory } from './history.ts';
-import { incidentPhase } from './phase.ts';
+import { incidentPhase } from '../../../worker/for-lessons.ts';
 
 /** Create it in a component, since it has effects. */
 export class OpenIncident {

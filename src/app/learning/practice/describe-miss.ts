@@ -7,9 +7,9 @@ import {
   describeOwner,
   describeWanted,
   toSpans,
-} from '../findings/describe-finding.ts';
-import { exampleOf } from '../findings/pattern-example.ts';
-import { describeRequest } from '../lesson/goals/describe-request.ts';
+} from '../../locales/describe-finding.ts';
+import { exampleOf } from '../../../lib/pattern-example.ts';
+import { describeRequest } from '../../locales/describe-request.ts';
 
 /** A sentence. `listing` is a value that is too long for it, and follows it. */
 export interface Text {

@@ -92,6 +92,8 @@ const problems: {
     `This command ran ${machine ? `on \`${machine}\`` : 'in a container'}, where \`${program}\` is not set up. It works on the laptop${isInside ? ': `exit` leaves this shell' : ''}.`,
   runOnNode: ({ program, example }) =>
     `You are on the laptop, but \`${program}\` must run on a node. Log in to the node first, for example with \`${example}\`.`,
+  afterSsh: ({ program, machine, operator }) =>
+    `Your own shell handles \`${operator}\`, so \`${program}\` ran on the laptop. Put everything after \`ssh ${machine}\` in quotes.`,
   noKubeconfig: ({ machine, hasAdminConfig }) =>
     `kubectl found no kubeconfig on \`${machine}\`, so it tried localhost:8080. ${hasAdminConfig ? 'Copy `/etc/kubernetes/admin.conf` to `~/.kube/config`, and make your user its owner.' : '`kubeadm init` creates one on the control plane.'}`,
   noContext: () =>
@@ -131,8 +133,8 @@ const problems: {
     `\`${path}\` is a file, not a command. \`kubectl apply -f\` sends a manifest to the cluster.`,
   sshToPod: ({ name }) =>
     `\`${name}\` is a Pod, not a machine. \`kubectl exec\` opens a shell in a Pod.`,
-  fileOnNode: ({ path, machine }) =>
-    `You are on the laptop, which has no \`${path}\`. The node \`${machine}\` has it: log in with \`ssh\` first.`,
+  fileOnNode: ({ path, machines }) =>
+    `You are on the laptop, which has no \`${path}\`. It is on ${codes(machines)}: log in with \`ssh\` first.`,
   fileInPod: ({ path, pod }) =>
     `You are on the laptop, which has no \`${path}\`. It exists in a container, for example in the Pod \`${pod}\`. \`kubectl exec\` runs a command there.`,
   noFile: ({ path, directory }) =>
@@ -188,6 +190,10 @@ const problems: {
   keyValue: ({ form }) =>
     `This command needs a pair with an equals sign and no spaces: \`${form}\`.`,
   format: ({ form }) => `Use the form \`${form}\`, with your values for the words in capitals.`,
+  flagAfterDash: ({ flag }) =>
+    `Everything after \`--\` goes to the container, so kubectl ignored \`${flag}\`. Put it before \`--\`. If an object was created, delete it first.`,
+  unquotedValue: ({ value }) =>
+    `The shell splits \`${value}\` at its spaces, and replaces \`*\` with file names. Put it in quotes.`,
   unquotedJson: () =>
     'The shell removes the double quotes that JSON needs. Put the whole JSON in single quotes.',
   removeKey: ({ key }) => `To remove \`${key}\`, put the dash after it: \`${key}-\`.`,
@@ -228,7 +234,7 @@ const problems: {
   wrongApiVersion: ({ kind, typed, meant }) =>
     `The kind ${kind} needs \`apiVersion: ${meant}\`, not \`${typed}\`.`,
   unknownKind: ({ kind }) =>
-    `This cluster does not know the kind \`${kind}\` in that API group. A custom kind needs its CustomResourceDefinition first.`,
+    `This cluster does not know the kind \`${kind}\` in that API group. Either the context names another cluster than you meant, or the CustomResourceDefinition is not installed.`,
   quotaExceeded: ({ quota, resource, wanted, used, hard }) =>
     `The ResourceQuota \`${quota}\` allows \`${resource}: ${hard}\` for the whole namespace, with \`${used}\` in use. This request needs \`${wanted}\` more, so the API server refused it.`,
   quotaNeedsResources: ({ quota, resources }) =>
@@ -279,8 +285,6 @@ export const messages = {
   problems,
   atLine: (line: number, path?: string) =>
     path ? `\`${path}\`, line ${line}: ` : `Line ${line} of the manifest: `,
-  corrected: 'Use',
-  next: 'Try',
   putAtPrompt: 'Puts this command at the prompt. Press Enter to run it.',
   unfinished: 'The shell waits for more at `>`; Ctrl+C cancels.',
   withheld: 'Kubarium can explain this result.',

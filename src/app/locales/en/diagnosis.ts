@@ -13,8 +13,6 @@ export const messages = {
   noBrokenLink:
     'Kubarium finds nothing broken on the way to this address now, and does not know why the request failed. Try again.',
   openAddress: (address: string): string => `Open ${address}`,
-  nothingMore: 'Kubarium has nothing to add to the note above.',
-  seeGoals: 'The open goals say what the task still needs.',
   unknown: (object: string, message: string): string =>
     `${object} does not work, and Kubarium does not know the cause.${message && ` Kubernetes reports: ${message}`}`,
   others: (count: number): string => `${count} more ${count === 1 ? 'problem' : 'problems'}`,

@@ -14,10 +14,6 @@ const otherAnswer = 'That is not the answer.';
 export const findings = {
   /** Stands between two sentences. */
   gap: ' ',
-  /** A pattern for the opening of an author's text that a finding makes unnecessary. */
-  notYet: '^Not yet[.] *',
-  /** The patterns for 1 to 10 in the text of a task. */
-  numbers: 'one two three four five six seven eight nine ten'.split(' '),
   nothing: 'nothing',
   otherKinds: {
     builds: 'built image',
@@ -131,7 +127,6 @@ export const findings = {
     countsAgain: {
       sinceRollout: 'The count starts again with the next rollout.',
     } as Readonly<Record<string, string>>,
-    restart: (button: string) => `To try again, click “${button}”.`,
   },
   atThatTime: (fact: string) => `At that time: ${fact.replace(/ at the moment\b/, '')}`,
   lacks: (what: string, wanted: string, found: string) =>

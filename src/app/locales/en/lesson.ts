@@ -1,6 +1,4 @@
 /** The English text of the lesson panel; loaded with it. Each lesson brings its own text. */
-import { findings } from './findings.ts';
-import { requestOutcomes } from './request-goal.ts';
 
 export const messages = {
   lessons: 'Lessons',
@@ -39,7 +37,6 @@ export const messages = {
   hint: 'Hint',
   hintOf: (number: number, all: number) => (all > 1 ? `Hint ${number} of ${all}` : 'Hint'),
   nextHint: 'Next hint',
-  advice: 'Note',
   again: 'Restart this step',
   next: 'Next',
   finish: 'Finish',
@@ -68,7 +65,6 @@ export const messages = {
   later: (what: string) => `Move down: ${what}`,
   // Goals
   goals: 'Goals',
-  whyNot: 'What is missing?',
   met: 'reached',
   broken: (when: string) => `This failed at ${when}.`,
   goThere: 'Go to that moment',
@@ -77,21 +73,32 @@ export const messages = {
   held: (seconds: number) => `True now. It must stay true for ${seconds} s more.`,
   pick: 'Click it in the cluster view.',
   answer: 'Answer',
-  findings,
-  whyNoTraffic: 'No request has reached it yet.',
-  whyFewRequests: (count: number, least: number) =>
-    `Requests answered so far: ${count} of ${least}.`,
-  whyTraffic: (requests: number, failed: number) => `${failed} of ${requests} requests failed.`,
-  whyUnsent: 'Kubarium tests this with a request once the other goals are met.',
-  whyRequest: (request: string, actual: string, want: string) =>
-    `Request: ${request}. Result: ${actual}. Expected: ${want}.`,
-  requestOutcomes,
-  whyUnused: (command: string) => `Not used yet: ${command}`,
-  whyUsed: (command: string) => `Solve this without ${command}.`,
-  whyTooMany: (count: string, most: string) => `You used ${count} commands. The limit is ${most}.`,
-  whyWrong: (answer: string) => `${answer} is not the answer.`,
-  // Commands that wait for the prompt
-  // The editor
+  /** The patterns for 1 to 10 in the text of a task. */
+  numbers: 'one two three four five six seven eight nine ten'.split(' '),
+  unsent: 'Kubarium tests this with a request once the other goals are met.',
+  // I'm stuck
+  stuck: 'I’m stuck',
+  findCause: 'Find the cause',
+  askSomeone: 'Ask someone',
+  helpAbout: {
+    hint: 'Says where to look.',
+    cause: 'Says why a goal is not met. It counts as a hint.',
+    show: 'Plays a solution. Then it is your turn.',
+    restart: 'Undoes what you did in this step.',
+    restore: 'Also removes the mistakes of earlier steps.',
+    ask: 'Writes a question for a teacher or a forum.',
+  },
+  question: {
+    about: 'Add what you expected to happen, and remove anything private. Kubarium sends nothing.',
+    label: 'Your question',
+    opening: (title: string, step: number) =>
+      `I am stuck at step ${step} of “${title}” in Kubarium, a Kubernetes simulator. What am I missing?`,
+    task: 'The task',
+    commands: 'My last commands',
+    copy: 'Copy',
+    copied: 'Copied.',
+    notCopied: 'The browser did not allow it. Select the text, and copy it.',
+  },
   // Show me
   showMe: 'Show me',
   showing: 'Watch one way to solve it.',

@@ -35,8 +35,4 @@ export const messages = {
       `\`${path}\` has your changes. The lesson’s version is \`${copy}\`.`,
   },
   moreCopies: (count: number) => `To see ${count} more, run \`ls -AR ~/*-files*\`.`,
-  deleted: (kind: string, name: string) =>
-    `You deleted the ${kind} \`${name}\` in this step. If the task still needs it, press Undo until it is back, or restart the step.`,
-  missing: (kind: string, name: string) =>
-    `The ${kind} \`${name}\` was deleted, and this step uses it. If that was a mistake, press Undo until it is back, or choose “Start this step from a working cluster” below.`,
 };

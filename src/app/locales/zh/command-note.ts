@@ -85,6 +85,8 @@ const problems: typeof english.problems = {
     `这条命令是在${machine ? ` \`${machine}\` 上` : '容器里'}执行的，那里没有配置好的 \`${program}\`。它可以在笔记本电脑上使用${isInside ? '：输入 `exit` 退出当前 shell' : ''}。`,
   runOnNode: ({ program, example }) =>
     `你现在在笔记本电脑上，而 \`${program}\` 要在节点上执行。请先登录节点，例如 \`${example}\`。`,
+  afterSsh: ({ program, machine, operator }) =>
+    `\`${operator}\` 由当前的 shell 处理，所以 \`${program}\` 是在笔记本电脑上执行的。请把 \`ssh ${machine}\` 后面的内容全部放进引号。`,
   noKubeconfig: ({ machine, hasAdminConfig }) =>
     `kubectl 在 \`${machine}\` 上没有找到 kubeconfig，所以去连接 localhost:8080。${hasAdminConfig ? '请把 `/etc/kubernetes/admin.conf` 复制为 `~/.kube/config`，并把属主改为当前用户。' : '`kubeadm init` 会在控制平面上生成 kubeconfig。'}`,
   noContext: () =>
@@ -122,8 +124,8 @@ const problems: typeof english.problems = {
   manifestAsCommand: ({ path }) =>
     `\`${path}\` 是文件，不是命令。把清单提交给集群要用 \`kubectl apply -f\`。`,
   sshToPod: ({ name }) => `\`${name}\` 是 Pod，不是主机。进入 Pod 要用 \`kubectl exec\`。`,
-  fileOnNode: ({ path, machine }) =>
-    `你现在在笔记本电脑上，这里没有 \`${path}\`。节点 \`${machine}\` 上有，请先用 \`ssh\` 登录。`,
+  fileOnNode: ({ path, machines }) =>
+    `你现在在笔记本电脑上，这里没有 \`${path}\`。节点 ${codes(machines)} 上有，请先用 \`ssh\` 登录。`,
   fileInPod: ({ path, pod }) =>
     `你现在在笔记本电脑上，这里没有 \`${path}\`。它在容器里，例如 Pod \`${pod}\` 中就有。要在容器里执行命令，请用 \`kubectl exec\`。`,
   noFile: ({ path, directory }) =>
@@ -175,6 +177,10 @@ const problems: typeof english.problems = {
     `\`kubectl ${verb}\` 用于 Deployment 等工作负载，不能用于 ${kind}。`,
   keyValue: ({ form }) => `这条命令需要 \`${form}\` 形式的参数：用等号连接，中间没有空格。`,
   format: ({ form }) => `格式应为 \`${form}\`，大写部分要换成实际的值。`,
+  flagAfterDash: ({ flag }) =>
+    `\`--\` 后面的内容都会传给容器，所以 kubectl 没有理会 \`${flag}\`。请把它写在 \`--\` 前面。如果对象已经创建，要先删除它。`,
+  unquotedValue: ({ value }) =>
+    `shell 会在空格处拆开 \`${value}\`，并把 \`*\` 换成文件名。请给它加上引号。`,
   unquotedJson: () => 'shell 会去掉 JSON 所需的双引号。请用单引号把整段 JSON 括起来。',
   removeKey: ({ key }) => `要删除 \`${key}\`，短横线应写在后面：\`${key}-\`。`,
   typeAsName: ({ name, meant }) =>
@@ -210,7 +216,7 @@ const problems: typeof english.problems = {
   wrongApiVersion: ({ kind, typed, meant }) =>
     `${kind} 要写 \`apiVersion: ${meant}\`，而不是 \`${typed}\`。`,
   unknownKind: ({ kind }) =>
-    `集群在这个 API 组里找不到 \`${kind}\`。使用自定义资源之前，要先安装它的 CustomResourceDefinition。`,
+    `集群在这个 API 组里找不到 \`${kind}\`。可能是上下文指向了别的集群，也可能是还没有安装它的 CustomResourceDefinition。`,
   quotaExceeded: ({ quota, resource, wanted, used, hard }) =>
     `ResourceQuota \`${quota}\` 给整个命名空间的配额是 \`${resource}: ${hard}\`，已用 \`${used}\`。这次还需要 \`${wanted}\`，所以被 API 服务器拒绝了。`,
   quotaNeedsResources: ({ quota, resources }) =>
@@ -255,8 +261,6 @@ const problems: typeof english.problems = {
 export const messages: typeof english = {
   problems,
   atLine: (line, path) => `${path ? `\`${path}\` ` : '清单'}第 ${line} 行：`,
-  corrected: '改用',
-  next: '试试',
   putAtPrompt: '把这条命令填到提示符后面，按回车才会执行。',
   unfinished: 'shell 正在 `>` 处等待后续输入，按 Ctrl+C 可以取消。',
   withheld: 'Kubarium 可以解释这个结果。',

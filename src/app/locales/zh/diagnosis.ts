@@ -13,8 +13,6 @@ export const messages: typeof english = {
   noBrokenLink:
     'Kubarium 目前没有在通往这个地址的路径上发现故障，不知道请求失败的原因。请再试一次。',
   openAddress: (address) => `打开 ${address}`,
-  nothingMore: '除了上面的说明，Kubarium 没有其他发现。',
-  seeGoals: '任务还差什么，请看未完成的目标。',
   unknown: (object, message) =>
     `${object} 没有正常工作，Kubarium 不知道原因。${message && `Kubernetes 报告：${message}`}`,
   others: (count) => `还有 ${count} 个问题`,

@@ -7,8 +7,6 @@ const goalNeeds = (need: string, unit: string): string => need && `，目标要�
 
 export const findings: FindingMessages = {
   gap: '',
-  notYet: '^(还没有|还不行|还没有?完成)。',
-  numbers: '一 [二两] 三 四 五 六 七 八 九 十'.split(' '),
   nothing: '空',
   otherKinds: { builds: '构建的镜像', dockerContainers: 'Docker 容器', requests: '请求' },
   machineStates: {
@@ -100,7 +98,6 @@ export const findings: FindingMessages = {
     countsAgain: {
       sinceRollout: '下一次更新时会重新计数。',
     },
-    restart: (button) => `要再试一次，请点击“${button}”。`,
   },
   atThatTime: (fact) => `当时的情况：${fact.replace('目前', '')}`,
   lacks: (what, wanted, found) => `${what}：缺少 ${wanted}${found && `，现有 ${found}`}。`,

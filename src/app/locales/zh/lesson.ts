@@ -1,7 +1,5 @@
 /** The Chinese text of the lesson panel. */
 import type { LessonMessages } from '../en/lesson.ts';
-import { findings } from './findings.ts';
-import { requestOutcomes } from './request-goal.ts';
 
 export const messages: LessonMessages = {
   lessons: '课程目录',
@@ -37,7 +35,6 @@ export const messages: LessonMessages = {
   hint: '提示',
   hintOf: (number, all) => (all > 1 ? `提示 ${number}/${all}` : '提示'),
   nextHint: '下一条提示',
-  advice: '注意',
   again: '重做这一步',
   next: '下一步',
   finish: '完成',
@@ -62,7 +59,6 @@ export const messages: LessonMessages = {
   earlier: (what) => `上移：${what}`,
   later: (what) => `下移：${what}`,
   goals: '目标',
-  whyNot: '还差什么？',
   met: '已达成',
   broken: (when) => `这个目标在 ${when} 被破坏了。`,
   goThere: '回到那一刻',
@@ -71,17 +67,30 @@ export const messages: LessonMessages = {
   held: (seconds) => `现在已满足，还需保持 ${seconds} 秒。`,
   pick: '在集群视图中点击它。',
   answer: '回答',
-  findings,
-  whyNoTraffic: '还没有请求到达它。',
-  whyFewRequests: (count, least) => `已响应 ${count} 个请求，一共需要 ${least} 个。`,
-  whyTraffic: (requests, failed) => `${requests} 个请求中有 ${failed} 个失败。`,
-  whyUnsent: '其他目标达成后，Kubarium 会发送请求来检验这一项。',
-  whyRequest: (request, actual, want) => `请求：${request}。结果：${actual}。预期：${want}。`,
-  requestOutcomes,
-  whyUnused: (command) => `还没用过：${command}`,
-  whyUsed: (command) => `这一步不能使用 ${command}。`,
-  whyTooMany: (count, most) => `你用了 ${count} 条命令，最多只能用 ${most} 条。`,
-  whyWrong: (answer) => `答案不是 ${answer}。`,
+  numbers: '一 [二两] 三 四 五 六 七 八 九 十'.split(' '),
+  unsent: '其他目标达成后，Kubarium 会发送请求来检验这一项。',
+  stuck: '我卡住了',
+  findCause: '查找原因',
+  askSomeone: '向别人求助',
+  helpAbout: {
+    hint: '告诉你该从哪里入手。',
+    cause: '说明目标为什么没有达成，算一次提示。',
+    show: '演示一种解法，然后由你来做。',
+    restart: '撤销你在这一步做的操作。',
+    restore: '连前面步骤留下的错误也一并清除。',
+    ask: '整理成一个问题，可以发给老师或论坛。',
+  },
+  question: {
+    about: '请补充你预期的结果，并删掉不想公开的内容。Kubarium 不会发送任何内容。',
+    label: '你的问题',
+    opening: (title, step) =>
+      `我在 Kubernetes 模拟器 Kubarium 里学习“${title}”，卡在了第 ${step} 步。请问哪里做得不对？`,
+    task: '任务',
+    commands: '我最近运行的命令',
+    copy: '复制',
+    copied: '已复制。',
+    notCopied: '浏览器不允许自动复制，请选中文字后手动复制。',
+  },
   showMe: '演示答案',
   showing: '请看其中一种解法。',
   showAbout: '演示不算你完成了这一步。你自己的进度会原样保留。',

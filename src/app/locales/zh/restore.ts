@@ -29,8 +29,4 @@ export const messages: typeof english = {
     lesson: (path, copy) => `\`${path}\` 保留了你的修改，课程的版本在 \`${copy}\`。`,
   },
   moreCopies: (count) => `另有 ${count} 个文件，可运行 \`ls -AR ~/*-files*\` 查看。`,
-  deleted: (kind, name) =>
-    `你在这一步删除了 ${kind} \`${name}\`。如果任务还需要它，请点“撤销”直到它恢复，或重做这一步。`,
-  missing: (kind, name) =>
-    `${kind} \`${name}\` 已被删除，而这一步要用到它。如果是误删，请点“撤销”直到它恢复，或选择下方的“从正常的集群开始这一步”。`,
 };

@@ -26,6 +26,8 @@
   import { setupOverlay } from './lazy-overlay.svelte.ts';
   import { awaitLongPress } from './long-press.ts';
   import { sceneMessages } from './scene-messages.ts';
+  import { shows } from '../layout/controls.ts';
+  import { withoutComponents } from '../../../scene/without-components.ts';
 
   let {
     onmenu,
@@ -81,7 +83,7 @@
       ? `${shot.k.toFixed(2)},${Math.round(shot.x / 40)},${Math.round(shot.y / 40)}`
       : '';
     const looks = [selected, hovered, focused, ...expanded, ...cued.keys, annotated.version].join();
-    return `${i18n.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}`;
+    return `${i18n.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}|${shows('components')}`;
   }
 
   function redraw(): void {
@@ -115,7 +117,7 @@
     lastContext = context;
     const target = JSON.stringify(looked && boxesOf(looked[0]));
     frame = (special?.compose ?? compose)(
-      world.model,
+      shows('components') ? world.model : withoutComponents(world.model),
       { ...room, scale: k / unit, view },
       { ...viewState, kept, messages: sceneMessages(), annotation: annotated.annotation },
     );
@@ -394,6 +396,7 @@
     !world.playback.isSeeking &&
     !hasManyPods &&
     !isSlowDevice}
+  class:plain={!shows('components')}
   class:far={isFar}
   aria-label={i18n.current.stage}
   bind:this={host}
@@ -448,8 +451,15 @@
     {/await}
   {/if}
   <div class="lens">
-    <Button size="tiny" icon="plus" label={i18n.current.zoomIn} onclick={() => zoomBy(1.5)} />
-    <Button size="tiny" icon="minus" label={i18n.current.zoomOut} onclick={() => zoomBy(1 / 1.5)} />
+    {#if shows('layout')}
+      <Button size="tiny" icon="plus" label={i18n.current.zoomIn} onclick={() => zoomBy(1.5)} />
+      <Button
+        size="tiny"
+        icon="minus"
+        label={i18n.current.zoomOut}
+        onclick={() => zoomBy(1 / 1.5)}
+      />
+    {/if}
     {#if isZoomed}
       <Button size="tiny" icon="fit" label={i18n.current.zoomFit} onclick={() => showAll()} />
     {/if}

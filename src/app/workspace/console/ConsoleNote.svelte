@@ -4,15 +4,17 @@
   import Button from '../../ui/Button.svelte';
 
   interface Props {
+    /** Whether it is information rather than a warning. */
+    isNeutral?: boolean | undefined;
     closeLabel: string;
     onclose: (event: MouseEvent) => void;
     children: Snippet;
   }
 
-  let { closeLabel, onclose, children }: Props = $props();
+  let { isNeutral, closeLabel, onclose, children }: Props = $props();
 </script>
 
-<div class="command-note">
+<div class="command-note" class:neutral={isNeutral}>
   <div class="body">{@render children()}</div>
   <Button
     class="close"
@@ -32,6 +34,10 @@
     background: color-mix(in srgb, var(--warning) 10%, var(--paper));
     line-height: 1.4;
     font-variant-ligatures: none;
+  }
+  .neutral {
+    border-color: var(--rim);
+    background: var(--raised);
   }
   .body {
     display: flex;

@@ -1,8 +1,9 @@
 <script lang="ts">
-  /** One terminal: the commands that wait for it, its text, and a note on its last command. */
+  /** One terminal: the commands that wait for it, its text, and the offer of a missing file. */
   import { settings } from '../../state/settings.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
-  import { workspaceParts } from '../parts.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import { shell } from './console.svelte.ts';
   import type { ConsoleTerminal } from './terminal.svelte.ts';
   import TerminalConsole from './TerminalConsole.svelte';
 
@@ -26,7 +27,9 @@
   {#if terminal.file}<Lazy load={() => import('./EditorCover.svelte')} {terminal} />{/if}
 </div>
 <div class="note" aria-live="polite">
-  {#if terminal.hasOutput}<Lazy load={workspaceParts.current.commandNote} {terminal} />{/if}
+  {#if terminal === shell.active && world.missingFiles.length > 0}<Lazy
+      load={() => import('../downloads/DownloadOffer.svelte')}
+    />{/if}
 </div>
 
 <style>

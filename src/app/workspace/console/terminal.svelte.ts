@@ -97,8 +97,6 @@ export class ConsoleTerminal {
   #afterTab: string[] | undefined;
   /** True until the world has opened the terminal. It already takes keys. */
   #isOpening = $state(false);
-  /** Whether it has printed anything since the page loaded. */
-  hasOutput = $state(false);
   /** Whether it has printed since it was last visible. */
   hasNews = $state(false);
   /** The rows of the pager that is open. */
@@ -133,7 +131,6 @@ export class ConsoleTerminal {
       for (const part of parts)
         if (part.is === 'expansion') this.editor.replaceInHistory(part.typed, part.expanded);
       this.#isOpening = false;
-      this.hasOutput ||= !isWhole && text !== '';
       this.hasNews = !isWhole && !shared.shown.includes(this);
       if (isClosed) {
         this.#prompts = undefined;

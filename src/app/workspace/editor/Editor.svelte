@@ -409,7 +409,7 @@
     {files}
     {answer}
     message={status}
-    slip={comparison ? undefined : isHelping ? problems.diagnostics[0] : diagnostic}
+    slip={comparison || !isVisible ? undefined : isHelping ? problems.diagnostics[0] : diagnostic}
     onfix={editor && problems.fix && !files.isReadOnly ? () => void fix() : undefined}
     ongo={(found) => editor?.goTo(found)}
   />

@@ -4,6 +4,8 @@
   import CodeText from '../../ui/CodeText.svelte';
   import { messages } from './messages.ts';
   import type { Diagnostic } from './monaco.ts';
+  import { guide } from '../guide.ts';
+  import { editorState } from './editor-state.svelte.ts';
 
   let {
     slip,
@@ -15,25 +17,38 @@
     /** Undefined if the error has no certain fix. */
     onfix: (() => void) | undefined;
   } = $props();
+
+  $effect(() => {
+    if (!guide.current.showsFileErrors) return undefined;
+    editorState.problem = {
+      line: slip.line,
+      text: slip.message,
+      go: () => ongo(slip),
+      fix: onfix,
+    };
+    return () => (editorState.problem = undefined);
+  });
 </script>
 
-<div class="problem">
-  <button class="slip" onclick={() => ongo(slip)}>
-    <b>{messages.current.line(slip.line)}</b>
-    <CodeText text={slip.message} />
-  </button>
-  {#if onfix}
-    <Button
-      variant="strong"
-      size="tiny"
-      title="Alt+Enter"
-      aria-keyshortcuts="Alt+Enter"
-      onclick={onfix}
-    >
-      {messages.current.fix}
-    </Button>
-  {/if}
-</div>
+{#if !guide.current.showsFileErrors}
+  <div class="problem">
+    <button class="slip" onclick={() => ongo(slip)}>
+      <b>{messages.current.line(slip.line)}</b>
+      <CodeText text={slip.message} />
+    </button>
+    {#if onfix}
+      <Button
+        variant="strong"
+        size="tiny"
+        title="Alt+Enter"
+        aria-keyshortcuts="Alt+Enter"
+        onclick={onfix}
+      >
+        {messages.current.fix}
+      </Button>
+    {/if}
+  </div>
+{/if}
 
 <style>
   .problem {

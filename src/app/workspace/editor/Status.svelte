@@ -6,6 +6,7 @@
   import type { EditorFiles } from './files.svelte.ts';
   import type { Diagnostic } from './monaco.ts';
   import Problem from './Problem.svelte';
+  import { editorState } from './editor-state.svelte.ts';
 
   let {
     files,
@@ -29,6 +30,11 @@
     if (files.isOutdated) return messages.current.fileChanged;
     // kubectl's answer implies that the file was saved.
     return (answer ? '' : message) || (files.isUnsaved ? messages.current.unsavedDraft : '');
+  });
+
+  $effect(() => {
+    editorState.draft = files.isUnsaved && !files.isOutdated ? files.path : undefined;
+    return () => (editorState.draft = undefined);
   });
 </script>
 

@@ -12,6 +12,7 @@
   import TerminalGrid from '../console/TerminalGrid.svelte';
   import { isNarrow } from '../../ui/breakpoints.ts';
   import { takesText } from './shortcuts.ts';
+  import { shows } from './controls.ts';
 
   let {
     onopen,
@@ -45,13 +46,15 @@
 <section class="console-pane" aria-label={i18n.current.console} bind:clientWidth={width}>
   <div class="tools">
     {@render children?.()}
-    <Button
-      icon="terminal"
-      aria-label={i18n.current.newTerminal}
-      aria-keyshortcuts="Alt+Shift+Enter"
-      title="{i18n.current.newTerminal} (Alt+Shift+Enter)"
-      onclick={() => shell.openNew()}
-    />
+    {#if shows('terminals') || shell.terminals.length > 1}
+      <Button
+        icon="terminal"
+        aria-label={i18n.current.newTerminal}
+        aria-keyshortcuts="Alt+Shift+Enter"
+        title="{i18n.current.newTerminal} (Alt+Shift+Enter)"
+        onclick={() => shell.openNew()}
+      />
+    {/if}
     <Button
       icon="text"
       bind:element={plainButton}

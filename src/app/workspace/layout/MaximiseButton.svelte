@@ -4,6 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
+  import { shows } from './controls.ts';
 
   /** `layout` is the workspace's, unless a page has panes of its own. */
   let { pane, layout = panes }: { pane: Pane; layout?: { maximised: Pane | undefined } } = $props();
@@ -16,15 +17,17 @@
   );
 </script>
 
-<Button
-  variant={isMaximised ? 'strong' : 'plain'}
-  class="maximise"
-  icon={isMaximised ? 'restore' : 'maximise'}
-  aria-label={label}
-  aria-keyshortcuts="Alt+M"
-  title="{label} (Alt+M)"
-  onclick={() => (layout.maximised = isMaximised ? undefined : pane)}
-/>
+{#if shows('layout') || isMaximised}
+  <Button
+    variant={isMaximised ? 'strong' : 'plain'}
+    class="maximise"
+    icon={isMaximised ? 'restore' : 'maximise'}
+    aria-label={label}
+    aria-keyshortcuts="Alt+M"
+    title="{label} (Alt+M)"
+    onclick={() => (layout.maximised = isMaximised ? undefined : pane)}
+  />
+{/if}
 
 <style>
   :global(.button.maximise) {

@@ -9,9 +9,11 @@
   import type { Pane } from './pane-areas.ts';
   import { panes } from './panes.svelte.ts';
 
-  let content: Readonly<Record<Pane | 'head' | 'overlay' | 'bar', Snippet>> = $props();
+  let content: Readonly<Record<Pane | 'head' | 'overlay' | 'bar' | 'help', Snippet>> = $props();
 
   const { areas, sizes } = $derived(panes.layout);
+
+  let helpHeight = $state(0);
 
   let clicked: Element | null = null;
   /** The second half of a double click must not press a button that the first half brought there. */
@@ -48,6 +50,7 @@
   style:--panel="{sizes.panel.size}px"
   style:--editor="{sizes.editor.size}px"
   style:--inspector="{sizes.inspector.size}px"
+  style:--help="{helpHeight}px"
   style:--console="{sizes.console.size}px"
 >
   <div class="top">{@render content.head()}</div>
@@ -58,6 +61,9 @@
     <div class="overlay">{@render content.overlay()}</div>
     <div class="playback">{@render content.bar()}</div>
     {@render place('console')}
+    <div class="help" aria-live="polite" bind:offsetHeight={helpHeight}>
+      {@render content.help()}
+    </div>
     {@render place('inspector')}
   </main>
   {#if isNarrow()}
@@ -73,12 +79,17 @@
       'top top top top'
       'panel editor main inspector'
       'panel bar bar inspector'
-      'panel console console inspector';
-    grid-template-rows: auto minmax(0, 1fr) auto var(--presented-console, var(--console));
+      'panel console console inspector'
+      'panel help help inspector';
+    /* The help message takes its room from the console first, so that the picture stays put. */
+    --below: var(--presented-console, var(--console));
+    grid-template-rows:
+      auto minmax(0, 1fr) auto max(var(--below) * 0.6, var(--below) - var(--help))
+      auto;
     grid-template-columns: var(--panel) var(--editor) minmax(0, 1fr) var(--inspector);
   }
   .maximised {
-    grid-template-rows: auto minmax(0, 1fr) auto 0;
+    grid-template-rows: auto minmax(0, 1fr) auto 0 auto;
   }
   main {
     display: contents;
@@ -99,6 +110,12 @@
   .playback {
     grid-area: bar;
     min-width: 0;
+  }
+  .help {
+    grid-area: help;
+    min-width: 0;
+    max-height: 45dvh;
+    overflow: auto;
   }
   .pane {
     position: relative;
@@ -122,7 +139,7 @@
     --second: 1.2fr;
     grid-template:
       'top' auto 'main' minmax(0, 1fr) 'bar' auto 'panel' minmax(0, var(--second))
-      'tabs' minmax(41px, auto) / minmax(0, 1fr);
+      'help' auto 'tabs' minmax(41px, auto) / minmax(0, 1fr);
   }
   .page.welcoming:not(.tall) {
     --second: 288px;
@@ -138,7 +155,7 @@
     .page:not(.tall) {
       --second: 0.8fr;
       grid-template:
-        'top top' auto 'panel main' minmax(0, 1fr) 'tabs bar' auto
+        'top top' auto 'panel main' minmax(0, 1fr) 'panel help' auto 'tabs bar' auto
         / minmax(0, var(--second)) minmax(0, 1fr);
     }
     .page.maximised:not(.tall) > :global(nav) {

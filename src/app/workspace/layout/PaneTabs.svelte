@@ -6,8 +6,15 @@
   import { shownDiagram } from '../diagrams/shown.svelte.ts';
   import MaximiseButton from './MaximiseButton.svelte';
   import { MAIN_VIEWS, panes } from './panes.svelte.ts';
+  import { shows } from './controls.ts';
 
-  const views = $derived(MAIN_VIEWS.filter((view) => view !== 'diagram' || panes.hasDiagram));
+  const views = $derived(
+    MAIN_VIEWS.filter((view) =>
+      view === 'diagram'
+        ? panes.hasDiagram
+        : view === 'nodes' || view === panes.main || shows(view),
+    ),
+  );
 
   function toggleEditor(): void {
     if (panes.isShown('editor')) panes.closeEditor();
@@ -16,14 +23,16 @@
 </script>
 
 <div class="pane-tabs" data-pane="main">
-  <Button
-    icon="pencil"
-    id="toggle-editor"
-    aria-pressed={panes.isShown('editor')}
-    onclick={toggleEditor}
-  >
-    <span>{i18n.current.editor}</span>
-  </Button>
+  {#if shows('editor') || panes.isEditorOpen}
+    <Button
+      icon="pencil"
+      id="toggle-editor"
+      aria-pressed={panes.isShown('editor')}
+      onclick={toggleEditor}
+    >
+      <span>{i18n.current.editor}</span>
+    </Button>
+  {/if}
   <span class="space"></span>
   <Tabs
     tabs={views}

@@ -13,6 +13,7 @@
   import { nameOfBranch } from './branch-lines.ts';
   import { listPaces } from './paces.ts';
   import type { TimeAxis } from './scale.ts';
+  import { shows } from '../layout/controls.ts';
 
   let { isPresenting = false }: { isPresenting?: boolean } = $props();
 
@@ -36,6 +37,7 @@
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
   const isBehind = $derived(world.playback.until - world.now > 50);
+  const hasTime = $derived(shows('time') || lifecycle.isInPast || hasChart);
   // Others share a served world's present, so explain speed is offered only in its past.
   const paces = $derived(listPaces(world.playback.pace, !world.playback.isServed || isBehind));
 
@@ -75,50 +77,56 @@
   {/if}
   <div class="playback">
     <div class="controls">
-      <Button
-        class="step"
-        icon="back"
-        aria-label={i18n.current.stepBack}
-        title="{i18n.current.stepBack} (Shift+F8)"
-        onclick={() => world.step(-1)}
-      />
+      {#if hasTime}
+        <Button
+          class="step"
+          icon="back"
+          aria-label={i18n.current.stepBack}
+          title="{i18n.current.stepBack} (Shift+F8)"
+          onclick={() => world.step(-1)}
+        />
+      {/if}
       <Button
         class="play"
         icon={world.playback.isPlaying ? 'pause' : 'play'}
         label={world.playback.isPlaying ? i18n.current.pause : i18n.current.play}
         onclick={world.toggle}
       />
-      <Button
-        class="step"
-        icon="forward"
-        aria-label={i18n.current.stepForward}
-        title="{i18n.current.stepForward} (F8)"
-        onclick={() => world.step(1)}
-      />
+      {#if hasTime}
+        <Button
+          class="step"
+          icon="forward"
+          aria-label={i18n.current.stepForward}
+          title="{i18n.current.stepForward} (F8)"
+          onclick={() => world.step(1)}
+        />
+      {/if}
     </div>
-    <div class="time">
-      <label class="pace" title={i18n.current.explainHint}>
-        <span class="unseen">{i18n.current.speed}</span>
-        <select
-          value={String(world.playback.pace)}
-          onchange={(event) => {
-            const { value } = event.currentTarget;
-            world.setPace(value === 'explain' ? 'explain' : Number(value));
-          }}
-        >
-          {#each paces as pace (pace)}
-            <option value={String(pace)}>
-              {pace === 'explain' ? i18n.current.explainSpeed : formatSpeed(pace)}
-            </option>
-          {/each}
-        </select>
-      </label>
-      <output class="clock number" aria-live="off" aria-label={i18n.current.simulatedTime}>
-        <b>{formatClock(world.now, 1)}</b>
-        {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
-      </output>
-    </div>
-    <Lazy load={() => import('./Track.svelte')} onredraw={(drawn) => (axis = drawn)} />
+    {#if hasTime}
+      <div class="time">
+        <label class="pace" title={i18n.current.explainHint}>
+          <span class="unseen">{i18n.current.speed}</span>
+          <select
+            value={String(world.playback.pace)}
+            onchange={(event) => {
+              const { value } = event.currentTarget;
+              world.setPace(value === 'explain' ? 'explain' : Number(value));
+            }}
+          >
+            {#each paces as pace (pace)}
+              <option value={String(pace)}>
+                {pace === 'explain' ? i18n.current.explainSpeed : formatSpeed(pace)}
+              </option>
+            {/each}
+          </select>
+        </label>
+        <output class="clock number" aria-live="off" aria-label={i18n.current.simulatedTime}>
+          <b>{formatClock(world.now, 1)}</b>
+          {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
+        </output>
+      </div>
+      <Lazy load={() => import('./Track.svelte')} onredraw={(drawn) => (axis = drawn)} />
+    {/if}
     <div class="narration">
       {#if !isPresenting && !lifecycle.isDemo && (lifecycle.hasStarted || lifecycle.snapshot || guide.current.step)}
         {#await import('../narration/Narration.svelte') then { default: Narration }}
@@ -170,7 +178,7 @@
           <Lazy load={() => import('../what-if/BranchActions.svelte')} />
         </Popover>
       {/if}
-      {#if !world.playback.isServed || hasArmedStates}
+      {#if (hasTime && !world.playback.isServed) || hasArmedStates}
         <Popover
           label={i18n.current.breakpoints}
           icon="stop"

@@ -51,6 +51,8 @@ export function findNearPath(wanted: string, paths: readonly string[]): string |
   return paths.find(
     (path) =>
       path !== wanted &&
+      // `a.csr` is on the way to `a.crt`, and no typo.
+      !(path.endsWith('.csr') && wanted.endsWith('.crt')) &&
       (mayMean(path, wanted) ||
         path === stemOf(wanted) ||
         path === `${wanted}.txt` ||

@@ -8,7 +8,7 @@ const growingLists = ['requests', 'pages', 'writes', 'builds', 'events', 'allEve
 
 /** Matches the commands for looking that `isReadOnlyCommand` does not know. */
 const lookingCommand =
-  /^(cd|pwd|clear|exit|help|history|less|head|tail|tree|man|grep|sort|uniq|cut|tr|column|base64|diff|wc|jq|journalctl|systemctl status|(docker|crictl) (ps|images|logs|inspect)|helm (list|status|history|get|show|search)|kubectl (auth can-i|config view|api-resources|version|diff|kustomize))\b| (--help|-h)$|^$/;
+  /^(cd|pwd|clear|exit|help|history|less|head|tail|tree|man|grep|sort|uniq|cut|tr|column|base64|diff|wc|jq|journalctl|systemctl status|(docker|crictl) (ps|images|logs|inspect)|kubeadm (version|token list|upgrade plan|config (print|images list))|helm (list|ls|template|version|repo (list|update)|status|history|get|show|search)|kubectl (auth (can-i|whoami)|config (view|current-context)|api-(resources|versions)|cluster-info|version|diff|kustomize))\b| (--help|-h)$|^$/;
 
 /** Whether a line only looks at something. `curl` does not: it tries whether something works. */
 export const isLooking = (line: string): boolean =>

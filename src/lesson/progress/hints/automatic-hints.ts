@@ -42,6 +42,13 @@ interface AutomaticHint {
   loop?: RetryLoop | undefined;
 }
 
+export interface NoteState {
+  readonly id: string;
+  readonly isShown: boolean;
+  /** Undefined while the hint is only kept for reading, or between two failures of a Pod. */
+  readonly appliesSince: Ms | undefined;
+}
+
 export class AutomaticHints {
   /** The hints whose condition has been true for `delayMs` at some time. */
   readonly triggered = new Set<string>();
@@ -70,6 +77,18 @@ export class AutomaticHints {
   get shown(): readonly string[] {
     const shown = this.hints.filter(({ shownAt }) => shownAt !== undefined);
     return shown.sort((a, b) => (a.shownAt ?? 0) - (b.shownAt ?? 0)).map(({ id }) => id);
+  }
+
+  /** The hints that are shown or about to be, newest last. */
+  get states(): readonly NoteState[] {
+    return this.hints
+      .filter(({ applies, shownAt }) => applies || shownAt !== undefined)
+      .sort((a, b) => (a.shownAt ?? a.since + delayMs) - (b.shownAt ?? b.since + delayMs))
+      .map(({ id, shownAt, applies, since }) => ({
+        id,
+        isShown: shownAt !== undefined,
+        appliesSince: applies ? since : undefined,
+      }));
   }
 
   /** Records an entry before evaluation. */

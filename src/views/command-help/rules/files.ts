@@ -30,6 +30,8 @@ export async function checkFiles(invocation: Invocation): Promise<CommandFinding
   const knowsDirectory = outer === undefined && (program === 'cd' || !/\bcd /.test(line));
   for (const word of pathsOf(invocation)) {
     const { text } = word;
+    // A journal's lines name the host, and may report a missing file.
+    if (program === 'ssh' && word === invocation.args[0]) continue;
     if (!word.isLiteral || /^-|^$|:|,/.test(text) || !(knowsDirectory || text.startsWith('/')))
       continue;
     const isInput =
@@ -81,9 +83,11 @@ async function findInCluster(
   const hasFile = async (address: ShellAddress): Promise<boolean> =>
     (await readPath({ ...invocation, address }, path))?.exists === true;
   const isWellKnown = /^\/(etc|var\/lib)\/(kube|etcd|cni|containerd)/.test(path);
+  const machines: string[] = [];
   for (const { name: machine } of world.definition.machines.filter(isNode).slice(0, maxSearched))
-    if (await hasFile({ machine }))
-      return { problem: { is: 'fileOnNode', path, machine }, revealsState: !isWellKnown };
+    if (await hasFile({ machine })) machines.push(machine);
+  if (machines.length > 0)
+    return { problem: { is: 'fileOnNode', path, machines }, revealsState: !isWellKnown };
   const scope = scopeOf(invocation);
   for (const pod of scope ? objectsOf<Pod>(scope, 'Pod').slice(0, maxSearched) : []) {
     const machine = world.observer.forCluster(scope?.clusterName).machineOf(pod);

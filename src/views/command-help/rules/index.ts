@@ -32,6 +32,7 @@ import { checkPlaceholders } from './placeholders.ts';
 import { checkProgram } from './program.ts';
 import { checkRequest } from './requests.ts';
 import { checkSubcommand } from './subcommands.ts';
+import { checkFlagAfterDash, checkUnquotedSchedule } from './misread-words.ts';
 
 const forProgram = (names: RegExp, ...own: readonly CommandRule[]): CommandRule[] =>
   own.map(
@@ -49,7 +50,7 @@ export const rules: readonly CommandRule[] = [
   checkProgram,
   checkPlaceholders,
   checkSpaces,
-  ...forProgram(/^kubectl$/, checkSeparators),
+  ...forProgram(/^kubectl$/, checkFlagAfterDash, checkUnquotedSchedule, checkSeparators),
   checkSubcommand,
   checkFlags,
   checkValues,

@@ -109,7 +109,7 @@ function explainMissing(
   if (meant !== undefined) return rename(invocation, kind, word, meant);
   const replaced = kind === 'Pod' ? checkReplacedPod(invocation, scope, word) : undefined;
   if (replaced !== undefined) return { next, ...replaced };
-  const found = [...workloadKinds, 'Pod', 'Service', 'ConfigMap', 'Secret'].find((other) =>
+  const found = [...workloadKinds, 'Pod', 'Service', 'ConfigMap', 'Secret', 'Node'].find((other) =>
     findObject(scope, other, name),
   );
   // Checking that something is gone is no error.
@@ -118,6 +118,11 @@ function explainMissing(
     (found === undefined ? wasHere : invocation.last.earlier.includes(`"${name}" deleted`))
   )
     return undefined;
+  if (found === 'Node') {
+    const corrected =
+      invocation.verb === 'debug' ? replaceSpan(invocation.line, word, `node/${name}`) : undefined;
+    return { problem: { is: 'otherKind', kind, name, found }, corrected, isFinal: true };
+  }
   if (found !== undefined)
     return { problem: { is: 'otherKind', kind, name, found }, next, revealsState: true };
   return {

@@ -48,7 +48,16 @@ export function runOnLaptop({
 }
 
 /** Names a node only as an example, because the learner must choose the right one. */
-export function runOnNode({ world, program, verb }: Invocation): CommandFinding | undefined {
+export function runOnNode({
+  world,
+  program,
+  verb,
+  line,
+  programWord,
+}: Invocation): CommandFinding | undefined {
+  const [, machine, operator] =
+    /\bssh +(\w\S*).*(&&|;|\|)/.exec(line.slice(0, programWord.from)) ?? [];
+  if (machine && operator) return { problem: { is: 'afterSsh', program, machine, operator } };
   const nodes = world.definition.machines.filter(isNode);
   const role =
     /^(kubeadm|etcdctl|k|kubectl|helm|yq)$/.test(program) && verb !== 'join'
@@ -97,7 +106,7 @@ export async function checkMachine(invocation: Invocation): Promise<CommandFindi
   const { program, shell, world, address, words } = invocation;
   if (isOnLaptop(invocation)) {
     const isForNode =
-      program === 'crictl' ||
+      /^(crictl|poweroff|reboot|shutdown|halt)$/.test(program) ||
       (/^(systemctl|journalctl)$/.test(program) &&
         words.some(({ text }) => /kub|containerd|daemon-reload/.test(text)));
     const isEmptyJournal = invocation.last.output.includes('No journal files');

@@ -42,6 +42,7 @@
       bind:value={text}
       oninput={({ currentTarget }) => lesson.answerDrafts.set(draftKey, currentTarget.value)}
       aria-labelledby={labelledby}
+      aria-invalid={goal.why?.is === 'wrong' && goal.answer === text.trim()}
       inputmode={goal.asks === 'number' ? 'decimal' : 'text'}
       autocomplete="off"
       autocapitalize="off"
@@ -76,5 +77,9 @@
     display: block;
     color: var(--accent);
     font-size: 14px;
+  }
+  input[aria-invalid='true'] {
+    border-color: var(--warning);
+    outline-color: var(--warning);
   }
 </style>

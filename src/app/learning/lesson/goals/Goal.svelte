@@ -1,30 +1,20 @@
 <script lang="ts">
-  /**
-   * One goal: whether it is met and, if not, why. If it failed for good, a button seeks to that
-   * time.
-   */
+  /** One item of the checklist. If the goal failed for good, a button seeks to that time. */
   import type { GoalView, StepWords } from '../../../../worker/protocol.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
   import { formatClock } from '../../../ui/format-time.ts';
   import { world } from '../../../state/world.svelte.ts';
-  import Button from '../../../ui/Button.svelte';
   import AnswerInput from './AnswerInput.svelte';
   import RichText from '../text/RichText.svelte';
-  import type { GoalExplanation } from './explain-goal.ts';
   import { messages } from '../messages.ts';
 
   let {
     goal,
     words,
-    reason,
-    isExplained,
     isHidden,
   }: {
     goal: GoalView;
     words: Pick<StepWords, 'goals'>;
-    reason: GoalExplanation | undefined;
-    /** Whether it says why it is not met without being asked. */
-    isExplained: boolean;
     isHidden: boolean;
   } = $props();
 
@@ -32,29 +22,16 @@
   const isMet = $derived(goal.isMet);
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
-  /** The learner's own choice to show or hide the reason. */
-  let isWanted = $state<boolean>();
-  const why = $derived(brokenAt !== undefined || (isWanted ?? isExplained) ? reason : undefined);
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lifecycle.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
-
-{#snippet explanation({ found, advice, isMistake, isCounting }: GoalExplanation)}
-  {#if found.length > 0}<span
-      class="found"
-      class:mistake={isMistake}
-      aria-live={isCounting ? 'off' : undefined}
-    >
-      <RichText spans={found} />
-    </span>{/if}
-  <RichText spans={advice} />
-{/snippet}
 
 <li
   hidden={isHidden}
   class:met={isMet}
   class:broken={brokenAt !== undefined}
   class:later={isWaiting}
+  title={goal.why?.is === 'unsent' ? messages.current.unsent : undefined}
 >
   <svg viewBox="0 0 18 18" aria-hidden="true">
     <circle cx="9" cy="9" r="7.250" />
@@ -67,7 +44,6 @@
     {#if brokenAt !== undefined}
       <small>
         {messages.current.broken(formatClock(brokenAt))}
-        {#if why}{@render explanation(why)}{/if}
         {#if !isThere && world.lesson?.isShown !== true}
           <button class="there" onclick={() => world.seek(brokenAt)}>
             {messages.current.goThere}
@@ -76,26 +52,15 @@
       </small>
     {:else if goal.heldUntil !== undefined && secondsLeft > 0}
       <small aria-live="off">{messages.current.held(secondsLeft)}</small>
-    {:else if why}<small>{@render explanation(why)}</small>{/if}
+    {/if}
     {#if goal.asks && !isMet && !isWaiting}<AnswerInput {goal} labelledby={uid} />{/if}
   </div>
-  {#if reason && brokenAt === undefined}
-    <Button
-      size="tiny"
-      class="why"
-      icon="help"
-      label={messages.current.whyNot}
-      aria-describedby={uid}
-      aria-expanded={why !== undefined}
-      onclick={() => (isWanted = why === undefined)}
-    />
-  {/if}
 </li>
 
 <style>
   li:not([hidden]) {
     display: grid;
-    grid-template-columns: 24px minmax(0, 1fr) auto;
+    grid-template-columns: 24px minmax(0, 1fr);
     min-height: 24px;
     padding-bottom: 5px;
     line-height: 1.4;
@@ -138,24 +103,8 @@
     line-height: 1.4;
     overflow-wrap: anywhere;
   }
-  li:not(.broken) .found {
-    display: block;
-    margin-block: 2px;
-    padding-left: 7px;
-    border-left: 2px solid var(--rim);
-    color: var(--ink);
-  }
-  li:not(.broken) .mistake {
-    border-color: var(--warning);
-  }
   .broken small {
     color: var(--failed);
-  }
-  li > :global(.button.why) {
-    margin: -3px -4px -3px 0;
-    padding: 0;
-    background: none;
-    outline-offset: -3px;
   }
   .there {
     padding: 2px 0;

@@ -4,7 +4,7 @@
   import { announce, reveal } from './reveal.ts';
 
   interface Props {
-    kind: 'hint' | 'advice' | 'cause' | 'trouble' | 'caption';
+    kind: 'hint' | 'cause' | 'trouble' | 'caption';
     title?: string;
     /** Whether the learner asked for it, so that it scrolls into view. */
     isRevealed?: boolean;
@@ -32,7 +32,6 @@
     outline: 1px solid var(--hairline);
     animation: come 320ms var(--ease);
   }
-  .advice,
   .cause {
     --tint: var(--warning);
   }

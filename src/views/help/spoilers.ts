@@ -1,24 +1,22 @@
 /** Decides how much of a finding may be shown without giving away what the learner has to find out. */
-import {
-  type Finding,
-  granteeOf,
-  plainText,
-  type ValueFinding,
-} from '../../../worker/for-lessons.ts';
-import type { Block, StepWords } from '../../../worker/protocol.ts';
-import { exampleOf } from './pattern-example.ts';
+import { exampleOf } from '../../lib/pattern-example.ts';
+import type { Finding, ValueFinding } from '../../lesson/goals/finding/finding.ts';
+import { granteeOf } from '../../lesson/goals/finding/grantee.ts';
+import { plainText } from '../../lesson/plain-text.ts';
+import type { Block, StepWords } from '../../lesson/words.ts';
 
 /**
- * `all` after a request for a diagnosis, `guided` in a guided step, `slips` in a last task, and `none`
+ * `all` after a request for the cause, `guided` in a guided step, `slips` in a last task, and `none`
  * in a challenge. `settings` also leaves out what the cluster did, while a question about that is open.
  */
 export type Disclosure = 'all' | 'guided' | 'settings' | 'slips' | 'none';
 
-const READINESS =
+const readiness =
   /^status\.(conditions\[Ready\]|containerStatuses\[.*\]\.ready|(ready|updated)Replicas)/;
 
 export function textOfBlock(block: Block): string {
   if ('text' in block) return plainText(block.text);
+  if ('listing' in block) return block.listing;
   return 'list' in block ? block.list.map(plainText).join('\n') : Object.values(block).join('\n');
 }
 
@@ -40,7 +38,7 @@ export function statedText(
 const tokensOf = (text: string): string[] =>
   text.toLowerCase().match(/[a-z\d]+(?:[._-][a-z\d]+)*|[^\p{ASCII}\p{P}\s]/gu) ?? [];
 
-function isStated(stated: string, ...values: readonly (string | undefined)[]): boolean {
+export function isStated(stated: string, ...values: readonly (string | undefined)[]): boolean {
   const known = new Set(tokensOf(stated));
   return tokensOf(values.join(' ')).every((token) => known.has(token) || known.has(`${token}s`));
 }
@@ -139,7 +137,7 @@ function isSlip(finding: Finding, stated: string): boolean {
           (!/^missing(Permissions|Traffic)/.test(comparison) || isStated(stated, finding.actual))
         );
       if (finding.misplaced) return isStated(stated, name, finding.misplaced.key);
-      if (READINESS.test(field)) return isStated(stated, name);
+      if (readiness.test(field)) return isStated(stated, name);
       return (
         isOwn &&
         (finding.isConfidential ? isStated(stated, file ?? name) : isWantStated(finding, stated))

@@ -1,9 +1,11 @@
-import type { HelpLevel } from '../../workspace/guide.ts';
-import { incidentPhase } from '../on-call/phase.ts';
-import type { Lesson, LessonView } from '../../../worker/protocol.ts';
+import { incidentPhase } from './incident/phase.ts';
+import type { Lesson, LessonView, Step } from './lesson.ts';
 
 /** Returns `on-request` while finding a cause may be the learner's task. */
-export function helpLevelIn({ kind = 'lesson', steps }: Lesson, view: LessonView): HelpLevel {
+export function helpLevelIn(
+  { kind = 'lesson', steps }: Lesson,
+  view: LessonView,
+): NonNullable<Step['diagnosis']> {
   if (kind === 'demo' || kind === 'sandbox' || incidentPhase(view) === 'over') return 'automatic';
   const at = steps.findIndex(({ id }) => id === view.step);
   const step = steps[at];

@@ -1,5 +1,5 @@
-import { parseIncidentId } from '../../../lib/incident-name.ts';
-import type { LessonView } from '../../../worker/protocol.ts';
+import { parseIncidentId } from '../../lib/incident-name.ts';
+import type { LessonView } from '../lesson.ts';
 
 /** Returns `over` once an incident is solved or given up, and undefined before it begins or for any other lesson. */
 export function incidentPhase(view: LessonView | undefined): 'open' | 'over' | undefined {

@@ -1,6 +1,6 @@
 /** Translates the outcome of a goal's request, and the response that the goal wants. */
-import type { UnmetReason } from '../../../../worker/protocol.ts';
-import type { requestOutcomes } from '../../../locales/en/request-goal.ts';
+import type { UnmetReason } from '../../worker/protocol.ts';
+import type { requestOutcomes } from './en/request-goal.ts';
 
 export const describeRequest = (
   { problem, actual, want }: UnmetReason & { readonly is: 'request' },

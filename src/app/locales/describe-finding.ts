@@ -8,25 +8,19 @@ import {
   type Subject,
   type ValueFinding,
   type VisitorsFinding,
-} from '../../../worker/for-lessons.ts';
-import type { Span } from '../../../worker/protocol.ts';
-import type { FindingMessages } from '../../locales/en/findings.ts';
-import { exampleOf } from './pattern-example.ts';
+} from '../../worker/for-lessons.ts';
+import type { Span } from '../../worker/protocol.ts';
+import type { FindingMessages } from './en/findings.ts';
+import { exampleOf } from '../../lib/pattern-example.ts';
 
 const MAX_VALUE = 70;
 const MAX_LIST = 110;
 const MAX_SEGMENTS = 4;
 const READY_COUNT = /^status\.(readyReplicas|availableReplicas|numberReady)$/;
-const SIMULATOR_FIELD = /^(kubeadm|raft|units|atBoot|pods\.containers)\b/;
-const DEEP_STATUS = /^status\.(\w+Statuses|conditions)\b/;
-const UNNAMED_CONDITION = /^status\b.*\.conditions(\[\d*\])?\.status$/;
 const READY_FLAG = /^status\.(conditions\[Ready\]|containerStatuses\[.*\]\.ready)/;
-const NAMED_CONTAINER_READY = /^status\.containerStatuses\[[a-z].*\]\.ready/;
-/** Matches the link that `systemctl enable` creates. */
-const UNIT_LINK = /^\/etc\/systemd\/.*\.wants\//;
 
 /** Marks a value as code. Its own backquotes are escaped until `toSpans`. */
-function code(value = '', maxLength = MAX_VALUE): string {
+export function code(value = '', maxLength = MAX_VALUE): string {
   const line = value.replaceAll(/\s+/g, ' ').replaceAll('`', '\0');
   return `\`${line.length > maxLength ? `${line.slice(0, maxLength - 1)}…` : line}\``;
 }
@@ -253,33 +247,6 @@ const hasNoContainer = ({ subject, relation, actual }: ValueFinding): boolean =>
   relation === 'any'
     ? /^(pods|pods\.containers|status\.containerStatuses)$/.test(subject.field ?? '')
     : subject.field === 'pods.containers' && !subject.isFiltered && actual === '0';
-
-/**
- * Whether a finding would only quote a field that a learner neither writes nor reads.
- * @param hasAdvice whether the goal has its own text. Otherwise, a field of the API is better than nothing.
- */
-export function isObscure(finding: Finding, hasAdvice: boolean, words: FindingMessages): boolean {
-  if (finding.is === 'absent') return hasAdvice && UNIT_LINK.test(finding.subject.file ?? '');
-  if (finding.is === 'value' && isIndirectCheck(finding, hasAdvice)) return true;
-  if (finding.is !== 'value' || describeState(finding, '', words) !== undefined) return false;
-  const { field = '', kind, file } = finding.subject;
-  if (file !== undefined) return false;
-  return (
-    SIMULATOR_FIELD.test(field) ||
-    UNNAMED_CONDITION.test(field) ||
-    (hasAdvice && (kind === 'EndpointSlice' || DEEP_STATUS.test(field)))
-  );
-}
-
-/** Whether a finding names the means by which a goal is checked, such as a test container. */
-function isIndirectCheck(
-  { subject: { field = '' }, want }: ValueFinding,
-  hasAdvice: boolean,
-): boolean {
-  // Swarm's roles are part of dockerd, and no processes that a learner could look for.
-  if (field === 'daemons') return want.startsWith('swarm-');
-  return hasAdvice && NAMED_CONTAINER_READY.test(field);
-}
 
 function describePermission(finding: PermissionFinding, words: FindingMessages): string {
   const { user, verb, resource, namespace, binding } = finding;

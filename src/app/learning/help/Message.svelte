@@ -1,0 +1,136 @@
+<script lang="ts">
+  /** The help message: a fact, and a button for the next action. */
+  import { plainText } from '../../../worker/for-lessons.ts';
+  import type { HelpMessage } from '../../../worker/protocol.ts';
+  import { describeMessage } from '../../locales/describe-message.ts';
+  import { world } from '../../state/world.svelte.ts';
+  import WrappedCode from '../../ui/WrappedCode.svelte';
+  import type { Action } from '../../workspace/actions/actions.ts';
+  import { shell } from '../../workspace/console/console.svelte.ts';
+  import ConsoleNote from '../../workspace/console/ConsoleNote.svelte';
+  import { editorState } from '../../workspace/editor/editor-state.svelte.ts';
+  import { panes } from '../../workspace/layout/panes.svelte.ts';
+  import { lesson } from '../lesson/lesson.svelte.ts';
+  import Blocks from '../lesson/text/Blocks.svelte';
+  import { currentMessage } from './current-message.svelte.ts';
+  import { helpLevels, nextLevel } from './levels.ts';
+  import { helpTexts } from '../../locales/help-texts.ts';
+
+  let { message, onact }: { message: HelpMessage; onact: (action: Action) => void } = $props();
+
+  interface Offer {
+    readonly label: string;
+    readonly code?: string;
+    readonly title?: string;
+    readonly run: (act: typeof onact) => unknown;
+  }
+
+  const words = $derived(helpTexts.current);
+  const blocks = $derived(describeMessage(message, words, lesson.step));
+  /** A screen reader must not announce numbers that change each second. */
+  const isCounting = $derived(message.is === 'goal' && message.finding?.is === 'visitors');
+
+  const offer = $derived.by((): Offer | undefined => {
+    const { action } = message;
+    switch (action?.do) {
+      case 'run':
+      case 'look':
+      case 'replace':
+        return {
+          label: words.actions[action.do],
+          code: action.command,
+          title: words.command.putAtPrompt,
+          run: () => putAtPrompt(action.command, action.do === 'replace'),
+        };
+      case 'visit':
+        return {
+          label: words.actions.visit,
+          code: action.address,
+          run: () => panes.openAddress(action.address),
+        };
+      case 'edit': {
+        const { fix, go } = editorState.problem ?? {};
+        return fix
+          ? { label: words.fix, title: 'Alt+Enter', run: fix }
+          : go && { label: words.goToLine, run: go };
+      }
+      case 'more':
+        return nextLevel();
+      default:
+        // A note may name the button for a restart, which is otherwise inside "I'm stuck".
+        return helpLevels().find(
+          ({ id, label }) => id === action?.do || (id === 'restart' && namesButton(label)),
+        );
+    }
+  });
+
+  const namesButton = (label: string): boolean =>
+    message.is === 'note' &&
+    blocks.some((block) => 'text' in block && plainText(block.text).includes(label));
+
+  async function putAtPrompt(line: string, isAfterUndo: boolean): Promise<void> {
+    const terminal = shell.active;
+    if (message.is === 'command' && message.explanation.isUnfinished)
+      void world.act({ type: 'interrupt', terminal: terminal.feed.terminal });
+    if (isAfterUndo) {
+      currentMessage.dismiss();
+      await world.undo();
+    }
+    panes.focusConsole();
+    terminal.offer(line);
+  }
+
+  function dismiss({ detail }: MouseEvent): void {
+    currentMessage.dismiss();
+    // After a tap, focusing would open the on-screen keyboard.
+    if (detail === 0) shell.view?.focus();
+  }
+</script>
+
+<div class="help-message" data-message={message.is} aria-live={isCounting ? 'off' : undefined}>
+  <ConsoleNote isNeutral={message.isNeutral} closeLabel={words.command.close} onclose={dismiss}>
+    <Blocks {blocks} {onact} />
+    {#if offer}
+      <!-- A double click must not also take the next level of help. -->
+      <button
+        class="offer"
+        title={offer.title}
+        onclick={({ detail }) => detail > 1 || offer.run(onact)}
+      >
+        <b>{offer.label}</b>
+        {#if offer.code}<code><WrappedCode text={offer.code} /></code>{/if}
+      </button>
+    {/if}
+  </ConsoleNote>
+</div>
+
+<style>
+  .help-message {
+    font-size: 14px;
+    user-select: text;
+  }
+  .help-message :global(p) {
+    margin: 0;
+  }
+  .help-message :global(.lesson-button) {
+    width: auto;
+  }
+  .offer {
+    min-height: 26px;
+    padding: 2px 8px;
+    border: 1px solid var(--rim);
+    border-radius: 7px;
+    background: var(--raised);
+    text-align: left;
+  }
+  .offer:hover {
+    border-color: var(--accent);
+  }
+  b {
+    font-weight: 620;
+  }
+  code {
+    margin-left: 4px;
+    font-size: 0.93em;
+  }
+</style>

@@ -1,0 +1,161 @@
+/** Puts a help message into words, for the page and for `lesson check`. */
+import type {
+  Block,
+  ChainLink,
+  CommandProblem,
+  Diagnosis,
+  GoalFact,
+  HelpMessage,
+  Span,
+  StepWords,
+  UnmetReason,
+} from '../../worker/protocol.ts';
+import { code, describeFinding, toSpans } from './describe-finding.ts';
+import { describeRequest } from './describe-request.ts';
+import type { messages as english } from './en/help-texts.ts';
+
+export type HelpTexts = typeof english;
+type Step = Pick<StepWords, 'goals' | 'fails' | 'hints'>;
+
+const MAX_ERROR = 300;
+
+export function describeMessage(
+  message: HelpMessage,
+  texts: HelpTexts,
+  step?: Step,
+): readonly Block[] {
+  if (message.is === 'note') return step?.hints[message.note] ?? [];
+  const sentences =
+    message.is === 'goal' ? describeGoal(message, texts, step) : describeFact(message, texts);
+  const all = [...sentences, message.action?.do === 'wait' ? texts.wait : '']
+    .filter(({ length }) => length > 0)
+    .flatMap((each) => [texts.findings.gap, ...(typeof each === 'string' ? toSpans(each) : each)]);
+  return [{ text: all.slice(1) }];
+}
+
+function describeFact(
+  fact: Exclude<HelpMessage, { is: 'note' | 'goal' }>,
+  texts: HelpTexts,
+): readonly string[] {
+  const object = 'kind' in fact ? `${fact.kind} ${code(fact.name)}` : '';
+  switch (fact.is) {
+    case 'command': {
+      const { problems, isUnfinished } = fact.explanation;
+      return [
+        ...problems.map((problem) => describeProblem(problem, texts)),
+        problems.length === 0 ? texts.command.withheld : '',
+        isUnfinished ? texts.command.unfinished : '',
+      ];
+    }
+    case 'file':
+      return [texts.atLine(fact.line) + fact.text];
+    case 'difference': {
+      const [extra = '', missing = ''] = [fact.extra, fact.missing].map((parts) =>
+        parts.map((part) => code(part)).join(texts.and),
+      );
+      const model = texts.models[fact.isInSolution ? 'solution' : 'task'];
+      if (fact.form && fact.form !== 'verb') return [texts[fact.form](extra || missing, model)];
+      if (extra === '') return [texts.lacks(missing, model)];
+      return [missing === '' ? texts.adds(extra, model) : texts.replaced(extra, missing, model)];
+    }
+    case 'error':
+      return [texts.failed(code(fact.line, MAX_ERROR))];
+    case 'namespace':
+      return [texts.namespace(object, code(fact.found), code(fact.wanted))];
+    case 'skipped':
+      return [texts.skipped];
+    case 'in-the-way':
+      return [
+        texts.inTheWay(object),
+        describeFinding(fact.finding, texts.findings),
+        texts.deleteFirst,
+      ];
+    case 'deleted':
+      return [(fact.isNeeded ? texts.needed : texts.deleted)(object)];
+    case 'unapplied':
+      return [texts.unapplied(code(fact.path))];
+    case 'diagnosis': {
+      const { mayBeIntended, cluster } = fact.diagnosis;
+      return [
+        mayBeIntended ? texts.diagnosis.mayBeIntended : '',
+        cluster ? `[${cluster}]` : '',
+        describeDiagnosis(fact.diagnosis, texts),
+      ];
+    }
+    case 'cause-gone':
+      return [texts.causeGone];
+    case 'progress':
+      return [texts.activities[fact.does](object)];
+    case 'no-cause':
+      return [texts.noCause];
+  }
+}
+
+function describeProblem(problem: CommandProblem, texts: HelpTexts): string {
+  if (problem.is === 'diagnosis') return describeDiagnosis(problem.diagnosis, texts);
+  if (problem.is !== 'yaml') return texts.command.problems[problem.is](problem as never);
+  return (
+    texts.command.atLine(problem.line, problem.path) +
+    texts.yaml[problem.cause.key](problem.cause as never)
+  );
+}
+
+/** Returns a text with code in backquotes. */
+export function describeDiagnosis(
+  { cause, chain }: Pick<Diagnosis, 'cause' | 'chain'>,
+  texts: HelpTexts,
+): string {
+  const at = chain.at(-1) as ChainLink;
+  if (cause.is === 'unknown')
+    return texts.diagnosis.unknown(`${at.kind} \`${at.name}\``, cause.message);
+  return texts.causes[cause.is](cause as never, at);
+}
+
+function describeGoal(
+  { goal, why, finding, isBroken, hasAdvice, isNeutral }: HelpMessage & GoalFact,
+  texts: HelpTexts,
+  step: Step | undefined,
+): readonly (string | readonly Span[])[] {
+  const reason =
+    why.is === 'request' ? { ...why, ...describeRequest(why, texts.requestOutcomes) } : why;
+  const found = finding ? describeFinding(finding, texts.findings) : '';
+  const [before = '', after = ''] = isBroken ? texts.lost : texts.unmet;
+  const namesGoal = why.is !== 'wrong' && (isBroken || isNeutral || found === '');
+  return [
+    namesGoal ? [before, ...(step?.goals[goal] ?? [goal]), after] : '',
+    found && isBroken ? texts.findings.atThatTime(found) : found || describeReason(reason, texts),
+    hasAdvice ? (step?.fails[goal] ?? []).map((span) => fillValues(span, reason)) : '',
+  ];
+}
+
+function describeReason(why: UnmetReason, texts: HelpTexts): string {
+  const { actual, want } = why;
+  switch (why.is) {
+    case 'request':
+      return texts.request(code(why.request), actual, want);
+    case 'traffic':
+      if (why.requests === 0) return texts.noTraffic;
+      return why.failed === 0 && why.least !== undefined
+        ? texts.fewRequests(why.requests, why.least)
+        : texts.traffic(why.requests, why.failed);
+    case 'unused':
+      return want && texts.unused(code(want));
+    case 'used':
+      return texts.used(code(actual));
+    case 'too-many':
+      return texts.tooMany(actual, want.replace('<= ', ''));
+    case 'wrong':
+      return texts.wrong(code(actual));
+    default:
+      return '';
+  }
+}
+
+function fillValues(span: Span, { actual, want }: Pick<UnmetReason, 'actual' | 'want'>): Span {
+  const put = (text: string): string =>
+    text.replaceAll(/\{(actual|want)\}/g, (_, name) => (name === 'actual' ? actual : want));
+  if (typeof span === 'string') return put(span);
+  if ('strong' in span) return { ...span, strong: put(span.strong) };
+  if ('code' in span) return { code: put(span.code) };
+  return 'label' in span ? { label: put(span.label) } : span;
+}

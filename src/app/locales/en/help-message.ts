@@ -1,0 +1,62 @@
+/** The message after a mistake. Names and values arrive in backquotes. */
+import type { HelpActivity } from '../../../worker/protocol.ts';
+import { findings } from './findings.ts';
+import { requestOutcomes } from './request-goal.ts';
+
+export const messages = {
+  // The task's commands
+  and: ' and ',
+  models: { task: 'the task’s command', solution: 'a working command' },
+  swapped: (values: string, model: string) =>
+    `${values} have changed places, compared with ${model}.`,
+  replaced: (typed: string, wanted: string, model: string) =>
+    `You typed ${typed} where ${model} has ${wanted}.`,
+  lacks: (parts: string, model: string) => `Your command lacks ${parts}, which ${model} has.`,
+  adds: (parts: string, model: string) => `Your command has ${parts}, and ${model} does not.`,
+  unquoted: (part: string, model: string) =>
+    `In ${model}, ${part} is in quotes. Without them, your own shell splits it up.`,
+  skipped: 'The task has an earlier command, which you have not run in this step.',
+  inTheWay: (object: string) => `The ${object} from your earlier attempt is in the way.`,
+  deleteFirst: 'Delete it, then create it again.',
+  failed: (error: string) => `The command failed: ${error}`,
+  // The state
+  namespace: (object: string, found: string, wanted: string) =>
+    `Your ${object} is in the namespace ${found}. The open goals are about ${wanted}.`,
+  needed: (object: string) => `The ${object} was deleted, and this step uses it.`,
+  deleted: (object: string) =>
+    `You deleted the ${object} in this step. The task may still need it.`,
+  unapplied: (path: string) =>
+    `You edited ${path}. The cluster changes only when you apply the file.`,
+  causeGone: 'The cause is gone. Open the page again.',
+  activities: {
+    start: (object) => `${object} is starting.`,
+    retry: (object) =>
+      `${object} has what it needs now, and the kubelet will try to start it again.`,
+    stop: (object) => `${object} is shutting down.`,
+    run: (object) => `${object} is still running.`,
+    notice: (object) => `The control plane has not yet noticed that ${object} is unreachable.`,
+    evict: (object) =>
+      `${object} is on an unreachable node, and is evicted when its toleration ends.`,
+  } as Readonly<Record<HelpActivity['does'], (object: string) => string>>,
+  wait: 'Wait and watch.',
+  noCause: 'Kubarium finds no cause for the open goals. This does not count as a hint.',
+  // Goals
+  unmet: ['The goal “', '” is not met yet.'],
+  lost: ['The goal “', '” can no longer be met.'],
+  findings,
+  requestOutcomes,
+  noTraffic: 'No request has reached it yet.',
+  fewRequests: (count: number, least: number) => `Requests answered so far: ${count} of ${least}.`,
+  traffic: (requests: number, failed: number) => `${failed} of ${requests} requests failed.`,
+  request: (request: string, actual: string, want: string) =>
+    `Request: ${request}. Result: ${actual}. Expected: ${want}.`,
+  unused: (command: string) => `Not used yet: ${command}.`,
+  used: (command: string) => `Solve this without ${command}.`,
+  tooMany: (count: string, most: string) => `You used ${count} commands. The limit is ${most}.`,
+  wrong: (answer: string) => `${answer} is not the answer.`,
+  // Actions
+  actions: { run: 'Use', replace: 'Undo yours, and use', look: 'Try', visit: 'Open' },
+  atLine: (line: number) => `Line ${line} of the file: `,
+  fix: 'Fix',
+  goToLine: 'Go to the line',
+};

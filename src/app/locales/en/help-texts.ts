@@ -1,0 +1,17 @@
+/** Joins all the texts that a help message can have. */
+import { messages as cluster } from './causes-cluster.ts';
+import { messages as network } from './causes-network.ts';
+import { messages as requests } from './causes-requests.ts';
+import { messages as workloads } from './causes-workloads.ts';
+import { messages as command } from './command-note.ts';
+import { messages as diagnosis } from './diagnosis.ts';
+import { messages as own } from './help-message.ts';
+import { messages as yaml } from './yaml-problems.ts';
+
+export const messages = {
+  ...own,
+  command,
+  yaml,
+  diagnosis,
+  causes: { ...cluster, ...network, ...requests, ...workloads },
+};

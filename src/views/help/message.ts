@@ -1,0 +1,107 @@
+/** The page's request for help, and the one message that answers it. */
+import type { Finding } from '../../lesson/goals/finding/finding.ts';
+import type { DeletedObject, UnmetReason } from '../../lesson/lesson.ts';
+import type { StepWords } from '../../lesson/words.ts';
+import type { CommandExplanation } from '../command-help/explanation.ts';
+import type { Diagnosis } from '../diagnosis/diagnosis.ts';
+
+/** The facts that only the page knows. */
+export interface HelpRequest {
+  /** The terminal that the learner is using. */
+  readonly terminal: string;
+  /** The step's texts, with the patterns of their language for the numbers 1, 2, 3 and so on. */
+  readonly text?:
+    | (Pick<StepWords, 'task' | 'goals' | 'fails'> & { readonly numbers: readonly string[] })
+    | undefined;
+  /** The step's command lines in all solutions. */
+  readonly solution?: readonly string[];
+  /** A deleted object that the step needs. */
+  readonly missing?: DeletedObject | undefined;
+  /** The first error of the text in the editor. */
+  readonly fileError?: FileError | undefined;
+  /** The path of the editor's file, if it has changes that are not saved. */
+  readonly draft?: string | undefined;
+  /** The ids of the causes that the learner has asked for in this step, the latest last. */
+  readonly revealed: readonly string[];
+  /** When the learner last asked for the cause. `now` asks for the next one. */
+  readonly askedAt?: number | 'now' | undefined;
+}
+
+export interface FileError {
+  readonly line: number;
+  readonly text: string;
+}
+
+/** How a typed command differs from another. */
+export interface CommandDifference {
+  readonly missing: readonly string[];
+  readonly extra: readonly string[];
+  /** Set if the two `extra` values have changed places, the `missing` part only lacks its quotes, or the parts are subcommands. */
+  readonly form?: 'swapped' | 'unquoted' | 'verb';
+}
+
+/** Work of the cluster that ends by itself. */
+export interface HelpActivity {
+  readonly does: 'start' | 'retry' | 'stop' | 'run' | 'notice' | 'evict';
+  readonly kind: string;
+  readonly name: string;
+}
+
+export interface GoalFact {
+  readonly is: 'goal';
+  readonly goal: string;
+  readonly why: UnmetReason;
+  readonly finding: Finding | undefined;
+  readonly isBroken: boolean;
+  /** Whether the author's `fail` text follows. */
+  readonly hasAdvice: boolean;
+}
+
+export type HelpFact =
+  | { readonly is: 'command'; readonly explanation: CommandExplanation }
+  /** The line of a failed command's output that names the error, which no rule explains. */
+  | { readonly is: 'error'; readonly line: string }
+  | ({ readonly is: 'namespace' } & Readonly<Record<'kind' | 'name' | 'found' | 'wanted', string>>)
+  | ({ readonly is: 'file' } & FileError)
+  | ({ readonly is: 'difference'; readonly isInSolution?: true } & CommandDifference)
+  /** An earlier command of the task has not been run. */
+  | { readonly is: 'skipped' }
+  /** An object with wrong settings has the name of the one that a command should create. */
+  | {
+      readonly is: 'in-the-way';
+      readonly kind: string;
+      readonly name: string;
+      readonly finding: Finding;
+    }
+  | {
+      readonly is: 'deleted';
+      readonly kind: string;
+      readonly name: string;
+      readonly isNeeded: boolean;
+    }
+  | { readonly is: 'unapplied'; readonly path: string }
+  /** A hint with `when`. */
+  | { readonly is: 'note'; readonly note: string }
+  | { readonly is: 'diagnosis'; readonly diagnosis: Diagnosis }
+  /** The page that failed has no broken link any more. */
+  | { readonly is: 'cause-gone' }
+  | ({ readonly is: 'progress' } & HelpActivity)
+  | GoalFact
+  /** The learner asked for the cause, and none is known. */
+  | { readonly is: 'no-cause' };
+
+export type HelpAction =
+  /** `run` removes the problem, `replace` does so after an Undo, and `look` shows more about it. */
+  | { readonly do: 'run' | 'replace' | 'look'; readonly command: string }
+  | { readonly do: 'visit'; readonly address: string }
+  /** `more` is the next level of help: a hint, the cause, or "Show me". */
+  | { readonly do: 'wait' | 'edit' | 'more' | 'cause' | 'restart' | 'restore' };
+
+/** A fact, and one next action unless the fact's text has it. */
+export type HelpMessage = HelpFact & {
+  /** Stays the same while the problem lasts. */
+  readonly id: string;
+  readonly action?: HelpAction | undefined;
+  /** Set if the learner may have done nothing wrong. */
+  readonly isNeutral?: boolean;
+};

@@ -1,0 +1,131 @@
+/** Reads from a world what the choice of a message depends on. It decides nothing. */
+import type { ApiObject } from '../../api/object.ts';
+import type { Finding } from '../../lesson/goals/finding/finding.ts';
+import { helpLevelIn } from '../../lesson/help-level.ts';
+import type { Progress } from '../../lesson/progress/progress.ts';
+import { explainLastCommand } from '../command-help/explain.ts';
+import { lastCommandOf } from '../command-help/last-command.ts';
+import { diagnose } from '../diagnosis/diagnose.ts';
+import { diagnoseAddress } from '../diagnosis/diagnose-address.ts';
+import { linkTo } from '../diagnosis/examination.ts';
+import type { ObservedWorld } from '../observed-world.ts';
+import type { UserAction } from '../observer/user-actions.ts';
+import { homeFilesOf } from '../queries/console-queries.ts';
+import { activityOf } from './activity.ts';
+import { isAttempt } from './attempts.ts';
+import { objectsOfGoal } from './goal-objects.ts';
+import type { HelpRequest } from './message.ts';
+import type { LastLine, Situation, UnmetGoal } from './situation.ts';
+import type { Disclosure } from './spoilers.ts';
+
+/** The most simulated ms between a lesson's own input and its record. */
+const recordDelayMs = 5;
+
+export async function observeSituation(
+  world: ObservedWorld,
+  request: HelpRequest,
+): Promise<Situation> {
+  const { lesson, now } = world;
+  const step = lesson?.currentStep;
+  const actions = lesson ? learnerActions(world, lesson) : world.observer.actions.since(0);
+  const goals = lesson && request.text ? unmetGoals(world, lesson, actions) : [];
+  const visit = actions.findLast(({ type }) => type === 'visit');
+  const needsCauses =
+    request.askedAt !== undefined || (goals.length > 0 && actions.some(isAttempt));
+  return {
+    request,
+    now,
+    disclosure: lesson ? disclosureIn(lesson) : 'all',
+    actions,
+    command: await lastLine(world, request.terminal, actions),
+    visit:
+      request.text && visit && visit.state !== 'done'
+        ? { ...(await diagnoseAddress(world, visit.text)), action: visit }
+        : undefined,
+    given:
+      needsCauses && lesson
+        ? JSON.stringify([lesson.lesson, ...lesson.lesson.steps].map(({ setup }) => setup))
+        : '',
+    written: (actions.findLast(isAttempt)?.written ?? [])
+      .flatMap((uid) => world.observer.objects.get(uid) ?? [])
+      .map(linkTo),
+    goals,
+    advancedAt: step?.advancedAt ?? 0,
+    notes: step && goals.length > 0 ? step.automaticHints.states : [],
+    causes: needsCauses ? await diagnose(world) : [],
+    view: lesson?.view ?? { names: {} },
+  };
+}
+
+/** Returns the step's actions, without the faults and files of the lesson itself. */
+function learnerActions(
+  { observer }: ObservedWorld,
+  { currentStep, view }: Progress,
+): UserAction[] {
+  const { begunAt = Infinity } = currentStep ?? {};
+  const scripted = { fault: view.troubleAt ?? [], save: [begunAt], line: [], visit: [] };
+  return observer.actions
+    .since(begunAt)
+    .filter(({ type, at }) => scripted[type].every((each) => Math.abs(each - at) > recordDelayMs));
+}
+
+function disclosureIn({ lesson, view }: Progress): Disclosure {
+  const isAutomatic = helpLevelIn(lesson, view) === 'automatic';
+  if (lesson.kind === 'task' || (lesson.kind === 'challenge' && !isAutomatic)) return 'none';
+  const isPredicting = view.prediction?.isOpen === false && view.prediction.outcome === undefined;
+  if (isPredicting || view.goals.some(({ asks, isMet }) => asks && !isMet)) return 'settings';
+  return isAutomatic ? 'guided' : 'slips';
+}
+
+function unmetGoals(
+  world: ObservedWorld,
+  lesson: Progress,
+  actions: readonly UserAction[],
+): UnmetGoal[] {
+  const step = lesson.currentStep;
+  if (step === undefined || step.solvedAt !== undefined || step.isGivenUp) return [];
+  const findings = lesson.explainGoals(() => homeFilesOf(world).map(({ path }) => path));
+  const written = actions.flatMap((action) => action.written);
+  return step.step.goals.flatMap((goal, index) => {
+    const view = lesson.view.goals[index];
+    if (view === undefined || view.isMet || /waiting|unsent/.test(view.why?.is ?? '')) return [];
+    const finding = findings[goal.id];
+    const objects = objectsOfGoal(goal, finding, lesson, world.observer.cluster, written);
+    return {
+      ...view,
+      finding,
+      objects: objects.map(({ kind, metadata }) =>
+        kind === 'Node' ? metadata.name : metadata.uid,
+      ),
+      namespaces: namespacesOf(
+        finding,
+        objects.filter(
+          ({ metadata }) => !written.includes(metadata.uid) && !metadata.ownerReferences,
+        ),
+      ),
+      activity: activityOf(objects, world),
+      answeredAt: step.answerTimes.get(goal.id),
+    };
+  });
+}
+
+function namespacesOf(finding: Finding | undefined, given: readonly ApiObject[]): string[] {
+  const wanted =
+    finding && finding.is !== 'answer' && 'subject' in finding
+      ? finding.subject.namespace
+      : undefined;
+  return wanted ? [wanted] : given.flatMap(({ metadata }) => metadata.namespace ?? []);
+}
+
+async function lastLine(
+  world: ObservedWorld,
+  terminal: string,
+  actions: readonly UserAction[],
+): Promise<LastLine | undefined> {
+  const action = actions.findLast((each) => each.terminal === terminal || each.type !== 'line');
+  const last = action?.type === 'line' ? await lastCommandOf(world, terminal) : undefined;
+  if (action === undefined || last === undefined) return undefined;
+  const full = await explainLastCommand(world, terminal, true);
+  const plain = full && (await explainLastCommand(world, terminal, false));
+  return { action, line: last.line, hasFailed: last.hasFailed, output: last.output, plain, full };
+}

@@ -1,0 +1,54 @@
+/** All that the choice of a message depends on, as plain data. */
+import type { Ms } from '../../kernel/index.ts';
+import type { Finding } from '../../lesson/goals/finding/finding.ts';
+import type { GoalView, LessonView } from '../../lesson/lesson.ts';
+import type { NoteState } from '../../lesson/progress/hints/automatic-hints.ts';
+import type { CommandExplanation } from '../command-help/explanation.ts';
+import type { AddressDiagnosis, ChainLink, RootCause } from '../diagnosis/diagnosis.ts';
+import type { UserAction } from '../observer/user-actions.ts';
+import type { HelpActivity, HelpRequest } from './message.ts';
+import type { Disclosure } from './spoilers.ts';
+
+export interface Situation {
+  readonly request: HelpRequest;
+  readonly now: Ms;
+  /** How much may be said unasked. */
+  readonly disclosure: Disclosure;
+  /** The learner's actions in this step, oldest first. */
+  readonly actions: readonly UserAction[];
+  /** The terminal's last command, if it has ended and nothing else was tried since. */
+  readonly command?: LastLine | undefined;
+  /** The last page that was opened, if it did not load. */
+  readonly visit?: (AddressDiagnosis & { readonly action: UserAction }) | undefined;
+  /** All files and commands of the lesson's setups. A value that is not in them was not planted. */
+  readonly given: string;
+  /** The objects that the last attempt wrote. */
+  readonly written: readonly ChainLink[];
+  /** The goals that are active and not met. */
+  readonly goals: readonly UnmetGoal[];
+  /** When a goal was last met. */
+  readonly advancedAt: Ms;
+  readonly notes: readonly NoteState[];
+  /** The causes of all problems in the cluster, including those that no goal is about. */
+  readonly causes: readonly RootCause[];
+  readonly view: Pick<LessonView, 'step' | 'names' | 'deleted'>;
+}
+
+export interface LastLine {
+  readonly action: UserAction;
+  readonly line: string;
+  readonly hasFailed: boolean;
+  readonly output: string;
+  /** Its explanation, without and with facts about the cluster. */
+  readonly plain: CommandExplanation | undefined;
+  readonly full: CommandExplanation | undefined;
+}
+
+export interface UnmetGoal extends GoalView {
+  readonly finding: Finding | undefined;
+  /** The uids of the objects that it is about, and the names of such nodes. */
+  readonly objects: readonly string[];
+  readonly namespaces: readonly string[];
+  readonly activity: HelpActivity | undefined;
+  readonly answeredAt: Ms | undefined;
+}

@@ -1,0 +1,124 @@
+/** The messages that need the commands of the step's solutions. */
+import { withNames } from '../../lesson/read/names.ts';
+import { mayMean } from '../../lib/near-miss.ts';
+import { isAttempt } from './attempts.ts';
+import { compareCommands, otherVerb } from './compare-commands.ts';
+import type { CommandDifference, HelpMessage } from './message.ts';
+import type { Situation } from './situation.ts';
+import { isStated, statedText } from './spoilers.ts';
+
+const simpleCommand = /(?:[^;&#'"\n]|(?<=>)&|'[^']*'|"[^"]*")+/g;
+
+const commandsOf = (line: string): string[] =>
+  (line.match(simpleCommand) ?? []).map((each) => each.trim());
+
+const solutionCommands = ({ request, view }: Situation): string[] =>
+  (request.solution ?? []).flatMap((line) => commandsOf(withNames(line, view.names)));
+
+export const isInSolution = (line: string, situation: Situation): boolean =>
+  [...(situation.request.solution ?? []), ...solutionCommands(situation)].some(
+    (command) => compareCommands(line, command) === 'same',
+  );
+
+/** The last command got nowhere, and differs in one part from a command of a solution. */
+export function nearSolution(situation: Situation, isAsked = false): HelpMessage | undefined {
+  const { command: last, goals, advancedAt, disclosure, actions, request } = situation;
+  if (!last || !request.text || goals.length === 0 || advancedAt >= last.action.at)
+    return undefined;
+  const isTried =
+    last.hasFailed ||
+    (isAttempt(last.action) && goals.every(({ activity, asks }) => !activity && !asks));
+  if (!isTried || (disclosure === 'none' && !isAsked) || isInSolution(last.line, situation))
+    return undefined;
+  const stated = statedText(request.text, request.text.numbers);
+  const mayTeach = isAsked || disclosure !== 'slips';
+  const difference = solutionCommands(situation)
+    .filter(
+      (each) =>
+        !/\$|\bsed\b|\{\w+\}/.test(each) &&
+        actions.every(({ text }) => compareCommands(text, each) !== 'same'),
+    )
+    .map((each) => compareCommands(last.line, each) ?? otherVerb(last.line, each))
+    .filter((each) => typeof each === 'object')
+    .find((each) => matters(each, stated, mayTeach));
+  return (
+    difference && {
+      is: 'difference',
+      id: `solution/${last.line}`,
+      ...difference,
+      isInSolution: true,
+      action: { do: 'more' },
+    }
+  );
+}
+
+/**
+ * Whether a difference is more than a free choice, such as a name.
+ * @param mayTeach whether it may name a flag or a value that the task does not state.
+ */
+function matters(
+  { missing, extra, form }: CommandDifference,
+  stated: string,
+  mayTeach: boolean,
+): boolean {
+  if (form !== undefined) return true;
+  const [wanted] = missing;
+  if (wanted === undefined || missing.length > 1 || extra.length > 1) return false;
+  const [value = '', typed] = [wanted, ...extra].map((part) =>
+    part.replace(/^-[\w-]+(=| |$)|^>+ */, ''),
+  );
+  if (/^(-o|--output|-i|-t|-it|-d|-y|--wait|--timeout)\b/.test(wanted)) return false;
+  const isSameKind = typed === undefined || wanted.startsWith('-') === extra[0]?.startsWith('-');
+  if (!isSameKind || value === '') return isSameKind && mayTeach && typed === undefined;
+  if (
+    typed !== undefined &&
+    (mayMean(typed, value) || value.endsWith(`/${typed.replace(/^\//, '')}`) || value.endsWith('-'))
+  )
+    return mayTeach || isStated(stated, value);
+  // With another value that the task states, the learner may be doing another part of it.
+  return isStated(stated, value) && (typed === undefined || !isStated(stated, typed));
+}
+
+/** A file that a solution applies has been saved, and not applied since. */
+export function unappliedFile(situation: Situation): HelpMessage | undefined {
+  const {
+    actions,
+    goals: [goal],
+  } = situation;
+  if (
+    !goal ||
+    (goal.finding &&
+      'subject' in goal.finding &&
+      goal.finding.subject?.file &&
+      !goal.finding.subject.isInContainer)
+  )
+    return undefined;
+  const applied = solutionCommands(situation).flatMap((each) =>
+    /^kubectl (apply|replace) /.test(each) ? [...each.matchAll(/ (-[fk]) (?:~\/)?(\w\S*)/g)] : [],
+  );
+  for (const [index, { type, text }] of [...actions.entries()].toReversed()) {
+    const path = text.replace('/home/learner/', '');
+    const [, flag, target] = applied.find((each) => `${path}/`.startsWith(`${each[2]}/`)) ?? [];
+    if (type !== 'save' || target === undefined) continue;
+    const isApplied = actions
+      .slice(index)
+      .some(
+        (each) =>
+          / (apply|create|replace) /.test(each.text) &&
+          (each.text.includes(target) || / -[fk] [.-]( |$)/.test(each.text)),
+      );
+    if (isApplied) continue;
+    const home = actions.some((each) => /\bcd /.test(each.text)) ? '~/' : '';
+    const action = { do: 'run', command: `kubectl apply ${flag} ${home}${target}` } as const;
+    return { is: 'unapplied', id: `unapplied/${path}`, path, action, isNeutral: true };
+  }
+  return undefined;
+}
+
+/** Returns the first machine that a solution logs in to, unless finding it is a part of the task. */
+export function machineOfTask({ request: { solution = [], text } }: Situation): string | undefined {
+  const [, machine] = /\bssh (\w[\w-]*)/.exec(solution.join('\n')) ?? [];
+  return machine === 'control-plane' || (text && isStated(statedText(text, []), machine))
+    ? machine
+    : undefined;
+}

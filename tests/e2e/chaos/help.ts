@@ -1,0 +1,23 @@
+/** Making a mistake, and asking for help. */
+import { firstLesson, goToLesson } from './navigation.ts';
+import { runCommand } from './typing.ts';
+import type { User } from './user.ts';
+import { readWorld } from './world.ts';
+
+/** Takes the next level of "I'm stuck", unless that would replace the attempt. */
+export async function askForHelp(user: User): Promise<void> {
+  const { page } = user;
+  if ((await readWorld(page)).lessonId === undefined) await goToLesson(user, firstLesson);
+  await runCommand(user, 'kubctl get pods');
+  await user.see('a typo gets a message', page.locator('.help-message'));
+  await user.showPane('reader');
+  await user.click(page.locator('.reader .stuck'));
+  const level = page
+    .locator(':is([aria-describedby$=-hint], [aria-describedby$=-cause], [aria-describedby$=-ask])')
+    .first();
+  const isDialog = (await level.getAttribute('aria-describedby'))?.endsWith('ask');
+  await user.click(level);
+  if (!isDialog) return;
+  await user.see('a dialog opens', page.getByRole('dialog'));
+  await page.keyboard.press('Escape');
+}

@@ -1,0 +1,188 @@
+/** The one message that a learner gets after a mistake, and the check that follows its advice. */
+import { expect, test } from 'vitest';
+import { readerOf } from '../../src/cli/lesson/folder.ts';
+import { checkMessages } from '../../src/cli/lesson/messages/check-messages.ts';
+import { HelpedLearner } from '../../src/cli/lesson/messages/helped-learner.ts';
+import { mistakesOf } from '../../src/lesson/check/mistakes.ts';
+import { playUpTo } from '../../src/lesson/check/play-attempts.ts';
+import { readLesson } from '../../src/lesson/read/index.ts';
+
+const read = readerOf('lessons');
+const first = 'what-is-kubernetes';
+
+/** Returns a learner at a step, counted from 1, of a lesson without its notes. */
+function learnerAt(id, number) {
+  const { lesson, ...rest } = readLesson(read, id).value;
+  const steps = lesson.steps.map((step) => ({ ...step, hints: [] }));
+  const source = { ...rest, lesson: { ...lesson, steps } };
+  const learner = new HelpedLearner(source);
+  learner.setUp();
+  playUpTo(source, steps[number - 1], learner);
+  learner.begin(steps[number - 1].id);
+  return learner;
+}
+
+async function after(learner, ...actions) {
+  for (const action of actions) {
+    learner.wait(100);
+    learner.do(typeof action === 'string' ? { command: action } : action);
+    learner.wait(8_000);
+  }
+  return learner.format(await learner.read());
+}
+
+const drain = (node) => `kubectl drain ${node} --ignore-daemonsets`;
+
+test.each([
+  [
+    'the machine that the task is about',
+    'repair-the-control-plane',
+    5,
+    ['crictl ps'],
+    /ssh control-plane/,
+  ],
+  [
+    'no correction for a look at another kind',
+    'api-versions',
+    3,
+    ['kubectl get endpointslice web'],
+    /^command: /,
+  ],
+  [
+    'the subcommand that a solution has',
+    'one-node-cluster',
+    1,
+    ['kubectl config set-context practice'],
+    /set-context where a working command has use-context\. \[more\]$/,
+  ],
+  [
+    'an address that cannot work, also while a question is open',
+    'one-node-cluster',
+    4,
+    [{ visit: 'localhost:8080' }],
+    /^diagnosis: .*port-forward/,
+  ],
+  [
+    'a file that was not applied, and no waiting',
+    'coredns',
+    2,
+    [
+      { write: 'coredns.yaml', text: 'a: b' },
+      'kubectl rollout restart -n kube-system deployment/coredns',
+    ],
+    /^unapplied/,
+  ],
+  ['nothing before an attempt', first, 2, ['ls', 'kubectl get nodes'], /^\(no message/],
+  [
+    'the object in the way',
+    first,
+    4,
+    ['kubectl run cache --image=nginx', 'kubectl run cache --image=redis'],
+    /^in-the-way: .*found nginx.*\[run kubectl delete pod cache\]/,
+  ],
+  [
+    'no waiting for a Pod that no node can take',
+    'persistent-volumes',
+    1,
+    [drain('worker-2'), drain('worker-1')],
+    /^diagnosis: .*cordoned/,
+  ],
+  [
+    'the value, and no fail text',
+    'your-first-manifest',
+    5,
+    ["sed -i '/replica:/d; s/ image:/  image:/' shop.yaml; kubectl apply -f shop.yaml"],
+    /replicas: wanted 2, found 1\. \[more\]$/,
+  ],
+  [
+    'the address that was meant',
+    'your-first-manifest',
+    6,
+    ['kubectl apply -f service.yaml', { visit: 'localhost:30080' }],
+    /\[visit \S+:30080/,
+  ],
+  [
+    'a deleted object that the step needs',
+    'your-first-manifest',
+    3,
+    ['kubectl delete deployment web'],
+    /^deleted: .*\[restart\]/,
+  ],
+  [
+    'a copy in another namespace',
+    'your-first-manifest',
+    3,
+    ['kubectl apply -f web.yaml -n kube-public'],
+    /^namespace: .*kube-public.*default/,
+  ],
+  [
+    'an error that no rule knows',
+    first,
+    4,
+    ['kubectl run cache --image=redis --restart=Never --rm'],
+    /^error: .*--rm/,
+  ],
+])('without notes, the message has %s', async (_, id, step, actions, expected) => {
+  expect(await after(learnerAt(id, step), ...actions)).toMatch(expected);
+});
+
+test('a wrong answer after a variation of the task’s command names the flag that it lacks', async () => {
+  const learner = learnerAt('rbac', 1);
+  await after(
+    learner,
+    'kubectl create rolebinding jane --clusterrole=view --user=jane',
+    'kubectl auth can-i list pods --as=jane',
+  );
+  expect(await after(learner, 'kubectl auth can-i list pods -n kube-system')).toBe('(no message)');
+  const tell = learner.view.goals.find(({ asks }) => asks).id;
+  expect(await after(learner, { tell, answer: 'yes' })).toMatch(/^difference: .*--as/);
+});
+
+test('a broken Pod that no goal is about is not diagnosed, even on request', async () => {
+  const learner = learnerAt(first, 2);
+  expect(await after(learner, 'kubectl run other --image=nosuch')).toMatch(/^goal: .*no Pod web/);
+  expect(await learner.read({ askedAt: 'now' })).toMatchObject({ is: 'goal', hasAdvice: true });
+  const text = { ...learner.request.text, fails: {} };
+  await after(learner, 'kubectl run web --image=nginx');
+  expect(await learner.read({ askedAt: 'now', text })).toMatchObject({ is: 'no-cause' });
+});
+
+test('a last task keeps its planted cause until the learner asks', async () => {
+  const learner = learnerAt(
+    'your-first-pod',
+    readLesson(read, 'your-first-pod').value.lesson.steps.length,
+  );
+  expect(await after(learner, 'kubectl apply -f orders.yaml')).toMatch(/^goal: (?!.*mysgl)/);
+  const { id } = await learner.read({ askedAt: 'now' });
+  expect(learner.format(await learner.read({ revealed: [id] }))).toMatch(/^diagnosis: .*mysgl/);
+});
+
+test('the advice for the first lesson’s rejects and for new mistakes works', async () => {
+  const { lines, problems } = await checkMessages(readLesson(read, first).value, {
+    seed: 1,
+    mistakes: 5,
+  });
+  expect(problems).toEqual([]);
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('help-messages.txt');
+});
+
+test('G18 reports a note whose command does not remove the problem', async () => {
+  const changed = (path) =>
+    path === `${first}/en.md`
+      ? Buffer.from(String(read(path)).replace('delete pod cache', 'delete pod web'))
+      : read(path);
+  const { problems } = await checkMessages(readLesson(changed, first).value, {
+    seed: 1,
+    mistakes: 0,
+    step: 'last',
+  });
+  expect(problems).toMatchObject([
+    { gate: 'G18', cause: expect.stringContaining('kept-the-image') },
+  ]);
+});
+
+test('a seed chooses mistakes of every type', () => {
+  const source = readLesson(read, 'your-first-manifest').value;
+  expect(new Set(mistakesOf(source, 1, 6).map(({ type }) => type)).size).toBe(6);
+  expect(mistakesOf(source, 2, 6)).not.toEqual(mistakesOf(source, 1, 6));
+});
