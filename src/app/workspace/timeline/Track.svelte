@@ -59,7 +59,11 @@
     if (previewAt === false || !query.isStale) preview = query.current;
   });
 
-  onDestroy(release);
+  let isGone = false;
+  onDestroy(() => {
+    isGone = true;
+    release();
+  });
   $effect(() => (lifecycle.isScrubbing ? muteLiveRegions() : undefined));
   $effect(() => {
     void world.resets;
@@ -72,7 +76,7 @@
     void [world.now, world.traffic, width];
     timer ??= drawLater(REFRESH_MS + Math.min(400, world.model.ticks.length / 4), () => {
       timer = undefined;
-      if (isDragging) return;
+      if (isDragging || isGone) return;
       ({ from, until } = ends());
       ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
       onredraw({ from, until, scale });
