@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, type Page, test } from '@playwright/test';
 import { sendFile } from '../../src/cli/bridge/static-files.ts';
 import {
@@ -109,9 +110,17 @@ test('shows the progress of the download, and repeats one that is cut off', asyn
   // Playwright's routes cannot send half a file, and turn the browser's cache off.
   const downloads: ServerResponse[] = [];
   const server = createServer(({ url = '/' }, out) => {
-    if (!url.includes('director.worker') || downloads.push(out) > 1)
-      return void sendFile(resolve('dist'), url, out);
+    if (!url.includes('director.worker')) return void sendFile(resolve('dist'), url, out);
     const script = readFileSync(`dist${url}`);
+    if (downloads.push(out) > 1) {
+      // Like a host, it compresses. A private window caches no response above 6.25 MiB.
+      const headers = {
+        'content-type': 'text/javascript',
+        'content-encoding': 'gzip',
+        'cache-control': 'max-age=600',
+      };
+      return void out.writeHead(200, headers).end(gzipSync(script));
+    }
     out.writeHead(200, { 'content-type': 'text/javascript', 'content-length': script.length });
     out.write(script.subarray(0, script.length * 0.405));
   });
