@@ -10,6 +10,7 @@ import {
   openLesson,
   reloadHeld,
   run,
+  showAllControls,
   storeText,
   waitUntilStored,
 } from './page.ts';
@@ -77,6 +78,7 @@ test('on plain HTTP, two tabs share their progress, and the lesson opens where t
   context,
   baseURL,
 }) => {
+  await showAllControls(page.context());
   // This address is no secure context. playwright.config.ts maps it to the test's own server.
   const address = `${baseURL?.replace('127.0.0.1', '0.0.0.0')}/?lang=en#lesson=${lesson}`;
   const other = await context.newPage();

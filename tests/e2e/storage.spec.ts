@@ -165,7 +165,8 @@ test('a reload keeps the speed and shows the last state until the replay is fini
   await expect(page.locator('[data-open=true]')).toBeAttached();
   await expect(page.getByLabel('Speed')).toHaveValue('5');
 
-  // A paused session stays paused.
+  // A paused session stays paused. A line that is not stored yet would run again, and resume it.
+  await waitUntilStored(page, '"text":"echo typed meanwhile"');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await page.reload();
