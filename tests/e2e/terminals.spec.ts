@@ -119,7 +119,8 @@ test('a terminal that was hidden while the window shrank shows its prompt', asyn
     cancelIdleCallback = clearTimeout;
     IntersectionObserver = class extends IntersectionObserver {
       constructor(report, options) {
-        super((all) => setTimeout(report, all.at(-1).isIntersecting ? 500 : 0, all), options);
+        const delay = options ? 900 : 500; // xterm's observer, which has options, learns it last.
+        super((all) => setTimeout(report, all.at(-1).isIntersecting ? delay : 0, all), options);
       }
     };`);
   await page.setViewportSize({ width: 1024, height: 950 });

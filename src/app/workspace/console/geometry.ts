@@ -37,12 +37,15 @@ export function resize(terminal: Terminal, columns: number, rows: number): void 
       ? terminal.registerMarker(firstRowOf(terminal, viewportY) - baseY - cursorY)
       : undefined;
   terminal.resize(columns, rows);
-  // The scrollbar gets its new length in the next frame.
-  requestAnimationFrame(() => {
-    if (!terminal.element?.isConnected) return;
-    scrollToRow(terminal, top?.line ?? terminal.buffer.active.baseY);
-    top?.dispose();
+  // The scrollbar gets its new length right after xterm next draws, which may be many frames later.
+  const listener = terminal.onRender(() => {
+    listener.dispose();
+    queueMicrotask(() => {
+      scrollToRow(terminal, top?.line ?? terminal.buffer.active.baseY);
+      top?.dispose();
+    });
   });
+  terminal.refresh(0, rows - 1);
 }
 
 /**
