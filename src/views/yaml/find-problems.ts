@@ -12,6 +12,7 @@ import {
 import { findIndentationProblem, findSwallowedLines, type Rating } from './indentation.ts';
 import { applyEdits } from './lines.ts';
 import { locateProblems } from './locate.ts';
+import { findMissingParent } from './missing-parent.ts';
 import type { LineEdit, YamlProblem } from './problem.ts';
 import { findPastedLines, findPunctuationProblems, findTabs } from './punctuation.ts';
 import { checkRelease } from './release-check.ts';
@@ -107,7 +108,9 @@ function problemsInDocument(
   if (causes !== undefined || first === undefined) return causes ?? [];
   if (first.fix !== undefined && rate(first.fix).cost < 1) return symptoms;
   const moved = findIndentationProblem(lines, first.line, root, rate);
-  return moved ? [moved] : symptoms;
+  if (moved?.fix !== undefined && rate(moved.fix).cost < 1) return [moved];
+  const cause = findMissingParent(lines, first.line, root, rate) ?? moved;
+  return cause ? [cause] : symptoms;
 }
 
 /** Returns the errors as a parser and a validator see them. */

@@ -103,7 +103,7 @@ function causeOf({ at, change }: Repair, moved: OutlineLine): YamlCause {
 }
 
 /** Returns the lines around an error and the lines that hold them, nearest first. */
-function suspectsNear(outline: readonly OutlineLine[], errorLine: number): OutlineLine[] {
+export function suspectsNear(outline: readonly OutlineLine[], errorLine: number): OutlineLine[] {
   const index = outline.findLastIndex(({ line }) => line <= errorLine);
   const suspects = new Set([1, 0, -1, -2].flatMap((offset) => outline[index + offset] ?? []));
   for (const { parent } of suspects) if (parent) suspects.add(parent);

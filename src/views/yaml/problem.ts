@@ -37,6 +37,7 @@ export interface YamlCauses {
   wrongCase: { found: string; wanted: string };
   /** `beside` is set if the field is too deep: the field of the right level that now holds it. */
   misplaced: { field: string; parent: FieldParent; path: string; beside: string | undefined };
+  missingParent: { field: string; name: string };
   extraLevel: { field: string; parent: FieldParent };
   resourceLevel: { field: string };
   envItem: object;

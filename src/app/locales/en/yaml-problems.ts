@@ -68,6 +68,7 @@ export const messages: { [Key in keyof YamlCauses]: (cause: YamlCauses[Key]) => 
     `Upper and lower case matter. Write \`${wanted}\`, not \`${found}\`.`,
   misplaced: ({ field, parent, path, beside }) =>
     `\`${field}\` is not a field at this level. It belongs ${beside ? `further out, indented like \`${beside}\`` : where(parent)}: \`${path}\`.`,
+  missingParent: ({ field, name }) => `The line \`${name}:\` is missing above \`${field}\`.`,
   extraLevel: ({ field, parent }) =>
     `This kind has no \`${field}\` here. Delete this line, and write its content directly ${where(parent)}.`,
   resourceLevel: ({ field }) =>

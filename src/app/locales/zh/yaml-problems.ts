@@ -58,6 +58,7 @@ export const messages: typeof english = {
   wrongCase: ({ found, wanted }) => `这里区分大小写：应写成 \`${wanted}\`，而不是 \`${found}\`。`,
   misplaced: ({ field, parent, path, beside }) =>
     `这一层没有 \`${field}\` 字段。它应该写在${beside ? `外层，和 \`${beside}\` 对齐` : where(parent)}：\`${path}\`。`,
+  missingParent: ({ field, name }) => `\`${field}\` 上面缺少一行 \`${name}:\`。`,
   extraLevel: ({ field, parent }) =>
     `这类资源在这里没有 \`${field}\` 这一层。请删掉这一行，把它的内容直接写在${where(parent)}。`,
   resourceLevel: ({ field }) =>
