@@ -17,7 +17,7 @@ names:
   number: 'door.spec.type == "NodePort" ? string(door.spec.ports[0].nodePort) : ""'
   # The client Pods, found by their command. They must address the Service, not a Pod.
   pinger: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("ping")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
-  guest: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("wget")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
+  guest: 'pods.filter(p, p.spec.containers[0].args.exists(a, a.contains("wget")) && !p.spec.containers[0].args.exists(a, a.matches("(^| )-q?0")) && p.spec.containers[0].args.exists(a, a.contains(door.metadata.name) || a.contains(address)))'
 pane: application
 steps:
   - id: an-address-that-stays
@@ -61,6 +61,8 @@ steps:
       - {id: the-second-command}
       - {id: ten-seconds}
       - {id: laptop-is-outside, when: 'typed.exists(t, t.matches("^(ping|curl|wget) "))'}
+      - id: zero-for-o
+        when: 'guest == null && pods.exists(p, p.spec.containers[0].args.exists(a, a.matches("(^| )-q?0")))'
       - id: somebody-lives-there
         when: 'pinger == null && pods.exists(p, p.spec.containers[0].args.exists(a, a.contains("ping")))'
     wait: 60s
@@ -189,6 +191,11 @@ rejects:
       run: ['ping -c 3 {address}', 'curl -m 3 {address}']
       fails: [pinged, asked-for-the-page]
       hint: laptop-is-outside
+  zero-for-o:
+    ring-the-bell:
+      run: ['kubectl run guest --image=busybox --restart=Never -- wget -q0- web']
+      fails: [pinged, asked-for-the-page]
+      hint: zero-for-o
   pinged-a-pod:
     ring-the-bell:
       run: ['kubectl run knock --image=busybox --restart=Never -- ping -c 3 $(kubectl get pods -o jsonpath={.items[0].status.podIP})']
