@@ -7,10 +7,14 @@ import { incidentPhase } from '../../../worker/for-lessons.ts';
 import type { Activity } from '../../../worker/protocol.ts';
 import { SCRIPTED_FAULT_USER } from '../../locales/phrases.ts';
 import { world } from '../../state/world.svelte.ts';
+import { help } from '../diagnosis/help.svelte.ts';
+import { lesson } from './lesson.svelte.ts';
 
 const none: readonly Activity[] = [];
 /** The maximum simulated ms between a fault and the lesson's record of it. */
 const NOTED_WITHIN = 5;
+/** The sentences that name the cause of a failure, which a task may ask the learner to find. */
+const causes: ReadonlySet<Activity['did']> = new Set(['unpullable', 'unplaced']);
 
 export function visibleNarration(): readonly Activity[] {
   const { story } = world.model;
@@ -20,7 +24,10 @@ export function visibleNarration(): readonly Activity[] {
   if (from === undefined) return none;
   const isInSetup = (at: number): boolean =>
     steps.some(({ setupAt = Infinity, begunAt = Infinity }) => at >= setupAt && at < begunAt);
-  const visible = story.filter(({ at }) => at >= from && !isInSetup(at));
+  const hidesCauses = !help.showsCauses && !lesson.isSolved;
+  const visible = story.filter(
+    ({ at, did }) => at >= from && !isInSetup(at) && !(hidesCauses && causes.has(did)),
+  );
   if (incidentPhase(world.lesson) === 'open') return visible.filter(({ by }) => isLearnerUser(by));
   return faultTimes.length === 0
     ? visible
