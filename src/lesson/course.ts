@@ -71,10 +71,10 @@ export function actionText(action: LearnerAction): string {
 export type Solutions = readonly Readonly<Record<string, readonly LearnerAction[]>>[];
 
 /** Returns the command lines of a step in all solutions. */
-export const commandsInStep = (solutions: Solutions, step = ''): string[] =>
-  solutions
-    .flatMap((solution) => solution[step] ?? [])
-    .flatMap((action) => ('command' in action ? action.command : []));
+export const commandsInStep = (solutions: Solutions, step = ''): string[][] =>
+  solutions.map((solution) =>
+    (solution[step] ?? []).flatMap((action) => ('command' in action ? action.command : [])),
+  );
 
 /** Returns the solutions that differ in a step. */
 export function distinctSolutions(solutions: Solutions, step: string): Solutions {

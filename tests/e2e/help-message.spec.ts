@@ -66,6 +66,19 @@ test('a mistake gets one whole message, which survives a reload, and whose actio
   expect(errors).toEqual([]);
 });
 
+test('the message belongs to the moment that the timeline shows', async ({ page }) => {
+  await openLesson(page, 'what-is-kubernetes');
+  await run(page, 'sleep 5');
+  await run(page, 'kubctl get nodes');
+  await expect(messageOn(page)).toContainText('kubctl');
+  const timeline = page.getByRole('slider', { name: 'Position on the timeline' });
+  await timeline.press('Home');
+  await expect.poll(() => consoleText(page)).not.toContain('kubctl');
+  await expect(messageOn(page)).toHaveCount(0);
+  await timeline.press('End');
+  await expect(messageOn(page)).toContainText('kubctl');
+});
+
 test('"I’m stuck" leads from the hints to the cause, and then to Show me', async ({ page }) => {
   await openLesson(page, 'what-is-kubernetes');
   for (const name of ['Hint', 'Next hint', 'Find the cause']) {

@@ -35,6 +35,44 @@ const drain = (node) => `kubectl drain ${node} --ignore-daemonsets`;
 
 test.each([
   [
+    'the machine for a command that failed on another',
+    'it-will-not-join',
+    1,
+    ['ssh worker-1 kubeadm token create --print-join-command'],
+    /^place: .*on worker-1.*run it on control-plane/,
+  ],
+  [
+    'the way to the node, after a command on the laptop',
+    'cri-cni-csi',
+    2,
+    ['rm /opt/cni/bin/flannel'],
+    /^place: .*on the laptop.*Use ssh worker-1/,
+  ],
+  [
+    'the context that the task needs',
+    'multi-cluster',
+    1,
+    [
+      'kubectl --context member1 get svc kubernetes',
+      { tell: 'service-address', answer: '10.96.0.1' },
+    ],
+    /^place: .*member1.*member2/,
+  ],
+  [
+    'the start of a command, also in a shell on a node',
+    'eleven-steps',
+    1,
+    ['ssh control-plane', 'certs all'],
+    /lacks kubeadm init phase,/,
+  ],
+  [
+    'the form of a selector',
+    'nobody-lives-here',
+    4,
+    ['kubectl set selector service web app:nothing'],
+    /\[run .* app=nothing/,
+  ],
+  [
     'the machine that the task is about',
     'repair-the-control-plane',
     5,

@@ -58,6 +58,16 @@ function describeFact(
       if (extra === '') return [texts.lacks(missing, model)];
       return [missing === '' ? texts.adds(extra, model) : texts.replaced(extra, missing, model)];
     }
+    case 'place': {
+      const [found = '', wanted = ''] = [fact.found, fact.wanted].map(({ is, name }) =>
+        texts.places[is](code(name)),
+      );
+      const way = fact.wanted.is === 'pod' ? 'kubectl exec' : `ssh ${fact.wanted.name}`;
+      return [
+        texts.place(code(fact.text), found, wanted),
+        fact.found.is === 'laptop' ? texts.wayThere(code(way)) : '',
+      ];
+    }
     case 'error':
       return [texts.failed(code(fact.line, MAX_ERROR))];
     case 'namespace':

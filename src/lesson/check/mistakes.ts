@@ -54,6 +54,12 @@ const ofCommands: Alterations = {
           /^(kubectl|helm) [^|;&>]*?(?= -- |$)/g,
           (command) => `${command} -n kube-public`,
         ),
+  'other-machine': (line) => [
+    ...variants(line, /^(ssh \w\S* |kubectl exec .*? -- )(?=\w)/g, () => ''),
+    ...variants(line, /(?<=^ssh )\w\S*/g, (name) =>
+      name === 'worker-1' ? 'control-plane' : 'worker-1',
+    ),
+  ],
   'wrong-value': (line) => variants(line, /(?<=^\S+ \S+.*[ =/])\w[\w.:-]*(?= |$)/g, otherValue),
 };
 

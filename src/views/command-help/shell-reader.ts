@@ -25,6 +25,7 @@ export type ShellQuery =
 
 export interface WaitingShell extends LastPrompt {
   readonly address: ShellAddress;
+  readonly isContainer: boolean;
   /** The user's terminal that shows the shell, if it is known. */
   readonly terminal: string | undefined;
   /** The exit status of the last command. */
@@ -93,7 +94,15 @@ const waitingShells = (machine: Machine): WaitingShell[] =>
     const last = lastPrompts.get(process);
     if (last === undefined || process.tty?.isAtPrompt !== true) return [];
     const address = { machine: machine.name, pid: process.pid };
-    return [{ ...last.prompt, status: last.state.status, address, terminal: process.tty.screen }];
+    return [
+      {
+        ...last.prompt,
+        status: last.state.status,
+        address,
+        isContainer: process.container !== undefined,
+        terminal: process.tty.screen,
+      },
+    ];
   });
 
 function surroundingsOf(

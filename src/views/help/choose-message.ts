@@ -12,26 +12,23 @@ import {
   withheldCause,
 } from './action-messages.ts';
 import { isAttempt } from './attempts.ts';
+import { causesOfGoals, diagnosedGoal, diagnosisMessage } from './diagnosis-messages.ts';
+import { aimedGoal, goalMessage } from './goal-messages.ts';
+import type { HelpMessage } from './message.ts';
 import {
-  aimedGoal,
-  causesOfGoals,
-  diagnosedGoal,
-  diagnosisMessage,
-  goalInProgress,
-  goalMessage,
   lostGoal,
   objectInTheWay,
-  unmetGoal,
   wrongAnswer,
   wrongNamespace,
   wrongSetting,
   wrongValue,
-} from './goal-messages.ts';
-import type { HelpMessage } from './message.ts';
+} from './mistake-messages.ts';
 import { noteOnAction, noteOnAttempt, noteOnState } from './note-messages.ts';
+import { goalInProgress, unmetGoal } from './progress-messages.ts';
 import type { Situation } from './situation.ts';
 import { nearSolution, unappliedFile } from './solution-commands.ts';
 import { differentCommand, skippedCommand } from './task-commands.ts';
+import { wrongPlace } from './wrong-place.ts';
 
 /** A source says what it knows, or nothing. Only this order decides between them. */
 type Source = (situation: Situation) => HelpMessage | undefined;
@@ -46,6 +43,7 @@ const sources: readonly Source[] = [
   skippedCommand,
   objectInTheWay,
   noteOnAction,
+  wrongPlace,
   explainedCommand,
   unappliedFile,
   failedVisit,
@@ -115,6 +113,7 @@ function knownCauses(situation: Situation): HelpMessage[] {
   return [
     ...ofGoals.filter(({ isBroken }) => isBroken),
     request.missing && deletedObject(situation),
+    wrongPlace(situation, true),
     command?.plain?.isWithheld ? failedCommand(situation, true) : undefined,
     failedVisit(situation, true),
     ...diagnoses.filter(isCertain).map(diagnosisMessage),

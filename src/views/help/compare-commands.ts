@@ -63,6 +63,12 @@ export function otherVerb(typed: string, wanted: string): CommandDifference | un
   return isSame ? { missing: [missing], extra: [extra], form: 'verb' } : undefined;
 }
 
+/** Returns the program and subcommands that were left out, if a line is only the end of another. */
+export function missingStart(typed: string, wanted: string): CommandDifference | undefined {
+  const start = wanted.endsWith(` ${typed}`) ? wanted.slice(0, -typed.length - 1) : '';
+  return /^\w+( \w+)*$/.test(start) ? { missing: [start], extra: [], form: 'verb' } : undefined;
+}
+
 const textsOf = (parts: readonly Part[]): string[] => [...new Set(parts.map(({ text }) => text))];
 
 function without(parts: readonly Part[], others: readonly Part[]): Part[] {

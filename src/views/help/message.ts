@@ -13,8 +13,8 @@ export interface HelpRequest {
   readonly text?:
     | (Pick<StepWords, 'task' | 'goals' | 'fails'> & { readonly numbers: readonly string[] })
     | undefined;
-  /** The step's command lines in all solutions. */
-  readonly solution?: readonly string[];
+  /** The step's command lines in each solution. */
+  readonly solutions?: readonly (readonly string[])[];
   /** A deleted object that the step needs. */
   readonly missing?: DeletedObject | undefined;
   /** The first error of the text in the editor. */
@@ -38,6 +38,12 @@ export interface CommandDifference {
   readonly extra: readonly string[];
   /** Set if the two `extra` values have changed places, the `missing` part only lacks its quotes, or the parts are subcommands. */
   readonly form?: 'swapped' | 'unquoted' | 'verb';
+}
+
+/** The place where a command acts. The laptop has no name, nor has the Pod of an open shell. */
+export interface CommandPlace {
+  readonly is: 'laptop' | 'machine' | 'pod' | 'context';
+  readonly name: string;
 }
 
 /** Work of the cluster that ends by itself. */
@@ -64,6 +70,12 @@ export type HelpFact =
   | ({ readonly is: 'namespace' } & Readonly<Record<'kind' | 'name' | 'found' | 'wanted', string>>)
   | ({ readonly is: 'file' } & FileError)
   | ({ readonly is: 'difference'; readonly isInSolution?: true } & CommandDifference)
+  | {
+      readonly is: 'place';
+      readonly text: string;
+      readonly found: CommandPlace;
+      readonly wanted: CommandPlace;
+    }
   /** An earlier command of the task has not been run. */
   | { readonly is: 'skipped' }
   /** An object with wrong settings has the name of the one that a command should create. */

@@ -4,17 +4,19 @@ import type { Finding } from '../../lesson/goals/finding/finding.ts';
 import { helpLevelIn } from '../../lesson/help-level.ts';
 import type { Progress } from '../../lesson/progress/progress.ts';
 import { explainLastCommand } from '../command-help/explain.ts';
-import { lastCommandOf } from '../command-help/last-command.ts';
+import { type LastCommand, lastCommandOf } from '../command-help/last-command.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { diagnoseAddress } from '../diagnosis/diagnose-address.ts';
 import { linkTo } from '../diagnosis/examination.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import type { UserAction } from '../observer/user-actions.ts';
+import { machineOfTerminal } from '../queries/complete.ts';
 import { homeFilesOf } from '../queries/console-queries.ts';
 import { activityOf } from './activity.ts';
 import { isAttempt } from './attempts.ts';
 import { objectsOfGoal } from './goal-objects.ts';
-import type { HelpRequest } from './message.ts';
+import type { CommandPlace, HelpRequest } from './message.ts';
+import { laptop } from './placed-commands.ts';
 import type { LastLine, Situation, UnmetGoal } from './situation.ts';
 import type { Disclosure } from './spoilers.ts';
 
@@ -127,5 +129,13 @@ async function lastLine(
   if (action === undefined || last === undefined) return undefined;
   const full = await explainLastCommand(world, terminal, true);
   const plain = full && (await explainLastCommand(world, terminal, false));
-  return { action, line: last.line, hasFailed: last.hasFailed, output: last.output, plain, full };
+  const { line, hasFailed, output } = last;
+  return { action, line, place: placeOf(last, world), hasFailed, output, plain, full };
+}
+
+function placeOf({ address, isContainer }: LastCommand, world: ObservedWorld): CommandPlace {
+  if (isContainer) return { is: 'pod', name: '' };
+  return address.machine === machineOfTerminal(world.definition.machines, '')
+    ? laptop
+    : { is: 'machine', name: address.machine };
 }

@@ -6,7 +6,7 @@ import type { NoteState } from '../../lesson/progress/hints/automatic-hints.ts';
 import type { CommandExplanation } from '../command-help/explanation.ts';
 import type { AddressDiagnosis, ChainLink, RootCause } from '../diagnosis/diagnosis.ts';
 import type { UserAction } from '../observer/user-actions.ts';
-import type { HelpActivity, HelpRequest } from './message.ts';
+import type { CommandPlace, HelpActivity, HelpRequest } from './message.ts';
 import type { Disclosure } from './spoilers.ts';
 
 export interface Situation {
@@ -37,6 +37,8 @@ export interface Situation {
 export interface LastLine {
   readonly action: UserAction;
   readonly line: string;
+  /** The place of the shell that read it. */
+  readonly place: CommandPlace;
   readonly hasFailed: boolean;
   readonly output: string;
   /** Its explanation, without and with facts about the cluster. */

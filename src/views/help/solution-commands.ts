@@ -2,21 +2,29 @@
 import { withNames } from '../../lesson/read/names.ts';
 import { mayMean } from '../../lib/near-miss.ts';
 import { isAttempt } from './attempts.ts';
-import { compareCommands, otherVerb } from './compare-commands.ts';
+import { compareCommands, missingStart, otherVerb } from './compare-commands.ts';
 import type { CommandDifference, HelpMessage } from './message.ts';
+import {
+  commandsOf,
+  isSamePlace,
+  laptop,
+  placeCommands,
+  type PlacedCommand,
+} from './placed-commands.ts';
 import type { Situation } from './situation.ts';
 import { isStated, statedText } from './spoilers.ts';
 
-const simpleCommand = /(?:[^;&#'"\n]|(?<=>)&|'[^']*'|"[^"]*")+/g;
+const solutionLines = ({ request: { solutions = [] }, view }: Situation): string[][] =>
+  solutions.map((lines) => lines.map((line) => withNames(line, view.names)));
 
-const commandsOf = (line: string): string[] =>
-  (line.match(simpleCommand) ?? []).map((each) => each.trim());
+const solutionCommands = (situation: Situation): string[] =>
+  solutionLines(situation).flat().flatMap(commandsOf);
 
-const solutionCommands = ({ request, view }: Situation): string[] =>
-  (request.solution ?? []).flatMap((line) => commandsOf(withNames(line, view.names)));
+export const placedSolutions = (situation: Situation): PlacedCommand[] =>
+  solutionLines(situation).flatMap((lines) => placeCommands(lines, laptop));
 
 export const isInSolution = (line: string, situation: Situation): boolean =>
-  [...(situation.request.solution ?? []), ...solutionCommands(situation)].some(
+  [...solutionLines(situation).flat(), ...solutionCommands(situation)].some(
     (command) => compareCommands(line, command) === 'same',
   );
 
@@ -32,13 +40,31 @@ export function nearSolution(situation: Situation, isAsked = false): HelpMessage
     return undefined;
   const stated = statedText(request.text, request.text.numbers);
   const mayTeach = isAsked || disclosure !== 'slips';
-  const difference = solutionCommands(situation)
-    .filter(
-      (each) =>
-        !/\$|\bsed\b|\{\w+\}/.test(each) &&
-        actions.every(({ text }) => compareCommands(text, each) !== 'same'),
+  const typed = placeCommands([last.line], last.place);
+  const done = placeCommands(
+    actions.map(({ text }) => text),
+    laptop,
+  );
+  const isOpen = (command: string): boolean =>
+    !/\$|\bsed\b|\{\w+\}/.test(command) &&
+    [...actions, ...done].every(({ text }) => compareCommands(text, command) !== 'same');
+  // The same command may follow `ssh HOST`, be a part of a script there, or be typed in a shell there.
+  const pairs = placedSolutions(situation).flatMap((wanted) =>
+    typed
+      .filter(({ place }) => isSamePlace(place, wanted.place))
+      .map(({ text }) => [text, wanted.text] as const),
+  );
+  if (typed.length === 1 && pairs.some((pair) => compareCommands(...pair) === 'same'))
+    return undefined;
+  const difference = [
+    ...pairs,
+    ...solutionCommands(situation).map((each) => [last.line, each] as const),
+  ]
+    .filter(([, wanted]) => isOpen(wanted))
+    .map(
+      (pair) =>
+        compareCommands(...pair) ?? otherVerb(...pair) ?? (last.hasFailed && missingStart(...pair)),
     )
-    .map((each) => compareCommands(last.line, each) ?? otherVerb(last.line, each))
     .filter((each) => typeof each === 'object')
     .find((each) => matters(each, stated, mayTeach));
   return (
@@ -116,8 +142,10 @@ export function unappliedFile(situation: Situation): HelpMessage | undefined {
 }
 
 /** Returns the first machine that a solution logs in to, unless finding it is a part of the task. */
-export function machineOfTask({ request: { solution = [], text } }: Situation): string | undefined {
-  const [, machine] = /\bssh (\w[\w-]*)/.exec(solution.join('\n')) ?? [];
+export function machineOfTask({
+  request: { solutions = [], text },
+}: Situation): string | undefined {
+  const [, machine] = /\bssh (\w[\w-]*)/.exec(solutions.flat().join('\n')) ?? [];
   return machine === 'control-plane' || (text && isStated(statedText(text, []), machine))
     ? machine
     : undefined;

@@ -51,7 +51,7 @@ class CurrentMessage {
         this.solutions &&
         missingObjects(world.lesson, lesson.module, this.solutions)[0],
       fileError: problem && { line: problem.line, text: problem.text },
-      solution: lesson.forSession(commandsInStep(this.solutions ?? [], world.lesson?.step)),
+      solutions: lesson.forSession(commandsInStep(this.solutions ?? [], world.lesson?.step)),
       draft: step && editorState.draft,
       revealed: lesson.diagnoses,
       askedAt: this.#asked?.scope === this.scope ? this.#asked.at : undefined,

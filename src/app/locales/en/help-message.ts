@@ -15,6 +15,15 @@ export const messages = {
   adds: (parts: string, model: string) => `Your command has ${parts}, and ${model} does not.`,
   unquoted: (part: string, model: string) =>
     `In ${model}, ${part} is in quotes. Without them, your own shell splits it up.`,
+  place: (command: string, found: string, wanted: string) =>
+    `You ran ${command} ${found}. For this task, run it ${wanted}.`,
+  places: {
+    laptop: () => 'on the laptop',
+    machine: (name: string) => `on ${name}`,
+    pod: () => 'in a container',
+    context: (name: string) => `with the context ${name}`,
+  },
+  wayThere: (command: string) => `Use ${command}.`,
   skipped: 'The task has an earlier command, which you have not run in this step.',
   inTheWay: (object: string) => `The ${object} from your earlier attempt is in the way.`,
   deleteFirst: 'Delete it, then create it again.',

@@ -11,6 +11,15 @@ export const messages: typeof english = {
   adds: (parts, model) => `和${model}相比，你多写了 ${parts}。`,
   unquoted: (part, model) =>
     `${model}用引号括住了 ${part}。没有引号，当前的 shell 就会把它拆开处理。`,
+  place: (command, found, wanted) =>
+    `你是${found}运行 ${command} 的。这个任务需要${wanted}运行它。`,
+  places: {
+    laptop: () => '在笔记本电脑上',
+    machine: (name) => `在 ${name} 上`,
+    pod: () => '在容器里',
+    context: (name) => `在上下文 ${name} 中`,
+  },
+  wayThere: (command) => `请使用 ${command}。`,
   skipped: '任务里前面还有一条命令，你在这一步还没有运行过。',
   inTheWay: (object) => `你之前创建的 ${object} 占用了这个名字。`,
   deleteFirst: '先删除它，再重新创建。',

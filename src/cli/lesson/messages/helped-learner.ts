@@ -48,7 +48,7 @@ export class HelpedLearner extends Learner {
       terminal: mainTerminal,
       text: words && { ...words, numbers: lessonTexts.numbers },
       missing,
-      solution: commandsInStep(solutionsOf(source), view.step),
+      solutions: commandsInStep(solutionsOf(source), view.step),
       revealed: [],
     };
   }

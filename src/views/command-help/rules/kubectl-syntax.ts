@@ -137,9 +137,10 @@ export function checkPairs(invocation: Invocation): CommandFinding | undefined {
     flagOf(invocation, 'env') ??
     flagOf(invocation, 'labels')
   )?.value;
-  const word = [value, isLabelling && !hasPair ? args.at(-1) : undefined].find((each) =>
-    /^[\w./-]+:[\w.-]+$/.test(each?.text ?? ''),
-  );
+  const word = [
+    value,
+    (isLabelling || /^set (selector|env)$/.test(verb)) && !hasPair ? args.at(-1) : undefined,
+  ].find((each) => /^[\w./-]+:[\w.-]+$/.test(each?.text ?? ''));
   const problem = { is: 'keyValue', form: 'KEY=VALUE' } as const;
   if (word && isConfirmed(invocation))
     return { problem, corrected: replaceSpan(line, word, word.text.replace(':', '=')) };

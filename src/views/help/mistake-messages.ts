@@ -1,0 +1,114 @@
+/** The messages about a wrong value, answer or object that keeps a goal unmet. */
+import type { Finding } from '../../lesson/goals/finding/finding.ts';
+import { namespaceFlag } from '../diagnosis/examination.ts';
+import { isAttempt } from './attempts.ts';
+import { goalMessage, isLost } from './goal-messages.ts';
+import type { GoalFact, HelpMessage } from './message.ts';
+import type { Situation } from './situation.ts';
+import { isStated, statedText } from './spoilers.ts';
+import { hasOnlyFollowedTask } from './task-commands.ts';
+
+/** Whether a finding names something that the learner set in this step, and got wrong. */
+const isMistake = (finding: Finding | undefined): boolean =>
+  finding?.isOwn === true &&
+  (finding.is !== 'value' || !/^(false)?$/.test(finding.actual) || finding.misplaced !== undefined);
+
+const goalMessages = (situation: Situation): (HelpMessage & GoalFact)[] =>
+  situation.goals
+    .filter(({ why }) => why !== undefined)
+    .map((goal) => goalMessage(goal, situation));
+
+/** A goal can no longer be met. */
+export const lostGoal = (situation: Situation): HelpMessage | undefined =>
+  goalMessages(situation).find(({ isBroken }) => isBroken);
+
+export const wrongSetting = (situation: Situation): (HelpMessage & GoalFact) | undefined =>
+  hasOnlyFollowedTask(situation) || situation.goals.some(isLost)
+    ? undefined
+    : goalMessages(situation).find(({ finding }) => isMistake(finding));
+
+/** A wrong field or name, which says more than a note about an earlier attempt. */
+export function wrongValue(situation: Situation): HelpMessage | undefined {
+  const message = wrongSetting(situation);
+  return /value|absent/.test(message?.finding?.is ?? '') ? message : undefined;
+}
+
+/** The last attempt met no goal, and wrote only outside the one namespace that the goals are about. */
+export function wrongNamespace({
+  goals,
+  written,
+  actions,
+  advancedAt,
+  request: { text },
+}: Situation): HelpMessage | undefined {
+  const [wanted, ...others] = new Set(goals.flatMap(({ namespaces }) => namespaces));
+  // A Pod may be a client for a test.
+  const {
+    kind = '',
+    name = '',
+    namespace: found,
+  } = written.find((each) => each.kind !== 'Pod') ?? {};
+  if (
+    !text ||
+    !wanted ||
+    !found ||
+    others.length > 0 ||
+    written.some(({ namespace }) => namespace === wanted)
+  )
+    return undefined;
+  if (advancedAt >= (actions.findLast(isAttempt)?.at ?? 0) || /-system$|^kube-flannel$/.test(found))
+    return undefined;
+  const stated = statedText(text, text.numbers);
+  if (isStated(stated, found) || !(wanted === 'default' || isStated(stated, wanted)))
+    return undefined;
+  return {
+    is: 'namespace',
+    id: `namespace/${kind}/${name}`,
+    kind,
+    name,
+    found,
+    wanted,
+    action: { do: 'more' },
+  };
+}
+
+/** The last thing that the learner did was to give a wrong answer. */
+export function wrongAnswer(situation: Situation): HelpMessage | undefined {
+  const [goal] = situation.goals
+    .filter(
+      ({ why, answeredAt = -1 }) =>
+        why?.is === 'wrong' && answeredAt >= (situation.actions.at(-1)?.at ?? 0),
+    )
+    .sort((a, b) => (b.answeredAt ?? 0) - (a.answeredAt ?? 0));
+  return goal && goalMessage(goal, situation);
+}
+
+/** A command cannot create its object, because an earlier attempt left a wrong one. */
+export function objectInTheWay(situation: Situation): HelpMessage | undefined {
+  const { plain, line = '' } = situation.command ?? {};
+  const problem = plain?.problems.find((each) => each.is === 'alreadyExists');
+  if (problem === undefined) return undefined;
+  const { kind, name, namespace } = problem;
+  const finding = goalMessages(situation)
+    .map((message) => message.finding)
+    .find((each) => {
+      const subject =
+        each?.is === 'permission'
+          ? each.binding?.object
+          : each?.is === 'value'
+            ? each.subject
+            : undefined;
+      return each?.isOwn && subject?.kind === kind && subject.name === name;
+    });
+  if (finding === undefined) return undefined;
+  const context = / --context[= ]\S+/.exec(line)?.[0] ?? '';
+  const command = `kubectl delete ${kind.toLowerCase()} ${name}${namespaceFlag(namespace)}${context}`;
+  return {
+    is: 'in-the-way',
+    id: `in-the-way/${kind}/${name}`,
+    kind,
+    name,
+    finding,
+    action: { do: 'run', command },
+  };
+}
