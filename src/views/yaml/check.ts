@@ -259,7 +259,7 @@ function homeOf(field: string, value: Json, places: readonly SchemaPlace[]): Fie
 }
 
 /** Fields that repeat the names of more common ones, or are rarely meant. */
-const UNLIKELY_PARENT =
+export const UNLIKELY_PARENT =
   /^(status|managedFields|ownerReferences|(init|ephemeral)Containers|affinity|lifecycle|dnsConfig|os)$/;
 
 function innerPlaces({ schema, path }: SchemaPlace): SchemaPlace[] {

@@ -33,6 +33,12 @@ const fixed = (text: string): string =>
   applyEdits(text.split('\n'), findYamlProblems(text)[0]?.fix ?? []).join('\n');
 
 describe('findYamlProblems', () => {
+  it('does not hide a missing selector by making the rest a status', () => {
+    const text =
+      'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: a\nspec:\n  replicas: 1\n';
+    expect(findYamlProblems(text)[0]?.cause).toMatchObject({ key: 'missingField' });
+  });
+
   it.each([
     ['name: web', 'name：web', 4, 'character'],
     ['name: web', 'ｎａｍｅ: ｗｅｂ', 4, 'character'],

@@ -1,5 +1,6 @@
 /** Finds a line such as `metadata:` that was left out above its content. */
 import { fieldsOf, type Schema } from '../../api/schema.ts';
+import { UNLIKELY_PARENT } from './check.ts';
 import { type Rating, suspectsNear } from './indentation.ts';
 import { applyEdits, readOutline, schemaAtPath } from './lines.ts';
 import type { LineEdit, YamlProblem } from './problem.ts';
@@ -26,7 +27,9 @@ export function findMissingParent(
           return (
             [...(schema ? fieldsOf(schema) : [])]
               // A map accepts any key.
-              .flatMap(([name, { type }]) => (type === 'map' ? [] : name))
+              .flatMap(([name, { type }]) =>
+                type === 'map' || UNLIKELY_PARENT.test(name) ? [] : name,
+              )
               .filter((name) => schemaAtPath(schema, hasDash ? [name, 0, key] : [name, key]))
               .map((name) => ({
                 line,
@@ -36,6 +39,6 @@ export function findMissingParent(
           );
         }),
   );
-  const [first, ...others] = problems.filter(({ fix }) => rate(fix).cost < 1);
+  const [first, ...others] = problems.filter(({ fix }) => rate(fix).cost === 0);
   return others.every(({ cause }) => cause.name === first?.cause.name) ? first : undefined;
 }
