@@ -81,7 +81,8 @@ steps:
       - {id: for-one-week, cel: 'csr["omar"].spec.expirationSeconds == 604800 && csr["omar"].status.certificate != ""'}
       - id: omar-context
         cel: >-
-          isKeyPair(files["omar.crt"], files["omar.key"]) && lines(files["omar.crt"]) == lines(fromBase64(csr["omar"].status.certificate))
+          omarUser != null
+          && isKeyPair(files["omar.crt"], files["omar.key"]) && lines(files["omar.crt"]) == lines(fromBase64(csr["omar"].status.certificate))
           && ("client-certificate" in omarUser ? cleanPath(omarUser["client-certificate"]).matches("^(/home/[^/]+|[.][.])/omar[.]crt$")
           : lines(fromBase64(omarUser["client-certificate-data"])) == lines(files["omar.crt"]))
           && ("client-key" in omarUser ? cleanPath(omarUser["client-key"]).matches("^(/home/[^/]+|[.][.])/omar[.]key$")
