@@ -79,6 +79,18 @@ test('the message belongs to the moment that the timeline shows', async ({ page 
   await expect(messageOn(page)).toContainText('kubctl');
 });
 
+test('in a challenge, the narration does not name a failed pull', async ({ page }) => {
+  await openLesson(page, 'never-heard-of-it');
+  await run(page, 'kubectl run extra --image=nosuch; sleep 20; kubectl get pod extra');
+  await expect.poll(() => consoleText(page)).toContain('ImagePull');
+  await button(page, 'Show everything that happened').click();
+  const narration = page
+    .getByRole('region', { name: 'Timeline' })
+    .getByRole('list', { name: 'What is happening' });
+  await expect(narration).toContainText('You created the Pod extra');
+  await expect(narration).not.toContainText('could not pull');
+});
+
 test('"I’m stuck" leads from the hints to the cause, and then to Show me', async ({ page }) => {
   await openLesson(page, 'what-is-kubernetes');
   for (const name of ['Hint', 'Next hint', 'Find the cause']) {

@@ -24,7 +24,7 @@ export function visibleNarration(): readonly Activity[] {
   if (from === undefined) return none;
   const isInSetup = (at: number): boolean =>
     steps.some(({ setupAt = Infinity, begunAt = Infinity }) => at >= setupAt && at < begunAt);
-  const hidesCauses = !help.showsCauses && !lesson.isSolved;
+  const hidesCauses = help.level !== 'automatic' && !lesson.isSolved;
   const visible = story.filter(
     ({ at, did }) => at >= from && !isInSetup(at) && !(hidesCauses && causes.has(did)),
   );
