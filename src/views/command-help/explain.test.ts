@@ -259,7 +259,7 @@ describe('a line that is explained without a guess', () => {
     kubectl events --for solo → format
     kubectl patch deploy web -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"a","tolerationSeconds":5}]}}}}' → invalidField
     kubectl logs $POD → emptyVariable
-    kubectl taint node worker-1 a=b → format
+    kubectl taint node worker-1 a=b → taintForm
     kubectl run pod e --image=nginx → typeAsName
     ls /etc/kubernetes/manifests → fileOnNode
     rm /usr/share/nginx/html/index.html → fileInPod

@@ -72,6 +72,7 @@ export interface CommandProblems {
   noQuorum: Lists<'machines'>;
   plainHttpPort: object;
   needsRoot: object;
+  outsideRepository: object;
   rootDirectory: object;
   localRedirect: Texts<'path'> & { readonly machine: string | undefined };
   rootRedirect: Texts<'path'>;
@@ -118,6 +119,7 @@ export interface CommandProblems {
   wrongKindForVerb: Texts<'verb' | 'kind'>;
   keyValue: Texts<'form'>;
   format: Texts<'form'>;
+  taintForm: object;
   unquotedJson: object;
   removeKey: Texts<'key'>;
   typeAsName: Texts<'name' | 'meant'>;

@@ -108,6 +108,7 @@ const problems: {
     "The address starts with `https://`, but this port answered in plain HTTP. Use the server's HTTPS port, or `http://` if it has none.",
   needsRoot: () =>
     'Your user is not allowed to do this. Put `sudo` before the command to run it as root.',
+  outsideRepository: () => 'git works in a repository’s directory. Go there with `cd` first.',
   rootDirectory: () =>
     'Your user may not enter this directory, and `sudo` cannot run `cd`. Use `sudo ls`, or become root with `sudo -i`.',
   localRedirect: ({ path, machine }) =>
@@ -194,6 +195,8 @@ const problems: {
     `Everything after \`--\` goes to the container, so kubectl ignored \`${flag}\`. Put it before \`--\`. If an object was created, delete it first.`,
   unquotedValue: ({ value }) =>
     `The shell splits \`${value}\` at its spaces, and replaces \`*\` with file names. Put it in quotes.`,
+  taintForm: () =>
+    'To add a taint, write `KEY=VALUE:EFFECT`. To remove one, put `-` directly after its key.',
   unquotedJson: () =>
     'The shell removes the double quotes that JSON needs. Put the whole JSON in single quotes.',
   removeKey: ({ key }) => `To remove \`${key}\`, put the dash after it: \`${key}-\`.`,

@@ -100,6 +100,7 @@ const problems: typeof english.problems = {
   plainHttpPort: () =>
     '地址以 `https://` 开头，但这个端口提供的是明文 HTTP。请改用服务器的 HTTPS 端口；如果没有，就用 `http://`。',
   needsRoot: () => '当前用户没有权限。在命令前加上 `sudo`，以 root 身份执行。',
+  outsideRepository: () => 'git 要在仓库目录里运行，请先用 `cd` 进入该目录。',
   rootDirectory: () =>
     '当前用户无权进入这个目录，而 `sudo` 不能执行 `cd`。可以用 `sudo ls` 查看，或先用 `sudo -i` 切换为 root。',
   localRedirect: ({ path, machine }) =>
@@ -181,6 +182,7 @@ const problems: typeof english.problems = {
     `\`--\` 后面的内容都会传给容器，所以 kubectl 没有理会 \`${flag}\`。请把它写在 \`--\` 前面。如果对象已经创建，要先删除它。`,
   unquotedValue: ({ value }) =>
     `shell 会在空格处拆开 \`${value}\`，并把 \`*\` 换成文件名。请给它加上引号。`,
+  taintForm: () => '添加污点要写成 `KEY=VALUE:EFFECT`；删除污点，要在键的后面紧跟一个 `-`。',
   unquotedJson: () => 'shell 会去掉 JSON 所需的双引号。请用单引号把整段 JSON 括起来。',
   removeKey: ({ key }) => `要删除 \`${key}\`，短横线应写在后面：\`${key}-\`。`,
   typeAsName: ({ name, meant }) =>

@@ -5,6 +5,7 @@ import { isNode } from '../../../world/definition.ts';
 import { partOf, replaceSpan, type Word } from '../command-line.ts';
 import {
   type CommandFinding,
+  errorOf,
   type Invocation,
   isDestructive,
   readPath,
@@ -68,6 +69,18 @@ export async function checkFiles(invocation: Invocation): Promise<CommandFinding
     };
   }
   return undefined;
+}
+
+export async function checkGitDirectory(
+  invocation: Invocation,
+): Promise<CommandFinding | undefined> {
+  if (!errorOf(invocation, /not a git repository/)) return undefined;
+  const folder = (await readPath(invocation, '.git'))?.elsewhere?.replace(/\/\.git$/, '');
+  return {
+    problem: { is: 'outsideRepository' },
+    corrected: folder && isPlain(folder) ? `cd ${folder} && ${invocation.line}` : undefined,
+    isFinal: true,
+  };
 }
 
 /** The most Pods, and the most nodes, in which a file is looked for. */

@@ -3,7 +3,7 @@ import type { CommandRule, Invocation } from '../invocation.ts';
 import { type Scope, scopeOf } from '../kubectl-scope.ts';
 import { checkConnection } from './connection.ts';
 import { checkBuild, checkEngineContainer, checkImage } from './docker.ts';
-import { checkFiles } from './files.ts';
+import { checkFiles, checkGitDirectory } from './files.ts';
 import { checkArgumentCount, checkFlags, checkSpaces, checkValues } from './flags.ts';
 import { checkForbidden } from './forbidden.ts';
 import { checkReleasedValues, checkValuesSyntax } from './helm-values.ts';
@@ -60,6 +60,7 @@ export const rules: readonly CommandRule[] = [
   checkHost,
   checkUnit,
   checkFiles,
+  ...forProgram(/^git$/, checkGitDirectory),
   ...forProgram(/^(kubectl|helm)$/, checkConnection),
   ...forProgram(/^kubeadm$/, checkKubeadm),
   ...forProgram(/^etcd[cu]tl$/, checkEtcdTool),

@@ -19,7 +19,6 @@ const formats: readonly (readonly [verb: RegExp, error: RegExp, form: string])[]
   [/binding|subject/, /serviceaccount must be </, '--serviceaccount=NAMESPACE:NAME'],
   [/ingress/, /should be in format host/, '--rule="HOST/PATH=SERVICE:PORT"'],
   [/create cronjob/, /expected exactly 5 fields/, '--schedule="MINUTE HOUR DAY MONTH WEEKDAY"'],
-  [/taint/, /invalid taint spec|at least one taint update/, 'KEY=VALUE:EFFECT'],
   [/events/, /--for must be in resource/, '--for TYPE/NAME'],
   [/explain/, /accept only this format/, 'TYPE.FIELD.FIELD'],
   [/get|delete|describe/, /name cannot be provided when a selector/, 'TYPE -l KEY=VALUE,KEY=VALUE'],
@@ -30,6 +29,8 @@ export function checkFormats(invocation: Invocation): CommandFinding | undefined
   const [, , form] =
     formats.find(([verbs, error]) => verbs.test(verb) && errorOf(invocation, error)) ?? [];
   if (form !== undefined) return { problem: { is: 'format', form } };
+  if (errorOf(invocation, /invalid taint spec|at least one taint update/))
+    return { problem: { is: 'taintForm' } };
   const patch = flagOf(invocation, 'patch')?.value;
   const json = patch ? line.slice(patch.from, patch.to).replace(/^"(.*)"$/, '$1') : '';
   if (patch && /^[[{]+"[^'$]*[\]}]$/.test(json) && isConfirmed(invocation))
@@ -40,7 +41,7 @@ export function checkFormats(invocation: Invocation): CommandFinding | undefined
     return { problem: { is: 'imageCase' }, corrected: replaceSpan(line, image, lowered) };
   const [, pair] = args;
   if (
-    verb === 'get' &&
+    /^(get|describe|delete)$/.test(verb) &&
     pair?.text.includes('=') &&
     isConfirmed(invocation, `"${pair.text}" not found`)
   )
