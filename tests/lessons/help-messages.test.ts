@@ -35,6 +35,27 @@ const drain = (node) => `kubectl drain ${node} --ignore-daemonsets`;
 
 test.each([
   [
+    'no offer of a command that is meant to fail',
+    'kubernetes-on-rocky-linux',
+    1,
+    ['ssh control-plane dnf install -y kubelet kubeamd kubectl --disableexcludes=kubernetes'],
+    /kubeamd where a working command has kubeadm/,
+  ],
+  [
+    'the way into a repository',
+    'gitops',
+    1,
+    ['git init shop', 'git log'],
+    /\[run cd shop && git log/,
+  ],
+  [
+    'the flag for a selector',
+    'nobody-lives-here',
+    1,
+    ['kubectl delete pods app=web'],
+    /\[run kubectl delete pods -l app=web/,
+  ],
+  [
     'the machine for a command that failed on another',
     'it-will-not-join',
     1,
@@ -193,6 +214,27 @@ test('a last task keeps its planted cause until the learner asks', async () => {
   expect(await after(learner, 'kubectl apply -f orders.yaml')).toMatch(/^goal: (?!.*mysgl)/);
   const { id } = await learner.read({ askedAt: 'now' });
   expect(learner.format(await learner.read({ revealed: [id] }))).toMatch(/^diagnosis: .*mysgl/);
+});
+
+test('a node’s command on the laptop gets no sudo, and a last task names only a node that it states', async () => {
+  const learner = learnerAt('borg-and-kubernetes', 5);
+  expect(await after(learner, 'iptables -D INPUT -p tcp --dport 10250 -j DROP')).toMatch(
+    /^place: /,
+  );
+  const adviceFor = async (task) =>
+    learner.format(
+      await learner.read({
+        text: { ...learner.request.text, goals: {}, task: [{ text: [task] }] },
+      }),
+    );
+  expect(await adviceFor('Repair worker-2.')).toContain('Use ssh worker-2.');
+  expect(await adviceFor('Find the node.')).toContain('run it on a node. Use ssh.');
+});
+
+test('a note offers a restart once a goal is lost', async () => {
+  const source = readLesson(read, 'cut-off').value;
+  const { lines } = await checkMessages(source, { seed: 1, mistakes: 0, step: 'last' });
+  expect(lines.join('\n')).toMatch(/note\/.*can no longer be met\. \[restart\]/);
 });
 
 test('the advice for the first lesson’s rejects and for new mistakes works', async () => {

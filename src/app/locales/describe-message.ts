@@ -24,7 +24,11 @@ export function describeMessage(
   texts: HelpTexts,
   step?: Step,
 ): readonly Block[] {
-  if (message.is === 'note') return step?.hints[message.note] ?? [];
+  if (message.is === 'note')
+    return [
+      ...(step?.hints[message.note] ?? []),
+      ...(message.action ? [{ text: [texts.someLost] }] : []),
+    ];
   const sentences =
     message.is === 'goal' ? describeGoal(message, texts, step) : describeFact(message, texts);
   const all = [...sentences, message.action?.do === 'wait' ? texts.wait : '']
@@ -62,7 +66,7 @@ function describeFact(
       const [found = '', wanted = ''] = [fact.found, fact.wanted].map(({ is, name }) =>
         texts.places[is](code(name)),
       );
-      const way = fact.wanted.is === 'pod' ? 'kubectl exec' : `ssh ${fact.wanted.name}`;
+      const way = fact.wanted.is === 'pod' ? 'kubectl exec' : `ssh ${fact.wanted.name}`.trim();
       return [
         texts.place(code(fact.text), found, wanted),
         fact.found.is === 'laptop' ? texts.wayThere(code(way)) : '',

@@ -28,7 +28,7 @@ import { goalInProgress, unmetGoal } from './progress-messages.ts';
 import type { Situation } from './situation.ts';
 import { nearSolution, unappliedFile } from './solution-commands.ts';
 import { differentCommand, skippedCommand } from './task-commands.ts';
-import { wrongPlace } from './wrong-place.ts';
+import { wrongPlace, wrongPlaceOfCorrection } from './wrong-place.ts';
 
 /** A source says what it knows, or nothing. Only this order decides between them. */
 type Source = (situation: Situation) => HelpMessage | undefined;
@@ -37,6 +37,7 @@ const sources: readonly Source[] = [
   requestedCause,
   // The last action.
   differentCommand,
+  wrongPlaceOfCorrection,
   mistypedCommand,
   fileError,
   invalidFile,

@@ -42,7 +42,8 @@ export interface CommandDifference {
 
 /** The place where a command acts. The laptop has no name, nor has the Pod of an open shell. */
 export interface CommandPlace {
-  readonly is: 'laptop' | 'machine' | 'pod' | 'context';
+  /** `node` is a machine whose name the learner must find. */
+  readonly is: 'laptop' | 'machine' | 'node' | 'pod' | 'context';
   readonly name: string;
 }
 

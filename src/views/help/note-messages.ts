@@ -1,16 +1,32 @@
 /** The messages that the lesson's author wrote for particular mistakes. */
 import type { NoteState } from '../../lesson/progress/hints/automatic-hints.ts';
 import { isChange } from './attempts.ts';
+import { isLost } from './goal-messages.ts';
 import type { HelpMessage } from './message.ts';
 import type { Situation } from './situation.ts';
 
-const messageOf = (note: NoteState | undefined): HelpMessage | undefined =>
-  note && { is: 'note', id: `note/${note.id}`, note: note.id };
+/** Once a goal is lost, the note's own remedy cannot solve the step. */
+const messageOf = (
+  goals: Situation['goals'],
+  note: NoteState | undefined,
+): HelpMessage | undefined =>
+  note && {
+    is: 'note',
+    id: `note/${note.id}`,
+    note: note.id,
+    action: goals.some(isLost) ? { do: 'restart' } : undefined,
+  };
 
 /** The note that the last action set off. After a failed command it needs no delay, since nothing is changing. */
-export function noteOnAction({ notes, command, actions }: Situation): HelpMessage | undefined {
+export function noteOnAction({
+  goals,
+  notes,
+  command,
+  actions,
+}: Situation): HelpMessage | undefined {
   const since = actions.at(-1)?.at ?? Infinity;
   return messageOf(
+    goals,
     notes.findLast(
       ({ appliesSince = -1, isShown }) => appliesSince >= since && (isShown || command?.hasFailed),
     ),
@@ -18,12 +34,16 @@ export function noteOnAction({ notes, command, actions }: Situation): HelpMessag
 }
 
 /** A note that the last change set off. An older one may be about a mistake that no longer matters. */
-export function noteOnAttempt({ notes, actions }: Situation): HelpMessage | undefined {
+export function noteOnAttempt({ goals, notes, actions }: Situation): HelpMessage | undefined {
   const since = actions.findLast(isChange)?.at ?? 0;
   return messageOf(
+    goals,
     notes.findLast(({ appliesSince = since, isShown }) => isShown && appliesSince >= since),
   );
 }
 
-export const noteOnState = ({ notes }: Situation): HelpMessage | undefined =>
-  messageOf(notes.findLast(({ isShown }) => isShown));
+export const noteOnState = ({ goals, notes }: Situation): HelpMessage | undefined =>
+  messageOf(
+    goals,
+    notes.findLast(({ isShown }) => isShown),
+  );

@@ -17,7 +17,7 @@ import { isStated, statedText } from './spoilers.ts';
 const solutionLines = ({ request: { solutions = [] }, view }: Situation): string[][] =>
   solutions.map((lines) => lines.map((line) => withNames(line, view.names)));
 
-const solutionCommands = (situation: Situation): string[] =>
+export const solutionCommands = (situation: Situation): string[] =>
   solutionLines(situation).flat().flatMap(commandsOf);
 
 export const placedSolutions = (situation: Situation): PlacedCommand[] =>

@@ -8,7 +8,7 @@ import { isAttempt } from './attempts.ts';
 import { compareCommands } from './compare-commands.ts';
 import type { CommandDifference, HelpMessage } from './message.ts';
 import type { Situation } from './situation.ts';
-import { isInSolution } from './solution-commands.ts';
+import { isInSolution, solutionCommands } from './solution-commands.ts';
 import { isStated, statedText } from './spoilers.ts';
 
 /** Matches a line of a listing that is a command, and a word in it that the learner must replace. */
@@ -86,6 +86,8 @@ export function differentCommand(situation: Situation): HelpMessage | undefined 
     return isWorthSaying ? { ...fact, isNeutral: true } : undefined;
   }
   if (goals.length === 0) return undefined;
+  // The task may print a command that fails until the learner adds a flag.
+  if (isNearerSolution(last.line, command, situation)) return undefined;
   // Undo takes back only the very last action.
   if (!isHarmless && actions.at(-1)?.at !== last.action.at) return undefined;
   const isCounted = goals.some(
@@ -99,6 +101,12 @@ export function differentCommand(situation: Situation): HelpMessage | undefined 
 const sizeOf = ({ missing, extra }: CommandDifference): number => missing.length + extra.length;
 
 const flagOf = (part: string): string | undefined => /^-[\w-]+/.exec(part)?.[0];
+
+/** Whether a line has a flag that a solution adds to the task's command. */
+const isNearerSolution = (line: string, command: string, situation: Situation): boolean =>
+  solutionCommands(situation)
+    .filter((each) => each.startsWith(`${command} -`))
+    .some((each) => line.includes(` ${flagOf(each.slice(command.length + 1))}`));
 
 /** Whether an argument is another word, and not just a typo. */
 const namesOtherThing = ({ missing, extra, form }: CommandDifference): boolean =>

@@ -8,6 +8,8 @@ import { placedSolutions } from './solution-commands.ts';
 import { isStated, statedText } from './spoilers.ts';
 import { indexInTask } from './task-commands.ts';
 
+const anyNode: CommandPlace = { is: 'node', name: '' };
+
 export function wrongPlace(situation: Situation, isAsked = false): HelpMessage | undefined {
   const { command: last, goals, advancedAt, disclosure, request } = situation;
   if (!last || !request.text || goals.length === 0 || advancedAt >= last.action.at)
@@ -22,18 +24,27 @@ export function wrongPlace(situation: Situation, isAsked = false): HelpMessage |
   const mayName = ({ name }: CommandPlace): boolean =>
     isAsked ||
     isStated(stated, name) ||
-    (wentWrong && (disclosure !== 'slips' || name === 'control-plane'));
+    (wentWrong && (disclosure === 'guided' || name === 'control-plane'));
   const solutions = placedSolutions(situation);
   for (const { place: found, text } of placeCommands([last.line], last.place)) {
     const places = solutions
       .filter((each) => compareCommands(text, each.text) === 'same')
       .map(({ place }) => place);
     if (places.some((place) => isEquivalent(text, found, place))) continue;
-    const wanted = places.find(mayName);
+    const isForNode = wentWrong && found.is === 'laptop' && places[0]?.is === 'machine';
+    const wanted = places.find(mayName) ?? (isForNode ? anyNode : undefined);
     if (wanted)
       return { is: 'place', id: `place/${last.line}`, text, found, wanted, action: { do: 'more' } };
   }
   return undefined;
+}
+
+/** A command's known correction, such as `sudo`, would still run in the wrong place. */
+export function wrongPlaceOfCorrection(situation: Situation): HelpMessage | undefined {
+  const { command } = situation;
+  const line = command?.full?.corrected;
+  if (command === undefined || line === undefined) return undefined;
+  return wrongPlace({ ...situation, command: { ...command, line } }) && wrongPlace(situation);
 }
 
 /** A client of the API works from any machine, and its default context may be the right one. */

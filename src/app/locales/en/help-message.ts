@@ -20,6 +20,7 @@ export const messages = {
   places: {
     laptop: () => 'on the laptop',
     machine: (name: string) => `on ${name}`,
+    node: () => 'on a node',
     pod: () => 'in a container',
     context: (name: string) => `with the context ${name}`,
   },
@@ -52,6 +53,7 @@ export const messages = {
   // Goals
   unmet: ['The goal “', '” is not met yet.'],
   lost: ['The goal “', '” can no longer be met.'],
+  someLost: 'A goal of this step can no longer be met.',
   findings,
   requestOutcomes,
   noTraffic: 'No request has reached it yet.',

@@ -16,6 +16,7 @@ export const messages: typeof english = {
   places: {
     laptop: () => '在笔记本电脑上',
     machine: (name) => `在 ${name} 上`,
+    node: () => '在节点上',
     pod: () => '在容器里',
     context: (name) => `在上下文 ${name} 中`,
   },
@@ -42,6 +43,7 @@ export const messages: typeof english = {
   noCause: 'Kubarium 没有找到目标未达成的原因。这次不计入提示次数。',
   unmet: ['目标“', '”还没有达成。'],
   lost: ['目标“', '”已经无法达成。'],
+  someLost: '这一步有一个目标已经无法达成。',
   findings,
   requestOutcomes,
   noTraffic: '还没有请求到达它。',
