@@ -234,7 +234,7 @@ test('a node’s command on the laptop gets no sudo, and a last task names only 
 test('a note offers a restart once a goal is lost', async () => {
   const source = readLesson(read, 'cut-off').value;
   const { lines } = await checkMessages(source, { seed: 1, mistakes: 0, step: 'last' });
-  expect(lines.join('\n')).toMatch(/note\/.*can no longer be met\. \[restart\]/);
+  expect(lines.join('\n')).toMatch(/note\/nowhere-to-go: .* \[restart\]/);
 });
 
 test('the advice for the first lesson’s rejects and for new mistakes works', async () => {

@@ -24,11 +24,7 @@ export function describeMessage(
   texts: HelpTexts,
   step?: Step,
 ): readonly Block[] {
-  if (message.is === 'note')
-    return [
-      ...(step?.hints[message.note] ?? []),
-      ...(message.action ? [{ text: [texts.someLost] }] : []),
-    ];
+  if (message.is === 'note') return step?.hints[message.note] ?? [];
   const sentences =
     message.is === 'goal' ? describeGoal(message, texts, step) : describeFact(message, texts);
   const all = [...sentences, message.action?.do === 'wait' ? texts.wait : '']

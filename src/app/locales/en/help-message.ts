@@ -53,7 +53,6 @@ export const messages = {
   // Goals
   unmet: ['The goal “', '” is not met yet.'],
   lost: ['The goal “', '” can no longer be met.'],
-  someLost: 'A goal of this step can no longer be met.',
   findings,
   requestOutcomes,
   noTraffic: 'No request has reached it yet.',

@@ -43,7 +43,6 @@ export const messages: typeof english = {
   noCause: 'Kubarium 没有找到目标未达成的原因。这次不计入提示次数。',
   unmet: ['目标“', '”还没有达成。'],
   lost: ['目标“', '”已经无法达成。'],
-  someLost: '这一步有一个目标已经无法达成。',
   findings,
   requestOutcomes,
   noTraffic: '还没有请求到达它。',
