@@ -1,4 +1,4 @@
-/** jq's native functions, keyed by `name/arity`. The first parameter is the input. */
+/** jq's builtins that compute one value from values, keyed by `name/arity`. The first parameter is the input. */
 import { checkWhole } from './limits.ts';
 import { checkDepth } from '../../../lib/depth.ts';
 import { checkListLength } from '../../../kernel/limits.ts';
@@ -7,13 +7,15 @@ import { isDeepEqual } from '../../../api/equal.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { largest } from '../../../kernel/lists.ts';
-import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { formatDate } from '../date-format.ts';
+import { valuesOf } from './members.ts';
 import {
   type Path,
   JqError,
   calculate,
+  child,
   compare,
+  isTrue,
   deletePaths,
   setPath,
   describeValue,
@@ -22,7 +24,7 @@ import {
 
 type Function = (value: Json, ...args: readonly Json[]) => Json;
 
-function textOf(value: Json, problem: (value: Json) => string): string {
+export function textOf(value: Json, problem: (value: Json) => string): string {
   if (typeof value !== 'string') throw new JqError(problem(value));
   return value;
 }
@@ -69,50 +71,6 @@ function flatten(value: Json, depth: Json): Json {
   );
 }
 
-function findMatches(value: Json, expression: Json, flags: Json): Json {
-  const text = textOf(
-    value,
-    (one) => `${describeValue(one)} cannot be matched, as it is not a string`,
-  );
-  const [source, given] = isList(expression)
-    ? [expression[0], expression[1] ?? flags]
-    : [expression, flags];
-  const letters = String(given ?? '');
-  const pattern = linearRegExp(
-    String(source),
-    `g${letters.includes('i') || letters.includes('x') ? 'i' : ''}${letters.includes('s') ? 's' : ''}u`,
-  );
-  const matches = [...text.matchAll(pattern)].slice(0, letters.includes('g') ? undefined : 1);
-  return matches.map((match) => {
-    const names = Object.keys(match.groups ?? {});
-    const captures = match.slice(1).map((piece, at) => ({
-      offset: piece === undefined ? -1 : match.index + match[0].indexOf(piece),
-      length: (piece as string | undefined)?.length ?? 0,
-      string: (piece as string | undefined) ?? null,
-      name: names.length === match.length - 1 ? (names[at] ?? null) : null,
-    }));
-    return { offset: match.index, length: match[0].length, string: match[0], captures };
-  }) as unknown as Json;
-}
-
-interface Keyed {
-  readonly k: Json;
-  readonly v: Json;
-}
-
-const sorted = (list: Json): readonly Keyed[] =>
-  (list as unknown as readonly Keyed[]).toSorted((a, b) => compare(a.k, b.k));
-
-function grouped(list: Json): Json {
-  const groups: { readonly k: Json; readonly all: Json[] }[] = [];
-  for (const { k, v } of sorted(list)) {
-    const last = groups.at(-1);
-    if (last !== undefined && compare(last.k, k) === 0) last.all.push(v);
-    else groups.push({ k, all: [v] });
-  }
-  return groups.map(({ all }) => all);
-}
-
 const trimmed =
   (edge: 'startsWith' | 'endsWith'): Function =>
   (value, part) => {
@@ -135,7 +93,7 @@ const edges =
   };
 
 /** `add`. Copies each element once, rather than once for every element that follows. */
-function sum(value: Json): Json {
+export function sum(value: Json): Json {
   const all = isObject(value) ? (Object.values(value) as readonly Json[]) : value;
   if (!isList(all)) throw new JqError(`Cannot iterate over ${describeValue(value)}`);
   if (all.length > 1 && all.every(isList)) return (all as readonly (readonly Json[])[]).flat();
@@ -143,33 +101,85 @@ function sum(value: Json): Json {
   return all.reduce<Json>((total, one) => calculate('+', total, one), null);
 }
 
+function has(value: Json, key: Json): boolean {
+  if (isObject(value) && typeof key === 'string') return value[key] !== undefined;
+  if (isList(value) && typeof key === 'number') return key >= 0 && key < value.length;
+  throw new JqError(
+    `Cannot check whether ${typeOf(value)} has a ${typeof key === 'string' ? 'string' : typeOf(key)} key`,
+  );
+}
+
+function indices(value: Json, part: Json): number[] {
+  const places: number[] = [];
+  if (isList(value))
+    value.forEach((one, at) => {
+      if (isDeepEqual(one, part)) places.push(at);
+    });
+  else
+    for (
+      let at = String(value).indexOf(String(part));
+      at >= 0 && part !== '';
+      at = String(value).indexOf(String(part), at + 1)
+    )
+      places.push(at);
+  return places;
+}
+
+function fromDate(value: Json): number {
+  const ms = parseTime(String(value));
+  if (ms === undefined)
+    throw new JqError(`date "${String(value)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
+  return Math.floor(ms / 1000);
+}
+
+const toDate: Function = (seconds) => formatTime((seconds as number) * 1000);
+
+export const toText = (value: Json): string =>
+  typeof value === 'string' ? value : JSON.stringify(checkWhole(value));
+
+export const toEntries = (value: Json): readonly Json[] =>
+  keysOf(value).map((key) => ({ key, value: child(value, key as string) }));
+
+/** The fields that can hold an entry's key, and its value. Earlier ones take precedence. */
+const keyFields = ['key', 'k', 'name', 'Name', 'Key'];
+const valueFields = ['value', 'v', 'Value'];
+
+export const fromEntries = (entries: Json): Json =>
+  Object.fromEntries(
+    valuesOf(entries).map((entry) => {
+      const key = keyFields.map((field) => child(entry, field)).find((one) => one !== null) ?? null;
+      const valueField = valueFields.find((field) => has(entry, field));
+      return [toText(key), child(entry, valueField ?? 'value')];
+    }),
+  );
+
+function join(value: Json, separator: Json): Json {
+  const texts = valuesOf(value).map((one) => toText(one ?? ''));
+  if (texts.length > 1 && typeof separator !== 'string') {
+    throw new JqError(
+      `${describeValue(texts[0] ?? null)} and ${describeValue(separator)} cannot be added`,
+    );
+  }
+  return texts.join(String(separator));
+}
+
 export const functions: Readonly<Record<string, Function>> = {
   'add/0': sum,
-  '__entries/0': (pairs) =>
-    Object.fromEntries(pairs as unknown as readonly (readonly [string, Json])[]),
-  '__joined/1': (texts, separator) => {
-    const all = texts as readonly string[];
-    if (all.length > 1 && typeof separator !== 'string')
-      throw new JqError(
-        `${describeValue(all[0] ?? null)} and ${describeValue((separator ?? null) as Json)} cannot be added`,
-      );
-    return all.join(String(separator ?? ''));
-  },
+  'not/0': (value) => !isTrue(value),
+  'to_entries/0': toEntries,
+  'from_entries/0': fromEntries,
+  'join/1': join,
   'length/0': length,
   'utf8bytelength/0': (value) =>
     byteLength(textOf(value, (one) => `${describeValue(one)} only strings have UTF-8 byte length`)),
   'keys/0': (value) => keysOf(value).toSorted(compare),
   'keys_unsorted/0': (value) => keysOf(value),
-  'has/1': (value, key) => {
-    if (isObject(value) && typeof key === 'string') return value[key] !== undefined;
-    if (isList(value) && typeof key === 'number') return key >= 0 && key < value.length;
-    throw new JqError(
-      `Cannot check whether ${typeOf(value)} has a ${typeof key === 'string' ? 'string' : typeOf(key)} key`,
-    );
-  },
+  'has/1': has,
+  'in/1': (key, value) => has(value, key),
+  'inside/1': (part, value) => contains(value, checkWhole(part)),
   'contains/1': (value, part) => contains(value, checkWhole(part)),
   'type/0': typeOf,
-  'tostring/0': (value) => (typeof value === 'string' ? value : JSON.stringify(checkWhole(value))),
+  'tostring/0': toText,
   'tojson/0': (value) => JSON.stringify(checkWhole(value)),
   'fromjson/0': (value) => {
     try {
@@ -191,9 +201,6 @@ export const functions: Readonly<Record<string, Function>> = {
       throw new JqError(`${describeValue(value)} cannot be sorted, as it is not an array`);
     return value.toSorted(compare);
   },
-  '__sorted/0': (value) => sorted(value) as unknown as Json,
-  '__grouped/0': grouped,
-  '__match/2': findMatches,
   'floor/0': maths(Math.floor),
   'ceil/0': maths(Math.ceil),
   'round/0': maths(Math.round),
@@ -223,7 +230,6 @@ export const functions: Readonly<Record<string, Function>> = {
       throw new JqError('split input and separator must be strings');
     return value === '' ? [] : value.split(separator);
   },
-  'split/2': (value, expression) => String(value).split(linearRegExp(String(expression))),
   'setpath/2': (value, path, next) => setPath(value, path as unknown as Path, next as Json),
   'delpaths/1': (value, paths) => deletePaths(value, paths as unknown as readonly Path[]),
   'to_array/0': (value) => (isList(value) ? value : [value]),
@@ -236,35 +242,22 @@ export const functions: Readonly<Record<string, Function>> = {
     );
     return Array.from({ length: width }, (_, at) => rows.map((row) => row[at] ?? null));
   },
-  'indices/1': (value, part) => {
-    const places: number[] = [];
-    if (isList(value))
-      value.forEach((one, at) => {
-        if (isDeepEqual(one, part)) places.push(at);
-      });
-    else
-      for (
-        let at = String(value).indexOf(String(part));
-        at >= 0 && part !== '';
-        at = String(value).indexOf(String(part), at + 1)
-      )
-        places.push(at);
-    return places;
-  },
+  'indices/1': indices,
+  'index/1': (value, part) => indices(value, part)[0] ?? null,
+  'rindex/1': (value, part) => indices(value, part).at(-1) ?? null,
   'infinite/0': () => Number.MAX_VALUE,
   'isinfinite/0': (value) => Math.abs(value as number) === Infinity,
   'isnan/0': (value) => Number.isNaN(value),
-  'fromdateiso8601/0': (value) => {
-    const ms = parseTime(String(value));
-    if (ms === undefined)
-      throw new JqError(`date "${String(value)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`);
-    return Math.floor(ms / 1000);
-  },
+  'fromdateiso8601/0': fromDate,
+  'fromdate/0': fromDate,
+  'todateiso8601/0': toDate,
+  'todate/0': toDate,
+  'date/0': toDate,
   'strftime/1': (value, format) =>
     format === '%Y-%m-%dT%H:%M:%SZ'
       ? formatTime((value as number) * 1000)
       : formatDate((value as number) * 1000, String(format)),
-  'ascii/0': (value) => String.fromCharCode(value as number),
+  'ascii/0': (value) => String.fromCodePoint(value as number),
   'tojson_sorted/0': (value) =>
     JSON.stringify(value, Object.keys((value ?? {}) as JsonObject).toSorted()),
 };

@@ -57,6 +57,62 @@ it.each<readonly [string, readonly unknown[]]>([
   ['"a-b_c" | test("^a"), gsub("[-_]"; " "), (capture("(?<x>[a-z])-") | .x)', [true, 'a b c', 'a']],
   ['.items.name', ['Cannot index array with string "name"']],
   ['.items[0] as {$metadata, status: {phase: $p}} | [$metadata.name, $p]', [['web', 'Running']]],
+  [
+    '[1, null, "a", [], {}] | [.[] | scalars], [.[] | iterables], [.[] | values]',
+    [
+      [1, null, 'a'],
+      [[], {}],
+      [1, 'a', [], {}],
+    ],
+  ],
+  [
+    '{a: 1, b: 2} | map_values(. + 1), (to_entries | from_entries), map_values(select(. > 1))',
+    [{ a: 2, b: 3 }, { a: 1, b: 2 }, { b: 2 }],
+  ],
+  ['[{name: "a", value: false}] | from_entries', [{ a: false }]],
+  [
+    '[{a: 2, b: 1}, {a: 1}, {a: 2}] | min_by(.a), max_by(.a), unique_by(.a), sort_by(.a, .b)',
+    [{ a: 1 }, { a: 2 }, [{ a: 1 }, { a: 2, b: 1 }], [{ a: 1 }, { a: 2 }, { a: 2, b: 1 }]],
+  ],
+  ['[] | min, any, all', [null, false, true]],
+  ['[{}, "a"] | all(.a)', [false]],
+  [
+    '{a: [1, null], b: {c: "d"}} | [paths], [leaf_paths], [paths(type == "string")]',
+    [
+      [['a'], ['a', 0], ['a', 1], ['b'], ['b', 'c']],
+      [
+        ['a', 0],
+        ['b', 'c'],
+      ],
+      [['b', 'c']],
+    ],
+  ],
+  [
+    '[1, 2, 3] | del(first, last), nth(1), nth(1; .[]), last(.[]), isempty(.[])',
+    [[2], 2, 2, 3, false],
+  ],
+  [
+    '[[3, 1], {a: [2, 0]}] | walk(if type == "array" then sort else . end)',
+    [[[1, 3], { a: [0, 2] }]],
+  ],
+  [
+    '1 | [limit(3; repeat(. * 2))], [while(. < 5; . * 2)], until(. > 5; . * 2), [recurse(. + 1; . < 3)]',
+    [[2, 2, 2], [1, 2, 4], 8, [1, 2]],
+  ],
+  [
+    '[range(0, 1; 2, 3)], [range(4; 0; -2)]',
+    [
+      [0, 1, 0, 1, 2, 1, 1, 2],
+      [4, 2],
+    ],
+  ],
+  [
+    '"a1B2" | [scan("[0-9]")], [splits("(b)"; "i")], gsub("(?<n>[0-9])"; "<\\(.n)>"), index("1")',
+    [['1', '2'], ['a1', '2'], 'a<1>B<2>', 1],
+  ],
+  ['"a" | in({a: 1}), inside("cab"), IN("b", "a")', [true, true, true]],
+  ['[{id: "a"}] | INDEX(.id, "b")', [{ a: { id: 'a' }, b: { id: 'a' } }]],
+  ['86400 | todate | ., fromdate', ['1970-01-02T00:00:00Z', 86400]],
 ])('%s', (filter, expected) => {
   expect(results(filter, pods)).toEqual(expected);
 });

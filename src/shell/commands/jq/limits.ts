@@ -38,8 +38,8 @@ export class NestedItems {
 }
 
 /** `recurse(f)`, with its own stack, so that loops such as `until` are not limited by the nesting. */
-export function* recurse(start: Item, childrenOf: (item: Item) => NestedItems): Items {
-  const stack: Pick<NestedItems, 'next'>[] = [[start].values()];
+export function* recurse(start: Item, childrenOf: (item: Item) => Iterator<Item>): Items {
+  const stack: Iterator<Item>[] = [[start].values()];
   for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
     const next = top.next();
     if (next.done === true) stack.pop();

@@ -79,7 +79,7 @@ class Parser {
     return this.take('|') ? { type: 'binary', operator: '|', left, right: this.pipe() } : left;
   }
 
-  definition(): Definition {
+  private definition(): Definition {
     this.expect('def');
     const name = this.word('word');
     const params: string[] = [];
@@ -356,12 +356,4 @@ export function parseFilter(text: string, nesting?: Nesting): Filter {
   const filter = parser.pipe();
   if (!parser.isAtEnd) throw parser.fail();
   return checkDepth(filter);
-}
-
-/** Parses a text that contains only definitions. */
-export function parseDefinitions(text: string): readonly Definition[] {
-  const parser = new Parser(text);
-  const found: Definition[] = [];
-  while (!parser.isAtEnd) found.push(parser.definition());
-  return found;
 }

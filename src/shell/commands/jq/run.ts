@@ -1,11 +1,14 @@
 /** The jq interpreter. A filter maps one input to any number of outputs. */
-import { maxDepth } from '../../../lib/depth.ts';
-import { type Json, type JsonObject, isObject, isList } from '../../../lib/json.ts';
-import { Nesting, StepBudget, checkLimit } from '../../../kernel/limits.ts';
-import { type Items, NestedItems, stepsFor, recurse } from './limits.ts';
+import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
+import { Nesting, StepBudget } from '../../../kernel/limits.ts';
+import { type Items, NestedItems, stepsFor } from './limits.ts';
 import { applyFormat } from './formats.ts';
 import { functions } from './functions.ts';
-import { prelude } from './prelude.ts';
+import type { Argument } from './builtin.ts';
+import { collectionBuiltins } from './collection-builtins.ts';
+import { indexItem, members } from './members.ts';
+import { regexBuiltins } from './regex-builtins.ts';
+import { streamBuiltins } from './stream-builtins.ts';
 import type { Inputs, Item, Scope } from './scope.ts';
 import { type Definition, type Filter, isIndependent, type Pattern } from './filter.ts';
 import {
@@ -20,13 +23,14 @@ import {
   isTrue,
   setPath,
   describeValue,
-  typeOf,
 } from './values.ts';
 
 /** The step limit for one output. A program that exceeds it is treated as an endless loop. */
 const maxSteps = 4_000_000;
 /** The depth of running filters, through all function calls. */
 const maxFilterDepth = 400;
+
+const builtins = { ...streamBuiltins, ...collectionBuiltins, ...regexBuiltins };
 
 export class JqInterpreter {
   private readonly inputs: Inputs;
@@ -119,13 +123,7 @@ export class JqInterpreter {
   }
 
   protected *each({ of }: Filter & { type: 'each' }, at: Item, scope?: Scope): Items {
-    for (const item of this.run(of, at, scope)) {
-      const { value } = item;
-      if (isList(value)) for (let i = 0; i < value.length; i++) yield indexItem(item, i);
-      else if (isObject(value)) for (const key of Object.keys(value)) yield indexItem(item, key);
-      else
-        throw new JqError(`Cannot iterate over ${value === null ? 'null' : describeValue(value)}`);
-    }
+    for (const item of this.run(of, at, scope)) yield* members(item);
   }
 
   protected *variable({ name }: Filter & { type: 'variable' }, _: Item, scope?: Scope): Items {
@@ -368,9 +366,21 @@ export class JqInterpreter {
       if (one.definition !== undefined)
         return yield* this.callDefinition(one.definition, args, at, scope, one);
     }
-    const known = prelude().get(key);
-    if (known !== undefined) return yield* this.callDefinition(known, args, at, scope, undefined);
-    yield* this.native(key, args, at, scope);
+    const builtin = builtins[key];
+    if (builtin === undefined) return yield* this.function(key, args, at.value, scope);
+    const call = { at, value: at.value, inputs: this.inputs };
+    for (const item of builtin(call, ...args.map((filter) => this.argument(filter, scope)))) {
+      this.effort.spend(1 + (item === at ? 0 : stepsFor(item.value)));
+      yield item;
+    }
+  }
+
+  private argument(filter: Filter, scope: Scope | undefined): Argument {
+    return {
+      items: (input) => this.run(filter, input, scope),
+      values: (input) => this.values(filter, input, scope),
+      paths: (input) => this.paths(filter, input, scope),
+    };
   }
 
   // oxlint-disable-next-line max-params -- a function, its arguments, its input and both scopes
@@ -379,7 +389,7 @@ export class JqInterpreter {
     args: readonly Filter[],
     at: Item,
     scope: Scope | undefined,
-    own: Scope | undefined,
+    own: Scope,
   ): Items {
     const bind = (index: number, inner: Scope | undefined): readonly (Scope | undefined)[] => {
       const [name, filter] = [params[index], args[index]];
@@ -393,75 +403,6 @@ export class JqInterpreter {
       });
     };
     for (const inner of bind(0, own)) yield* this.run(body, at, inner);
-  }
-
-  private *native(key: string, args: readonly Filter[], at: Item, scope?: Scope): Items {
-    const [first, second] = args as readonly [Filter, Filter];
-    const { value } = at;
-    switch (key) {
-      case 'empty/0':
-        return;
-      case 'error/0':
-        throw new JqError(value);
-      case 'error/1':
-        for (const message of this.values(first, value, scope)) throw new JqError(message);
-        return;
-      case 'not/0':
-        return yield { value: !isTrue(value) };
-      case 'path/1':
-        for (const path of this.paths(first, value, scope))
-          yield { value: path as unknown as Json };
-        return;
-      case 'getpath/1':
-        for (const path of this.values(first, value, scope)) {
-          const steps = path as unknown as Path;
-          yield {
-            value: getPath(value, steps),
-            ...(at.path === undefined ? {} : { path: [...at.path, ...steps] }),
-          };
-        }
-        return;
-      case 'recurse/1':
-        return yield* recurse(at, (item) => this.run(first, item, scope));
-      case 'first/1':
-        for (const item of this.run(first, at, scope)) return yield item;
-        return;
-      case 'limit/2':
-        for (const count of this.values(first, value, scope)) {
-          let left = count as number;
-          if (left > 0)
-            for (const item of this.run(second, at, scope)) {
-              yield item;
-              if ((left -= 1) <= 0) break;
-            }
-        }
-        return;
-      case '__range/3': {
-        const [from = 0, to = 0, by = 1] = args.map(
-          (arg) => this.values(arg, value, scope).next().value as number,
-        );
-        for (let at = from; by > 0 ? at < to : by < 0 && at > to; at += by) {
-          this.effort.spend();
-          yield { value: at };
-        }
-        return;
-      }
-      case 'inputs/0':
-        for (let next = this.inputs.next(); next !== undefined; next = this.inputs.next())
-          yield { value: next };
-        return;
-      case 'input/0': {
-        const next = this.inputs.next();
-        if (next === undefined) throw new JqError('No more inputs');
-        return yield { value: next };
-      }
-      case 'env/0':
-        return yield { value: this.inputs.env };
-      case 'now/0':
-        return yield { value: this.inputs.nowMs / 1000 };
-      default:
-        yield* this.function(key, args, value, scope);
-    }
   }
 
   /** Calls a native function once for each combination of its arguments' outputs. */
@@ -486,11 +427,3 @@ const isOwned = (value: Json, own: MutableCopies): boolean =>
   typeof value === 'object' && value !== null && own.has(value);
 
 const keyOf = ({ name, params }: Definition): string => `${name}/${params.length}`;
-
-function indexItem({ value, path }: Item, step: Step): Item {
-  if (typeof step !== 'string' && typeof step !== 'number' && !isObject(step as Json)) {
-    throw new JqError(`Cannot index ${typeOf(value)} with ${typeOf(step as Json)}`);
-  }
-  if (path !== undefined) checkLimit(path.length, maxDepth, 'levels of nesting');
-  return { value: child(value, step), ...(path === undefined ? {} : { path: [...path, step] }) };
-}
