@@ -83,10 +83,11 @@ export default defineConfig({
       inNode(
         'unit',
         ['{src,tests}/**/*.test.ts'],
-        ['tests/browser/**', ...slowFiles, ...releaseFiles],
+        ['tests/{browser,outside}/**', ...slowFiles, ...releaseFiles],
       ),
       inNode('slow', slowFiles),
       inNode('release', releaseFiles),
+      ...(process.env['OUTSIDE_FOLDER'] ? [inNode('outside', ['tests/outside/*.test.ts'])] : []),
       './vitest.browser.config.ts',
     ],
   },

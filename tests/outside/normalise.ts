@@ -4,7 +4,7 @@
  */
 import type { JsonObject } from '../../src/lib/json.ts';
 
-/** A line of `tests/golden/examples-dryrun.jsonl`. */
+/** A line of `examples-dryrun.jsonl`. */
 export interface RecordedDryRun {
   readonly src: string;
   readonly i: number;

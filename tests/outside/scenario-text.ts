@@ -9,7 +9,7 @@ export interface Transcript {
   readonly output: string;
 }
 
-/** Parses `recorded.txt`: `$ command   # rc=N`, then the command's stdout and stderr. */
+/** Parses `scenarios.txt`: `$ command   # rc=N`, then the command's stdout and stderr. */
 export function transcriptsOf(text: string): Transcript[] {
   return text
     .split(/^(?=\$ .* {3}# rc=\d+$)/m)

@@ -10,9 +10,10 @@ import { ConsoleWorld } from '../parity/worlds.ts';
 import { isRewriting } from '../rewriting.ts';
 import { comparable, type Transcript, transcriptsOf } from './scenario-text.ts';
 import { reasonOf } from './scenarios/reasons.ts';
+import { pathOf } from './recordings.ts';
 
 const folder = path.join(import.meta.dirname, 'scenarios');
-const recorded = transcriptsOf(readFileSync(path.join(folder, 'recorded.txt'), 'utf8'));
+const recorded = transcriptsOf(readFileSync(pathOf('scenarios.txt'), 'utf8'));
 
 /** Images that the simulated registries lack. The pause image is enough to replace them. */
 const absent =
@@ -45,9 +46,8 @@ function play(world: ConsoleWorld, { command }: Transcript): Transcript {
 
 function differences(): Map<string, string> {
   const world = new ConsoleWorld();
-  for (const name of readdirSync(folder)) {
-    if (/\.ya?ml$/.test(name))
-      world.file(name, runnable(readFileSync(path.join(folder, name), 'utf8')));
+  for (const name of readdirSync(pathOf('man'))) {
+    world.file(name, runnable(readFileSync(pathOf(`man/${name}`), 'utf8')));
   }
   for (const name of ['cert.pem', 'key.pem']) {
     world.file(name, readFileSync(path.join(folder, name), 'utf8'));

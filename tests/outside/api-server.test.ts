@@ -1,19 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { kindByGvk } from '../../api/kinds/index.ts';
-import type { Json, JsonObject } from '../../lib/json.ts';
-import { type RecordedDryRun, knownDifferences } from '../../../tests/golden/normalise.ts';
-import { startRig } from './testing.ts';
+import { kindByGvk } from '../../src/api/kinds/index.ts';
+import type { Json, JsonObject } from '../../src/lib/json.ts';
+import { type RecordedDryRun, knownDifferences } from './normalise.ts';
+import { startRig } from '../../src/k8s/apiserver/testing.ts';
+import { dryRuns } from './recordings.ts';
 
 /**
  * Sends the documentation's example manifests to the whole server, including admission and the
  * allocators, and compares with a real server's (1.25) responses to a strict dry run.
  */
-const documents = readFileSync('tests/golden/examples-dryrun.jsonl', 'utf8')
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line) as RecordedDryRun)
-  .filter(({ code, gvk: [apiVersion, kind] }) => code !== 404 && kindByGvk(apiVersion, kind));
+const documents = dryRuns.filter(({ gvk: [apiVersion, kind] }) => kindByGvk(apiVersion, kind));
 
 const rig = startRig();
 const namespaces = new Set(['default', 'kube-system', 'kube-public', 'kube-node-lease']);
@@ -41,7 +37,7 @@ function post({ in: body, gvk: [apiVersion, kindName] }: RecordedDryRun) {
   });
 }
 
-/** Removes what differs between runs, or between 1.25 and 1.33 (see tests/golden/normalise.ts). */
+/** Removes what differs between runs, or between 1.25 and 1.33 (see normalise.ts). */
 function comparable(object: Json, kind: string): Json {
   const text = JSON.stringify(object)
     .replaceAll(/kube-api-access-\w{5}/g, 'kube-api-access-xxxxx')

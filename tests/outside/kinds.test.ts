@@ -1,25 +1,17 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { cannotHandle, decode, strictDecodingError } from '../decode.ts';
-import type { ApiObject } from '../object.ts';
-import type { JsonObject } from '../../lib/json.ts';
-import { kindByGvk } from './index.ts';
-import {
-  knownDifferences,
-  normalise,
-  type RecordedDryRun,
-} from '../../../tests/golden/normalise.ts';
+import { cannotHandle, decode, strictDecodingError } from '../../src/api/decode.ts';
+import type { ApiObject } from '../../src/api/object.ts';
+import type { JsonObject } from '../../src/lib/json.ts';
+import { kindByGvk } from '../../src/api/kinds/index.ts';
+import { knownDifferences, normalise, type RecordedDryRun } from './normalise.ts';
+import { dryRuns } from './recordings.ts';
 
 /**
  * Manifests from the Kubernetes docs and examples, with the dry-run response of a real API server
- * (1.25). `tests/golden/normalise.ts` removes what admission and allocators add, and applies the
+ * (1.25). `normalise.ts` removes what admission and allocators add, and applies the
  * changes since that version.
  */
-const documents = readFileSync('tests/golden/examples-dryrun.jsonl', 'utf8')
-  .trim()
-  .split('\n')
-  .map((line) => JSON.parse(line) as RecordedDryRun)
-  .filter(({ gvk: [apiVersion, kind] }) => kindByGvk(apiVersion, kind));
+const documents = dryRuns.filter(({ gvk: [apiVersion, kind] }) => kindByGvk(apiVersion, kind));
 
 /** Decodes, defaults and prepares a manifest, as a create request does before validation. */
 function prepareForCreate({
