@@ -5,7 +5,13 @@
 import type { RecordedChoices } from '../kernel/choices.ts';
 
 /** The revision of each release's simulation. Sessions store these numbers. */
-export const revisions = { '37c7164': -1, cd656bc: 0, '63f09cf5': 4, '1.0.0': 5 } as const;
+export const revisions = {
+  '37c7164': -1,
+  cd656bc: 0,
+  '63f09cf5': 4,
+  '1.0.0': 5,
+  '1.1.0': 6,
+} as const;
 
 export const currentRevision: number = Math.max(...Object.values(revisions));
 
@@ -23,6 +29,8 @@ export const corrections = {
   chartValues: '1.0.0',
   /** dl.k8s.io serves the version that a URL names. */
   versionedBinaries: '1.0.0',
+  /** The chart of `helm create` has Helm's test Pod and default route. */
+  helmCreateObjects: '1.1.0',
 } as const satisfies Record<string, keyof typeof revisions>;
 
 export type Correction = keyof typeof corrections;

@@ -42,7 +42,7 @@ If the folder exists, files with these names are overwritten.`,
     if (files.stat(folder)?.type === 'file')
       throw new HelmError(`file ${folder} already exists and is not a directory`);
     for (const [file, text] of starter === ''
-      ? Object.entries(scaffoldFiles)
+      ? scaffoldFiles(helm.process.machine.revision)
       : starterFiles(helm, starter, name)) {
       const path = `${folder}/${file}`;
       if (helm.exists(path)) helm.print(`WARNING: File "${path}" already exists. Overwriting.\n`);
