@@ -113,26 +113,23 @@ function catalogLines({ text, unit, time }: JournalEntry): readonly string[] {
   if (text.startsWith('Stopping ')) return job('stop', 'begun execution');
   if (text.startsWith('Stopped ')) return job('stop', 'finished', 'done');
   if (text.endsWith('Deactivated successfully.'))
-    return ['Unit succeeded', `The unit ${unit} has successfully entered the 'dead' state.`];
+    return ['Unit succeeded', `${unit} ended without an error.`];
   if (text.includes('Scheduled restart job')) {
     return [
       'Automatic restarting of a unit has been scheduled',
-      `Automatic restarting of the unit ${unit} has been scheduled, as the result for`,
-      'the configured Restart= setting for the unit.',
+      `systemd will start ${unit} again,`,
+      'because its Restart= setting says so.',
     ];
   }
   const result = /Failed with result ('.*')/.exec(text)?.[1];
   if (result !== undefined)
-    return [
-      'Unit failed',
-      `The unit ${unit} has entered the 'failed' state with result ${result}.`,
-    ];
+    return ['Unit failed', `${unit} is now in the state 'failed'. Its result is ${result}.`];
   const [, code, status] = /Main process exited, code=(\w+), status=(\d+)/.exec(text) ?? [];
   if (code === undefined) return [];
   return [
     'Unit process exited',
-    `An ExecStart= process belonging to unit ${unit} has exited.`,
+    `The command in ExecStart= of ${unit} has ended.`,
     '',
-    `The process' exit code is '${code}' and its exit status is ${status}.`,
+    `It ended with the code '${code}' and the status ${status}.`,
   ];
 }

@@ -3,6 +3,9 @@
  * refused as not simulated if the real command has it, and otherwise gets the real command's error.
  * An option that it declares as `noted` gets a note on standard error, and the command runs.
  *
+ * Simplified (Other commands): Error lines are the real ones. Long advice, as from kubeadm, kubectl,
+ * git and apt, and the comments in configuration files are in Kubarium's own words.
+ *
  * Simplified (Other commands): `--help` lists only the simulated options. BusyBox's commands also
  * accept the options of their GNU counterparts.
  */

@@ -1,5 +1,6 @@
 /**
- * nslookup of busybox before 1.29 (networking/nslookup.c without FEATURE_NSLOOKUP_BIG). It uses the
+ * Imitates the output of BusyBox's nslookup before 1.29
+ * (networking/nslookup.c without FEATURE_NSLOOKUP_BIG). It uses the
  * search list like any other program, which is why the documentation still names these versions.
  */
 import type { Process, Program } from '../host/index.ts';
@@ -14,8 +15,7 @@ export const oldNslookup: Program = {
     const [host, given] = process.args.slice(1).filter((word) => !word.startsWith('-'));
     if (host === undefined) {
       process.printError(
-        'Usage: nslookup [HOST] [SERVER]\n\nQuery the nameserver for the IP address ' +
-          'of the given HOST\noptionally using a specified DNS server\n',
+        'Usage: nslookup [HOST] [SERVER]\n\nLook up the address of HOST.\nWith SERVER, ask that DNS server.\n',
       );
       return 1;
     }

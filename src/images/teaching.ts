@@ -96,7 +96,7 @@ const units: Readonly<Record<string, number>> = { K: 1024, M: 1024 ** 2, G: 1024
 /** Thrown for an invalid number. The message includes the line of stress.c that reports it. */
 class InvalidNumberError extends Error {}
 
-/** Parses a number with a size suffix, as stress.c 1.0.4 does (atoll_b). */
+/** Parses a number with a size suffix, with the messages of stress 1.0.4. */
 function parseSize(word: string): number {
   const fail = (line: number, problem: string): never => {
     throw new InvalidNumberError(`stress: FAIL: [1] (${line}) ${problem}\n`);

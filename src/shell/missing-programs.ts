@@ -65,7 +65,8 @@ const alternatives: Readonly<Record<string, string>> = {
   flux: 'The flux command is not simulated. Install Flux with: kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml',
   git: 'Run it on the laptop.',
   arping: 'Install it with: sudo apt-get install iputils-arping',
-  nginx: 'nginx runs only in containers here. On the laptop: docker run -d -p 8080:80 nginx',
+  nginx:
+    'nginx runs only in containers here. Use it in a Pod, for example: kubectl exec POD -- nginx -v',
   htpasswd: 'Install it with: sudo apt-get install apache2-utils',
   cfssl,
   cfssljson: cfssl,

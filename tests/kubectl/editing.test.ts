@@ -50,9 +50,9 @@ function rigWith(...changes: readonly ((text: string) => string)[]) {
 }
 
 const clean = (text: string): string => text.replace(/kubectl-edit-\d+/g, 'kubectl-edit-N');
-const header = `# Please edit the object below. Lines beginning with a '#' will be ignored,
-# and an empty file will abort the edit. If an error occurs while saving this file will be
-# reopened with the relevant failures.
+const header = `# Please edit the object below. Comments are ignored.
+# To cancel, save an empty file. If your change is refused,
+# the file opens again and shows the reasons.
 #
 `;
 
@@ -212,7 +212,7 @@ describe('kubectl apply edit-last-applied', () => {
     expect(
       seen[0]?.startsWith(
         "# Please edit the 'last-applied-configuration' annotations below.\n" +
-          "# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\napiVersion",
+          '# Comments are ignored. To cancel, save an empty file.\n#\napiVersion',
       ),
     ).toBe(true);
     const patch = rig.requests.find(({ method }) => method === 'PATCH');

@@ -23,6 +23,9 @@ export function normaliseOutput(text: string): string {
       .replaceAll(/\b([EIW])\d{4} \d\d:\d\d:\d\d\.\d{6} +\d+ /g, '$1<klog> ')
       .replaceAll(/ on [\d.]+:53: no such host/g, ': no such host')
       .replaceAll(/(Expected resource version to be \d+, was) \d+/g, '$1 <rv>')
+      // Long advice is in Kubarium's own words. Its place and its number of lines are compared.
+      .replaceAll(/(?<=^# Please edit the object below\. )(.*\n){3}/gm, '<advice>\n')
+      .replaceAll(/^(.*\n){10}(?=See \S+server-side-apply\/#conflicts)/gm, '<advice>\n')
       // Colours.
       .replaceAll(/\u001b\[[\d;]*m/g, '')
       .replaceAll(/\/tmp\/(LIVE|MERGED)-\d+/g, '/tmp/$1-<random>')

@@ -179,10 +179,9 @@ function checkIsEmpty({ files }: Process, folder: string): void {
     `initdb: error: directory "${folder}" exists but is not empty\n` +
       (isOfMountPoint
         ? `initdb: detail: It contains a ${found}, perhaps due to it being a mount point.\n` +
-          'initdb: hint: Using a mount point directly as the data directory is not recommended.\n' +
-          'Create a subdirectory under the mount point.'
-        : `initdb: hint: If you want to create a new database system, either remove or empty the directory "${folder}" ` +
-          `or run initdb with an argument other than "${folder}".`),
+          'initdb: hint: Do not keep the data at the top of a mounted volume.\n' +
+          'Put it into a subdirectory.'
+        : `initdb: hint: A new database needs an empty directory. Empty "${folder}", or choose another one.`),
   );
 }
 

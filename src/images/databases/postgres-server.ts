@@ -80,9 +80,7 @@ export class PostgresServer {
     if (process.identity.uid === 0) {
       throw new StartError(
         '"root" execution of the PostgreSQL server is not permitted.\n' +
-          'The server must be started under an unprivileged user ID to prevent\n' +
-          'possible system security compromise.  See the documentation for\n' +
-          'more information on how to properly start the server.',
+          'Start it as a user without root privileges, such as postgres.',
       );
     }
     this.parameters = readParameters(process);

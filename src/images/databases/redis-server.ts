@@ -201,7 +201,7 @@ export class RedisServer {
     if (isProtected && wanted === '' && !connection.remote.ip.startsWith('127.')) {
       return (
         '(error) DENIED Redis is running in protected mode because protected mode is enabled and no password ' +
-        'is set for the default user. In this mode connections are only accepted from the loopback interface.'
+        'is set for the default user. Only clients on localhost can connect.'
       );
     }
     if (name !== 'auth') {
@@ -233,9 +233,7 @@ export class RedisServer {
     if (this.persistence.hasFailed && stopsWrites && (isWrite(words) || name === 'ping')) {
       return (
         "(error) MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to disk. " +
-        'Commands that may modify the data set are disabled, because this instance is configured to report errors ' +
-        'during writes if RDB snapshotting fails (stop-writes-on-bgsave-error option). Please check the Redis logs ' +
-        'for details about the RDB error.'
+        'Writes are refused while stop-writes-on-bgsave-error is on. The log of Redis names the cause.'
       );
     }
     if (!isWrite(words)) return this.store.run(words);

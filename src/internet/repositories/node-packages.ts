@@ -66,14 +66,14 @@ WantedBy=multi-user.target
  */
 export const kubeadmPackage = (release?: string, settings = debianSettings): FileTable => ({
   '/usr/bin/kubeadm': executable('kubeadm', release),
-  [`${packagedUnits}/kubelet.service.d/10-kubeadm.conf`]: `# Note: This dropin only works with kubeadm and kubelet v1.11+
+  [`${packagedUnits}/kubelet.service.d/10-kubeadm.conf`]: `# Starts the kubelet with the files that kubeadm writes.
 [Service]
 Environment="KUBELET_KUBECONFIG_ARGS=--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf"
 Environment="KUBELET_CONFIG_ARGS=--config=/var/lib/kubelet/config.yaml"
-# This is a file that "kubeadm init" and "kubeadm join" generates at runtime, populating the KUBELET_KUBEADM_ARGS variable dynamically
+# "kubeadm init" and "kubeadm join" write KUBELET_KUBEADM_ARGS into this file.
 EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
-# This is a file that the user can use for overrides of the kubelet args as a last resort. Preferably, the user should use
-# the .NodeRegistration.KubeletExtraArgs object in the configuration files instead. KUBELET_EXTRA_ARGS should be sourced from this file.
+# Your own flags go into KUBELET_EXTRA_ARGS in this file.
+# They come last, so they override the others.
 EnvironmentFile=-${settings}
 ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS

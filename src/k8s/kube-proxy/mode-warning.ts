@@ -8,10 +8,8 @@ function warningOf(mode: string, release: string): string | undefined {
   const announces = releaseHas(release, 'proxyAnnouncesModeChanges');
   if (mode === '' && announces) {
     return (
-      "No kube-proxy mode specified: defaulting to 'iptables'. Note that in Kubernetes 1.40 the " +
-      "default mode will switch to 'nftables'. If you wish to continue using 'iptables' mode, you " +
-      "must explicitly specify 'mode: iptables' in the kube-proxy config file, or " +
-      "'--proxy-mode iptables' on the kube-proxy command line."
+      "No kube-proxy mode specified: defaulting to 'iptables'. From Kubernetes 1.40, the default is " +
+      "'nftables'. To keep this mode, set 'mode: iptables' or pass '--proxy-mode iptables'."
     );
   }
   if (mode !== 'ipvs' || !releaseHas(release, 'proxyDeprecatesIpvs')) return undefined;

@@ -1,5 +1,6 @@
 /**
- * Compares snapshots, prints the differences, and merges them. Upstream: diff.c, xdiff/xmerge.c.
+ * Compares snapshots, prints the differences, and merges them. The output imitates that of
+ * git's diff.c and xdiff/xmerge.c.
  *
  * Simplified (Git and Flux): git detects a rename only if the file's content is unchanged.
  */

@@ -31,13 +31,13 @@ function authorOf(repository: Repository): string {
 
 *** Please tell me who you are.
 
-Run
+Each commit names its author. Set your address and name:
 
   git config --global user.email "you@example.com"
   git config --global user.name "Your Name"
 
-to set your account's default identity.
-Omit --global to set the identity only in this repository.
+With --global, they apply to all your repositories.
+Without it, they apply to this one.
 
 fatal: unable to auto-detect email address (got '${user}@${machine.name}.(none)')`,
     128,

@@ -16,7 +16,7 @@ export function formatDate(seconds: number): string {
 const unknownRevision = (argument: string): CommandError =>
   fatal(
     `ambiguous argument '${argument}': unknown revision or path not in the working tree.\n` +
-      "Use '--' to separate paths from revisions, like this:\n'git <command> [<revision>...] -- [<file>...]'",
+      "If it is a file, put '--' before it:\n'git <command> [<revision>...] -- [<file>...]'",
   );
 
 /** Splits operands into commits and paths. Returns the commits, and a comparison limited to the paths. */

@@ -124,7 +124,7 @@ function remoteOf(repository: Repository, { operands }: ParsedArgs): RemoteRepos
   if (url !== undefined) return new RemoteRepository(repository.process, url);
   throw fatal(
     `'${name}' does not appear to be a git repository\nfatal: Could not read from remote repository.\n\n` +
-      'Please make sure you have the correct access rights\nand the repository exists.',
+      'Check the name of the remote,\nand that you may read it.',
   );
 }
 
@@ -173,12 +173,12 @@ export function* pull(repository: Repository, args: ParsedArgs): Coroutine {
 
 const rejectionHints = {
   'fetch first': `hint: Updates were rejected because the remote contains work that you do
-hint: not have locally. This is usually caused by another repository pushing
-hint: to the same ref. You may want to first integrate the remote changes
-hint: (e.g., 'git pull ...') before pushing again.`,
+hint: not have locally.
+hint: Get those commits with 'git pull'.
+hint: Then push again.`,
   'non-fast-forward': `hint: Updates were rejected because the tip of your current branch is behind
-hint: its remote counterpart. Integrate the remote changes (e.g.
-hint: 'git pull ...') before pushing again.`,
+hint: its remote counterpart.
+hint: Get the missing commits with 'git pull'. Then push again.`,
 };
 
 export function* push(repository: Repository, args: ParsedArgs): Coroutine {
@@ -186,15 +186,15 @@ export function* push(repository: Repository, args: ParsedArgs): Coroutine {
   const [name, source = branch] = args.operands;
   if (name === undefined && repository.setting('remote.origin.url') === undefined)
     throw fatal(
-      'No configured push destination.\nEither specify the URL from the command-line or configure a remote repository using\n\n' +
-        '    git remote add <name> <url>\n\nand then push using the remote name\n\n    git push <name>\n',
+      'No configured push destination.\nAdd a remote:\n\n' +
+        '    git remote add <name> <url>\n\nThen push to it:\n\n    git push <name>\n',
     );
   const remote = remoteOf(repository, args);
   if (args.operands.length < 2 && repository.upstream === undefined)
     throw fatal(
-      `The current branch ${branch} has no upstream branch.\nTo push the current branch and set the remote as upstream, use\n\n` +
+      `The current branch ${branch} has no upstream branch.\nThis command pushes it, and remembers where to:\n\n` +
         `    git push --set-upstream origin ${branch}\n\n` +
-        "To have this happen automatically for branches without a tracking\nupstream, see 'push.autoSetupRemote' in 'git help config'.\n",
+        "After that, 'git push' is enough\nfor this branch.\n",
     );
   const failed = `error: failed to push some refs to '${remote.url}'`;
   if (head === undefined || (source !== branch && source !== 'HEAD'))
@@ -207,7 +207,7 @@ export function* push(repository: Repository, args: ParsedArgs): Coroutine {
     const why = repository.resolve(old) ? 'non-fast-forward' : 'fetch first';
     throw new CommandError(
       `To ${remote.url}\n ! [rejected]        ${source} -> ${branch} (${why})\n${failed}\n${rejectionHints[why]}\n` +
-        "hint: See the 'Note about fast-forwards' in 'git push --help' for details.",
+        'hint: Without --force, a push can only add commits to the remote branch.',
     );
   }
   if (count > 0)

@@ -210,8 +210,8 @@ export class Repository {
       const list = changed.map((path) => `\t${path}\n`).join('');
       throw new CommandError(
         changed.some((path) => index.has(path) || current.has(path))
-          ? `error: Your local changes to the following files would be overwritten by merge:\n${list}Please commit your changes or stash them before you merge.\nAborting`
-          : `error: The following untracked working tree files would be overwritten by merge:\n${list}Please move or remove them before you merge.\nAborting`,
+          ? `error: Your local changes to the following files would be overwritten by merge:\n${list}Commit or discard these changes first.\nAborting`
+          : `error: The following untracked working tree files would be overwritten by merge:\n${list}Rename or delete these files first.\nAborting`,
       );
     }
     for (const path of paths) {

@@ -1,4 +1,4 @@
-/** `git status`. Upstream: wt-status.c. */
+/** `git status`. The output imitates that of git's wt-status.c. */
 import { type FileChange, compareSnapshots, isRename, plural } from './changes.ts';
 import { snapshotOf } from './objects.ts';
 import type { Repository } from './repository.ts';

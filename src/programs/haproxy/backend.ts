@@ -1,4 +1,7 @@
-/** A backend's servers: their health checks, and round-robin selection. Upstream: src/check.c. */
+/**
+ * A backend's servers: their health checks, and round-robin selection. The log lines imitate those
+ * of HAProxy's src/check.c.
+ */
 import type { CloseReason, Connection, Process } from '../../host/index.ts';
 import { httpRequest, type HttpResponse } from '../../host/net/http.ts';
 import type { TimerHandle } from '../../kernel/index.ts';

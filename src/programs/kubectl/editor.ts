@@ -158,10 +158,10 @@ function header(reasons: readonly EditReason[], mode: EditMode): string {
   const head =
     mode === 'apply'
       ? "# Please edit the 'last-applied-configuration' annotations below.\n" +
-        "# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\n"
-      : "# Please edit the object below. Lines beginning with a '#' will be ignored,\n" +
-        '# and an empty file will abort the edit. If an error occurs while saving this file will be\n' +
-        '# reopened with the relevant failures.\n#\n';
+        '# Comments are ignored. To cancel, save an empty file.\n#\n'
+      : '# Please edit the object below. Comments are ignored.\n' +
+        '# To cancel, save an empty file. If your change is refused,\n' +
+        '# the file opens again and shows the reasons.\n#\n';
   const hashed = (text: string) => text.replace(/\n(?=[^#])/g, '\n# ');
   const shown = reasons.map(
     ({ head: why, causes }) =>

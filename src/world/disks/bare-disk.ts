@@ -57,19 +57,18 @@ ExecStop=/usr/lib/ufw/ufw-init stop
 WantedBy=multi-user.target
 `,
     '/etc/fstab':
-      '# /etc/fstab: static file system information.\n' +
+      '# /etc/fstab: the file systems and swap to use at boot.\n' +
       '#\n# <file system> <mount point>   <type>  <options>       <dump>  <pass>\n' +
       '/dev/sda1 / ext4 defaults 0 1\n/swap.img\tnone\tswap\tsw\t0\t0\n',
     '/swap.img': '',
     '/etc/sysctl.conf':
-      '# /etc/sysctl.conf - Configuration file for setting system variables\n' +
-      '# See /etc/sysctl.d/ for additional system variables.\n\n' +
-      '# Uncomment the next line to enable packet forwarding for IPv4\n#net.ipv4.ip_forward=1\n',
+      '# Kernel parameters that are set at boot, or with sysctl --system.\n' +
+      '# The files in /etc/sysctl.d/ set more of them.\n\n' +
+      '# Without its # sign, the next line lets this machine route IPv4 packets\n#net.ipv4.ip_forward=1\n',
     '/etc/sysctl.d/10-network-security.conf':
-      '# Turn on Source Address Verification in all interfaces to prevent some spoofing attacks.\n' +
+      '# Drop a packet if there is no route back to its source address.\n' +
       'net.ipv4.conf.default.rp_filter=2\nnet.ipv4.conf.all.rp_filter=2\n',
-    '/etc/modules-load.d/modules.conf':
-      '# /etc/modules is obsolete and has been replaced by /etc/modules-load.d/.\n',
+    '/etc/modules-load.d/modules.conf': '# Kernel modules to load at boot, one on each line.\n',
     '/etc/apt/keyrings/': '',
     [ubuntuSourcesPath]: ubuntuSources(),
     '/etc/apt/sources.list': `# Ubuntu sources have moved to ${ubuntuSourcesPath}\n`,

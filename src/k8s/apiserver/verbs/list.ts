@@ -162,11 +162,9 @@ function* rangeAt(
     throw new StatusError(
       expired(
         isContinued
-          ? 'The provided continue parameter is too old to display a consistent list result. You can ' +
-              'start a new list without the continue parameter, or use the continue token in this ' +
-              'response to retrieve the remainder of the results. Continuing with the provided token ' +
-              'results in an inconsistent list - objects that were created, modified, or deleted ' +
-              'between the time the first chunk was returned and now may show up in the list.'
+          ? 'The provided continue parameter is too old to display a consistent list result. ' +
+              'List again from the start. If you continue with a newer token instead, ' +
+              'the later pages show changes that the earlier ones do not.'
           : 'The resourceVersion for the provided list is too old.',
       ),
     );

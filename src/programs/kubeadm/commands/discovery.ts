@@ -148,9 +148,8 @@ export function* discover(call: KubeadmCall, discovery: Discovery): Coroutine<Di
   if (token !== '') return { ...found, credential: { type: 'token', token } };
   if (found.credential !== undefined) return found;
   throw new KubeadmError(
-    "couldn't find authentication credentials for the TLS bootstrap process. Please use Token discovery, " +
-      'a discovery file with embedded authentication credentials or a discovery file without authentication ' +
-      'credentials but with the TLSBootstrapToken flag',
+    "couldn't find authentication credentials for the TLS bootstrap process. Pass --token " +
+      'or --tls-bootstrap-token, or put credentials into the discovery file',
   );
 }
 

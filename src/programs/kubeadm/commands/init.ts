@@ -176,21 +176,21 @@ function closingText(context: InitContext): string {
   return `
 Your Kubernetes control-plane has initialized successfully!
 
-To start using your cluster, you need to run the following as a regular user:
+kubectl needs a kubeconfig. As a regular user, copy the administrator's:
 
   mkdir -p $HOME/.kube
   sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
   sudo chown $(id -u):$(id -g) $HOME/.kube/config
 
-Alternatively, if you are the root user, you can run:
+As root, this is enough:
 
   export KUBECONFIG=/etc/kubernetes/admin.conf
 
-You should now deploy a pod network to the cluster.
-Run "kubectl apply -f [podnetwork].yaml" with one of the options listed at:
+The nodes stay NotReady until the cluster has a Pod network.
+Choose one from this page, and install it with "kubectl apply -f":
   https://kubernetes.io/docs/concepts/cluster-administration/addons/
 
-${moreControlPlanes(context, command)}Then you can join any number of worker nodes by running the following on each as root:
+${moreControlPlanes(context, command)}Then you can join any number of worker nodes. Run this on each one as root:
 
 ${command.lines} 
 `;
@@ -201,22 +201,22 @@ function moreControlPlanes(context: InitContext, { lines }: { readonly lines: st
   if (context.cluster.controlPlaneEndpoint === undefined) return '';
   const key = certificateKeyOf(context);
   if (key === undefined) {
-    return `You can now join any number of control-plane nodes by copying certificate authorities
-and service account keys on each node and then running the following as root:
+    return `You can now join any number of control-plane nodes. Copy the certificate authorities
+and the ServiceAccount keys to each one, and run this there as root:
 
   ${lines} \\
 	--control-plane 
 
 `;
   }
-  return `You can now join any number of control-plane nodes running the following command on each as root:
+  return `You can now join any number of control-plane nodes. Run this on each one as root:
 
   ${lines} \\
 	--control-plane --certificate-key ${context.call.boolFlag('skip-certificate-key-print') ? '<value withheld>' : key}
 
-Please note that the certificate-key gives access to cluster sensitive data, keep it secret!
-As a safeguard, uploaded-certs will be deleted in two hours; If necessary, you can use
-"kubeadm init phase upload-certs --upload-certs" to reload certs afterward.
+Do not share the certificate key: it decrypts the private keys of the cluster.
+The uploaded certificates expire after two hours. To upload them again, run
+"kubeadm init phase upload-certs --upload-certs".
 
 `;
 }

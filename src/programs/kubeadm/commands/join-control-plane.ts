@@ -50,9 +50,9 @@ One or more conditions for hosting a new control plane instance is not satisfied
 
 ${problem}
 
-Please ensure that:
-* The cluster has a stable controlPlaneEndpoint address.
-* The certificates that must be shared among control plane instances are provided.
+Another control plane node needs:
+* a controlPlaneEndpoint in the cluster's configuration;
+* the certificates that all control plane nodes share.
 
 `);
   }
@@ -109,13 +109,13 @@ export const preparePhase = (): Phase<InitContext> => ({
 export const joinedAsControlPlane = `
 This node has joined the cluster and a new control plane instance was created:
 
-* Certificate signing request was sent to apiserver and approval was received.
-* The Kubelet was informed of the new secure connection details.
-* Control plane label and taint were applied to the new node.
-* The Kubernetes control plane instances scaled up.
-* A new etcd member was added to the local/stacked etcd cluster.
+* The kubelet requested a client certificate, and the request was approved.
+* The kubelet now connects to the API server with that certificate.
+* The node has the control plane's label and taint.
+* The node runs an API server, a controller manager and a scheduler.
+* The node runs a new member of the etcd cluster.
 
-To start administering your cluster from this node, you need to run the following as a regular user:
+kubectl needs a kubeconfig. As a regular user, copy the administrator's:
 
 	mkdir -p $HOME/.kube
 	sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config

@@ -224,9 +224,9 @@ export function* join(call: KubeadmCall): Coroutine {
 
 const joined = `
 This node has joined the cluster:
-* Certificate signing request was sent to apiserver and a response was received.
-* The Kubelet was informed of the new secure connection details.
+* The kubelet requested a client certificate, and received it.
+* The kubelet now connects to the API server with that certificate.
 
-Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
+On a control plane node, 'kubectl get nodes' now lists this node.
 
 `;

@@ -103,9 +103,8 @@ const swap: PreflightCheck = (call) =>
   (call.read('/proc/swaps')?.trim().split('\n').length ?? 0) > 1
     ? warned(
         'Swap',
-        'swap is supported for cgroup v2 only. The kubelet must be properly configured to use ' +
-          'swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/' +
-          '#swap-memory, or disable swap on the node',
+        'swap is supported for cgroup v2 only. Turn swap off, or configure the kubelet for it: ' +
+          'https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory',
       )
     : passed;
 

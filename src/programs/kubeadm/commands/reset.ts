@@ -106,10 +106,10 @@ function* removeContainers({ process }: KubeadmCall): Coroutine {
 }
 
 const advice = `
-The reset process does not perform cleanup of CNI plugin configuration,
-network filtering rules and kubeconfig files.
+kubeadm has left the CNI configuration, the packet filter rules
+and your kubeconfig files in place.
 
-For information on how to perform this cleanup manually, please see:
+This page explains how to remove them:
     https://k8s.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
 
 `;

@@ -222,10 +222,10 @@ ${compareVersions(target, call.release) > 0 ? note : ''}${rule}
 `;
 }
 
-const componentConfigs = `The table below shows the current state of component configs as understood by this version of kubeadm.
-Configs that have a "yes" mark in the "MANUAL UPGRADE REQUIRED" column require manual config upgrade or
-resetting to kubeadm defaults before a successful upgrade can be performed. The version to manually
-upgrade to is denoted in the "PREFERRED VERSION" column.
+const componentConfigs = `This table lists the API version of each component's configuration.
+If a row says "yes" under "MANUAL UPGRADE REQUIRED", the upgrade cannot start yet.
+First convert that configuration to its "PREFERRED VERSION",
+or replace it with kubeadm's defaults.
 
 API GROUP                 CURRENT VERSION   PREFERRED VERSION   MANUAL UPGRADE REQUIRED
 kubeproxy.config.k8s.io   v1alpha1          v1alpha1            no

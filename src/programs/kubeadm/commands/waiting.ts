@@ -80,10 +80,10 @@ export function* waitForKubelet(call: KubeadmCall): Coroutine {
 }
 
 const kubeletHelp = `Unfortunately, an error has occurred, likely caused by:
-	- The kubelet is not running
-	- The kubelet is unhealthy due to a misconfiguration of the node in some way (required cgroups disabled)
+	- a kubelet that has not started
+	- a setting of the node that makes the kubelet fail, such as disabled cgroups
 
-If you are on a systemd-powered system, you can try to troubleshoot the error with the following commands:
+These commands show the kubelet's state and its log:
 	- 'systemctl status kubelet'
 	- 'journalctl -xeu kubelet'
 `;
@@ -150,9 +150,9 @@ export function* waitForControlPlane(call: KubeadmCall, machine: ControlPlaneMac
 
 const crictl = 'crictl --runtime-endpoint unix:///var/run/containerd/containerd.sock';
 const containerHelp = `A control plane component may have crashed or exited when started by the container runtime.
-To troubleshoot, list all containers using your preferred container runtimes CLI.
-Here is one example how you may list all running Kubernetes containers by using crictl:
+kubectl needs the API server, so ask the container runtime instead.
+List the containers, and look for one that has exited:
 	- '${crictl} ps -a | grep kube | grep -v pause'
-	Once you have found the failing container, you can inspect its logs with:
+	Then read its log:
 	- '${crictl} logs CONTAINERID'
 `;

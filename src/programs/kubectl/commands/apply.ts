@@ -253,16 +253,16 @@ function printResult({ reporter }: ApplyRun, info: Info, done: string): Info {
   return info;
 }
 
-const conflictAdvice = `Please review the fields above--they currently have other managers. Here
-are the ways you can resolve this warning:
-* If you intend to manage all of these fields, please re-run the apply
-  command with the \`--force-conflicts\` flag.
-* If you do not intend to manage all of the fields, please edit your
-  manifest to remove references to the fields that should keep their
-  current managers.
-* You may co-own fields by updating your manifest to match the existing
-  value; in this case, you'll become the manager if the other manager(s)
-  stop managing the field (remove it from their configuration).
+const conflictAdvice = `Another manager owns each of these fields.
+You have three choices:
+* Take the fields over:
+  apply again with \`--force-conflicts\`.
+* Leave the fields to their managers:
+  delete them from your manifest,
+  and apply again.
+* Share the fields:
+  put their current values into your manifest.
+  A shared field stays until its last manager removes it.
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
 
 function* applyOnServer(run: ApplyRun, info: Info): Coroutine<Info> {

@@ -71,8 +71,8 @@ export function handshakeFailure(problem: string, host: string): CurlFailure {
     message: `${why}
 More details here: https://curl.se/docs/sslcerts.html
 
-curl failed to verify the legitimacy of the server and therefore could not
-establish a secure connection to it. To learn more about this situation and
-how to fix it, please visit the web page mentioned above.`,
+curl could not confirm who the server is, so it sent no request.
+Check the host name, or pass the certificate of the server's CA
+with --cacert. The option -k skips this check.`,
   };
 }

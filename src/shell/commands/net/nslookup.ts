@@ -1,5 +1,6 @@
 /**
- * BusyBox nslookup (FEATURE_NSLOOKUP_BIG, networking/nslookup.c). Like the real one, it does not
+ * Imitates the output of BusyBox's nslookup
+ * (FEATURE_NSLOOKUP_BIG, networking/nslookup.c). Like the real one, it does not
  * apply search domains to a name with a dot, which surprises people in Pods.
  */
 import { Inbox, type Process, type Program, select } from '../../../host/index.ts';

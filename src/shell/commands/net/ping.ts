@@ -1,5 +1,6 @@
 /**
- * ping: BusyBox's (networking/ping.c), or iputils' on Debian and Ubuntu. It sends one echo request
+ * ping, with the output of BusyBox's (networking/ping.c), or of iputils' on Debian and Ubuntu.
+ * It sends one echo request
  * per second. Ctrl-C prints the statistics and exits.
  */
 import {

@@ -1,5 +1,5 @@
 /**
- * `wget`, and BusyBox's version of it (networking/wget.c, libbb/xconnect.c).
+ * `wget`, and the output of BusyBox's version of it (networking/wget.c, libbb/xconnect.c).
  *
  * Simplified (Network tools): `wget` never verifies a server's certificate. Use `curl` to test one.
  */

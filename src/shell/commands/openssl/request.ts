@@ -42,10 +42,10 @@ const questions: readonly (readonly [string, string])[] = [
 /** Prompts for a subject. Returns undefined at the end of the input. */
 function* promptForSubject(process: Process): Coroutine<CertificateSubject | undefined> {
   process.print(
-    'You are about to be asked to enter information that will be incorporated\n' +
-      'into your certificate request.\nWhat you are about to enter is what is called a Distinguished Name or a DN.\n' +
-      'There are quite a few fields but you can leave some blank\n' +
-      "For some fields there will be a default value,\nIf you enter '.', the field will be left blank.\n-----\n",
+    'The next questions ask for the subject\n' +
+      'of the certificate request.\nTogether, the answers are its Distinguished Name (DN).\n' +
+      'You do not need to answer all of them.\n' +
+      "Press Enter to accept the value in brackets.\nEnter '.' to leave a field out.\n-----\n",
   );
   const answers: string[] = [];
   for (const [question, defaultValue] of questions) {

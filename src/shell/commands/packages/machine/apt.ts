@@ -58,11 +58,11 @@ function* resolveAndInstall(job: AptJob, wanted: readonly PackageOffer[]): Corou
   if ('changes' in plan) return yield* runAptTransaction(job, plan);
   const why = plan.relation === 'Depends' ? ' but it is not installable' : '';
   job.process.print(
-    'Some packages could not be installed. This may mean that you have\n' +
-      'requested an impossible situation or if you are using the unstable\n' +
-      'distribution that some required packages have not yet been created\n' +
-      'or been moved out of Incoming.\n' +
-      'The following information may help to resolve the situation:\n\n' +
+    'Some packages could not be installed. They need packages or versions\n' +
+      'that no configured repository offers, or that conflict.\n' +
+      'Check the versions that you asked for,\n' +
+      'and the packages that are on hold.\n' +
+      'These are the details:\n\n' +
       'The following packages have unmet dependencies:\n' +
       ` ${plan.of.name} : ${plan.relation}: ${plan.other}${why}\n`,
   );

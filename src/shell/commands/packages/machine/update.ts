@@ -43,8 +43,8 @@ function sourceUrls({ address, suite, components }: AptSource): SourceUrls {
 const isUbuntu = ({ address }: AptSource): boolean => /\/\/[^/]+\/ubuntu$/.test(address);
 
 const unsafe =
-  "N: Updating from such a repository can't be done securely, and is therefore disabled by default.\n" +
-  'N: See apt-secure(8) manpage for repository creation and user configuration details.\n';
+  'N: apt cannot verify this repository, so it does not use it.\n' +
+  'N: Check its address and its signing key. See apt-secure(8).\n';
 
 /** A failed fetch: the progress lines, and the message printed at the end. */
 interface FetchFailure {
