@@ -6,8 +6,7 @@
 import type { Site } from '../../kernel/index.ts';
 import { type RaftCommand, errorAnswer } from './database.ts';
 import { type EtcdAnswer, etcdErrors } from './protocol.ts';
-import type { Raft } from './raft/state.ts';
-import { propose, readIndex } from './raft/step.ts';
+import type { Raft } from './raft/member.ts';
 
 /** The data of a log entry. */
 export interface ProposalData {
@@ -60,7 +59,7 @@ export class PendingRequests {
     if (this.unsent.length === 0) return;
     this.unsent = this.unsent.filter((data) => {
       const isConfChange = data.command.type === 'conf-change';
-      return this.proposals.has(data.id) && !propose(this.raft, { data, isConfChange });
+      return this.proposals.has(data.id) && !this.raft.propose({ data, isConfChange });
     });
   }
 
@@ -75,7 +74,7 @@ export class PendingRequests {
     const { now } = this.site;
     const id = this.nextId();
     this.reads.set(id, { dueAt: now + timeoutMs, readable, askedAt: now, index: undefined });
-    readIndex(this.raft, id);
+    this.raft.requestRead(id);
   }
 
   /** Records the commit index that the leader reported for a read. */
@@ -110,7 +109,7 @@ export class PendingRequests {
       if (read.dueAt <= now) this.endRead(id, etcdErrors.timeout);
       else if (read.index === undefined && now - read.askedAt >= readRetryMs) {
         read.askedAt = now;
-        readIndex(this.raft, id);
+        this.raft.requestRead(id);
       }
     }
   }

@@ -2,7 +2,7 @@
 import type { Process } from '../../host/index.ts';
 import type { Database } from './database.ts';
 import type { Membership } from './membership.ts';
-import type { Raft } from './raft/state.ts';
+import type { Raft } from './raft/member.ts';
 import { parseEndpointUrl } from './urls.ts';
 
 const peersOf = ({ members }: Membership, areLearners: boolean) =>

@@ -17,12 +17,9 @@ import { memberChart, roleEvents } from './member-chart.ts';
 import { configurationOf } from './membership.ts';
 import type { PeerFrame } from './peer.ts';
 import type { EtcdAnswer } from './protocol.ts';
-import { campaign } from './raft/election.ts';
-import { sendSnapshot, transferLeadership } from './raft/leader.ts';
 import type { Entry, Snapshot } from './raft/messages.ts';
-import { type DiskWrite, advance, takeCommitted, takeReady } from './raft/ready.ts';
-import { type RaftNotice, type Raft, becomeRole, newRaft } from './raft/state.ts';
-import { switchToConfig, step, tick } from './raft/step.ts';
+import { Raft } from './raft/member.ts';
+import type { DiskWrite, RaftNotice } from './raft/state.ts';
 import {
   type AnswerCallback,
   type ProposalData,
@@ -88,12 +85,12 @@ export class Replica {
     this.tickMs = heartbeat;
     this.timeoutMs = 5_000 + 2 * election;
     this.snapshotIndex = data.applied;
-    this.raft = newRaft(settings, data, configurationOf(membership));
+    this.raft = new Raft(settings, data, configurationOf(membership));
     this.requests = new PendingRequests(site, this.raft, this.timeoutMs);
     this.address = site.register(this);
     this.chart = new Actor(site, memberChart, `etcd ${machine.name}`, undefined, () => undefined);
     this.configure();
-    becomeRole(this.raft, 'follower', data.term);
+    this.raft.start();
     this.tickIn(heartbeat);
   }
 
@@ -128,7 +125,7 @@ export class Replica {
   }
 
   transferLeadership(to: string): void {
-    transferLeadership(this.raft, to);
+    this.raft.handOverTo(to);
     this.processReady();
   }
 
@@ -145,7 +142,7 @@ export class Replica {
       this.isTicking = false;
       // A single member need not wait for a leader.
       if (this.hasPeers) this.tick();
-      else campaign(this.raft);
+      else this.raft.startElection();
     }
     this.processReady();
   }
@@ -158,7 +155,7 @@ export class Replica {
   private tick(): void {
     this.tickIn(this.tickMs);
     this.transport.tick();
-    tick(this.raft, this.process.site.random);
+    this.raft.tick(this.process.site.random);
     this.requests.tick();
   }
 
@@ -171,7 +168,7 @@ export class Replica {
 
   private configure(): void {
     const { database, id } = this.data;
-    switchToConfig(this.raft, configurationOf(database.membership));
+    this.raft.setConfiguration(configurationOf(database.membership));
     if (database.membership.members.some((member) => member.id !== id)) this.enablePeers();
   }
 
@@ -185,7 +182,7 @@ export class Replica {
       const why = this.checkPromotion(command);
       if (why !== undefined) return this.transport.decline(from, id, why);
     }
-    step(this.raft, frame.message);
+    this.raft.receive(frame.message);
     this.processReady();
   }
 
@@ -195,9 +192,9 @@ export class Replica {
   private checkPromotion(command: RaftCommand): string | undefined {
     if (command.type !== 'conf-change' || command.change.type !== 'member-promote')
       return undefined;
-    const { progress, log, configuration } = this.raft;
+    const { log, configuration } = this.raft;
     const { member } = command.change;
-    const isBehind = (progress.get(member)?.match ?? Infinity) < log.stable * readyShare;
+    const isBehind = (this.raft.replicatedIndexOf(member) ?? Infinity) < log.stable * readyShare;
     return isBehind && configuration.learners.includes(member)
       ? 'etcdserver: can only promote a learner member which is in sync with leader'
       : undefined;
@@ -212,14 +209,14 @@ export class Replica {
       while (raft.notices.length > 0) this.handleNotice(raft.notices.shift() as RaftNotice);
       if (process.isRunning && raft.leader !== this.leader) this.leaderChanged();
       if (!process.isRunning) return;
-      for (let entry = takeCommitted(raft); entry; entry = takeCommitted(raft)) this.apply(entry);
+      for (let entry = raft.takeCommitted(); entry; entry = raft.takeCommitted()) this.apply(entry);
       requests.release();
       requests.submit();
     } while (raft.notices.length > 0);
     this.isWorking = false;
     this.traceStatus?.(this.data.database);
     if (this.writing !== undefined) return;
-    const { messages, write } = takeReady(raft);
+    const { messages, write } = raft.takeOutput();
     for (const message of messages) this.transport.send(message);
     if (write === undefined) return;
     const ms = process.machine.fsyncMs;
@@ -234,7 +231,7 @@ export class Replica {
       const times = { took: `${ms / 1_000}s`, 'expected-duration': '1s' };
       this.log.warn('wal/wal.go:805', 'slow fdatasync', times);
     }
-    advance(this.raft, write);
+    this.raft.confirmWrite(write);
     for (const message of write.messages) this.transport.send(message);
   }
 
@@ -316,7 +313,7 @@ export class Replica {
     const { id: from, database } = this.data;
     if (this.transport.connectedMs(to) === undefined) return;
     this.log.info('etcdserver/server.go:2190', 'sending merged snapshot', { from, to });
-    sendSnapshot(this.raft, to, database.image);
+    this.raft.provideSnapshot(to, database.image);
   }
 
   private restore({ index, term, data }: Snapshot): void {

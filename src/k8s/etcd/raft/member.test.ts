@@ -1,19 +1,17 @@
 /** Tests Raft with a network and disks that are far less reliable than a simulated cluster's. */
 import { describe, expect, it } from 'vitest';
 import { SeededRandom, assert } from '../../../kernel/index.ts';
-import { sendSnapshot, transferLeadership } from './leader.ts';
 import { RaftLog } from './log.ts';
 import type { MessageBody, Configuration, Entry, Message } from './messages.ts';
-import { type DiskWrite, advance, takeCommitted, takeReady } from './ready.ts';
-import { type Raft, newRaft } from './state.ts';
-import { switchToConfig, propose, readIndex, step, tick } from './step.ts';
+import { Raft } from './member.ts';
+import type { DiskWrite } from './state.ts';
 
 const ids = ['a', 'b', 'c', 'd', 'e'];
 const founders: Configuration = { voters: ['a', 'b', 'c'], learners: ['d'] };
 
 function newMember(id: string, hasPreVote = true): Raft {
   const durable = { term: 1, vote: '', log: new RaftLog({ index: 1, term: 1 }), applied: 1 };
-  return newRaft({ id, electionTicks: 5, hasPreVote }, durable, founders);
+  return new Raft({ id, electionTicks: 5, hasPreVote }, durable, founders);
 }
 
 /** Adds a non-member as a learner, promotes a learner, or removes a voter if two remain. */
@@ -50,7 +48,7 @@ class Group {
   run(ticks: number): this {
     for (let i = 0; i < ticks; i++) {
       for (const raft of this.members.values()) {
-        tick(raft, this.random);
+        raft.tick(this.random);
         this.work(raft);
         while (this.wire.length + this.writes.size > 0) {
           for (const each of this.members.values()) this.sync(each);
@@ -72,18 +70,18 @@ class Group {
     else if (roll < 620) this.deliver(wire[at]);
     else if (roll < 650) wire.splice(at, 1);
     else if (roll < 800) this.sync(raft);
-    else if (roll < 935) tick(raft, random);
-    else if (roll < 960) propose(raft, { data: random.next() });
+    else if (roll < 935) raft.tick(random);
+    else if (roll < 960) raft.propose({ data: random.next() });
     // A read's ID is the index that it must see.
-    else if (roll < 975) readIndex(raft, String(this.committed.length - 1));
-    else if (roll < 982) propose(raft, { data: random.pick(ids), isConfChange: true });
+    else if (roll < 975) raft.requestRead(String(this.committed.length - 1));
+    else if (roll < 982) raft.propose({ data: random.pick(ids), isConfChange: true });
     else if (roll < 986) raft.log.compact(raft.durable.applied);
-    else if (roll < 990) transferLeadership(raft, random.pick(ids));
+    else if (roll < 990) raft.handOverTo(random.pick(ids));
     else if (roll < 993) this.cut.add(id);
     else if (roll < 996) this.cut.clear();
     else {
       this.writes.delete(id);
-      this.members.set(id, newRaft(raft, raft.durable, raft.configuration));
+      this.members.set(id, new Raft(raft, raft.durable, raft.configuration));
     }
     this.work(this.members.get(id)!);
   }
@@ -91,7 +89,7 @@ class Group {
   private deliver(message: Message | undefined): void {
     if (message === undefined || this.cut.has(message.from) !== this.cut.has(message.to)) return;
     const raft = this.members.get(message.to)!;
-    step(raft, message);
+    raft.receive(message);
     this.work(raft);
   }
 
@@ -99,7 +97,7 @@ class Group {
     const write = this.writes.get(raft.id);
     if (write === undefined) return;
     this.writes.delete(raft.id);
-    advance(raft, write);
+    raft.confirmWrite(write);
     this.wire.push(...write.messages);
     this.work(raft);
   }
@@ -110,26 +108,26 @@ class Group {
       assert((this.leaders.get(term) ?? id) === id, 'a term has one leader:', term);
       this.leaders.set(term, id);
     }
-    for (let entry = takeCommitted(raft); entry; entry = takeCommitted(raft)) {
+    for (let entry = raft.takeCommitted(); entry; entry = raft.takeCommitted()) {
       assert(
         (this.committed[entry.index] ??= entry) === entry,
         'all commit the same:',
         entry.index,
       );
       if (!entry.isConfChange) continue;
-      switchToConfig(raft, nextConfiguration(raft.configuration, entry.data as string));
+      raft.setConfiguration(nextConfiguration(raft.configuration, entry.data as string));
       this.seen.changes += 1;
     }
     for (const notice of raft.notices.splice(0)) {
       assert(notice.type !== 'log' || notice.level !== 'panic', 'nobody panics');
-      if (notice.type === 'snapshot-wanted') sendSnapshot(raft, notice.by, undefined);
+      if (notice.type === 'snapshot-wanted') raft.provideSnapshot(notice.by, undefined);
       if (notice.type === 'restore') this.seen.snapshots += 1;
       if (notice.type !== 'read') continue;
       assert(notice.index >= Number(notice.read), 'a read is not stale:', notice.read);
       this.seen.reads += 1;
     }
     if (this.writes.has(id)) return;
-    const { messages, write } = takeReady(raft);
+    const { messages, write } = raft.takeOutput();
     this.wire.push(...messages);
     if (write !== undefined) this.writes.set(id, write);
   }
@@ -169,8 +167,8 @@ describe('Raft', () => {
     const group = new Group(1).run(20);
     const old = group.leader!;
     group.cut.add(old.id).add('d');
-    propose(old, { data: 'lost' });
-    propose(group.run(20).leader!, { data: 'kept' });
+    old.propose({ data: 'lost' });
+    group.run(20).leader!.propose({ data: 'kept' });
     expect(old.role).toBe('pre-candidate');
     group.cut.clear();
     expect(group.run(5).committed.flatMap(({ data }) => data ?? [])).toEqual(['kept']);
@@ -180,12 +178,12 @@ describe('Raft', () => {
   it('commits an entry of an earlier term only with an entry of the current term', () => {
     const raft = newMember('a');
     const receive = (term: number, body: MessageBody) =>
-      step(raft, { from: 'b', to: 'a', term, body });
+      raft.receive({ from: 'b', to: 'a', term, body });
     const entries = [{ index: 2, term: 2, data: 'old' }];
     receive(2, { type: 'MsgApp', after: { index: 1, term: 1 }, entries, commit: 1 });
     receive(2, { type: 'MsgTimeoutNow' });
     receive(3, { type: 'MsgVoteResp', isRejected: false });
-    advance(raft, takeReady(raft).write!);
+    raft.confirmWrite(raft.takeOutput().write!);
     receive(3, { type: 'MsgAppResp', index: 2, isRejected: false });
     expect(raft.commit).toBe(1);
     receive(3, { type: 'MsgAppResp', index: 3, isRejected: false });
@@ -195,7 +193,7 @@ describe('Raft', () => {
   it('a candidate ignores MsgTimeoutNow', () => {
     const raft = newMember('a');
     const timeoutNow = (term: number) =>
-      step(raft, { from: 'b', to: 'a', term, body: { type: 'MsgTimeoutNow' } });
+      raft.receive({ from: 'b', to: 'a', term, body: { type: 'MsgTimeoutNow' } });
     timeoutNow(1);
     timeoutNow(2);
     expect([raft.role, raft.term]).toEqual(['candidate', 2]);
@@ -208,17 +206,17 @@ describe('Raft', () => {
     const raft = newMember('a');
     const entries = [{ index: 2, term: 1, data: 'x', isConfChange }];
     const append = { type: 'MsgApp', after: { index: 1, term: 1 }, entries, commit: 2 } as const;
-    step(raft, { from: 'b', to: 'a', term: 1, body: append });
-    step(raft, { from: 'b', to: 'a', term: 1, body: { type: 'MsgTimeoutNow' } });
+    raft.receive({ from: 'b', to: 'a', term: 1, body: append });
+    raft.receive({ from: 'b', to: 'a', term: 1, body: { type: 'MsgTimeoutNow' } });
     expect(raft.role).toBe(role);
   });
 
   it('a leader aborts the transfer to a member that is removed', () => {
     const leader = new Group(1).run(20).leader!;
     const target = founders.voters.find((id) => id !== leader.id)!;
-    transferLeadership(leader, target);
-    expect(propose(leader, { data: 'x' })).toBe(false);
-    switchToConfig(leader, nextConfiguration(founders, target));
-    expect(propose(leader, { data: 'x' })).toBe(true);
+    leader.handOverTo(target);
+    expect(leader.propose({ data: 'x' })).toBe(false);
+    leader.setConfiguration(nextConfiguration(founders, target));
+    expect(leader.propose({ data: 'x' })).toBe(true);
   });
 });
