@@ -1,7 +1,6 @@
 /**
- * kube-proxy's view of Services and EndpointSlices: one entry per Service port, with the endpoints
- * that this node may use. Upstream: pkg/proxy/servicechangetracker.go, endpointslicecache.go,
- * topology.go.
+ * kube-proxy's view of Services and EndpointSlices: one entry per Service port, with its endpoints.
+ * Upstream: pkg/proxy/servicechangetracker.go, endpointslicecache.go.
  */
 import { keyOf } from '../../api/object.ts';
 import type { EndpointSlice, Service, ServicePort } from '../../api/types.gen.ts';
@@ -145,43 +144,3 @@ function endpointsOf(
   }
   return [...found.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
 }
-
-/** Which endpoints each policy uses. */
-export interface EndpointCategories {
-  readonly cluster: readonly ProxiedEndpoint[];
-  readonly local: readonly ProxiedEndpoint[];
-  /** All that this node sends traffic to. */
-  readonly reachable: readonly ProxiedEndpoint[];
-  /** Whether there is any usable endpoint on any node. */
-  readonly hasAny: boolean;
-}
-
-/** Selects the ready endpoints or, if there are none, the terminating ones that still serve. */
-export function categorizeEndpoints(port: ProxiedPort): EndpointCategories {
-  const { endpoints } = port;
-  const isExternal = isExternallyAccessible(port);
-  const usesCluster = !port.isInternalLocal || isExternal;
-  const usesLocal = port.isInternalLocal || (isExternal && port.isExternalLocal);
-  const best = (all: readonly ProxiedEndpoint[]) => {
-    const ready = all.filter(({ isReady }) => isReady);
-    return ready.length > 0 ? ready : all.filter((e) => e.isServing && e.isTerminating);
-  };
-  const anywhere = best(endpoints);
-  const cluster = usesCluster ? closest(anywhere) : [];
-  const local = usesLocal ? best(endpoints.filter(({ isLocal }) => isLocal)) : [];
-  const both = new Map([...cluster, ...local].map((endpoint) => [endpoint.address, endpoint]));
-  return { cluster, local, reachable: [...both.values()], hasAny: anywhere.length > 0 };
-}
-
-/** Prefers the endpoints for this node, then those for its zone, if all endpoints have such hints. */
-function closest(endpoints: readonly ProxiedEndpoint[]): readonly ProxiedEndpoint[] {
-  for (const hint of ['isForNode', 'isForZone'] as const) {
-    if (endpoints.some((one) => one[hint] === undefined || !one.isReady)) continue;
-    const close = endpoints.filter((one) => one[hint]);
-    if (close.length > 0) return close;
-  }
-  return endpoints;
-}
-
-export const isExternallyAccessible = (port: ProxiedPort): boolean =>
-  port.nodePort !== 0 || port.externalIPs.length > 0 || port.loadBalancerIPs.length > 0;
