@@ -1,17 +1,11 @@
 /**
  * Keeps Events from flooding the cluster: a repeated Event only increments a count, many similar
- * Events are combined, and an object may cause 25 Events and then one every five minutes. Upstream:
- * client-go/tools/record/events_cache.go. The cache holds 4,096 entries, as upstream's does, and
- * evicts the oldest.
+ * Events are combined, and an object may cause 25 Events and then one every five minutes. The
+ * limits are those of client-go/tools/record/events_cache.go. Each cache holds 4,096 entries, as
+ * upstream's does, and evicts the oldest.
  */
 import { BoundedMap } from './bounded-map.ts';
 import { TokenBucket } from './token-bucket.ts';
-
-const entriesMax = 4_096;
-const aggregateAt = 10;
-const aggregateWithinMs = 600_000;
-const spamBurst = 25;
-const spamQps = 1 / 300;
 
 /** The fields of an Event that the correlator uses. */
 export interface EventKeyFields {
@@ -38,58 +32,58 @@ export interface Correlation {
   readonly key: string;
 }
 
-export class EventCorrelator {
-  private readonly similar = new BoundedMap<{ messages: Set<string>; lastAt: number }>(entriesMax);
-  private readonly observed = new BoundedMap<KnownEvent>(entriesMax);
-  private readonly spam = new BoundedMap<TokenBucket>(entriesMax);
+/** A run of Events with the same subject and reason, without a long pause. */
+interface Episode {
+  lastAtMs: number;
+  /** The first different messages, which get an Event each. All others share one. */
+  readonly separate: string[];
+}
 
-  /**
-   * Returns undefined if the Event is spam.
-   * @param nowMs the time on any clock.
-   */
-  correlate(fields: EventKeyFields, nowMs: number): Correlation | undefined {
-    const aggregateKey = `${fields.subject}|${fields.reason}`;
-    const isMany = this.countSimilar(aggregateKey, fields.message, nowMs) >= aggregateAt;
-    const key = isMany ? aggregateKey : `${aggregateKey}|${fields.fieldPath}|${fields.message}`;
-    const known = this.observed.get(key);
+const entriesMax = 4_096;
+const pauseMsMax = 600_000;
+const separateMax = 9;
+
+export class EventCorrelator {
+  private readonly episodes = new BoundedMap<Episode>(entriesMax);
+  private readonly sent = new BoundedMap<KnownEvent>(entriesMax);
+  private readonly budgets = new BoundedMap<TokenBucket>(entriesMax);
+
+  /** Counts an Event. Returns how to write it, or undefined if its subject has caused too many. */
+  correlate(
+    { subject, reason, fieldPath, message }: EventKeyFields,
+    nowMs: number,
+  ): Correlation | undefined {
+    const group = `${subject}\0${reason}`;
+    const { separate } = this.extendEpisode(group, nowMs);
+    if (separate.length < separateMax && !separate.includes(message)) separate.push(message);
+    const isSeparate = separate.includes(message);
+    const key = isSeparate ? `${group}\0${fieldPath}\0${message}` : group;
+    const known = this.sent.get(key);
     if (known !== undefined) known.count += 1;
-    // Kubarium's mark must not be lost among the Events of the failed pulls before it.
-    if (fields.reason !== 'StandIn' && !this.accepts(fields.subject, nowMs)) {
-      if (known === undefined) this.observed.delete(key);
-      return undefined;
-    }
-    const message = isMany ? `(combined from similar events): ${fields.message}` : fields.message;
-    return { message, known, key };
+    // Kubarium's mark of a stand-in must not be lost among the failed pulls before it.
+    if (reason !== 'StandIn' && !this.budgetOf(subject).tryAccept(nowMs)) return undefined;
+    const prefix = isSeparate ? '' : '(combined from similar events): ';
+    return { message: prefix + message, known, key };
   }
 
   remember(key: string, event: KnownEvent): void {
-    this.observed.set(key, event);
+    this.sent.set(key, event);
   }
 
-  /** Forgets an Event that no longer exists on the server. */
   forget(key: string): void {
-    this.observed.delete(key);
+    this.sent.delete(key);
   }
 
-  private countSimilar(key: string, message: string, nowMs: number): number {
-    let record = this.similar.get(key);
-    if (record === undefined || nowMs - record.lastAt > aggregateWithinMs) {
-      record = { messages: new Set(), lastAt: nowMs };
-      this.similar.set(key, record);
-    }
-    record.messages.add(message);
-    record.lastAt = nowMs;
-    const count = record.messages.size;
-    if (count >= aggregateAt) record.messages.delete(message);
-    return count;
+  private extendEpisode(group: string, nowMs: number): Episode {
+    let episode = this.episodes.get(group);
+    if (episode !== undefined && nowMs - episode.lastAtMs <= pauseMsMax) episode.lastAtMs = nowMs;
+    else this.episodes.set(group, (episode = { lastAtMs: nowMs, separate: [] }));
+    return episode;
   }
 
-  private accepts(subject: string, nowMs: number): boolean {
-    let bucket = this.spam.get(subject);
-    if (bucket === undefined) {
-      bucket = new TokenBucket(spamQps, spamBurst);
-      this.spam.set(subject, bucket);
-    }
-    return bucket.tryAccept(nowMs);
+  private budgetOf(subject: string): TokenBucket {
+    let budget = this.budgets.get(subject);
+    if (budget === undefined) this.budgets.set(subject, (budget = new TokenBucket(1 / 300, 25)));
+    return budget;
   }
 }
