@@ -1,6 +1,6 @@
 /**
- * Matches PersistentVolumes to claims, for both the volume binder and the scheduler. Upstream:
- * component-helpers storage/volume (pv_helpers.go, helpers.go).
+ * Matches PersistentVolumes to claims, for both the volume binder and the scheduler. The rules are
+ * those of component-helpers storage/volume (pv_helpers.go, helpers.go).
  */
 import { quantityValue } from '../../api/quantity.ts';
 import type {
@@ -79,30 +79,30 @@ export interface MatchOptions {
 export function findMatchingVolume(
   claim: PersistentVolumeClaim,
   volumes: readonly PersistentVolume[],
-  options: MatchOptions = {},
+  { node, isDelayed, taken }: MatchOptions = {},
 ): PersistentVolume | undefined {
-  const { node, isDelayed = false, taken } = options;
-  const wanted = sizeOf(claim.spec.resources?.requests);
-  const selects =
-    claim.spec.selector === undefined ? undefined : selectorMatches(claim.spec.selector);
-  let best: PersistentVolume | undefined;
-  for (const volume of volumes) {
-    if (volume.metadata.deletionTimestamp !== undefined || modeOf(volume) !== modeOf(claim))
-      continue;
-    if (taken?.has(volume.metadata.name)) continue;
-    if (node !== undefined && !matchesVolumeAffinity(volume, node)) continue;
-    if (isVolumeBoundToClaim(volume, claim)) {
-      if (sizeOf(volume.spec.capacity) < wanted) continue;
-      return volume;
-    }
-    if (isDelayed || volume.spec.claimRef !== undefined) continue;
-    if (volume.status?.phase !== 'Available' || volumeMismatch(volume, claim) !== undefined)
-      continue;
-    if (selects !== undefined && !selects(volume.metadata.labels)) continue;
-    if (best === undefined || sizeOf(volume.spec.capacity) < sizeOf(best.spec.capacity))
-      best = volume;
-  }
-  return best;
+  const { resources, selector } = claim.spec;
+  const isPossible = (volume: PersistentVolume): boolean =>
+    volume.metadata.deletionTimestamp === undefined &&
+    !taken?.has(volume.metadata.name) &&
+    modeOf(volume) === modeOf(claim) &&
+    (node === undefined || matchesVolumeAffinity(volume, node));
+  const preBound = volumes.find(
+    (volume) =>
+      isVolumeBoundToClaim(volume, claim) &&
+      isPossible(volume) &&
+      sizeOf(volume.spec.capacity) >= sizeOf(resources?.requests),
+  );
+  if (preBound !== undefined || isDelayed) return preBound;
+  const isSelected = selectorMatches(selector === undefined ? {} : selector);
+  const fitting = volumes
+    .filter(({ spec, status }) => spec.claimRef === undefined && status?.phase === 'Available')
+    .filter(
+      (volume) =>
+        isPossible(volume) && isSelected(volume.metadata.labels) && !volumeMismatch(volume, claim),
+    );
+  const sizes = fitting.map(({ spec }) => sizeOf(spec.capacity));
+  return fitting[sizes.indexOf(Math.min(...sizes))];
 }
 
 /** Returns the volume with its claimRef set to the claim. */
