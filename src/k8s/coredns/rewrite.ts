@@ -1,6 +1,9 @@
 /**
  * The `rewrite` plugin's rules for names. Names here end in a dot, as the patterns expect.
- * Upstream: plugin/rewrite/name.go.
+ * The syntax and the errors are those of plugin/rewrite/name.go:
+ *
+ *     rule    = [stop | continue] name (FROM TO | HOW FROM TO [answer item+])
+ *     item    = answer | auto | name PATTERN TO | value PATTERN TO
  *
  * Simplified (DNS): Programs accept an answer for another name than they asked for, so a `rewrite`
  * rule works without `answer auto`. glibc and Go would discard such an answer.
@@ -9,20 +12,22 @@ import type { DnsRecord } from '../../host/net/dns.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { CorefileError, type Directive } from './corefile.ts';
 
-type NameRewriter = (name: string) => string | undefined;
+/** Maps a full name to another. Returns undefined if the name does not match. */
+type Substitution = (name: string) => string | undefined;
+
+/** A change to one field of each record in an answer. */
+type AnswerEdit = readonly [field: 'name' | 'data', substitute: Substitution];
 
 export interface RewriteRule {
   /** `name`, or the type of a rule that is not simulated. */
   readonly type: string;
-  /** Whether later rules are skipped after this one has matched. */
-  readonly isFinal: boolean;
-  readonly question?: NameRewriter;
-  /** Whether the answer gets the name that was asked for. */
-  readonly isAuto?: boolean;
-  readonly answers?: readonly { readonly field: string; readonly rewrite: NameRewriter }[];
+  readonly question?: Substitution;
+  /** Whether a match skips the later rules. */
+  readonly isFinal?: boolean;
+  /** Whether the answer gets back the name that the rule replaced. */
+  readonly isReversed?: boolean;
+  readonly answer?: readonly AnswerEdit[];
 }
-
-const normalize = (name: string): string => `${name.toLowerCase().replace(/\.$/, '')}.`;
 
 /** Compiles a pattern in Go's syntax. Returns undefined if it is invalid. */
 export function compilePattern(source: string): RegExp | undefined {
@@ -37,85 +42,104 @@ export function compilePattern(source: string): RegExp | undefined {
   }
 }
 
-/** Replaces a name that matches by `to`, where `{1}` stands for the first group. */
-function byPattern(from: string, to: string): NameRewriter {
-  const pattern = compilePattern(from);
-  if (pattern === undefined) throw new CorefileError(`invalid regex matching pattern: ${from}`);
-  const groups = (compilePattern(`${from}|`)?.exec('')?.length ?? 1) - 1;
-  if (new Set(to.match(/\{\d+\}/g)).size > groups) {
-    throw new CorefileError(
-      `the rewrite regex pattern (${to}) uses more subexpressions than its corresponding matching regex pattern (${from})`,
+function fail(message: string): never {
+  throw new CorefileError(message);
+}
+
+const fullName = (name: string): string => name.toLowerCase() + (name.endsWith('.') ? '' : '.');
+
+/** Defines a way of matching that takes FROM and TO as names, not as a pattern and a template. */
+const literally =
+  (replace: (name: string, from: string, to: string) => string | false) =>
+  (from: string, to: string): Substitution => {
+    const [fullFrom, fullTo] = [fullName(from), fullName(to)];
+    return (name) => replace(name, fullFrom, fullTo) || undefined;
+  };
+
+const exactly = literally((name, from, to) => name === from && to);
+const placeholder = /\{(\d+)\}/g;
+
+function byPattern(source: string, to: string): Substitution {
+  const pattern = compilePattern(source) ?? fail(`invalid regex matching pattern: ${source}`);
+  // With an empty alternative the pattern always matches, which shows its number of groups.
+  const groups = (compilePattern(`${source}|`)?.exec('')?.length ?? 1) - 1;
+  if (new Set(to.match(placeholder)).size > groups)
+    fail(
+      `the rewrite regex pattern (${to}) uses more subexpressions than its corresponding matching regex pattern (${source})`,
     );
-  }
+  const template = fullName(to);
   return (name) => {
-    const found = pattern.exec(name);
-    if (found === null) return undefined;
-    return normalize(to).replaceAll(/\{(\d+)\}/g, (_, group: string) => found[+group] ?? '');
+    const match = pattern.exec(name);
+    return match ? template.replace(placeholder, (_, k) => match[Number(k)] ?? '') : undefined;
   };
 }
 
-function questionRewriter(how: string, from: string, to: string): NameRewriter {
-  if (how === 'regex') return byPattern(from, to);
-  const [old, fresh] = [normalize(from), normalize(to)];
-  switch (how) {
-    case 'exact':
-      return (name) => (name === old ? fresh : undefined);
-    case 'prefix':
-      return (name) => (name.startsWith(old) ? fresh + name.slice(old.length) : undefined);
-    case 'suffix':
-      return (name) => (name.endsWith(old) ? name.slice(0, -old.length) + fresh : undefined);
-    case 'substring':
-      return (name) => (name.includes(old) ? name.split(old).join(fresh) : undefined);
-    default:
-      throw new CorefileError(
-        `name rule supports only exact, prefix, suffix, substring, and regex name matching, received: ${how}`,
-      );
-  }
-}
+const matchers = new Map([
+  ['exact', exactly],
+  ['prefix', literally((name, from, to) => name.startsWith(from) && to + name.slice(from.length))],
+  [
+    'suffix',
+    literally((name, from, to) => name.endsWith(from) && name.slice(0, -from.length) + to),
+  ],
+  ['substring', literally((name, from, to) => name.includes(from) && name.split(from).join(to))],
+  ['regex', byPattern],
+]);
 
+const typesNotSimulated = new Set(['class', 'cname', 'edns0', 'rcode', 'ttl', 'type']);
+const typesWithNameAsData = new Set(['CNAME', 'NS', 'PTR']);
+
+/** Parses a `rewrite` directive. Throws a CorefileError if it is invalid. */
 export function parseRewrite({ args, block }: Directive): RewriteRule {
-  const words = [
-    ...args,
-    ...(args.length < 2 ? block.flatMap((line) => [line.name, ...line.args]) : []),
-  ];
-  const [first] = words;
-  if (first === undefined) throw new CorefileError('no rule type specified for rewrite');
-  const mode = /^(stop|continue)$/i.test(first) ? words.shift()?.toLowerCase() : 'stop';
-  const type = words.shift()?.toLowerCase();
-  const isFinal = mode === 'stop';
-  if (type === undefined) throw new CorefileError(`${mode} rule must begin with a rule type`);
-  if (type === 'answer') throw new CorefileError('response rewrites must begin with a name rule');
-  if (/^(class|cname|edns0|rcode|ttl|type)$/.test(type)) return { type, isFinal };
-  if (type !== 'name') throw new CorefileError(`invalid rule type "${first}"`);
-  if (words.length < 2) throw new CorefileError('too few arguments for a name rule');
-  const [given = '', from = '', to = '', ...rest] =
-    words.length === 2 ? ['exact', ...words] : words;
-  const how = given.toLowerCase();
-  const { isAuto, answers } = parseAnswers(how, rest);
-  const question = questionRewriter(how, from, to);
-  return { type, isFinal, question, answers, isAuto: isAuto || how === 'exact' };
+  const words = args.concat(
+    args.length < 2 ? block.flatMap((line) => [line.name, ...line.args]) : [],
+  );
+  const takeKeyword = () => words.shift()?.toLowerCase();
+  const first = words[0] ?? fail('no rule type specified for rewrite');
+  const mode = /^(?:stop|continue)$/i.test(first) ? takeKeyword() : 'stop';
+  const type = takeKeyword() ?? fail(`${mode} rule must begin with a rule type`);
+  if (typesNotSimulated.has(type)) return { type };
+  if (type === 'answer') fail('response rewrites must begin with a name rule');
+  if (type !== 'name') fail(`invalid rule type "${first}"`);
+  const how = words.length > 2 ? (takeKeyword() as string) : 'exact';
+  const [from, to] = takePair(words) ?? fail('too few arguments for a name rule');
+  const items = takeAnswerItems(words, `for ${how} rule`);
+  const matcher =
+    matchers.get(how) ??
+    fail(
+      `name rule supports only exact, prefix, suffix, substring, and regex name matching, received: ${how}`,
+    );
+  return {
+    type,
+    question: matcher(from, to),
+    isFinal: mode === 'stop',
+    isReversed: how === 'exact' || items.includes('auto'),
+    answer: items.filter((item) => typeof item !== 'string'),
+  };
 }
 
-/** Parses `answer auto`, `answer name FROM TO` and `answer value FROM TO`. */
-function parseAnswers(how: string, words: string[]) {
-  if (words.length === 1) throw new CorefileError(`invalid arguments for ${how} rule`);
-  if (words.length > 0 && words[0] !== 'answer') {
-    const message = `exceeded the number of arguments for a non-answer rule argument for ${how} rule`;
-    throw new CorefileError(message);
+const takePair = (words: string[]): [string, string] | undefined =>
+  words.length < 2 ? undefined : (words.splice(0, 2) as [string, string]);
+
+/** Takes all remaining words. An item without arguments is returned as its keyword. */
+function takeAnswerItems(words: string[], place: string): (AnswerEdit | string)[] {
+  if (words.length === 1) fail(`invalid arguments ${place}`);
+  if ((words[0] ?? 'answer') !== 'answer')
+    fail(`exceeded the number of arguments for a non-answer rule argument ${place}`);
+  const items: (AnswerEdit | string)[] = [];
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (word === 'answer' || word === 'auto') items.push(word);
+    else if (word === 'name' || word === 'value') {
+      const pair = takePair(words) ?? fail(`${word} answer rule ${place}: 2 arguments required`);
+      items.push([word === 'name' ? 'name' : 'data', byPattern(...pair)]);
+    } else fail(`invalid type "${word}" for answer rule ${place}`);
   }
-  const answers: { field: string; rewrite: NameRewriter }[] = [];
-  let isAuto = false;
-  for (let field = words.shift(); field !== undefined; field = words.shift()) {
-    if (field === 'auto') isAuto = true;
-    else if (field === 'name' || field === 'value') {
-      const [from, to] = words.splice(0, 2);
-      if (from === undefined || to === undefined)
-        throw new CorefileError(`${field} answer rule for ${how} rule: 2 arguments required`);
-      answers.push({ field, rewrite: byPattern(from, to) });
-    } else if (field !== 'answer')
-      throw new CorefileError(`invalid type "${field}" for answer rule for ${how} rule`);
-  }
-  return { isAuto, answers };
+  return items;
+}
+
+function editRecord(record: DnsRecord, [field, substitute]: AnswerEdit): DnsRecord {
+  const holdsName = field === 'name' || typesWithNameAsData.has(record.type);
+  const result = holdsName ? substitute(fullName(record[field])) : undefined;
+  return result === undefined ? record : { ...record, [field]: result.slice(0, -1) };
 }
 
 /** Returns the name to look up instead, and a function that rewrites each record of its answer. */
@@ -123,24 +147,16 @@ export function applyRewrites(
   rules: readonly RewriteRule[],
   asked: string,
 ): { readonly name: string; readonly revert: (record: DnsRecord) => DnsRecord } {
-  let name = normalize(asked);
-  const steps: { field: string; rewrite: NameRewriter }[] = [];
-  for (const { question, isAuto, answers = [], isFinal } of rules) {
-    const [before, after] = [name, question?.(name)];
-    if (after === undefined) continue;
-    name = after;
-    const rewrite: NameRewriter = (one) => (one === after ? before : undefined);
-    steps.unshift(
-      ...(isAuto ? ['name', 'value'].map((field) => ({ field, rewrite })) : []),
-      ...answers,
-    );
+  let name = fullName(asked);
+  const edits: AnswerEdit[] = [];
+  for (const { question, answer = [], isReversed, isFinal } of rules) {
+    const result = question?.(name);
+    if (result === undefined) continue;
+    edits.unshift(...answer);
+    const back = exactly(result, name);
+    if (isReversed) edits.unshift(['name', back], ['data', back]);
+    name = result;
     if (isFinal) break;
   }
-  const revert = (record: DnsRecord) =>
-    steps.reduce((one, { field, rewrite }) => {
-      const key = field === 'name' ? 'name' : 'data';
-      if (key === 'data' && !/^(CNAME|NS|PTR)$/.test(one.type)) return one;
-      return { ...one, [key]: rewrite(normalize(one[key]))?.slice(0, -1) ?? one[key] };
-    }, record);
-  return { name: name.slice(0, -1), revert };
+  return { name: name.slice(0, -1), revert: (record) => edits.reduce(editRecord, record) };
 }
