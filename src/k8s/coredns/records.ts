@@ -1,7 +1,7 @@
 /**
  * The `kubernetes` plugin's records: forward and reverse names of Services, their endpoints and Pod
- * addresses, following the DNS-Based Service Discovery specification 1.1.0. Upstream: coredns
- * plugin/kubernetes/kubernetes.go, parse.go, reverse.go.
+ * addresses, following the DNS-Based Service Discovery specification 1.1.0. The answers are those
+ * of CoreDNS's plugin/kubernetes.
  *
  * Simplified (DNS): Services and Pods have only IPv4 records. There are no zone transfers.
  */
@@ -28,10 +28,26 @@ export interface ZoneOptions {
 /** The records found. Undefined means NXDOMAIN, and an empty list means NODATA. */
 export type DnsLookupResult = readonly DnsRecord[] | undefined;
 
-interface Target {
-  readonly host: string;
+/** The data of a name's records of the asked type. Undefined if the name does not exist. */
+type RecordData = readonly string[] | undefined;
+
+interface Host {
+  readonly name: string;
   readonly ip: string;
 }
+
+// The forms of a name, without its zone.
+const topName = /^(?:svc|pod|)$/;
+/** `NAMESPACE.svc`, or `[ADDRESS.]NAMESPACE.pod`. */
+const namespaceName = /^([^.]*)\.svc$|^(?:([^.]*)\.)?([^.]*)\.pod$/;
+/** `[HOST. or _PORT._PROTOCOL.]SERVICE.NAMESPACE.svc`. */
+const serviceName = /^(?:([^.]*)\.|(_[^.]*\.[^.]*)\.)??([^.]*)\.([^.]*)\.svc$/;
+
+const domainOf = (zone: string, namespace = '', service = ''): string =>
+  `${service}.${namespace}.svc.${zone}`;
+
+const labelOf = (hostname: string | undefined, ip: string): string =>
+  hostname ?? ip.replaceAll('.', '-');
 
 /** Looks up a name in the zone. */
 export function lookUpClusterName(
@@ -39,126 +55,85 @@ export function lookUpClusterName(
   name: string,
   type: RecordType,
   zone: string,
-  options: ZoneOptions,
+  { ttl, pods }: ZoneOptions,
 ): DnsLookupResult {
-  const relative = name === zone ? '' : name.slice(0, -zone.length - 1);
-  const labels = relative === '' ? [] : relative.split('.');
-  const kind = labels.pop();
-  if (kind === undefined) return [];
-  if (kind !== 'svc' && kind !== 'pod') return undefined;
-  const namespace = labels.pop();
-  if (namespace === undefined) return [];
-  if (kind === 'pod') return podRecords(view, name, labels, namespace, type, options);
-  const service = labels.pop();
-  if (service === undefined) return view.namespace(namespace) === undefined ? undefined : [];
-  return serviceRecords(
-    { view, name, type, zone, ttl: options.ttl },
-    `${namespace}/${service}`,
-    labels,
-  );
-}
+  const toRecord = (data: string): DnsRecord => ({ name, type, ttl, data });
+  const relative = name.slice(0, -zone.length - 1);
+  const match = serviceName.exec(relative);
+  if (match === null) return lookUpOtherName(view, relative, type, pods)?.map(toRecord);
 
-interface Question {
-  readonly view: ClusterView;
-  readonly name: string;
-  readonly type: RecordType;
-  readonly zone: string;
-  readonly ttl: number;
-}
-
-function podRecords(
-  view: ClusterView,
-  name: string,
-  labels: readonly string[],
-  namespace: string,
-  type: RecordType,
-  { pods, ttl }: ZoneOptions,
-): DnsLookupResult {
-  if (pods === 'disabled' || view.namespace(namespace) === undefined) return undefined;
-  if (labels.length === 0) return [];
-  const ip = (labels[0] ?? '').replaceAll('-', '.');
-  if (labels.length > 1 || !isIp(ip)) return undefined;
-  return type === 'A' ? [{ name, type: 'A', ttl, data: ip }] : [];
-}
-
-function serviceRecords(
-  question: Question,
-  key: string,
-  labels: readonly string[],
-): DnsLookupResult {
-  const { view, name, type, ttl } = question;
+  const [, hostLabel, portLabels, serviceLabel, namespace] = match;
+  const key = `${namespace}/${serviceLabel}`;
   const service = view.service(key);
   if (service === undefined) return undefined;
-  const { type: kind, externalName = '' } = service.spec ?? {};
-  if (kind === 'ExternalName') {
-    return labels.length === 0 ? [{ name, type: 'CNAME', ttl, data: externalName }] : undefined;
+  const { spec } = service;
+  if (spec?.type === 'ExternalName') {
+    const isBelow = (hostLabel ?? portLabels) !== undefined;
+    return isBelow ? undefined : [{ name, type: 'CNAME', ttl, data: spec.externalName ?? '' }];
   }
-  const isPort = labels.length === 2 && (labels[0] ?? '').startsWith('_');
-  if (labels.length > 1 && !isPort) return undefined;
-  const [endpoint] = labels.length === 1 ? labels : [];
-  const targets = targetsOf(question, service, key, endpoint);
-  if (targets.length === 0) return undefined;
-  if (type === 'A') {
-    return isPort ? [] : targets.map(({ ip }) => ({ name, type: 'A', ttl, data: ip }));
-  }
-  return type === 'SRV'
-    ? srvRecords(question, service, key, isPort ? labels : undefined, targets)
-    : [];
+
+  const domain = domainOf(zone, namespace, serviceLabel);
+  const clusterIp = spec?.clusterIP === 'None' ? undefined : spec?.clusterIP;
+  const hosts =
+    clusterIp && hostLabel === undefined
+      ? [{ name: domain, ip: clusterIp }]
+      : endpointHosts(service, view.slices(key), domain).filter(
+          (host) => hostLabel === undefined || host.name === name,
+        );
+  if (hosts.length === 0) return undefined;
+  if (type === 'A' && portLabels === undefined) return hosts.map(({ ip }) => toRecord(ip));
+  if (type !== 'SRV') return [];
+  return srvData(hosts, (clusterIp ? spec : view.slices(key)[0])?.ports, portLabels)?.map(toRecord);
 }
 
-const isHeadless = ({ spec }: Service): boolean =>
-  spec?.clusterIP === 'None' || spec?.clusterIP === undefined || spec.clusterIP === '';
+/** Looks up a name that belongs to no Service. Of these, only a Pod's address has a record. */
+function lookUpOtherName(
+  view: ClusterView,
+  relative: string,
+  type: RecordType,
+  pods: ZoneOptions['pods'],
+): RecordData {
+  if (topName.test(relative)) return [];
+  const [, ofServices, address, ofPods] = namespaceName.exec(relative) ?? [];
+  const namespace = pods === 'disabled' ? ofServices : (ofServices ?? ofPods);
+  if (namespace === undefined || view.namespace(namespace) === undefined) return undefined;
+  const ips = address === undefined ? [] : [address.replaceAll('-', '.')];
+  if (!ips.every(isIp)) return undefined;
+  return type === 'A' ? ips : [];
+}
 
-/** Returns the addresses of a Service's name: its cluster IP, or those of its endpoints. */
-function targetsOf(
-  { view, zone }: Question,
-  service: Service,
-  key: string,
-  endpoint: string | undefined,
-): readonly Target[] {
-  const domain = `${service.metadata.name ?? ''}.${service.metadata.namespace ?? ''}.svc.${zone}`;
-  if (!isHeadless(service) && endpoint === undefined) {
-    return [{ host: domain, ip: service.spec?.clusterIP ?? '' }];
-  }
-  const isAll = service.spec?.publishNotReadyAddresses === true;
-  const targets: Target[] = [];
-  for (const slice of view.slices(key)) {
-    for (const { addresses, hostname, conditions } of slice.endpoints) {
+function endpointHosts(
+  { spec }: Service,
+  slices: readonly EndpointSlice[],
+  domain: string,
+): Host[] {
+  const hosts: Host[] = [];
+  for (const { endpoints } of slices) {
+    for (const { addresses, hostname, conditions } of endpoints) {
       const [ip] = addresses;
-      if (ip === undefined || (!isAll && conditions?.ready === false)) continue;
-      const label = hostname ?? ip.replaceAll('.', '-');
-      if (endpoint === undefined || endpoint === label)
-        targets.push({ host: `${label}.${domain}`, ip });
+      const isPublished = conditions?.ready !== false || spec?.publishNotReadyAddresses;
+      if (ip !== undefined && isPublished)
+        hosts.push({ name: `${labelOf(hostname, ip)}.${domain}`, ip });
     }
   }
-  return targets;
+  return hosts;
 }
 
-function srvRecords(
-  { name, ttl, view }: Question,
-  service: Service,
-  key: string,
-  labels: readonly string[] | undefined,
-  targets: readonly Target[],
-): DnsLookupResult {
-  const ports = isHeadless(service)
-    ? (view.slices(key)[0]?.ports ?? [])
-    : (service.spec?.ports ?? []);
-  const wanted = ports.filter(
-    ({ name: portName = '', protocol = 'TCP' }) =>
-      labels === undefined ||
-      (labels[0] === `_${portName}` && labels[1] === `_${protocol.toLowerCase()}`),
-  );
-  if (wanted.length === 0) return undefined;
-  const weight = Math.floor(100 / (targets.length * wanted.length)) || 1;
-  return wanted.flatMap(({ port = 0 }) =>
-    targets.map(({ host }): DnsRecord => ({
-      name,
-      type: 'SRV',
-      ttl,
-      data: `0 ${weight} ${port} ${host}`,
-    })),
-  );
+/** Returns equally weighted SRV data for the ports that `_PORT._PROTOCOL` names, or for all. */
+function srvData(
+  hosts: readonly Host[],
+  ports: EndpointSlice['ports'],
+  portLabels: string | undefined,
+): RecordData {
+  const targets = (ports ?? [])
+    .filter(
+      ({ name, protocol }) =>
+        portLabels === undefined ||
+        portLabels === `_${name ?? ''}._${protocol?.toLowerCase() ?? 'tcp'}`,
+    )
+    .flatMap(({ port }) => hosts.map(({ name }) => `${port ?? 0} ${name}`));
+  const weight = Math.max(1, Math.floor(100 / targets.length));
+  return targets.length > 0 ? targets.map((target) => `0 ${weight} ${target}`) : undefined;
 }
 
 /** Returns the PTR records of an address. */
@@ -169,20 +144,14 @@ export function lookUpAddress(
   name: string,
   ttl: number,
 ): DnsLookupResult {
-  const [service] = view.servicesAt(ip);
-  if (service !== undefined) {
-    const { name: of = '', namespace = '' } = service.metadata;
-    return [{ name, type: 'PTR', ttl, data: `${of}.${namespace}.svc.${zone}` }];
-  }
-  const records: DnsRecord[] = [];
-  for (const { metadata, endpoints } of view.slicesAt(ip)) {
-    const of = metadata.labels?.['kubernetes.io/service-name'] ?? '';
-    for (const { addresses, hostname } of endpoints) {
-      if (!addresses.includes(ip)) continue;
-      const label = hostname ?? ip.replaceAll('.', '-');
-      const data = `${label}.${of}.${metadata.namespace ?? ''}.svc.${zone}`;
-      records.push({ name, type: 'PTR', ttl, data });
-    }
-  }
-  return records.length > 0 ? records : undefined;
+  const owner = view.servicesAt(ip)[0]?.metadata;
+  const names = owner
+    ? [domainOf(zone, owner.namespace, owner.name)]
+    : view.slicesAt(ip).flatMap(({ metadata: { namespace, labels }, endpoints }) => {
+        const domain = domainOf(zone, namespace, labels?.['kubernetes.io/service-name']);
+        return endpoints
+          .filter(({ addresses }) => addresses.includes(ip))
+          .map(({ hostname }) => `${labelOf(hostname, ip)}.${domain}`);
+      });
+  return names.length > 0 ? names.map((data) => ({ name, type: 'PTR', ttl, data })) : undefined;
 }
