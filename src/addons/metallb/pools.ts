@@ -1,4 +1,4 @@
-/** Parses and validates IPAddressPools. Upstream: internal/config/config.go. */
+/** Parses and validates IPAddressPools. The errors are those of internal/config/config.go. */
 import type { Labels } from '../../api/selectors.ts';
 import type { LabelSelector } from '../../api/types.gen.ts';
 import { type Cidr, cidrText, contains, ipNumber, parseCidr } from '../../host/net/address.ts';
@@ -34,47 +34,47 @@ function summarize(first: number, last: number): Cidr[] {
   return blocks;
 }
 
-/** Parses a CIDR or a range `START-END`. Returns its blocks, or an error message. */
-function parseAddresses(text: string): readonly Cidr[] | string {
-  if (isIpv6(text)) return [];
-  const dash = text.indexOf('-');
-  if (dash < 0) {
-    const block = /\/\d+$/.test(text) ? parseCidr(text) : undefined;
-    return block === undefined ? `invalid CIDR ${goQuote(text)}` : [block];
-  }
-  const [start, end] = [text.slice(0, dash), text.slice(dash + 1)];
-  const [first, last] = [ipNumber(start.trim()), ipNumber(end.trim())];
-  const invalid = `invalid IP range ${goQuote(text)}`;
-  if (first === undefined) return `${invalid}: invalid start IP ${goQuote(start)}`;
-  if (last === undefined) return `${invalid}: invalid end IP ${goQuote(end)}`;
-  if (first <= last) return summarize(first, last);
-  return `${invalid}: start IP "${start.trim()}" is after the end IP "${end.trim()}"`;
+/** Returns the blocks of an entry, which is `START-END` or `ADDRESS/PREFIX`, or else its error. */
+function readEntry(entry: string): readonly Cidr[] | string {
+  const [isRange, start = '', end = ''] = /^([^-]*)-(.*)$/s.exec(entry) ?? [];
+  const [first, last] = [start, end].map((text) => ipNumber(text.trim()));
+  if (first !== undefined && last !== undefined && first <= last) return summarize(first, last);
+  const block = /^[^-]*\/\d+$/.test(entry) && parseCidr(entry);
+  if (block) return [block];
+
+  if (!isRange) return `invalid CIDR ${goQuote(entry)}`;
+  const invalid = `invalid IP range ${goQuote(entry)}:`;
+  if (first === undefined) return `${invalid} invalid start IP ${goQuote(start)}`;
+  if (last === undefined) return `${invalid} invalid end IP ${goQuote(end)}`;
+  return `${invalid} start IP "${start.trim()}" is after the end IP "${end.trim()}"`;
 }
 
 /** Returns the pools, or the first error. */
 export function parsePools(objects: readonly AddressPool[]): readonly Pool[] | string {
-  const pools: Pool[] = [];
-  const all: Cidr[] = [];
-  for (const object of objects) {
+  const errors: string[] = [];
+  const defined: Cidr[] = [];
+  const pools = objects.map((object): Pool => {
     const { name } = object.metadata;
-    const parsing = `parsing address pool ${name}`;
-    if (object.spec.addresses.length === 0) return `${parsing}: pool has no prefixes defined`;
-    const blocks: Cidr[] = [];
-    for (const text of object.spec.addresses) {
-      const parsed = parseAddresses(text);
-      if (typeof parsed === 'string')
-        return `${parsing}: invalid CIDR ${goQuote(text)} in pool "${name}": ${parsed}`;
-      blocks.push(...parsed);
-    }
+    const entries = object.spec.addresses;
+    const place = `parsing address pool ${name}:`;
+    if (entries.length === 0) errors.push(`${place} pool has no prefixes defined`);
+    const blocks = entries.flatMap((entry) => {
+      const result = isIpv6(entry) ? [] : readEntry(entry);
+      if (typeof result !== 'string') return result;
+      errors.push(`${place} invalid CIDR ${goQuote(entry)} in pool "${name}": ${result}`);
+      return [];
+    });
     for (const block of blocks) {
-      const other = all.find((one) => contains(one, block.base) || contains(block, one.base));
-      if (other !== undefined)
-        return `CIDR "${cidrText(block)}" in pool "${name}" overlaps with already defined CIDR "${cidrText(other)}"`;
-      all.push(block);
+      const other = defined.find((one) => contains(one, block.base) || contains(block, one.base));
+      if (other)
+        errors.push(
+          `CIDR "${cidrText(block)}" in pool "${name}" overlaps with already defined CIDR "${cidrText(other)}"`,
+        );
+      defined.push(block);
     }
-    pools.push({ name, object, blocks });
-  }
-  return pools;
+    return { name, object, blocks };
+  });
+  return errors[0] ?? pools;
 }
 
 /** Whether a pool leaves out an address that ends in .0 or .255. */
