@@ -1,11 +1,14 @@
-/** Chooses the address of each Service. Upstream: controller/service.go, internal/allocator. */
-import { keyOf } from '../../api/object.ts';
-import { type Labels, formatLabels } from '../../api/selectors.ts';
+/**
+ * Chooses the address of each Service. The rules and Events are those of controller/service.go and
+ * internal/allocator.
+ */
+import type { Labels } from '../../api/selectors.ts';
 import type { Service } from '../../api/types.gen.ts';
-import { ipText, isIp } from '../../host/net/address.ts';
+import { ipText } from '../../host/net/address.ts';
 import type { EventDraft } from '../../k8s/client/index.ts';
 import { goQuote } from '../../lib/go/text.ts';
-import { type Pool, avoids, isIpv6, matchesAny, poolOf, sizeOf } from './pools.ts';
+import { type AddressRequest, readRequest } from './address-request.ts';
+import { type Pool, avoids, poolOf, sizeOf } from './pools.ts';
 
 export interface Allocation {
   readonly service: Service;
@@ -15,161 +18,20 @@ export interface Allocation {
   readonly events: readonly EventDraft[];
 }
 
-export const deprecatedPrefix = 'metallb.universe.tf';
+/** The pools, and the holders of the addresses that are already given out. */
+interface AddressSpace {
+  readonly pools: readonly Pool[];
+  readonly holders: Map<string, readonly AddressRequest[]>;
+}
+
+/** The result of one attempt to give a Service an address. */
+interface Attempt {
+  readonly ip?: string;
+  readonly event?: EventDraft;
+}
 
 export const addressOf = ({ status }: Service): string | undefined =>
   status?.loadBalancer?.ingress?.[0]?.ip;
-
-const annotation = ({ metadata: { annotations } }: Service, name: string): string =>
-  annotations?.[`metallb.io/${name}`] ?? annotations?.[`${deprecatedPrefix}/${name}`] ?? '';
-
-const portsOf = ({ spec }: Service): string[] =>
-  (spec?.ports ?? []).map(({ protocol, port }) => `${protocol}/${port}`);
-
-/** Services may share an address if this key is equal and not empty. */
-function sharingKey(service: Service): string {
-  const key = annotation(service, 'allow-shared-ip');
-  const { externalTrafficPolicy, selector } = service.spec ?? {};
-  return key && `${key} ${externalTrafficPolicy === 'Local' ? formatLabels(selector) : ''}`;
-}
-
-/** Returns the address that a Service asks for, which may be empty, or an error. */
-function requestedAddress(service: Service): string | { readonly error: string } {
-  const [list, field] = [annotation(service, 'loadBalancerIPs'), service.spec?.loadBalancerIP];
-  const name = 'metallb.io/loadBalancerIPs';
-  if (list && field)
-    return { error: `service can not have both ${name} and svc.Spec.LoadBalancerIP` };
-  const ips = list ? list.split(',').map((ip) => ip.trim()) : field ? [field] : [];
-  if (!ips.every((ip) => isIp(ip) || isIpv6(ip)))
-    return {
-      error: `invalid ${list ? `${name}:` : 'spec.loadBalancerIP'} ${goQuote(list || ips.join())}`,
-    };
-  if (ips.length < 2 && ips.every(isIp)) return ips[0] ?? '';
-  const quoted = ips.map((ip) => goQuote(ip)).join(' ');
-  return {
-    error: `requested loadBalancer IP(s) [${quoted}] does not match the ipFamily of the service`,
-  };
-}
-
-class Allocator {
-  private readonly pools: readonly Pool[];
-  private readonly labelsOf: (namespace: string) => Labels;
-  private readonly users = new Map<string, readonly Service[]>();
-
-  constructor(pools: readonly Pool[], labelsOf: (namespace: string) => Labels) {
-    this.pools = pools;
-    this.labelsOf = labelsOf;
-  }
-
-  /** Lets a Service keep its address if it still may. Otherwise returns the Events to record. */
-  keep(service: Service): Allocation {
-    const ip = addressOf(service);
-    if (ip === undefined) return { service, events: [] };
-    const error = this.checkAddress(service, ip);
-    if (error !== undefined) {
-      const message = `current IP for "${keyOf(service)}" not allowed by config, will attempt for new IP assignment: ${error}`;
-      return { service, events: [{ type: 'Normal', reason: 'ClearAssignment', message }] };
-    }
-    const [wanted, pool] = [requestedAddress(service), annotation(service, 'address-pool')];
-    if (pool !== '' && pool !== poolOf(this.pools, ip)?.name) return { service, events: [] };
-    if (typeof wanted === 'string')
-      return wanted === '' || wanted === ip
-        ? this.assign(service, ip, [])
-        : { service, events: [] };
-    const message = `invalid requested loadbalancer IPs: ${wanted.error}`;
-    return this.assign(service, ip, [{ type: 'Warning', reason: 'LoadBalancerFailed', message }]);
-  }
-
-  /** Gives a new address to a Service that has none. */
-  allocate({ service, events }: Allocation): Allocation {
-    const ip = this.choose(service);
-    if (typeof ip === 'string') {
-      const message = `Assigned IP ["${ip}"]`;
-      return this.assign(service, ip, [
-        ...events,
-        { type: 'Normal', reason: 'IPAllocated', message },
-      ]);
-    }
-    const message = `Failed to allocate IP for "${keyOf(service)}": ${ip.error}`;
-    return {
-      service,
-      events: [...events, { type: 'Warning', reason: 'AllocationFailed', message }],
-    };
-  }
-
-  private assign(service: Service, ip: string, events: readonly EventDraft[]): Allocation {
-    this.users.set(ip, [...(this.users.get(ip) ?? []), service]);
-    return { service, ip, pool: poolOf(this.pools, ip) as Pool, events };
-  }
-
-  private choose(service: Service): string | { readonly error: string } {
-    const [wanted, name] = [requestedAddress(service), annotation(service, 'address-pool')];
-    if (typeof wanted !== 'string') return wanted;
-    if (wanted !== '') {
-      const error = this.checkAddress(service, wanted);
-      if (error !== undefined) return { error };
-      if (name === '' || name === poolOf(this.pools, wanted)?.name) return wanted;
-      return {
-        error: `requested loadBalancer IP(s) ["${wanted}"] is not compatible with requested address pool ${name}`,
-      };
-    }
-    if (name === '') {
-      const free = this.automaticPools(service).map((pool) => this.firstFree(pool, service));
-      return free.find((ip) => ip !== undefined) ?? { error: 'no available IPs' };
-    }
-    const pool = this.pools.find((one) => one.name === name);
-    if (pool === undefined) return { error: `unknown pool ${goQuote(name)}` };
-    const ip = this.firstFree(pool, service);
-    if (ip === undefined) return { error: `no available IPs in pool ${name} for ipv4 IPFamily` };
-    const error = this.checkAddress(service, ip);
-    return error === undefined ? ip : { error };
-  }
-
-  /** Returns the pools that are reserved for a Service, by priority, and then the general ones. */
-  private automaticPools(service: Service): Pool[] {
-    const rank = ({ object: { spec } }: Pool) =>
-      spec.serviceAllocation === undefined ? 2 ** 33 : spec.serviceAllocation.priority || 2 ** 32;
-    return this.pools
-      .filter((pool) => pool.object.spec.autoAssign !== false && this.isOpenTo(pool, service))
-      .toSorted((a, b) => rank(a) - rank(b));
-  }
-
-  private isOpenTo({ object }: Pool, { metadata }: Service): boolean {
-    const { namespace = '', labels } = metadata;
-    const limits = object.spec.serviceAllocation ?? {};
-    const { namespaces = [], namespaceSelectors = [], serviceSelectors = [] } = limits;
-    const isInNamespace =
-      namespaces.length + namespaceSelectors.length === 0 ||
-      namespaces.includes(namespace) ||
-      matchesAny(namespaceSelectors, this.labelsOf(namespace));
-    return isInNamespace && (serviceSelectors.length === 0 || matchesAny(serviceSelectors, labels));
-  }
-
-  private firstFree(pool: Pool, service: Service): string | undefined {
-    for (const block of pool.blocks)
-      for (let ip = block.base; ip < block.base + sizeOf(block); ip++)
-        if (!avoids(pool, ip) && this.checkSharing(service, ipText(ip)) === undefined)
-          return ipText(ip);
-    return undefined;
-  }
-
-  /** Returns why a Service cannot have an address, if it cannot. */
-  private checkAddress(service: Service, ip: string): string | undefined {
-    const pool = poolOf(this.pools, ip);
-    if (pool === undefined) return `["${ip}"] is not allowed in config`;
-    if (!this.isOpenTo(pool, service)) return `pool ${pool.name} not compatible for ip assignment`;
-    return this.checkSharing(service, ip);
-  }
-
-  private checkSharing(service: Service, ip: string): string | undefined {
-    const others = this.users.get(ip) ?? [];
-    const key = sharingKey(service);
-    if (others.some((other) => key === '' || sharingKey(other) !== key))
-      return `can't change sharing key for "${keyOf(service)}", address also in use by ${others.map(keyOf).join(',')}`;
-    const port = portsOf(service).find((one) => others.flatMap(portsOf).includes(one));
-    return port && `port ${port} is already in use on "${ip}"`;
-  }
-}
 
 /** Returns the address of each LoadBalancer Service. Those that have a valid address keep it. */
 export function allocateAddresses(
@@ -177,9 +39,119 @@ export function allocateAddresses(
   pools: readonly Pool[],
   labelsOf: (namespace: string) => Labels,
 ): Allocation[] {
-  if (pools.length === 0) return services.map((service) => ({ service, events: [] }));
-  const allocator = new Allocator(pools, labelsOf);
-  return services
-    .map((service) => allocator.keep(service))
-    .map((kept) => (kept.ip === undefined ? allocator.allocate(kept) : kept));
+  const space: AddressSpace = { pools, holders: new Map() };
+  let allocations = services.map((service): Allocation => ({ service, events: [] }));
+  if (pools.length === 0) return allocations;
+  for (const attempt of [keepAddress, takeNewAddress]) {
+    allocations = allocations.map((before) => {
+      if (before.ip !== undefined) return before;
+      const { service } = before;
+      const request = readRequest(service, labelsOf);
+      const { ip, event } = attempt(space, request, addressOf(service));
+      const events = before.events.concat(event ?? []);
+      if (ip === undefined) return { service, events };
+      space.holders.set(ip, [...(space.holders.get(ip) ?? []), request]);
+      return { service, ip, pool: poolOf(pools, ip) as Pool, events };
+    });
+  }
+  return allocations;
 }
+
+function keepAddress(
+  space: AddressSpace,
+  request: AddressRequest,
+  ip: string | undefined,
+): Attempt {
+  if (ip === undefined) return {};
+  const objection = objectionTo(space, request, ip);
+  if (objection !== undefined) {
+    const message = `current IP for "${request.key}" not allowed by config, will attempt for new IP assignment: ${objection}`;
+    return { event: { type: 'Normal', reason: 'ClearAssignment', message } };
+  }
+  if ((request.ip ?? ip) !== ip || poolMismatch(space, request, ip)) return {};
+  if (request.error === undefined) return { ip };
+  const message = `invalid requested loadbalancer IPs: ${request.error}`;
+  return { ip, event: { type: 'Warning', reason: 'LoadBalancerFailed', message } };
+}
+
+/** Picks one address, the requested or the first free one, and then checks it. */
+function takeNewAddress(space: AddressSpace, request: AddressRequest): Attempt {
+  const pools = poolsToSearch(space, request);
+  const ip = request.ip ?? firstFree(space, request, pools);
+  const problem =
+    request.error ??
+    (ip === undefined
+      ? shortageText(request, pools)
+      : (objectionTo(space, request, ip) ?? poolMismatch(space, request, ip)));
+  if (ip !== undefined && problem === undefined)
+    return {
+      ip,
+      event: { type: 'Normal', reason: 'IPAllocated', message: `Assigned IP ["${ip}"]` },
+    };
+  const message = `Failed to allocate IP for "${request.key}": ${problem}`;
+  return { event: { type: 'Warning', reason: 'AllocationFailed', message } };
+}
+
+/** Ranks pools with a priority first, then the other reserved ones, and then those for everyone. */
+function rankOf({ object }: Pool): number {
+  const reserved = object.spec.serviceAllocation;
+  return reserved ? reserved.priority || Number.MAX_VALUE / 2 : Number.MAX_VALUE;
+}
+
+const poolsToSearch = ({ pools }: AddressSpace, { poolName, mayUse }: AddressRequest): Pool[] =>
+  pools
+    .filter((pool) =>
+      poolName ? pool.name === poolName : pool.object.spec.autoAssign !== false && mayUse(pool),
+    )
+    .sort((a, b) => rankOf(a) - rankOf(b));
+
+function firstFree(
+  space: AddressSpace,
+  request: AddressRequest,
+  pools: readonly Pool[],
+): string | undefined {
+  for (const pool of pools) {
+    for (const block of pool.blocks) {
+      for (let ip = block.base; ip < block.base + sizeOf(block); ip++)
+        if (!avoids(pool, ip) && !sharingConflict(space, request, ipText(ip))) return ipText(ip);
+    }
+  }
+  return undefined;
+}
+
+function shortageText({ poolName }: AddressRequest, searched: readonly Pool[]): string {
+  if (poolName === undefined) return 'no available IPs';
+  return searched.length === 0
+    ? `unknown pool ${goQuote(poolName)}`
+    : `no available IPs in pool ${poolName} for ipv4 IPFamily`;
+}
+
+/** Returns the reason why a Service cannot have an address, or undefined if the check passes. */
+type AddressCheck = (
+  space: AddressSpace,
+  request: AddressRequest,
+  ip: string,
+) => string | undefined;
+
+const objectionTo: AddressCheck = (space, request, ip) => {
+  const pool = poolOf(space.pools, ip);
+  if (pool === undefined) return `["${ip}"] is not allowed in config`;
+  return request.mayUse(pool)
+    ? sharingConflict(space, request, ip)
+    : `pool ${pool.name} not compatible for ip assignment`;
+};
+
+const sharingConflict: AddressCheck = ({ holders }, { key, sharingGroup, ports }, ip) => {
+  const others = holders.get(ip) ?? [];
+  if (others.some((other) => !sharingGroup || other.sharingGroup !== sharingGroup)) {
+    const keys = others.map((other) => other.key).join(',');
+    return `can't change sharing key for "${key}", address also in use by ${keys}`;
+  }
+  const used = ports.find((port) => others.some((other) => other.ports.includes(port)));
+  return used && `port ${used} is already in use on "${ip}"`;
+};
+
+const poolMismatch: AddressCheck = ({ pools }, { poolName }, ip) =>
+  poolName === undefined || poolName === poolOf(pools, ip)?.name
+    ? undefined
+    : `requested loadBalancer IP(s) ["${ip}"] is not compatible with requested address pool ${poolName}`;

@@ -15,7 +15,8 @@ import {
 } from '../../k8s/client/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { encodeBase64 } from '../../lib/formats/base64.ts';
-import { type Allocation, addressOf, allocateAddresses, deprecatedPrefix } from './allocator.ts';
+import { deprecatedPrefix } from './address-request.ts';
+import { type Allocation, addressOf, allocateAddresses } from './allocator.ts';
 import { type Component, log, startComponent } from './component.ts';
 import { controllerFlags } from './flags.ts';
 import { type Pool, capacityOf, parsePools } from './pools.ts';
