@@ -1,5 +1,5 @@
 /**
- * Validates the rules of an HTTPRoute, and resolves its backends. Upstream:
+ * Validates the rules of an HTTPRoute, and resolves its backends. The conditions are those of
  * internal/controller/state/graph/httproute.go, backend_refs.go.
  */
 import type { Service } from '../../api/types.gen.ts';
@@ -49,54 +49,84 @@ const joined = (errors: readonly string[]): string =>
   errors.length === 1 ? errors.join('') : `[${errors.join(', ')}]`;
 
 export function buildRoute(cluster: ClusterObjects, source: Route): RouteNode {
+  if (source.kind === 'GRPCRoute') {
+    const refusal = unmet('Accepted', 'UnsupportedValue', 'Kubarium does not simulate GRPCRoute');
+    return { source, rules: [], conditions: [refusal] };
+  }
+  const findings = (source.spec.rules ?? []).map((rule, i) =>
+    examineRule(cluster, source, rule, `spec.rules[${i}]`),
+  );
+  const errors = findings.flatMap((one) => one.errors);
+  const ignored = findings.flatMap((one) => one.ignored);
+  const hasValidRule = findings.some((one) => one.errors.length === 0);
   const conditions = [
     met('Accepted', 'The route is accepted'),
     met('ResolvedRefs', 'All references are resolved'),
-  ];
-  if (source.kind === 'GRPCRoute') {
-    const message = 'Kubarium does not simulate GRPCRoute';
-    return { source, rules: [], conditions: [unmet('Accepted', 'UnsupportedValue', message)] };
-  }
-  const ignored: string[] = [];
-  const invalid: string[][] = [];
-  const rules = (source.spec.rules ?? []).map((rule, index): RuleNode => {
-    const path = `spec.rules[${index}]`;
-    if ('name' in rule) ignored.push(`${path}.name: Forbidden: Name`);
-    if (rule.timeouts !== undefined) ignored.push(`${path}.timeouts: Forbidden: Timeouts`);
-    const inMatches = rule.matches.flatMap((one, i) => matchErrors(one, `${path}.matches[${i}]`));
-    const inFilters = filterErrors(rule, path);
-    invalid.push([...inMatches, ...inFilters]);
-    const backends = (rule.backendRefs ?? []).map((ref, i): BackendNode => {
-      const target = resolveBackend(cluster, source, ref, `${path}.backendRefs[${i}]`);
-      if ('service' in target) return { weight: ref.weight, target };
-      conditions.push(target);
-      return { weight: ref.weight };
-    });
-    const filters: RouteFilter = Object.assign({}, ...(rule.filters ?? []));
-    if (filters.extensionRef !== undefined) {
-      const message = 'Kubarium does not simulate the filter ExtensionRef';
-      conditions.push(unmet('ResolvedRefs', 'InvalidFilter', message));
-    }
-    const all =
-      rule.matches.length > 0 ? rule.matches : [{ path: { type: 'PathPrefix', value: '/' } }];
-    const matches = inMatches.length > 0 ? [] : all;
-    return inFilters.length > 0 || filters.extensionRef !== undefined
-      ? { matches, filters: {}, backends: [] }
-      : { matches, filters, backends };
-  });
-  if (ignored.length > 0) {
-    const message = `The following unsupported parameters were ignored: ${joined(ignored)}`;
-    conditions.push(met('Accepted', message, 'UnsupportedField'));
-  }
-  const errors = invalid.flat();
-  if (errors.length === 0) return { source, rules, conditions };
-  const isUsable = invalid.some((own) => own.length === 0);
-  conditions.push(
-    isUsable
-      ? met('PartiallyInvalid', `Dropped Rule(s): ${joined(errors)}`, 'UnsupportedValue')
-      : unmet('Accepted', 'UnsupportedValue', `All rules are invalid: ${joined(errors)}`),
-  );
-  return { source, rules: isUsable ? rules : [], conditions };
+    ...findings.flatMap((one) => one.unresolved),
+    ignored.length > 0 &&
+      met(
+        'Accepted',
+        `The following unsupported parameters were ignored: ${joined(ignored)}`,
+        'UnsupportedField',
+      ),
+    errors.length > 0 &&
+      (hasValidRule
+        ? met('PartiallyInvalid', `Dropped Rule(s): ${joined(errors)}`, 'UnsupportedValue')
+        : unmet('Accepted', 'UnsupportedValue', `All rules are invalid: ${joined(errors)}`)),
+  ].filter((condition) => condition !== false);
+  return { source, rules: hasValidRule ? findings.map(({ node }) => node) : [], conditions };
+}
+
+/** The usable part of a rule, and its problems. */
+interface RuleFindings {
+  readonly node: RuleNode;
+  readonly errors: readonly string[];
+  readonly ignored: readonly string[];
+  readonly unresolved: readonly Condition[];
+}
+
+const everyPath: readonly RouteMatch[] = [{ path: { type: 'PathPrefix', value: '/' } }];
+const ignoredFields = Object.entries({ name: 'Name', timeouts: 'Timeouts' });
+const unresolvedExtension = unmet(
+  'ResolvedRefs',
+  'InvalidFilter',
+  'Kubarium does not simulate the filter ExtensionRef',
+);
+
+function examineRule(
+  cluster: ClusterObjects,
+  route: Route,
+  rule: RouteRule,
+  at: string,
+): RuleFindings {
+  const { filters = [], backendRefs = [] } = rule;
+  const matches = rule.matches.length > 0 ? rule.matches : everyPath;
+  const inMatches = matches.flatMap((match, i) => matchErrors(match, `${at}.matches[${i}]`));
+  const inFilters = filterErrors(rule, at);
+  const merged: RouteFilter = Object.assign({}, ...filters);
+  const canForward = inFilters.length === 0 && !merged.extensionRef;
+  const backends = backendRefs.map((ref, i) => ({
+    weight: ref.weight,
+    target: resolveBackend(cluster, route, ref, `${at}.backendRefs[${i}]`),
+  }));
+  return {
+    node: {
+      matches: inMatches.length === 0 ? matches : [],
+      filters: canForward ? merged : {},
+      backends: canForward
+        ? backends.map(({ weight, target }) =>
+            'service' in target ? { weight, target } : { weight },
+          )
+        : [],
+    },
+    errors: [...inMatches, ...inFilters],
+    ignored: ignoredFields
+      .filter(([key]) => key in rule)
+      .map(([key, title]) => `${at}.${key}: Forbidden: ${title}`),
+    unresolved: backends
+      .flatMap(({ target }) => ('service' in target ? [] : [target]))
+      .concat(merged.extensionRef ? [unresolvedExtension] : []),
+  };
 }
 
 const invalidValue = (path: string, value: string, problem: string): string =>
