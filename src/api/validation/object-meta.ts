@@ -1,10 +1,11 @@
 /**
- * Validates the metadata of every object, with upstream's order and messages. Follows apimachinery
- * pkg/api/validation/objectmeta.go and pkg/apis/meta/v1/validation.
+ * Validates the metadata of every object. The rules, their order and the messages are those of
+ * apimachinery pkg/api/validation/objectmeta.go and pkg/apis/meta/v1/validation/validation.go.
  */
+import { byteLength } from '../../kernel/bytes.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { isDeepEqual } from '../equal.ts';
 import {
-  at,
   child,
   forbidden,
   invalid,
@@ -17,8 +18,7 @@ import { goStrings, goText, type FieldErrorValue, goTimeText } from '../../lib/g
 import { isLabelValue, isQualifiedName, nameIsDnsLabel, type NameRule } from '../names.ts';
 import type { ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../object.ts';
 import type { Json } from '../../lib/json.ts';
-import { byteLength } from '../../kernel/bytes.ts';
-import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { type Findings, collectErrors } from './findings.ts';
 
 export interface MetaRules {
   readonly namespaced: boolean;
@@ -34,31 +34,83 @@ export const annotationsSizeLimit = 256 * 1024;
 type Labels = Readonly<Record<string, string>>;
 const none: readonly FieldError[] = Object.freeze([]);
 
+/** A check of one field. `context` is the kind's rules, or the old metadata in an update. */
+type FieldRule<Context> = readonly [
+  field: keyof ObjectMeta,
+  check: (meta: ObjectMeta, context: Context) => Findings,
+];
+
+/** Runs checks whose errors have paths relative to their field, so valid data builds no paths. */
+function applyRules<Context>(
+  rules: readonly FieldRule<Context>[],
+  meta: ObjectMeta,
+  context: Context,
+  path: string,
+): readonly FieldError[] {
+  let errors = none;
+  for (const rule of rules) {
+    const findings = rule[1](meta, context);
+    const found = findings ? collectErrors(findings) : none;
+    if (found.length === 0) continue;
+    errors = errors.concat(
+      found.map((error) => ({ ...error, field: child(path, rule[0]) + error.field })),
+    );
+  }
+  return errors;
+}
+
+const reject = (text: string, problems: readonly string[], path = ''): Findings =>
+  problems.length > 0 && problems.map((problem) => invalid(path, text, problem));
+
+const creationRules: readonly FieldRule<MetaRules>[] = [
+  [
+    'generateName',
+    ({ generateName: prefix }, kind) => !!prefix && reject(prefix, kind.name(prefix, true)),
+  ],
+  [
+    'name',
+    ({ name }, kind) =>
+      name
+        ? reject(name, kind.name(name, false))
+        : required('', 'name or generateName is required'),
+  ],
+  [
+    'namespace',
+    ({ namespace }, { namespaced }) => {
+      if (!namespace) return namespaced && required('');
+      return namespaced
+        ? reject(namespace, nameIsDnsLabel(namespace, false))
+        : forbidden('', 'not allowed on this type');
+    },
+  ],
+  [
+    'generation',
+    ({ generation = 0 }) =>
+      generation < 0 && invalid('', generation, 'must be greater than or equal to 0'),
+  ],
+  ['labels', ({ labels }) => labels && validateLabels(labels, '')],
+  ['annotations', ({ annotations }) => annotations && validateAnnotations(annotations, '')],
+  ['ownerReferences', ({ ownerReferences }) => ownerReferences?.map(checkOwner)],
+  [
+    'finalizers',
+    ({ finalizers }) =>
+      finalizers && [
+        finalizers.map((name) => reject(name, isQualifiedName(name))),
+        finalizers.includes('orphan') &&
+          finalizers.includes('foregroundDeletion') &&
+          invalid('', finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),
+      ],
+  ],
+  ['managedFields', ({ managedFields }) => managedFields?.map(checkManagedFields)],
+];
+
 /** Validates the metadata of a new object. A generated name must already be set. */
 export function validateObjectMeta(
   meta: ObjectMeta,
-  { namespaced, name: nameRule }: MetaRules,
+  rules: MetaRules,
   path = 'metadata',
 ): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  const { generateName = '', name = '' } = meta;
-  if (generateName !== '') {
-    addInvalid(errors, nameRule(generateName, true), child(path, 'generateName'), generateName);
-  }
-  if (name === '') {
-    errors.push(required(child(path, 'name'), 'name or generateName is required'));
-  } else addInvalid(errors, nameRule(name, false), child(path, 'name'), name);
-  validateNamespace(errors, meta.namespace ?? '', namespaced, child(path, 'namespace'));
-  if ((meta.generation ?? 0) < 0) {
-    errors.push(
-      invalid(child(path, 'generation'), meta.generation, 'must be greater than or equal to 0'),
-    );
-  }
-  validateMaps(errors, meta, path);
-  errors.push(...validateOwnerReferences(meta.ownerReferences, child(path, 'ownerReferences')));
-  errors.push(...validateFinalizers(meta.finalizers, child(path, 'finalizers')));
-  errors.push(...validateManagedFields(meta.managedFields, child(path, 'managedFields')));
-  return errors.length === 0 ? none : errors;
+  return applyRules(creationRules, meta, rules, path);
 }
 
 const immutableFields = [
@@ -70,38 +122,103 @@ const immutableFields = [
   'deletionGracePeriodSeconds',
 ] as const;
 
+const updateRules: readonly FieldRule<ObjectMeta>[] = [
+  [
+    'finalizers',
+    ({ finalizers }, old) => {
+      if (old.deletionTimestamp === undefined) return false;
+      const added = [...new Set(finalizers)].filter((name) => !old.finalizers?.includes(name));
+      return (
+        added.length > 0 &&
+        forbidden(
+          '',
+          `no new finalizers can be added if the object is being deleted, found new finalizers ${goStrings(added.sort())}`,
+        )
+      );
+    },
+  ],
+  [
+    'resourceVersion',
+    ({ resourceVersion }) => !resourceVersion && invalid('', '', 'must be specified for an update'),
+  ],
+  [
+    'generation',
+    ({ generation = 0 }, old) =>
+      generation < (old.generation ?? 0) && invalid('', generation, 'must not be decremented'),
+  ],
+  ...immutableFields.map((name): FieldRule<ObjectMeta> => [
+    name,
+    (next, old) =>
+      (next[name] ?? '') !== (old[name] ?? '') &&
+      invalid('', shownField(name, next[name]), immutableMessage),
+  ]),
+  ['labels', ({ labels }, old) => labels !== old.labels && validateLabels(labels, '')],
+  [
+    'annotations',
+    ({ annotations }, old) =>
+      annotations !== old.annotations && validateAnnotations(annotations, ''),
+  ],
+  [
+    'ownerReferences',
+    ({ ownerReferences: owners }, old) => owners !== old.ownerReferences && owners?.map(checkOwner),
+  ],
+  [
+    'managedFields',
+    ({ managedFields: entries }, old) =>
+      entries !== old.managedFields && entries?.map(checkManagedFields),
+  ],
+];
+
 /** Validates the metadata of an update: immutable fields, and the format of changed ones. */
 export function validateObjectMetaUpdate(
   next: ObjectMeta,
   previous: ObjectMeta,
   path = 'metadata',
 ): readonly FieldError[] {
-  if (next === previous) return none;
-  const errors: FieldError[] = [];
-  if (previous.deletionTimestamp !== undefined) {
-    validateNoNewFinalizers(errors, next, previous, child(path, 'finalizers'));
-  }
-  if ((next.resourceVersion ?? '') === '') {
-    errors.push(invalid(child(path, 'resourceVersion'), '', 'must be specified for an update'));
-  }
-  if ((next.generation ?? 0) < (previous.generation ?? 0)) {
-    errors.push(
-      invalid(child(path, 'generation'), next.generation ?? 0, 'must not be decremented'),
-    );
-  }
-  for (const name of immutableFields) {
-    if ((next[name] ?? '') === (previous[name] ?? '')) continue;
-    errors.push(invalid(child(path, name), shownField(name, next[name]), immutableMessage));
-  }
-  validateMaps(errors, next, path, previous);
-  if (next.ownerReferences !== previous.ownerReferences) {
-    errors.push(...validateOwnerReferences(next.ownerReferences, child(path, 'ownerReferences')));
-  }
-  if (next.managedFields !== previous.managedFields) {
-    errors.push(...validateManagedFields(next.managedFields, child(path, 'managedFields')));
-  }
-  return errors.length === 0 ? none : errors;
+  return next === previous ? none : applyRules(updateRules, next, previous, path);
 }
+
+function checkOwner(
+  owner: OwnerReference,
+  index: number,
+  all: readonly OwnerReference[],
+): Findings {
+  const { apiVersion, kind, name, uid, controller } = owner;
+  const earlier =
+    index > 0 &&
+    controller === true &&
+    all.find((other, i) => i < index && other.controller === true);
+  return [
+    !apiVersion && invalid('.apiVersion', '', 'version must not be empty'),
+    !kind && invalid('.kind', '', 'kind must not be empty'),
+    !name && invalid('.name', '', 'name must not be empty'),
+    !uid && invalid('.uid', '', 'uid must not be empty'),
+    apiVersion === 'v1' &&
+      kind === 'Event' &&
+      invalid('', { ...owner }, '/v1, Kind=Event is disallowed from being an owner'),
+    earlier &&
+      invalid(
+        '',
+        all as unknown as Json,
+        'Only one reference can have Controller set to true. ' +
+          `Found "true" in references for ${earlier.kind}/${earlier.name} and ${kind}/${name}`,
+      ),
+  ];
+}
+
+const checkManagedFields = (
+  { operation, fieldsType, manager, subresource }: ManagedFieldsEntry,
+  i: number,
+): Findings => [
+  operation !== 'Apply' &&
+    operation !== 'Update' &&
+    invalid(`[${i}].operation`, operation ?? '', 'must be `Apply` or `Update`'),
+  !!fieldsType &&
+    fieldsType !== 'FieldsV1' &&
+    invalid(`[${i}].fieldsType`, fieldsType, 'must be `FieldsV1`'),
+  !!manager && !plainManager.test(manager) && validateFieldManager(manager, `[${i}].manager`),
+  !!subresource && subresource.length > 256 && tooLong(`[${i}].subresource`, 256),
+];
 
 /**
  * Formats a field as Go does: an absent string is empty, a time uses String(), a pointer is nil.
@@ -128,50 +245,40 @@ export const validateImmutable = (
 ): readonly FieldError[] =>
   isDeepEqual(next, previous) ? none : [invalid(path, next, immutableMessage)];
 
-function validateNamespace(
-  errors: FieldError[],
-  namespace: string,
-  namespaced: boolean,
-  path: string,
-): void {
-  if (!namespaced) {
-    if (namespace !== '') errors.push(forbidden(path, 'not allowed on this type'));
-  } else if (namespace === '') errors.push(required(path));
-  else addInvalid(errors, nameIsDnsLabel(namespace, false), path, namespace);
-}
-
-/** Validates labels and annotations, unless they are the same objects as in `previous`. */
-function validateMaps(
-  errors: FieldError[],
-  meta: ObjectMeta,
-  path: string,
-  previous?: ObjectMeta,
-): void {
-  if (meta.labels !== previous?.labels) {
-    errors.push(...validateLabels(meta.labels, child(path, 'labels')));
-  }
-  if (meta.annotations !== previous?.annotations) {
-    errors.push(...validateAnnotations(meta.annotations, child(path, 'annotations')));
-  }
-}
-
 /** Validates label keys and values. Go iterates maps in random order; this sorts by key. */
 export function validateLabels(labels: Labels | undefined, path: string): readonly FieldError[] {
-  if (labels === undefined) return none;
-  const errors: FieldError[] = [];
-  for (const key of Object.keys(labels).sort()) {
-    const value = labels[key] ?? '';
-    addInvalid(errors, isQualifiedName(key), path, key);
-    for (const detail of isLabelValue(value)) {
-      const error = invalid(path, value, detail);
-      const inBytes = error.message.replace(/characters$/, 'bytes');
-      const messageIn = (release: string) =>
-        releaseHas(release, 'labelKeyErrors') ? inBytes : error.message;
-      errors.push({ ...error, messageIn });
-    }
-  }
-  return errors;
+  return checkEntries(labels, path, checkLabel);
 }
+
+/** Checks a map's entries, and returns the errors by sorted key. Only failing keys are sorted. */
+function checkEntries(
+  map: Labels | undefined,
+  path: string,
+  check: (key: string, value: string, path: string) => Findings,
+): readonly FieldError[] {
+  const failures: [key: string, findings: Findings][] = [];
+  for (const key in map) {
+    const findings = check(key, map[key] ?? '', path);
+    if (findings) failures.push([key, findings]);
+  }
+  if (failures.length === 0) return none;
+  return collectErrors(failures.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, found]) => found));
+}
+
+function checkLabel(key: string, value: string, path: string): Findings {
+  const inKey = reject(key, isQualifiedName(key), path);
+  const inValue = reject(value, isLabelValue(value), path);
+  return inValue ? [inKey, collectErrors(inValue).map(withLengthUnit)] : inKey;
+}
+
+/** Adds the wording of newer releases, which give a label value's maximum length in bytes. */
+const withLengthUnit = (error: FieldError): FieldError => ({
+  ...error,
+  messageIn: (release) =>
+    releaseHas(release, 'labelKeyErrors')
+      ? error.message.replace(/characters$/, 'bytes')
+      : error.message,
+});
 
 export const validateLabelName = (name: string, path: string): readonly FieldError[] =>
   isQualifiedName(name).map((message) => invalid(path, name, message));
@@ -180,128 +287,30 @@ export function validateAnnotations(
   annotations: Labels | undefined,
   path: string,
 ): readonly FieldError[] {
-  if (annotations === undefined) return none;
-  const errors: FieldError[] = [];
-  let size = 0;
-  for (const key of Object.keys(annotations).sort()) {
-    addInvalid(errors, isQualifiedName(key.toLowerCase()), path, key);
-    size += byteLength(key) + byteLength(annotations[key] ?? '');
-  }
-  if (size > annotationsSizeLimit) errors.push(tooLong(path, annotationsSizeLimit));
-  return errors;
+  const errors = checkEntries(annotations, path, checkAnnotation);
+  let bytes = 0;
+  for (const key in annotations) bytes += byteLength(key) + byteLength(annotations[key] ?? '');
+  return bytes > annotationsSizeLimit ? [...errors, tooLong(path, annotationsSizeLimit)] : errors;
 }
 
-export function validateOwnerReferences(
-  owners: readonly OwnerReference[] | undefined,
-  path: string,
-): readonly FieldError[] {
-  if (owners === undefined) return none;
-  const errors: FieldError[] = [];
-  let controller = '';
-  for (const owner of owners) {
-    validateOwnerReference(errors, owner, path);
-    if (owner.controller !== true) continue;
-    const current = `${owner.kind}/${owner.name}`;
-    if (controller === '') controller = current;
-    else
-      errors.push(
-        invalid(
-          path,
-          owners as unknown as Json,
-          'Only one reference can have ' +
-            `Controller set to true. Found "true" in references for ${controller} and ${current}`,
-        ),
-      );
-  }
-  return errors;
-}
+const checkAnnotation = (key: string, _value: string, path: string): Findings =>
+  reject(key, isQualifiedName(key.toLowerCase()), path);
 
-function validateOwnerReference(errors: FieldError[], owner: OwnerReference, path: string): void {
-  const parts = [
-    ['apiVersion', owner.apiVersion, 'version'],
-    ['kind', owner.kind, 'kind'],
-    ['name', owner.name, 'name'],
-    ['uid', owner.uid, 'uid'],
-  ] as const;
-  for (const [name, value = '', word] of parts) {
-    if (value === '') errors.push(invalid(child(path, name), value, `${word} must not be empty`));
-  }
-  if (owner.apiVersion === 'v1' && owner.kind === 'Event') {
-    errors.push(
-      invalid(path, owner as unknown as Json, '/v1, Kind=Event is disallowed from being an owner'),
-    );
-  }
-}
-
-export function validateFinalizers(
-  finalizers: readonly string[] | undefined,
-  path: string,
-): readonly FieldError[] {
-  if (finalizers === undefined) return none;
-  const errors: FieldError[] = [];
-  for (const name of finalizers) addInvalid(errors, isQualifiedName(name), path, name);
-  if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
-    errors.push(
-      invalid(path, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),
-    );
-  }
-  return errors;
-}
-
-function validateNoNewFinalizers(
-  errors: FieldError[],
-  next: ObjectMeta,
-  previous: ObjectMeta,
-  path: string,
-): void {
-  const added = new Set(next.finalizers);
-  for (const name of previous.finalizers ?? []) added.delete(name);
-  if (added.size === 0) return;
-  errors.push(
-    forbidden(
-      path,
-      'no new finalizers can be added if the object is being deleted, ' +
-        `found new finalizers ${goStrings([...added].sort())}`,
-    ),
-  );
-}
-
-export function validateManagedFields(
-  entries: readonly ManagedFieldsEntry[] | undefined,
-  path: string,
-): readonly FieldError[] {
-  if (entries === undefined) return none;
-  const errors: FieldError[] = [];
-  entries.forEach((entry, index) => {
-    const here = at(path, index);
-    const { operation = '' as string, fieldsType = '' as string } = entry;
-    if (operation !== 'Apply' && operation !== 'Update') {
-      errors.push(invalid(child(here, 'operation'), operation, 'must be `Apply` or `Update`'));
-    }
-    if (fieldsType !== '' && fieldsType !== 'FieldsV1') {
-      errors.push(invalid(child(here, 'fieldsType'), fieldsType, 'must be `FieldsV1`'));
-    }
-    errors.push(...validateFieldManager(entry.manager ?? '', child(here, 'manager')));
-    if ((entry.subresource ?? '').length > 256) {
-      errors.push(tooLong(child(here, 'subresource'), 256));
-    }
-  });
-  return errors;
-}
+/** Matches the usual managers, which need no further check. */
+const plainManager = /^[ -~]{0,128}$/;
+const unprintable = /[^ \p{L}\p{M}\p{N}\p{P}\p{S}]/gu;
 
 /** Validates a request's `fieldManager`: printable, and at most 128 bytes. */
 export function validateFieldManager(manager: string, path: string): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  if (byteLength(manager) > 128) errors.push(tooLong(path, 128));
-  let position = 0;
-  for (const char of manager) {
-    if (!/[\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(char)) {
-      const code = (char.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
-      errors.push(invalid(path, manager, `invalid character U+${code} (at position ${position})`));
-    }
-    position += byteLength(char);
-  }
-  return errors;
+  if (plainManager.test(manager)) return none;
+  const problems = [...manager.matchAll(unprintable)].map(({ index }) => {
+    const code = (manager.codePointAt(index) ?? 0).toString(16).toUpperCase().padStart(4, '0');
+    return `invalid character U+${code} (at position ${byteLength(manager.slice(0, index))})`;
+  });
+  return collectErrors([
+    byteLength(manager) > 128 && tooLong(path, 128),
+    reject(manager, problems, path),
+  ]);
 }
 
 export const validateDryRun = (values: readonly string[], path = 'dryRun'): readonly FieldError[] =>
@@ -314,13 +323,3 @@ export const validateFieldValidation = (
   ['', 'Ignore', 'Strict', 'Warn'].includes(value)
     ? none
     : [notSupported(path, value, ['', 'Ignore', 'Strict', 'Warn'])];
-
-/** Adds one Invalid error for each message. */
-function addInvalid(
-  errors: FieldError[],
-  messages: readonly string[],
-  path: string,
-  value: string,
-): void {
-  for (const message of messages) errors.push(invalid(path, value, message));
-}
