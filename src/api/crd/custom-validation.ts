@@ -1,19 +1,21 @@
 /**
- * Validates a custom resource, in the order of apiextensions-apiserver
- * pkg/registry/customresource/{strategy,validator,status_strategy}.go.
+ * Validates a custom resource. The rules are those of apiextensions-apiserver
+ * pkg/registry/customresource.
  */
 import { type FieldError, invalid } from '../field.ts';
 import type { Kind } from '../kind.ts';
-import { nameIsDnsSubdomain } from '../names.ts';
 import type { ApiObject } from '../object.ts';
 import type { Json } from '../../lib/json.ts';
 import type { CustomResourceSubresourceScale } from '../types.gen.ts';
+import { nameIsDnsSubdomain } from '../names.ts';
+import { collectErrors } from '../validation/findings.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../validation/object-meta.ts';
-import { validateEmbedded } from './embedded.ts';
-import type { JsonSchema } from './json-schema.ts';
-import { type RuleTree, ruleTree, runRules } from './rules.ts';
+import { duplicateItemErrors } from './duplicate-items.ts';
+import { embeddedResourceErrors } from './embedded-resources.ts';
+import { hasRules, ruleErrors } from './evaluate-rules.ts';
+import { type JsonSchema, declaredSchema } from './json-schema.ts';
+import { type ValueNode, memberNode, topNode } from './value-tree.ts';
 import { findAll } from './simple-path.ts';
-import { validateLists } from './validate-lists.ts';
 import { validateValue } from './validate-value.ts';
 
 type Validate = NonNullable<Kind['validate']>;
@@ -25,28 +27,38 @@ export function customValidation(
   namespaced: boolean,
   scale: CustomResourceSubresourceScale | undefined,
 ): Validate {
-  let rules: { readonly tree: RuleTree | undefined } | undefined;
+  const metaRules = { namespaced, name: nameIsDnsSubdomain };
   return (next, previous, part) => {
     const wrongType = typeErrors(next, gvk);
     if (wrongType.length > 0) return wrongType;
-    const value = next as unknown as Json;
-    const old = previous as unknown as Json | undefined;
-    const errors = [
-      ...(previous === undefined
-        ? validateObjectMeta(next.metadata, { namespaced, name: nameIsDnsSubdomain })
-        : validateObjectMetaUpdate(next.metadata, previous.metadata)),
-      ...(part === 'status'
-        ? statusErrors(schema, next, previous)
-        : validateValue(schema, value, old)),
-      ...(part === 'status' ? [] : scaleErrors(next, scale?.specReplicasPath)),
-      ...scaleErrors(next, scale?.statusReplicasPath),
-      ...validateEmbedded(schema, value),
-      ...listErrors(schema, value, old),
-    ];
-    rules ??= { tree: ruleTree(schema, true) };
-    if (rules.tree && errors.some(({ type }) => blocking.has(type))) return [...errors, notChecked];
-    return [...errors, ...runRules(rules.tree, value, old)];
+    const top = topNode(schema, next as unknown as Json, previous as Json | undefined);
+    const errors = collectErrors([
+      previous
+        ? validateObjectMetaUpdate(next.metadata, previous.metadata)
+        : validateObjectMeta(next.metadata, metaRules),
+      part === 'status'
+        ? statusErrors(top)
+        : [validateValue(schema, top.value, top.old), scaleErrors(next, scale?.specReplicasPath)],
+      scaleErrors(next, scale?.statusReplicasPath),
+      embeddedResourceErrors(top),
+      newDuplicateErrors(top),
+    ]);
+    if (!hasRules(schema)) return errors;
+    return errors.concat(
+      errors.some(({ type }) => blocking.has(type)) ? notChecked : ruleErrors(top, true),
+    );
   };
+}
+
+function statusErrors(top: ValueNode): readonly FieldError[] {
+  const status = declaredSchema(top.schema, 'status') && memberNode(top, 'status');
+  return status ? validateValue(status.schema, status.value, status.old, 'status') : [];
+}
+
+/** Returns the errors for repeated items, unless the old object already had any. */
+function newDuplicateErrors({ schema, value, old = null }: ValueNode): readonly FieldError[] {
+  const errors = duplicateItemErrors(topNode(schema, value));
+  return errors.length > 0 && duplicateItemErrors(topNode(schema, old)).length > 0 ? [] : errors;
 }
 
 /** After these errors the CEL rules are skipped, because they would see unexpected data. */
@@ -71,23 +83,6 @@ function typeErrors({ kind, apiVersion }: ApiObject, gvk: Gvk): readonly FieldEr
     ...(kind === gvk.kind ? [] : [invalid('kind', kind, `must be ${gvk.kind}`)]),
     ...(apiVersion === version ? [] : [invalid('apiVersion', apiVersion, `must be ${version}`)]),
   ];
-}
-
-/** Validates the status against its own part of the schema. */
-function statusErrors(
-  schema: JsonSchema,
-  next: ApiObject & { readonly status?: Json },
-  previous: (ApiObject & { readonly status?: Json }) | undefined,
-): readonly FieldError[] {
-  const own = schema.properties?.['status'];
-  if (own === undefined || next.status === undefined) return [];
-  return validateValue(own, next.status, previous?.status, 'status');
-}
-
-/** Duplicates are allowed if the old object already had some. */
-function listErrors(schema: JsonSchema, value: Json, old: Json | undefined): readonly FieldError[] {
-  if (old !== undefined && validateLists(schema, old).length > 0) return [];
-  return validateLists(schema, value);
 }
 
 const int32Max = 2_147_483_647;

@@ -1,60 +1,57 @@
 /**
- * Applies a structural schema's defaults. A null in a non-nullable field counts as absent: it is
- * defaulted or removed. Follows apiextensions-apiserver pkg/apiserver/schema/defaulting
- * (algorithm.go, prunenulls.go).
+ * Applies a schema's defaults, and removes the null members that it does not allow. The rules are
+ * those of apiextensions-apiserver pkg/apiserver/schema/defaulting.
  */
-import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
-import { type JsonSchema, propertySchema, mapValueSchema } from './json-schema.ts';
+import { type Json, type JsonObject, isList } from '../../lib/json.ts';
+import { mapItems } from '../kinds/path-copy.ts';
+import { type JsonSchema, cacheBySchema, declaredSchema, mapValueSchema } from './json-schema.ts';
 
 /** Returns the value with its defaults, or the same value if nothing changes. */
 export function fillDefaults(schema: JsonSchema | undefined, value: Json): Json {
-  if (schema === undefined) return value;
-  if (Array.isArray(value)) return fillList(schema, value as readonly Json[]);
-  return isObject(value) ? fillObject(schema, value) : value;
-}
-
-const isBadNull = (value: Json | undefined, { nullable }: JsonSchema): boolean =>
-  value === null && nullable !== true;
-
-function fillList(schema: JsonSchema, list: readonly Json[]): Json {
+  if (!schema || typeof value !== 'object' || value === null) return value;
+  if (!isList(value)) return fillMembers(schema, value);
   const { items } = schema;
-  if (items === undefined) return list;
-  let copy: Json[] | undefined;
-  for (let i = 0; i < list.length; i++) {
-    const before = list[i] as Json;
-    const isFilled = isBadNull(before, items) && items.default !== undefined;
-    const after = fillDefaults(items, isFilled ? (items.default as Json) : before);
-    if (after === before) continue;
-    copy ??= [...list];
-    copy[i] = after;
-  }
-  return copy ?? list;
+  return items ? mapItems(value, (item) => valueOrDefault(items, item) ?? null) : value;
 }
 
-function fillObject(schema: JsonSchema, object: JsonObject): JsonObject {
-  let copy: Record<string, Json> | undefined;
-  const { properties = {} } = schema;
-  for (const key in properties) {
-    const field = properties[key] as JsonSchema;
-    if (field.default === undefined) continue;
-    if (Object.hasOwn(object, key) && !isBadNull(object[key], field)) continue;
-    copy ??= { ...object } as Record<string, Json>;
-    copy[key] = field.default;
+const isPresent = (schema: JsonSchema, value: Json | undefined): value is Json =>
+  value === null ? schema.nullable === true : value !== undefined;
+
+/** Returns the first present one of the value and the default, with the defaults inside it. */
+function valueOrDefault(schema: JsonSchema, value: Json | undefined): Json | undefined {
+  const chosen = isPresent(schema, value) ? value : schema.default;
+  return isPresent(schema, chosen) ? fillDefaults(schema, chosen) : undefined;
+}
+
+/** Returns the new value of an object's member, or undefined if the object should not have it. */
+function resolveMember(schema: JsonSchema, key: string, value: Json | undefined): Json | undefined {
+  const declared = declaredSchema(schema, key);
+  if (declared) return valueOrDefault(declared, value);
+  const values = mapValueSchema(schema);
+  if (!values) return value;
+  return isPresent(values, value) ? fillDefaults(values, value) : values.default;
+}
+
+const keysWithDefault = cacheBySchema(({ properties }) =>
+  Object.keys(properties ?? {}).filter((key) => properties?.[key]?.default !== undefined),
+);
+
+function fillMembers(schema: JsonSchema, object: JsonObject): JsonObject {
+  let copy: Record<string, Json | undefined> | undefined;
+  for (const key in object) {
+    const value = object[key];
+    if (typeof value !== 'object') continue;
+    const resolved = resolveMember(schema, key, value);
+    if (resolved !== value) setMember((copy ??= { ...object }), key, resolved);
   }
-  for (const key in copy ?? object) {
-    const before = (copy ?? object)[key] as Json;
-    const field = propertySchema(schema, key);
-    if (field === undefined) continue;
-    const after = filledField(schema, field, before);
-    if (after === before) continue;
-    copy ??= { ...object } as Record<string, Json>;
-    if (after === undefined) delete copy[key];
-    else copy[key] = after;
+  for (const key of keysWithDefault(schema)) {
+    if (Object.hasOwn(object, key)) continue;
+    setMember((copy ??= { ...object }), key, resolveMember(schema, key, undefined));
   }
   return copy ?? object;
 }
 
-function filledField(schema: JsonSchema, field: JsonSchema, value: Json): Json | undefined {
-  if (!isBadNull(value, field)) return fillDefaults(field, value);
-  return field === mapValueSchema(schema) ? field.default : undefined;
+function setMember(object: Record<string, unknown>, key: string, value: Json | undefined): void {
+  if (value === undefined) delete object[key];
+  else object[key] = value;
 }

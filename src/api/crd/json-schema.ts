@@ -58,11 +58,26 @@ export const mapValueSchema = ({
 }: JsonSchema): JsonSchema | undefined => (typeof values === 'object' ? values : undefined);
 
 /** Returns the schema for `key`: a named property, or else the map's values. */
-export const propertySchema = (schema: JsonSchema, key: string): JsonSchema | undefined => {
-  const { properties } = schema;
-  if (properties !== undefined && Object.hasOwn(properties, key)) return properties[key];
-  return mapValueSchema(schema);
-};
+export const propertySchema = (schema: JsonSchema, key: string): JsonSchema | undefined =>
+  declaredSchema(schema, key) ?? mapValueSchema(schema);
 
 /** Fields that every resource has, whatever its schema says. */
 export const resourceFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
+
+/** Returns the schema of a named property, or undefined if `properties` does not list it. */
+export const declaredSchema = ({ properties }: JsonSchema, key: string): JsonSchema | undefined =>
+  properties && Object.hasOwn(properties, key) ? properties[key] : undefined;
+
+export const isEmbeddedResource = (schema: JsonSchema): boolean =>
+  schema['x-kubernetes-embedded-resource'] === true;
+
+/** Caches a function of a schema for as long as that schema exists. */
+export function cacheBySchema<T>(compute: (schema: JsonSchema) => T): (schema: JsonSchema) => T {
+  const results = new WeakMap<JsonSchema, T>();
+  return (schema) => {
+    let result = results.get(schema);
+    // `Object` makes a valid key of a scalar that an author wrote in place of a schema.
+    if (result === undefined) results.set(Object(schema), (result = compute(schema)));
+    return result;
+  };
+}

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../lib/json.ts';
 import type { JsonSchema } from './json-schema.ts';
-import { ruleTree, runRules } from './rules.ts';
-import { checkSchema } from './schema-checks.ts';
+import { ruleErrors } from './evaluate-rules.ts';
+import { topNode } from './value-tree.ts';
+import { definitionSchemaErrors } from './schema-checks.ts';
 
 const withRule = (schema: JsonSchema, rule: string): JsonSchema => ({
   ...schema,
@@ -28,8 +29,8 @@ test.each<[string, JsonSchema, boolean]>([
   ['a loop in a loop', withRule(listOf(integer), 'self.all(a, self.exists_one(b, a == b))'), true],
   ['a loop for each item of a list', listOf(withRule(listOf(integer), 'self.all(n, n > 0)')), true],
 ])('the cost estimate decides whether to reject %s', (_, spec, isRejected) => {
-  const { rules } = checkSchema({ type: 'object', properties: { spec } }, 'schema', true);
-  expect(rules.map(({ message }) => message.includes('exceeds budget'))).toEqual(
+  const errors = definitionSchemaErrors({ type: 'object', properties: { spec } }, 'schema');
+  expect(errors.map(({ message }) => message.includes('exceeds budget'))).toEqual(
     isRejected ? [true] : [],
   );
 });
@@ -49,5 +50,5 @@ test.each<[string, JsonSchema, Json, Json]>([
   ['self[0] != oldSelf[0]', map, [{ id: 1 }], [{ id: 2 }]],
   ['self + oldSelf == oldSelf', map, [{ id: 1, size: 1 }], [{ id: 2 }, { id: 1, size: 2 }]],
 ])('the list type makes %s true', (rule, schema, value, old) => {
-  expect(runRules(ruleTree(withRule(schema, rule)), value, old)).toEqual([]);
+  expect(ruleErrors(topNode(withRule(schema, rule), value, old), true)).toEqual([]);
 });

@@ -1,11 +1,13 @@
 /**
- * Validates a value against its schema: type, format, bounds, enumerations, required fields, allOf,
- * anyOf, oneOf and not. Follows kube-openapi pkg/validation/validate and apiextensions-apiserver
- * pkg/apiserver/validation (validation.go, ratcheting.go).
+ * Validates a value against its schema, from a table of keywords. The messages and their order are
+ * those of kube-openapi pkg/validation/validate.
  */
+import { type Json, isList, isObject } from '../../lib/json.ts';
 import { isDeepEqual } from '../equal.ts';
 import {
   type FieldError,
+  at,
+  child,
   invalid,
   notSupported,
   required,
@@ -13,22 +15,17 @@ import {
   tooMany,
   typeInvalid,
 } from '../field.ts';
-import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
+import { type Findings, collectErrors } from '../validation/findings.ts';
 import { isOfFormat } from './formats.ts';
 import { goPattern } from './go-pattern.ts';
-import { type JsonSchema, propertySchema } from './json-schema.ts';
-
-/** The errors, and the number of passed checks, by which alternatives are ranked. */
-interface ValidationResult {
-  readonly errors: FieldError[];
-  matches: number;
-}
-
-interface Walk {
-  /** A prefix for the errors' field paths, but not for their messages. */
-  readonly prefix: string;
-  readonly found: ValidationResult;
-}
+import { type JsonSchema, cacheBySchema } from './json-schema.ts';
+import {
+  type ValueNode,
+  createNodeSelector,
+  itemNodes,
+  memberNode,
+  topNode,
+} from './value-tree.ts';
 
 /**
  * Returns all errors in a value. Parts that are unchanged from `previous` are not validated
@@ -40,243 +37,259 @@ export function validateValue(
   previous?: Json,
   prefix = '',
 ): readonly FieldError[] {
-  const walk: Walk = { prefix, found: { errors: [], matches: 0 } };
-  check(walk, schema, value, '', previous);
-  return walk.found.errors;
+  return errorsAt(topNode(schema, value, previous, prefix));
 }
 
-function check(
-  walk: Walk,
-  schema: JsonSchema,
-  value: Json,
-  path: string,
-  previous: Json | undefined,
-): void {
-  if (previous !== undefined && isDeepEqual(value, previous)) return;
-  checkType(walk, schema, value, path);
-  if (value === null) return checkEnum(walk, schema, value, path);
-  checkAlternatives(walk, schema, value, path);
-  if (typeof value === 'string') checkText(walk, schema, value, path);
-  if (typeof value === 'number') checkNumber(walk, schema, value, path);
-  if (Array.isArray(value)) checkList(walk, schema, value as readonly Json[], path, previous);
-  checkEnum(walk, schema, value, path);
-  if (isObject(value)) checkObject(walk, schema, value, path, previous);
+function errorsAt(node: ValueNode): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  if (isDeepEqual(node.value, node.old)) return errors;
+  for (const check of checksOf(node.schema)) collectErrors(check(node), errors);
+  return errors;
 }
 
-const fieldAt = ({ prefix }: Walk, path: string): string => {
-  const name = path.startsWith('.') ? path.slice(1) : path;
-  if (prefix === '') return name === '' ? '<nil>' : name;
-  return name === '' ? prefix : `${prefix}.${name}`;
-};
+type Check = (node: ValueNode) => Findings;
+/** Returns the check that a schema asks for, or undefined if it does not use this rule. */
+type Rule = (schema: JsonSchema) => Check | undefined;
 
-function addError({ found }: Walk, error: FieldError): void {
-  found.errors.push(error);
+const checksOf = cacheBySchema((schema): readonly Check[] => compile(rules, schema));
+
+const compile = (list: readonly Rule[], schema: JsonSchema): readonly Check[] =>
+  list.map((rule) => rule(schema)).filter((check) => check !== undefined);
+
+/** Defines a keyword. `read` returns the aspect of a value that it limits, if the value has it. */
+function keyword<Name extends keyof JsonSchema, Aspect>(
+  name: Name,
+  read: (value: Json) => Aspect | undefined,
+  check: (actual: Aspect, setting: NonNullable<JsonSchema[Name]>, node: ValueNode) => Findings,
+): Rule {
+  return ({ [name]: setting }) => {
+    if (setting === undefined || setting === null) return undefined;
+    return (node) => {
+      const actual = read(node.value);
+      return actual !== undefined && check(actual, setting, node);
+    };
+  };
 }
 
-function addInvalid(walk: Walk, path: string, value: Json, detail: string): void {
-  addError(walk, invalid(fieldAt(walk, path), value, `${path} in body ${detail}`));
-}
+/** Combines rules of which only the first violated one is reported. */
+const firstOf =
+  (...list: readonly Rule[]): Rule =>
+  (schema) => {
+    const checks = compile(list, schema);
+    if (checks.length <= 1) return checks[0];
+    return (node) => checks.reduce<Findings>((found, check) => found || check(node), false);
+  };
 
-/** Adds an error that belongs to no particular field (Go's nil path). */
-function addRootError(walk: Walk, detail: string): void {
-  addError(walk, invalid(walk.prefix === '' ? '<nil>' : walk.prefix, '', detail));
-}
+const anyValue = (value: Json) => value;
+const nonNull = (value: Json) => value ?? undefined;
+const asString = (value: Json) => (typeof value === 'string' ? value : undefined);
+const asNumber = (value: Json) => (typeof value === 'number' ? value : undefined);
+const asList = (value: Json) => (isList(value) ? value : undefined);
+const asObject = (value: Json) => (isObject(value) ? value : undefined);
+const characterCount = (value: Json) => (typeof value === 'string' ? [...value].length : undefined);
+const itemCount = (value: Json) => asList(value)?.length;
+const memberCount = (value: Json) => (isObject(value) ? Object.keys(value).length : undefined);
 
-const typeNameOf = (value: Json): string => {
-  if (value === null) return 'null';
-  if (Array.isArray(value)) return 'array';
-  if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number';
-  return typeof value;
-};
+const atMost = (count: number, max: number, node: ValueNode): Findings =>
+  count > max && tooMany(fieldOf(node), count, max);
+const atLeast =
+  (unit: string) =>
+  (count: number, min: number, node: ValueNode): Findings =>
+    count < min && bodyError(node, `should have at least ${min} ${unit}`, count);
 
-function checkType(walk: Walk, schema: JsonSchema, value: Json, path: string): void {
-  const types =
-    schema['x-kubernetes-int-or-string'] === true
-      ? ['integer', 'string']
-      : schema.type === undefined
-        ? []
-        : [schema.type];
-  const actual = typeNameOf(value);
-  walk.found.matches += 1;
-  if (types.length === 0 || types.includes(actual)) {
-    if (actual === 'string') checkFormat(walk, schema, value as string, path);
-    return;
-  }
-  if (value === null && schema.nullable === true) return;
-  if (actual === 'integer' && types.includes('number')) return;
-  const detail = `must be of type ${types.join(',')}: "${actual}"`;
-  addError(walk, typeInvalid(fieldAt(walk, path), actual, `${path} in body ${detail}`));
-}
+const scalarLimits: readonly Rule[] = [
+  firstOf(
+    keyword(
+      'maxLength',
+      characterCount,
+      (count, max, node) => count > max && tooLong(fieldOf(node), max),
+    ),
+    keyword(
+      'minLength',
+      characterCount,
+      (count, min, node) => count < min && bodyError(node, `should be at least ${min} chars long`),
+    ),
+    keyword(
+      'pattern',
+      asString,
+      (text, pattern, node) =>
+        goPattern(pattern)?.test(text) === false && bodyError(node, `should match '${pattern}'`),
+    ),
+  ),
+  keyword(
+    'multipleOf',
+    asNumber,
+    (n, factor, node) =>
+      !Number.isInteger(n / factor) && bodyError(node, `should be a multiple of ${factor}`),
+  ),
+  keyword('maximum', asNumber, (n, max, node) =>
+    node.schema.exclusiveMaximum
+      ? n >= max && bodyError(node, `should be less than ${max}`)
+      : n > max && bodyError(node, `should be less than or equal to ${max}`),
+  ),
+  keyword('minimum', asNumber, (n, min, node) =>
+    node.schema.exclusiveMinimum
+      ? n <= min && bodyError(node, `should be greater than ${min}`)
+      : n < min && bodyError(node, `should be greater than or equal to ${min}`),
+  ),
+];
 
-function checkFormat(walk: Walk, { format }: JsonSchema, text: string, path: string): void {
-  if (format === undefined || isOfFormat(format, text)) return;
-  const detail = `${path} in body must be of type ${format}: ${JSON.stringify(text)}`;
-  addError(walk, typeInvalid(fieldAt(walk, path), text, detail));
-}
-
-function checkText(walk: Walk, schema: JsonSchema, text: string, path: string): void {
-  const { maxLength, minLength, pattern } = schema;
-  // Go counts code points here, although the message says bytes.
-  const length = maxLength === undefined && minLength === undefined ? 0 : [...text].length;
-  if (maxLength !== undefined && length > maxLength) {
-    addError(walk, tooLong(fieldAt(walk, path), maxLength));
-  } else if (minLength !== undefined && length < minLength) {
-    addInvalid(walk, path, text, `should be at least ${minLength} chars long`);
-  } else if (pattern !== undefined && goPattern(pattern)?.test(text) === false) {
-    addInvalid(walk, path, text, `should match '${pattern}'`);
-  } else walk.found.matches += 1;
-}
-
-function checkNumber(walk: Walk, schema: JsonSchema, value: number, path: string): void {
-  const { multipleOf, maximum, minimum, exclusiveMaximum, exclusiveMinimum } = schema;
-  const before = walk.found.errors.length;
-  if (multipleOf !== undefined && !Number.isInteger(value / multipleOf)) {
-    addInvalid(walk, path, value, `should be a multiple of ${multipleOf}`);
-  }
-  if (maximum !== undefined) {
-    if (exclusiveMaximum === true ? value >= maximum : value > maximum) {
-      const bound = exclusiveMaximum === true ? 'less than' : 'less than or equal to';
-      addInvalid(walk, path, value, `should be ${bound} ${maximum}`);
-    }
-  }
-  if (minimum !== undefined) {
-    if (exclusiveMinimum === true ? value <= minimum : value < minimum) {
-      const bound = exclusiveMinimum === true ? 'greater than' : 'greater than or equal to';
-      addInvalid(walk, path, value, `should be ${bound} ${minimum}`);
-    }
-  }
-  if (walk.found.errors.length === before) walk.found.matches += 1;
-}
-
-function checkEnum(walk: Walk, schema: JsonSchema, value: Json, path: string): void {
-  const values = schema.enum;
-  if (values === undefined) return;
-  if (values.some((one) => isDeepEqual(one, value))) {
-    walk.found.matches += 1;
-    return;
-  }
-  const texts = values.map((one) => (typeof one === 'string' ? one : JSON.stringify(one)));
-  addError(walk, notSupported(fieldAt(walk, path), value, texts));
-}
-
-function checkList(
-  walk: Walk,
-  schema: JsonSchema,
-  list: readonly Json[],
-  path: string,
-  previous: Json | undefined,
-): void {
-  const { items, minItems, maxItems, uniqueItems } = schema;
-  if (items !== undefined) {
-    const olds = oldItems(schema, previous);
-    list.forEach((item, i) => check(walk, items, item, `${path}[${i}]`, olds?.(item)));
-  }
-  if (minItems !== undefined && list.length < minItems) {
-    addInvalid(walk, path, list.length, `should have at least ${minItems} items`);
-  }
-  if (maxItems !== undefined && list.length > maxItems) {
-    addError(walk, tooMany(fieldAt(walk, path), list.length, maxItems));
-  }
-  if (uniqueItems === true && new Set(list.map((item) => JSON.stringify(item))).size < list.length)
-    addInvalid(walk, path, list as Json, "shouldn't contain duplicates");
-  walk.found.matches += 1;
-}
-
-/** Returns a lookup for an item's old value. Only items of a map list can be matched up. */
-function oldItems(
-  schema: JsonSchema,
-  previous: Json | undefined,
-): ((item: Json) => Json | undefined) | undefined {
-  if (!Array.isArray(previous) || schema['x-kubernetes-list-type'] !== 'map') return undefined;
-  const keys = schema['x-kubernetes-list-map-keys'] ?? [];
-  return (item) =>
-    (previous as readonly Json[]).find(
-      (old) => isObject(old) && isObject(item) && keys.every((key) => old[key] === item[key]),
+/** All rules, in the order of their errors. */
+const rules: readonly Rule[] = [
+  firstOf(
+    typeRule,
+    keyword(
+      'format',
+      asString,
+      (text, format, node) => !isOfFormat(format, text) && typeError(node, format, text),
+    ),
+  ),
+  keyword(
+    'anyOf',
+    nonNull,
+    (_, branches, node) =>
+      countPassing(node, branches) === 0 &&
+      explainNoMatch(node, branches, 'must validate at least one schema (anyOf)'),
+  ),
+  keyword('oneOf', nonNull, (_, branches, node) => {
+    const count = countPassing(node, branches);
+    const text = 'must validate one and only one schema (oneOf). Found';
+    if (count === 0) return explainNoMatch(node, branches, `${text} none valid`);
+    return count > 1 && summaryError(node, `${text} ${count} valid alternatives`);
+  }),
+  keyword('allOf', nonNull, (_, branches, node) => {
+    const failures = branches
+      .map((branch) => branchErrors(node, branch))
+      .filter(({ length }) => length > 0);
+    const suffix = failures.length === branches.length ? '. None validated' : '';
+    return (
+      failures.length > 0 && [
+        failures,
+        summaryError(node, `must validate all the schemas (allOf)${suffix}`),
+      ]
     );
+  }),
+  keyword(
+    'not',
+    nonNull,
+    (_, branch, node) =>
+      countPassing(node, [branch]) > 0 && summaryError(node, 'must not validate the schema (not)'),
+  ),
+  ...scalarLimits,
+  keyword('items', asList, (_list, _schema, node) => itemNodes(node).map(errorsAt)),
+  keyword('minItems', itemCount, atLeast('items')),
+  keyword('maxItems', itemCount, atMost),
+  keyword(
+    'uniqueItems',
+    asList,
+    (list, isOn, node) =>
+      isOn &&
+      new Set(list.map((item) => JSON.stringify(item))).size < list.length &&
+      bodyError(node, "shouldn't contain duplicates"),
+  ),
+  keyword(
+    'enum',
+    anyValue,
+    (value, entries, node) =>
+      !isAmong(entries, value) &&
+      notSupported(
+        fieldOf(node),
+        value,
+        entries.map((entry) => asString(entry) ?? JSON.stringify(entry)),
+      ),
+  ),
+  keyword('minProperties', memberCount, atLeast('properties')),
+  keyword('maxProperties', memberCount, atMost),
+  (schema) => (schema.properties || schema.additionalProperties ? checkMembers : undefined),
+  keyword('required', asObject, (object, keys, node) =>
+    keys.map(
+      (key) =>
+        (!Object.hasOwn(object, key) || object[key] === undefined) &&
+        required(fieldOf(node, child(nameOf(node), key))),
+    ),
+  ),
+];
+
+const isAmong = (entries: readonly Json[], value: Json): boolean =>
+  entries.some((entry) => isDeepEqual(entry, value));
+
+function typeRule({
+  type,
+  nullable,
+  'x-kubernetes-int-or-string': isEither,
+}: JsonSchema): Check | undefined {
+  const wanted = isEither === true ? ['integer', 'string'] : [type];
+  if (wanted[0] === undefined) return undefined;
+  const accepted = [...wanted, type === 'number' && 'integer', nullable === true && 'null'];
+  return (node) => {
+    const actual = typeOf(node.value);
+    return !accepted.includes(actual) && typeError(node, wanted.join(','), actual);
+  };
 }
 
-function checkObject(
-  walk: Walk,
-  schema: JsonSchema,
-  object: JsonObject,
-  path: string,
-  previous: Json | undefined,
-): void {
-  const { minProperties, maxProperties, additionalProperties, properties } = schema;
-  const keys = Object.keys(object);
-  if (minProperties !== undefined && keys.length < minProperties) {
-    addInvalid(walk, path, keys.length, `should have at least ${minProperties} properties`);
-  }
-  if (maxProperties !== undefined && keys.length > maxProperties) {
-    addError(walk, tooMany(fieldAt(walk, path), keys.length, maxProperties));
-  }
-  const old = isObject(previous) ? previous : undefined;
-  // Upstream's order is random, and most often this one.
-  for (const key of keys.sort()) {
-    const where = path === '' ? key : `${path}.${key}`;
-    const field = propertySchema(schema, key);
-    if (field !== undefined) check(walk, field, object[key] as Json, where, old?.[key]);
-    else if (additionalProperties === false && properties !== undefined) {
-      addInvalid(walk, path, '', `is a forbidden property`);
-    }
-  }
-  for (const key of schema.required ?? []) {
-    if (Object.hasOwn(object, key) && object[key] !== undefined) continue;
-    addError(walk, required(fieldAt(walk, path === '' ? key : `${path}.${key}`)));
-  }
-  walk.found.matches += 1;
+function typeOf(value: Json): string {
+  if (value === null) return 'null';
+  if (isList(value)) return 'array';
+  return Number.isInteger(value) ? 'integer' : typeof value;
 }
 
-function attempt(walk: Walk, schema: JsonSchema, value: Json, path: string): ValidationResult {
-  const trial: Walk = { ...walk, found: { errors: [], matches: 0 } };
-  check(trial, schema, value, path, undefined);
-  return trial.found;
+/** Checks an object's members by sorted key. The real order is random, and most often this one. */
+function checkMembers(node: ValueNode): Findings {
+  const keys = Object.keys(asObject(node.value) ?? {}).sort();
+  return keys.map((key) => {
+    const member = memberNode(node, key);
+    if (member !== undefined) return errorsAt(member);
+    return (
+      node.schema.additionalProperties === false && bodyError(node, 'is a forbidden property', '')
+    );
+  });
 }
 
-/** Returns the alternative that passed the most checks. */
-const bestAlternative = (all: readonly ValidationResult[]): ValidationResult | undefined =>
-  all.reduce<ValidationResult | undefined>(
-    (best, one) => (best === undefined || one.matches > best.matches ? one : best),
-    undefined,
+const branchErrors = (node: ValueNode, schema: JsonSchema): readonly FieldError[] =>
+  errorsAt({ ...node, schema, old: undefined });
+
+const countPassing = (node: ValueNode, branches: readonly JsonSchema[]): number =>
+  branches.filter((branch) => branchErrors(node, branch).length === 0).length;
+
+const allNodes = createNodeSelector(() => true);
+
+/** Reports that no branch passes, with the errors of the one that fits the value best. */
+function explainNoMatch(node: ValueNode, branches: readonly JsonSchema[], text: string): Findings {
+  const scores = branches.map((branch) =>
+    allNodes.select(topNode(branch, node.value)).reduce((sum, part) => sum + scoreOf(part), 0),
+  );
+  const closest = branches[scores.indexOf(Math.max(...scores))];
+  return closest && [summaryError(node, text), branchErrors(node, closest)];
+}
+
+/** Rates how well one node fits its schema, without the nodes inside it. */
+function scoreOf(node: ValueNode): number {
+  const { schema, value } = node;
+  const base = value === null ? 1 : typeof value === 'boolean' ? 2 : 3;
+  const isOutOfLimits = scalarLimits.some((rule) => rule(schema)?.(node));
+  return base - Number(isOutOfLimits) + Number(isAmong(schema.enum ?? [], value));
+}
+
+/** Returns a node's name in messages: without the prefix, and with a dot before map keys too. */
+function nameOf({ parent, key }: ValueNode): string {
+  if (parent === undefined) return '';
+  return typeof key === 'number' ? at(nameOf(parent), key) : child(nameOf(parent), key);
+}
+
+const prefixOf = ({ parent, key }: ValueNode): string => (parent ? prefixOf(parent) : String(key));
+
+const fieldOf = (node: ValueNode, name = nameOf(node)): string =>
+  [prefixOf(node), name.replace(/^\./, '')].filter(Boolean).join('.') || '<nil>';
+
+const bodyError = (node: ValueNode, text: string, shown = node.value): FieldError =>
+  invalid(fieldOf(node), shown, `${nameOf(node)} in body ${text}`);
+
+const typeError = (node: ValueNode, wanted: string, shown: string): FieldError =>
+  typeInvalid(
+    fieldOf(node),
+    shown,
+    `${nameOf(node)} in body must be of type ${wanted}: ${JSON.stringify(shown)}`,
   );
 
-function checkAlternatives(walk: Walk, schema: JsonSchema, value: Json, path: string): void {
-  const { anyOf = [], oneOf = [], allOf = [], not } = schema;
-  const name = JSON.stringify(path);
-  if (anyOf.length > 0) {
-    const all = anyOf.map((one) => attempt(walk, one, value, path));
-    if (all.every(({ errors }) => errors.length > 0)) {
-      addRootError(walk, `${name} must validate at least one schema (anyOf)`);
-      walk.found.errors.push(...(bestAlternative(all)?.errors ?? []));
-    }
-  }
-  if (oneOf.length > 0) checkOneOf(walk, oneOf, value, path, name);
-  if (allOf.length > 0) {
-    const all = allOf.map((one) => attempt(walk, one, value, path));
-    for (const { errors } of all) walk.found.errors.push(...errors);
-    const valid = all.filter(({ errors }) => errors.length === 0).length;
-    if (valid < all.length) {
-      const more = valid === 0 ? '. None validated' : '';
-      addRootError(walk, `${name} must validate all the schemas (allOf)${more}`);
-    }
-  }
-  if (not !== undefined && attempt(walk, not, value, path).errors.length === 0) {
-    addRootError(walk, `${name} must not validate the schema (not)`);
-  }
-  walk.found.matches += 1;
-}
-
-function checkOneOf(
-  walk: Walk,
-  oneOf: readonly JsonSchema[],
-  value: Json,
-  path: string,
-  name: string,
-): void {
-  const all = oneOf.map((one) => attempt(walk, one, value, path));
-  const valid = all.filter(({ errors }) => errors.length === 0).length;
-  if (valid === 1) return;
-  const more = valid === 0 ? 'Found none valid' : `Found ${valid} valid alternatives`;
-  addRootError(walk, `${name} must validate one and only one schema (oneOf). ${more}`);
-  if (valid === 0) walk.found.errors.push(...(bestAlternative(all)?.errors ?? []));
-}
+const summaryError = (node: ValueNode, text: string): FieldError =>
+  invalid(prefixOf(node) || '<nil>', '', `${JSON.stringify(nameOf(node))} ${text}`);

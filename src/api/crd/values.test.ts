@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { fieldErrorText } from '../field.ts';
 import type { Json, JsonObject } from '../../lib/json.ts';
+import { embeddedResourceErrors } from './embedded-resources.ts';
 import { fillDefaults } from './fill-defaults.ts';
 import type { JsonSchema } from './json-schema.ts';
 import { prune } from './prune.ts';
-import { ruleTree, runRules } from './rules.ts';
+import { ruleErrors } from './evaluate-rules.ts';
+import { topNode } from './value-tree.ts';
 import { findAll } from './simple-path.ts';
-import { validateLists } from './validate-lists.ts';
+import { duplicateItemErrors } from './duplicate-items.ts';
 import { validateValue } from './validate-value.ts';
 import { compareVersions } from './versions.ts';
 
@@ -232,28 +234,25 @@ describe('rejects duplicates in set and map lists', () => {
     [map, { l: [{ name: 'a' }, { name: 'a', x: 1 }] }, ['l[1]: Duplicate value: {"name":"a"}']],
     [map, { l: [{ name: 'a' }, { name: 'b' }] }, []],
   ] as [JsonSchema, Json, string[]][])('%# ', (schema, value, expected) => {
-    expect(validateLists(schema, value).map(fieldErrorText)).toEqual(expected);
+    expect(duplicateItemErrors(topNode(schema, value)).map(fieldErrorText)).toEqual(expected);
   });
 });
 
 describe('rules', () => {
-  const tree = ruleTree(
-    object({
-      spec: {
-        ...object({ min: { type: 'integer' }, n: { type: 'integer' }, s: { type: 'string' } }),
-        'x-kubernetes-validations': [
-          { rule: 'self.min <= self.n', message: 'min is more than n' },
-          { rule: 'self.n < 10', messageExpression: "'n is ' + string(self.n)", fieldPath: '.n' },
-          { rule: '!has(self.s) || self.s == oldSelf.s', message: 's is fixed' },
-          { rule: 'self.n != 7', reason: 'FieldValueForbidden' },
-          { rule: 'oldSelf.hasValue() || self.n == 1', optionalOldSelf: true },
-        ],
-      },
-    }),
-    true,
-  );
+  const schema = object({
+    spec: {
+      ...object({ min: { type: 'integer' }, n: { type: 'integer' }, s: { type: 'string' } }),
+      'x-kubernetes-validations': [
+        { rule: 'self.min <= self.n', message: 'min is more than n' },
+        { rule: 'self.n < 10', messageExpression: "'n is ' + string(self.n)", fieldPath: '.n' },
+        { rule: '!has(self.s) || self.s == oldSelf.s', message: 's is fixed' },
+        { rule: 'self.n != 7', reason: 'FieldValueForbidden' },
+        { rule: 'oldSelf.hasValue() || self.n == 1', optionalOldSelf: true },
+      ],
+    },
+  });
   const errorsOf = (value: Json, previous?: Json): string[] =>
-    runRules(tree, value, previous).map(fieldErrorText);
+    ruleErrors(topNode(schema, value, previous), true).map(fieldErrorText);
   it.each([
     [{ spec: { min: 1, n: 1 } }, undefined, []],
     [{ spec: { min: 2, n: 1 } }, undefined, ['spec: Invalid value: "object": min is more than n']],
@@ -311,4 +310,13 @@ it('orders versions by their maturity', () => {
     'bar',
     'foo',
   ]);
+});
+
+it.each<[Json, string[]]>([
+  [{ apiVersion: 'v1', kind: 'Pod', metadata: {} }, []],
+  [{ kind: 1 }, ['[a].apiVersion', '[a].kind']],
+  [{ apiVersion: 'v1', kind: '1 x', metadata: { name: '' } }, ['[a].kind', '[a].metadata.name']],
+])('the embedded resource %j has errors at %j', (a, fields) => {
+  const schema = { additionalProperties: { 'x-kubernetes-embedded-resource': true } };
+  expect(embeddedResourceErrors(topNode(schema, { a })).map(({ field }) => field)).toEqual(fields);
 });

@@ -20,11 +20,9 @@ import type {
   CustomResourceSubresources,
   CustomResourceValidation,
 } from '../types.gen.ts';
-import { validateDefaults } from './default-checks.ts';
 import { readFieldPath } from './field-path.ts';
 import type { JsonSchema } from './json-schema.ts';
-import { checkSchema } from './schema-checks.ts';
-import { validateStructural } from './structural.ts';
+import { definitionSchemaErrors } from './schema-checks.ts';
 
 type VersionFields = Pick<
   CustomResourceDefinitionVersion,
@@ -98,12 +96,7 @@ function schemaErrors(schema: JsonSchema, path: string, hasStatus: boolean): Fie
   if (schema.nullable === true) {
     errors.push(forbidden(child(path, 'nullable'), 'nullable cannot be true at the root'));
   }
-  const structural = validateStructural(schema, path);
-  const defaults = structural.length > 0 ? [] : validateDefaults(schema, path);
-  errors.push(...structural, ...defaults);
-  const isSound = structural.length === 0 && defaults.length === 0;
-  const found = checkSchema(schema, path, isSound);
-  return [...errors, ...found.schema, ...found.rules];
+  return [...errors, ...definitionSchemaErrors(schema, path)];
 }
 
 function rootErrors(schema: JsonSchema, path: string): FieldError[] {
