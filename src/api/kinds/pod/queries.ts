@@ -1,12 +1,9 @@
-/**
- * Pod predicates and resource totals for controllers, the scheduler and the kubelet. Follows
- * pkg/api/v1/pod/util.go, pkg/controller/controller_utils.go and component-helpers resource
- * (PodRequests).
- */
+/** Pod predicates and resource totals for controllers, the scheduler and the kubelet. */
 import { parseTime } from '../../../kernel/calendar.ts';
 import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { quantityMillis, quantityValue } from '../../quantity.ts';
 import type { Container, Pod, PodCondition, PodSpec } from '../../types.gen.ts';
+import { type Arithmetic, type Side, applyPodLevel, peakAmounts } from './resource-formula.ts';
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Unknown';
 
@@ -82,6 +79,20 @@ export function restartsAfter(container: Container, spec: PodSpec, exitCode: num
 export const allContainersOf = ({ initContainers, containers }: PodSpec): readonly Container[] =>
   initContainers === undefined ? containers : [...initContainers, ...containers];
 
+/**
+ * Returns the groups of containers that run at the same time: first the regular containers with all
+ * sidecars, then each init container with the sidecars before it.
+ */
+export function concurrentContainers(spec: PodSpec | undefined): readonly (readonly Container[])[] {
+  const regular = spec?.containers ?? [];
+  if (!spec?.initContainers) return [regular];
+  const init = [...spec.initContainers];
+  return [
+    [...regular, ...init.filter(isSidecar)],
+    ...init.map((one, i) => [...init.slice(0, i).filter(isSidecar), one]),
+  ];
+}
+
 /** Whether a Pod has a request or a limit of its own, besides those of its containers. */
 export const hasPodResources = (spec: PodSpec | undefined): boolean =>
   !!spec?.resources &&
@@ -100,52 +111,16 @@ export const podRequests = (pod: Pod): Amounts => podAmounts(pod, 'requests');
 /** Like `podRequests`, for limits. */
 export const podLimits = (pod: Pod): Amounts => podAmounts(pod, 'limits');
 
-function podAmounts({ spec }: Pod, side: 'requests' | 'limits'): Amounts {
-  const total: Record<string, number> = {};
-  for (const container of spec?.containers ?? []) add(total, container.resources?.[side]);
-  const sidecars: Record<string, number> = {};
-  const peak: Record<string, number> = {};
-  for (const container of spec?.initContainers ?? []) {
-    const need: Record<string, number> = { ...sidecars };
-    add(need, container.resources?.[side]);
-    if (isSidecar(container)) {
-      add(total, container.resources?.[side]);
-      add(sidecars, container.resources?.[side]);
-    }
-    raise(peak, need);
+function podAmounts({ spec }: Pod, side: Side): Amounts {
+  const peaks = peakAmounts(numeric, concurrentContainers(spec), side);
+  for (const { resources } of spec?.initContainers ?? []) {
+    for (const name in resources?.[side]) peaks[name] = Math.max(0, peaks[name] ?? 0);
   }
-  raise(total, peak);
-  const own = spec?.resources?.[side];
-  for (const name in own) total[name] = amountOf(name, own[name] ?? '0');
-  addOverhead(total, spec, side);
-  return total;
-}
-
-/** Adds overhead to every request, but only to limits that are set. */
-function addOverhead(
-  total: Record<string, number>,
-  spec: PodSpec | undefined,
-  side: 'requests' | 'limits',
-): void {
-  const overhead = spec?.overhead;
-  if (overhead === undefined) return;
-  if (side === 'requests') return add(total, overhead);
-  for (const name in overhead) {
-    if (total[name]) total[name] += amountOf(name, overhead[name] ?? '0');
-  }
+  return applyPodLevel(numeric, peaks, spec, side);
 }
 
 /** Converts a quantity to the units of `Amounts`. */
 export const amountOf = (resource: string, quantity: string): number =>
   resource === 'cpu' ? quantityMillis(quantity) : quantityValue(quantity);
 
-function add(
-  total: Record<string, number>,
-  list: Readonly<Record<string, string>> | undefined,
-): void {
-  for (const name in list) total[name] = (total[name] ?? 0) + amountOf(name, list[name] ?? '0');
-}
-
-function raise(total: Record<string, number>, other: Amounts): void {
-  for (const name in other) total[name] = Math.max(total[name] ?? 0, other[name] ?? 0);
-}
+const numeric: Arithmetic<number> = { read: amountOf, add: (a, b) => a + b, sizeOf: (n) => n };

@@ -1,11 +1,11 @@
 /**
- * READY, STATUS and RESTARTS of a Pod's row.
- * Follows pkg/printers/internalversion/printers.go (printPod).
+ * READY, STATUS and RESTARTS of a Pod's row. The rules are those of
+ * pkg/printers/internalversion/printers.go.
  */
 import { parseTime } from '../../../kernel/calendar.ts';
 import type { ContainerStatus, Pod } from '../../types.gen.ts';
 import { since } from '../columns.ts';
-import { isPodFinished, isPodReady, isSidecar, podCondition } from './queries.ts';
+import { isPodFinished, isPodReady, isPodTerminating, isSidecar, podCondition } from './queries.ts';
 
 /** The values of a Pod's row in `kubectl get pods`. */
 export interface PodSummary {
@@ -36,96 +36,103 @@ export function restartsText(pod: Pod, nowMs: number): string {
   return `${restarts} (${since(lastRestart, nowMs)} ago)`;
 }
 
-interface Tally {
-  ready: number;
-  reason: string;
-  restarts: number;
-  lastRestart: string | undefined;
-}
-
 function summarize(pod: Pod): PodSummary {
-  const initContainers = pod.spec?.initContainers ?? [];
-  const sidecars = new Set(initContainers.filter(isSidecar).map(({ name }) => name));
-  const tally: Tally = { ready: 0, reason: startReason(pod), restarts: 0, lastRestart: undefined };
-  const side: Tally = { ready: 0, reason: '', restarts: 0, lastRestart: undefined };
-  const isInitializing = tallyInit(pod, sidecars, tally, side);
-  if (!isInitializing || podCondition(pod, 'Initialized')?.status === 'True') {
-    tally.restarts = side.restarts;
-    tally.lastRestart = side.lastRestart;
-    tallyContainers(pod, tally);
-  }
-  const total = (pod.spec?.containers ?? []).length + sidecars.size;
-  return { ...tally, total, reason: endReason(pod, tally.reason) };
+  const init =
+    pod.spec?.initContainers || pod.status?.initContainerStatuses ? initProgressOf(pod) : noInit;
+  // The copy is for speed: array methods are slow on frozen arrays.
+  const regular = init.isDone ? [...(pod.status?.containerStatuses ?? [])] : [];
+  const serving = regular.filter(isServing).length;
+  const reason =
+    deletionText(pod) ?? problemOf(regular.find(problemOf)) ?? init.text ?? phaseText(pod);
+  const counted = [...init.counted, ...regular.reverse()];
+  return {
+    ready: init.readySidecars + serving,
+    reason: reason === 'Completed' && serving > 0 ? readinessText(pod) : reason,
+    restarts: counted.reduce((sum, { restartCount }) => sum + restartCount, 0),
+    lastRestart: counted.reduce(laterRestart, undefined),
+    total: (pod.spec?.containers?.length ?? 0) + init.sidecars,
+  };
 }
 
-function startReason(pod: Pod): string {
-  const gated = pod.status?.conditions?.some(
+/** The share of the init containers in a Pod's row. */
+interface InitProgress {
+  readonly isDone: boolean;
+  readonly sidecars: number;
+  readonly readySidecars: number;
+  /** The statuses whose restarts are shown. */
+  readonly counted: readonly ContainerStatus[];
+  /** The state of the init container that blocks the later ones, such as `Init:1/2`. */
+  readonly text: string | undefined;
+}
+
+const noInit: InitProgress = {
+  isDone: true,
+  sidecars: 0,
+  readySidecars: 0,
+  counted: [],
+  text: undefined,
+};
+
+function initProgressOf(pod: Pod): InitProgress {
+  const containers = [...(pod.spec?.initContainers ?? [])];
+  const statuses = [...(pod.status?.initContainerStatuses ?? [])];
+  const sidecars = new Set(containers.filter(isSidecar).map(({ name }) => name));
+  const blocker = statuses.find(
+    (one) => !hasSucceeded(one) && !(one.started && sidecars.has(one.name)),
+  );
+  const passed = blocker ? statuses.slice(0, statuses.indexOf(blocker)) : statuses;
+  const reached = statuses.slice(0, passed.length + 1);
+  const isDone = !blocker || podCondition(pod, 'Initialized')?.status === 'True';
+  return {
+    isDone,
+    sidecars: sidecars.size,
+    readySidecars: passed.filter((one) => one.ready && !hasSucceeded(one)).length,
+    counted: isDone ? reached.filter(({ name }) => sidecars.has(name)) : reached,
+    text: blocker && `Init:${initProblemOf(blocker) || `${passed.length}/${containers.length}`}`,
+  };
+}
+
+const hasSucceeded = ({ state }: ContainerStatus): boolean => state?.terminated?.exitCode === 0;
+
+const isServing = (status: ContainerStatus): boolean =>
+  status.ready && !!status.state?.running && !problemOf(status);
+
+/** Returns the reason why a regular container does not run, if its status gives one. */
+const problemOf = (status: ContainerStatus | undefined): string | undefined =>
+  status && (status.state?.waiting?.reason || terminationText(status));
+
+function initProblemOf(status: ContainerStatus): string | undefined {
+  const waiting = status.state?.waiting?.reason;
+  return terminationText(status) ?? (waiting === 'PodInitializing' ? undefined : waiting);
+}
+
+function terminationText({ state }: ContainerStatus): string | undefined {
+  if (!state?.terminated) return undefined;
+  const { reason, signal, exitCode } = state.terminated;
+  return reason || (signal ? `Signal:${signal}` : `ExitCode:${exitCode}`);
+}
+
+function deletionText(pod: Pod): string | undefined {
+  if (!isPodTerminating(pod)) return undefined;
+  if (pod.status?.reason === 'NodeLost') return 'Unknown';
+  return isPodFinished(pod) ? undefined : 'Terminating';
+}
+
+function phaseText({ status }: Pod): string {
+  const isGated = [...(status?.conditions ?? [])].some(
     ({ type, reason }) => type === 'PodScheduled' && reason === 'SchedulingGated',
   );
-  if (gated) return 'SchedulingGated';
-  return pod.status?.reason || (pod.status?.phase ?? '');
+  return isGated ? 'SchedulingGated' : status?.reason || status?.phase || '';
 }
 
-function endReason(pod: Pod, reason: string): string {
-  if (pod.metadata.deletionTimestamp === undefined) return reason;
-  if (pod.status?.reason === 'NodeLost') return 'Unknown';
-  return isPodFinished(pod) ? reason : 'Terminating';
+const readinessText = (pod: Pod): string => (isPodReady(pod) ? 'Running' : 'NotReady');
+
+/** Returns the time of a container's last restart if it is after `latest`, or else `latest`. */
+function laterRestart(
+  latest: string | undefined,
+  { lastState }: ContainerStatus,
+): string | undefined {
+  const time = lastState?.terminated?.finishedAt;
+  if (!time) return latest;
+  return !latest || (parseTime(time) ?? 0) > (parseTime(latest) ?? 0) ? time : latest;
 }
-
-/** Counts init containers up to the first unfinished one. Returns whether there is one. */
-function tallyInit(pod: Pod, sidecars: Set<string>, tally: Tally, side: Tally): boolean {
-  const statuses = pod.status?.initContainerStatuses ?? [];
-  for (const [index, status] of statuses.entries()) {
-    const isSide = sidecars.has(status.name);
-    countRestarts(status, tally);
-    if (isSide) countRestarts(status, side);
-    const { terminated } = status.state ?? {};
-    if (terminated?.exitCode === 0) continue;
-    if (isSide && status.started === true) {
-      if (status.ready) tally.ready++;
-      continue;
-    }
-    const total = pod.spec?.initContainers?.length ?? 0;
-    tally.reason = `Init:${initReason(status) ?? `${index}/${total}`}`;
-    return true;
-  }
-  return false;
-}
-
-function initReason({ state }: ContainerStatus): string | undefined {
-  if (state?.terminated) return state.terminated.reason || exitText(state.terminated);
-  const reason = state?.waiting?.reason;
-  return reason && reason !== 'PodInitializing' ? reason : undefined;
-}
-
-const exitText = ({ signal, exitCode }: { signal?: number; exitCode: number }): string =>
-  signal ? `Signal:${signal}` : `ExitCode:${exitCode}`;
-
-/** Iterates backwards, so that the first container's reason is the one shown. */
-function tallyContainers(pod: Pod, tally: Tally): void {
-  let hasRunning = false;
-  const statuses = pod.status?.containerStatuses ?? [];
-  for (let i = statuses.length - 1; i >= 0; i--) {
-    const status = statuses[i] as ContainerStatus;
-    countRestarts(status, tally);
-    const { waiting, terminated, running } = status.state ?? {};
-    if (waiting?.reason) tally.reason = waiting.reason;
-    else if (terminated) tally.reason = terminated.reason || exitText(terminated);
-    else if (status.ready && running) {
-      hasRunning = true;
-      tally.ready++;
-    }
-  }
-  if (tally.reason === 'Completed' && hasRunning) {
-    tally.reason = isPodReady(pod) ? 'Running' : 'NotReady';
-  }
-}
-
-function countRestarts({ restartCount, lastState }: ContainerStatus, tally: Tally): void {
-  tally.restarts += restartCount;
-  const finished = lastState?.terminated?.finishedAt;
-  if (finished && isLater(finished, tally.lastRestart)) tally.lastRestart = finished;
-}
-
-const isLater = (time: string, other: string | undefined): boolean =>
-  other === undefined || (parseTime(time) ?? 0) > (parseTime(other) ?? 0);

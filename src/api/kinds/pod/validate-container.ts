@@ -201,3 +201,8 @@ function checkResizePolicy(
     checkOneOf(errors, path, restartPolicy, ['NotRequired', 'RestartContainer']);
   }
 }
+
+export function checkImageSpace(errors: Errors, { image = '' }: Container, path: string): void {
+  if (image.trim().length === image.length) return;
+  errors.push(invalid(child(path, 'image'), image, 'must not have leading or trailing whitespace'));
+}

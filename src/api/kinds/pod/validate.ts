@@ -1,29 +1,19 @@
 /**
- * Validates new Pods and Pod updates. Follows pkg/apis/core/validation/validation.go
- * (ValidatePodCreate, ValidatePodUpdate, ValidatePodStatusUpdate).
+ * Validates new Pods and Pod updates. The rules are those of
+ * pkg/apis/core/validation/validation.go.
  */
 import { isDeepEqual } from '../../equal.ts';
-import {
-  at,
-  child,
-  forbidden,
-  invalid,
-  required,
-  type FieldError,
-  forbiddenChange,
-} from '../../field.ts';
-import { podSpecDiff } from '../../go/diff/pod-spec.ts';
+import { at, forbidden, type FieldError } from '../../field.ts';
 import type { WriteContext } from '../../kind.ts';
-import { nameIsDnsSubdomain, rangeMessage } from '../../names.ts';
-import type { Container, ContainerStatus, Pod, PodSpec } from '../../types.gen.ts';
+import { nameIsDnsSubdomain } from '../../names.ts';
+import type { Container, Pod, PodSpec } from '../../types.gen.ts';
 import { validateObjectMeta, validateObjectMetaUpdate } from '../../validation/object-meta.ts';
 import type { Errors } from '../checks.ts';
 import { checkFinalizerNames } from '../metadata.ts';
-import { allContainersOf, restartsAfter } from './queries.ts';
+import { checkImageSpace } from './validate-container.ts';
 import { checkResizedResources } from './validate-resize.ts';
-import { checkNarrowed } from './validate-gated.ts';
 import { checkPodSpec } from './validate-spec.ts';
-import { checkTolerations } from './validate-scheduling.ts';
+import { checkSpecChange, checkStatusChange } from './validate-update.ts';
 
 const metaRules = { namespaced: true, name: nameIsDnsSubdomain };
 const none: readonly FieldError[] = Object.freeze([]);
@@ -70,11 +60,6 @@ function checkMetadataAndSpec(errors: Errors, pod: Pod): void {
   }
 }
 
-function checkImageSpace(errors: Errors, { image = '' }: Container, path: string): void {
-  if (image.trim().length === image.length) return;
-  errors.push(invalid(child(path, 'image'), image, 'must not have leading or trailing whitespace'));
-}
-
 function checkNoTokens(errors: Errors, { volumes }: PodSpec): void {
   for (const [index, { projected }] of (volumes ?? []).entries()) {
     for (const [sourceIndex, source] of (projected?.sources ?? []).entries()) {
@@ -87,24 +72,9 @@ function checkNoTokens(errors: Errors, { volumes }: PodSpec): void {
 
 function checkUpdate(errors: Errors, next: Pod, previous: Pod): void {
   errors.push(...validateObjectMetaUpdate(next.metadata, previous.metadata));
-  // An unchanged spec is still valid.
   if (next.spec === previous.spec) return;
   checkMetadataAndSpec(errors, next);
-  for (const list of ['containers', 'initContainers'] as const) {
-    if (!checkSameContainers(errors, next, previous, list)) return;
-  }
-  if (!checkDeadline(errors, next.spec, previous.spec)) return;
-  checkTolerationsKept(errors, next.spec, previous.spec);
-  checkGatesOnlyRemoved(errors, next.spec, previous.spec);
-  const placed = previous.spec.schedulingGates?.length
-    ? checkNarrowed(errors, next.spec, previous.spec)
-    : next.spec;
-  const wanted = withMutableFieldsReset(placed, previous.spec);
-  if (isDeepEqual(wanted, previous.spec)) return;
-  const text = `pod updates may not change fields other than ${updatable}`;
-  errors.push(
-    forbiddenChange('spec', text, (release) => podSpecDiff(previous.spec, wanted, release)),
-  );
+  checkSpecChange(errors, next.spec, previous.spec);
 }
 
 /** Follows ValidatePodResize. */
@@ -138,138 +108,7 @@ function checkEphemeralUpdate(errors: Errors, next: Pod, previous: Pod): void {
   }
 }
 
-const updatable = [
-  '`spec.containers[*].image`',
-  '`spec.initContainers[*].image`',
-  '`spec.activeDeadlineSeconds`',
-  '`spec.tolerations` (only additions to existing tolerations)',
-  '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
-].join(',');
-
-function checkSameContainers(
-  errors: Errors,
-  next: Pod,
-  previous: Pod,
-  list: 'containers' | 'initContainers',
-): boolean {
-  const [after, before] = [next.spec[list] ?? [], previous.spec[list] ?? []];
-  if (after.length !== before.length) {
-    errors.push(forbidden(`spec.${list}`, 'pod updates may not add or remove containers'));
-    return false;
-  }
-  for (const [index, container] of after.entries()) {
-    const path = at(`spec.${list}`, index);
-    if (!container.image) errors.push(required(child(path, 'image')));
-    checkImageSpace(errors, container, path);
-  }
-  return true;
-}
-
-function checkDeadline(errors: Errors, next: PodSpec, previous: PodSpec): boolean {
-  const path = 'spec.activeDeadlineSeconds';
-  const [after, before] = [next.activeDeadlineSeconds, previous.activeDeadlineSeconds];
-  if (after === undefined) {
-    if (before !== undefined) {
-      errors.push(invalid(path, null, 'must not update from a positive integer to nil value'));
-    }
-    return true;
-  }
-  if (after < 0 || after > 2147483647)
-    errors.push(invalid(path, after, rangeMessage(0, 2147483647)));
-  else if (before !== undefined && before < after) {
-    errors.push(invalid(path, after, 'must be less than or equal to previous value'));
-  } else return true;
-  return false;
-}
-
-function checkTolerationsKept(errors: Errors, next: PodSpec, previous: PodSpec): void {
-  if (next.tolerations === previous.tolerations) return;
-  const after = next.tolerations ?? [];
-  const isKept = (previous.tolerations ?? []).every((old) =>
-    after.some((one) => isDeepEqual({ ...old, tolerationSeconds: one.tolerationSeconds }, one)),
-  );
-  if (isKept) return checkTolerations(errors, after, 'spec.tolerations');
-  errors.push(
-    forbidden(
-      'spec.tolerations',
-      'existing toleration can not be modified except its tolerationSeconds',
-    ),
-  );
-}
-
-function checkGatesOnlyRemoved(errors: Errors, next: PodSpec, previous: PodSpec): void {
-  const before = new Set((previous.schedulingGates ?? []).map(({ name }) => name));
-  for (const [index, { name }] of (next.schedulingGates ?? []).entries()) {
-    if (before.has(name)) continue;
-    errors.push(
-      forbidden(
-        child(at('spec.schedulingGates', index), 'name'),
-        `only deletion is allowed, but found new scheduling gate '${name}'`,
-      ),
-    );
-  }
-}
-
-/** Returns `next` with its mutable fields reset to `previous`. Any remaining diff is forbidden. */
-function withMutableFieldsReset(next: PodSpec, previous: PodSpec): PodSpec {
-  const { activeDeadlineSeconds, tolerations, schedulingGates } = previous;
-  const isGracePeriodFixed =
-    (previous.terminationGracePeriodSeconds ?? 0) < 0 && next.terminationGracePeriodSeconds === 1;
-  return {
-    ...next,
-    ...withImages(next, previous),
-    activeDeadlineSeconds,
-    tolerations,
-    schedulingGates,
-    ...(isGracePeriodFixed
-      ? { terminationGracePeriodSeconds: previous.terminationGracePeriodSeconds }
-      : {}),
-  } as PodSpec;
-}
-
-const withImages = (next: PodSpec, previous: PodSpec): Partial<PodSpec> => ({
-  containers: next.containers.map(
-    (container, index) => ({ ...container, image: previous.containers[index]?.image }) as Container,
-  ),
-  ...(next.initContainers === undefined
-    ? {}
-    : {
-        initContainers: next.initContainers.map(
-          (container, index) =>
-            ({ ...container, image: previous.initContainers?.[index]?.image }) as Container,
-        ),
-      }),
-});
-
 function checkStatusUpdate(errors: Errors, next: Pod, previous: Pod): void {
   errors.push(...validateObjectMetaUpdate(next.metadata, previous.metadata));
-  const lists = ['containerStatuses', 'initContainerStatuses'] as const;
-  for (const list of lists) {
-    const [after = [], before = []] = [next.status?.[list], previous.status?.[list]];
-    checkTransitions(errors, after, before, previous.spec, child('status', list));
-  }
-}
-
-/** Rejects a status update that restarts a container which has terminated for good. */
-function checkTransitions(
-  errors: Errors,
-  after: readonly ContainerStatus[],
-  before: readonly ContainerStatus[],
-  spec: PodSpec,
-  path: string,
-): void {
-  if ((spec.restartPolicy ?? 'Always') === 'Always' || after === before) return;
-  const containers = allContainersOf(spec);
-  const rules = containers.flatMap(({ restartPolicyRules = [] }) => restartPolicyRules);
-  if (rules.some(({ action }) => action === 'RestartAllContainers')) return;
-  for (const [index, old] of before.entries()) {
-    const finished = old.state?.terminated;
-    const container = containers.find(({ name }) => name === old.name) ?? { name: old.name };
-    if (!finished || restartsAfter(container, spec, finished.exitCode)) continue;
-    const now = after.find(({ name }) => name === old.name);
-    if (now === undefined || now.state?.terminated) continue;
-    errors.push(
-      forbidden(child(at(path, index), 'state'), 'may not be transitioned to non-terminated state'),
-    );
-  }
+  checkStatusChange(errors, next, previous);
 }
