@@ -3,17 +3,11 @@
  * (interfaces.go, generic/evaluator.go) and pkg/quota/v1/evaluator/core/registry.go.
  */
 import type { ApiObject } from '../object.ts';
+import { addQuantities, quantityOf } from '../quantity.ts';
 import type { ResourceQuota } from '../types.gen.ts';
 import { claimEvaluator } from './claims.ts';
 import { podEvaluator } from './pods.ts';
-import {
-  type Resources,
-  addResources,
-  maskResources,
-  namesOf,
-  noResources,
-  readResources,
-} from './resource-lists.ts';
+import { type Resources, namesOf, readResources } from './resource-lists.ts';
 import { serviceEvaluator } from './services.ts';
 
 /** One condition of a quota's scopes or scope selector. */
@@ -104,15 +98,13 @@ export function usageOf(
   const names = evaluator.matching(namesOf(quota.spec?.hard));
   if (names.length === 0) return undefined;
   const scopes = scopesOf(quota);
-  let total: Resources = Object.fromEntries(
-    names.map((name) => [name, { nanos: 0n, format: 'DecimalSI' as const }]),
-  );
-  for (const object of objects) {
-    if (!isInScopes(evaluator, scopes, object)) continue;
-    total = addResources(
-      total,
-      maskResources(evaluator.usage(object, nowMs) ?? noResources, names),
+  const usages = objects
+    .filter((object) => isInScopes(evaluator, scopes, object))
+    .map((object) => evaluator.usage(object, nowMs));
+  const totalOf = (name: string) =>
+    usages.reduce(
+      (sum, { [name]: used }) => (used ? addQuantities(sum, used) : sum),
+      quantityOf(0),
     );
-  }
-  return total;
+  return Object.fromEntries(names.map((name) => [name, totalOf(name)]));
 }

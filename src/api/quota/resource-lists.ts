@@ -44,16 +44,6 @@ export function addResources(a: Resources, b: Resources): Resources {
   return result;
 }
 
-/** Returns the larger amount of each resource. */
-export function maxResources(a: Resources, b: Resources): Resources {
-  const result: Record<string, Quantity> = { ...a };
-  for (const name in b) {
-    const [one, other] = [a[name], b[name] as Quantity];
-    if (one === undefined || compareQuantities(one, other) < 0) result[name] = other;
-  }
-  return result;
-}
-
 /** Subtracts `b` from `a`, clamping each amount at zero. */
 export function subtractResources(a: Resources, b: Resources): Resources {
   const result: Record<string, Quantity> = {};
