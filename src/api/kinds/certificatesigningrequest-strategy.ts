@@ -1,6 +1,6 @@
 /**
  * The write rules of a CertificateSigningRequest: the server records the requesting user, the spec
- * is immutable, and only /approval can approve it. Follows
+ * is immutable, and only /approval can approve it. The rules are those of
  * pkg/registry/certificates/certificates/strategy.go.
  */
 import { formatTime } from '../../kernel/calendar.ts';
@@ -24,17 +24,42 @@ export function prepareRequest(
 ): Request {
   if (previous === undefined) return withRequestingUser(next, context);
   const { spec, status } = previous;
-  if (context?.subresource === 'approval') {
-    const conditions = withTimestamps(conditionsOf(next), previous, context);
-    return { ...next, spec, status: { ...status, conditions } };
+  if (context?.subresource !== 'approval' && context?.subresource !== 'status') {
+    const { status: _, ...rest } = next;
+    return { ...rest, spec, ...(status && { status }) };
   }
-  if (context?.subresource === 'status') {
-    const kept = withPreviousDecisions(conditionsOf(next), previous);
-    const conditions = withTimestamps(kept, previous, context);
-    return { ...next, spec, status: { ...next.status, conditions } };
-  }
-  const { status: _, ...rest } = next;
-  return { ...rest, spec, ...(status === undefined ? {} : { status }) } as Request;
+  const mayDecide = context.subresource === 'approval';
+  const old = conditionsOf(previous);
+  const now = formatTime(context.nowMs);
+  const conditions = conditionsOf(next).map((condition, index, all) =>
+    withTimes(mayDecide ? condition : (storedDecision(all, index, old) ?? condition), old, now),
+  );
+  return { ...next, spec, status: { ...(mayDecide ? status : next.status), conditions } };
+}
+
+/**
+ * Returns the stored form of the decision at `index`. Returns undefined for other conditions, and if
+ * decisions of that type were added or removed, which validation refuses.
+ */
+function storedDecision(all: Conditions, index: number, old: Conditions): Condition | undefined {
+  const decision = decisions.find((type) => type === all[index]?.type);
+  if (decision === undefined) return undefined;
+  const ofType = (list: Conditions) => list.filter(({ type }) => type === decision);
+  const stored = ofType(old);
+  return stored.length === ofType(all).length
+    ? stored[ofType(all.slice(0, index)).length]
+    : undefined;
+}
+
+function withTimes(condition: Condition, old: Conditions, now: string): Condition {
+  const same = old.find(
+    ({ type, status }) => type === condition.type && status === condition.status,
+  );
+  return {
+    ...condition,
+    lastUpdateTime: condition.lastUpdateTime || now,
+    lastTransitionTime: condition.lastTransitionTime || same?.lastTransitionTime || now,
+  };
 }
 
 function withRequestingUser(next: Request, context: WriteContext | undefined): Request {
@@ -51,40 +76,6 @@ function withRequestingUser(next: Request, context: WriteContext | undefined): R
     } as Request['spec'],
     status: {},
   };
-}
-
-/**
- * Restores the previous Approved and Denied conditions. If some were added or removed, leaves them
- * for validation to reject.
- */
-function withPreviousDecisions(conditions: Conditions, previous: Request): Conditions {
-  let kept: readonly Condition[] = conditions;
-  for (const decision of decisions) {
-    const before = conditionsOf(previous).filter(({ type }) => type === decision);
-    if (before.length !== kept.filter(({ type }) => type === decision).length) continue;
-    let next = 0;
-    kept = kept.map((one) => (one.type === decision ? (before[next++] as Condition) : one));
-  }
-  return kept as Conditions;
-}
-
-function withTimestamps(
-  conditions: Conditions,
-  previous: Request,
-  context: WriteContext,
-): Conditions {
-  const now = formatTime(context.nowMs);
-  return conditions.map((condition) => {
-    if (condition.lastUpdateTime && condition.lastTransitionTime) return condition;
-    const same = conditionsOf(previous).find(
-      ({ type, status }) => type === condition.type && status === condition.status,
-    );
-    return {
-      ...condition,
-      lastUpdateTime: condition.lastUpdateTime || now,
-      lastTransitionTime: condition.lastTransitionTime || same?.lastTransitionTime || now,
-    };
-  });
 }
 
 export const isSameConditions = (a: readonly Condition[], b: readonly Condition[]): boolean =>
