@@ -161,9 +161,9 @@ const mutableFields = [
 ] as const;
 
 function checkUpdate(errors: Errors, next: StatefulSetSpec, previous: StatefulSetSpec): void {
-  const munged: Record<string, unknown> = { ...next };
-  for (const name of mutableFields) munged[name] = previous[name];
-  if (isDeepEqual(munged, previous)) return;
+  const reverted: Record<string, unknown> = { ...next };
+  for (const name of mutableFields) reverted[name] = previous[name];
+  if (isDeepEqual(reverted, previous)) return;
   errors.push(
     forbidden(
       'spec',

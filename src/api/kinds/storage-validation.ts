@@ -165,7 +165,7 @@ function checkClaimChange(
 ): void {
   const before = previous.spec;
   if (spec === before) return;
-  const munged = {
+  const reverted = {
     ...spec,
     ...(before.volumeName ? {} : { volumeName: before.volumeName }),
     ...(before.storageClassName === undefined ? { storageClassName: undefined } : {}),
@@ -175,7 +175,7 @@ function checkClaimChange(
   const grown = spec.resources?.requests?.['storage'];
   const size = before.resources?.requests?.['storage'];
   const isBound = previous.status?.phase === 'Bound';
-  if (!isDeepEqual(munged, before) || (!isBound && grown !== size)) {
+  if (!isDeepEqual(reverted, before) || (!isBound && grown !== size)) {
     errors.push(
       forbiddenChange(
         'spec',
@@ -184,7 +184,7 @@ function checkClaimChange(
         (release) =>
           claimSpecDiff(
             before,
-            isBound ? munged : { ...munged, resources: spec.resources },
+            isBound ? reverted : { ...reverted, resources: spec.resources },
             release,
           ),
       ),
