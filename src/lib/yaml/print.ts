@@ -1,229 +1,119 @@
 /**
  * YAML as kubectl prints it: keys in go-yaml's natural order, lists not indented, long lines
  * folded after 80 columns, `|` blocks, quotes where a plain text would be read as something else.
- * Follows sigs.k8s.io/yaml (goyaml.v2: encode.go, resolve.go, sorter.go, emitterc.go).
+ * The rules are those of go-yaml v2's emitterc.go and sorter.go.
  */
-import { digitsAt } from '../long-integers.ts';
-import { type Json, type JsonObject, isList } from '../json.ts';
 import { goNumber } from '../go/text.ts';
+import type { Json, JsonObject } from '../json.ts';
+import { digitsAt } from '../long-integers.ts';
+import { namedEscapes } from './escapes.ts';
 
 /**
  * Formats one document, ending with a newline.
  * @param foldAfter the column after which a long text continues on the next line.
  */
 export function yamlText(value: Json, foldAfter = 80): string {
-  const writer = new YamlWriter(foldAfter);
-  writer.node(value, 0, 'top');
-  return writer.text.endsWith('\n') ? writer.text : `${writer.text}\n`;
+  const lines: string[] = [];
+  if (hasMembers(value)) addMembers(lines, value, '', '', foldAfter);
+  else lines.push(formatLeaf(value, '', '  ', foldAfter));
+  return `${lines.join('\n')}\n`;
 }
 
-type NodePosition = 'top' | 'value' | 'item';
+const isDefined = (value: unknown): boolean => value !== undefined;
+const hasMembers = (value: Json): value is JsonObject | readonly Json[] =>
+  typeof value === 'object' &&
+  value !== null &&
+  (Array.isArray(value) ? value.length > 0 : Object.values(value).some(isDefined));
 
-class YamlWriter {
-  text = '';
-  /**
-   * The current column. It is tracked because searching the growing string would copy it each time.
-   */
-  private column = 0;
-  private readonly foldAfter: number;
-
-  constructor(foldAfter: number) {
-    this.foldAfter = foldAfter;
-  }
-
-  private put(text: string): void {
-    const at = text.lastIndexOf('\n');
-    this.column = at < 0 ? this.column + text.length : text.length - at - 1;
-    this.text += text;
-  }
-
-  /** Writes a node at `indent`. For a map value, that is the indent of its key. */
-  node(value: Json, indent: number, position: NodePosition): void {
-    if (value !== null && typeof value === 'object') {
-      if (isList(value)) this.list(value, indent, position);
-      else this.map(value, indent, position);
-      return;
+/**
+ * Appends the lines of a list or a map.
+ * @param firstIndent replaces `indent` on the first line, where it has the dashes of outer lists.
+ */
+function addMembers(
+  lines: string[],
+  holder: JsonObject | readonly Json[],
+  firstIndent: string,
+  indent: string,
+  foldAfter: number,
+): void {
+  const deeper = `${indent}  `;
+  let start = firstIndent;
+  for (const key of Array.isArray(holder) ? holder.keys() : naturalKeys(holder as JsonObject)) {
+    const value = (holder as JsonObject)[key] as Json;
+    const label = typeof key === 'number' ? `${start}-` : `${start}${quote(key, styleOf(key))}:`;
+    const digits = typeof value === 'number' ? digitsAt(holder, key) : undefined;
+    if (digits !== undefined) lines.push(`${label} ${digits}`);
+    else if (!hasMembers(value)) lines.push(formatLeaf(value, `${label} `, deeper, foldAfter));
+    else if (typeof key === 'number') addMembers(lines, value, `${label} `, deeper, foldAfter);
+    else {
+      const below = Array.isArray(value) ? indent : deeper;
+      lines.push(label);
+      addMembers(lines, value, below, below, foldAfter);
     }
-    if (position === 'value') this.put(' ');
-    this.scalar(value, indent);
-  }
-
-  private list(list: readonly Json[], indent: number, position: NodePosition): void {
-    if (list.length === 0) {
-      this.put(position === 'value' ? ' []' : '[]');
-      return;
-    }
-    // A list item starts on the same line as its dash.
-    list.forEach((item, i) => {
-      if (position === 'value' || i > 0) this.line(indent);
-      this.put('- ');
-      const digits = digitsAt(list, i);
-      if (digits !== undefined) this.put(digits);
-      else this.node(item, item !== null && typeof item === 'object' ? indent + 2 : indent, 'item');
-    });
-  }
-
-  private map(map: JsonObject, indent: number, position: NodePosition): void {
-    const keys = naturalKeys(map);
-    if (keys.length === 0) {
-      this.put(position === 'value' ? ' {}' : '{}');
-      return;
-    }
-    const inner = position === 'value' ? indent + 2 : indent;
-    keys.forEach((key, i) => {
-      if (position === 'value' || i > 0) this.line(inner);
-      this.scalar(key, inner, true);
-      this.put(':');
-      const digits = digitsAt(map, key);
-      if (digits !== undefined) this.put(` ${digits}`);
-      else this.node(map[key] ?? null, inner, 'value');
-    });
-  }
-
-  private line(indent: number): void {
-    if (this.column > 0) this.put('\n');
-    this.put(' '.repeat(indent));
-  }
-
-  private scalar(value: string | number | boolean | null, indent: number, isKey = false): void {
-    if (typeof value !== 'string') {
-      this.put(typeof value === 'number' ? goNumber(value) : String(value));
-      return;
-    }
-    const style = styleOf(value, isKey);
-    if (style === 'literal') this.literal(value, indent + 2);
-    else if (style === 'plain') this.folded(value, indent + 2, isKey, '');
-    else if (style === 'single') this.folded(value, indent + 2, isKey, "'");
-    else this.double(value, indent + 2, isKey);
-  }
-
-  private literal(value: string, indent: number): void {
-    const hint = /^[ \n]/.test(value) ? '2' : '';
-    const chomp = !value.endsWith('\n') ? '-' : value === '\n' || value.endsWith('\n\n') ? '+' : '';
-    this.put(`|${hint}${chomp}`);
-    for (const line of value.replace(/\n$/, '').split('\n')) {
-      this.put(line === '' ? '\n' : `\n${' '.repeat(indent)}${line}`);
-    }
-    if (chomp === '+') this.put('\n');
-  }
-
-  // oxlint-disable-next-line max-params -- a scalar and its position
-  private folded(value: string, indent: number, isKey: boolean, quote: '' | "'"): void {
-    this.put(quote);
-    const chars = [...value];
-    let wasSpace = false;
-    let column = this.column;
-    const put = (text: string) => {
-      this.put(text);
-      column += text.length;
-    };
-    chars.forEach((char, i) => {
-      if (char === ' ') {
-        const isInside = quote === '' || (i > 0 && i < chars.length - 1);
-        const folds =
-          !isKey && !wasSpace && column > this.foldAfter && isInside && chars[i + 1] !== ' ';
-        if (folds) {
-          this.put(`\n${' '.repeat(indent)}`);
-          column = indent;
-        } else put(' ');
-        wasSpace = true;
-        return;
-      }
-      put(char === "'" && quote !== '' ? "''" : char);
-      if (char === '\n' && quote !== '') put(' '.repeat(indent));
-      wasSpace = false;
-    });
-    this.put(quote);
-  }
-
-  private double(value: string, indent: number, isKey: boolean): void {
-    this.put('"');
-    const chars = [...value];
-    let wasSpace = false;
-    let column = this.column;
-    chars.forEach((char, i) => {
-      if (char === ' ') {
-        const isInside = i > 0 && i < chars.length - 1;
-        if (!isKey && !wasSpace && column > this.foldAfter && isInside) {
-          this.put(`\n${' '.repeat(indent)}`);
-          column = indent;
-          if (chars[i + 1] === ' ') {
-            this.put('\\');
-            column += 1;
-          }
-        } else {
-          this.put(' ');
-          column += 1;
-        }
-        wasSpace = true;
-        return;
-      }
-      const written = escaped(char);
-      this.put(written);
-      column += written.length;
-      wasSpace = false;
-    });
-    this.put('"');
+    start = indent;
   }
 }
 
-const shortEscapes: Readonly<Record<string, string>> = {
-  '\0': '\\0',
-  '\x07': '\\a',
-  '\b': '\\b',
-  '\t': '\\t',
-  '\n': '\\n',
-  '\v': '\\v',
-  '\f': '\\f',
-  '\r': '\\r',
-  '\x1b': '\\e',
-  '"': '\\"',
-  '\\': '\\\\',
-  '\x85': '\\N',
-  '\xa0': '\\_',
-  '\u2028': '\\L',
-  '\u2029': '\\P',
-};
-
-function escaped(char: string): string {
-  const short = shortEscapes[char];
-  if (short !== undefined) return short;
-  if (isPrintable(char)) return char;
-  const code = char.codePointAt(0) ?? 0;
-  const [letter, digits] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8];
-  return `\\${String(letter)}${code.toString(16).toUpperCase().padStart(Number(digits), '0')}`;
-}
-
-function isPrintable(char: string): boolean {
-  const code = char.codePointAt(0) ?? 0;
+/** Formats a scalar or an empty collection after `start`. Further lines get `indent`. */
+function formatLeaf(value: Json, start: string, indent: string, foldAfter: number): string {
+  if (typeof value === 'number') return start + goNumber(value);
+  if (typeof value !== 'string') return start + JSON.stringify(value);
+  const style = styleOf(value);
+  if (style === 'literal') return start + formatLiteral(value, indent);
+  const text = quote(value, style);
+  if (start.length + text.length <= foldAfter) return start + text;
+  // The offset in `text` that is in column 0 of the current line.
+  let margin = -start.length;
   return (
-    (code >= 0x20 && code <= 0x7e) ||
-    (code >= 0xa0 && code <= 0xd7ff) ||
-    (code >= 0xe000 && code <= 0xfffd && code !== 0xfeff) ||
-    code >= 0x10000
+    start +
+    text.replaceAll(foldPoints[style], (space, offset: number) => {
+      if (offset - margin <= foldAfter) return space;
+      const lead = text[offset + 1] === ' ' ? `${indent}\\` : indent;
+      margin = offset + 1 - lead.length;
+      return `\n${lead}`;
+    })
   );
 }
 
 type Style = 'plain' | 'single' | 'double' | 'literal';
 
-function styleOf(value: string, isKey: boolean): Style {
-  const isSpecial =
-    [...value].some((char) => char !== '\n' && !isPrintable(char)) || value.includes(' \n');
-  if (value.includes('\n')) {
-    if (isKey || isSpecial || value.endsWith(' ')) return 'double';
-    return 'literal';
-  }
-  if (resolvesToNonString(value)) return 'double';
-  if (isSpecial) return 'double';
-  return canBePlain(value) ? 'plain' : 'single';
+/** The spaces at which a formatted scalar may continue on the next line. */
+const foldPoints = {
+  plain: /(?<! ) (?! )/g,
+  single: /(?<! |^') (?! |'$)/g,
+  double: /(?<! |^") (?!"$)/g,
+};
+
+const unprintable = /[^\n -~\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd\u{10000}-\u{10ffff}]/u;
+const needsEscape = new RegExp(`[\\n"\\\\\\xa0\\u2028\\u2029]|${unprintable.source}`, 'gu');
+const looksLikeSyntax = /^(?:---|\.\.\.|[\s#,[\]{}&*!|>'"%@`]|[?-](?!\S))|:(?!\S)|\s(?:#|$)/;
+const escapeNames = new Map(Array.from(namedEscapes, ([name, char]) => [char, name]));
+
+function styleOf(text: string): Style {
+  if (unprintable.test(text)) return 'double';
+  if (text.includes('\n')) return / (?:\n|$)/.test(text) ? 'double' : 'literal';
+  if (resolvesToNonString(text)) return 'double';
+  return looksLikeSyntax.test(text) ? 'single' : 'plain';
 }
 
-/** Whether a string can be a plain (unquoted) scalar in block context. */
-function canBePlain(value: string): boolean {
-  if (value.startsWith('---') || value.startsWith('...')) return false;
-  if (/^[#,[\]{}&*!|>'"%@`]/.test(value) || /^[?:-](\s|$)/.test(value)) return false;
-  if (/^\s|\s$/.test(value)) return false;
-  return !/:(\s|$)|\s#/.test(value);
+/** Formats a string on one line, where double quotes replace the literal style. */
+function quote(text: string, style: Style): string {
+  if (style === 'plain') return text;
+  if (style === 'single') return `'${text.replaceAll("'", "''")}'`;
+  return `"${text.replaceAll(needsEscape, escapeChar)}"`;
+}
+
+function escapeChar(char: string): string {
+  const hex = char.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0');
+  return `\\${escapeNames.get(char) ?? (hex.length === 2 ? 'x' : 'u') + hex}`;
+}
+
+function formatLiteral(text: string, indent: string): string {
+  const lines = text.split('\n').map((line) => line && indent + line);
+  const endsLine = text.endsWith('\n');
+  if (endsLine) lines.pop();
+  const chomping = !endsLine ? '-' : lines.at(-1) === '' ? '+' : '';
+  return `|${/^[ \n]/.test(text) ? '2' : ''}${chomping}\n${lines.join('\n')}`;
 }
 
 const reservedWords = new Set([
@@ -284,9 +174,6 @@ export function resolvesToNonString(value: string): boolean {
   );
 }
 
-const isLetter = (char: string): boolean => /\p{L}/u.test(char);
-const isDigit = (char: string | undefined): boolean => char !== undefined && /[0-9]/.test(char);
-
 /** Returns the keys in go-yaml's order: numbers by value, and letters after other characters. */
 export function naturalKeys(map: JsonObject): readonly string[] {
   return Object.keys(map)
@@ -295,33 +182,32 @@ export function naturalKeys(map: JsonObject): readonly string[] {
 }
 
 function compareKeys(a: string, b: string): number {
-  const shorter = Math.min(a.length, b.length);
-  for (let i = 0; i < shorter; i += 1) {
-    const [x = '', y = ''] = [a[i], b[i]];
-    if (x === y) continue;
-    const [isX, isY] = [isLetter(x), isLetter(y)];
-    if (isX && isY) return x < y ? -1 : 1;
-    if (isX || isY) return isY ? -1 : 1;
-    return compareNumbers(a, b, i);
-  }
-  return a.length - b.length;
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at += 1;
+  // After a non-zero digit, a zero is no leading zero. A 1 in front of both keeps its weight.
+  const lead = (a[at] === '0' || b[at] === '0') && /[1-9]0*$/.test(a.slice(0, at)) ? '1' : '';
+  const x = rankAt(a, at, lead);
+  const y = rankAt(b, at, lead);
+  return (
+    x.group - y.group ||
+    x.value - y.value ||
+    x.digits - y.digits ||
+    a.charCodeAt(at) - b.charCodeAt(at)
+  );
 }
 
-function compareNumbers(a: string, b: string, from: number): number {
-  let head = 0;
-  if (a[from] === '0' || b[from] === '0') {
-    for (let j = from - 1; j >= 0 && isDigit(a[j]); j -= 1) if (a[j] !== '0') head = 1;
-  }
-  const [x, endX] = numberAt(a, from, head);
-  const [y, endY] = numberAt(b, from, head);
-  if (x !== y) return x < y ? -1 : 1;
-  if (endX !== endY) return endX - endY;
-  return (a[from] ?? '') < (b[from] ?? '') ? -1 : 1;
+/** The sort criteria for the rest of a key, most significant first. */
+interface Rank {
+  readonly group: number;
+  readonly value: number;
+  readonly digits: number;
 }
+const endRank: Rank = { group: 0, value: 0, digits: 0 };
+const letterRank: Rank = { group: 2, value: 0, digits: 0 };
 
-function numberAt(text: string, from: number, head: number): readonly [number, number] {
-  let value = head;
-  let at = from;
-  for (; isDigit(text[at]); at += 1) value = value * 10 + Number(text[at]);
-  return [value, at];
+function rankAt(key: string, at: number, lead: string): Rank {
+  if (at === key.length) return endRank;
+  if (/\p{L}/u.test(key.charAt(at))) return letterRank;
+  const digits = key.slice(at).search(/\D|$/);
+  return { group: 1, value: Number(lead + key.slice(at, at + digits)), digits };
 }
