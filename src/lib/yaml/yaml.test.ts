@@ -82,6 +82,13 @@ describe("rejects invalid YAML with kubectl's messages", () => {
     ['a: .inf', 'json: unsupported value: +Inf'],
     ['~: b', 'unsupported map key of type: %!s(<nil>), key: <nil>, value: "b"'],
     ['%YAML 1.2\n---\na: 1', 'yaml: found incompatible YAML document'],
+    ['a: 1\nb', "yaml: line 3: could not find expected ':'"],
+    ['a: 1\n"b"\n"c', "yaml: line 3: could not find expected ':'"],
+    ['a:\n  - x\n  b: 1', "yaml: line 2: did not find expected '-' indicator"],
+    ['a: 1\n\tb: 1', 'yaml: line 2: found a tab character that violates indentation'],
+    ['a: "b\n---\n"', 'yaml: line 2: found unexpected document indicator'],
+    ['a: !e!b c', 'yaml: found undefined tag handle'],
+    ['<<: [a]', 'yaml: map merge requires map or sequence of maps as the value'],
   ])('%j', (text, problem) => {
     expect(errorOf(text)).toBe(problem);
   });
