@@ -1,56 +1,45 @@
-/**
- * Exponential backoff by key, for container restarts and image pulls. Upstream: client-go
- * util/flowcontrol/backoff.go. All times are in ms.
- */
+/** Growing delays for container restarts and image pulls. All times are in ms. */
 import { timing } from './config.ts';
 
-interface Entry {
+/** The latest of a series of failures. */
+interface Streak {
+  readonly length: number;
+  readonly recordedAt: number;
+  /** The time to wait before the next try. */
   readonly delay: number;
-  readonly updatedAt: number;
+  readonly error: string;
 }
 
 export class BackOff {
-  private readonly entries = new Map<string, Entry>();
+  private readonly streaks = new Map<string, Streak>();
   private readonly maxDelay: number;
 
   constructor(maxDelay: number = timing.maxContainerBackOff) {
     this.maxDelay = maxDelay;
   }
 
-  /** Returns the current delay, or 0. */
-  get(key: string): number {
-    return this.entries.get(key)?.delay ?? 0;
+  /** Returns the streak that a failure at `time` continues. A long quiet time ends a streak. */
+  streakAt(key: string, time: number): Streak | undefined {
+    const streak = this.streaks.get(key);
+    return streak && time - streak.recordedAt <= timing.backOffReset ? streak : undefined;
   }
 
-  /**
-   * Starts the next delay from now: twice the last one, or the initial one after a long quiet
-   * period.
-   */
-  next(key: string, eventAt: number, now: number): void {
-    const entry = this.entries.get(key);
-    const delay =
-      entry === undefined || eventAt - entry.updatedAt > timing.backOffReset
-        ? timing.backOffPeriod
-        : entry.delay * 2;
-    this.entries.set(key, { delay: Math.min(delay, this.maxDelay), updatedAt: now });
-  }
-
-  /** Whether the delay, counted from `eventAt` (a container's exit), is still running. */
-  isInBackOffSince(key: string, eventAt: number, now: number): boolean {
-    const entry = this.entries.get(key);
-    if (entry === undefined || eventAt - entry.updatedAt > timing.backOffReset) return false;
-    return now - eventAt < entry.delay;
-  }
-
-  /** Whether the delay, counted from its last update, is still running. */
-  isInBackOffSinceUpdate(key: string, now: number): boolean {
-    const entry = this.entries.get(key);
-    if (entry === undefined || now - entry.updatedAt > timing.backOffReset) return false;
-    return now - entry.updatedAt < entry.delay;
+  record(
+    key: string,
+    failure: { readonly at: number; readonly error?: string },
+    now: number,
+  ): void {
+    const earlier = this.streakAt(key, failure.at)?.length ?? 0;
+    this.streaks.set(key, {
+      length: earlier + 1,
+      recordedAt: now,
+      delay: Math.min(this.maxDelay, timing.backOffPeriod * 2 ** earlier),
+      error: failure.error ?? '',
+    });
   }
 
   /** Removes the entries whose key starts with `prefix`, such as a Pod's UID. */
   drop(prefix: string): void {
-    for (const key of this.entries.keys()) if (key.startsWith(prefix)) this.entries.delete(key);
+    for (const key of this.streaks.keys()) if (key.startsWith(prefix)) this.streaks.delete(key);
   }
 }

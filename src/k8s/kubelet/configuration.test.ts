@@ -41,17 +41,17 @@ test('backoff starts at 10 s, doubles up to 5 min, and resets after 10 quiet min
   const delays: number[] = [];
   let now = 0;
   for (let i = 0; i < 7; i++) {
-    backOff.next('a', now, now);
-    delays.push(backOff.get('a') / 1000);
-    now += backOff.get('a');
+    backOff.record('a', { at: now }, now);
+    const delay = backOff.streakAt('a', now)?.delay ?? 0;
+    delays.push(delay / 1000);
+    now += delay;
   }
   expect(delays).toEqual([10, 20, 40, 80, 160, 300, 300]);
-  expect(backOff.isInBackOffSince('a', now, now + 299_999)).toBe(true);
-  expect(backOff.isInBackOffSince('a', now, now + 300_000)).toBe(false);
-  now += 900_001;
-  expect(backOff.isInBackOffSince('a', now, now)).toBe(false);
-  backOff.next('a', now, now);
-  expect(backOff.get('a')).toBe(10_000);
+  expect(backOff.streakAt('a', now + 300_000)?.delay).toBe(300_000);
+  now += 300_001;
+  expect(backOff.streakAt('a', now)).toBeUndefined();
+  backOff.record('a', { at: now }, now);
+  expect(backOff.streakAt('a', now)?.delay).toBe(10_000);
 });
 
 function output(

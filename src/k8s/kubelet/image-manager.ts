@@ -4,27 +4,27 @@
  * pkg/kubelet/images/image_manager.go, puller.go, types.go.
  */
 import type { Container, Pod, Secret } from '../../api/types.gen.ts';
-import { noteInConsole } from '../../host/not-simulated.ts';
-import { lackingImageNote } from '../../host/runtime/pull.ts';
 import { type Credentials, credentialsIn } from '../../host/runtime/distribution/credentials.ts';
 import {
   type ContainerRuntime,
   type ImageReference,
   type RuntimeResult,
-  parseReference,
   type PullResult,
+  parseReference,
   rpcText,
 } from '../../host/runtime/index.ts';
+import { lackingImageNote } from '../../host/runtime/pull.ts';
+import { noteInConsole } from '../../host/not-simulated.ts';
 import { fullNameOf } from '../../host/runtime/reference.ts';
 import { findStandIn, standInOptionsOf } from '../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 import { BackOff } from './back-off.ts';
-import { events } from './events.ts';
 import type { StartFailure } from './status.ts';
+import { events } from './events.ts';
 import { waitFor } from './task.ts';
-import { decodeBase64 } from '../../lib/formats/base64.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
+import { decodeBase64 } from '../../lib/formats/base64.ts';
 
 type Done = (outcome: RuntimeResult<PullResult>) => void;
 
@@ -32,6 +32,20 @@ interface ImagePull {
   readonly image: string;
   readonly credentials: Credentials | undefined;
 }
+
+/** The first Event about an image, and its consequence. With neither field, the image is ready. */
+interface ImageVerdict {
+  readonly event: EventDraft;
+  readonly failure?: StartFailure;
+  readonly pull?: ImageReference;
+}
+
+const refusal = (reason: string, event: EventDraft, detail = ''): ImageVerdict => ({
+  event,
+  failure: { reason, message: event.message + detail },
+});
+
+const formatMs = (ms: number): string => formatGoDuration(Math.floor(ms));
 
 /** Returns the credentials that an image pull Secret has for an image's registry. */
 export function credentialsOf(
@@ -50,7 +64,6 @@ export class ImageManager {
   readonly backOff = new BackOff();
   private readonly runtime: ContainerRuntime;
   private readonly release: string;
-  private readonly lastErrors = new Map<string, string>();
   private readonly queue: (ImagePull & { readonly done: Done })[] = [];
   /** How many more pulls may start now. */
   private freeSlots: number;
@@ -69,26 +82,43 @@ export class ImageManager {
     pullSecrets: readonly Secret[] = [],
   ): Coroutine<StartFailure | undefined> {
     const { image = '', imagePullPolicy } = container;
-    const parsed = parseReference(image);
-    if (typeof parsed === 'string') {
-      const draft = events.invalidImage(image, parsed);
-      recordEvent(draft);
-      return { reason: 'InvalidImageName', message: draft.message };
-    }
     const key = `${pod.metadata.uid}_${image}`;
-    const isReplaced = this.prepareStandIn(key, parsed, imagePullPolicy === 'Never');
-    const isPresent = this.runtime.findImage(image) !== undefined;
-    if (isReplaced || imagePullPolicy === 'Never' || (imagePullPolicy !== 'Always' && isPresent)) {
-      if (isPresent) {
-        recordEvent(events.alreadyPresent(image, this.release));
-        return undefined;
-      }
-      const draft = events.neverPull(image);
-      recordEvent(draft);
-      return { reason: 'ErrImageNeverPull', message: draft.message };
+    const { event, failure, pull } = this.classify(key, image, imagePullPolicy);
+    recordEvent(event);
+    if (pull === undefined) return failure;
+
+    const { site } = this.runtime.machine;
+    const queuedAt = site.now;
+    const credentials = pullSecrets.map((secret) => credentialsOf(secret, pull)).find(Boolean);
+    const result = yield* waitFor((done: Done) => this.enqueue({ image, credentials }, done));
+    if (result.ok) {
+      const { tookMs, image: pulled } = result.value;
+      recordEvent(
+        events.pulled(image, formatMs(tookMs), formatMs(site.now - queuedAt), pulled.sizeBytes),
+      );
+      return undefined;
     }
-    const [credentials] = pullSecrets.flatMap((secret) => credentialsOf(secret, parsed) ?? []);
-    return yield* this.pull(key, { image, credentials }, recordEvent);
+    const error = rpcText(result.error);
+    this.backOff.record(key, { at: site.now, error }, site.now);
+    recordEvent(events.pullFailed(image, error));
+    if (error.includes(lackingImageNote)) noteInConsole({ site }, describeLackingImage(image));
+    return { reason: 'ErrImagePull', message: error };
+  }
+
+  private classify(key: string, image: string, wantedPolicy: string | undefined): ImageVerdict {
+    const reference = parseReference(image);
+    if (typeof reference === 'string')
+      return refusal('InvalidImageName', events.invalidImage(image, reference));
+    const isReplaced = this.prepareStandIn(key, reference, wantedPolicy === 'Never');
+    const policy = isReplaced ? 'Never' : wantedPolicy;
+    if (this.runtime.findImage(image) !== undefined && policy !== 'Always')
+      return { event: events.alreadyPresent(image, this.release) };
+    if (policy === 'Never') return refusal('ErrImageNeverPull', events.neverPull(image));
+    const { now } = this.runtime.machine.site;
+    const streak = this.backOff.streakAt(key, now);
+    return streak !== undefined && now - streak.recordedAt < streak.delay
+      ? refusal('ImagePullBackOff', events.pullBackOff(image), `: ErrImagePull: ${streak.error}`)
+      : { event: events.pulling(image), pull: reference };
   }
 
   /**
@@ -106,43 +136,6 @@ export class ImageManager {
     if (isReplaced ? local?.standInFor !== name : isNever && local === undefined)
       runtime.loadImage(standIn);
     return isReplaced;
-  }
-
-  private *pull(
-    key: string,
-    request: ImagePull,
-    recordEvent: (draft: EventDraft) => void,
-  ): Coroutine<StartFailure | undefined> {
-    const { site } = this.runtime.machine;
-    const { image } = request;
-    if (this.backOff.isInBackOffSinceUpdate(key, site.now)) {
-      const draft = events.pullBackOff(image);
-      recordEvent(draft);
-      const last = this.lastErrors.get(key);
-      const message = last === undefined ? draft.message : `${draft.message}: ${last}`;
-      return { reason: 'ImagePullBackOff', message };
-    }
-    this.lastErrors.delete(key);
-    recordEvent(events.pulling(image));
-    const startedAt = site.now;
-    const outcome = yield* waitFor<RuntimeResult<PullResult>>((done) =>
-      this.enqueue(request, done),
-    );
-    if (!outcome.ok) {
-      const message = rpcText(outcome.error);
-      recordEvent(events.pullFailed(image, message));
-      if (message.includes(lackingImageNote)) noteInConsole({ site }, describeLackingImage(image));
-      this.backOff.next(key, site.now, site.now);
-      this.lastErrors.set(key, `ErrImagePull: ${message}`);
-      return { reason: 'ErrImagePull', message };
-    }
-    const millis = (ms: number) => formatGoDuration(Math.floor(ms));
-    const {
-      tookMs,
-      image: { sizeBytes },
-    } = outcome.value;
-    recordEvent(events.pulled(image, millis(tookMs), millis(site.now - startedAt), sizeBytes));
-    return undefined;
   }
 
   private enqueue(request: ImagePull, done: Done): void {

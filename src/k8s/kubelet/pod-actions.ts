@@ -1,14 +1,18 @@
 /**
- * The runtime's view of a Pod (upstream: kubecontainer.PodStatus), and the decision which
- * containers to start and kill (upstream: computePodActions in
- * pkg/kubelet/kuberuntime/kuberuntime_manager.go). Pure.
+ * The runtime's view of a Pod, and the decision which containers to start and stop. Pure. The
+ * rules are those of pkg/kubelet/kuberuntime/kuberuntime_manager.go.
  *
  * Simplified (Pods): A sidecar (an init container with `restartPolicy: Always`) is not restarted
  * when you change its image.
  */
-import { isSidecar, restartPolicyOf, restartsAfter } from '../../api/kinds/pod/queries.ts';
+import {
+  isPodTerminating,
+  isSidecar,
+  restartPolicyOf,
+  restartsAfter,
+} from '../../api/kinds/pod/queries.ts';
 import type { Container as ContainerSpec, Pod } from '../../api/types.gen.ts';
-import type { Container, PodRecords, Sandbox } from '../../host/runtime/index.ts';
+import type { Container, ContainerExit, PodRecords, Sandbox } from '../../host/runtime/index.ts';
 import { resizeNeedsRestart } from './resize.ts';
 
 export class PodView {
@@ -52,53 +56,11 @@ export class PodView {
   }
 }
 
-/** The probe results that `computePodActions` needs. */
+/** The probe results that a sync needs. */
 export interface ProbeResults {
   /** Returns the probe that the container failed, if it is the startup or liveness probe. */
   failedProbe(containerId: string): 'liveness' | 'startup' | undefined;
   isStarted(container: Container): boolean;
-}
-
-export interface ContainerKill {
-  readonly container: Container;
-  readonly message: string;
-  readonly reason: KillReason;
-}
-
-/** The probe that failed, or what changed in the spec: the image or the limits. */
-type KillReason = 'liveness' | 'startup' | 'definition' | 'resize';
-
-/** The actions of one sync, in this order. */
-export interface PodActions {
-  /** Whether to kill all containers and the sandbox. */
-  readonly killsPod: boolean;
-  readonly createsSandbox: boolean;
-  readonly attempt: number;
-  readonly kills: readonly ContainerKill[];
-  /** The init containers to start now: the next one, or sidecars that exited. */
-  readonly initStarts: readonly ContainerSpec[];
-  readonly starts: readonly ContainerSpec[];
-  /** Ephemeral containers that have not run yet; they run once. */
-  readonly ephemeralStarts: readonly ContainerSpec[];
-}
-
-const noActions: PodActions = {
-  killsPod: false,
-  createsSandbox: false,
-  attempt: 0,
-  kills: [],
-  initStarts: [],
-  starts: [],
-  ephemeralStarts: [],
-};
-
-export function computePodActions(pod: Pod, view: PodView, probes: ProbeResults): PodActions {
-  if (view.needsSandbox) return newSandboxActions(pod, view);
-  const init = initActions(pod, view, probes);
-  const actions = init.isDone ? containerActions(pod, view, probes, init.actions) : init.actions;
-  const added = ephemeralContainersOf(pod);
-  if (added.length === 0) return actions;
-  return { ...actions, ephemeralStarts: added.filter(({ name }) => view.find(name) === undefined) };
 }
 
 /** The containers that `kubectl debug` added. */
@@ -109,112 +71,153 @@ const none: readonly ContainerSpec[] = [];
 
 /** Whether a container must be started, given its restart policy and its last exit. */
 export function shouldRestart(pod: Pod, spec: ContainerSpec, last: Container | undefined): boolean {
-  if (pod.metadata.deletionTimestamp !== undefined) return false;
-  if (last === undefined || last.state === 'created') return true;
-  if (last.state === 'running') return false;
-  return restartsAfterRun(pod, spec, last);
+  if (isPodTerminating(pod) || last?.state === 'running') return false;
+  return last?.state === 'created' || !isFinished(pod, spec, last);
 }
 
-/** A run that has not ended yet counts as killed. */
-const restartsAfterRun = (pod: Pod, spec: ContainerSpec, run: Container): boolean =>
-  restartsAfter(spec, pod.spec, run.end?.exitCode ?? 137);
+/** Whether the restart policy allows no run after this one. A run without an exit counts as killed. */
+const isFinished = (pod: Pod, spec: ContainerSpec, run: Container | undefined): boolean =>
+  run !== undefined && !restartsAfter(spec, pod.spec, run.end?.exitCode ?? 137);
 
-function newSandboxActions(pod: Pod, view: PodView): PodActions {
-  const { containers = [], initContainers = [], restartPolicy } = pod.spec ?? {};
-  const attempt = view.sandbox === undefined ? 0 : view.sandbox.config.attempt + 1;
-  const base = { ...noActions, killsPod: true, attempt };
+const stopCauses = {
+  resize: 'resize requires restart',
+  definition: 'definition changed',
+  liveness: 'failed liveness probe',
+  startup: 'failed startup probe',
+};
+
+export type StopCause = keyof typeof stopCauses;
+
+/** One step of a sync. After a failure, the sync goes on until the next `end if failed`. */
+export type SyncStep =
+  | {
+      readonly do: 'stop';
+      readonly run: Container;
+      readonly cause: StopCause;
+      readonly message: string;
+    }
+  | {
+      readonly do: 'start';
+      readonly spec: ContainerSpec;
+      readonly lastExit: ContainerExit | undefined;
+    }
+  | { readonly do: 'create sandbox'; readonly attempt: number }
+  | {
+      readonly do:
+        | 'report lost sandbox'
+        | 'stop Pod'
+        | 'purge init containers'
+        | 'apply limits'
+        | 'read pull Secrets'
+        | 'end if failed';
+    };
+
+const stopPod: SyncStep = { do: 'stop Pod' };
+const endIfFailed: SyncStep = { do: 'end if failed' };
+
+/** The state of a Pod at the beginning of a sync. */
+interface PodState {
+  readonly pod: Pod;
+  readonly view: PodView;
+  readonly probes: ProbeResults;
+}
+
+/** Returns the steps that bring a Pod's containers in line with its spec. */
+export const planSync = (state: PodState): readonly SyncStep[] =>
+  state.view.needsSandbox ? planNewSandbox(state) : planWithinSandbox(state);
+
+function planNewSandbox({ pod, view }: PodState): readonly SyncStep[] {
+  const { containers, initContainers = none, restartPolicy } = pod.spec;
+  const lost = view.sandbox;
+  const unfinished = containers.filter((spec) => !isFinished(pod, spec, view.find(spec.name)));
   const runsOnce =
-    restartPolicy === 'Never' && containers.every((one) => one.restartPolicy === undefined);
-  if (runsOnce && attempt !== 0 && view.containers.length > 0) return base;
-  const starts = containers.filter((spec) => {
-    const last = view.find(spec.name);
-    return last === undefined || restartsAfterRun(pod, spec, last);
-  });
-  if (starts.length === 0) return base;
-  const [first] = initContainers;
-  return first === undefined
-    ? { ...base, createsSandbox: true, starts }
-    : { ...base, createsSandbox: true, initStarts: [first] };
+    restartPolicy === 'Never' && containers.every((spec) => spec.restartPolicy === undefined);
+  const hasRun = lost !== undefined && view.containers.length > 0;
+  if (unfinished.length === 0 || (runsOnce && hasRun)) return [stopPod];
+  const first = initContainers.length > 0 ? initContainers.slice(0, 1) : unfinished;
+  return [
+    ...(lost ? [{ do: 'report lost sandbox' } as const] : []),
+    stopPod,
+    endIfFailed,
+    { do: 'purge init containers' },
+    { do: 'read pull Secrets' },
+    { do: 'create sandbox', attempt: lost ? lost.config.attempt + 1 : 0 },
+    endIfFailed,
+    ...first.map((spec) => startStep(view, spec)),
+  ];
 }
 
-interface InitActions {
-  readonly isDone: boolean;
-  readonly actions: PodActions;
+function planWithinSandbox(state: PodState): readonly SyncStep[] {
+  const { pod, view } = state;
+  const { containers, initContainers = none } = pod.spec;
+  const isInitialized = containers.some(({ name }) => view.find(name));
+  const allInit = (isInitialized ? initContainers.filter(isSidecar) : initContainers).map((spec) =>
+    (isSidecar(spec) ? classifySidecar : classifyInit)(state, spec),
+  );
+  const blocker = isInitialized ? undefined : allInit.find(({ blocks }) => blocks);
+  const init = blocker ? allInit.slice(0, allInit.indexOf(blocker) + 1) : allInit;
+  const regular = blocker ? [] : containers.map((spec) => classifyRegular(state, spec));
+  // A Pod ends when the containers that it is waiting for will never run again.
+  if ((blocker ? [blocker] : regular).every(({ next }) => next === 'end')) return [stopPod];
+  const ephemeral = ephemeralContainersOf(pod).filter(({ name }) => !view.find(name));
+  return [
+    ...[...init, ...regular].flatMap((verdict) => stopSteps(view, verdict)),
+    { do: 'apply limits' },
+    { do: 'read pull Secrets' },
+    ...ephemeral.map((spec) => startStep(view, spec)),
+    ...init.filter(starts).flatMap(({ spec }) => [startStep(view, spec), endIfFailed]),
+    ...regular.filter(starts).map(({ spec }) => startStep(view, spec)),
+  ];
 }
 
-function initActions(pod: Pod, view: PodView, probes: ProbeResults): InitActions {
-  const { containers = [], initContainers = [] } = pod.spec ?? {};
-  const hasInitialized = containers.some(({ name }) => view.find(name) !== undefined);
-  const initStarts: ContainerSpec[] = [];
-  const kills: ContainerKill[] = [];
-  const result = (isDone: boolean): InitActions => ({
-    isDone,
-    actions: { ...noActions, initStarts, kills },
-  });
-  for (const spec of initContainers) {
-    const last = view.find(spec.name);
-    if (isSidecar(spec)) {
-      if (last?.state === 'running') {
-        const failed = resizeNeedsRestart(last, spec, pod.spec)
-          ? 'resize'
-          : probes.failedProbe(last.id);
-        if (failed !== undefined) kills.push(killFor(last, failed, true));
-        if (!probes.isStarted(last) && !hasInitialized) return result(false);
-        continue;
-      }
-      initStarts.push(spec);
-      if (!hasInitialized) return result(false);
-      continue;
-    }
-    if (hasInitialized) continue;
-    if (last?.state === 'exited' && last.end?.exitCode === 0) continue;
-    if (last?.state === 'running') return result(false);
-    if (last?.state === 'exited' && !restartsAfterRun(pod, spec, last)) {
-      return { isDone: false, actions: { ...noActions, killsPod: true } };
-    }
-    initStarts.push(spec);
-    return result(false);
-  }
-  return result(true);
+/** The needs of one container, regardless of the others. */
+interface Verdict {
+  readonly spec: ContainerSpec;
+  readonly stopFor?: StopCause | undefined;
+  /** Whether the container starts in this sync, waits for a later one, or will not run again. */
+  readonly next: 'start' | 'wait' | 'end';
+  /** Whether the containers after this one must wait while the Pod initializes. */
+  readonly blocks?: boolean;
 }
 
-function containerActions(
-  pod: Pod,
-  view: PodView,
-  probes: ProbeResults,
-  before: PodActions,
-): PodActions {
-  const kills = [...before.kills];
-  const starts: ContainerSpec[] = [];
-  let kept = 0;
-  for (const spec of pod.spec?.containers ?? []) {
-    const last = view.find(spec.name);
-    if (last?.state !== 'running') {
-      if (shouldRestart(pod, spec, last)) starts.push(spec);
-      continue;
-    }
-    const isResized = resizeNeedsRestart(last, spec, pod.spec);
-    const isChanged = last.config.image !== spec.image || isResized;
-    const failed = !isChanged ? probes.failedProbe(last.id) : isResized ? 'resize' : 'definition';
-    if (failed === undefined) {
-      kept += 1;
-      continue;
-    }
-    const restarts = isChanged || restartPolicyOf(spec, pod.spec) !== 'Never';
-    if (restarts) starts.push(spec);
-    kills.push(killFor(last, failed, restarts));
-  }
-  if (kept === 0 && starts.length === 0) return { ...noActions, killsPod: true };
-  return { ...before, kills, starts };
+const starts = ({ next }: Verdict): boolean => next === 'start';
+
+function classifyInit({ pod, view }: PodState, spec: ContainerSpec): Verdict {
+  const run = view.find(spec.name);
+  if (run?.state !== 'exited')
+    return { spec, next: run?.state === 'running' ? 'wait' : 'start', blocks: true };
+  if (run.end?.exitCode === 0) return { spec, next: 'end' };
+  return { spec, next: isFinished(pod, spec, run) ? 'end' : 'start', blocks: true };
 }
 
-const killFor = (container: Container, reason: KillReason, restarts: boolean): ContainerKill => ({
-  container,
-  reason,
-  message:
-    `Container ${container.config.name} ` +
-    (reason === 'resize'
-      ? 'resize requires restart'
-      : (reason === 'definition' ? 'definition changed' : `failed ${reason} probe`) +
-        (restarts ? ', will be restarted' : '')),
-});
+function classifySidecar({ pod, view, probes }: PodState, spec: ContainerSpec): Verdict {
+  const run = view.find(spec.name);
+  if (run?.state !== 'running') return { spec, next: 'start', blocks: true };
+  const stopFor = resizeNeedsRestart(run, spec, pod.spec) ? 'resize' : probes.failedProbe(run.id);
+  return { spec, stopFor, next: 'wait', blocks: !probes.isStarted(run) };
+}
+
+function classifyRegular({ pod, view, probes }: PodState, spec: ContainerSpec): Verdict {
+  const run = view.find(spec.name);
+  if (run?.state !== 'running')
+    return { spec, next: shouldRestart(pod, spec, run) ? 'start' : 'end' };
+  if (resizeNeedsRestart(run, spec, pod.spec)) return { spec, stopFor: 'resize', next: 'start' };
+  if (run.config.image !== spec.image) return { spec, stopFor: 'definition', next: 'start' };
+  const stopFor = probes.failedProbe(run.id);
+  if (stopFor === undefined) return { spec, next: 'wait' };
+  return { spec, stopFor, next: restartPolicyOf(spec, pod.spec) === 'Never' ? 'end' : 'start' };
+}
+
+function stopSteps(view: PodView, { spec: { name }, stopFor: cause, next }: Verdict): SyncStep[] {
+  const run = view.find(name);
+  if (run === undefined || cause === undefined) return [];
+  const outlook = cause === 'resize' || next === 'end' ? '' : ', will be restarted';
+  return [{ do: 'stop', run, cause, message: `Container ${name} ${stopCauses[cause]}${outlook}` }];
+}
+
+function startStep({ containers }: PodView, spec: ContainerSpec): SyncStep {
+  const exited = containers.find(
+    ({ config, state }) => config.name === spec.name && state === 'exited',
+  );
+  return { do: 'start', spec, lastExit: exited?.end };
+}

@@ -17,13 +17,9 @@ import { hasResourceChange, type PendingResize, withResourcesOf } from './resize
 import type { RuntimeHealth } from './runtime-health.ts';
 import type { StatusManager } from './status-manager.ts';
 import { generatePodStatus, type StartFailure } from './status.ts';
-import {
-  killPod,
-  mountVolumes,
-  type PodSyncState,
-  syncContainers,
-  type SyncContext,
-} from './sync.ts';
+import { killPod } from './container-stop.ts';
+import type { PodSyncState, SyncContext } from './sync-context.ts';
+import { mountVolumes, syncContainers } from './sync.ts';
 import type { Task } from './task.ts';
 import { terminalStatusOf } from './terminal-status.ts';
 import { PodView } from './pod-actions.ts';

@@ -10,7 +10,7 @@ import type { Pod } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { PodView } from './pod-actions.ts';
 import { restartingAll } from './status.ts';
-import type { PodSyncState, SyncContext } from './sync.ts';
+import type { PodSyncState, SyncContext } from './sync-context.ts';
 import { waitFor } from './task.ts';
 
 export const mustRestartAll = ({ runtime }: SyncContext, { spec, metadata }: Pod): boolean =>

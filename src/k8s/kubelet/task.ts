@@ -21,6 +21,16 @@ export function* waitFor<T>(begin: (done: (value: T) => void) => void): Coroutin
   return (yield request) as T;
 }
 
+/** Waits for the first call of `proceed`, and ignores later ones. */
+export function* waitForFirst(begin: (proceed: () => void) => void): Coroutine {
+  let calls = 0;
+  yield* waitFor<void>((done) =>
+    begin(() => {
+      if (++calls === 1) done();
+    }),
+  );
+}
+
 /** Runs coroutines concurrently until all have finished. */
 export function* runAll(coroutines: readonly Coroutine<unknown>[], tasks: Task[] = []): Coroutine {
   if (coroutines.length === 0) return;

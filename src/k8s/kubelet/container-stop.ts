@@ -1,0 +1,110 @@
+/**
+ * Stops containers and whole Pods within their grace periods. The rules are those of
+ * pkg/kubelet/kuberuntime/kuberuntime_container.go.
+ */
+import type { Pod } from '../../api/types.gen.ts';
+import { type Container, type RuntimeResult, rpcText } from '../../host/runtime/index.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { goQuote } from '../../lib/go/text.ts';
+import { timing } from './config.ts';
+import { events, findContainer } from './events.ts';
+import { runHook } from './hooks.ts';
+import type { StopCause } from './pod-actions.ts';
+import { aggregate } from './request-error.ts';
+import { type PodSyncState, recordFor, type SyncContext } from './sync-context.ts';
+import { runAll, waitFor, waitForFirst } from './task.ts';
+
+interface StopRequest {
+  readonly run: Container;
+  /** The message of the Killing Event. */
+  readonly message?: string;
+  readonly cause?: StopCause;
+  /** Overrides all other grace periods. */
+  readonly graceSeconds?: number | undefined;
+}
+
+type Stop = Coroutine<RuntimeResult<undefined>>;
+
+function graceSecondsOf(pod: Pod, { run, cause, graceSeconds }: StopRequest): number {
+  const spec = findContainer(pod, run.config.name);
+  const probe = cause === 'liveness' || cause === 'startup' ? spec?.[`${cause}Probe`] : undefined;
+  return (
+    graceSeconds ??
+    probe?.terminationGracePeriodSeconds ??
+    (pod.metadata.deletionGracePeriodSeconds || pod.spec.terminationGracePeriodSeconds) ??
+    30
+  );
+}
+
+/** Stops one container. Its preStop hook and its process share the grace period. */
+export function* stopContainer(
+  kubelet: SyncContext,
+  { pod, tasks }: PodSyncState,
+  request: StopRequest,
+): Stop {
+  const { runtime, timers, machine } = kubelet;
+  const { run, message } = request;
+  const { name } = run.config;
+  const spec = findContainer(pod, name);
+  const graceMs = graceSecondsOf(pod, request) * 1000;
+  const since = machine.site.now;
+  recordFor(kubelet, pod, name, events.killing(message ?? `Stopping container ${name}`));
+  yield* waitForFirst((proceed) => {
+    if (spec?.lifecycle?.preStop === undefined || graceMs <= 0) return proceed();
+    const deadline = timers.after(graceMs, `preStop ${pod.metadata.name}/${name}`, proceed);
+    // The hook is a task of its own, because it goes on after the deadline.
+    const hook = kubelet.run(runHook(kubelet, pod, run, spec, spec.lifecycle.preStop), (error) => {
+      if (error !== undefined) recordFor(kubelet, pod, name, events.preStopFailed());
+      timers.cancel(deadline);
+      proceed();
+    });
+    tasks.push(hook);
+  });
+  const spentMs = Math.floor((machine.site.now - since) / 1000) * 1000;
+  const leftMs = Math.max(timing.minimumGracePeriod, graceMs - spentMs);
+  return yield* waitFor<RuntimeResult<undefined>>((done) =>
+    runtime.stopContainer(run.id, leftMs, done),
+  );
+}
+
+/**
+ * Stops all containers and the sandbox. On failure, records an Event and returns false.
+ *
+ * Simplified (Pods): `kubectl delete --force` and `kubectl drain --grace-period=0` remove the Pod
+ * object at once, but its containers still get `terminationGracePeriodSeconds` to stop, as with older
+ * kubelets. A current kubelet kills them within seconds: use `--grace-period=1` for that.
+ */
+export function* killPod(
+  kubelet: SyncContext,
+  work: PodSyncState,
+  graceSeconds: number | undefined,
+): Coroutine<boolean> {
+  const { runtime } = kubelet;
+  const { pod } = work;
+  const { containers, sandboxes } = runtime.recordsOf(pod.metadata.uid);
+  const errors: string[] = [];
+  function* collectError(action: string, target: string, stop: Stop): Coroutine {
+    const result = yield* stop;
+    if (result.ok) return;
+    const error = goQuote(rpcText(result.error));
+    errors.push(`failed to "${action}" for "${target}" with ${action}Error: ${error}`);
+  }
+
+  const stops = containers
+    .filter(({ state }) => state === 'running')
+    .map((run) =>
+      collectError(
+        'KillContainer',
+        run.config.name,
+        stopContainer(kubelet, work, { run, graceSeconds }),
+      ),
+    );
+  yield* runAll(stops, work.tasks);
+  for (const { id, state } of sandboxes) {
+    if (state === 'stopped' || state === 'failed') continue;
+    const stop: Stop = waitFor((done) => runtime.stopPodSandbox(id, done));
+    yield* collectError('KillPodSandbox', pod.metadata.uid, stop);
+  }
+  if (errors.length > 0) kubelet.recordEvent(pod, events.killFailed(aggregate(errors)));
+  return errors.length === 0;
+}
