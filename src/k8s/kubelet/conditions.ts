@@ -1,7 +1,4 @@
-/**
- * The conditions of a Pod that the kubelet owns. Pure.
- * Upstream: pkg/kubelet/status/generate.go and status_manager.go (updateLastTransitionTime).
- */
+/** The conditions of a Pod that the kubelet owns, by the rules of status/generate.go. Pure. */
 import { formatTime } from '../../kernel/calendar.ts';
 import { isSidecar, observedGenerationOf } from '../../api/kinds/pod/queries.ts';
 import type { ContainerStatus, Pod, PodCondition, PodStatus } from '../../api/types.gen.ts';
@@ -27,6 +24,61 @@ interface ConditionValue {
 
 const isTrue: ConditionValue = { status: 'True' };
 
+/** The values that a final phase fixes, whatever the containers' states are. */
+const finalValues = new Map<string, { initialized?: ConditionValue; ready: ConditionValue }>([
+  [
+    'Succeeded',
+    {
+      initialized: { status: 'True', reason: 'PodCompleted' },
+      ready: { status: 'False', reason: 'PodCompleted' },
+    },
+  ],
+  ['Failed', { ready: { status: 'False', reason: 'PodFailed' } }],
+]);
+
+const messages = {
+  ContainersNotInitialized: (names) => `containers with incomplete status: [${names.join(' ')}]`,
+  ContainersNotReady: (names) => `containers with unready status: [${names.join(' ')}]`,
+  ReadinessGatesNotReady: (texts) => texts.join(', '),
+} satisfies Record<string, (obstacles: readonly string[]) => string>;
+
+const trueUnless = (reason: keyof typeof messages, obstacles: readonly string[]): ConditionValue =>
+  obstacles.length === 0
+    ? isTrue
+    : { status: 'False', reason, message: messages[reason](obstacles) };
+
+export const hasBeenCreated = ({ containerID }: ContainerStatus): boolean =>
+  containerID !== undefined;
+
+/** Returns the names of the containers that keep a Pod from being initialized, and from being ready. */
+function findLaggingContainers(
+  { spec }: Pod,
+  { statuses, initStatuses }: ConditionInputs,
+): Record<'incomplete' | 'unready', string[]> {
+  const incomplete: string[] = [];
+  const unready: string[] = [];
+  spec.initContainers?.forEach((container, i) => {
+    const status = initStatuses[i];
+    const isComplete = isSidecar(container)
+      ? status?.started || statuses.some(hasBeenCreated)
+      : status?.ready;
+    if (!isComplete) incomplete.push(container.name);
+    if (isSidecar(container) && !status?.ready) unready.push(container.name);
+  });
+  for (const { name, ready } of statuses) if (!ready) unready.push(name);
+  return { incomplete, unready };
+}
+
+const describeUnmetGates = ({ spec }: Pod, conditions: readonly PodCondition[]): string[] =>
+  spec.readinessGates?.flatMap(({ conditionType }) => {
+    const gate = `pod readiness gate "${conditionType}"`;
+    const found = conditions.find(({ type }) => type === conditionType);
+    if (found?.status === 'True') return [];
+    return found
+      ? `the status of ${gate} is not "True", but ${found.status}`
+      : `corresponding condition of ${gate} does not exist.`;
+  }) ?? [];
+
 /**
  * Returns other components' conditions unchanged, then the kubelet's. Unchanged ones keep their
  * time.
@@ -37,9 +89,14 @@ export function podConditions(
   inputs: ConditionInputs,
 ): readonly PodCondition[] {
   const others = (pod.status?.conditions ?? []).filter(({ type }) => !owned.has(type));
-  const containersReady = containersReadyCondition(pod, inputs);
+  const { incomplete, unready } = findLaggingContainers(pod, inputs);
+  const final = finalValues.get(inputs.phase);
+  const initialized = final?.initialized ?? trueUnless('ContainersNotInitialized', incomplete);
+  const containersReady = final?.ready ?? trueUnless('ContainersNotReady', unready);
   const ready =
-    containersReady.status === 'True' ? readinessGatesCondition(pod, others) : containersReady;
+    containersReady === isTrue
+      ? trueUnless('ReadinessGatesNotReady', describeUnmetGates(pod, others))
+      : containersReady;
   const observed = observedGenerationOf(pod, inputs.release);
   const make = (type: string, value: ConditionValue): PodCondition => {
     const before = old?.conditions?.find((condition) => condition.type === type);
@@ -74,7 +131,7 @@ export function podConditions(
           }),
         ]),
     make('PodReadyToStartContainers', { status: inputs.hasNetwork ? 'True' : 'False' }),
-    make('Initialized', initializedCondition(pod, inputs)),
+    make('Initialized', initialized),
     make('Ready', ready),
     make('ContainersReady', containersReady),
     make('PodScheduled', isTrue),
@@ -90,68 +147,6 @@ const owned = new Set([
   'ContainersReady',
   'PodScheduled',
 ]);
-
-/** Formats a list as Go does: `[a b]`. */
-const formatGoList = (names: readonly string[]): string => `[${names.join(' ')}]`;
-
-function containersReadyCondition(
-  pod: Pod,
-  { phase, statuses, initStatuses }: ConditionInputs,
-): ConditionValue {
-  if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
-  if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
-  const unready: string[] = [];
-  (pod.spec?.initContainers ?? []).forEach((spec, i) => {
-    if (isSidecar(spec) && !initStatuses[i]?.ready) unready.push(spec.name);
-  });
-  for (const { name, ready } of statuses) if (!ready) unready.push(name);
-  if (unready.length === 0) return isTrue;
-  return {
-    status: 'False',
-    reason: 'ContainersNotReady',
-    message: `containers with unready status: ${formatGoList(unready)}`,
-  };
-}
-
-function readinessGatesCondition(pod: Pod, others: readonly PodCondition[]): ConditionValue {
-  const problems: string[] = [];
-  for (const { conditionType } of pod.spec?.readinessGates ?? []) {
-    const condition = others.find(({ type }) => type === conditionType);
-    if (condition === undefined) {
-      problems.push(
-        `corresponding condition of pod readiness gate "${conditionType}" does not exist.`,
-      );
-    } else if (condition.status !== 'True') {
-      problems.push(
-        `the status of pod readiness gate "${conditionType}" is not "True", ` +
-          `but ${condition.status}`,
-      );
-    }
-  }
-  if (problems.length === 0) return isTrue;
-  return { status: 'False', reason: 'ReadinessGatesNotReady', message: problems.join(', ') };
-}
-
-function initializedCondition(
-  pod: Pod,
-  { phase, statuses, initStatuses }: ConditionInputs,
-): ConditionValue {
-  const incomplete: string[] = [];
-  const hasStarted = statuses.some(({ containerID }) => containerID !== undefined);
-  (pod.spec?.initContainers ?? []).forEach((spec, i) => {
-    const status = initStatuses[i];
-    if (isSidecar(spec) ? !(status?.started || hasStarted) : !status?.ready) {
-      incomplete.push(spec.name);
-    }
-  });
-  if (phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' };
-  if (incomplete.length === 0) return isTrue;
-  return {
-    status: 'False',
-    reason: 'ContainersNotInitialized',
-    message: `containers with incomplete status: ${formatGoList(incomplete)}`,
-  };
-}
 
 /** Whether a condition that one of the Pod's readiness gates names has changed. */
 export function gatesChanged(pod: Pod, old: Pod): boolean {

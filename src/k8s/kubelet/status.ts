@@ -1,7 +1,5 @@
 /**
  * Generates a Pod's status from its spec, its containers in the runtime, and the previous status.
- * Pure. Upstream: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus, getPhase,
- * convertStatusToAPIStatus) and pkg/kubelet/status/generate.go.
  *
  * Simplified (Pods): A Pod has one IPv4 address. There is no IPv6 or dual-stack networking.
  */
@@ -27,7 +25,7 @@ import { type Container, imageIdOf, referenceOf } from '../../host/runtime/index
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { podTotals } from '../../api/kinds/pod/resource-totals.ts';
 import { writeResources } from '../../api/quota/resource-lists.ts';
-import { podConditions } from './conditions.ts';
+import { hasBeenCreated, podConditions } from './conditions.ts';
 import { terminationMessagePolicy } from './container-config.ts';
 import { type PodView, ephemeralContainersOf, shouldRestart } from './pod-actions.ts';
 import type { PendingResize } from './resize.ts';
@@ -158,56 +156,59 @@ function ephemeralStatus({ started: _, ...status }: ContainerStatus): ContainerS
   return { ...status, ready: false };
 }
 
+const isFinalPhase = (phase: string | undefined): boolean =>
+  phase === 'Succeeded' || phase === 'Failed';
+
 /** Finished Pods stay finished. */
 function finalPhase(phase: string, old: PodStatus | undefined, api: PodStatus | undefined): string {
-  if (isFinal(phase)) return isFinal(api?.phase) ? (api?.phase as string) : phase;
-  if (isFinal(old?.phase)) return old?.phase as string;
-  return isFinal(api?.phase) ? (api?.phase as string) : phase;
+  const earlier = isFinalPhase(phase) ? [api?.phase] : [old?.phase, api?.phase];
+  return earlier.find(isFinalPhase) ?? phase;
 }
 
-const isFinal = (phase: string | undefined): boolean => phase === 'Failed' || phase === 'Succeeded';
+interface Progress {
+  readonly rank: number;
+  readonly phase: string;
+}
 
-/** Upstream's getPhase. */
+/** The states of a container. The one with the lowest rank in a Pod gives the Pod its phase. */
+const progress = {
+  initFailed: { rank: 0, phase: 'Failed' },
+  waiting: { rank: 1, phase: 'Pending' },
+  active: { rank: 2, phase: 'Running' },
+  failed: { rank: 3, phase: 'Failed' },
+  done: { rank: 4, phase: 'Succeeded' },
+} satisfies Record<string, Progress>;
+
+const lowerOf = (a: Progress, b: Progress): Progress => (b.rank < a.rank ? b : a);
+
+/** Returns the phase that the containers' statuses imply, by the rules of kubelet_pods.go. */
 export function phaseOf(
   { spec }: Pod,
   statuses: readonly ContainerStatus[],
   initStatuses: readonly ContainerStatus[],
   isTerminating = false,
 ): string {
-  let pendingInit = 0;
-  let failedInit = 0;
-  const hasInitialized = statuses.some(({ containerID }) => containerID !== undefined);
-  initStatuses.forEach((status, i) => {
-    const sidecar = spec?.initContainers?.[i];
-    if (sidecar !== undefined && isSidecar(sidecar)) {
-      if (!hasInitialized && !(status.started ?? false)) pendingInit += 1;
-      return;
-    }
-    if (hasInitialized) return;
-    const ended =
-      status.state?.terminated ??
-      (status.state?.waiting === undefined ? undefined : status.lastState?.terminated);
-    if (ended === undefined) pendingInit += 1;
-    else if (ended.exitCode !== 0 && !willRestart(spec, status)) failedInit += 1;
-  });
-  let running = 0;
-  let waiting = 0;
-  let stopped = 0;
-  let succeeded = 0;
-  for (const { state, lastState } of statuses) {
-    if (state?.running !== undefined) running += 1;
-    else if (state?.terminated !== undefined) {
-      stopped += 1;
-      if (state.terminated.exitCode === 0) succeeded += 1;
-    } else if (lastState?.terminated !== undefined) stopped += 1;
-    else waiting += 1;
-  }
-  if (failedInit > 0) return 'Failed';
-  if (pendingInit > 0 || waiting > 0) return 'Pending';
-  if (running > 0) return 'Running';
-  if (stopped === 0) return 'Pending';
-  if (!isTerminating && statuses.some((status) => willRestart(spec, status))) return 'Running';
-  return stopped === succeeded ? 'Succeeded' : 'Failed';
+  let lowest = statuses.length === 0 ? progress.waiting : progress.done;
+  for (const status of statuses) lowest = lowerOf(lowest, progressOf(spec, status, isTerminating));
+  if (initStatuses.length === 0 || statuses.some(hasBeenCreated)) return lowest.phase;
+  return initStatuses.map((status, i) => initProgressOf(spec, status, i)).reduce(lowerOf, lowest)
+    .phase;
+}
+
+function progressOf(spec: PodSpec, status: ContainerStatus, isTerminating: boolean): Progress {
+  const { state, lastState } = status;
+  if (state?.running) return progress.active;
+  if (!state?.terminated && !lastState?.terminated) return progress.waiting;
+  if (!isTerminating && willRestart(spec, status)) return progress.active;
+  return state?.terminated?.exitCode === 0 ? progress.done : progress.failed;
+}
+
+function initProgressOf(spec: PodSpec, status: ContainerStatus, index: number): Progress {
+  const container = spec.initContainers?.[index];
+  if (container && isSidecar(container)) return status.started ? progress.done : progress.waiting;
+  const exit = (status.state?.waiting ? status.lastState : status.state)?.terminated;
+  if (exit === undefined) return progress.waiting;
+  return exit.exitCode === 0 || willRestart(spec, status) ? progress.done : progress.initFailed;
 }
 
 /** Whether a container that has stopped will run again. */
