@@ -9,25 +9,30 @@
  * pressure condition at once, not with its next status update.
  */
 import { qosOf } from '../../api/kinds/pod/qos.ts';
-import type { Pod } from '../../api/types.gen.ts';
+import type { Pod, Taint } from '../../api/types.gen.ts';
 import type { Files } from '../../host/index.ts';
 import { allocatedBytes } from '../../host/large-files.ts';
-import { diskUsageOf, memoryOf } from '../../host/runtime/index.ts';
+import { diskUsageOf } from '../../host/runtime/index.ts';
 import { tolerates } from '../client/placement.ts';
-import { type EvictionThreshold, timing } from './config.ts';
+import { timing } from './config.ts';
 import { events } from './events.ts';
 import {
   describeOffenders,
   hasStorageLimit,
-  inPages,
   podUsage,
   rankForEviction,
   type StarvedResource,
   storageLimitProblem,
 } from './eviction-ranking.ts';
 import { type ImageGcContext, ImageGcManager } from './image-gc.ts';
-import { capacityOf, formatBytes, thresholdBytes } from './node-resources.ts';
 import type { Eviction, PodWorker } from './pod-worker.ts';
+import {
+  describeShortage,
+  findShortages,
+  resolveThresholds,
+  type Shortage,
+  type Threshold,
+} from './shortages.ts';
 
 interface EvictionContext extends ImageGcContext {
   readonly workers: ReadonlyMap<string, PodWorker>;
@@ -35,43 +40,73 @@ interface EvictionContext extends ImageGcContext {
   onPressureChanged(): void;
 }
 
-/** A threshold that is met, with the amounts in bytes. */
-interface Shortage {
-  readonly threshold: EvictionThreshold;
-  readonly resource: StarvedResource;
-  readonly limit: number;
-  readonly available: number;
-}
-
-const conditionOf = { memory: 'MemoryPressure', 'ephemeral-storage': 'DiskPressure' } as const;
-
 /** Smaller files do not start a check. */
 const noticedBytes = 2 ** 20;
-/** The longest wait for an evicted Pod to stop, before the next one is evicted. */
-const podCleanupTimeoutMs = 30_000;
-/** The priority of system-cluster-critical. */
-const criticalPriority = 2_000_000_000;
 
-const isCritical = (pod: Pod): boolean => (pod.spec.priority ?? 0) >= criticalPriority;
+/** The longest wait for an evicted Pod to stop. */
+const victimWaitMs = 30_000;
+
+const memoryTaint: Taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };
+
+interface Pressure {
+  readonly condition: string;
+  readonly resource: StarvedResource;
+  /** Whether the condition keeps out a new Pod that is not critical. */
+  readonly rejects: (pod: Pod) => boolean;
+}
+
+const pressures: readonly Pressure[] = [
+  {
+    condition: 'MemoryPressure',
+    resource: 'memory',
+    rejects: (pod) =>
+      qosOf(pod) === 'BestEffort' &&
+      !pod.spec.tolerations?.some((one) => tolerates(one, memoryTaint)),
+  },
+  { condition: 'DiskPressure', resource: 'ephemeral-storage', rejects: () => true },
+];
+
+/** The severity, source line, text and field name of each log line. */
+const logLines = {
+  reclaiming: ['I', 376, 'attempting to reclaim', 'resourceName'],
+  reclaimed: ['I', 383, 'able to reduce resource pressure without evicting pods.', 'resourceName'],
+  mustEvict: ['I', 387, 'must evict pod(s) to reclaim', 'resourceName'],
+  ranked: ['I', 405, 'pods ranked for eviction', 'pods'],
+  noVictim: ['I', 441, 'unable to evict any pods from the node'],
+  exempt: ['E', 609, 'cannot evict a critical pod', 'pod'],
+  evicted: ['I', 627, 'pod is evicted successfully', 'pod'],
+} as const;
+
+/** Whether a Pod has at least the priority of system-cluster-critical. */
+const isCritical = ({ spec }: Pod): boolean => (spec.priority ?? 0) >= 2_000_000_000;
+
+const isEvictable = ({ isStatic, pod }: PodWorker): boolean => !isStatic && !isCritical(pod);
+
+const needsStorageCheck = ({ isTerminating, pod }: PodWorker): boolean =>
+  !isTerminating && hasStorageLimit(pod);
+
+const nameOf = ({ pod: { metadata } }: PodWorker): string =>
+  `${metadata.namespace ?? 'default'}/${metadata.name}`;
 
 export class EvictionManager {
   /** The node conditions that are true. */
   conditions: readonly string[] = [];
   private readonly kubelet: EvictionContext;
   private readonly imageGc: ImageGcManager;
+  private readonly thresholds: readonly Threshold[];
   private timer: number | undefined;
   private readonly watched = new WeakSet<Files>();
-  /** When each threshold that is met was first observed. */
-  private firstObservedAt = new Map<EvictionThreshold, number>();
-  /** The thresholds that are met beyond their grace period. */
-  private reclaiming: readonly EvictionThreshold[] = [];
-  private readonly lastObservedAt = new Map<string, number>();
   /** The Pod that was evicted for pressure and has not stopped yet. */
   private victim: PodWorker | undefined;
+  /** The shortages of the latest round. */
+  private shortages: readonly Shortage[] = [];
+  /** The time of the latest round in which each resource was short. */
+  private readonly lastShortAt = { memory: -Infinity, 'ephemeral-storage': -Infinity };
 
   constructor(kubelet: EvictionContext) {
     this.kubelet = kubelet;
     this.imageGc = new ImageGcManager(kubelet);
+    this.thresholds = resolveThresholds(kubelet);
   }
 
   /** Watches the usage of memory and disk for as long as the kubelet runs. */
@@ -92,7 +127,7 @@ export class EvictionManager {
     }
     const diskBytes = diskUsageOf(machine);
     this.imageGc.observe(diskBytes);
-    if (this.timer !== undefined || this.shortages(diskBytes).length === 0) return;
+    if (this.timer !== undefined || !this.isAnyThresholdMet(diskBytes)) return;
     const period = timing.evictionMonitoringPeriod;
     this.schedule(period - ((machine.site.now - process.startedAt) % period));
   }
@@ -105,11 +140,10 @@ export class EvictionManager {
   /** Returns why a new Pod is rejected under pressure. */
   admit(pod: Pod): Eviction | undefined {
     const { conditions } = this;
-    if (conditions.length === 0 || isCritical(pod)) return undefined;
-    const taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };
-    const bearsMemoryPressure =
-      qosOf(pod) !== 'BestEffort' || pod.spec.tolerations?.some((one) => tolerates(one, taint));
-    if (!conditions.includes('DiskPressure') && bearsMemoryPressure) return undefined;
+    const isRejected = pressures.some(
+      ({ condition, rejects }) => conditions.includes(condition) && rejects(pod),
+    );
+    if (!isRejected || isCritical(pod)) return undefined;
     return { reason: 'Evicted', message: `The node had condition: [${conditions.join(' ')}]. ` };
   }
 
@@ -134,125 +168,97 @@ export class EvictionManager {
   }
 
   private schedule(ms: number): void {
-    this.timer ??= this.kubelet.timers.after(ms, 'eviction manager', () => this.synchronize());
+    this.timer ??= this.kubelet.timers.after(ms, 'eviction manager', () => this.runRound());
   }
 
-  /** Returns the thresholds that are met, those for memory first. */
-  private shortages(diskBytes = diskUsageOf(this.kubelet.machine)): Shortage[] {
-    const { machine, config } = this.kubelet;
-    const capacity = capacityOf(machine);
-    const memory = memoryOf(machine);
-    // Pods may not use the reserved memory either: upstream's signal allocatableMemory.available.
-    const forPods = capacity.memory - (config.reserved['memory'] ?? 0) - memory.pods;
-    const shortages: Shortage[] = [];
-    for (const threshold of config.evictionThresholds) {
-      const { signal, amount, minReclaim } = threshold;
-      const isMemory = signal === 'memory.available';
-      if (!isMemory && signal !== 'nodefs.available' && signal !== 'imagefs.available') continue;
-      const resource = isMemory ? 'memory' : 'ephemeral-storage';
-      const whole = capacity[resource];
-      const available = isMemory ? Math.min(memory.available, forPods) : whole - diskBytes;
-      const limit = thresholdBytes(amount, whole);
-      const isReclaiming = minReclaim !== undefined && this.reclaiming.includes(threshold);
-      if (available < limit + (isReclaiming ? thresholdBytes(minReclaim, whole) : 0))
-        shortages.push({ threshold, resource, limit, available: Math.max(0, available) });
-    }
-    return shortages.toSorted(
-      (a, b) => Number(b.resource === 'memory') - Number(a.resource === 'memory'),
-    );
+  private isAnyThresholdMet(diskBytes: number): boolean {
+    return findShortages(this.kubelet, this.thresholds, diskBytes, this.shortages).length > 0;
   }
 
-  private synchronize(): void {
-    const { machine, workers, runtime } = this.kubelet;
-    const { now } = machine.site;
-    this.timer = undefined;
-    this.victim = undefined;
-    const diskBytes = diskUsageOf(machine);
-    this.imageGc.observe(diskBytes);
-    const shortages = this.shortages(diskBytes);
-    this.firstObservedAt = new Map(
-      shortages.map(({ threshold }) => [threshold, this.firstObservedAt.get(threshold) ?? now]),
-    );
-    const due = shortages.filter(
-      ({ threshold }) =>
-        now - (this.firstObservedAt.get(threshold) ?? now) >= (threshold.gracePeriodMs ?? 0),
-    );
-    this.reclaiming = due.map(({ threshold }) => threshold);
-    const active = [...workers.values()].filter(({ isTerminating }) => !isTerminating);
-    let hasEvicted = false;
-    for (const worker of active) {
-      if (!hasStorageLimit(worker.pod)) continue;
-      const message = storageLimitProblem(runtime, worker);
-      if (message !== undefined && this.evict(worker, message, 1)) hasEvicted = true;
-    }
-    this.updateConditions(shortages);
-    if (!hasEvicted && due[0] !== undefined) this.reclaim(due[0], active);
-    if (this.victim !== undefined) this.schedule(podCleanupTimeoutMs);
-    else if (this.conditions.length > 0) this.schedule(timing.evictionMonitoringPeriod);
-    for (const worker of active) if (!worker.isTerminating) this.watch(worker.pod);
-  }
-
-  /** A condition stays true for the transition period after its threshold was last met. */
-  private updateConditions(shortages: readonly Shortage[]): void {
-    const { kubelet, lastObservedAt } = this;
-    const { now } = kubelet.machine.site;
-    for (const { resource } of shortages) lastObservedAt.set(conditionOf[resource], now);
-    const conditions = Object.values(conditionOf).filter(
-      (type) => now - (lastObservedAt.get(type) ?? -Infinity) < kubelet.config.pressureTransitionMs,
-    );
-    if (conditions.join() === this.conditions.join()) return;
-    this.conditions = conditions;
-    kubelet.onPressureChanged();
-  }
-
-  /** Deletes unused images if that helps. Otherwise evicts one Pod. */
-  private reclaim(shortage: Shortage, active: readonly PodWorker[]): void {
+  private runRound(): void {
     const { kubelet } = this;
-    const { runtime, config } = kubelet;
-    const { resource, threshold, limit, available } = shortage;
-    const about = `resourceName="${resource}"`;
-    this.log(376, 'attempting to reclaim', about);
-    const attempting = `Attempting to reclaim ${resource}`;
-    kubelet.recordNodeEvent(events.warning('EvictionThresholdMet', attempting));
-    if (resource !== 'memory' && this.imageGc.freeSpace() > 0 && this.shortages().length === 0)
-      return this.log(383, 'able to reduce resource pressure without evicting pods.', about);
-    this.log(387, 'must evict pod(s) to reclaim', about);
-    const ranked = rankForEviction(active, resource, (one) => podUsage(runtime, one, resource));
-    const names = JSON.stringify(ranked.map(({ pod }) => nameOf(pod)));
-    this.log(405, 'pods ranked for eviction', `pods=${names}`);
-    const quantity = threshold.amount.endsWith('%') ? limit : formatBytes(limit);
-    const low =
-      `The node was low on resource: ${resource}. Threshold quantity: ${quantity}, ` +
-      `available: ${formatBytes(inPages(available - 4_095))}. `;
-    for (const worker of ranked) {
-      const own = worker.pod.spec.terminationGracePeriodSeconds ?? Infinity;
-      const soft = Math.max(1, Math.min(config.evictionMaxPodGraceSeconds, own));
-      const message = low + describeOffenders(runtime, worker.pod, resource);
-      if (!this.evict(worker, message, threshold.gracePeriodMs ? soft : 1, true)) continue;
-      this.victim = worker;
-      return;
-    }
-    this.log(441, 'unable to evict any pods from the node');
+    this.timer = this.victim = undefined;
+    const workers = [...kubelet.workers.values()].filter(({ isTerminating }) => !isTerminating);
+    const diskBytes = diskUsageOf(kubelet.machine);
+    this.shortages = findShortages(kubelet, this.thresholds, diskBytes, this.shortages);
+    this.imageGc.observe(diskBytes);
+    const hasEvicted = this.enforceStorageLimits(workers);
+    this.updateConditions();
+
+    const overdue = hasEvicted ? [] : this.shortages.filter(({ isOverdue }) => isOverdue);
+    const worst = overdue.find(({ resource }) => resource === 'memory') ?? overdue[0];
+    if (worst && !this.reclaim(worst)) this.victim = this.evictFor(worst, workers);
+
+    if (this.victim) this.schedule(victimWaitMs);
+    else if (this.conditions.length > 0 || workers.some(needsStorageCheck))
+      this.schedule(timing.evictionMonitoringPeriod);
   }
 
-  /** Evicts a Pod, unless it is static or critical. Returns whether it did. */
-  // oxlint-disable-next-line max-params -- upstream's parameters
-  private evict(worker: PodWorker, message: string, graceSeconds: number, isDisruption = false) {
-    if (worker.isStatic || isCritical(worker.pod)) {
-      const refusal = '"Eviction manager: cannot evict a critical pod"';
-      this.kubelet.log('E', 'eviction_manager.go:609', `${refusal} pod="${nameOf(worker.pod)}"`);
-      return false;
+  /** Evicts the Pods that exceed their own limits. Returns whether any was evicted. */
+  private enforceStorageLimits(workers: readonly PodWorker[]): boolean {
+    let hasEvicted = false;
+    for (const worker of workers.filter(needsStorageCheck)) {
+      const problem = storageLimitProblem(this.kubelet.runtime, worker);
+      if (problem === undefined) continue;
+      const evicts = isEvictable(worker);
+      if (evicts) worker.evict(problem, 1, false);
+      this.log(evicts ? 'evicted' : 'exempt', nameOf(worker));
+      hasEvicted ||= evicts;
     }
-    worker.evict(message, graceSeconds, isDisruption);
-    this.log(627, 'pod is evicted successfully', `pod="${nameOf(worker.pod)}"`);
-    return true;
+    return hasEvicted;
   }
 
-  private log(line: number, message: string, fields = ''): void {
-    const text = `"Eviction manager: ${message}" ${fields}`.trim();
-    this.kubelet.log('I', `eviction_manager.go:${line}`, text);
+  /** Sets the conditions. Each outlasts its shortage by the transition period. */
+  private updateConditions(): void {
+    const { kubelet, lastShortAt, conditions: before } = this;
+    const { now } = kubelet.machine.site;
+    for (const { resource } of this.shortages) lastShortAt[resource] = now;
+    this.conditions = pressures
+      .filter(({ resource }) => now - lastShortAt[resource] < kubelet.config.pressureTransitionMs)
+      .map(({ condition }) => condition);
+    if (this.conditions.join() !== before.join()) kubelet.onPressureChanged();
+  }
+
+  /** Frees what no Pod uses. Returns whether that ends all shortages. */
+  private reclaim({ resource }: Shortage): boolean {
+    const { kubelet } = this;
+    this.log('reclaiming', resource);
+    kubelet.recordNodeEvent(
+      events.warning('EvictionThresholdMet', `Attempting to reclaim ${resource}`),
+    );
+    const freed = resource === 'memory' ? 0 : this.imageGc.deleteImages(Infinity);
+    const isEnough = freed > 0 && !this.isAnyThresholdMet(diskUsageOf(kubelet.machine));
+    this.log(isEnough ? 'reclaimed' : 'mustEvict', resource);
+    return isEnough;
+  }
+
+  /** Evicts one Pod to relieve a shortage, and returns its worker. */
+  private evictFor(shortage: Shortage, workers: readonly PodWorker[]): PodWorker | undefined {
+    const { runtime, config } = this.kubelet;
+    const { resource, threshold } = shortage;
+    const ranked = rankForEviction(workers, resource, (one) => podUsage(runtime, one, resource));
+    const victim = ranked.find(isEvictable);
+    const names = ranked.map(nameOf);
+    this.log('ranked', names);
+    for (const name of victim ? names.slice(0, ranked.indexOf(victim)) : names)
+      this.log('exempt', name);
+    if (victim === undefined) return void this.log('noVictim');
+
+    const allowed = threshold.gracePeriodMs ? config.evictionMaxPodGraceSeconds : 0;
+    const wanted = victim.pod.spec.terminationGracePeriodSeconds ?? Infinity;
+    const message = describeShortage(shortage) + describeOffenders(runtime, victim.pod, resource);
+    victim.evict(message, Math.max(1, Math.min(allowed, wanted)), true);
+    this.log('evicted', nameOf(victim));
+    return victim;
+  }
+
+  private log(name: keyof typeof logLines, value?: string | readonly string[]): void {
+    const [severity, line, text, field] = logLines[name];
+    const detail = field === undefined ? '' : ` ${field}=${JSON.stringify(value)}`;
+    this.kubelet.log(
+      severity,
+      `eviction_manager.go:${line}`,
+      `"Eviction manager: ${text}"${detail}`,
+    );
   }
 }
-
-const nameOf = ({ metadata: { namespace = 'default', name } }: Pod): string =>
-  `${namespace}/${name}`;

@@ -14,19 +14,26 @@ export interface ImageGcContext extends NodeContext {
   recordNodeEvent(draft: EventDraft): void;
 }
 
-/** Simulated times in ms. */
-interface ImageRecord {
-  readonly detectedAt: number;
-  usedAt: number;
+/** The state of a disk that is fuller than the high threshold. */
+interface FullDisk {
+  readonly capacity: number;
+  readonly percent: number;
+  /** The bytes above the low threshold. */
+  readonly excess: number;
 }
+
+/** The first collection in a row that frees too little gives one Warning; later ones give both. */
+const shortfallReasons = ['FreeDiskSpaceFailed', 'ImageGCFailed'];
 
 export class ImageGcManager {
   private readonly kubelet: ImageGcContext;
-  private readonly records = new WeakMap<Image, ImageRecord>();
-  /** Images that were there when the kubelet started count as old. */
-  private isFirstDetection = true;
-  private isScheduled = false;
-  private hasFailed = false;
+  private readonly seenAt = new WeakMap<Image, number>();
+  private readonly usedAt = new WeakMap<Image, number>();
+  private hasObserved = false;
+  /** Whether a collection is scheduled or running. */
+  private isCollecting = false;
+  /** The number of collections in a row that freed too little. */
+  private shortfalls = 0;
 
   constructor(kubelet: ImageGcContext) {
     this.kubelet = kubelet;
@@ -35,83 +42,84 @@ export class ImageGcManager {
   /** Records new and used images. Schedules a collection if the disk is too full. */
   observe(usedBytes: number): void {
     const { runtime, machine, process, timers } = this.kubelet;
+    const { seenAt, usedAt } = this;
     const { now } = machine.site;
-    const detectedAt = this.isFirstDetection ? -Infinity : now;
-    this.isFirstDetection = false;
+    // Images from before the kubelet's start count as old enough to delete.
     for (const image of runtime.localImages)
-      if (!this.records.has(image)) this.records.set(image, { detectedAt, usedAt: 0 });
-    for (const { image } of runtime.containers.values()) {
-      const record = this.records.get(image);
-      if (record !== undefined) record.usedAt = now;
-    }
-    if (this.isScheduled || !this.isAboveHighThreshold(usedBytes)) return;
-    this.isScheduled = true;
+      if (!seenAt.has(image)) seenAt.set(image, this.hasObserved ? now : -Infinity);
+    for (const { image } of runtime.containers.values())
+      if (seenAt.has(image)) usedAt.set(image, now);
+    this.hasObserved = true;
+
+    if (this.isCollecting || this.checkDisk(usedBytes) === undefined) return;
+    this.isCollecting = true;
     const period = timing.imageGcPeriod;
-    timers.after(period - ((now - process.startedAt) % period), 'image GC', () => this.collect());
+    timers.after(period - ((now - process.startedAt) % period), 'image GC', () => {
+      const disk = this.checkDisk(diskUsageOf(machine));
+      if (disk === undefined) this.shortfalls = 0;
+      else this.collect(disk);
+      this.isCollecting = false;
+      this.observe(diskUsageOf(machine));
+    });
   }
 
-  /** Deletes unused images until `bytes` are freed. Returns the freed bytes. */
-  freeSpace(bytes = Infinity): number {
-    const { runtime, machine, config } = this.kubelet;
-    if (!runtime.isUp) return 0;
-    const used = new Set([...runtime.containers.values()].map(({ image }) => image));
-    const pinned = runtime.findImage(runtime.sandboxImage);
-    const latest = machine.site.now - config.imageMinimumGcAgeMs;
-    const unused = runtime.localImages
-      .filter((image) => image !== pinned && !used.has(image))
-      .map((image) => ({ image, record: this.records.get(image) }))
-      .filter(({ record }) => record !== undefined && record.detectedAt <= latest)
-      .toSorted((a, b) => (a.record?.usedAt ?? 0) - (b.record?.usedAt ?? 0));
+  /** Deletes unused images until `goal` bytes are freed or none is left. Returns the freed bytes. */
+  deleteImages(goal: number): number {
     let freed = 0;
-    for (const { image } of unused) {
-      if (freed >= bytes) break;
-      const fields = `imageID="${image.digest}" size=${Math.round(image.sizeBytes)} runtimeHandler=""`;
-      this.kubelet.log('I', 'image_gc_manager.go:514', `"Removing image to free bytes" ${fields}`);
-      runtime.removeImage(image);
+    for (const image of this.listDeletable()) {
+      if (freed >= goal) break;
       freed += image.sizeBytes;
+      this.kubelet.log(
+        'I',
+        'image_gc_manager.go:514',
+        `"Removing image to free bytes" imageID="${image.digest}" size=${Math.round(image.sizeBytes)} runtimeHandler=""`,
+      );
+      this.kubelet.runtime.removeImage(image);
     }
     return Math.round(freed);
   }
 
-  /** A threshold of 100 disables the collection. */
-  private isAboveHighThreshold(usedBytes: number): boolean {
-    const high = this.kubelet.config.imageGcHighPercent;
-    return high < 100 && this.percentOf(usedBytes) >= high;
+  /** Returns the images that may be deleted, least recently used first. */
+  private listDeletable(): Image[] {
+    const { runtime, machine, config } = this.kubelet;
+    if (!runtime.isUp) return [];
+    const needed = new Set([runtime.findImage(runtime.sandboxImage)]);
+    for (const { image } of runtime.containers.values()) needed.add(image);
+    const ageOf = (image: Image): number => machine.site.now - (this.seenAt.get(image) ?? Infinity);
+    return runtime.localImages
+      .filter((image) => !needed.has(image) && ageOf(image) >= config.imageMinimumGcAgeMs)
+      .sort((a, b) => (this.usedAt.get(a) ?? 0) - (this.usedAt.get(b) ?? 0));
   }
 
-  private percentOf(usedBytes: number): number {
-    return Math.ceil((usedBytes * 100) / diskCapacityOf(this.kubelet.machine));
+  private checkDisk(usedBytes: number): FullDisk | undefined {
+    const { imageGcHighPercent: high, imageGcLowPercent: low } = this.kubelet.config;
+    const capacity = diskCapacityOf(this.kubelet.machine);
+    const percent = Math.ceil((usedBytes * 100) / capacity);
+    if (percent < high || high >= 100) return undefined;
+    return { capacity, percent, excess: Math.floor(usedBytes - (capacity * low) / 100) };
   }
 
-  private collect(): void {
+  private collect(disk: FullDisk): void {
     const { kubelet } = this;
-    const { machine, config } = kubelet;
-    const used = diskUsageOf(machine);
-    let problem: string | undefined;
-    if (this.isAboveHighThreshold(used)) {
-      const bytes = Math.floor(used - (diskCapacityOf(machine) * config.imageGcLowPercent) / 100);
-      kubelet.log(
-        'I',
-        'image_gc_manager.go:391',
-        '"Disk usage on image filesystem is over the high threshold, trying to free bytes down to ' +
-          `the low threshold" usage=${this.percentOf(used)} highThreshold=${config.imageGcHighPercent} ` +
-          `amountToFree=${bytes} lowThreshold=${config.imageGcLowPercent}`,
-      );
-      const freed = this.freeSpace(bytes);
-      if (freed < bytes) {
-        const capacity = `${(diskCapacityOf(machine) / 2 ** 30).toFixed(1)} GiB`;
-        problem = releaseHas(config.version, 'imageGcNamesUsage')
-          ? `Insufficient free disk space on the node's image filesystem (${this.percentOf(used)}% of ${capacity} used). ` +
-            `Failed to free sufficient space by deleting unused images (freed ${freed} bytes). ` +
-            'Investigate disk usage, as it could be used by active images, logs, volumes, or other data.'
-          : `Failed to garbage collect required amount of images. Attempted to free ${bytes} bytes, ` +
-            `but only found ${freed} bytes eligible to free.`;
-        kubelet.recordNodeEvent(events.warning('FreeDiskSpaceFailed', problem));
-        if (this.hasFailed) kubelet.recordNodeEvent(events.warning('ImageGCFailed', problem));
-      }
-    }
-    this.hasFailed = problem !== undefined;
-    this.isScheduled = false;
-    this.observe(diskUsageOf(machine));
+    const { imageGcHighPercent: high, imageGcLowPercent: low, version } = kubelet.config;
+    kubelet.log(
+      'I',
+      'image_gc_manager.go:391',
+      '"Disk usage on image filesystem is over the high threshold, trying to free bytes down to the low threshold" ' +
+        `usage=${disk.percent} highThreshold=${high} amountToFree=${disk.excess} lowThreshold=${low}`,
+    );
+    const freed = this.deleteImages(disk.excess);
+    this.shortfalls = freed < disk.excess ? this.shortfalls + 1 : 0;
+    for (const reason of shortfallReasons.slice(0, this.shortfalls))
+      kubelet.recordNodeEvent(events.warning(reason, describeShortfall(disk, freed, version)));
   }
 }
+
+const describeShortfall = (disk: FullDisk, freed: number, release: string): string =>
+  releaseHas(release, 'imageGcNamesUsage')
+    ? "Insufficient free disk space on the node's image filesystem " +
+      `(${disk.percent}% of ${(disk.capacity / 2 ** 30).toFixed(1)} GiB used). ` +
+      `Failed to free sufficient space by deleting unused images (freed ${freed} bytes). ` +
+      'Investigate disk usage, as it could be used by active images, logs, volumes, or other data.'
+    : 'Failed to garbage collect required amount of images. ' +
+      `Attempted to free ${disk.excess} bytes, but only found ${freed} bytes eligible to free.`;
