@@ -3,23 +3,34 @@
  * component-helpers/apimachinery/lease/controller.go.
  */
 import { withField } from '../../lib/copy.ts';
+import { formatGoDuration } from '../../lib/go/duration.ts';
 import { goQuote } from '../../lib/go/text.ts';
-import type { Json } from '../../lib/json.ts';
+import type { Json, JsonObject } from '../../lib/json.ts';
 import type { Node } from '../../api/types.gen.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
 import { Actor } from '../../kernel/index.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import { isOk } from '../client/network-failure.ts';
-import type { ApiResponse } from '../client/wire.ts';
+import type { ApiRequest, ApiResponse } from '../client/wire.ts';
 import { timing } from './config.ts';
 import type { NodeContext } from './context.ts';
-import { formatRequestError } from './request-error.ts';
 import { leaseChart, type leaseMachine, retryDelay } from './lease-chart.ts';
-import { formatGoDuration } from '../../lib/go/duration.ts';
+import { formatRequestError } from './request-error.ts';
 
 const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
-const maxUpdateRetries = 5;
-const retriesExhaustedError = `err="failed ${maxUpdateRetries} attempts to update lease"`;
+
+type Verb = 'Get' | 'Put' | 'Post';
+type Step = Verb | 'renewed' | 'failed';
+
+/** The step of a renewal that follows a request, by the status of its response. */
+const nextSteps: Record<Verb, { ok: Step; [status: number]: Step; other: Step }> = {
+  Get: { ok: 'Put', 404: 'Post', other: 'failed' },
+  Put: { ok: 'renewed', 409: 'Get', other: 'Put' },
+  Post: { ok: 'renewed', other: 'failed' },
+};
+
+const maxFailedPuts = 5;
+const outOfPuts = `err="failed ${maxFailedPuts} attempts to update lease"`;
 
 export class NodeLease {
   private readonly kubelet: NodeContext;
@@ -27,8 +38,11 @@ export class NodeLease {
   private readonly path: string;
   private readonly owner: () => Node | undefined;
   private readonly actor: Actor<typeof leaseMachine>;
-  /** The Lease from the last response. */
-  private latest: Json | undefined;
+  /** The Lease as it was last received. A failed renewal forgets it. */
+  private lease: JsonObject | undefined;
+  /** Whether the current renewal has asked for the Lease. */
+  private hasRead = false;
+  private failedPuts = 0;
 
   constructor(kubelet: NodeContext, client: ApiClient, owner: () => Node | undefined) {
     const { nodeName } = kubelet.config;
@@ -45,67 +59,63 @@ export class NodeLease {
     this.actor.stop();
   }
 
-  /** Updates the cached Lease, or fetches it first if there is none. */
   private renew(): void {
-    const { latest } = this;
-    if (latest === undefined) return this.ensure(1);
-    this.put(latest, 1, () => {
-      const what = 'failed to update lease using latest lease, fallback to ensure lease';
-      this.kubelet.log('I', 'controller.go:115', `"${what}" ${retriesExhaustedError}`);
-      this.ensure(1);
-    });
+    this.hasRead = false;
+    this.failedPuts = 0;
+    this.send(this.lease === undefined ? 'Get' : 'Put');
   }
 
-  /**
-   * Updates the Lease, with a few immediate retries.
-   * @param onExhausted called if all fail.
-   */
-  private put(lease: Json, attempt: number, onExhausted: () => void): void {
-    const body = withField(lease as { spec: Json }, 'spec', this.spec());
-    this.client.request({ method: 'PUT', path: this.path, body }, (response) => {
-      if (isOk(response)) return this.renewed(response);
-      const error = goQuote(formatRequestError(this.kubelet, 'Put', this.path, response));
-      this.kubelet.log('E', 'controller.go:195', `"Failed to update lease" err=${error}`);
-      if (attempt === maxUpdateRetries) onExhausted();
-      else if (response.status === 409) this.ensure(attempt + 1);
-      else this.put(lease, attempt + 1, onExhausted);
-    });
+  private send(verb: Verb): void {
+    const request = this.requestFor(verb);
+    this.hasRead ||= verb === 'Get';
+    this.client.request(request, (response) => this.receive(verb, request, response));
   }
 
-  /**
-   * Fetches and renews the Lease, or creates it.
-   * @param attempt the number of the update attempt.
-   */
-  private ensure(attempt: number): void {
-    this.latest = undefined;
-    this.client.request({ method: 'GET', path: this.path }, (found) => {
-      if (isOk(found)) {
-        return this.put(found.body, attempt, () =>
-          this.failed('controller.go:129', 'Will retry updating lease', retriesExhaustedError),
-        );
-      }
-      if (found.status !== 404) return this.ensureFailed('Get', this.path, found);
-      this.client.request({ method: 'POST', path: leases, body: this.create() }, (made) => {
-        if (isOk(made)) this.renewed(made);
-        else this.ensureFailed('Post', leases, made);
-      });
-    });
+  private requestFor(verb: Verb): ApiRequest {
+    const { path, lease = {} } = this;
+    if (verb === 'Get') return { method: 'GET', path };
+    if (verb === 'Put') return { method: 'PUT', path, body: withField(lease, 'spec', this.spec()) };
+    return { method: 'POST', path: leases, body: this.create() };
   }
 
-  private ensureFailed(verb: string, path: string, response: ApiResponse): void {
-    const error = goQuote(formatRequestError(this.kubelet, verb, path, response));
-    this.failed('controller.go:145', 'Failed to ensure lease exists, will retry', `err=${error}`);
+  private receive(verb: Verb, { path }: ApiRequest, response: ApiResponse): void {
+    const steps = nextSteps[verb];
+    if (isOk(response)) {
+      this.lease = response.body as JsonObject;
+      return this.take(steps.ok);
+    }
+    const error = `err=${goQuote(formatRequestError(this.kubelet, verb, path, response))}`;
+    if (verb === 'Put') {
+      this.kubelet.log('E', 'controller.go:195', `"Failed to update lease" ${error}`);
+      if (++this.failedPuts === maxFailedPuts) return this.abandonPuts();
+    }
+    this.take(steps[response.status] ?? steps.other, error);
   }
 
-  private renewed({ body }: ApiResponse): void {
-    this.latest = body;
-    this.actor.send({ type: 'renewed' });
+  private take(step: Step, error = ''): void {
+    if (step === 'renewed') this.actor.send({ type: 'renewed' });
+    else if (step === 'failed')
+      this.fail(145, `"Failed to ensure lease exists, will retry" ${error}`);
+    else this.send(step);
   }
 
-  private failed(location: string, what: string, error: string): void {
+  /** Ends the renewal, or starts it again if it has used only a remembered Lease. */
+  private abandonPuts(): void {
+    if (this.hasRead) return this.fail(129, `"Will retry updating lease" ${outOfPuts}`);
+    this.kubelet.log(
+      'I',
+      'controller.go:115',
+      `"failed to update lease using latest lease, fallback to ensure lease" ${outOfPuts}`,
+    );
+    this.lease = undefined;
+    this.renew();
+  }
+
+  private fail(line: number, message: string): void {
+    this.lease = undefined;
     this.actor.send({ type: 'failed' });
     const interval = formatGoDuration(retryDelay(this.actor.context));
-    this.kubelet.log('E', location, `"${what}" ${error} interval="${interval}"`);
+    this.kubelet.log('E', `controller.go:${line}`, `${message} interval="${interval}"`);
   }
 
   private spec(): Json {
