@@ -1,6 +1,6 @@
 /**
  * Loads the kubelet's kubeconfig. If it is missing or has no valid certificate, the kubelet needs the
- * bootstrap kubeconfig. Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go (LoadClientConfig).
+ * bootstrap kubeconfig. Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go.
  */
 import type { Files, Process } from '../../host/index.ts';
 import { formatTime } from '../../kernel/calendar.ts';
@@ -26,19 +26,62 @@ export function loadClientConfig(
 ): (ClientConfig & { readonly needsBootstrap?: true }) | string | undefined {
   if (kubeconfig === '') return undefined;
   const { files } = process;
-  const config = load(files, kubeconfig);
-  if (bootstrap === '')
-    return typeof config === 'string' ? `invalid kubeconfig: ${config}` : config;
+  const own = load(files, kubeconfig);
+  const defect = bootstrap === '' ? undefined : findDefect(own, process);
+  if (defect === undefined) return typeof own === 'string' ? `invalid kubeconfig: ${own}` : own;
   if (files.read(kubeconfig) !== undefined) {
-    const problem = certificateProblem(process, kubeconfig, config);
-    if (problem === undefined) return config;
-    const error = `"Unhandled Error" err=${goQuote(problem[1])} logger="UnhandledError"`;
-    klog(process, 'E', `bootstrap.go:${problem[0]}`, error);
+    const [line, describe] = defects[defect.kind];
+    const error = goQuote(`${describe(kubeconfig)}: ${defect.detail}`);
+    klog(
+      process,
+      'E',
+      `bootstrap.go:${line}`,
+      `"Unhandled Error" err=${error} logger="UnhandledError"`,
+    );
   }
-  const first = load(files, bootstrap);
-  return typeof first === 'string'
-    ? `unable to load bootstrap kubeconfig: ${first}`
-    : { ...first, credential: undefined, needsBootstrap: true };
+  const fallback = load(files, bootstrap);
+  return typeof fallback === 'string'
+    ? `unable to load bootstrap kubeconfig: ${fallback}`
+    : { ...fallback, credential: undefined, needsBootstrap: true };
+}
+
+/** The source line and the text with which each defect of a kubeconfig is logged. */
+const defects = {
+  unreadable: [241, (path) => `unable to read existing bootstrap client config from ${path}`],
+  tls: [
+    256,
+    (path) =>
+      `unable to load TLS certificates from existing bootstrap client config read from ${path}`,
+  ],
+  expired: [
+    266,
+    (path) => `part of the existing bootstrap client certificate in ${path} is expired`,
+  ],
+} satisfies Record<string, [number, (path: string) => string]>;
+
+interface Defect {
+  readonly kind: keyof typeof defects;
+  readonly detail: string;
+}
+
+const noCertificate: Defect = {
+  kind: 'tls',
+  detail: 'data does not contain any valid RSA or ECDSA certificates',
+};
+
+/** Returns why a result of `load` calls for a bootstrap, if it does. */
+function findDefect(loaded: ClientConfig | string, { site }: Process): Defect | undefined {
+  if (typeof loaded === 'string') {
+    // A key that does not match also leads to a bootstrap here. A real kubelet loads the key later.
+    const kind = loaded.startsWith('tls:') ? 'tls' : 'unreadable';
+    return kind === 'tls' && loaded.includes('certificate input')
+      ? noCertificate
+      : { kind, detail: loaded };
+  }
+  if (loaded.credential?.type !== 'certificate') return noCertificate;
+  const { notAfter } = validityOf(loaded.credential, site);
+  if (site.clock <= notAfter) return undefined;
+  return { kind: 'expired', detail: formatTime(notAfter).replace(/T(.*)Z/, ' $1 +0000 UTC') };
 }
 
 function load(files: Files, path: string): ClientConfig | string {
@@ -54,29 +97,4 @@ function load(files: Files, path: string): ClientConfig | string {
   } catch (problem) {
     return `error loading config file ${goQuote(path)}: ${(problem as YamlError).message}`;
   }
-}
-
-/** Returns why an existing kubeconfig cannot be used, with the line of bootstrap.go that logs it. */
-function certificateProblem(
-  { site }: Process,
-  path: string,
-  config: ClientConfig | string,
-): readonly [line: number, message: string] | undefined {
-  if (typeof config === 'string' && !config.startsWith('tls:'))
-    return [241, `unable to read existing bootstrap client config from ${path}: ${config}`];
-  // Upstream loads the key later. Here, a key that does not match also leads to a bootstrap.
-  if (typeof config === 'string' || config.credential?.type !== 'certificate') {
-    const why =
-      typeof config === 'string' && !config.includes('certificate input')
-        ? config
-        : 'data does not contain any valid RSA or ECDSA certificates';
-    return [
-      256,
-      `unable to load TLS certificates from existing bootstrap client config read from ${path}: ${why}`,
-    ];
-  }
-  const { notAfter } = validityOf(config.credential, site);
-  if (site.clock <= notAfter) return undefined;
-  const end = formatTime(notAfter).replace('T', ' ').replace('Z', ' +0000 UTC');
-  return [266, `part of the existing bootstrap client certificate in ${path} is expired: ${end}`];
 }
