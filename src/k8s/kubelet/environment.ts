@@ -239,29 +239,35 @@ const splitOnce = (text: string): string[] => {
 
 /** Variables of Services, as Docker links had them: `WEB_SERVICE_HOST`, `WEB_PORT_80_TCP`… */
 export function serviceVariables(services: readonly Service[]): Record<string, string> {
-  const env: Record<string, string> = {};
-  for (const { metadata, spec } of services) {
-    const ip = spec?.clusterIP;
-    const [first] = spec?.ports ?? [];
-    if (!ip || ip === 'None' || first === undefined) continue;
-    const name = variableName(metadata.name);
-    env[`${name}_SERVICE_HOST`] = ip;
-    env[`${name}_SERVICE_PORT`] = String(first.port);
-    for (const port of spec?.ports ?? []) {
-      if (port.name) env[`${name}_SERVICE_PORT_${variableName(port.name)}`] = String(port.port);
-    }
-    (spec?.ports ?? []).forEach(({ port, protocol = 'TCP' }, i) => {
-      const lower = protocol.toLowerCase();
-      const url = `${lower}://${ip}:${port}`;
-      if (i === 0) env[`${name}_PORT`] = url;
-      const prefix = `${name}_PORT_${port}_${protocol}`;
-      env[prefix] = url;
-      env[`${prefix}_PROTO`] = lower;
-      env[`${prefix}_PORT`] = String(port);
-      env[`${prefix}_ADDR`] = ip;
-    });
-  }
-  return env;
+  return Object.fromEntries(services.flatMap(variablesOfService));
 }
 
-const variableName = (name: string): string => name.replaceAll('-', '_').toUpperCase();
+type Variable = readonly [name: string, value: string];
+
+function variablesOfService({ metadata, spec }: Service): Variable[] {
+  const ip = spec?.clusterIP;
+  const ports = (spec?.ports ?? []).map(({ name, port, protocol = 'TCP' }) => {
+    const scheme = protocol.toLowerCase();
+    return { name, port: String(port), scheme, url: `${scheme}://${ip}:${port}` };
+  });
+  const [first] = ports;
+  if (!ip || ip === 'None' || first === undefined) return [];
+  const rows: Variable[] = [
+    ['SERVICE_HOST', ip],
+    ['SERVICE_PORT', first.port],
+    ...ports.flatMap(({ name, port }): Variable[] =>
+      name ? [[`SERVICE_PORT_${name}`, port]] : [],
+    ),
+    ['PORT', first.url],
+    ...ports.flatMap(({ port, scheme, url }): Variable[] => [
+      [`PORT_${port}_${scheme}`, url],
+      [`PORT_${port}_${scheme}_PROTO`, scheme],
+      [`PORT_${port}_${scheme}_PORT`, port],
+      [`PORT_${port}_${scheme}_ADDR`, ip],
+    ]),
+  ];
+  return rows.map(([suffix, value]) => [
+    `${metadata.name}_${suffix}`.toUpperCase().replaceAll('-', '_'),
+    value,
+  ]);
+}

@@ -1,8 +1,4 @@
-/**
- * Reads a container's log with the options of `kubectl logs`: tail, since, timestamps, byte limit
- * and follow. Upstream: pkg/kubelet/kubelet_pods.go (validateContainerLogStatus),
- * pkg/kubelet/kuberuntime/logs.
- */
+/** Reads a container's log with the options of `kubectl logs`. */
 import { parseTime } from '../../kernel/calendar.ts';
 import type { ContainerStatus, PodStatus } from '../../api/types.gen.ts';
 import { type ContainerLog, type LogLine, nanoTime } from '../../host/runtime/index.ts';
@@ -51,44 +47,51 @@ export function parseLogOptions(query: Query | undefined, now: number): LogOptio
   };
 }
 
-/** Returns the ID of the container whose log is requested, or an error. */
+/**
+ * Returns the ID of the container whose log is requested, or an error. The rules are those of
+ * pkg/kubelet/kubelet_pods.go.
+ */
 export function findLogContainer(
   pod: string,
   name: string,
   status: PodStatus | undefined,
   isPrevious: boolean,
 ): { readonly id: string } | { readonly problem: string } {
-  const found: ContainerStatus | undefined =
-    status?.containerStatuses?.find((container) => container.name === name) ??
-    status?.ephemeralContainerStatuses?.find((container) => container.name === name) ??
-    status?.initContainerStatuses?.find((container) => container.name === name);
-  const about = `container "${name}" in pod "${pod}"`;
-  if (found === undefined) return { problem: `${about} is not available` };
-  const last = found.lastState?.terminated?.containerID ?? '';
-  const { running, terminated, waiting } = found.state ?? {};
-  if (isPrevious) {
-    return last === '' ? { problem: `previous terminated ${about} not found` } : idOf(last);
-  }
-  if (running !== undefined) return idOf(found.containerID ?? '');
-  if (terminated !== undefined) {
-    const id = terminated.containerID || last;
-    return id === '' ? { problem: `${about} is terminated` } : idOf(id);
-  }
-  if (found.lastState?.terminated !== undefined) {
-    return last === '' ? { problem: `${about} is terminated` } : idOf(last);
-  }
-  if (waiting === undefined) return { problem: `${about} is waiting to start - no logs yet` };
-  switch (waiting.reason) {
-    case 'ErrImagePull':
-      return { problem: `${about} is waiting to start: image can't be pulled` };
-    case 'ImagePullBackOff':
-      return { problem: `${about} is waiting to start: trying and failing to pull image` };
-    default:
-      return { problem: `${about} is waiting to start: ${waiting.reason ?? ''}` };
-  }
+  const subject = `container "${name}" in pod "${pod}"`;
+  const found = statusLists
+    .flatMap((list) => status?.[list] ?? [])
+    .find((one) => one.name === name);
+  if (found === undefined) return { problem: `${subject} is not available` };
+  const { state, lastState, containerID = '' } = found;
+  const earlierId = lastState?.terminated?.containerID || undefined;
+  const latestId = state?.running ? containerID : state?.terminated?.containerID || earlierId;
+  const id = isPrevious ? earlierId : latestId;
+  if (id !== undefined) return { id: id.replace(/^containerd:\/\//, '') };
+  return {
+    problem: isPrevious
+      ? `previous terminated ${subject} not found`
+      : `${subject} is ${describeState(found)}`,
+  };
 }
 
-const idOf = (text: string) => ({ id: text.replace(/^containerd:\/\//, '') });
+const statusLists = [
+  'containerStatuses',
+  'ephemeralContainerStatuses',
+  'initContainerStatuses',
+] as const;
+
+const waitingTexts = new Map([
+  ['ErrImagePull', "image can't be pulled"],
+  ['ImagePullBackOff', 'trying and failing to pull image'],
+]);
+
+/** Describes the state of a container that has no log. */
+function describeState({ state, lastState }: ContainerStatus): string {
+  if (state?.terminated || lastState?.terminated) return 'terminated';
+  if (state?.waiting === undefined) return 'waiting to start - no logs yet';
+  const { reason = '' } = state.waiting;
+  return `waiting to start: ${waitingTexts.get(reason) ?? reason}`;
+}
 
 /** Reads a log incrementally. */
 export class LogReader {
