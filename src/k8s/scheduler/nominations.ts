@@ -4,15 +4,16 @@
  */
 import { keyOf } from '../../api/object.ts';
 import type { Pod } from '../../api/types.gen.ts';
-import { podInfo, type PodInfo } from './node-info.ts';
+import { type PodInfo, podInfo } from './node-info.ts';
 
 export class Nominations {
-  private readonly byNode = new Map<string, Map<string, PodInfo>>();
-  private readonly nodeOf = new Map<string, string>();
+  private readonly byPod = new Map<string, { readonly pod: Pod; readonly nodeName: string }>();
+  /** An index of `byPod`, which is built on demand and dropped at every change. */
+  private byNode: Map<string, Pod[]> | undefined;
 
   /** Whether there are no nominations, which is the usual case. */
   get isEmpty(): boolean {
-    return this.nodeOf.size === 0;
+    return this.byPod.size === 0;
   }
 
   /** @param nodeName empty to remove the nomination. */
@@ -20,21 +21,23 @@ export class Nominations {
     const key = keyOf(pod);
     this.delete(key);
     if (nodeName === '') return;
-    const pods = this.byNode.get(nodeName) ?? new Map<string, PodInfo>();
-    this.byNode.set(nodeName, pods.set(key, podInfo(pod)));
-    this.nodeOf.set(key, nodeName);
+    this.byPod.set(key, { pod, nodeName });
+    this.byNode = undefined;
   }
 
   delete(key: string): void {
-    const name = this.nodeOf.get(key);
-    if (name === undefined) return;
-    this.nodeOf.delete(key);
-    const pods = this.byNode.get(name);
-    pods?.delete(key);
-    if (pods?.size === 0) this.byNode.delete(name);
+    if (this.byPod.delete(key)) this.byNode = undefined;
   }
 
   on(nodeName: string): readonly PodInfo[] {
-    return [...(this.byNode.get(nodeName)?.values() ?? [])];
+    this.byNode ??= this.groupByNode();
+    return this.byNode.get(nodeName)?.map(podInfo) ?? [];
+  }
+
+  private groupByNode(): Map<string, Pod[]> {
+    const groups = new Map<string, Pod[]>();
+    for (const { pod, nodeName } of this.byPod.values())
+      groups.set(nodeName, [...(groups.get(nodeName) ?? []), pod]);
+    return groups;
   }
 }

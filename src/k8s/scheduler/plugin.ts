@@ -20,7 +20,8 @@ export const rejection = (isUnresolvable: boolean, ...reasons: string[]): NodeRe
 export type NodeFilter = (info: NodeInfo) => NodeRejection | undefined;
 
 export interface NodeScorer {
-  readonly of: (info: NodeInfo) => number;
+  /** @param position the node's index among the feasible nodes. */
+  readonly of: (info: NodeInfo, position: number) => number;
   /** Scales the scores of all nodes to 0…100. Absent if they are already in that range. */
   readonly normalize?: (scores: number[]) => void;
 }
@@ -64,17 +65,12 @@ export type ClusterChange =
 export const maxScore = 100;
 
 /**
- * Scales the highest score to 100 or, with `reverse`, to 0. Upstream: helper.DefaultNormalizeScore.
+ * Scales the highest score to 100 or, with `reverse`, to 0.
  */
 export function normalizeByMax(scores: number[], reverse: boolean): void {
-  let max = 0;
-  for (const score of scores) if (score > max) max = score;
-  for (let i = 0; i < scores.length; i++) {
-    if (max === 0) {
-      if (reverse) scores[i] = maxScore;
-      continue;
-    }
-    const scaled = Math.floor((maxScore * (scores[i] ?? 0)) / max);
-    scores[i] = reverse ? maxScore - scaled : scaled;
-  }
+  const highest = Math.max(0, ...scores) || 1;
+  scores.forEach((score, i) => {
+    const share = Math.floor((maxScore * score) / highest);
+    scores[i] = reverse ? maxScore - share : share;
+  });
 }

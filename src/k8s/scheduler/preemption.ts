@@ -7,18 +7,17 @@
  * considers only some.
  */
 import { isPodTerminating, podCondition } from '../../api/kinds/pod/queries.ts';
+import type { Pod, PodDisruptionBudget } from '../../api/types.gen.ts';
 import { parseTime } from '../../kernel/calendar.ts';
-import type { ReconcileView } from '../client/index.ts';
+import { type ReconcileView, selectorMatches } from '../client/index.ts';
 import type { SchedulerSnapshot } from './cache.ts';
-import { filterPodsWithPdbViolation } from './disruption-budgets.ts';
 import { formatNodeAvailability } from './fit-error.ts';
+import { prepareCheck } from './node-check.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
-import { type RejectedNode, runFiltersWithNominatedPods } from './schedule.ts';
+import type { RejectedNode } from './schedule.ts';
 
-const noHelp = 'Preemption is not helpful for scheduling';
 /** The reason in a victim's DisruptionTarget condition. */
 export const preemptionReason = 'PreemptionByScheduler';
-const noVictims = 'No preemption victims found for incoming pod';
 
 /** A node and the Pods that would be evicted from it. */
 export interface PreemptionCandidate {
@@ -44,110 +43,111 @@ export function preempt(
   rejected: readonly RejectedNode[],
   view: ReconcileView,
 ): PreemptionResult {
-  const { nodes } = snapshot;
-  const bar = ineligibilityReason(pod, snapshot, rejected);
-  if (bar !== undefined) {
-    return { eviction: undefined, message: `not eligible due to ${bar}.`, isBarred: true };
-  }
-  const reasons: string[] = [];
-  const evictions: PreemptionCandidate[] = [];
-  for (const { node, rejection } of rejected) {
-    if (rejection.isUnresolvable) {
-      reasons.push(noHelp);
-      continue;
-    }
-    const eviction = selectVictimsOnNode(pod, node, snapshot, view);
-    if (eviction === undefined) reasons.push(noVictims);
-    else evictions.push(eviction);
-  }
-  if (evictions.length > 0) return { eviction: pickOneNodeForPreemption(evictions) };
+  if (pod.pod.spec.preemptionPolicy === 'Never') return barred('preemptionPolicy=Never');
+  const atRiskOn = ({ pods }: NodeInfo): PodInfo[] =>
+    [...pods.values()].filter(({ priority }) => priority < pod.priority);
+  const nominated = snapshot.byName.get(pod.pod.status?.nominatedNodeName ?? '');
+  const isSpaceComing =
+    nominated !== undefined &&
+    atRiskOn(nominated).some(isBeingPreempted) &&
+    !rejected.some(({ node, rejection }) => node === nominated && rejection.isUnresolvable);
+  if (isSpaceComing) return barred('a terminating pod on the nominated node');
+
+  const candidates = rejected.flatMap(({ node, rejection }): PreemptionCandidate[] => {
+    const atRisk = rejection.isUnresolvable ? [] : sortBy(atRiskOn(node), rankOf);
+    if (atRisk.length === 0) return [];
+    const budgets = view.of('PodDisruptionBudget').list();
+    const guarded = new Set(budgets.flatMap((budget) => protectedBy(budget, atRisk)));
+    const claims = atRisk.toSorted((a, b) => Number(guarded.has(b)) - Number(guarded.has(a)));
+    const victims = findSurplus(node, claims, () => !prepareCheck(pod, snapshot, view)(node));
+    const violations = victims.filter((victim) => guarded.has(victim)).length;
+    return victims.length === 0 ? [] : [{ node, victims, violations }];
+  });
+  const [eviction] = sortBy(candidates, harmOf);
+  if (eviction !== undefined) return { eviction };
+  const reasons = rejected.map(({ rejection }) =>
+    rejection.isUnresolvable
+      ? 'Preemption is not helpful for scheduling'
+      : 'No preemption victims found for incoming pod',
+  );
   return {
-    eviction: undefined,
-    message: formatNodeAvailability(nodes.length, reasons),
+    eviction,
+    message: formatNodeAvailability(snapshot.nodes.length, reasons),
     isBarred: false,
   };
 }
 
-/** Returns why the Pod is not eligible to preempt others, if it is not. */
-function ineligibilityReason(
-  { pod, priority }: PodInfo,
-  { nodes }: SchedulerSnapshot,
-  rejected: readonly RejectedNode[],
-): string | undefined {
-  if (pod.spec.preemptionPolicy === 'Never') return 'preemptionPolicy=Never';
-  const name = pod.status?.nominatedNodeName;
-  if (
-    !name ||
-    rejected.some(({ node, rejection }) => node.name === name && rejection.isUnresolvable)
-  ) {
-    return undefined;
-  }
-  const there = nodes.find((node) => node.name === name)?.pods.values() ?? [];
-  return [...there].some((other) => other.priority < priority && isTerminatingByPreemption(other))
-    ? 'a terminating pod on the nominated node'
-    : undefined;
+const barred = (cause: string): PreemptionResult => ({
+  eviction: undefined,
+  message: `not eligible due to ${cause}.`,
+  isBarred: true,
+});
+
+function isBeingPreempted({ pod }: PodInfo): boolean {
+  const { status, reason } = podCondition(pod, 'DisruptionTarget') ?? {};
+  return isPodTerminating(pod) && status === 'True' && reason === preemptionReason;
 }
 
-/** Whether the Pod is terminating because a scheduler preempted it. */
-function isTerminatingByPreemption({ pod }: PodInfo): boolean {
-  const target = podCondition(pod, 'DisruptionTarget');
-  return isPodTerminating(pod) && target?.status === 'True' && target.reason === preemptionReason;
+/** Returns the Pods that a budget covers, without the first ones, whose disruption it allows. */
+function protectedBy(
+  { metadata, spec, status }: PodDisruptionBudget,
+  pods: readonly PodInfo[],
+): PodInfo[] {
+  const selector = spec?.selector;
+  if (isEmpty(selector?.matchLabels) && isEmpty(selector?.matchExpressions)) return [];
+  const matches = selectorMatches(selector);
+  const covers = ({ metadata: { namespace, name, labels } }: Pod): boolean =>
+    namespace === metadata.namespace &&
+    !isEmpty(labels) &&
+    matches(labels) &&
+    // The budget has already counted these.
+    status?.disruptedPods?.[name] === undefined;
+  return pods.filter(({ pod }) => covers(pod)).slice(Math.max(0, status?.disruptionsAllowed ?? 0));
 }
 
-/** Selects the Pods to evict so that this Pod fits. Returns undefined if that is impossible. */
-function selectVictimsOnNode(
-  pod: PodInfo,
-  node: NodeInfo,
-  snapshot: SchedulerSnapshot,
-  view: ReconcileView,
-): PreemptionCandidate | undefined {
-  const lower = [...node.pods.values()].filter(({ priority }) => priority < pod.priority);
-  if (lower.length === 0) return undefined;
-  const fits = () => runFiltersWithNominatedPods(pod, node, snapshot, view) === undefined;
-  for (const { key } of lower) node.remove(key);
-  const victims: PodInfo[] = [];
+const isEmpty = (collection: object | undefined): boolean =>
+  Object.keys(collection ?? {}).length === 0;
+
+/**
+ * Gives a node's space to its Pods in the order of `claims`, as far as `fits` stays true. Returns the
+ * Pods that get none, or no Pods if even removing all of them does not help. The node keeps its Pods.
+ */
+function findSurplus(node: NodeInfo, claims: readonly PodInfo[], fits: () => boolean): PodInfo[] {
+  for (const { key } of claims) node.remove(key);
   const canHelp = fits();
-  let violations = 0;
-  if (canHelp) {
-    const sorted = lower.toSorted(byImportance);
-    const violating = filterPodsWithPdbViolation(sorted, view);
-    // Spare as many as possible: first those that a budget protects, each by importance.
-    for (const other of [...violating, ...sorted.filter((one) => !violating.has(one))]) {
-      node.add(other);
-      if (fits()) continue;
-      node.remove(other.key);
-      victims.push(other);
-      if (violating.has(other)) violations += 1;
-    }
+  for (const claim of claims) {
+    node.add(claim);
+    if (canHelp && !fits()) node.remove(claim.key);
   }
-  for (const other of lower) if (!node.pods.has(other.key)) node.add(other);
-  return canHelp && victims.length > 0 ? { node, victims, violations } : undefined;
+  const surplus = claims.filter(({ key }) => !node.pods.has(key));
+  for (const pod of surplus) node.add(pod);
+  return surplus;
 }
+
+/** The criteria of an order, the most significant first. */
+type SortKey = readonly (number | string)[];
 
 const startOf = ({ pod }: PodInfo): number => parseTime(pod.status?.startTime ?? '') ?? Infinity;
 
-const byImportance = (a: PodInfo, b: PodInfo): number =>
-  b.priority - a.priority || startOf(a) - startOf(b) || (a.key < b.key ? -1 : 1);
+/** Returns a key that sorts the most important Pod first. */
+const rankOf = (info: PodInfo): SortKey => [-info.priority, startOf(info), info.key];
 
-/**
- * Prefers fewer budget violations, then lower top priority, lower priority sum, fewer victims, and
- * younger victims.
- */
-function pickOneNodeForPreemption(evictions: readonly PreemptionCandidate[]): PreemptionCandidate {
-  const highest = ({ victims }: PreemptionCandidate) =>
-    Math.max(...victims.map(({ priority }) => priority));
-  const sum = ({ victims }: PreemptionCandidate) =>
-    victims.reduce((total, { priority }) => total + priority + 2 ** 31, 0);
-  const earliest = (eviction: PreemptionCandidate) =>
-    Math.min(
-      ...eviction.victims.filter(({ priority }) => priority === highest(eviction)).map(startOf),
-    );
-  return evictions.toSorted(
-    (a, b) =>
-      a.violations - b.violations ||
-      highest(a) - highest(b) ||
-      sum(a) - sum(b) ||
-      a.victims.length - b.victims.length ||
-      earliest(b) - earliest(a),
-  )[0] as PreemptionCandidate;
+/** Returns a key that sorts the least harmful eviction first. */
+function harmOf({ victims, violations }: PreemptionCandidate): SortKey {
+  const top = sortBy(victims, rankOf)[0] as PodInfo;
+  // With the offset, a victim of negative priority also adds to the sum.
+  const prioritySum = victims.reduce((sum, { priority }) => sum + priority + 2 ** 31, 0);
+  return [violations, top.priority, prioritySum, victims.length, -startOf(top)];
+}
+
+const sortBy = <T>(items: readonly T[], keyOf: (item: T) => SortKey): T[] =>
+  items
+    .map((item) => ({ item, key: keyOf(item) }))
+    .sort((a, b) => compareKeys(a.key, b.key))
+    .map(({ item }) => item);
+
+function compareKeys(a: SortKey, b: SortKey): number {
+  const at = a.findIndex((value, i) => value !== b[i]);
+  if (at === -1) return 0;
+  return (a[at] ?? 0) < (b[at] ?? 0) ? -1 : 1;
 }

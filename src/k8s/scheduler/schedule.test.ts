@@ -6,7 +6,7 @@ import { SchedulerCache } from './cache.ts';
 import { fitError } from './fit-error.ts';
 import { podInfo } from './node-info.ts';
 import { preempt } from './preemption.ts';
-import { numFeasibleNodesToFind } from './schedule.ts';
+import { searchLimitOf } from './schedule.ts';
 import { schedulePod } from './testing.ts';
 
 const node = (name: string, spec: object = {}, more: { zone?: string; cpu?: string } = {}) =>
@@ -311,7 +311,7 @@ it.each([
   [5_000, 500],
   [10_000, 500],
 ])('with %i nodes, stops filtering after %i feasible ones', (total, enough) =>
-  expect(numFeasibleNodesToFind(total)).toBe(enough),
+  expect(searchLimitOf(total)).toBe(enough),
 );
 
 it("keeps a node's totals correct as Pods are added and removed", () => {

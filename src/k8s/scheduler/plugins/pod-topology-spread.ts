@@ -19,7 +19,7 @@ import {
 import type { SchedulerSnapshot } from '../cache.ts';
 import type { NodeInfo, PodGroup, PodInfo } from '../node-info.ts';
 import type { NodeMemos } from '../node-memo.ts';
-import { maxScore, type SchedulerPlugin, rejection } from '../plugin.ts';
+import { maxScore, type NodeScorer, type SchedulerPlugin, rejection } from '../plugin.ts';
 
 const hostname = 'kubernetes.io/hostname';
 const skewed = rejection(false, "node(s) didn't match pod topology spread constraints");
@@ -204,72 +204,75 @@ function filterBy(pod: PodInfo, constraints: readonly Constraint[], snapshot: Sc
   };
 }
 
+/** Scores nodes by the cost of their crowding: the cheapest gets 100. */
 function scoreBy(
   pod: PodInfo,
   constraints: readonly Constraint[],
   nodes: readonly NodeInfo[],
   snapshot: SchedulerSnapshot,
   needsAllKeys: boolean,
-) {
-  const ignored = needsAllKeys
-    ? new Set(nodes.filter((info) => !hasAllKeys(info, constraints)))
-    : new Set<NodeInfo>();
+): NodeScorer {
+  const competes = (info: NodeInfo): boolean => !needsAllKeys || hasAllKeys(info, constraints);
+  const rivals = needsAllKeys ? nodes.filter(competes) : nodes;
   const terms = constraints.map((constraint) => {
-    const isHost = constraint.key === hostname;
-    const countOn = counter(pod, constraint, snapshot);
-    const domains = isHost
-      ? undefined
-      : domainCounts(constraint, countOn, nodes, snapshot.nodes, ignored);
-    const size = isHost ? nodes.length - ignored.size : (domains?.size ?? 0);
-    return { constraint, countOn, domains, weight: Math.log(size + 2) };
+    const { loadOf, breadth } = measureCrowding(pod, constraint, rivals, snapshot);
+    return {
+      domainOf: constraint.domainOf,
+      loadOf,
+      factor: Math.log(breadth + 2),
+      base: constraint.maxSkew - 1,
+    };
+  });
+  let [lowest, highest] = [Infinity, 0];
+  const costs = nodes.map((info) => {
+    if (!competes(info)) return undefined;
+    let sum = 0;
+    for (const { domainOf, loadOf, factor, base } of terms)
+      if (domainOf(info) !== undefined) sum += loadOf(info) * factor + base;
+    const cost = Math.round(sum);
+    if (cost < lowest) lowest = cost;
+    if (cost > highest) highest = cost;
+    return cost;
   });
   return {
-    of: (info: NodeInfo) => {
-      if (needsAllKeys && ignored.has(info)) return -1;
-      let score = 0;
-      for (const { constraint, countOn, domains, weight } of terms) {
-        const value = constraint.domainOf(info);
-        if (value === undefined) continue;
-        const count = domains === undefined ? countOn(info) : (domains.get(value) ?? 0);
-        score += count * weight + (constraint.maxSkew - 1);
-      }
-      return Math.round(score);
+    of: (_, position) => {
+      const cost = costs[position];
+      if (cost === undefined) return 0;
+      return cost === lowest
+        ? maxScore
+        : Math.floor((maxScore * (highest + lowest - cost)) / highest);
     },
-    normalize: normalizeSpread,
   };
 }
 
-function domainCounts(
-  { domainOf, counts }: Constraint,
-  countOn: (info: NodeInfo) => number,
-  nodes: readonly NodeInfo[],
-  all: readonly NodeInfo[],
-  ignored: ReadonlySet<NodeInfo>,
-): Map<string, number> {
-  const domains = new Map<string, number>();
-  for (const info of nodes) {
-    if (ignored.size === 0 || !ignored.has(info)) domains.set(domainOf(info) ?? '', 0);
-  }
-  if (domains.size === 1 && domains.has('')) return domains;
-  for (const info of all) {
-    const value = domainOf(info) ?? '';
-    const count = domains.get(value);
-    if (count !== undefined && counts(info)) domains.set(value, count + countOn(info));
-  }
-  return domains;
+interface Crowding {
+  /** Returns the number of matching Pods in a node's domain. */
+  readonly loadOf: (info: NodeInfo) => number;
+  /** The number of domains to choose from. */
+  readonly breadth: number;
 }
 
-/** Gives higher scores to nodes with fewer matching Pods. Ignored nodes (-1) score 0. */
-function normalizeSpread(scores: number[]): void {
-  let [min, max] = [Infinity, 0];
-  for (const score of scores) {
-    if (score < 0) continue;
-    min = Math.min(min, score);
-    max = Math.max(max, score);
+const noCrowding: Crowding = { loadOf: () => 0, breadth: 1 };
+
+function measureCrowding(
+  pod: PodInfo,
+  constraint: Constraint,
+  rivals: readonly NodeInfo[],
+  snapshot: SchedulerSnapshot,
+): Crowding {
+  const { key, domainOf, counts } = constraint;
+  // Most clusters have no zones, and need not be scanned for them.
+  if (!rivals.some(domainOf)) return noCrowding;
+  const countOn = counter(pod, constraint, snapshot);
+  if (key === hostname) return { loadOf: countOn, breadth: rivals.length };
+  const loads = new Map<string, number>();
+  for (const info of rivals) loads.set(domainOf(info) ?? '', 0);
+  const breadth = loads.size;
+  for (const info of snapshot.nodes) {
+    const count = countOn(info);
+    if (count === 0 || !counts(info)) continue;
+    const domain = domainOf(info) ?? '';
+    loads.set(domain, (loads.get(domain) ?? 0) + count);
   }
-  for (let i = 0; i < scores.length; i++) {
-    const score = scores[i] ?? 0;
-    if (score < 0) scores[i] = 0;
-    else scores[i] = max === 0 ? maxScore : Math.floor((maxScore * (max + min - score)) / max);
-  }
+  return { loadOf: (info) => loads.get(domainOf(info) ?? '') ?? 0, breadth };
 }
