@@ -20,12 +20,8 @@ import {
   desiredApiServices,
 } from './api-services.ts';
 import { bootstrapObjects, kubernetesEndpoints } from './bootstrap-objects.ts';
-import {
-  loopbackContext,
-  loopbackOptions,
-  ownRunner,
-  plainDeletion,
-} from './crd/loopback-context.ts';
+import { loopbackContext, ownRunner, plainDeletion } from './crd/loopback-context.ts';
+import { loopbackOptions } from './write-options.ts';
 import type { RequestContext, Server } from './request-context.ts';
 import { danglingCondition, flowObjects } from './flow-objects.ts';
 import { renewLease, renewalMs } from './master-leases.ts';

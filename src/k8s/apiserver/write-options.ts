@@ -50,3 +50,11 @@ function userAgentName(context: RequestContext): string {
   const slash = agent.indexOf('/');
   return slash < 0 ? agent : agent.slice(0, slash);
 }
+
+/** The options of the server's own writes. */
+export const loopbackOptions: WriteOptions = {
+  isDryRun: false,
+  manager: 'kube-apiserver',
+  validation: 'Ignore',
+  isForced: false,
+};

@@ -4,7 +4,6 @@ import type { Reason } from '../../client/reason.ts';
 import type { RequestContext, Server, StreamPort, ServerRequest } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
 import { loopbackStages } from '../write-stages.ts';
-import type { WriteOptions } from '../write-options.ts';
 
 const noStream: StreamPort = {
   respond: () => undefined,
@@ -23,13 +22,6 @@ export const plainDeletion = {
   policy: undefined,
   preconditions: {},
 } as const;
-
-export const loopbackOptions: WriteOptions = {
-  isDryRun: false,
-  manager: 'kube-apiserver',
-  validation: 'Ignore',
-  isForced: false,
-};
 
 /** @param because the reason, for the trace. */
 export function loopbackContext(

@@ -15,7 +15,8 @@ import { updateObject } from '../updating.ts';
 import { deleteInstances } from './cleanup.ts';
 import { cleanupFinalizer, terminating, withConditions, withStatus } from './conditions.ts';
 import { type Condition, established, nameDefinition } from './names.ts';
-import { loopbackContext, loopbackOptions } from './loopback-context.ts';
+import { loopbackContext } from './loopback-context.ts';
+import { loopbackOptions } from '../write-options.ts';
 import { approvalOf } from '../../../api/crd/approval.ts';
 
 /** Returns the approval condition, or undefined if the group needs no approval. */
