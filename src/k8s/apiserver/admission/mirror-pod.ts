@@ -2,7 +2,7 @@
  * Finds a Pod's references to API objects, which a mirror Pod may not have. Follows
  * pkg/api/pod/util.go (VisitPodSecretNames, VisitPodConfigmapNames).
  */
-import type { Container, PodSpec, Volume } from '../../../api/types.gen.ts';
+import type { Container, Pod, PodSpec, Volume } from '../../../api/types.gen.ts';
 
 /**
  * Returns which of `secrets`, `configmaps` and `persistentvolumeclaims` it refers to, in that
@@ -44,3 +44,6 @@ const reads = (
 const usesSecret = ({ secret, projected }: Volume): boolean =>
   secret !== undefined ||
   projected?.sources?.some((source) => source.secret !== undefined) === true;
+
+export const isMirrorPod = ({ metadata }: Pod): boolean =>
+  metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;

@@ -1,8 +1,10 @@
-/** Lets admission plugins list the cached objects of a kind in one namespace. */
+/** Lets admission plugins list and look up the objects that their rules depend on. */
 import type { ApiObject } from '../../../api/object.ts';
 import type { Node } from '../../../api/types.gen.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
 import { prefixEnd } from '../../etcd/index.ts';
-import type { Server } from '../request-context.ts';
+import type { RequestContext, Server } from '../request-context.ts';
+import { readEntry } from '../storage.ts';
 import type { StoredEntry } from '../stored.ts';
 
 const none: readonly StoredEntry[] = [];
@@ -25,8 +27,7 @@ export function entriesOf(
 }
 
 export function nodeNamed(server: Server, name = ''): Node | undefined {
-  const nodes = server.registry.named('nodes');
-  return nodes?.cache.get(nodes.key('', name))?.object as Node | undefined;
+  return cachedObject<Node>(server, 'nodes', name);
 }
 
 export const objectsOf = <T extends ApiObject>(
@@ -34,3 +35,26 @@ export const objectsOf = <T extends ApiObject>(
   resource: string,
   namespace = '',
 ): readonly T[] => entriesOf(server, resource, namespace).map(({ object }) => object as T);
+
+export function cachedObject<T extends ApiObject>(
+  server: Server,
+  resource: string,
+  name: string,
+  namespace = '',
+): T | undefined {
+  const found = server.registry.named(resource);
+  return found?.cache.get(found.key(namespace, name))?.object as T | undefined;
+}
+
+/** Returns the cached object, or else reads etcd: the object may be too new for the cache. */
+export function* lookUp<T extends ApiObject>(
+  context: RequestContext,
+  resource: string,
+  name: string,
+  namespace = '',
+): Coroutine<T | undefined> {
+  const found = context.server.registry.named(resource);
+  if (found === undefined) return undefined;
+  const key = found.key(namespace, name);
+  return (found.cache.get(key) ?? (yield* readEntry(context, key)))?.object as T | undefined;
+}
