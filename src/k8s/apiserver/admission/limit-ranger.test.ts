@@ -3,15 +3,14 @@ import { describe, expect, it } from 'vitest';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { Pod } from '../../../api/types.gen.ts';
 import { startRig } from '../testing.ts';
-import { type RequestsAndLimits, limitViolations, podRequestsAndLimits } from './limits.ts';
+import { findBoundViolations } from './limit-bounds.ts';
 
-const need = (
-  requests: RequestsAndLimits['requests'],
-  limits: RequestsAndLimits['limits'],
-): RequestsAndLimits => ({ requests, limits }) as RequestsAndLimits;
+const need = (requests: object, limits: object): Pod =>
+  ({ kind: 'Pod', spec: { containers: [{ resources: { requests, limits } }] } }) as never;
 
 describe('one item of a LimitRange', () => {
   it.each([
+    ['min, in thousandths', { min: { cpu: '100m' } }, need({ cpu: '99500u' }, {}), []],
     ['min', { min: { cpu: '100m' } }, need({ cpu: '100m' }, {}), []],
     [
       'min without a request',
@@ -62,7 +61,7 @@ describe('one item of a LimitRange', () => {
       ],
     ],
   ])('%s', (_, item, given, problems) => {
-    expect(limitViolations({ type: 'Container', ...item } as never, given)).toEqual(problems);
+    expect(findBoundViolations(given, { type: 'Container', ...item } as never)).toEqual(problems);
   });
 
   it('counts a Pod as the sum of its containers, or its largest init container', () => {
@@ -75,7 +74,11 @@ describe('one item of a LimitRange', () => {
       initContainers: [container('400m'), container('700m')],
     };
     // The Pod has no memory request, because one container does not set it.
-    expect(podRequestsAndLimits(spec as never).requests).toEqual({ cpu: '700m' });
+    const item = { type: 'Pod', min: { cpu: '1', memory: '1Mi' } };
+    expect(findBoundViolations({ kind: 'Pod', spec } as never, item)).toEqual([
+      'minimum cpu usage per Pod is 1, but request is 700m',
+      'minimum memory usage per Pod is 1Mi.  No request is specified',
+    ]);
   });
 });
 
