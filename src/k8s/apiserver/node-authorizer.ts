@@ -1,20 +1,22 @@
 /**
  * The Node authorizer. Kubelets get the rules of `system:node`, but may read only their own Node,
- * the Pods on it, and the Secrets, ConfigMaps, volumes and ServiceAccounts of those Pods. Follows
- * plugin/pkg/auth/authorizer/node/{node_authorizer,graph}.go.
+ * the Pods on it, and the Secrets, ConfigMaps, volumes and ServiceAccounts of those Pods.
+ * The rules are those of plugin/pkg/auth/authorizer/node/node_authorizer.go.
  *
  * Simplified (Authentication and authorization): The Node authorizer looks at a node's Pods on each
  * request. The real one keeps a graph of them.
  */
+import { refersTo } from '../../api/kinds/pod/references.ts';
 import type { PersistentVolume, Pod, PolicyRule } from '../../api/types.gen.ts';
 import type { AccessAttributes } from './authorization.ts';
-import bootstrapRoles from './bootstrap-roles.json' with { type: 'json' };
-import type { User } from './request-context.ts';
 import { isAllowedByRule } from './rbac.ts';
-import { refersTo } from '../../api/kinds/pod/references.ts';
+import { type Refusal, findRefusal } from './refusals.ts';
+import type { User } from './request-context.ts';
 import type { ResourceRegistry } from './resource.ts';
+import bootstrapRoles from './bootstrap-roles.json' with { type: 'json' };
 
 const nodesGroup = 'system:nodes';
+
 const prefix = 'system:node:';
 
 /** True if allowed, or else the reason (`''` for no opinion). */
@@ -30,134 +32,173 @@ export function authorizeNode(
   attempted: AccessAttributes,
 ): AuthorizerDecision {
   const node = nodeOf(user);
-  if (node === undefined) return '';
   if (node === '') return `unknown node for user "${user.name}"`;
-  if (attempted.path !== undefined) return '';
-  switch (`${attempted.resource}.${attempted.group}`) {
-    case 'secrets.':
-    case 'configmaps.':
-      return authorizeRead(registry, node, attempted);
-    case 'nodes.':
-      return authorizeNodeObject(node, attempted);
-    case 'pods.':
-      return authorizePod(registry, node, attempted);
-    case 'persistentvolumeclaims.':
-      if (attempted.subresource !== 'status') return authorizeGet(registry, node, attempted);
-      return isUpdate(attempted)
-        ? authorizeRelated(registry, node, attempted)
-        : 'can only get/update/patch this type';
-    case 'persistentvolumes.':
-    case 'volumeattachments.storage.k8s.io':
-    case 'resourceclaims.resource.k8s.io':
-      return authorizeGet(registry, node, attempted);
-    case 'serviceaccounts.':
-      return authorizeServiceAccount(registry, node, attempted);
-    case 'leases.coordination.k8s.io':
-      return authorizeOwnObject(attempted, node, 'kube-node-lease');
-    case 'csinodes.storage.k8s.io':
-      return authorizeOwnObject(attempted, node, '');
-    default:
-      return isInRole(attempted) ? true : '';
+  if (node === undefined || attempted.path !== undefined) return '';
+  for (const { resource, group = '', when, refusals } of policies) {
+    if (
+      resource === attempted.resource &&
+      group === attempted.group &&
+      (when?.(attempted, node) ?? true)
+    ) {
+      return findRefusal(refusals, { registry, node, attempted }) ?? true;
+    }
   }
+  return isInRole(attempted) || '';
 }
 
-const isUpdate = ({ verb }: AccessAttributes): boolean => verb === 'update' || verb === 'patch';
-const isRead = ({ verb }: AccessAttributes): boolean =>
-  verb === 'get' || verb === 'list' || verb === 'watch';
+type Test = (attempted: AccessAttributes, node: string) => boolean;
+type Row = Refusal<{ registry: ResourceRegistry; node: string; attempted: AccessAttributes }>;
 
-/** Writes are allowed for any Node. The NodeRestriction plugin limits them to the node's own. */
-function authorizeNodeObject(node: string, attempted: AccessAttributes): AuthorizerDecision {
-  const { verb, name, subresource } = attempted;
-  if (subresource !== '') return (subresource === 'status' && isUpdate(attempted)) || '';
-  if (!isRead(attempted)) return verb === 'create' || isUpdate(attempted) || '';
-  const what = name === '' ? 'all nodes' : `'${name}'`;
-  return name === node || `node '${node}' cannot read ${what}, only its own Node object`;
+const requires =
+  (isMet: Test, text: string): Row =>
+  ({ attempted, node }) =>
+    !isMet(attempted, node) && text;
+
+const verbs =
+  (...allowed: string[]): Test =>
+  ({ verb }) =>
+    allowed.includes(verb);
+
+/** Matches the verbs that are listed for each subresource. `''` is the object itself. */
+function actions(bySubresource: Readonly<Record<string, readonly string[]>>): Test {
+  const allowed = new Map(Object.entries(bySubresource));
+  return ({ verb, subresource }) => allowed.get(subresource)?.includes(verb) === true;
 }
 
-/** Writes are allowed for any Pod. The NodeRestriction plugin limits them to the node's own. */
-function authorizePod(
-  registry: ResourceRegistry,
-  node: string,
-  attempted: AccessAttributes,
-): AuthorizerDecision {
-  const { verb, name, subresource, fieldSelector = '' } = attempted;
-  if (subresource === 'status') return isUpdate(attempted) || '';
-  if (subresource !== '') return (subresource === 'eviction' && verb === 'create') || '';
-  if (!isRead(attempted)) return verb === 'create' || verb === 'delete' || '';
-  const terms = fieldSelector.replaceAll('==', '=').split(',');
-  if (verb !== 'get' && terms.includes(`spec.nodeName=${node}`)) return true;
-  return verb === 'get' || name !== ''
-    ? authorizeRelated(registry, node, attempted)
-    : 'can only list/watch pods with spec.nodeName field selector';
-}
+const read = ['get', 'list', 'watch'];
+const modify = ['update', 'patch'];
+const hasName: Test = ({ name }) => name !== '';
+const isWholeObject: Test = ({ subresource }) => subresource === '';
+const isListing = actions({ '': ['list', 'watch'] });
+const selectsOwnPods: Test = ({ fieldSelector = '' }, node) =>
+  fieldSelector.replaceAll('==', '=').split(',').includes(`spec.nodeName=${node}`);
 
-function authorizeServiceAccount(
-  registry: ResourceRegistry,
-  node: string,
-  attempted: AccessAttributes,
-): AuthorizerDecision {
-  const { verb, name, subresource } = attempted;
-  if (verb === 'get') return 'not allowed to get service accounts';
-  if (verb !== 'create' || name === '')
-    return 'can only create tokens for individual service accounts';
-  return subresource === 'token'
-    ? authorizeRelated(registry, node, attempted)
-    : 'can only create token subresource of serviceaccount';
-}
+const usedByPod: readonly Row[] = [
+  requires(hasName, 'No Object name found'),
+  ({ registry, node, attempted }) => {
+    for (const pod of registry.nodePods.on(node).values()) {
+      if (isRelated(registry, pod, attempted)) return false;
+    }
+    return `no relationship found between node '${node}' and this object`;
+  },
+];
 
-function authorizeGet(
-  registry: ResourceRegistry,
-  node: string,
-  attempted: AccessAttributes,
-): AuthorizerDecision {
-  if (attempted.verb !== 'get') return 'can only get individual resources of this type';
-  if (attempted.subresource !== '') return 'cannot get subresource';
-  return authorizeRelated(registry, node, attempted);
-}
+const readIfUsed = [
+  requires(verbs(...read), 'can only read resources of this type'),
+  requires(isWholeObject, 'cannot read subresource'),
+  requires(({ namespace }) => namespace !== '', 'can only read namespaced object of this type'),
+  ...usedByPod,
+];
 
-function authorizeRead(
-  registry: ResourceRegistry,
-  node: string,
-  attempted: AccessAttributes,
-): AuthorizerDecision {
-  const { subresource, namespace } = attempted;
-  if (!isRead(attempted)) return 'can only read resources of this type';
-  if (subresource !== '') return 'cannot read subresource';
-  if (namespace === '') return 'can only read namespaced object of this type';
-  return authorizeRelated(registry, node, attempted);
-}
+const getIfUsed = [
+  requires(verbs('get'), 'can only get individual resources of this type'),
+  requires(isWholeObject, 'cannot get subresource'),
+  ...usedByPod,
+];
 
-/** Authorizes access to Leases and CSINodes: a node may use only the one with its own name. */
-function authorizeOwnObject(
-  { verb, name, namespace, subresource }: AccessAttributes,
-  node: string,
-  own: string,
-): AuthorizerDecision {
-  const what = own === '' ? 'CSINode' : 'lease';
-  if (!['get', 'create', 'update', 'patch', 'delete'].includes(verb)) {
-    return `can only get, create, update, patch, or delete a ${own === '' ? 'CSINode' : 'node lease'}`;
-  }
-  if (own === '' && subresource !== '') return 'cannot authorize CSINode subresources';
-  if (own !== '' && namespace !== own)
-    return `can only access leases in the "${own}" system namespace`;
-  if (verb !== 'create' && name !== node) {
-    return `can only access ${what === 'lease' ? 'node lease' : 'CSINode'} with the same name as the requesting node`;
-  }
-  return true;
-}
+const namedAfterNode = (noun: string, scope: Row): Row[] => [
+  requires(
+    verbs('get', 'create', ...modify, 'delete'),
+    `can only get, create, update, patch, or delete a ${noun}`,
+  ),
+  scope,
+  requires(
+    ({ verb, name }, node) => verb === 'create' || name === node,
+    `can only access ${noun} with the same name as the requesting node`,
+  ),
+];
 
-/** Allows access to a Pod on the node, or to an object that such a Pod needs. */
-function authorizeRelated(
-  registry: ResourceRegistry,
-  node: string,
-  attempted: AccessAttributes,
-): AuthorizerDecision {
-  if (attempted.name === '') return 'No Object name found';
-  for (const pod of registry.nodePods.on(node).values()) {
-    if (isRelated(registry, pod, attempted)) return true;
-  }
-  return `no relationship found between node '${node}' and this object`;
-}
+/**
+ * The first policy that matches a request decides it. Writes to any Node or Pod are allowed here,
+ * because the NodeRestriction plugin limits them.
+ */
+const policies: readonly {
+  readonly resource: string;
+  readonly group?: string;
+  readonly when?: Test;
+  readonly refusals: readonly Row[];
+}[] = [
+  {
+    resource: 'leases',
+    group: 'coordination.k8s.io',
+    refusals: namedAfterNode(
+      'node lease',
+      requires(
+        ({ namespace }) => namespace === 'kube-node-lease',
+        'can only access leases in the "kube-node-lease" system namespace',
+      ),
+    ),
+  },
+  {
+    resource: 'nodes',
+    when: actions({ '': read }),
+    refusals: [
+      ({ node, attempted: { name } }) =>
+        name !== node &&
+        `node '${node}' cannot read ${name === '' ? 'all nodes' : `'${name}'`}, only its own Node object`,
+    ],
+  },
+  {
+    resource: 'nodes',
+    refusals: [requires(actions({ '': ['create', ...modify], status: modify }), '')],
+  },
+  { resource: 'pods', when: actions({ '': ['get'] }), refusals: usedByPod },
+  {
+    resource: 'pods',
+    when: (attempted, node) => isListing(attempted, node) && !selectsOwnPods(attempted, node),
+    refusals: [
+      requires(hasName, 'can only list/watch pods with spec.nodeName field selector'),
+      ...usedByPod,
+    ],
+  },
+  {
+    resource: 'pods',
+    refusals: [
+      requires(
+        actions({
+          '': ['list', 'watch', 'create', 'delete'],
+          status: modify,
+          eviction: ['create'],
+        }),
+        '',
+      ),
+    ],
+  },
+  {
+    resource: 'serviceaccounts',
+    refusals: [
+      requires(({ verb }) => verb !== 'get', 'not allowed to get service accounts'),
+      requires(
+        ({ verb, name }) => verb === 'create' && name !== '',
+        'can only create tokens for individual service accounts',
+      ),
+      requires(
+        ({ subresource }) => subresource === 'token',
+        'can only create token subresource of serviceaccount',
+      ),
+      ...usedByPod,
+    ],
+  },
+  { resource: 'secrets', refusals: readIfUsed },
+  { resource: 'configmaps', refusals: readIfUsed },
+  {
+    resource: 'persistentvolumeclaims',
+    when: ({ subresource }) => subresource === 'status',
+    refusals: [requires(verbs(...modify), 'can only get/update/patch this type'), ...usedByPod],
+  },
+  { resource: 'persistentvolumeclaims', refusals: getIfUsed },
+  { resource: 'persistentvolumes', refusals: getIfUsed },
+  { resource: 'volumeattachments', group: 'storage.k8s.io', refusals: getIfUsed },
+  { resource: 'resourceclaims', group: 'resource.k8s.io', refusals: getIfUsed },
+  {
+    resource: 'csinodes',
+    group: 'storage.k8s.io',
+    refusals: namedAfterNode(
+      'CSINode',
+      requires(isWholeObject, 'cannot authorize CSINode subresources'),
+    ),
+  },
+];
 
 function isRelated(registry: ResourceRegistry, pod: Pod, attempted: AccessAttributes): boolean {
   const { resource, namespace, name } = attempted;
@@ -187,7 +228,9 @@ function isInRole(attempted: AccessAttributes): boolean {
   }
   return verdict;
 }
+
 const inRole = new Map<string, boolean>();
+
 const inRoleMax = 1_000;
 
 // The rules are fixed, as upstream's are, because kubelets connect before the roles exist.

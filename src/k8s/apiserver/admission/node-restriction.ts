@@ -1,22 +1,21 @@
 /**
- * Lets a kubelet change only its own Node and the Pods bound to it. Follows
- * plugin/pkg/admission/noderestriction/admission.go.
+ * Lets a kubelet change only its own Node and the Pods bound to it.
+ * The rules are those of plugin/pkg/admission/noderestriction/admission.go.
  *
  * Simplified (Authentication and authorization): The NodeRestriction plugin lets a kubelet write
  * any field of a PersistentVolumeClaim's status. Only the Node authorizer checks a kubelet's token
  * requests.
  */
-import type { ApiObject } from '../../../api/object.ts';
-import { goQuote } from '../../../lib/go/text.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
+import type { ApiObject, OwnerReference } from '../../../api/object.ts';
 import type { Node, Pod } from '../../../api/types.gen.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { nodeOf } from '../node-authorizer.ts';
-import { referencesOf } from './mirror-pod.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
+import { type Refusal, findRefusal } from '../refusals.ts';
 import { forbid } from './forbid.ts';
-
-const mirror = 'kubernetes.io/config.mirror';
-const restricted = 'node-restriction.kubernetes.io';
+import { isMirrorPod, referencesOf } from './mirror-pod.ts';
+import { cachedObject, nodeNamed } from './namespace-contents.ts';
+import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
 
 export const nodeRestriction: AdmissionPlugin = {
   name: 'NodeRestriction',
@@ -25,187 +24,186 @@ export const nodeRestriction: AdmissionPlugin = {
   handles: ({ context }) => context.user.name.startsWith('system:node:'),
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
   *admit(attributes, object) {
-    const node = nodeOf(attributes.context.user);
-    if (node !== undefined)
-      restrict(object === attributes.object ? attributes : { ...attributes, object }, node);
+    restrict(attributes, object);
     return object;
   },
   // Deletions and evictions are only validated, never mutated.
   // oxlint-disable-next-line require-yield -- as above
   *validate(attributes) {
-    const node = nodeOf(attributes.context.user);
-    if (node !== undefined && attributes.object === undefined) restrict(attributes, node);
+    if (attributes.object === undefined) restrict(attributes);
   },
 };
 
-function restrict(attributes: AdmissionAttributes, node: string): void {
-  const { group, kind } = attributes.resource.kind;
-  switch (`${group}/${kind}`) {
-    case '/Pod':
-      return restrictPod(attributes, node);
-    case '/Node':
-      return restrictNode(attributes, node);
-    case '/PersistentVolumeClaim':
-      if (attributes.subresource === 'status') return;
-      return forbid(attributes, 'may only update PVC status');
-    case 'coordination.k8s.io/Lease':
-      return restrictLease(attributes, node);
-    case 'storage.k8s.io/CSINode':
-      if (nameOf(attributes) === node) return;
-      return forbid(
-        attributes,
-        'can only access CSINode with the same name as the requesting node',
-      );
-    default:
-  }
+/** A write by the kubelet of `node` to the object `name`. */
+interface NodeWrite {
+  readonly node: string;
+  readonly name: string;
+  readonly object: ApiObject | undefined;
+  readonly request: AdmissionAttributes;
 }
+type Table = readonly Refusal<NodeWrite>[];
 
-const nameOf = ({ object, context }: AdmissionAttributes): string =>
-  context.route.name || (object?.metadata.name ?? '');
-
-function restrictPod(attributes: AdmissionAttributes, node: string): void {
-  const { operation, previous, context, subresource = '' } = attributes;
-  const named = goQuote(node);
-  if (operation === 'UPDATE') {
-    if (subresource !== 'status') {
-      forbid(
-        attributes,
-        `unexpected operation "UPDATE", node ${named} can only create and delete mirror pods`,
-      );
-    }
-    return restrictStatus(attributes, node);
-  }
-  if (operation === 'CREATE' && subresource === '') return restrictNewPod(attributes, node);
-  const pods = attributes.resource;
-  const entry = pods.cache.get(pods.key(context.route.namespace, context.route.name));
-  const pod = (previous ?? entry?.object) as Pod | undefined;
-  if (pod === undefined || pod.spec?.nodeName === node) return;
-  forbid(
-    attributes,
-    subresource === 'eviction'
-      ? `node ${node} can only evict pods with spec.nodeName set to itself`
-      : `node ${named} can only delete pods with spec.nodeName set to itself`,
+function restrict(request: AdmissionAttributes, object?: ApiObject): void {
+  const { user, route } = request.context;
+  const node = nodeOf(user);
+  if (node === undefined) return;
+  const name = route.name || (object?.metadata.name ?? '');
+  const table = tables.find(
+    ({ group, kind, when }) =>
+      kind === request.resource.kind.kind &&
+      group === request.resource.kind.group &&
+      (when?.(request) ?? true),
   );
+  const reason = table && findRefusal(table.refusals, { node, name, object, request });
+  if (reason !== undefined) forbid(object ? { ...request, object } : request, reason);
 }
 
-function restrictStatus(attributes: AdmissionAttributes, node: string): void {
-  const { previous, object } = attributes;
-  if ((previous as Pod).spec?.nodeName !== node) {
-    forbid(
-      attributes,
-      `node ${goQuote(node)} can only update pod status for pods with spec.nodeName set to itself`,
-    );
-  }
-  if (!isDeepEqual(previous?.metadata.labels ?? {}, object?.metadata.labels ?? {})) {
-    forbid(attributes, `node ${goQuote(node)} cannot update labels through pod status`);
-  }
+/** Returns a row that refuses with `node "a" TEXT` unless a requirement is met. */
+const requires =
+  (isMet: (write: NodeWrite) => boolean, text: string): Refusal<NodeWrite> =>
+  (write) =>
+    !isMet(write) && `node ${goQuote(write.node)} ${text}`;
+
+const otherName =
+  (noun: string): Refusal<NodeWrite> =>
+  ({ node, name }) =>
+    name !== node && `can only access ${noun} with the same name as the requesting node`;
+
+const nodeNameOf = (pod?: ApiObject): string | undefined =>
+  (pod as Pod | undefined)?.spec?.nodeName;
+const taintsOf = (node: ApiObject): readonly object[] => (node as Node).spec?.taints ?? [];
+const ownersOf = ({ object }: NodeWrite): readonly OwnerReference[] =>
+  object?.metadata.ownerReferences ?? [];
+
+/** Returns the keys of the labels that a write adds, changes or removes. */
+function changedLabels({ object, request }: NodeWrite): string[] {
+  const before = request.previous?.metadata.labels;
+  const after = object?.metadata.labels;
+  if (object === undefined || isDeepEqual(before, after)) return [];
+  return Object.keys({ ...before, ...after }).filter((key) => before?.[key] !== after?.[key]);
 }
 
-/** A node may create only mirror Pods, which represent static Pods that it already runs. */
-function restrictNewPod(attributes: AdmissionAttributes, node: string): void {
-  const { metadata, spec } = attributes.object as Pod;
-  const named = goQuote(node);
-  if (metadata.annotations?.[mirror] === undefined) {
-    forbid(
-      attributes,
-      `pod does not have ${goQuote(mirror)} annotation, node ${named} can only create mirror pods`,
-    );
-  }
-  if (spec?.nodeName !== node) {
-    forbid(attributes, `node ${named} can only create pods with spec.nodeName set to itself`);
-  }
-  restrictOwner(attributes, node);
-  if (spec.serviceAccountName) {
-    forbid(attributes, `node ${named} can not create pods that reference a service account`);
-  }
-  const [what] = referencesOf(spec);
-  if (what === undefined) return;
-  forbid(attributes, `node ${named} can not create pods that reference ${what}`);
-}
+const kubernetesLabel = /^([^/]*\.)?(kubernetes|k8s)\.io\//;
+const kubeletLabels = [
+  /^([^/]*\.)?(kubelet|node)\.kubernetes\.io\//,
+  /^kubernetes\.io\/(hostname|os|arch)$/,
+  /^(topology|failure-domain\.beta)\.kubernetes\.io\/(zone|region)$/,
+  /^beta\.kubernetes\.io\/(instance-type|os|arch)$/,
+];
+const isReserved = (key: string): boolean =>
+  kubernetesLabel.test(key) && !kubeletLabels.some((pattern) => pattern.test(key));
 
-function restrictOwner(attributes: AdmissionAttributes, node: string): void {
-  const named = goQuote(node);
-  const owners = attributes.object?.metadata.ownerReferences ?? [];
-  const itself = 'owner reference set to itself';
-  if (owners.length > 1) {
-    forbid(attributes, `node ${named} can only create pods with a single ${itself}`);
-  }
-  const [owner] = owners;
-  if (owner?.apiVersion !== 'v1' || owner.kind !== 'Node' || owner.name !== node) {
-    forbid(attributes, `node ${named} can only create pods with an ${itself}`);
-  }
-  if (owner.controller !== true) {
-    forbid(attributes, `node ${named} can only create pods with a controller ${itself}`);
-  }
-  if (owner.blockOwnerDeletion === true) {
-    forbid(attributes, `node ${named} must not set blockOwnerDeletion on an owner reference`);
-  }
-  const nodes = attributes.context.server.registry.named('nodes');
-  const uid = nodes?.cache.get(nodes.key('', node))?.object.metadata.uid;
-  if (uid === undefined || uid === owner.uid) return;
-  forbid(attributes, `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`);
-}
+const leaseWrite: Table = [
+  ({ request }) =>
+    request.context.route.namespace !== 'kube-node-lease' &&
+    'can only access leases in the "kube-node-lease" system namespace',
+  otherName('node lease'),
+];
 
-function restrictNode(attributes: AdmissionAttributes, node: string): void {
-  const { operation, object, previous } = attributes;
-  const named = goQuote(node);
-  const name = nameOf(attributes);
-  if (name !== node) {
-    forbid(attributes, `node ${named} is not allowed to modify node ${goQuote(name)}`);
-  }
-  if (object === undefined) return;
-  if (previous !== undefined && !isDeepEqual(taintsOf(object), taintsOf(previous))) {
-    forbid(attributes, `node ${named} is not allowed to modify taints`);
-  }
-  const labels = forbiddenLabels(object.metadata.labels ?? {}, previous?.metadata.labels ?? {});
-  if (labels.length === 0) return;
-  forbid(
-    attributes,
-    operation === 'CREATE'
-      ? `node ${named} is not allowed to set the following labels: ${labels.join(', ')}`
-      : `is not allowed to modify labels: ${labels.join(', ')}`,
-  );
-}
+const claimWrite: Table = [
+  ({ request }) => request.subresource !== 'status' && 'may only update PVC status',
+];
 
-const taintsOf = (node: ApiObject): readonly unknown[] => (node as Node).spec?.taints ?? [];
+const nodeWrite: Table = [
+  ({ node, name }) =>
+    name !== node && `node ${goQuote(node)} is not allowed to modify node ${goQuote(name)}`,
+  requires(
+    ({ object, request: { previous } }) =>
+      !object || !previous || isDeepEqual(taintsOf(object), taintsOf(previous)),
+    'is not allowed to modify taints',
+  ),
+  (write) => {
+    const keys = changedLabels(write).filter(isReserved);
+    if (keys.length === 0) return false;
+    const text =
+      write.request.operation === 'CREATE'
+        ? `node ${goQuote(write.node)} is not allowed to set the following labels`
+        : 'is not allowed to modify labels';
+    return `${text}: ${keys.sort().join(', ')}`;
+  },
+];
 
-type Labels = Readonly<Record<string, string>>;
+const podUpdate: Table = [
+  ({ node, request }) =>
+    request.subresource !== 'status' &&
+    `unexpected operation "UPDATE", node ${goQuote(node)} can only create and delete mirror pods`,
+  requires(
+    ({ node, request }) => nodeNameOf(request.previous) === node,
+    'can only update pod status for pods with spec.nodeName set to itself',
+  ),
+  requires((write) => changedLabels(write).length === 0, 'cannot update labels through pod status'),
+];
 
-/** Returns the changed labels that a kubelet may not change. */
-function forbiddenLabels(now: Labels, before: Labels): readonly string[] {
-  const names = [...new Set([...Object.keys(now), ...Object.keys(before)])].sort();
-  return names.filter((name) => {
-    if (now[name] === before[name]) return false;
-    const domain = name.includes('/') ? (name.split('/')[0] as string) : '';
-    if (isIn(domain, restricted)) return true;
+const podCreation: Table = [
+  ({ node, object }) =>
+    !isMirrorPod(object as Pod) &&
+    `pod does not have "kubernetes.io/config.mirror" annotation, node ${goQuote(node)} can only create mirror pods`,
+  requires(
+    ({ node, object }) => nodeNameOf(object) === node,
+    'can only create pods with spec.nodeName set to itself',
+  ),
+  requires(
+    (write) => ownersOf(write).length <= 1,
+    'can only create pods with a single owner reference set to itself',
+  ),
+  requires(
+    (write) =>
+      ownersOf(write).some(
+        ({ apiVersion, kind, name }) =>
+          apiVersion === 'v1' && kind === 'Node' && name === write.node,
+      ),
+    'can only create pods with an owner reference set to itself',
+  ),
+  requires(
+    (write) => ownersOf(write)[0]?.controller === true,
+    'can only create pods with a controller owner reference set to itself',
+  ),
+  requires(
+    (write) => ownersOf(write)[0]?.blockOwnerDeletion !== true,
+    'must not set blockOwnerDeletion on an owner reference',
+  ),
+  (write) => {
+    const stated = ownersOf(write)[0]?.uid;
+    const actual = nodeNamed(write.request.context.server, write.node)?.metadata.uid ?? stated;
+    return stated !== actual && `node ${write.node} UID mismatch: expected ${stated} got ${actual}`;
+  },
+  ({ node, object }) => {
+    const { spec } = object as Pod;
+    const reference = spec.serviceAccountName ? 'a service account' : referencesOf(spec)[0];
     return (
-      (isIn(domain, 'kubernetes.io') || isIn(domain, 'k8s.io')) && !isKubeletLabel(name, domain)
+      reference !== undefined &&
+      `node ${goQuote(node)} can not create pods that reference ${reference}`
     );
-  });
-}
+  },
+];
 
-const isIn = (domain: string, parent: string): boolean =>
-  domain === parent || domain.endsWith(`.${parent}`);
+const podRemoval: Table = [
+  ({ node, request: { context, previous, subresource } }) => {
+    const { server, route } = context;
+    const pod = previous ?? cachedObject(server, 'pods', route.name, route.namespace);
+    if (pod === undefined || nodeNameOf(pod) === node) return false;
+    const [who, verb] = subresource === 'eviction' ? [node, 'evict'] : [goQuote(node), 'delete'];
+    return `node ${who} can only ${verb} pods with spec.nodeName set to itself`;
+  },
+];
 
-const kubeletLabels = new Set(
-  (
-    'kubernetes.io/hostname kubernetes.io/os kubernetes.io/arch ' +
-    'topology.kubernetes.io/zone topology.kubernetes.io/region ' +
-    'failure-domain.beta.kubernetes.io/zone failure-domain.beta.kubernetes.io/region ' +
-    'node.kubernetes.io/instance-type beta.kubernetes.io/instance-type ' +
-    'beta.kubernetes.io/os beta.kubernetes.io/arch'
-  ).split(' '),
-);
-
-const isKubeletLabel = (name: string, domain: string): boolean =>
-  kubeletLabels.has(name) ||
-  isIn(domain, 'kubelet.kubernetes.io') ||
-  isIn(domain, 'node.kubernetes.io');
-
-function restrictLease(attributes: AdmissionAttributes, node: string): void {
-  if (attributes.context.route.namespace !== 'kube-node-lease') {
-    forbid(attributes, 'can only access leases in the "kube-node-lease" system namespace');
-  }
-  if (nameOf(attributes) === node) return;
-  forbid(attributes, 'can only access node lease with the same name as the requesting node');
-}
+/** The first entry that matches a request applies. Other requests are not restricted. */
+const tables: readonly {
+  readonly group: string;
+  readonly kind: string;
+  readonly when?: (request: AdmissionAttributes) => boolean;
+  readonly refusals: Table;
+}[] = [
+  { group: 'coordination.k8s.io', kind: 'Lease', refusals: leaseWrite },
+  { group: '', kind: 'Node', refusals: nodeWrite },
+  { group: '', kind: 'Pod', when: ({ operation }) => operation === 'UPDATE', refusals: podUpdate },
+  {
+    group: '',
+    kind: 'Pod',
+    when: ({ operation, subresource }) => operation === 'CREATE' && !subresource,
+    refusals: podCreation,
+  },
+  { group: '', kind: 'Pod', refusals: podRemoval },
+  { group: '', kind: 'PersistentVolumeClaim', refusals: claimWrite },
+  { group: 'storage.k8s.io', kind: 'CSINode', refusals: [otherName('CSINode')] },
+];
