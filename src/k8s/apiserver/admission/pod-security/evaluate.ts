@@ -1,29 +1,40 @@
 /**
- * Evaluates a Pod against a level of the Pod Security Standards. Follows pod-security-admission
- * policy/registry.go and checks.go (AggregateCheckResults).
+ * Evaluates a Pod against a level of the Pod Security Standards.
  */
-import { baselineChecks } from './baseline.ts';
-import type { PodSecurityCheck, PodSecurityViolation, PodLike } from './check.ts';
-import type { LevelVersion } from './policy.ts';
-import { restrictedChecks } from './restricted.ts';
 import { minorNumberOf } from '../../../../lib/kubernetes/releases.ts';
+import type { PodLike, PodSecurityViolation } from './check.ts';
+import { summarize } from './offenders.ts';
+import type { LevelVersion } from './policy.ts';
+import { controls } from './standards.ts';
 
 /** Returns the violations in order. The list is empty if the Pod is allowed. */
 export function evaluatePod(
-  pod: PodLike,
+  { annotations, spec }: PodLike,
   { level, minor: asked }: LevelVersion,
   release: string,
 ): readonly PodSecurityViolation[] {
   if (level === 'privileged') return [];
   const minor = Math.min(asked, minorNumberOf(release));
-  const applies = ({ since, until = Infinity }: PodSecurityCheck) =>
-    since <= minor && minor < until;
-  const restricted = level === 'restricted' ? restrictedChecks.filter(applies) : [];
-  const overridden = restricted.map(({ overrides }) => overrides);
-  const baseline = Object.entries(baselineChecks).flatMap(([id, checks]) =>
-    overridden.includes(id) ? [] : checks.filter(applies),
-  );
-  return [...baseline, ...restricted].flatMap(({ find }) => find(pod, minor) ?? []);
+  const { initContainers = [], containers = [], ephemeralContainers = [] } = spec;
+  const pod = {
+    annotations,
+    spec,
+    minor,
+    containers: [...initContainers, ...containers, ...ephemeralContainers],
+  };
+  const details = new Map<string, string>();
+  for (const control of controls) {
+    const [from = Infinity, until = Infinity] = control[level] ?? [];
+    if (minor < from || minor >= until || control.unless?.(pod)) continue;
+    const offenders = control.search(pod);
+    if (offenders.length === 0) continue;
+    const summary = summarize(offenders);
+    const reason = typeof control.reason === 'string' ? control.reason : control.reason(summary);
+    const detail = control.detail(summary, pod);
+    if (!details.has(reason)) details.set(reason, detail);
+    else if (!control.isFallback) details.set(reason, `${details.get(reason)}; ${detail}`);
+  }
+  return Array.from(details, ([reason, detail]) => ({ reason, detail }));
 }
 
 /** `host namespaces, privileged`. */

@@ -54,9 +54,6 @@ export function policyOf(labels: Labels | undefined): PodSecurityPolicyLevels {
 export const levelText = ({ level, minor }: LevelVersion): string =>
   `${level}:${minor === latest ? 'latest' : `v1.${minor}`}`;
 
-export const isSameLevel = (a: LevelVersion, b: LevelVersion): boolean =>
-  a.level === b.level && a.minor === b.minor;
-
 /** Returns a positive number if `a` is stricter than `b`. */
 export const compareLevels = (a: PodSecurityLevel, b: PodSecurityLevel): number =>
   levels.indexOf(a) - levels.indexOf(b);
