@@ -1,13 +1,15 @@
 /**
- * Allows a claim to grow only if its StorageClass provisioned it and allows expansion. Follows
- * plugin/pkg/admission/storage/persistentvolume/resize/admission.go.
+ * Allows a claim to grow only if its StorageClass provisioned it and allows expansion.
+ * The rules are those of plugin/pkg/admission/storage/persistentvolume/resize/admission.go.
  */
-import { compareQuantities, parseQuantity } from '../../../api/quantity.ts';
-import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
-import { objectsOf } from './namespace-contents.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
-import { forbid } from './forbid.ts';
+import { parseQuantity } from '../../../api/quantity.ts';
 import { storageClassOf } from '../../../api/storage.ts';
+import type { PersistentVolumeClaim, StorageClass } from '../../../api/types.gen.ts';
+import { type Refusal, findRefusal } from '../refusals.ts';
+import type { Server } from '../request-context.ts';
+import { forbid } from './forbid.ts';
+import { cachedObject } from './namespace-contents.ts';
+import type { AdmissionPlugin } from './plugin.ts';
 
 export const persistentVolumeClaimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',
@@ -18,32 +20,32 @@ export const persistentVolumeClaimResize: AdmissionPlugin = {
     kind.group === '',
   // oxlint-disable-next-line require-yield -- plugins are coroutines, whether or not they have to wait
   *validate(attributes) {
-    const claim = attributes.object as PersistentVolumeClaim;
-    const previous = attributes.previous as PersistentVolumeClaim;
-    if (compareQuantities(sizeOf(claim), sizeOf(previous)) <= 0) return;
-    if (previous.status?.phase !== 'Bound') {
-      forbid(attributes, 'Only bound persistent volume claims can be expanded');
-    }
-    if (mayGrow(attributes, claim, previous)) return;
-    forbid(
-      attributes,
-      'only dynamically provisioned pvc can be resized and ' +
-        'the storageclass that provisions the pvc must support resize',
-    );
+    const from = attributes.previous as PersistentVolumeClaim | undefined;
+    const to = attributes.object as PersistentVolumeClaim | undefined;
+    if (from === undefined || to === undefined || sizeOf(to) <= sizeOf(from)) return;
+    const reason = findRefusal(refusals, { server: attributes.context.server, from, to });
+    if (reason !== undefined) forbid(attributes, reason);
   },
 };
 
-const sizeOf = ({ spec }: PersistentVolumeClaim) =>
-  parseQuantity(spec?.resources?.requests?.['storage'] ?? '0');
-
-function mayGrow(
-  { context }: AdmissionAttributes,
-  claim: PersistentVolumeClaim,
-  previous: PersistentVolumeClaim,
-): boolean {
-  const name = storageClassOf(claim);
-  if (name === '' || name !== storageClassOf(previous)) return false;
-  return objectsOf<StorageClass>(context.server, 'storageclasses.storage.k8s.io').some(
-    ({ metadata, allowVolumeExpansion }) => metadata.name === name && allowVolumeExpansion === true,
-  );
+interface Expansion {
+  readonly server: Server;
+  readonly from: PersistentVolumeClaim;
+  readonly to: PersistentVolumeClaim;
 }
+
+const refusals: readonly Refusal<Expansion>[] = [
+  ({ from }) =>
+    from.status?.phase !== 'Bound' && 'Only bound persistent volume claims can be expanded',
+  (expansion) =>
+    commonClassOf(expansion)?.allowVolumeExpansion !== true &&
+    'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize',
+];
+
+const commonClassOf = ({ server, from, to }: Expansion): StorageClass | undefined =>
+  storageClassOf(from) === storageClassOf(to)
+    ? cachedObject(server, 'storageclasses.storage.k8s.io', storageClassOf(to))
+    : undefined;
+
+const sizeOf = ({ spec }: PersistentVolumeClaim): bigint =>
+  parseQuantity(spec?.resources?.requests?.['storage'] ?? '0').nanos;

@@ -1,29 +1,16 @@
 /**
  * Every Pod runs as a ServiceAccount and gets its token as a volume.
- * Follows plugin/pkg/admission/serviceaccount/admission.go.
+ * The rules are those of plugin/pkg/admission/serviceaccount/admission.go.
  */
+import { allContainersOf } from '../../../api/kinds/pod/queries.ts';
 import { randomSuffix } from '../../../api/names.ts';
-import type {
-  Container,
-  Pod,
-  PodSpec,
-  ServiceAccount,
-  Volume,
-  VolumeMount,
-} from '../../../api/types.gen.ts';
-import type { Coroutine } from '../../../kernel/index.ts';
-import { pause } from '../request-context.ts';
-import type { StoredEntry } from '../stored.ts';
-import { readEntry } from '../storage.ts';
-import { referencesOf } from './mirror-pod.ts';
-import type { AdmissionAttributes, AdmissionPlugin } from './plugin.ts';
+import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../../api/types.gen.ts';
+import { type Refusal, findRefusal } from '../refusals.ts';
+import { type Server, pause } from '../request-context.ts';
 import { forbidBeforeNaming } from './forbid.ts';
-
-const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
-const mirrorAnnotation = 'kubernetes.io/config.mirror';
-/** Polls ten times in half a second, because a new namespace's account may not exist yet. */
-const pollMs = 50;
-const maxAttempts = 10;
+import { isMirrorPod, referencesOf } from './mirror-pod.ts';
+import { lookUp } from './namespace-contents.ts';
+import type { AdmissionPlugin } from './plugin.ts';
 
 export const serviceAccount: AdmissionPlugin = {
   name: 'ServiceAccount',
@@ -32,95 +19,65 @@ export const serviceAccount: AdmissionPlugin = {
   *admit(attributes, object) {
     const pod = object as Pod;
     if (pod.spec === undefined) return pod;
-    if (pod.metadata.annotations?.[mirrorAnnotation] !== undefined) {
-      checkMirror(attributes, pod);
-      return pod;
+    if (isMirrorPod(pod)) {
+      const reason = findRefusal(mirrorRefusals, pod.spec);
+      return reason === undefined ? pod : forbidBeforeNaming(attributes, pod, reason);
     }
+    const { context } = attributes;
+    const { namespace } = context.route;
     const name = pod.spec.serviceAccountName || 'default';
-    const account = yield* accountOf(attributes, pod, name);
-    const spec = withPullSecrets(
-      { ...pod.spec, serviceAccountName: name, serviceAccount: name },
-      account,
+    // A new namespace gets its default account a moment later.
+    for (let waitsLeft = name === 'default' ? 9 : 0; ; waitsLeft--) {
+      const account = yield* lookUp<ServiceAccount>(context, 'serviceaccounts', name, namespace);
+      if (account !== undefined)
+        return { ...pod, spec: withAccount(pod.spec, account, context.server) };
+      if (waitsLeft === 0) break;
+      yield* pause(50);
+    }
+    return forbidBeforeNaming(
+      attributes,
+      pod,
+      `error looking up service account ${namespace}/${name}: serviceaccount "${name}" not found`,
     );
-    const isMounted =
-      spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true;
-    if (!isMounted) return { ...pod, spec } as Pod;
-    const suffix = () =>
-      randomSuffix((bound) => attributes.context.server.site.random.below(bound));
-    return { ...pod, spec: withToken(spec, suffix) } as Pod;
   },
 };
 
-/** A mirror Pod represents a static Pod, and may not use ServiceAccounts or Secrets. */
-function checkMirror(attributes: AdmissionAttributes, pod: Pod): void {
-  if (pod.spec?.serviceAccountName) {
-    forbidBeforeNaming(attributes, pod, 'a mirror pod may not reference service accounts');
-  }
-  if (referencesOf(pod.spec).includes('secrets')) {
-    forbidBeforeNaming(attributes, pod, 'a mirror pod may not reference secrets');
-  }
-  const projects = ({ projected }: Volume) =>
-    projected?.sources?.some((source) => source.serviceAccountToken !== undefined) === true;
-  if (pod.spec.volumes?.some(projects) !== true) return;
-  const reason = 'a mirror pod may not use ServiceAccountToken volume projections';
-  forbidBeforeNaming(attributes, pod, reason);
+const mirrorRefusals: readonly Refusal<PodSpec>[] = [
+  (spec) => !!spec.serviceAccountName && 'a mirror pod may not reference service accounts',
+  (spec) => referencesOf(spec).includes('secrets') && 'a mirror pod may not reference secrets',
+  ({ volumes = [] }) =>
+    volumes.some(({ projected }) => projected?.sources?.some((one) => one.serviceAccountToken)) &&
+    'a mirror pod may not use ServiceAccountToken volume projections',
+];
+
+const volumePrefix = 'kube-api-access-';
+const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
+
+function withAccount(given: PodSpec, account: ServiceAccount, { site }: Server): PodSpec {
+  const { metadata, imagePullSecrets, automountServiceAccountToken = true } = account;
+  const { containers, initContainers, volumes = [] } = given;
+  const spec = { ...given, serviceAccountName: metadata.name, serviceAccount: metadata.name };
+  if (imagePullSecrets?.length && !given.imagePullSecrets?.length)
+    spec.imagePullSecrets = imagePullSecrets;
+  if (!(given.automountServiceAccountToken ?? automountServiceAccountToken)) return spec;
+
+  const existing = volumes.find(({ name }) => name.startsWith(volumePrefix));
+  const name = existing?.name ?? volumePrefix + randomSuffix((bound) => site.random.below(bound));
+  if (!existing && !allContainersOf(given).every(hasToken))
+    spec.volumes = [...volumes, tokenVolume(name)];
+  spec.containers = containers.map((one) => withToken(one, name));
+  if (initContainers) spec.initContainers = initContainers.map((one) => withToken(one, name));
+  return spec;
 }
 
-function* accountOf(
-  attributes: AdmissionAttributes,
-  pod: Pod,
-  name: string,
-): Coroutine<ServiceAccount> {
-  const { context } = attributes;
-  const accounts = context.server.registry.named('serviceaccounts');
-  const namespace = context.route.namespace;
-  const key = accounts?.key(namespace, name) ?? '';
-  let entry: StoredEntry | undefined = accounts?.cache.get(key);
-  // Wait only for the default account, which is created with its namespace.
-  const attempts = name === 'default' ? maxAttempts : 1;
-  for (let attempt = 0; attempt < attempts && entry === undefined; attempt++) {
-    if (attempt > 0) yield* pause(pollMs);
-    entry = accounts?.cache.get(key) ?? (yield* readEntry(context, key));
-  }
-  if (entry === undefined) {
-    forbidBeforeNaming(
-      attributes,
-      pod,
-      `error looking up service account ${namespace}/${name}: ` +
-        `serviceaccount "${name}" not found`,
-    );
-  }
-  return entry.object as ServiceAccount;
+function withToken(container: Container, name: string): Container {
+  if (hasToken(container)) return container;
+  const { volumeMounts = [] } = container;
+  return { ...container, volumeMounts: [...volumeMounts, { name, readOnly: true, mountPath }] };
 }
 
-const withPullSecrets = (spec: PodSpec, { imagePullSecrets = [] }: ServiceAccount): PodSpec =>
-  (spec.imagePullSecrets?.length ?? 0) > 0 || imagePullSecrets.length === 0
-    ? spec
-    : { ...spec, imagePullSecrets };
-
-/** Adds the token volume, and mounts it in each container that has no other mount at its path. */
-function withToken(spec: PodSpec, suffix: () => string): PodSpec {
-  const volumes = spec.volumes ?? [];
-  const found = volumes.find(({ name }) => name.startsWith('kube-api-access-'))?.name;
-  const name = found ?? `kube-api-access-${suffix()}`;
-  let isNeeded = false;
-  const mount = (container: Container): Container => {
-    const mounts = container.volumeMounts ?? [];
-    if (mounts.some((one) => one.mountPath === mountPath)) return container;
-    isNeeded = true;
-    const own: VolumeMount = { name, readOnly: true, mountPath };
-    return { ...container, volumeMounts: [...mounts, own] };
-  };
-  const containers = spec.containers.map(mount);
-  const initContainers = spec.initContainers?.map(mount);
-  if (!isNeeded) return spec;
-  return {
-    ...spec,
-    ...(initContainers === undefined ? {} : { initContainers }),
-    containers,
-    volumes: found === undefined ? [...volumes, tokenVolume(name)] : volumes,
-  };
-}
+const hasToken = ({ volumeMounts = [] }: Container): boolean =>
+  volumeMounts.some((mount) => mount.mountPath === mountPath);
 
 const tokenVolume = (name: string): Volume =>
   ({
