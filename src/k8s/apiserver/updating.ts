@@ -1,16 +1,16 @@
 /**
- * Updates an object, and retries until etcd accepts the write. Follows apiserver
- * pkg/registry/generic/registry/store.go (Update) and pkg/storage/etcd3/store.go
- * (GuaranteedUpdate).
+ * Updates an object, and retries until etcd accepts the write.
+ * The rules are those of apiserver pkg/registry/generic/registry/store.go and
+ * pkg/storage/etcd3/store.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { freeze } from '../../api/freeze.ts';
-import type { ApiObject, ObjectMeta } from '../../api/object.ts';
-import type { JsonObject } from '../../lib/json.ts';
+import type { ApiObject } from '../../api/object.ts';
 import { StatusError, notFound } from '../../api/status.ts';
+import type { Namespace } from '../../api/types.gen.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { type RequestContext, readRange } from './request-context.ts';
 import { FieldHistory, withHistory } from './field-history.ts';
+import { type RequestContext, readRange } from './request-context.ts';
 import type { Resource } from './resource.ts';
 import { cipherOf, managedWrite, putEntry, readEntry, removeEntry } from './storage.ts';
 import { type StoredEntry, atRevision, withoutRevision } from './stored.ts';
@@ -40,164 +40,134 @@ export interface UpdateRequest {
 }
 
 /**
- * Updates an object, starting from the cache and retrying from etcd if the cache was stale
- * (upstream's GuaranteedUpdate). Removing the last finalizer of a terminating object deletes it.
+ * Updates an object, starting from the cache and retrying from etcd if the cache was stale.
+ * Removing the last finalizer of a terminating object deletes it.
  */
 export function* updateObject(
   context: RequestContext,
   update: UpdateRequest,
 ): Coroutine<StoredEntry> {
-  const { resource, key } = update;
-  let current = resource.cache.get(key);
-  let isCached = current !== undefined;
-  for (;;) {
-    if (current === undefined) {
-      current = yield* readEntry(context, key);
-      isCached = false;
-      if (current === undefined) throw new StatusError(notFound(resource.kind, update.name));
+  const { resource, key, name, options } = update;
+  const { etcd, addresses } = context.server;
+  // Each effect ends the loop, unless etcd shows that the base was stale.
+  for (let cached = resource.cache.get(key); ; cached = undefined) {
+    const base: StoredEntry | undefined = cached ?? (yield* readEntry(context, key));
+    if (base === undefined) throw new StatusError(notFound(resource.kind, name));
+    let proposal: UpdateResult;
+    try {
+      proposal = yield* update.change(base);
+    } catch (error) {
+      if (!(error instanceof StatusError) || !cached || (yield* isLatest(base))) throw error;
+      continue;
     }
-    const outcome = yield* tryUpdate(context, update, current, isCached);
-    if (outcome === 'stale') current = undefined;
-    else return outcome;
+    switch (effectOf(context, update, base, proposal)) {
+      case 'keep':
+        // With peers, another server may have written since the cache was updated.
+        if (!cached || !etcd.hasPeers || (yield* isLatest(base))) return base;
+        break;
+      case 'remove':
+        if (options.isDryRun || (yield* removeEntry(context, resource, base))) {
+          return { ...base, object: proposal.object };
+        }
+        break;
+      case 'store': {
+        const object = freeze(withoutRevision(proposal.object));
+        const history = historyAfter(context, update, base, proposal);
+        if (options.isDryRun)
+          return { ...base, object: atRevision(object, base.modRevision), history };
+        const entry = yield* putEntry(context, resource, base, { object, history });
+        if (entry === undefined) break;
+        if (resource.kind.kind === 'Service' && resource.kind.group === '') {
+          yield* addresses.updated(context, base.object, object);
+        }
+        return entry;
+      }
+    }
   }
 }
 
-function* tryUpdate(
+function effectOf(
   context: RequestContext,
-  update: UpdateRequest,
-  current: StoredEntry,
-  isCached: boolean,
-): Coroutine<StoredEntry | 'stale'> {
-  let changed: UpdateResult;
-  try {
-    changed = yield* update.change(current);
-  } catch (problem) {
-    // The error may be caused by a stale cache. If so, retry with the current object.
-    if (isCached && problem instanceof StatusError && (yield* isBehind(context, current)))
-      return 'stale';
-    throw problem;
-  }
-  const isClaim = changed.tracked instanceof FieldHistory && changed.tracked !== current.history;
-  const isUnchanged =
-    isSame(changed.object, current.object) && !changesManagedFields(changed, current);
-  if (!isClaim && isUnchanged && !needsRewrite(context, update.resource, current)) {
-    // Another API server may have changed it since it was cached.
-    const mayBeStale = isCached && context.server.etcd.hasPeers;
-    return mayBeStale && (yield* isBehind(context, current)) ? 'stale' : current;
-  }
-  if (shouldDeleteDuringUpdate(changed.object, current.object)) {
-    return yield* deleteDuringUpdate(context, update, changed, current);
-  }
-  return yield* replace(context, update, changed, current);
+  { resource, options }: UpdateRequest,
+  base: StoredEntry,
+  { object, tracked }: UpdateResult,
+): 'keep' | 'remove' | 'store' {
+  if (
+    hasSameContent(base.object, object) &&
+    keepsManagers(base, tracked) &&
+    hasCurrentForm(context, resource, base)
+  )
+    return 'keep';
+  const before = base.object.metadata;
+  const after = object.metadata;
+  const finishesDeletion =
+    before.deletionTimestamp !== undefined &&
+    !after.finalizers?.length &&
+    !before.deletionGracePeriodSeconds &&
+    !after.deletionGracePeriodSeconds;
+  return finishesDeletion && (options.isDryRun || !hasSpecFinalizers(object)) ? 'remove' : 'store';
 }
 
-/** Whether an object is stored with another encryption key or storage version than the current one. */
-function needsRewrite(context: RequestContext, resource: Resource, entry: StoredEntry): boolean {
-  const { cipher, object, storedVersion = object.apiVersion } = entry;
-  const { storageVersion = storedVersion } = resource.kind.custom ?? {};
-  return cipherOf(context, resource) !== cipher || storageVersion !== storedVersion;
-}
+/** Whether the object is a Namespace whose contents must be deleted first. */
+export const hasSpecFinalizers = (object: ApiObject): boolean =>
+  object.kind === 'Namespace' && !!(object as Namespace).spec?.finalizers?.length;
 
-function* isBehind(context: RequestContext, { key, modRevision }: StoredEntry): Coroutine<boolean> {
-  const { kvs } = yield* readRange({ key });
-  return kvs[0]?.modRevision !== modRevision;
-}
+const isMetadata = (key: string): boolean => key === 'metadata';
+const isStoredApart = (key: string): boolean =>
+  key === 'managedFields' || key === 'resourceVersion';
 
-/** Whether the client sent different managedFields, which counts as a change by itself. */
-function changesManagedFields(
-  { tracked }: UpdateResult,
-  { object, history }: StoredEntry,
-): boolean {
-  if (tracked === undefined || tracked instanceof FieldHistory) return false;
-  const given = tracked.metadata.managedFields;
-  if (given === undefined) return false;
-  return !isDeepEqual(given, withHistory(object, history).metadata.managedFields ?? []);
-}
+const hasSameContent = (a: ApiObject, b: ApiObject): boolean =>
+  isEqualExcept(a, b, isMetadata) && isEqualExcept(a.metadata, b.metadata, isStoredApart);
 
-function isSame(next: ApiObject, previous: ApiObject): boolean {
-  if (next === previous) return true;
-  if (!isSameExceptMetadata(next, previous)) return false;
-  return (
-    next.metadata === previous.metadata ||
-    isDeepEqual(withoutManaged(next.metadata), withoutManaged(previous.metadata))
-  );
-}
-
-/** Whether two objects are equal except for their metadata. */
-function isSameExceptMetadata(next: ApiObject, previous: ApiObject): boolean {
-  const a = next as unknown as JsonObject;
-  const b = previous as unknown as JsonObject;
-  for (const key in a) if (key !== 'metadata' && !isDeepEqual(a[key], b[key])) return false;
-  for (const key in b) if (b[key] !== undefined && a[key] === undefined) return false;
+function isEqualExcept<T extends object>(a: T, b: T, isIgnored: (key: string) => boolean): boolean {
+  if (a === b) return true;
+  for (const key in a) if (!isIgnored(key) && !isDeepEqual(a[key], b[key])) return false;
+  for (const key in b)
+    if (!isIgnored(key) && b[key] !== undefined && !Object.hasOwn(a, key)) return false;
   return true;
 }
 
-function withoutManaged(metadata: ObjectMeta): object {
-  const { managedFields: _, resourceVersion: __, ...rest } = metadata;
-  return rest;
+function keepsManagers(
+  { object, history }: StoredEntry,
+  tracked: UpdateResult['tracked'],
+): boolean {
+  if (tracked instanceof FieldHistory) return tracked === history;
+  const sent = tracked?.metadata.managedFields;
+  return (
+    sent === undefined ||
+    isDeepEqual(sent, withHistory(object, history).metadata.managedFields ?? [])
+  );
 }
 
-/** Whether a terminating object has no finalizers and no grace period left. */
-export const shouldDeleteDuringUpdate = (
-  { metadata: next }: ApiObject,
-  { metadata: previous }: ApiObject,
-): boolean =>
-  (next.finalizers?.length ?? 0) === 0 &&
-  previous.deletionTimestamp !== undefined &&
-  (previous.deletionGracePeriodSeconds ?? 0) === 0 &&
-  (next.deletionGracePeriodSeconds ?? 0) === 0;
-
-function* deleteDuringUpdate(
+/** Whether the entry has the encryption key and the storage version that a write would use. */
+function hasCurrentForm(
   context: RequestContext,
-  update: UpdateRequest,
-  changed: UpdateResult,
-  current: StoredEntry,
-): Coroutine<StoredEntry | 'stale'> {
-  const { resource, options, key } = update;
-  const next = changed.object;
-  if (options.isDryRun) return { ...current, object: next };
-  if (resource.kind.kind === 'Namespace' && hasNamespaceFinalizers(next)) {
-    return yield* replace(context, update, changed, current);
-  }
-  const isGone = yield* removeEntry(context, resource, current);
-  return isGone ? { ...current, key, object: next } : 'stale';
+  resource: Resource,
+  { object, cipher, storedVersion = object.apiVersion }: StoredEntry,
+): boolean {
+  const wanted = resource.kind.custom?.storageVersion ?? storedVersion;
+  return storedVersion === wanted && cipher === cipherOf(context, resource);
 }
 
-const hasNamespaceFinalizers = (object: ApiObject): boolean =>
-  ((object as { spec?: { finalizers?: readonly string[] } }).spec?.finalizers?.length ?? 0) > 0;
-
-function* replace(
-  context: RequestContext,
-  update: UpdateRequest,
-  changed: UpdateResult,
-  current: StoredEntry,
-): Coroutine<StoredEntry | 'stale'> {
-  const { resource, options } = update;
-  const object = freeze(withoutRevision(changed.object));
-  const history = nextHistory(context, update, changed, current);
-  if (options.isDryRun) {
-    return { ...current, object: atRevision(object, current.modRevision), history };
-  }
-  const entry = yield* putEntry(context, resource, current, { object, history });
-  if (entry === undefined) return 'stale';
-  if (resource.kind.kind === 'Service' && resource.kind.group === '') {
-    yield* context.server.addresses.updated(context, current.object, object);
-  }
-  return entry;
-}
-
-/** Returns the history after this write. If the client sent managedFields, they are the base. */
-function nextHistory(
+function historyAfter(
   context: RequestContext,
   { resource, options, subresource }: UpdateRequest,
-  { tracked }: UpdateResult,
-  current: StoredEntry,
+  base: StoredEntry,
+  { tracked = base.history }: UpdateResult,
 ): FieldHistory | undefined {
-  if (tracked === undefined) return current.history;
-  if (tracked instanceof FieldHistory) return tracked;
-  const given = tracked.metadata.managedFields;
-  if (given?.length === 0) return FieldHistory.of([]);
-  const base = given === undefined ? current.history : FieldHistory.of(given);
-  const write = managedWrite(context, resource, options, subresource);
-  return FieldHistory.after(base, current.object, freeze(tracked), write);
+  if (tracked === undefined || tracked instanceof FieldHistory) return tracked;
+  const sent = tracked.metadata.managedFields;
+  const start = sent === undefined ? base.history : FieldHistory.of(sent);
+  // An empty list resets the managers, so not even this write is recorded.
+  if (sent?.length === 0) return start;
+  return FieldHistory.after(
+    start,
+    base.object,
+    freeze(tracked),
+    managedWrite(context, resource, options, subresource),
+  );
+}
+
+function* isLatest({ key, modRevision }: StoredEntry): Coroutine<boolean> {
+  return (yield* readRange({ key })).kvs[0]?.modRevision === modRevision;
 }
