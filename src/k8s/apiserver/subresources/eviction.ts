@@ -1,69 +1,154 @@
 /**
- * The eviction subresource: deletes a Pod unless its PodDisruptionBudget forbids it. Follows
- * pkg/registry/core/pod/storage/eviction.go.
+ * The eviction subresource: deletes a Pod unless its PodDisruptionBudget forbids it.
+ * The rules are those of pkg/registry/core/pod/storage/eviction.go.
  */
-import type { ApiObject } from '../../../api/object.ts';
-import { type Json, type JsonObject, isObject } from '../../../lib/json.ts';
-import { StatusError, badRequest, conflict, notFound } from '../../../api/status.ts';
-import { isPodFinished, isPodReady } from '../../../api/kinds/pod/queries.ts';
-import type { Pod, PodCondition } from '../../../api/types.gen.ts';
+import {
+  isPodFinished,
+  isPodReady,
+  isPodTerminating,
+  podCondition,
+} from '../../../api/kinds/pod/queries.ts';
+import { type Status, StatusError, badRequest, conflict, notFound } from '../../../api/status.ts';
+import type { Pod } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
-import type { Coroutine } from '../../../kernel/index.ts';
+import { type Coroutine, assert } from '../../../kernel/index.ts';
+import { type JsonObject, isObject } from '../../../lib/json.ts';
 import type { ApiResponse } from '../../client/wire.ts';
-import { admitRemoval } from '../write-stages.ts';
+import { loopbackOptions } from '../write-options.ts';
 import { type DeleteOptions, deleteObject } from '../deletion.ts';
+import { parseBody } from '../read-body.ts';
 import {
   type RequestContext,
   jsonResponse,
   param,
   pause,
+  plainFailure,
   statusResponse,
 } from '../request-context.ts';
-import { parseBody } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
-import { updateObject } from '../updating.ts';
-import {
-  allowsUnhealthy,
-  budgetsOf,
-  severalBudgets,
-  budgetNotProcessed,
-  takeDisruption,
-} from './disruption-budget.ts';
 import { readEntry } from '../storage.ts';
+import { updateObject } from '../updating.ts';
+import { admitRemoval } from '../write-stages.ts';
+import {
+  budgetsOf,
+  chargeBudget,
+  exemptsUnreadyPods,
+  unprocessedBudget,
+} from './disruption-budgets.ts';
 
-/** Reads the request's Pod from etcd. */
-function* readPod(context: RequestContext): Coroutine<Pod> {
-  const resource = context.route.resource as Resource;
-  const { namespace, name } = context.route;
-  const entry = yield* readEntry(context, resource.key(namespace, name));
-  if (entry === undefined) throw new StatusError(notFound(resource.kind, name));
-  return entry.object as Pod;
-}
-
-/** The number of attempts after a conflict, and the delay between them. */
-const retries = { steps: 20, ms: 500 };
+const attemptsMax = 20;
+const retryMs = 500;
 
 export function* createEviction(context: RequestContext): Coroutine<ApiResponse> {
+  const { resource, namespace, name } = context.route;
+  assert(resource !== undefined, 'an eviction has a resource');
   const options = readEviction(context);
-  yield* admitRemoval({
-    context,
-    resource: context.route.resource as Resource,
-    operation: 'CREATE',
-    subresource: 'eviction',
-  });
-  const pod = yield* deleteUnguarded(context, options);
-  if (pod === undefined) return jsonResponse(context, 201, evicted as unknown as Json);
-  const budgets = budgetsOf(context, pod);
-  if (budgets.length > 1) return statusResponse(context, severalBudgets);
-  const [budget] = budgets;
-  if (budget === undefined) yield* evict(context, options);
-  else if (!isPodReady(pod) && allowsUnhealthy(budget)) {
-    yield* evictUnhealthy(context, options, pod, budget.metadata.name);
-  } else {
-    yield* takeDisruption(context, budget, pod.metadata.name, options.isDryRun);
-    yield* evict(context, options);
+  yield* admitRemoval({ context, resource, operation: 'CREATE', subresource: 'eviction' });
+  const key = resource.key(namespace, name);
+  const given = options.preconditions.resourceVersion;
+  for (let attempt = 1; ; attempt++) {
+    const entry = yield* readEntry(context, key);
+    if (entry === undefined) throw new StatusError(notFound(resource.kind, name));
+    const {
+      failure,
+      charge,
+      version = given,
+      onConflict,
+    } = planEviction(context, entry.object as Pod, given);
+    if (failure !== undefined) return statusResponse(context, failure);
+    if (charge !== undefined) yield* chargeBudget(context, charge, options.isDryRun);
+    try {
+      const resourceVersion = options.isDryRun
+        ? version
+        : yield* markPod(context, resource, version);
+      const preconditions = {
+        ...options.preconditions,
+        ...(resourceVersion !== undefined && { resourceVersion }),
+      };
+      yield* deleteObject(context, resource, { key, name }, { ...options, preconditions });
+      return jsonResponse(context, 201, evicted);
+    } catch (error) {
+      const isConflict = error instanceof StatusError && error.status.reason === 'Conflict';
+      if (!isConflict || given !== undefined || onConflict === undefined) throw error;
+      if (onConflict !== 'retry') throw new StatusError(onConflict);
+      if (attempt === attemptsMax) throw error;
+    }
+    yield* pause(retryMs);
   }
-  return jsonResponse(context, 201, evicted as unknown as Json);
+}
+
+/** The ways in which an eviction differs from marking the Pod and deleting it. */
+interface EvictionPlan {
+  /** The response, if the Pod cannot be evicted at all. */
+  readonly failure?: Status;
+  /** The name of the budget to charge first. */
+  readonly charge?: string;
+  /** The resourceVersion that the Pod must still have, because it may become ready. */
+  readonly version?: string;
+  /** The handling of a Conflict, unless the client gave a resourceVersion. */
+  readonly onConflict?: 'retry' | Status;
+}
+
+function planEviction(context: RequestContext, pod: Pod, givenVersion?: string): EvictionPlan {
+  const version = pod.metadata.resourceVersion;
+  if (isPodFinished(pod) || isPodTerminating(pod)) return { onConflict: 'retry' };
+  if (pod.status?.phase === 'Pending')
+    return { version: givenVersion ?? version, onConflict: 'retry' };
+  const [budget, another] = budgetsOf(context, pod);
+  if (budget === undefined) return {};
+  if (another !== undefined) return { failure: plainFailure(500, severalBudgets) };
+  const { name } = budget.metadata;
+  return isPodReady(pod) || !exemptsUnreadyPods(budget)
+    ? { charge: name }
+    : { version, onConflict: unprocessedBudget(name) };
+}
+
+const severalBudgets =
+  'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';
+
+/** Sets the DisruptionTarget condition. If a version is required, returns the one to require next. */
+function* markPod(
+  context: RequestContext,
+  resource: Resource,
+  version: string | undefined,
+): Coroutine<string | undefined> {
+  const { namespace, name } = context.route;
+  const marked = yield* updateObject(context, {
+    resource,
+    key: resource.key(namespace, name),
+    name,
+    subresource: 'status',
+    options: { ...loopbackOptions, manager: '' },
+    *change({ object }) {
+      if (version !== undefined && version !== object.metadata.resourceVersion) {
+        throw new StatusError(conflict(resource.kind, name));
+      }
+      return { object: asDisruptionTarget(object as Pod, formatTime(context.server.site.clock)) };
+    },
+  });
+  return version && marked.object.metadata.resourceVersion;
+}
+
+const disruptionTarget = {
+  message: 'Eviction API: evicting',
+  reason: 'EvictionByEvictionAPI',
+  status: 'True',
+  type: 'DisruptionTarget',
+};
+
+function asDisruptionTarget(pod: Pod, now: string): Pod {
+  const existing = podCondition(pod, disruptionTarget.type);
+  const active = existing?.status === 'True' ? existing : undefined;
+  if (active?.reason === disruptionTarget.reason) return pod;
+  const conditions = [
+    ...(pod.status?.conditions ?? []).filter(({ type }) => type !== disruptionTarget.type),
+    {
+      lastProbeTime: null,
+      lastTransitionTime: active?.lastTransitionTime ?? now,
+      ...disruptionTarget,
+    },
+  ];
+  return { ...pod, status: { ...pod.status, conditions } } as Pod;
 }
 
 const evicted = Object.freeze({
@@ -92,108 +177,4 @@ function readEviction(context: RequestContext): DeleteOptions {
     policy: undefined,
     preconditions: asked.preconditions ?? {},
   };
-}
-
-/**
- * Deletes a finished, pending or terminating Pod, which no budget protects. Returns any other Pod.
- */
-function* deleteUnguarded(
-  context: RequestContext,
-  options: DeleteOptions,
-): Coroutine<Pod | undefined> {
-  for (let step = 1; ; step++) {
-    const pod = yield* readPod(context);
-    const isTerminating = pod.metadata.deletionTimestamp !== undefined;
-    const isOver = isPodFinished(pod) || isTerminating;
-    if (!isOver && pod.status?.phase !== 'Pending') return pod;
-    const isVersioned = options.preconditions.resourceVersion !== undefined;
-    try {
-      // A pending Pod may have become ready, and therefore protected, since it was read.
-      yield* evict(context, isOver || isVersioned ? options : ifUnchanged(options, pod));
-      return undefined;
-    } catch (problem) {
-      if (isVersioned || step === retries.steps || !isConflict(problem)) throw problem;
-      yield* pause(retries.ms);
-    }
-  }
-}
-
-/** Adds a precondition that the Pod has not changed since it was read. */
-const ifUnchanged = (options: DeleteOptions, { metadata }: Pod): DeleteOptions => ({
-  ...options,
-  preconditions: {
-    ...options.preconditions,
-    ...(metadata.resourceVersion === undefined
-      ? {}
-      : { resourceVersion: metadata.resourceVersion }),
-  },
-});
-
-const isConflict = (problem: unknown): boolean =>
-  problem instanceof StatusError && problem.status.reason === 'Conflict';
-
-/** Evicts an unready Pod. If it has changed meanwhile, the client must retry. */
-function* evictUnhealthy(
-  context: RequestContext,
-  options: DeleteOptions,
-  pod: Pod,
-  budgetName: string,
-): Coroutine {
-  try {
-    yield* evict(context, ifUnchanged(options, pod));
-  } catch (problem) {
-    if (!isConflict(problem) || options.preconditions.resourceVersion !== undefined) throw problem;
-    throw new StatusError(budgetNotProcessed(budgetName));
-  }
-}
-
-/** Sets the Pod's DisruptionTarget condition and deletes it. */
-function* evict(context: RequestContext, options: DeleteOptions): Coroutine {
-  const resource = context.route.resource as Resource;
-  const { namespace, name } = context.route;
-  const key = resource.key(namespace, name);
-  const { resourceVersion } = options.preconditions;
-  let preconditions = options.preconditions;
-  if (!options.isDryRun) {
-    const { object } = yield* updateObject(context, {
-      resource,
-      key,
-      name,
-      subresource: 'status',
-      options: { isDryRun: false, manager: '', validation: 'Ignore', isForced: false },
-      // oxlint-disable-next-line require-yield -- a change is a coroutine
-      *change(current) {
-        const version = current.object.metadata.resourceVersion;
-        if (resourceVersion !== undefined && version !== resourceVersion) {
-          throw new StatusError(conflict(resource.kind, name));
-        }
-        return { object: withDisruptionTarget(context, current.object as Pod) };
-      },
-    });
-    const next = object.metadata.resourceVersion;
-    if (resourceVersion !== undefined && next !== undefined) {
-      preconditions = { ...preconditions, resourceVersion: next };
-    }
-  }
-  yield* deleteObject(context, resource, { key, name }, { ...options, preconditions });
-}
-
-function withDisruptionTarget(context: RequestContext, pod: Pod): ApiObject {
-  const type = 'DisruptionTarget';
-  const conditions = pod.status?.conditions ?? [];
-  const old = conditions.find((one) => one.type === type);
-  const reason = 'EvictionByEvictionAPI';
-  if (old?.status === 'True' && old.reason === reason) return pod;
-  const lastTransitionTime =
-    old?.status === 'True' ? old.lastTransitionTime : formatTime(context.server.site.clock);
-  const next = {
-    lastProbeTime: null,
-    lastTransitionTime,
-    message: 'Eviction API: evicting',
-    reason,
-    status: 'True',
-    type,
-  } as unknown as PodCondition;
-  const others = conditions.filter((one) => one.type !== type);
-  return { ...pod, status: { ...pod.status, conditions: [...others, next] } } as Pod;
 }
