@@ -5,16 +5,22 @@
  * recognized by its ports.
  */
 import { StatusError, badRequest, notFound, serviceUnavailable } from '../../../api/status.ts';
-import type { Endpoints, Pod, Service } from '../../../api/types.gen.ts';
-import { type CloseReason, type Connection } from '../../../host/index.ts';
+import type {
+  EndpointAddress,
+  EndpointSubset,
+  Endpoints,
+  Pod,
+  Service,
+} from '../../../api/types.gen.ts';
+import type { CloseReason, Connection } from '../../../host/index.ts';
 import { type HttpResponse, httpRequest, isHttpResponse } from '../../../host/net/http.ts';
-import type { Json } from '../../../lib/json.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
+import type { Json } from '../../../lib/json.ts';
+import { fromTls, overTls, plainHttpResponseError } from '../../client/tls-port.ts';
 import type { ApiRequest, ApiResponse } from '../../client/wire.ts';
 import { type RequestContext, statusResponse } from '../request-context.ts';
 import { rewriteLinks, rewriteUrl } from './html-links.ts';
-import { nodeAddressOf, forwardTo, kubeletPort } from './node-proxy.ts';
-import { fromTls, overTls, plainHttpResponseError } from '../../client/tls-port.ts';
+import { forwardTo, kubeletPort, nodeAddressOf } from './node-proxy.ts';
 
 interface Target {
   readonly scheme: string;
@@ -108,45 +114,48 @@ function locatePod(context: RequestContext, { scheme, name, port }: SchemeNamePo
 }
 
 function locateService(context: RequestContext, { scheme, name, port }: SchemeNamePort): Target {
-  const wanted = /^[+-]?\d+$/.test(port) ? portName(context, name, Number(port)) : port;
+  const portName = /^[+-]?\d+$/.test(port) ? portNameOf(context, name, Number(port)) : port;
   const { subsets = [] } = getCached<Endpoints>(context, 'endpoints', name);
-  if (subsets.length === 0) throw noEndpoints(name);
-  const { random } = context.server.site;
-  const first = random.below(subsets.length);
-  for (let i = 0; i < subsets.length; i++) {
-    const { addresses = [], ports = [] } = subsets[(first + i) % subsets.length] ?? {};
-    const number = ports.find((one) => (one.name ?? '') === wanted)?.port;
-    if (addresses.length === 0 || number === undefined) continue;
-    const start = random.below(addresses.length);
-    for (let j = 0; j < addresses.length; j++) {
-      const { ip, targetRef } = addresses[(start + j) % addresses.length] ?? { ip: '' };
-      if (isPod(context, ip, targetRef)) return { scheme, ip, port: number };
-    }
+  for (const { address, port } of endpointsOn(context, subsets, portName)) {
+    if (isPodAddress(context, address)) return { scheme, ip: address.ip, port };
   }
-  throw noEndpoints(context.route.name);
+  throw unavailable('no endpoints available', subsets.length === 0 ? name : context.route.name);
 }
 
-const noEndpoints = (name: string): StatusError =>
-  new StatusError(serviceUnavailable(`no endpoints available for service ${JSON.stringify(name)}`));
+const unavailable = (problem: string, service: string): StatusError =>
+  new StatusError(serviceUnavailable(`${problem} for service ${JSON.stringify(service)}`));
 
-function portName(context: RequestContext, name: string, port: number): string {
-  const { spec } = getCached<Service>(context, 'services', name);
-  const declared = spec.ports?.find((one) => one.port === port);
-  if (declared !== undefined) return declared.name ?? '';
-  const text = `no service port ${port} found for service ${JSON.stringify(name)}`;
-  throw new StatusError(serviceUnavailable(text));
+function portNameOf(context: RequestContext, service: string, number: number): string {
+  const { spec } = getCached<Service>(context, 'services', service);
+  const found = spec?.ports?.find(({ port }) => port === number);
+  if (found === undefined) throw unavailable(`no service port ${number} found`, service);
+  return found.name ?? '';
 }
 
-/** Whether an endpoint address really belongs to its Pod. Only those are proxied to. */
-function isPod(
+/** Yields the endpoints of a port in random order. Draws only for the subsets that it reaches. */
+function* endpointsOn(
   context: RequestContext,
-  ip: string,
-  reference: { readonly namespace?: string; readonly name?: string } = {},
-): boolean {
-  if (reference.namespace !== context.route.namespace) return false;
-  const pod = cached<Pod>(context, 'pods', reference.name ?? '');
-  return pod?.status?.podIPs?.some((one) => one.ip === ip) === true;
+  subsets: readonly EndpointSubset[],
+  portName: string,
+): Generator<{ address: EndpointAddress; port: number }> {
+  for (const { addresses = [], ports } of rotateRandomly(context, subsets)) {
+    const port = ports?.find(({ name = '' }) => name === portName)?.port;
+    if (port === undefined) continue;
+    yield* rotateRandomly(context, addresses).map((address) => ({ address, port }));
+  }
 }
+
+function rotateRandomly<T>({ server }: RequestContext, list: readonly T[]): T[] {
+  const start = list.length === 0 ? 0 : server.site.random.below(list.length);
+  return [...list.slice(start), ...list.slice(0, start)];
+}
+
+/** Whether a Pod of the namespace has the address. Nothing else may be proxied to. */
+const isPodAddress = (context: RequestContext, { ip, targetRef }: EndpointAddress): boolean =>
+  targetRef?.namespace === context.route.namespace &&
+  (cached<Pod>(context, 'pods', targetRef.name ?? '')?.status?.podIPs ?? []).some(
+    (one) => one.ip === ip,
+  );
 
 function locateNode(
   context: RequestContext,
