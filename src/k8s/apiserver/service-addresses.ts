@@ -14,7 +14,7 @@ import type { RequestContext } from './request-context.ts';
 import { deleteIpAddress, hasAddress, createIpAddress, serviceRanges } from './ip-addresses.ts';
 import { Ipv4Range } from './ipv4-range.ts';
 import type { Resource } from './resource.ts';
-import { normalizeAddresses, withFamilies } from './service-families.ts';
+import { completeServiceSpec } from './service-families.ts';
 import { rejectInvalid } from './validation.ts';
 
 /**
@@ -67,8 +67,8 @@ export class ServiceAddresses {
     this.load(resource);
     const service = next as Service;
     const before = previous as Service | undefined;
-    const plain = normalizeAddresses(service.spec as ServiceSpec, before);
-    const { spec: withFamily, errors } = withFamilies(plain, before?.spec);
+    const submitted = service.spec as ServiceSpec;
+    const { spec: withFamily, errors } = completeServiceSpec(submitted, before?.spec);
     rejectInvalid(context, resource.kind, next.metadata.name, errors);
     const key = `${service.metadata.namespace}/${service.metadata.name}`;
     const allocation: Allocation = { context, service, key, isDryRun };

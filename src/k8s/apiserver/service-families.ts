@@ -1,111 +1,115 @@
 /**
- * Sets a Service's IP families in an IPv4-only cluster. Follows
- * pkg/registry/core/service/storage/{alloc,storage}.go (initIPFamilyFields, normalizeClusterIPs,
- * patchAllocatedValues).
+ * Sets a Service's IP families in an IPv4-only cluster.
+ * The rules are those of pkg/registry/core/service/storage (alloc.go, storage.go).
  */
 import { isDeepEqual } from '../../api/equal.ts';
-import { type FieldError, invalid } from '../../api/field.ts';
+import { type FieldError, at, invalid } from '../../api/field.ts';
 import { checkAddresses } from '../../api/kinds/service-addresses.ts';
-import type { Service, ServicePort, ServiceSpec } from '../../api/types.gen.ts';
+import type { ServicePort, ServiceSpec } from '../../api/types.gen.ts';
 
-/** Returns the spec with its IP families, and any errors in the requested ones. */
-export function withFamilies(
-  spec: ServiceSpec,
+/** Returns the spec with its inherited addresses and its IP families, and any errors in them. */
+export function completeServiceSpec(
+  given: ServiceSpec,
   previous: ServiceSpec | undefined,
 ): { readonly spec: ServiceSpec; readonly errors: readonly FieldError[] } {
-  if (spec.type === 'ExternalName') return { spec, errors: [] };
-  const isHeadless = spec.clusterIP === 'None';
-  const isSelectorless = Object.keys(spec.selector ?? {}).length === 0;
+  let spec = given;
+  if (previous !== undefined) for (const rule of updateRules) spec = rule(spec, previous) || spec;
+  if (spec.clusterIP && !spec.clusterIPs) spec = { ...spec, clusterIPs: [spec.clusterIP] };
+  if (!hasClusterIp(spec)) return { spec, errors: [] };
   const ipFamilyPolicy =
     spec.ipFamilyPolicy ??
     previous?.ipFamilyPolicy ??
-    (isHeadless && isSelectorless ? 'RequireDualStack' : 'SingleStack');
-  const asked = spec.ipFamilies ?? [];
-  const errors: FieldError[] = [];
-  // Validate before allocating, so that `clusterIP: none` is not reported as out of range.
-  checkAddresses(errors, spec);
-  if (errors.length > 0) return { spec, errors };
-  if (ipFamilyPolicy === 'SingleStack' && asked.length === 2) {
-    errors.push(
-      invalid(
-        'spec.ipFamilyPolicy',
-        ipFamilyPolicy,
-        "must be 'RequireDualStack' or " +
-          "'PreferDualStack' when multiple IP families are specified",
-      ),
-    );
-  }
-  if (errors.length > 0) return { spec, errors };
-  const families = asked.length === 0 ? ['IPv4'] : asked;
-  if (isHeadless && isSelectorless) {
-    const other = families[0] === 'IPv4' ? 'IPv6' : 'IPv4';
-    const both =
-      families.length < 2 && ipFamilyPolicy !== 'SingleStack' ? [...families, other] : families;
-    return { spec: { ...spec, ipFamilies: both, ipFamilyPolicy }, errors };
-  }
-  if (ipFamilyPolicy === 'RequireDualStack') {
-    errors.push(
-      invalid(
-        'spec.ipFamilyPolicy',
-        ipFamilyPolicy,
-        'this cluster is not configured for dual-stack services',
-      ),
-    );
-  }
-  asked.forEach((family, index) => {
-    if (family === 'IPv4') return;
-    errors.push(invalid(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster'));
-  });
-  return { spec: { ...spec, ipFamilies: families, ipFamilyPolicy }, errors };
+    (isManual(spec) ? 'RequireDualStack' : 'SingleStack');
+  return {
+    spec: { ...spec, ipFamilies: familiesOf(spec, ipFamilyPolicy), ipFamilyPolicy },
+    errors: errorsOf(spec, ipFamilyPolicy),
+  };
 }
 
-/** Fills in omitted addresses: clusterIPs from clusterIP, and both from the previous Service. */
-export function normalizeAddresses(spec: ServiceSpec, previous: Service | undefined): ServiceSpec {
-  const kept = previous?.spec === undefined ? spec : withAllocatedValues(spec, previous.spec);
-  if (kept.clusterIP && kept.clusterIPs === undefined) {
-    return { ...kept, clusterIPs: [kept.clusterIP] };
-  }
-  return previous?.spec === undefined ? kept : syncClusterIps(kept, previous.spec);
-}
+/** Returns the spec with one field completed, or false if the rule does not apply. */
+type Completion = (spec: ServiceSpec, previous: ServiceSpec) => ServiceSpec | false;
 
-/** If only clusterIP was changed, applies the change to clusterIPs too (normalizeClusterIPs). */
-function syncClusterIps(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
-  const { clusterIP, clusterIPs, ...rest } = spec;
-  if (clusterIP === before.clusterIP || !isDeepEqual(clusterIPs, before.clusterIPs)) return spec;
-  return clusterIP ? { ...spec, clusterIPs: [clusterIP] } : (rest as ServiceSpec);
-}
-
-const needsIp = ({ type }: ServiceSpec): boolean => type !== 'ExternalName';
-const needsPorts = ({ type }: ServiceSpec): boolean =>
+const hasClusterIp = ({ type }: ServiceSpec): boolean => type !== 'ExternalName';
+const hasNodePorts = ({ type }: ServiceSpec): boolean =>
   type === 'NodePort' || type === 'LoadBalancer';
 
-function withAllocatedValues(spec: ServiceSpec, before: ServiceSpec): ServiceSpec {
-  let next = spec;
-  if (needsIp(spec) && needsIp(before) && !spec.clusterIP && before.clusterIP) {
-    const clusterIPs = spec.clusterIPs ?? before.clusterIPs;
-    next = {
-      ...next,
-      clusterIP: before.clusterIP,
-      ...(clusterIPs === undefined ? {} : { clusterIPs }),
-    };
-  }
-  if (!needsPorts(spec) || !needsPorts(before)) return next;
-  return { ...next, ports: withPreviousNodePorts(next.ports ?? [], before.ports ?? []) };
+/** The rules that carry allocations over an update, in order. */
+const updateRules: readonly Completion[] = [
+  (spec, previous) => {
+    const { clusterIP } = previous;
+    const clusterIPs = spec.clusterIPs ?? previous.clusterIPs;
+    return (
+      !spec.clusterIP &&
+      !!clusterIP &&
+      [spec, previous].every(hasClusterIp) && {
+        ...spec,
+        clusterIP,
+        ...(clusterIPs && { clusterIPs }),
+      }
+    );
+  },
+  (spec, previous) =>
+    [spec, previous].every(hasNodePorts) && {
+      ...spec,
+      ports: inheritNodePorts(spec.ports, previous.ports),
+    },
+  // A client that changes only clusterIP leaves the list outdated.
+  (spec, previous) =>
+    spec.clusterIP !== previous.clusterIP &&
+    isDeepEqual(spec.clusterIPs, previous.clusterIPs) &&
+    (spec.clusterIP ? { ...spec, clusterIPs: [spec.clusterIP] } : withoutClusterIps(spec)),
+];
+
+const withoutClusterIps = ({ clusterIP: _, clusterIPs: __, ...rest }: ServiceSpec): ServiceSpec =>
+  rest;
+
+function inheritNodePorts(
+  ports: readonly ServicePort[] = [],
+  previous: readonly ServicePort[] = [],
+): ServicePort[] {
+  const unclaimed = previous.filter(
+    (old) => !ports.some(({ nodePort }) => nodePort && nodePort === old.nodePort),
+  );
+  return ports.map((one) => {
+    const { nodePort } =
+      unclaimed.find(({ port, protocol }) => port === one.port && protocol === one.protocol) ?? {};
+    return nodePort && !one.nodePort ? { ...one, nodePort } : one;
+  });
 }
 
-/**
- * Keeps each port's node port, even if it was moved or renamed, unless another port now uses it.
- */
-function withPreviousNodePorts(
-  ports: readonly ServicePort[],
-  before: readonly ServicePort[],
-): readonly ServicePort[] {
-  const used = new Set(ports.map(({ nodePort }) => nodePort).filter(Boolean));
-  return ports.map((port) => {
-    if (port.nodePort) return port;
-    const old = before.find(
-      (one) => one.protocol === port.protocol && one.port === port.port && !used.has(one.nodePort),
-    );
-    return old?.nodePort ? { ...port, nodePort: old.nodePort } : port;
-  });
+/** Whether the cluster provides neither the address nor the endpoints, so any family is possible. */
+const isManual = ({ clusterIP, selector = {} }: ServiceSpec): boolean =>
+  clusterIP === 'None' && Object.keys(selector).length === 0;
+
+function familiesOf(spec: ServiceSpec, policy: string): readonly string[] {
+  const [first = 'IPv4', ...others] = spec.ipFamilies ?? [];
+  const getsBoth = others.length === 0 && isManual(spec) && policy !== 'SingleStack';
+  return getsBoth ? [first, first === 'IPv4' ? 'IPv6' : 'IPv4'] : [first, ...others];
+}
+
+/** Returns the errors of the first group that has any: malformed, contradictory or unavailable. */
+function errorsOf(spec: ServiceSpec, policy: string): readonly FieldError[] {
+  const { ipFamilies = [] } = spec;
+  const refuse = (refused: string, text: string): FieldError[] =>
+    policy === refused ? [invalid('spec.ipFamilyPolicy', policy, text)] : [];
+  const malformed: FieldError[] = [];
+  checkAddresses(malformed, spec);
+  const contradictory =
+    ipFamilies.length === 2
+      ? refuse(
+          'SingleStack',
+          "must be 'RequireDualStack' or 'PreferDualStack' when multiple IP families are specified",
+        )
+      : [];
+  const unavailable = isManual(spec)
+    ? []
+    : [
+        ...refuse('RequireDualStack', 'this cluster is not configured for dual-stack services'),
+        ...ipFamilies.flatMap((family, index) =>
+          family === 'IPv4'
+            ? []
+            : invalid(at('spec.ipFamilies', index), family, 'not configured on this cluster'),
+        ),
+      ];
+  return [malformed, contradictory, unavailable].find((group) => group.length > 0) ?? [];
 }
