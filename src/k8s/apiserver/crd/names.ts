@@ -1,9 +1,11 @@
 /**
  * Decides which of a definition's names are accepted. The first definition to claim a name keeps
- * it. Follows apiextensions-apiserver pkg/controller/status/naming_controller.go.
+ * it.
+ * The rules are those of apiextensions-apiserver pkg/controller/status/naming_controller.go.
  */
 import { isDeepEqual } from '../../../api/equal.ts';
 import { aggregateText } from '../../../api/field.ts';
+import { without } from '../../../api/kinds/path-copy.ts';
 import type {
   CustomResourceDefinition,
   CustomResourceDefinitionCondition,
@@ -18,99 +20,50 @@ export interface Naming {
   readonly established: Condition;
 }
 
-const noNames: CustomResourceDefinitionNames = { plural: '', kind: '' };
-
 /** @param others all other definitions. Those of other groups are ignored. */
 export function nameDefinition(
   definition: CustomResourceDefinition,
   others: readonly CustomResourceDefinition[],
 ): Naming {
-  const requested = definition.spec.names;
-  const current = definition.status?.acceptedNames ?? noNames;
-  const taken = takenBy([definition, ...others], definition.spec.group);
-  const draft: {
-    -readonly [K in keyof CustomResourceDefinitionNames]: CustomResourceDefinitionNames[K];
-  } = { ...current };
-  let accepted: Condition | undefined;
-  const refuse = (reason: string, message: string): void => {
-    accepted = { type: 'NamesAccepted', status: 'False', reason, message };
-  };
-  for (const [field, reason, used] of [
-    ['plural', 'PluralConflict', taken.resources],
-    ['singular', 'SingularConflict', taken.resources],
-    ['kind', 'KindConflict', taken.kinds],
-    ['listKind', 'ListKindConflict', taken.kinds],
-  ] as const) {
-    const wanted = requested[field] ?? '';
-    if (wanted !== (current[field] ?? '') && used.has(wanted)) refuse(reason, inUse(wanted));
-    else draft[field] = wanted;
-  }
-  shortNames(requested, current, taken.resources, draft, refuse);
-  if (requested.categories !== undefined) draft.categories = requested.categories;
-  else delete draft.categories;
-  const outcome = accepted ?? {
-    type: 'NamesAccepted',
-    status: 'True',
-    reason: 'NoConflicts',
-    message: 'no conflicts found',
-  };
-  return { names: draft, accepted: outcome, established: establishedOf(definition, outcome) };
-}
-
-const inUse = (name: string): string => `${JSON.stringify(name)} is already in use`;
-
-function shortNames(
-  requested: CustomResourceDefinitionNames,
-  current: CustomResourceDefinitionNames,
-  taken: ReadonlySet<string>,
-  draft: { shortNames?: readonly string[] },
-  refuse: (reason: string, message: string) => void,
-): void {
-  const wanted = requested.shortNames ?? [];
-  if (isDeepEqual(wanted, current.shortNames ?? [])) return;
-  const own = new Set(current.shortNames ?? []);
-  const conflicts = wanted.filter((name) => !own.has(name) && taken.has(name));
-  if (conflicts.length > 0) refuse('ShortNamesConflict', aggregateText(conflicts.map(inUse)));
-  else if (wanted.length > 0) draft.shortNames = wanted;
-  else delete draft.shortNames;
-}
-
-function takenBy(
-  definitions: readonly CustomResourceDefinition[],
-  group: string,
-): { readonly resources: ReadonlySet<string>; readonly kinds: ReadonlySet<string> } {
-  const resources = new Set<string>();
-  const kinds = new Set<string>();
-  for (const { spec, status } of definitions) {
-    const names = status?.acceptedNames;
-    if (spec.group !== group || names === undefined) continue;
-    for (const name of [names.plural, names.singular, ...(names.shortNames ?? [])]) {
-      if (name) resources.add(name);
-    }
-    for (const name of [names.kind, names.listKind]) if (name) kinds.add(name);
-  }
-  return { resources, kinds };
-}
-
-function establishedOf({ status }: CustomResourceDefinition, accepted: Condition): Condition {
-  const old = status?.conditions?.find(({ type }) => type === 'Established');
-  if (old?.status === 'True') return old;
-  if (accepted.status === 'True') {
+  const { spec, status } = definition;
+  const held = status?.acceptedNames ?? { plural: '', kind: '' };
+  const group = [definition, ...others].filter((one) => one.spec.group === spec.group);
+  const results = fields.map(({ field, pool, reason }) => {
+    const clashes = namesIn(spec.names, field)
+      .filter((name) => !namesIn(held, field).includes(name))
+      .filter((name) =>
+        group.some((one) =>
+          pool.some((other) => namesIn(one.status?.acceptedNames, other).includes(name)),
+        ),
+      );
     return {
-      type: 'Established',
-      status: 'False',
-      reason: 'Installing',
-      message: 'the initial names have been accepted',
+      field,
+      reason,
+      errors: clashes.map((name) => `${JSON.stringify(name)} is already in use`),
+    };
+  });
+  const names = results
+    .filter(({ errors }) => errors.length === 0)
+    .reduce((result, { field }) => accept(result, spec.names, field), held);
+  const clash = results.findLast(({ errors }) => errors.length > 0);
+  const existing = status?.conditions?.find(({ type }) => type === 'Established');
+  if (clash === undefined) {
+    return {
+      names,
+      accepted: noConflicts,
+      established: existing?.status === 'True' ? existing : installing,
     };
   }
-  return (
-    old ?? {
-      type: 'Established',
+  return {
+    names,
+    accepted: {
+      ...noConflicts,
       status: 'False',
-      reason: 'NotAccepted',
-      message: 'not all names are accepted',
-    }
-  );
+      reason: clash.reason,
+      message: aggregateText(clash.errors),
+    },
+    established: existing ?? notAccepted,
+  };
 }
 
 export const established: Condition = {
@@ -119,3 +72,42 @@ export const established: Condition = {
   reason: 'InitialNamesAccepted',
   message: 'the initial names have been accepted',
 };
+
+const installing: Condition = { ...established, status: 'False', reason: 'Installing' };
+const notAccepted: Condition = {
+  ...installing,
+  reason: 'NotAccepted',
+  message: 'not all names are accepted',
+};
+const noConflicts: Condition = {
+  type: 'NamesAccepted',
+  status: 'True',
+  reason: 'NoConflicts',
+  message: 'no conflicts found',
+};
+
+type Names = CustomResourceDefinitionNames;
+
+const resourcePool = ['plural', 'singular', 'shortNames'] as const;
+const kindPool = ['kind', 'listKind'] as const;
+
+/** Each field, and the fields of the group's definitions that it must not share a name with. */
+const fields: readonly { field: keyof Names; pool: readonly (keyof Names)[]; reason: string }[] = [
+  { field: 'plural', pool: resourcePool, reason: 'PluralConflict' },
+  { field: 'singular', pool: resourcePool, reason: 'SingularConflict' },
+  { field: 'kind', pool: kindPool, reason: 'KindConflict' },
+  { field: 'listKind', pool: kindPool, reason: 'ListKindConflict' },
+  { field: 'shortNames', pool: resourcePool, reason: 'ShortNamesConflict' },
+  { field: 'categories', pool: [], reason: '' },
+];
+
+const namesIn = (names: Names | undefined, field: keyof Names): string[] =>
+  [names?.[field] ?? []].flat().filter(Boolean);
+
+/** Copies one field of the request into the accepted names. */
+function accept(names: Names, asked: Names, field: keyof Names): Names {
+  const value = asked[field];
+  if (field === 'shortNames' && isDeepEqual(value ?? [], names[field] ?? [])) return names;
+  const isRemoved = field === 'shortNames' ? !value?.length : field === 'categories' && !value;
+  return isRemoved ? without(names, field) : { ...names, [field]: value ?? '' };
+}
