@@ -6,17 +6,17 @@
  * Simplified (Auditing and encryption): Audit events go only to the log file. There is no webhook
  * backend, no batching and no audit metric.
  */
-import type { Json } from '../../lib/json.ts';
-import { listConfigFields, settingsOfFields } from '../../lib/settings.ts';
+import type { ApiObject } from '../../api/object.ts';
+import type { Status } from '../../api/status.ts';
 import type { Process } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
 import { formatMicroTime } from '../../kernel/calendar.ts';
+import type { Json } from '../../lib/json.ts';
+import { releaseHas } from '../../lib/kubernetes/differences.ts';
+import { listConfigFields, settingsOfFields } from '../../lib/settings.ts';
 import { readConfigFile } from '../client/config-file.ts';
 import type { RequestContext, User } from './request-context.ts';
 import { auditPolicy } from './settings.ts';
-import { releaseHas } from '../../lib/kubernetes/differences.ts';
-import type { ApiObject } from '../../api/object.ts';
-import type { Status } from '../../api/status.ts';
 
 interface Rule {
   readonly level: 'None' | 'Metadata' | 'Request' | 'RequestResponse';
@@ -199,32 +199,41 @@ function objectRef({ route, request }: RequestContext, outcome: AuditedResponse 
   return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== ''));
 }
 
-const isAmong = (list: readonly string[] | undefined, value: string): boolean =>
-  list === undefined || list.length === 0 || list.includes(value);
-
 function matchesRule(rule: Rule, { context, caller: user }: AuditedRequest): boolean {
-  const { request, route } = context;
-  const { userGroups = [], resources = [], namespaces = [], nonResourceURLs = [] } = rule;
-  if (!isAmong(rule.users, user.name) || !isAmong(rule.verbs, verbOf(context))) return false;
-  if (userGroups.length > 0 && !userGroups.some((group) => user.groups.includes(group)))
-    return false;
-  if (namespaces.length === 0 && resources.length === 0) {
-    if (nonResourceURLs.length === 0) return true;
-    const isPath = (url: string) =>
-      url === request.path || (url.endsWith('*') && request.path.startsWith(url.slice(0, -1)));
-    return route.resource === undefined && nonResourceURLs.some(isPath);
-  }
-  if (route.resource === undefined || !isAmong(namespaces, route.namespace)) return false;
-  if (resources.length === 0) return true;
-  const { plural, subresource } = route;
-  const names =
-    subresource === '' ? ['*', plural] : ['*', `${plural}/${subresource}`, `*/${subresource}`];
-  return resources.some(
-    (one) =>
-      ((one.group ?? '') === route.group ||
-        (one.group === '*' && releaseHas(context.server.release, 'auditGroupWildcard'))) &&
-      ((one.resources ?? []).length === 0 ||
-        (isAmong(one.resourceNames, route.name) &&
-          one.resources?.some((name) => names.includes(name) || name === `${plural}/*`) === true)),
+  const { route, request } = context;
+  const isResource = route.resource !== undefined;
+  const urls = rule.namespaces?.length || rule.resources?.length ? undefined : rule.nonResourceURLs;
+  return (
+    allows(rule.users, (name) => name === user.name) &&
+    allows(rule.userGroups, (group) => user.groups.includes(group)) &&
+    allows(rule.verbs, (verb) => verb === verbOf(context)) &&
+    allows(rule.namespaces, (namespace) => isResource && namespace === route.namespace) &&
+    allows(rule.resources, (entry) => isResource && fitsResource(entry, context)) &&
+    allows(urls, (pattern) => !isResource && fitsPath(pattern, request.path))
   );
 }
+
+/** Whether a list of a rule is empty, which allows everything, or has an entry that fits. */
+const allows = <T>(list: readonly T[] | undefined, fits: (entry: T) => boolean): boolean =>
+  !list?.length || list.some(fits);
+
+function fitsResource(
+  { group, resources, resourceNames }: NonNullable<Rule['resources']>[number],
+  { route, server }: RequestContext,
+): boolean {
+  const { plural, subresource } = route;
+  const exact = subresource === '' ? [plural] : [`${plural}/${subresource}`, `*/${subresource}`];
+  const patterns = ['*', `${plural}/*`, ...exact];
+  return (
+    ((group ?? '') === route.group ||
+      (group === '*' && releaseHas(server.release, 'auditGroupWildcard'))) &&
+    allows(
+      resources,
+      (pattern) =>
+        patterns.includes(pattern) && allows(resourceNames, (name) => name === route.name),
+    )
+  );
+}
+
+const fitsPath = (pattern: string, path: string): boolean =>
+  pattern.endsWith('*') ? path.startsWith(pattern.slice(0, -1)) : path === pattern;
