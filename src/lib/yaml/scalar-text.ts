@@ -16,8 +16,9 @@ function fold(run: string): string {
 
 /** Returns the pattern of one line of a plain scalar, which ends before any of `stops`. */
 function plainLine(stops: string): RegExp {
-  const piece = `(?:[^${white}:${stops}]+|:(?!${beforeWhite}))`;
-  return pattern`(?!#|${documentMarker})${piece}(?:(?:[ \t]+(?!#))?${piece})*`;
+  const stop = `(?:$|:${beforeWhite}|[${stops}])`;
+  // A lazy match needs no stack, however many words the line has.
+  return pattern`(?![# \t]|${documentMarker}|${stop}).+?(?<![ \t])(?=[ \t]*${stop}|[ \t]+#)`;
 }
 const plainInBlock = plainLine('');
 const plainInFlow = plainLine(',?[\\]{}');

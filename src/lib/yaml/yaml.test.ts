@@ -101,3 +101,7 @@ describe("rejects invalid YAML with kubectl's messages", () => {
     expect(errorOf(lines.join('\n'))).toBe('yaml: document contains excessive aliasing');
   });
 });
+
+it('reads a line of two million words', () => {
+  expect(readYaml('x '.repeat(2_000_000))).toHaveLength(3_999_999);
+});
