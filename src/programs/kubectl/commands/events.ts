@@ -9,7 +9,6 @@ import { findResource, groupVersion } from '../discovery.ts';
 import { cmdError } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { eventsHelp } from '../help/events.ts';
-import { goSort } from '../go-sort.ts';
 import { checkFormat, printerFor } from '../printers/output.ts';
 import { TabWriter, tableTabs } from '../../../lib/go/tab-writer.ts';
 import { itemsOf } from '../targets.ts';
@@ -47,10 +46,9 @@ export const events = command(eventsHelp, function* (context, _words, flags) {
     }
   }
   const list = yield* context.request({ path, query: { fieldSelector, limit: '500' } });
-  const found = goSort(
-    (itemsOf(list) as unknown as readonly Event[]).filter(isWanted),
-    (a, b) => lastSeen(a) < lastSeen(b),
-  );
+  const found = (itemsOf(list) as unknown as readonly Event[])
+    .filter(isWanted)
+    .sort((a, b) => lastSeen(a) - lastSeen(b));
   if (found.length === 0) {
     context.printError(
       isAll ? 'No events found.\n' : `No events found in ${context.namespace} namespace.\n`,

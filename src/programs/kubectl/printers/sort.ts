@@ -1,28 +1,38 @@
-/** `--sort-by`. Follows kubectl pkg/cmd/get/sorter.go. */
-import { parseQuantity, quantityProblem, compareQuantities } from '../../../api/quantity.ts';
+/**
+ * `--sort-by`. The rules are those of kubectl pkg/cmd/get/sorter.go.
+ *
+ * Simplified (kubectl): In `kubectl get --sort-by` and `kubectl events`, ties keep the server's
+ * order, and so do objects without the field. The real kubectl may reorder them.
+ */
+import {
+  parseQuantity,
+  quantityProblem,
+  compareQuantities,
+  type Quantity,
+} from '../../../api/quantity.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { cmdError } from '../errors.ts';
-import { goSort } from '../go-sort.ts';
 import { compileJsonPath, relaxedJsonPath } from './json-path.ts';
 import { JsonPathError } from './json-path-parse.ts';
 
-/** Sorts objects by the field at a JSONPath. */
+/** Sorts objects by the field at a JSONPath. Objects without the field come first. */
 export function sortObjects(objects: readonly JsonObject[], path: string): readonly JsonObject[] {
   const keys = keysOf(objects, path);
-  const keyed = objects.map((object, i) => ({ object, key: keys[i] }));
-  const isKnown = keyed.length === 0 || keyed.some(({ key }) => key !== undefined);
-  if (!isKnown) {
+  const present = keys.filter((key) => key !== undefined);
+  if (objects.length > 0 && present.length === 0) {
     throw cmdError(
       `couldn't find any field with path ${JSON.stringify(relaxedJsonPath(path))} in the list of objects`,
     );
   }
-  return goSort(keyed, (a, b) => isLess(a.key, b.key)).map(({ object }) => object);
+  const lacking = objects.filter((_, i) => keys[i] === undefined);
+  return [...lacking, ...sortKeys(present).map(({ object }) => object)];
 }
 
 /** A field's value, parsed once for all its comparisons. */
 interface SortKey {
+  readonly object: JsonObject;
   readonly value: Json;
-  readonly quantity: ReturnType<typeof parseQuantity> | undefined;
+  readonly quantity: Quantity | undefined;
   /** The runs of digits and of other characters. */
   readonly chunks: readonly string[];
 }
@@ -31,31 +41,37 @@ function keysOf(objects: readonly JsonObject[], path: string): (SortKey | undefi
   if (objects.length === 0) return [];
   try {
     const find = compileJsonPath(relaxedJsonPath(path), true);
-    return objects.map((object) => keyOf(find(object)[0]?.[0]));
+    return objects.map((object) => keyOf(object, find(object)[0]?.[0]));
   } catch (error) {
     throw error instanceof JsonPathError ? cmdError(error.message) : error;
   }
 }
 
-function keyOf(value: Json | undefined): SortKey | undefined {
+function keyOf(object: JsonObject, value: Json | undefined): SortKey | undefined {
   if (value === undefined || value === null) return undefined;
   const text = String(value);
   const quantity = quantityProblem(text) === undefined ? parseQuantity(text) : undefined;
-  return { value, quantity, chunks: text.match(/\d+|\D+/g) ?? [] };
+  return { object, value, quantity, chunks: text.match(/\d+|\D+/g) ?? [] };
 }
 
-/** An object without the field sorts first. */
-function isLess(a: SortKey | undefined, b: SortKey | undefined): boolean {
-  if (a === undefined) return true;
-  return b !== undefined && compare(a, b) < 0;
+/**
+ * Sorts numbers and quantities by size, and other values as text. One comparator for both would have
+ * cycles (1Gi < 2x < 500Mi < 1Gi), and the result would depend on the JavaScript engine. So a mixed
+ * list is sorted as text, and its quantities then fill their places in order of size.
+ */
+function sortKeys(keys: readonly SortKey[]): readonly SortKey[] {
+  if (keys.every(({ value }) => typeof value === 'number'))
+    return keys.toSorted((a, b) => Number(a.value) - Number(b.value));
+  const bySize = keys.filter(hasQuantity).sort((a, b) => compareQuantities(a.quantity, b.quantity));
+  if (bySize.length === keys.length) return bySize;
+  let next = 0;
+  return keys
+    .toSorted((a, b) => naturalCompare(a.chunks, b.chunks))
+    .map((key) => (hasQuantity(key) ? (bySize[next++] as SortKey) : key));
 }
 
-function compare(a: SortKey, b: SortKey): number {
-  if (typeof a.value === 'number' && typeof b.value === 'number') return a.value - b.value;
-  return a.quantity !== undefined && b.quantity !== undefined
-    ? compareQuantities(a.quantity, b.quantity)
-    : naturalCompare(a.chunks, b.chunks);
-}
+const hasQuantity = (key: SortKey): key is SortKey & { quantity: Quantity } =>
+  key.quantity !== undefined;
 
 /** Compares numbers within strings by value (fvbommel/sortorder): pod-2 sorts before pod-10. */
 function naturalCompare(x: readonly string[], y: readonly string[]): number {
