@@ -1,6 +1,6 @@
 /**
- * Client-side apply: the last-applied annotation and the three-way patch. Follows kubectl
- * pkg/util/apply.go and pkg/cmd/apply/patcher.go.
+ * Client-side apply: the last-applied annotation and the three-way patch. The rules are those of
+ * kubectl pkg/cmd/apply/patcher.go.
  */
 import { checkDepth } from '../../lib/depth.ts';
 import { lastAppliedKey, withLastApplied } from '../../api/last-applied.ts';
@@ -17,10 +17,11 @@ import { hasDefinition } from '../../api/schema.ts';
 import { sleep } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { Context } from './context.ts';
-import { type Resource, resourcePath, resourceAndKind } from './discovery.ts';
-import { ServerError, bareMessage, cmdError, isConflict, isNotFound } from './errors.ts';
+import { type Resource, resourceAndKind, resourcePath } from './discovery.ts';
+import { ServerError, bareMessage, isNotFound, cmdError, isConflict } from './errors.ts';
 import { compactJson } from '../../lib/go/json.ts';
 import { type Info, metadataOf } from './targets.ts';
+import { attempt, retryOnConflict, tryRequest } from './attempts.ts';
 
 export { lastAppliedKey, withLastApplied };
 
@@ -105,9 +106,6 @@ export interface ApplyOptions {
   readonly timeoutMs: number;
 }
 
-const maxRetries = 5;
-const retryMs = 1000;
-
 /** Sends the patch. After a conflict, recomputes it from the latest version and retries. */
 export function* applyPatch(
   context: Context,
@@ -115,28 +113,42 @@ export function* applyPatch(
   patch: JsonObject,
   options: ApplyOptions,
 ): Coroutine<JsonObject> {
-  const path = resourcePath(info.resource, info.namespace, info.name);
-  for (let body = patch, attempt = 1; ; attempt += 1) {
-    try {
-      return yield* context.request({
-        method: 'PATCH',
-        path,
-        body,
-        query: options.query,
-        contentType: patchType(info.resource),
-      });
-    } catch (error) {
-      if (!(error instanceof ServerError)) throw error;
-      if (!isConflict(error) || attempt > maxRetries) {
-        const isStuck = isConflict(error) || error.status.reason === 'Invalid';
-        if (isStuck && options.force) return yield* replaceByForce(context, info, options);
-        throw patchError(error, info, body);
-      }
-      if (attempt > 1) yield* sleep(retryMs);
-      const current = yield* context.get(info.resource, info.namespace, info.name);
-      body = patchToApply(info.resource, current, options.modified);
-    }
+  const { resource, namespace, name } = info;
+  const { query, modified, force } = options;
+  const path = resourcePath(resource, namespace, name);
+  let body = patch;
+  const send = () =>
+    tryRequest(context, { method: 'PATCH', path, query, contentType: patchType(resource), body });
+  function* sendFresh(): Coroutine<JsonObject | ServerError> {
+    body = patchToApply(resource, yield* context.get(resource, namespace, name), modified);
+    return yield* send();
   }
+  const first = yield* send();
+  const answer = isConflict(first) ? yield* retryOnConflict(5, sendFresh) : first;
+  if (!(answer instanceof ServerError)) return answer;
+  if (force && (isConflict(answer) || answer.status.reason === 'Invalid'))
+    return yield* recreate(context, info, options);
+  throw patchError(answer, info, body);
+}
+
+/** Deletes an object and creates its new version. Restores the old one if the server refuses that. */
+function* recreate(
+  context: Context,
+  info: Info,
+  { query, current, modified, deletion, timeoutMs }: ApplyOptions,
+): Coroutine<JsonObject> {
+  const path = resourcePath(info.resource, info.namespace, info.name);
+  yield* context.request({ method: 'DELETE', path, body: deletion });
+  // As in the real kubectl, the default timeout of 0 does not wait, so a running Pod is only deleted.
+  if (!(yield* pollUntilGone(context, info, timeoutMs))) {
+    throw cmdError(
+      `${patchErrorHead(info, `${compactJson(modified)}\n`)}context deadline exceeded`,
+    );
+  }
+  const answer = yield* attempt(context.create(info, withoutNulls(modified), query), ServerError);
+  if (!(answer instanceof ServerError)) return answer;
+  yield* context.create(info, current, query);
+  throw answer;
 }
 
 function patchError(error: ServerError, info: Info, patch: JsonObject): ServerError {
@@ -168,23 +180,5 @@ export function* pollUntilGone(
     }
     if (leftMs > 0) yield* sleep(Math.min(leftMs, 1000));
     if (leftMs <= 1000) return false;
-  }
-}
-
-/** Deletes the object and creates it again. If the new one is rejected, restores the old one. */
-function* replaceByForce(context: Context, info: Info, options: ApplyOptions) {
-  const path = resourcePath(info.resource, info.namespace, info.name);
-  yield* context.request({ method: 'DELETE', path, body: options.deletion });
-  // As in the real kubectl, the default timeout of 0 does not wait: a running Pod is only deleted.
-  if (!(yield* pollUntilGone(context, info, options.timeoutMs))) {
-    throw cmdError(
-      `${patchErrorHead(info, `${compactJson(options.modified)}\n`)}context deadline exceeded`,
-    );
-  }
-  try {
-    return yield* context.create(info, withoutNulls(options.modified), options.query);
-  } catch (error) {
-    if (error instanceof ServerError) yield* context.create(info, options.current, options.query);
-    throw error;
   }
 }

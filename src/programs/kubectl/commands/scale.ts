@@ -1,17 +1,18 @@
-/** `kubectl scale`. Follows kubectl pkg/cmd/scale/scale.go and pkg/scale/scale.go. */
-import type { JsonObject } from '../../../lib/json.ts';
-import { sleep } from '../../../host/index.ts';
+/** `kubectl scale`. The rules are those of kubectl pkg/scale/scale.go. */
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
-import type { Context } from '../context.ts';
-import { resourcePath } from '../discovery.ts';
-import { bareMessage, cmdError, isConflict, throwIfErrors } from '../errors.ts';
+import type { Context, RequestOptions } from '../context.ts';
+import { bareMessage, cmdError, throwIfErrors, ServerError } from '../errors.ts';
 import { scaleHelp } from '../help/scale.ts';
 import { requireFlags } from '../pairs.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf } from '../targets.ts';
-import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { withField } from '../pod-spec.ts';
+import { sleep } from '../../../host/index.ts';
+import { parseGoDuration } from '../../../lib/go/duration.ts';
+import type { JsonObject } from '../../../lib/json.ts';
+import { attempt, retryOnConflict, startTimeout } from '../attempts.ts';
+import { resourcePath } from '../discovery.ts';
 
 type ScaleFlags = FlagsOf<(typeof scaleHelp)['flags']>;
 
@@ -54,74 +55,63 @@ export const scale = command(scaleHelp, function* (context, { args }, flags) {
   throwIfErrors(errors);
 });
 
-const retryMs = 1000;
-const maxAttempts = 300;
-
 function* scaleOne(context: Context, info: Info, flags: ScaleFlags, isDry: boolean): Coroutine {
   const path = resourcePath(info.resource, info.namespace, info.name, 'scale');
-  const query = isDry ? { dryRun: 'All' } : {};
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      yield* scaleOnce(context, path, flags, query);
-      break;
-    } catch (error) {
-      if (!isConflict(error) || attempt === maxAttempts) throw error;
-      yield* sleep(retryMs);
-    }
-  }
+  const target = { path, query: { dryRun: isDry ? 'All' : undefined } };
+  const answer = yield* retryOnConflict(300, () =>
+    attempt(writeScale(context, target, flags), ServerError),
+  );
+  if (answer instanceof ServerError) throw answer;
+
   const timeoutMs = parseGoDuration(flags.timeout) ?? 0;
-  if (timeoutMs <= 0 || isDry) return;
-  if (!(yield* waitForReplicas(context, path, flags.replicas, timeoutMs))) {
-    throw cmdError(`timed out waiting for ${JSON.stringify(info.name)} to be synced`);
+  if (isDry || timeoutMs <= 0) return;
+  const isExpired = startTimeout(context, timeoutMs);
+  while (isScalingTo(flags.replicas, yield* context.request({ path }))) {
+    if (isExpired())
+      throw cmdError(`timed out waiting for ${JSON.stringify(info.name)} to be synced`);
+    yield* sleep(1000);
   }
 }
 
-function* scaleOnce(
+const replicasOf = (scale: JsonObject, part: 'spec' | 'status'): number =>
+  (scale[part] as { replicas?: number } | undefined)?.replicas ?? 0;
+
+/** Whether a count is not reached yet, and no other client has asked for a different one. */
+const isScalingTo = (replicas: number, scale: JsonObject): boolean =>
+  replicasOf(scale, 'spec') === replicas && replicasOf(scale, 'status') !== replicas;
+
+/** The flags that make scaling depend on the current state. */
+const preconditions = [
+  {
+    flag: 'current-replicas',
+    unset: -1,
+    title: 'replicas',
+    read: (scale: JsonObject) => replicasOf(scale, 'spec'),
+  },
+  {
+    flag: 'resource-version',
+    unset: '',
+    title: 'resource version',
+    read: (scale: JsonObject) => metadataOf(scale).resourceVersion,
+  },
+] as const;
+
+/** Sets the count. With preconditions it uses a PUT, which fails if the checked state has changed. */
+function* writeScale(
   context: Context,
-  path: string,
+  target: RequestOptions,
   flags: ScaleFlags,
-  query: Readonly<Record<string, string>>,
-): Coroutine {
-  const { replicas } = flags;
-  const current = flags['current-replicas'];
-  const version = flags['resource-version'];
-  if (current === -1 && version === '') {
-    yield* context.request({
-      method: 'PATCH',
-      path,
-      body: { spec: { replicas } },
-      query,
-      contentType: 'application/merge-patch+json',
-    });
-    return;
+): Coroutine<JsonObject> {
+  const spec = { replicas: flags.replicas };
+  const given = preconditions.filter(({ flag, unset }) => flags[flag] !== unset);
+  if (given.length === 0) {
+    const contentType = 'application/merge-patch+json';
+    return yield* context.request({ ...target, method: 'PATCH', contentType, body: { spec } });
   }
-  const found = yield* context.request({ path });
-  const { replicas: actual = 0 } = (found['spec'] ?? {}) as { replicas?: number };
-  if (current !== -1 && actual !== current) {
-    throw cmdError(`Expected replicas to be ${current}, was ${actual}`);
+  const current = yield* context.request({ path: target.path });
+  for (const { flag, title, read } of given) {
+    if (read(current) !== flags[flag])
+      throw cmdError(`Expected ${title} to be ${flags[flag]}, was ${read(current)}`);
   }
-  const actualVersion = metadataOf(found).resourceVersion;
-  if (version !== '' && actualVersion !== version) {
-    throw cmdError(`Expected resource version to be ${version}, was ${actualVersion}`);
-  }
-  yield* context.request({ method: 'PUT', path, query, body: { ...found, spec: { replicas } } });
-}
-
-// oxlint-disable-next-line max-params -- a path, a count and a timeout
-function* waitForReplicas(
-  context: Context,
-  path: string,
-  replicas: number,
-  timeoutMs: number,
-): Coroutine<boolean> {
-  const until = context.process.site.now + timeoutMs;
-  for (;;) {
-    const found: JsonObject = yield* context.request({ path });
-    const { replicas: wanted = 0 } = (found['spec'] ?? {}) as { replicas?: number };
-    const { replicas: actual = 0 } = (found['status'] ?? {}) as { replicas?: number };
-    // If another client has changed the replicas, stop waiting.
-    if (wanted !== replicas || actual === replicas) return true;
-    if (context.process.site.now >= until) return false;
-    yield* sleep(retryMs);
-  }
+  return yield* context.request({ ...target, method: 'PUT', body: { ...current, spec } });
 }
