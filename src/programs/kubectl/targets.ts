@@ -1,6 +1,6 @@
 /**
  * Selects the objects of a command line: `pods`, `pods x y`, `deploy/x svc/y`, `-f file`, `-l a=b`.
- * Follows cli-runtime pkg/resource/builder.go and visitor.go.
+ * The rules are those of cli-runtime pkg/resource/builder.go.
  */
 import { networkApiNote } from '../../host/network-plugins.ts';
 import type { ObjectMeta } from '../../api/object.ts';
@@ -94,13 +94,72 @@ export function* findSources(context: Context, selection: Selection): Coroutine<
   if (kustomize !== '')
     return yield* withNested(fromKustomization(context, selection, kustomize), selection);
   if (filenames.length > 0) return yield* fromFiles(context, selection);
-  const args = normalized(selection.args);
-  if (args.some((arg) => arg.includes('/'))) {
-    return yield* fromPairs(context, selection, args);
+  const sources = yield* fromArguments(context, selection, selectAll || hasSelector);
+  return { sources, isSingle: sources.length === 1 && sources[0]?.type === 'name', errors: [] };
+}
+
+/** Throws the message of the first rule that is broken. */
+function rejectIf(...rules: readonly (readonly [isBroken: boolean, message: string])[]): void {
+  for (const [isBroken, message] of rules) if (isBroken) throw cmdError(message);
+}
+
+/**
+ * Resolves the three forms of arguments: `pod/a svc/b`, `pods,svc` and `pods a b`.
+ * @param isBulk whether a selector or `--all` chooses the objects.
+ */
+function* fromArguments(
+  context: Context,
+  selection: Selection,
+  isBulk: boolean,
+): Coroutine<readonly Source[]> {
+  const { args, allNamespaces = false, selector = '', fieldSelector = '' } = selection;
+  const [types = '', ...names] = args;
+  const byName = (resource: Resource, name: string): Source => {
+    if (allNamespaces && resource.isNamespaced) throw cmdError(acrossAll);
+    return { type: 'name', resource, namespace: namespaceFor(context, resource), name };
+  };
+  // `a,b x y` stands for `a/x a/y b/x b/y`.
+  const words =
+    types.includes(',') && names.length > 0
+      ? types.split(',').flatMap((type) => names.map((name) => `${type}/${name}`))
+      : args;
+
+  if (words.some((word) => word.includes('/'))) {
+    const malformed = words.find((word) => !/^[^/,]+\/[^/]+$/.test(word)) ?? '';
+    const subject = 'arguments in resource/name form';
+    rejectIf(
+      [words.some((word) => !word.includes('/')), mixedForms],
+      [malformed.split('/').length > 2, `${subject} may not have more than one slash`],
+      [malformed !== '', `${subject} must have a single resource and name`],
+      [isBulk, 'selectors and the all flag cannot be used when passing resource/name arguments'],
+    );
+    const sources: Source[] = [];
+    for (const [type = '', name = ''] of words.map((word) => word.split('/')))
+      sources.push(byName(yield* context.resource(type), name));
+    return sources;
   }
-  const isBare = args.length === 1 && selection.allowsType === true;
-  if (hasSelector || selectAll || isBare) return yield* fromSelector(context, selection, args);
-  return yield* fromNames(context, selection, args);
+
+  rejectIf(
+    [isBulk && names.length > 0, 'name cannot be provided when a selector is specified'],
+    [isBulk && args.length === 0, 'at least one resource must be specified to use a selector'],
+    [args.length === 0, missingResource],
+  );
+  const resources = yield* typesOf(context, types);
+  if (names.length === 0 && (isBulk || selection.allowsType)) {
+    return resources.map((resource) => ({
+      type: 'list',
+      resource,
+      namespace: allNamespaces ? '' : namespaceFor(context, resource),
+      labelSelector: selector,
+      fieldSelector,
+    }));
+  }
+  rejectIf(
+    [names.includes(''), 'resource name may not be empty'],
+    [names.length === 0, 'resource(s) were provided, but no name was specified'],
+    [resources.length > 1, 'you must specify only one resource'],
+  );
+  return resources.flatMap((resource) => names.map((name) => byName(resource, name)));
 }
 
 function* withNested(coroutine: Coroutine<Sources>, { isNested }: Selection): Coroutine<Sources> {
@@ -112,79 +171,11 @@ function* withNested(coroutine: Coroutine<Sources>, { isNested }: Selection): Co
   }
 }
 
-/** `deploy,svc web` is `deploy/web svc/web`. */
-function normalized(args: readonly string[]): readonly string[] {
-  const [types = '', ...names] = args;
-  const kinds = types.split(',');
-  if (args.length < 2 || kinds.length < 2) return args;
-  return kinds.flatMap((type) => names.map((name) => `${type}/${name}`));
-}
-
 /** The error message for `deploy/web svc`. */
 export const mixedForms =
   'there is no need to specify a resource type as a separate argument when ' +
   "passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of " +
   "'kubectl get resource resource/<resource_name>'";
-
-function* fromPairs(
-  context: Context,
-  selection: Selection,
-  args: readonly string[],
-): Coroutine<Sources> {
-  const { selectAll = false, selector = '', fieldSelector = '' } = selection;
-  const hasSelector = selectAll || selector !== '' || fieldSelector !== '';
-  if (!args.every((arg) => arg.includes('/'))) {
-    throw cmdError(mixedForms);
-  }
-  const pairs = args.map(pairOf);
-  if (hasSelector) {
-    throw cmdError(
-      'selectors and the all flag cannot be used when passing resource/name arguments',
-    );
-  }
-  const isAllNamespaces = selection.allNamespaces === true;
-  const sources: Source[] = [];
-  for (const [word, name] of pairs) {
-    const resource = yield* context.resource(word);
-    if (isAllNamespaces && resource.isNamespaced) throw cmdError(acrossAll);
-    sources.push({ type: 'name', resource, namespace: namespaceFor(context, resource), name });
-  }
-  return { sources, isSingle: sources.length === 1, errors: [] };
-}
-
-function pairOf(arg: string): readonly [string, string] {
-  const parts = arg.split('/');
-  const [type = '', name = ''] = parts;
-  if (parts.length !== 2) {
-    throw cmdError('arguments in resource/name form may not have more than one slash');
-  }
-  if (type === '' || name === '' || type.includes(',')) {
-    throw cmdError('arguments in resource/name form must have a single resource and name');
-  }
-  return [type, name];
-}
-
-function* fromSelector(
-  context: Context,
-  selection: Selection,
-  args: readonly string[],
-): Coroutine<Sources> {
-  if (args.length > 1) throw cmdError('name cannot be provided when a selector is specified');
-  const [types] = args;
-  if (types === undefined)
-    throw cmdError('at least one resource must be specified to use a selector');
-  const sources: Source[] = [];
-  for (const resource of yield* typesOf(context, types)) {
-    sources.push({
-      type: 'list',
-      resource,
-      namespace: selection.allNamespaces === true ? '' : namespaceFor(context, resource),
-      labelSelector: selection.selector ?? '',
-      fieldSelector: selection.fieldSelector ?? '',
-    });
-  }
-  return { sources, isSingle: false, errors: [] };
-}
 
 /** Splits `po,svc`, skipping empty items. With no items, returns one empty type. */
 function splitTypes(types: string): readonly string[] {
@@ -205,29 +196,6 @@ export function* typesOf(context: Context, words: string): Coroutine<readonly Re
 }
 
 const acrossAll = 'a resource cannot be retrieved by name across all namespaces';
-
-function* fromNames(
-  context: Context,
-  selection: Selection,
-  args: readonly string[],
-): Coroutine<Sources> {
-  const [types, ...names] = args;
-  if (types === undefined) throw cmdError(missingResource);
-  const resources = yield* typesOf(context, types);
-  const [resource] = resources;
-  if (resource === undefined) throw cmdError(missingResource);
-  if (names.includes('')) throw cmdError('resource name may not be empty');
-  if (names.length === 0) {
-    throw cmdError('resource(s) were provided, but no name was specified');
-  }
-  if (resources.length > 1) throw cmdError('you must specify only one resource');
-  if (selection.allNamespaces === true && resource.isNamespaced) {
-    throw cmdError(acrossAll);
-  }
-  const namespace = namespaceFor(context, resource);
-  const sources = names.map((name): Source => ({ type: 'name', resource, namespace, name }));
-  return { sources, isSingle: names.length === 1, errors: [] };
-}
 
 const namespaceFor = (context: Context, { isNamespaced }: Resource): string =>
   isNamespaced ? context.namespace : '';
@@ -348,16 +316,18 @@ export function* infoOf(context: Context, object: JsonObject, source: string): C
   }
   if (!resource.isNamespaced) return { resource, namespace: '', name, object, source };
   const { namespace, isNamespaceGiven } = context.settings;
-  if (isNamespaceGiven && own !== '' && own !== namespace) {
-    throw cmdError(
-      `the namespace from the provided object ${JSON.stringify(own)} does not match ` +
-        `the namespace ${JSON.stringify(namespace)}. You must pass '--namespace=${own}' to perform ` +
-        'this operation.',
-    );
-  }
+  if (isNamespaceGiven && own !== '' && own !== namespace) throw namespaceMismatch(own, namespace);
   const placed = own === '' ? withMetadata(object, { namespace }) : object;
   return { resource, namespace: own || namespace, name, object: placed, source };
 }
+
+/** Creates the error for an object whose own namespace is not the command's. */
+export const namespaceMismatch = (own: string, namespace: string): CommandError =>
+  cmdError(
+    `the namespace from the provided object ${JSON.stringify(own)} does not match ` +
+      `the namespace ${JSON.stringify(namespace)}. You must pass '--namespace=${own}' to perform ` +
+      'this operation.',
+  );
 
 /** Returns the object with some metadata fields replaced. */
 export const withMetadata = (object: JsonObject, change: JsonObject): JsonObject => ({
