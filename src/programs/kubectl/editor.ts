@@ -1,130 +1,119 @@
 /**
  * Edits objects in an editor, validates them and writes them back. On errors the editor reopens.
- * Follows kubectl pkg/cmd/util/editor/editoptions.go and editor.go.
+ * The rules are those of kubectl pkg/cmd/util/editor/editoptions.go.
  */
 import { isDeepEqual } from '../../api/equal.ts';
 import { type Json, type JsonObject, isList } from '../../lib/json.ts';
 import type { Process } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import type { Help } from './command.ts';
-import type { Context } from './context.ts';
-import { resourcePath } from './discovery.ts';
-import { ServerError, bareMessage, cmdError, isNotFound, silentExit } from './errors.ts';
-import { CommandError } from '../../lib/command-error.ts';
+import { cmdError, bareMessage, silentExit } from './errors.ts';
 import { runChildProgram } from './external.ts';
-import { decodeDocuments, decodeYaml, typeMetaProblem } from './manifest/decode.ts';
+import { decodeYaml, typeMetaProblem, decodeDocuments } from './manifest/decode.ts';
 import { prettyJson } from './printers/json.ts';
-import { compactJson } from '../../lib/go/json.ts';
-import { ResultPrinter } from './printers/output.ts';
 import { yamlText } from '../../lib/yaml/print.ts';
-import { type Info, infoOf, metadataOf, withMetadata } from './targets.ts';
-import { lastAppliedKey, patchBetween, patchType, withLastApplied } from './three-way.ts';
-import { goSyntax } from '../../lib/go/text.ts';
+import { type Info, metadataOf } from './targets.ts';
 import { differencesOf, formatNote } from './release.ts';
 import { kyamlText } from './printers/kyaml.ts';
-
-/** Whether edited objects are patched, created, or stored as the last applied configuration. */
-export type EditMode = 'normal' | 'create' | 'apply';
-
-export interface EditFlags {
-  readonly output: string;
-  readonly 'windows-line-endings': boolean;
-  readonly 'save-config'?: boolean;
-  readonly 'output-patch'?: boolean;
-  readonly 'field-manager': string;
-  readonly subresource?: string;
-}
-
-/** The options of one `kubectl edit`. */
-export interface EditOptions {
-  readonly context: Context;
-  readonly mode: EditMode;
-  readonly flags: EditFlags;
-  readonly help: Help;
-  /** `Strict`, `Warn`, `Ignore`. */
-  readonly validation: string;
-}
-
-/** A reason for reopening the editor. */
-interface EditReason {
-  readonly head: string;
-  readonly causes: readonly string[];
-}
-
-/** The failures of one round of editing. */
-interface EditResults {
-  readonly reasons: EditReason[];
-  hasNotFound: boolean;
-  isRetryable: boolean;
-}
+import { CommandError } from '../../lib/command-error.ts';
+import { attempt } from './attempts.ts';
+import {
+  type EditMode,
+  type EditOptions,
+  type EditReason,
+  type Rejection,
+  reportInvalid,
+  saveEdits,
+} from './edit-save.ts';
 
 /** Opens the editor repeatedly until the objects are saved or the user cancels. */
 export function* editObjects(options: EditOptions, infos: readonly Info[]): Coroutine {
-  const { context, flags, mode } = options;
-  const { process } = context;
-  const first = infos[0] as Info;
-  const originals = infos.map((info) => ({ ...info, object: withoutManaged(info.object) }));
-  const shown = print(
-    options,
-    originals.map(({ object }) => object),
+  const { context } = options;
+  const editor = new DraftEditor(options, infos);
+  const outcome = yield* attempt(editor.run(), CommandError);
+  const path = editor.draft?.path ?? '';
+  if (outcome instanceof CommandError) {
+    if (path !== '' && context.process.files.stat(path) !== undefined)
+      context.printError(`A copy of your changes has been stored to "${path}"\n`);
+    throw outcome;
+  }
+  if (outcome === 'unchanged' || outcome.length === 0) {
+    context.process.files.remove(path);
+    if (outcome === 'unchanged') context.printError('Edit cancelled, no changes made.\n');
+    return;
+  }
+  context.printError(
+    outcome.some(({ type }) => type === 'refused')
+      ? `You can run \`kubectl replace -f ${path}\` to try this update again.\n`
+      : `The edits you made on deleted resources have been saved to "${path}"\n`,
   );
-  let reasons: readonly EditReason[] = [];
-  let text = '';
-  let path = '';
-  for (let isRetry = false; ; isRetry = true) {
-    const head = flags.output === 'json' ? '' : header(reasons, mode);
-    const before = head + (isRetry ? withoutComments(text) : shown);
-    const buffer = flags['windows-line-endings'] ? before.replaceAll('\n', '\r\n') : before;
-    const last = { text, path };
-    path = tempFilePath(process, flags.output === 'json' ? '.json' : '.yaml');
-    process.files.write(path, buffer);
-    try {
-      yield* launchEditor(process, path);
-    } catch (error) {
-      throw preservedFile(context, error, last.path);
+  throw silentExit();
+}
+
+/** A temporary file, with its text before and after the user edited it. */
+interface Draft {
+  readonly path: string;
+  readonly offered: string;
+  readonly saved: string;
+}
+
+/** The result of submitting a draft. An empty list means that every object was saved. */
+type Outcome = 'unchanged' | readonly Rejection[];
+
+/** Lets the user write drafts until one is accepted, or cannot be corrected. */
+class DraftEditor {
+  /** The latest draft. Its file keeps the user's changes if the command fails. */
+  draft: Draft | undefined;
+  private readonly options: EditOptions;
+  private readonly infos: readonly Info[];
+  private readonly originals: readonly JsonObject[];
+
+  constructor(options: EditOptions, infos: readonly Info[]) {
+    this.options = options;
+    this.infos = infos;
+    this.originals = infos.map(({ object }) => withoutManaged(object));
+  }
+
+  *run(): Coroutine<Outcome> {
+    let draft = yield* this.edit(print(this.options, this.originals), []);
+    for (;;) {
+      const outcome = yield* this.submit(draft);
+      if (outcome === 'unchanged' || outcome.length === 0) return outcome;
+      if (!outcome.every((one) => one.type === 'invalid')) return outcome;
+      const reasons = outcome.map(({ reason }) => reason);
+      draft = yield* this.edit(withoutComments(draft.saved), reasons);
     }
-    text = process.files.read(path) ?? '';
-    if (isRetry && isSame(last.text, text)) {
-      throw preservedFile(context, cmdError('Edit cancelled, no valid changes were saved.'), path);
-    }
-    if (isRetry) process.files.remove(last.path);
-    const problem = validateEdited(text);
+  }
+
+  /** Opens a text in the editor. The result replaces the previous draft, and must differ from it. */
+  private *edit(body: string, reasons: readonly EditReason[]): Coroutine<Draft> {
+    const { context, flags, mode } = this.options;
+    const { process } = context;
+    const [extension, text] =
+      flags.output === 'json' ? ['.json', body] : ['.yaml', header(reasons, mode) + body];
+    const path = tempFilePath(process, extension);
+    const offered = flags['windows-line-endings'] ? text.replaceAll('\n', '\r\n') : text;
+    process.files.write(path, offered);
+    yield* launchEditor(process, path);
+    const previous = this.draft;
+    this.draft = { path, offered, saved: process.files.read(path) ?? '' };
+    if (previous === undefined) return this.draft;
+    if (isSame(previous.saved, this.draft.saved))
+      throw cmdError('Edit cancelled, no valid changes were saved.');
+    process.files.remove(previous.path);
+    return this.draft;
+  }
+
+  private *submit({ offered, saved }: Draft): Coroutine<Outcome> {
+    const problem = validateEdited(saved);
     if (problem !== undefined) {
-      reasons = [
-        invalid(context, first, [
-          `<nil>: Invalid value: "The edited file failed validation": ${problem}`,
-        ]),
-      ];
-      continue;
+      const cause = `<nil>: Invalid value: "The edited file failed validation": ${problem}`;
+      return [reportInvalid(this.options.context, this.infos[0] as Info, [cause])];
     }
-    if (isSame(buffer, text)) {
-      process.files.remove(path);
-      return context.printError('Edit cancelled, no changes made.\n');
-    }
-    const { objects, error } = decodeDocuments(text, 'edited-file');
-    if (error !== undefined) {
-      reasons = [{ head: `The edited file had a syntax error: ${bareMessage(error)}`, causes: [] }];
-      continue;
-    }
-    const results: EditResults = { reasons: [], hasNotFound: false, isRetryable: false };
-    try {
-      yield* write(options, originals, objects, results);
-    } catch (problem_) {
-      throw preservedFile(context, problem_, path);
-    }
-    if (results.isRetryable) {
-      context.printError(`You can run \`kubectl replace -f ${path}\` to try this update again.\n`);
-      throw silentExit();
-    }
-    if (results.hasNotFound) {
-      context.printError(`The edits you made on deleted resources have been saved to "${path}"\n`);
-      throw silentExit();
-    }
-    if (results.reasons.length === 0) {
-      process.files.remove(path);
-      return;
-    }
-    ({ reasons } = results);
+    if (isSame(offered, saved)) return 'unchanged';
+    const { objects, error } = decodeDocuments(saved, 'edited-file');
+    if (error === undefined) return yield* saveEdits(this.options, this.originals, objects);
+    const head = `The edited file had a syntax error: ${bareMessage(error)}`;
+    return [{ type: 'invalid', reason: { head, causes: [] } }];
   }
 }
 
@@ -217,127 +206,4 @@ function* launchEditor(process: Process, path: string): Coroutine {
   if (code === 'not found') throw cmdError(`unable to launch the editor ${JSON.stringify(editor)}`);
   const shown = isQuoted ? [...words, editor].join(' ') : editor;
   throw cmdError(`there was a problem with the editor ${JSON.stringify(shown)}`);
-}
-
-function preservedFile(context: Context, error: unknown, path: string): unknown {
-  if (!(error instanceof CommandError)) return error;
-  if (path !== '' && context.process.files.stat(path) !== undefined) {
-    context.printError(`A copy of your changes has been stored to "${path}"\n`);
-  }
-  return error;
-}
-
-const shownName = ({ resource: { plural, group }, name }: Info): string =>
-  `${plural}${group === '' ? '' : `.${group}`} ${JSON.stringify(name)}`;
-
-function invalid(context: Context, info: Info, causes: readonly string[]): EditReason {
-  context.printError(`error: ${shownName(info)} is invalid\n`);
-  return { head: `${shownName(info)} was not valid`, causes };
-}
-
-// oxlint-disable-next-line max-params -- the state of one round of editing
-function* write(
-  options: EditOptions,
-  originals: readonly Info[],
-  objects: readonly JsonObject[],
-  results: EditResults,
-): Coroutine {
-  const { context, flags } = options;
-  const updates: Info[] = [];
-  for (const object of objects) {
-    const info = yield* infoOf(context, object, 'edited-file');
-    const own = metadataOf(info.object).namespace;
-    if (info.resource.isNamespaced && own !== context.namespace) {
-      throw cmdError(
-        `the namespace from the provided object ${JSON.stringify(own)} does not match ` +
-          `the namespace ${JSON.stringify(context.namespace)}. You must pass '--namespace=${own ?? ''}' ` +
-          'to perform this operation.',
-      );
-    }
-    updates.push(
-      flags['save-config'] === true ? { ...info, object: withLastApplied(info.object) } : info,
-    );
-  }
-  const reporter = new ResultPrinter(context, flags, options.help);
-  for (const info of updates)
-    yield* writeOne(options, originals, info, { reporter, round: results });
-}
-
-interface Report {
-  readonly reporter: ResultPrinter;
-  readonly round: EditResults;
-}
-
-// oxlint-disable-next-line max-params -- the state of one round of editing
-function* writeOne(
-  options: EditOptions,
-  originals: readonly Info[],
-  info: Info,
-  { reporter, round: results }: Report,
-): Coroutine {
-  const { context, mode } = options;
-  if (mode === 'create') {
-    const created = yield* context.create(info, info.object, queryOf(options));
-    return reporter.report(info.resource, created, 'created');
-  }
-  const original = originals.find(
-    ({ object }) => metadataOf(object).uid === metadataOf(info.object).uid,
-  );
-  if (original === undefined) {
-    throw cmdError(
-      `no original object found for &unstructured.Unstructured{Object:${goSyntax(info.object)}}`,
-    );
-  }
-  if (isDeepEqual(original.object, info.object)) {
-    return reporter.report(info.resource, info.object, 'skipped');
-  }
-  const body = mode === 'apply' ? annotationPatch(info.object) : patchOf(options, original, info);
-  try {
-    const patched = yield* context.request({
-      method: 'PATCH',
-      path: resourcePath(info.resource, info.namespace, info.name, options.flags.subresource),
-      body,
-      query: queryOf(options),
-      contentType: mode === 'apply' ? 'application/merge-patch+json' : patchType(info.resource),
-    });
-    reporter.report(info.resource, mode === 'apply' ? info.object : patched, 'edited');
-  } catch (error) {
-    if (!(error instanceof ServerError) || mode === 'apply') throw error;
-    recordError(context, error, info, results);
-  }
-}
-
-const queryOf = ({ flags, validation }: EditOptions) => ({
-  fieldManager: flags['field-manager'],
-  fieldValidation: validation,
-});
-
-function patchOf({ context, flags }: EditOptions, original: Info, info: Info): JsonObject {
-  const [a, b] = [original.object, info.object];
-  const isOther =
-    a['apiVersion'] !== b['apiVersion'] ||
-    a['kind'] !== b['kind'] ||
-    metadataOf(a).name !== metadataOf(b).name;
-  if (isOther) throw cmdError('At least one of apiVersion, kind and name was changed');
-  const patch = patchBetween(info.resource, a, b);
-  if (flags['output-patch'] === true) context.print(`Patch: ${compactJson(patch)}\n`);
-  return patch;
-}
-
-const annotationPatch = (object: JsonObject): JsonObject =>
-  withMetadata({}, { annotations: { [lastAppliedKey]: `${compactJson(object)}\n` } });
-
-function recordError(context: Context, error: ServerError, info: Info, results: EditResults): void {
-  if (error.status.reason === 'Invalid') {
-    const causes = (error.status.details?.causes ?? []).map(
-      ({ field = '', message = '' }) => `${field}: ${message}`,
-    );
-    results.reasons.push(invalid(context, info, causes));
-  } else if (isNotFound(error)) {
-    results.hasNotFound = true;
-    context.printError(`error: ${shownName(info)} could not be found on the server\n`);
-  } else {
-    results.isRetryable = true;
-    context.printError(`error: ${shownName(info)} could not be patched: ${bareMessage(error)}\n`);
-  }
 }
