@@ -1,16 +1,15 @@
 /**
- * `kubectl cp`: a tar stream over exec, in either direction. Follows kubectl pkg/cmd/cp/cp.go and
- * filespec.go.
+ * `kubectl cp`: a tar stream over exec, in either direction. The rules are those of kubectl
+ * pkg/cmd/cp/cp.go.
  *
  * Simplified (kubectl exec, attach and cp): `kubectl cp` does not expand wildcards in local file
  * names, and never retries.
  */
 import type { Pod } from '../../../api/types.gen.ts';
-import { Inbox, type Process, normalizePath, parentOf } from '../../../host/index.ts';
+import { Inbox, type Process, normalizePath } from '../../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { inboxOf } from '../../../shell/streams.ts';
-import { type TarEntry, readTar, writeTar } from '../../../lib/formats/tar-archive.ts';
 import { command } from '../command.ts';
 import { defaultContainer, checkContainer } from '../containers.ts';
 import type { Context } from '../context.ts';
@@ -19,6 +18,7 @@ import { CommandError } from '../../../lib/command-error.ts';
 import { pods } from '../generate.ts';
 import { cpHelp } from '../help/cp.ts';
 import { type IoStreams, execInContainer } from '../streams.ts';
+import { type TarEntry, readTar, writeTar } from '../../../lib/formats/tar-archive.ts';
 
 interface FileSpec {
   readonly namespace: string;
@@ -35,77 +35,114 @@ interface Options {
 
 export const cp = command(cpHelp, function* (context, { args }, flags) {
   if (args.length !== 2) throw cmdError('source and destination are required');
-  const from = parseFileSpec(context, args[0] ?? '');
-  const to = parseFileSpec(context, args[1] ?? '');
-  if (from.pod !== '' && to.pod !== '') {
-    throw cmdError('one of src or dest must be a local file specification');
-  }
-  if (from.path === '' || to.path === '') throw cmdError('filepath can not be empty');
-  if (from.pod !== '') return yield* copyFrom(context, from, to.path, flags);
-  if (to.pod !== '') return yield* copyTo(context, from.path, to, flags);
-  throw cmdError('one of src or dest must be a remote file specification');
+  const [from, to] = args.map((word) => parseFileSpec(context, word)) as [FileSpec, FileSpec];
+  if (from.pod && to.pod) throw cmdError('one of src or dest must be a local file specification');
+  if (!from.path || !to.path) throw cmdError('filepath can not be empty');
+  if (to.pod) yield* upload(context, from.path, to, flags);
+  else if (from.pod) extract(context, yield* download(context, from, flags), from, to.path);
+  else throw cmdError('one of src or dest must be a remote file specification');
 });
 
-/** Parses `[[namespace/]pod:]path`. */
-function parseFileSpec({ namespace }: Context, word: string): FileSpec {
-  const colon = word.indexOf(':');
-  if (colon < 0) return { namespace, pod: '', path: unslashed(word) };
-  const [head, path] = [word.slice(0, colon), unslashed(word.slice(colon + 1))];
-  const parts = head.split('/');
-  if (colon === 0 || parts.length > 2) {
+/** `[namespace/]pod:path`. */
+const remoteForm = /^(?!:)(?:([^/:]*)\/)?([^/:]*):(.*)$/s;
+
+const withoutFinalSlash = (path: string): string => path.replace(/(?!^)\/$/, '');
+
+function parseFileSpec(context: Context, word: string): FileSpec {
+  if (!word.includes(':')) return { namespace: '', pod: '', path: withoutFinalSlash(word) };
+  const [, namespace, pod = '', path] = remoteForm.exec(word) ?? [];
+  if (path === undefined)
     throw cmdError('filespec must match the canonical format: [[namespace/]pod:]file/path');
-  }
-  const [first = '', pod] = parts;
-  return pod === undefined
-    ? { namespace, pod: first, path: path.replaceAll('\\', '/') }
-    : { namespace: first || namespace, pod, path: path.replaceAll('\\', '/') };
+  return {
+    namespace: namespace || context.namespace,
+    pod,
+    path: withoutFinalSlash(path).replaceAll('\\', '/'),
+  };
 }
 
-const unslashed = (path: string): string =>
-  path !== '/' && path.endsWith('/') ? path.slice(0, -1) : path;
-
-// oxlint-disable-next-line max-params -- a source, a destination and options
-function* copyTo(context: Context, from: string, to: FileSpec, options: Options): Coroutine {
-  const { process } = context;
-  if (process.files.entry(normalizePath(from, process.cwd)) === undefined) {
-    throw cmdError(`${from} doesn't exist in local filesystem`);
-  }
+function* upload(context: Context, source: string, to: FileSpec, options: Options): Coroutine {
+  const { files, cwd } = context.process;
+  const root = normalizePath(source, cwd);
+  if (files.entry(root) === undefined)
+    throw cmdError(`${source} doesn't exist in local filesystem`);
   const isDirectory = yield* succeeds(context, to, options, ['test', '-d', to.path]);
-  const path = clean(isDirectory ? `${to.path}/${baseOf(clean(from))}` : to.path);
-  const entries: TarEntry[] = [];
-  gather(process, normalizePath(from, process.cwd), baseOf(path), entries);
-  const preserve = options['no-preserve'] ? ['--no-same-permissions', '--no-same-owner'] : [];
-  const words = ['tar', ...preserve, '-xmf', '-', '-C', directoryOf(path)];
-  yield* run(context, to, options, words, {
-    stdin: toChunks(writeTar(entries)),
+  const target = clean(isDirectory ? `${to.path}/${baseOf(clean(source))}` : to.path);
+  const ownership = options['no-preserve'] ? ['--no-same-permissions', '--no-same-owner'] : [];
+  yield* run(context, to, options, ['tar', ...ownership, '-xmf', '-', '-C', directoryOf(target)], {
+    stdin: toChunks(writeTar(leavesOf(context, root, baseOf(target)))),
     print: (text) => context.print(text),
     printError: (text) => context.printError(text),
   });
 }
 
-/** Adds a file or a directory tree. Only empty directories get entries of their own. */
-// oxlint-disable-next-line max-params -- a tree and its name in the archive
-function gather(process: Process, path: string, name: string, entries: TarEntry[]): void {
-  const entry = process.files.entry(path);
-  if (entry === undefined) return;
-  const time = Math.floor(process.site.clock / 1000);
-  if (entry.type === 'link') {
-    entries.push({ name, type: 'link', mode: 0o777, text: entry.target, time });
-  } else if (entry.type === 'file') {
-    entries.push({
-      name,
-      type: 'file',
-      mode: entry.mode,
-      text: process.files.read(path) ?? '',
-      time,
-    });
-  } else {
-    const names = process.files.list(path) ?? [];
-    if (names.length === 0) {
-      entries.push({ name: `${name}/`, type: 'directory', mode: entry.mode, text: '', time });
-    }
-    for (const child of names) gather(process, `${path}/${child}`, `${name}/${child}`, entries);
+/** Returns the files, links and empty directories at or below `path`, which is archived as `name`. */
+function leavesOf(context: Context, path: string, name: string): readonly TarEntry[] {
+  const { files } = context.process;
+  const entry = files.entry(path);
+  const time = Math.floor(context.nowMs / 1000);
+  if (entry === undefined) return [];
+  if (entry.type === 'link') return [{ name, type: 'link', mode: 0o777, text: entry.target, time }];
+  const { type, mode } = entry;
+  if (type === 'file') return [{ name, type, mode, text: files.read(path) ?? '', time }];
+  const children = files.list(path) ?? [];
+  return children.length === 0
+    ? [{ name: `${name}/`, type, mode, text: '', time }]
+    : children.flatMap((child) => leavesOf(context, `${path}/${child}`, `${name}/${child}`));
+}
+
+function* download(
+  context: Context,
+  from: FileSpec,
+  options: Options,
+): Coroutine<readonly TarEntry[]> {
+  const tar = ['tar', 'cf', '-', from.path];
+  const words = options.retries === 0 ? tar : ['sh', '-c', `${tar.join(' ')} | tail -c+0`];
+  let archive = '';
+  yield* run(context, from, options, words, {
+    stdin: inboxOf(''),
+    print: (text) => (archive += text),
+    // The real kubectl also prints tar's errors on standard output.
+    printError: (text) => context.print(text),
+  });
+  const entries = archive === '' ? [] : readTar(bytesOf(archive));
+  if (entries === undefined) throw cmdError('unexpected EOF');
+  return entries;
+}
+
+/** Writes the entries below `destination`. Skips links, and names that lead out of it. */
+function extract(
+  context: Context,
+  entries: readonly TarEntry[],
+  from: FileSpec,
+  destination: string,
+): void {
+  const { cwd } = context.process;
+  // tar drops a leading `/` or `../` from the names that it stores.
+  const prefix = clean(`/${from.path}`).slice(1);
+  const [namespace, pod, path] = [from.namespace, from.pod, from.path].map((word) =>
+    JSON.stringify(word),
+  );
+  let advice = ` (consider using "kubectl exec -n ${namespace} ${pod} -- tar cf - ${path} | tar xf -")`;
+  for (const entry of entries) {
+    if (!entry.name.startsWith(prefix)) throw cmdError('tar contents corrupted');
+    const local = clean(`${destination}/${entry.name.slice(prefix.length)}`);
+    if (!isBelow(normalizePath(local, cwd), normalizePath(destination, cwd))) {
+      context.printError(`warning: file "${local}" is outside target destination, skipping\n`);
+    } else if (entry.type === 'link') {
+      context.printError(`warning: skipping symlink: "${local}" -> "${entry.text}"${advice}\n`);
+      advice = '';
+    } else writeEntry(context.process, local, entry);
   }
+}
+
+function writeEntry({ files, cwd }: Process, local: string, { type, text }: TarEntry): void {
+  const path = normalizePath(local, cwd);
+  const folderOf = (name: string) => (type === 'file' ? directoryOf(name) : name);
+  if (files.makeDirectory(folderOf(path)) !== undefined)
+    throw cmdError(`mkdir ${folderOf(local)}: not a directory`);
+  const problem = type === 'file' ? files.write(path, text) : undefined;
+  if (problem === 'EISDIR') throw cmdError(`open ${local}: is a directory`);
+  if (problem !== undefined) throw cmdError(`open ${local}: no such file or directory`);
 }
 
 /** Splits bytes into the chunks of a stream. */
@@ -125,64 +162,6 @@ function toChunks(bytes: Uint8Array): Inbox<string> {
 }
 
 const chunkBytes = 32 * 1024;
-
-// oxlint-disable-next-line max-params -- a source, a destination and options
-function* copyFrom(context: Context, from: FileSpec, to: string, options: Options): Coroutine {
-  let archive = '';
-  const direct = ['tar', 'cf', '-', from.path];
-  const resumed = ['sh', '-c', `tar cf - ${from.path} | tail -c+0`];
-  yield* run(context, from, options, options.retries === 0 ? direct : resumed, {
-    stdin: inboxOf(''),
-    print: (text) => void (archive += text),
-    // Remote errors go to standard output, because cp.go uses Out as its ErrOut.
-    printError: (text) => context.print(text),
-  });
-  const entries = archive === '' ? [] : readTar(bytesOf(archive));
-  if (entries === undefined) throw cmdError('unexpected EOF');
-  unpack(context, from, to, entries);
-}
-
-// oxlint-disable-next-line max-params -- a source, a destination and the entries
-function unpack(context: Context, from: FileSpec, to: string, entries: readonly TarEntry[]): void {
-  const { process } = context;
-  const prefix = withoutShortcuts(clean(from.path.replace(/^[/\\]+/, '')));
-  let hasAdvised = false;
-  for (const entry of entries) {
-    if (!entry.name.startsWith(prefix)) throw cmdError('tar contents corrupted');
-    const target = clean(`${to}/${entry.name.slice(prefix.length)}`);
-    const path = normalizePath(target, process.cwd);
-    if (!isBelow(path, normalizePath(to, process.cwd))) {
-      context.printError(`warning: file "${target}" is outside target destination, skipping\n`);
-    } else if (entry.type === 'link') {
-      const advice =
-        ` (consider using "kubectl exec -n ${JSON.stringify(from.namespace)} ` +
-        `${JSON.stringify(from.pod)} -- tar cf - ${JSON.stringify(from.path)} | tar xf -")`;
-      context.printError(
-        `warning: skipping symlink: "${target}" -> "${entry.text}"` +
-          `${hasAdvised ? '' : advice}\n`,
-      );
-      hasAdvised = true;
-    } else {
-      save(process, path, target, entry);
-    }
-  }
-}
-
-// oxlint-disable-next-line max-params -- an entry and its destination
-function save(process: Process, path: string, target: string, entry: TarEntry): void {
-  const { files } = process;
-  if (entry.type === 'directory') {
-    if (files.makeDirectory(path) !== undefined) throw cmdError(`mkdir ${target}: not a directory`);
-    return;
-  }
-  if (files.makeDirectory(parentOf(path)) !== undefined) {
-    throw cmdError(`mkdir ${directoryOf(target)}: not a directory`);
-  }
-  const problem = files.write(path, entry.text);
-  if (problem === undefined) return;
-  const why = problem === 'EISDIR' ? 'is a directory' : 'no such file or directory';
-  throw cmdError(`open ${target}: ${why}`);
-}
 
 const isBelow = (path: string, directory: string): boolean =>
   path === directory || directory === '/' || path.startsWith(`${directory}/`);
@@ -247,8 +226,3 @@ const baseOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1) |
 
 const directoryOf = (path: string): string =>
   path.includes('/') ? clean(path.slice(0, path.lastIndexOf('/') + 1)) : '.';
-
-function withoutShortcuts(path: string): string {
-  const rest = path.replace(/^(?:\.\.\/)+/, '');
-  return rest === '.' || rest === '..' ? '' : rest.replace(/^\//, '');
-}
