@@ -1,28 +1,29 @@
 /**
- * `kubectl debug`: adds an ephemeral container, or creates a Pod copy or a Pod on a node. Follows
- * kubectl pkg/cmd/debug/debug.go.
+ * `kubectl debug`: adds an ephemeral container, or creates a Pod copy or a Pod on a node. The rules
+ * are those of kubectl pkg/cmd/debug/debug.go.
  */
 import type { JsonObject } from '../../../lib/json.ts';
-import { createTwoWayPatch, strategicMerge } from '../../../api/patch/index.ts';
-import type { Container, ContainerStatus, Pod, PodSpec } from '../../../api/types.gen.ts';
+import { strategicMerge, createTwoWayPatch } from '../../../api/patch/index.ts';
+import type { Container, ContainerStatus, Pod, Node, PodSpec } from '../../../api/types.gen.ts';
 import { normalizePath } from '../../../host/index.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { type FlagsOf, command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { updateContainer, type DebugStyle, profileNames, withProfile } from '../debug-profiles.ts';
-import { resourcePath } from '../discovery.ts';
-import { bareMessage, cmdError } from '../errors.ts';
-import { CommandError } from '../../../lib/command-error.ts';
+import { cmdError, bareMessage } from '../errors.ts';
 import { pods } from '../generate.ts';
 import { debugHelp } from '../help/debug.ts';
 import { isImageName } from '../image-name.ts';
 import { decodeYaml } from '../manifest/decode.ts';
+import { type Info, fetchAll, metadataOf } from '../targets.ts';
+import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
+import { CommandError } from '../../../lib/command-error.ts';
 import { attachToContainer } from '../attach.ts';
-import { type Info, fetchAll } from '../targets.ts';
+import { attempt } from '../attempts.ts';
+import { type Resource, resourcePath } from '../discovery.ts';
 import { withoutNulls } from '../three-way.ts';
 import { watchUntil } from '../watch-until.ts';
 import { printLogs } from './logs.ts';
-import type { PositionalArgs } from '../../../lib/flags/flag-types.ts';
 
 type DebugFlags = FlagsOf<(typeof debugHelp)['flags']>;
 
@@ -153,31 +154,188 @@ function checkImages(image: string, images: ReadonlyMap<string, string>): void {
   }
 }
 
-/** The Pod to debug, and the name of its debug container. */
-interface DebugTarget {
-  readonly pod: Pod;
-  readonly container: string;
-}
-
 function* debugOne(options: DebugOptions, { object, resource }: Info): Coroutine {
   const { context, flags } = options;
-  let target: DebugTarget;
-  if (resource.kind === 'Node') target = yield* debugNode(options, object);
-  else if (resource.kind !== 'Pod') {
-    const { group, version, kind } = resource;
-    const apiVersion = `${group}${group === '' ? '' : '/'}${version}`;
-    throw cmdError(
-      `${JSON.stringify(`${apiVersion === version ? `/${version}` : apiVersion}, Kind=${kind}`)} not supported by debug`,
-    );
-  } else {
-    const pod = object as unknown as Pod;
-    target =
-      flags['copy-to'] === ''
-        ? yield* debugByEphemeralContainer(options, pod)
-        : yield* debugByCopy(options, pod);
+  const style = styleOf(resource, flags);
+  const { pod, container } = planners[style](options, object as unknown as Pod);
+  const wanted = container === undefined ? pod : applyProfiles(options, pod, container, style);
+  if (container !== undefined && style !== 'node') warnIfNonRoot(context, wanted, container);
+
+  const { name, namespace } = metadataOf(object);
+  const body = wanted as unknown as JsonObject;
+  const answer = yield* context.request(
+    style === 'ephemeral'
+      ? {
+          method: 'PATCH',
+          path: resourcePath(pods, namespace, name, 'ephemeralcontainers'),
+          contentType: 'application/strategic-merge-patch+json',
+          body: createTwoWayPatch('core.v1.Pod', object, body),
+        }
+      : {
+          method: 'POST',
+          path: resourcePath(pods, style === 'node' ? context.namespace : namespace),
+          body: withoutNulls(body),
+        },
+  );
+  if (style === 'copy' && flags.replace) {
+    const path = resourcePath(pods, namespace, name);
+    yield* context.request({ method: 'DELETE', path, body: { gracePeriodSeconds: 0 } });
   }
   const attaches = flags.attach || (flags.stdin && !flags.changed.has('attach'));
-  if (attaches && target.container !== '') yield* attachWhenReady(context, flags, target);
+  if (attaches && container !== undefined) yield* attachWhenStarted(options, answer, container);
+}
+
+function styleOf({ group, version, kind }: Resource, flags: DebugFlags): DebugStyle {
+  if (kind === 'Node') return 'node';
+  if (kind === 'Pod') return flags['copy-to'] === '' ? 'ephemeral' : 'copy';
+  throw cmdError(`"${group}/${version}, Kind=${kind}" not supported by debug`);
+}
+
+/** The wanted Pod, before the profiles are applied. */
+interface DebugPlan {
+  readonly pod: Pod;
+  /** The debug container's name. A copy that only changes images has none. */
+  readonly container?: string;
+}
+
+const planners = { ephemeral: planEphemeral, copy: planCopy, node: planNodePod };
+
+const podOf = (fields: object): Pod => ({ apiVersion: 'v1', kind: 'Pod', ...fields }) as Pod;
+
+function planEphemeral(options: DebugOptions, pod: Pod): DebugPlan {
+  const { target } = options.flags;
+  const spec = pod.spec as PodSpec;
+  const container = chooseName(options, spec);
+  const added = {
+    ...containerFor(options, container),
+    ...(target !== '' && { targetContainerName: target }),
+  };
+  const ephemeralContainers = [...(spec.ephemeralContainers ?? []), added];
+  return { pod: { ...pod, spec: { ...spec, ephemeralContainers } }, container };
+}
+
+function planCopy(options: DebugOptions, original: Pod): DebugPlan {
+  const { flags, images } = options;
+  const { namespace, labels, annotations } = original.metadata;
+  const { ephemeralContainers: _, nodeName, ...kept } = original.spec as PodSpec;
+  const exists = containerNames(kept).includes(flags.container);
+  const added = exists || flags.image === '' ? undefined : chooseName(options, kept);
+  const containers = kept.containers.map((one) => ({
+    ...one,
+    image: images.get(one.name) ?? images.get('*') ?? one.image,
+  }));
+  const pod = podOf({
+    spec: {
+      ...kept,
+      containers:
+        added === undefined
+          ? containers
+          : [...containers, { name: added, terminationMessagePolicy: 'File' }],
+      ...(flags['same-node'] && { nodeName }),
+      ...(flags.changed.has('share-processes') && {
+        shareProcessNamespace: flags['share-processes'],
+      }),
+    },
+    metadata: { name: flags['copy-to'], namespace, labels, annotations },
+  });
+  const container = exists ? flags.container : added;
+  if (container !== undefined)
+    return { pod: updateContainer(pod, container, (one) => withFlags(options, one)), container };
+  if (images.size === 0) throw cmdError('you must specify image when creating new container');
+  return { pod };
+}
+
+/** Overrides the fields of a copied container with those that the command line gives. */
+function withFlags(
+  options: DebugOptions,
+  { args, stdin: _stdin, tty: _tty, ...kept }: Container,
+): Container {
+  const {
+    image,
+    stdin,
+    tty,
+    terminationMessagePolicy: _,
+    ...given
+  } = containerFor(options, kept.name);
+  return {
+    ...kept,
+    ...(args !== undefined && given.command === undefined && { args }),
+    ...given,
+    ...(image ? { image } : {}),
+    ...(stdin && { stdin }),
+    ...(tty && { tty }),
+  };
+}
+
+function planNodePod(options: DebugOptions, node: Pick<Node, 'metadata'>): DebugPlan {
+  const { context, flags } = options;
+  const nodeName = node.metadata.name;
+  const name = `node-debugger-${nodeName}-${suffix(context)}`;
+  const container = flags.container || 'debugger';
+  if (!flags.quiet)
+    context.print(
+      `Creating debugging pod ${name} with container ${container} on node ${nodeName}.\n`,
+    );
+  const labels = { 'app.kubernetes.io/managed-by': 'kubectl-debug' };
+  const pod = podOf({
+    metadata: context.has('debugLabelsNodePod') ? { name, labels } : { name },
+    spec: {
+      containers: [containerFor(options, container)],
+      nodeName,
+      restartPolicy: 'Never',
+      tolerations: [{ operator: 'Exists' }],
+    },
+  });
+  return { pod, container };
+}
+
+const containerNames = (spec: PodSpec): readonly string[] =>
+  [spec.containers, spec.initContainers, spec.ephemeralContainers].flatMap(
+    (list) => list?.map(({ name }) => name) ?? [],
+  );
+
+/** Returns `--container`, or a random name that the Pod does not use yet. */
+function chooseName(options: DebugOptions, spec: PodSpec): string {
+  const { context, flags } = options;
+  if (flags.container !== '') return flags.container;
+  const name = `debugger-${suffix(context)}`;
+  if (containerNames(spec).includes(name)) return chooseName(options, spec);
+  if (!flags.quiet) context.print(`Defaulting debug container name to ${name}.\n`);
+  return name;
+}
+
+/** Waits until the container has started, and attaches. Prints its log if that is not possible. */
+function* attachWhenStarted(
+  { context, flags }: DebugOptions,
+  created: JsonObject,
+  container: string,
+): Coroutine {
+  const { name, namespace = '' } = metadataOf(created);
+  const warned = new Set<string>();
+  let pod = created as unknown as Pod;
+  yield* watchUntil(context, { resource: pods, namespace, name }, (object) => {
+    if (object === undefined)
+      throw new CommandError('Error from server (NotFound): pods "" not found');
+    pod = object as unknown as Pod;
+    const { running, terminated, waiting } = statusOf(pod, container)?.state ?? {};
+    if (waiting?.message && !flags.quiet && !warned.has(waiting.message)) {
+      warned.add(waiting.message);
+      context.printError(`Warning: container ${container}: ${waiting.message}\n`);
+    }
+    return running !== undefined || terminated !== undefined;
+  });
+  if (statusOf(pod, container)?.state?.terminated === undefined) {
+    const error = yield* attempt(
+      attachToContainer(context, pod, { ...flags, container }),
+      CommandError,
+    );
+    if (!(error instanceof CommandError)) return;
+    context.printError(
+      `warning: couldn't attach to pod/${name}, falling back to streaming logs: ` +
+        `${bareMessage(error)}\n`,
+    );
+  }
+  yield* printLogs(context, { pod, container });
 }
 
 /** Builds the debug container from the flags. */
@@ -227,148 +385,6 @@ function applyProfiles(
   );
 }
 
-/** Adds an ephemeral container. */
-function* debugByEphemeralContainer(options: DebugOptions, pod: Pod): Coroutine<DebugTarget> {
-  const { context, flags } = options;
-  const name = nameFor(options, pod);
-  const added = {
-    ...containerFor(options, name),
-    ...(flags.target === '' ? {} : { targetContainerName: flags.target }),
-  };
-  const { ephemeralContainers = [] } = pod.spec ?? {};
-  const spec = { ...pod.spec, ephemeralContainers: [...ephemeralContainers, added] } as PodSpec;
-  const wanted = applyProfiles(options, { ...pod, spec }, name, 'ephemeral');
-  warnIfNonRoot(context, wanted, name);
-  const { namespace = '' } = pod.metadata;
-  const patched = yield* context.request({
-    method: 'PATCH',
-    path: resourcePath(pods, namespace, pod.metadata.name, 'ephemeralcontainers'),
-    contentType: 'application/strategic-merge-patch+json',
-    body: createTwoWayPatch(
-      'core.v1.Pod',
-      pod as unknown as JsonObject,
-      wanted as unknown as JsonObject,
-    ),
-  });
-  return { pod: patched as unknown as Pod, container: name };
-}
-
-function* debugByCopy(options: DebugOptions, pod: Pod): Coroutine<DebugTarget> {
-  const { context, flags } = options;
-  const { namespace = '', labels, annotations } = pod.metadata;
-  const { pod: copied, container } = changedCopy(options, {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    spec: pod.spec,
-    metadata: { name: flags['copy-to'], namespace, labels, annotations },
-  } as unknown as Pod);
-  warnIfNonRoot(context, copied, container);
-  const created = yield* context.request({
-    method: 'POST',
-    path: resourcePath(pods, namespace),
-    body: withoutNulls(copied as unknown as JsonObject),
-  });
-  if (flags.replace) {
-    yield* context.request({
-      method: 'DELETE',
-      path: resourcePath(pods, namespace, pod.metadata.name),
-      body: { gracePeriodSeconds: 0 },
-    });
-  }
-  return { pod: created as unknown as Pod, container };
-}
-
-function changedCopy(options: DebugOptions, pod: Pod): DebugTarget {
-  const { flags, typed, images } = options;
-  const { ephemeralContainers: _, nodeName, ...rest } = pod.spec as PodSpec;
-  const containers = rest.containers.map((one) => {
-    const image = images.get(one.name) ?? images.get('*');
-    return image === undefined ? one : { ...one, image };
-  });
-  const copied: Pod = {
-    ...pod,
-    spec: {
-      ...rest,
-      containers,
-      ...(flags['same-node'] && nodeName !== undefined ? { nodeName } : {}),
-      ...(flags.changed.has('share-processes')
-        ? { shareProcessNamespace: flags['share-processes'] }
-        : {}),
-    },
-  };
-  const known =
-    containers.find(({ name }) => name === flags.container) ??
-    rest.initContainers?.find(({ name }) => name === flags.container);
-  if (known === undefined && flags.image === '') {
-    if (images.size > 0) return { pod: copied, container: '' };
-    throw cmdError('you must specify image when creating new container');
-  }
-  const name = known?.name ?? nameFor(options, copied);
-  const {
-    image: _image,
-    terminationMessagePolicy: __,
-    stdin: ___,
-    tty: ____,
-    ...own
-  } = containerFor(options, name);
-  const change = ({ args, stdin: _5, tty: _6, ...one }: Container): Container => ({
-    ...one,
-    ...(args === undefined || (typed.length > 0 && !flags['arguments-only']) ? {} : { args }),
-    ...own,
-    ...(flags.image === '' ? {} : { image: flags.image }),
-    ...(flags.stdin ? { stdin: true } : {}),
-    ...(flags.tty ? { tty: true } : {}),
-  });
-  const grown =
-    known === undefined
-      ? {
-          ...copied,
-          spec: {
-            ...copied.spec,
-            containers: [...containers, { name, terminationMessagePolicy: 'File' }],
-          },
-        }
-      : copied;
-  const wanted = updateContainer(grown as Pod, name, change);
-  return { pod: applyProfiles(options, wanted, name, 'copy'), container: name };
-}
-
-function* debugNode(options: DebugOptions, node: JsonObject): Coroutine<DebugTarget> {
-  const { context, flags } = options;
-  const nodeName = String((node['metadata'] as JsonObject)['name']);
-  const container = flags.container || 'debugger';
-  const name = `node-debugger-${nodeName}-${suffix(context)}`;
-  if (!flags.quiet) {
-    context.print(
-      `Creating debugging pod ${name} with container ${container} on node ${nodeName}.\n`,
-    );
-  }
-  const pod = applyProfiles(
-    options,
-    {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata: context.has('debugLabelsNodePod')
-        ? { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } }
-        : { name },
-      spec: {
-        containers: [containerFor(options, container)],
-        nodeName,
-        restartPolicy: 'Never',
-        tolerations: [{ operator: 'Exists' }],
-      },
-    } as unknown as Pod,
-    container,
-    'node',
-  );
-  const created = yield* context.request({
-    method: 'POST',
-    path: resourcePath(pods, context.namespace),
-    body: withoutNulls(pod as unknown as JsonObject),
-  });
-  return { pod: created as unknown as Pod, container };
-}
-
 const letters = 'bcdfghjklmnpqrstvwxz2456789';
 
 const suffix = ({
@@ -377,16 +393,6 @@ const suffix = ({
   },
 }: Context): string =>
   Array.from({ length: 5 }, () => letters[random.below(letters.length)]).join('');
-
-function nameFor({ context, flags }: DebugOptions, { spec }: Pod): string {
-  if (flags.container !== '') return flags.container;
-  const { containers = [], initContainers = [], ephemeralContainers = [] } = spec ?? {};
-  const taken = [...containers, ...initContainers, ...ephemeralContainers].map(({ name }) => name);
-  let name = '';
-  while (name === '' || taken.includes(name)) name = `debugger-${suffix(context)}`;
-  if (!flags.quiet) context.print(`Defaulting debug container name to ${name}.\n`);
-  return name;
-}
 
 function warnIfNonRoot(context: Context, pod: Pod, name: string): void {
   const runAsUser = pod.spec?.securityContext?.runAsUser ?? 0;
@@ -407,46 +413,3 @@ const statusOf = ({ status }: Pod, name: string): ContainerStatus | undefined =>
   [status?.initContainerStatuses, status?.containerStatuses, status?.ephemeralContainerStatuses]
     .flatMap((list) => list ?? [])
     .find((one) => one.name === name);
-
-/** Waits until the container runs, then attaches. If it has already exited, prints its log. */
-function* attachWhenReady(
-  context: Context,
-  flags: DebugFlags,
-  { pod, container }: DebugTarget,
-): Coroutine {
-  const { name, namespace = '' } = pod.metadata;
-  let found: Pod | undefined;
-  const warned = new Set<string>();
-  yield* watchUntil(context, { resource: pods, namespace, name }, (object) => {
-    if (object === undefined)
-      throw new CommandError('Error from server (NotFound): pods "" not found');
-    found = object as unknown as Pod;
-    const { running, terminated, waiting } = statusOf(found, container)?.state ?? {};
-    if (running !== undefined || terminated !== undefined) return true;
-    const message = waiting?.message ?? '';
-    if (!flags.quiet && message !== '' && !warned.has(message)) {
-      context.printError(`Warning: container ${container}: ${message}\n`);
-    }
-    warned.add(message);
-    return false;
-  });
-  if (found === undefined) return;
-  if (statusOf(found, container)?.state?.terminated !== undefined) {
-    return yield* printLogs(context, { pod: found, container });
-  }
-  try {
-    yield* attachToContainer(context, found, {
-      container,
-      stdin: flags.stdin,
-      tty: flags.tty,
-      quiet: flags.quiet,
-    });
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    context.printError(
-      `warning: couldn't attach to pod/${name}, falling back to streaming logs: ` +
-        `${bareMessage(error)}\n`,
-    );
-    yield* printLogs(context, { pod: found, container });
-  }
-}
