@@ -1,18 +1,19 @@
-/** `kubectl rollout undo`. Follows kubectl pkg/polymorphichelpers/rollback.go. */
-import { isDeepEqual } from '../../../api/equal.ts';
-import type { JsonObject } from '../../../lib/json.ts';
+/** `kubectl rollout undo`. The rules are those of kubectl pkg/polymorphichelpers/rollback.go. */
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
-import { resourcePath } from '../discovery.ts';
-import { ServerError, bareMessage, cmdError, throwIfErrors } from '../errors.ts';
+import { throwIfErrors, ServerError, bareMessage, cmdError } from '../errors.ts';
 import { rolloutHelp } from '../help/rollout.ts';
-import { fieldAt } from '../pod-spec.ts';
 import { type DryRun, ResultPrinter, dryRunStrategy } from '../printers/output.ts';
-import { type Info, metadataOf } from '../targets.ts';
+import { type Info, metadataOf, withMetadata } from '../targets.ts';
 import { lastAppliedKey } from '../three-way.ts';
-import { type Revision, revisionsOf, templateText } from './rollout-history.ts';
 import { fetchRolloutTargets } from './rollout-targets.ts';
+import { revisionsOf, templateText } from './rollout-history.ts';
+import { isDeepEqual } from '../../../api/equal.ts';
+import type { PodTemplateSpec } from '../../../api/types.gen.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
+import { tryRequest } from '../attempts.ts';
+import { resourcePath } from '../discovery.ts';
 
 const help = rolloutHelp.children.undo;
 
@@ -38,7 +39,83 @@ function warnIfApplied(context: Context, { resource, name, object }: Info): void
   );
 }
 
-const annotationsToSkip = [
+/** Restores the Pod template of a revision. Returns the text to report. */
+function* undo(
+  context: Context,
+  info: Info,
+  { toRevision, dryRun }: { toRevision: number; dryRun: DryRun },
+): Coroutine<string> {
+  const { resource, namespace, name, object } = info;
+  const { kind, group } = resource;
+  const rules = rulesByKind.get(kind);
+  if (rules === undefined)
+    throw cmdError(`no rollbacker has been implemented for "${kind}${group && `.${group}`}"`);
+  const history = yield* revisionsOf(context, info);
+  const [revision, ifMissing] =
+    toRevision === 0
+      ? [history.at(-2), rules.noHistory(name)]
+      : [
+          history.find(({ number }) => number === toRevision),
+          `unable to find specified revision ${toRevision} in history`,
+        ];
+  if (revision === undefined) throw cmdError(ifMissing);
+  if (dryRun === 'client') return rules.previewPrefix + templateText(context, revision);
+
+  const spec = object['spec'] as unknown as { paused?: boolean; template: PodTemplateSpec };
+  if (spec.paused) {
+    throw cmdError(
+      'you cannot rollback a paused deployment; ' +
+        "resume it first with 'kubectl rollout resume' and try again",
+    );
+  }
+  const template = withoutHash(revision.template);
+  if (isDeepEqual(template, withoutHash(spec.template)))
+    return `skipped rollback (current template already matches revision ${toRevision})`;
+  const answer = yield* tryRequest(context, {
+    method: 'PATCH',
+    path: resourcePath(resource, namespace, name),
+    query: { dryRun: dryRun === 'server' ? 'All' : undefined },
+    contentType: rules.contentType,
+    body: rules.patch(template, object, revision.object),
+  });
+  if (answer instanceof ServerError)
+    throw cmdError(`failed restoring revision ${toRevision}: ${bareMessage(answer)}`);
+  return 'rolled back';
+}
+
+/** The parts of a rollback that depend on the kind. */
+interface RollbackRules {
+  readonly noHistory: (name: string) => string;
+  readonly previewPrefix: string;
+  readonly contentType: string;
+  readonly patch: (template: JsonObject, workload: JsonObject, revision: JsonObject) => Json;
+}
+
+const fromReplicaSet: RollbackRules = {
+  noHistory: (name) => `no rollout history found for deployment ${JSON.stringify(name)}`,
+  previewPrefix: '',
+  contentType: 'application/json-patch+json',
+  patch: (template, workload, revision) => [
+    { op: 'replace', path: '/spec/template', value: template },
+    { op: 'replace', path: '/metadata/annotations', value: restoreAnnotations(workload, revision) },
+  ],
+};
+
+const fromControllerRevision: RollbackRules = {
+  noHistory: () => 'no last revision to roll back to',
+  previewPrefix: 'will roll back to ',
+  contentType: 'application/strategic-merge-patch+json',
+  patch: (template) => ({ spec: { template: { ...template, $patch: 'replace' } } }),
+};
+
+const rulesByKind = new Map([
+  ['Deployment', fromReplicaSet],
+  ['DaemonSet', fromControllerRevision],
+  ['StatefulSet', fromControllerRevision],
+]);
+
+/** The annotations of a Deployment that a rollback does not change. */
+const keptAnnotations: readonly string[] = [
   lastAppliedKey,
   'deployment.kubernetes.io/revision',
   'deployment.kubernetes.io/revision-history',
@@ -47,86 +124,16 @@ const annotationsToSkip = [
   'deprecated.deployment.rollback.to',
 ];
 
-function* undo(
-  context: Context,
-  info: Info,
-  { toRevision, dryRun }: { toRevision: number; dryRun: DryRun },
-): Coroutine<string> {
-  const { kind, group } = info.resource;
-  if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(kind)) {
-    throw cmdError(
-      `no rollbacker has been implemented for "${kind}${group === '' ? '' : `.${group}`}"`,
-    );
-  }
-  const revisions = yield* revisionsOf(context, info);
-  const target = targetOf(info, revisions, toRevision);
-  if (dryRun === 'client') {
-    const text = templateText(context, target);
-    return kind === 'Deployment' ? text : `will roll back to ${text}`;
-  }
-  if (fieldAt(info.object, ['spec', 'paused']) === true) {
-    throw cmdError(
-      "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' " +
-        'and try again',
-    );
-  }
-  const template = withoutHash(target.template as unknown as JsonObject);
-  if (
-    isDeepEqual(template, withoutHash(fieldAt(info.object, ['spec', 'template']) as JsonObject))
-  ) {
-    return `skipped rollback (current template already matches revision ${toRevision})`;
-  }
-  try {
-    yield* context.request({
-      method: 'PATCH',
-      path: resourcePath(info.resource, info.namespace, info.name),
-      query: { dryRun: dryRun === 'server' ? 'All' : undefined },
-      ...(kind === 'Deployment'
-        ? { contentType: 'application/json-patch+json', body: jsonPatch(info, target, template) }
-        : {
-            contentType: 'application/strategic-merge-patch+json',
-            body: { spec: { template: { ...template, $patch: 'replace' } } },
-          }),
-    });
-  } catch (error) {
-    if (!(error instanceof ServerError)) throw error;
-    throw cmdError(`failed restoring revision ${toRevision}: ${bareMessage(error)}`);
-  }
-  return 'rolled back';
+function restoreAnnotations(deployment: JsonObject, replicaSet: JsonObject): JsonObject {
+  const own = metadataOf(deployment).annotations ?? {};
+  const earlier = metadataOf(replicaSet).annotations ?? {};
+  return Object.fromEntries([
+    ...keptAnnotations.filter((key) => own[key] !== undefined).map((key) => [key, own[key]]),
+    ...Object.entries(earlier).filter(([key]) => !keptAnnotations.includes(key)),
+  ]);
 }
 
-function jsonPatch(info: Info, target: Revision, template: JsonObject) {
-  const own = metadataOf(info.object).annotations ?? {};
-  const old = metadataOf(target.object).annotations ?? {};
-  const annotations: Record<string, string> = {};
-  for (const key of annotationsToSkip) if (own[key] !== undefined) annotations[key] = own[key];
-  for (const [key, value] of Object.entries(old))
-    if (!annotationsToSkip.includes(key)) annotations[key] = value;
-  return [
-    { op: 'replace', path: '/spec/template', value: template },
-    { op: 'replace', path: '/metadata/annotations', value: annotations },
-  ];
-}
-
-function targetOf(info: Info, revisions: readonly Revision[], toRevision: number): Revision {
-  if (toRevision !== 0) {
-    const found = revisions.find(({ number }) => number === toRevision);
-    if (found === undefined)
-      throw cmdError(`unable to find specified revision ${toRevision} in history`);
-    return found;
-  }
-  const previous = revisions.at(-2);
-  if (previous !== undefined) return previous;
-  throw cmdError(
-    info.resource.kind === 'Deployment'
-      ? `no rollout history found for deployment ${JSON.stringify(info.name)}`
-      : 'no last revision to roll back to',
-  );
-}
-
-/** Returns the template without its pod-template-hash label. */
-function withoutHash(template: JsonObject): JsonObject {
-  const metadata = (template['metadata'] ?? {}) as JsonObject;
-  const { 'pod-template-hash': _, ...labels } = (metadata['labels'] ?? {}) as JsonObject;
-  return { ...template, metadata: { ...metadata, labels } };
+function withoutHash(template: PodTemplateSpec): JsonObject {
+  const { 'pod-template-hash': _, ...labels } = template.metadata?.labels ?? {};
+  return withMetadata(template as unknown as JsonObject, { labels });
 }
