@@ -1,5 +1,4 @@
-/** `kubectl taint`. Follows kubectl pkg/cmd/taint. */
-import { isLabelValue, isQualifiedName } from '../../../api/name-rules.ts';
+/** `kubectl taint`. The rules are those of kubectl pkg/cmd/taint. */
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Node, Taint } from '../../../api/types.gen.ts';
 import { type FlagsOf, command } from '../command.ts';
@@ -8,12 +7,13 @@ import { cmdError, throwIfErrors } from '../errors.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { taintHelp } from '../help/taint.ts';
 
-import { usageError } from '../pairs.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
-import { taintText } from '../describe/metadata.ts';
 import { fetchAll } from '../targets.ts';
 import { patchBetween, patchType } from '../three-way.ts';
 import { fieldValidation } from '../validate-flag.ts';
+import { isLabelValue, isQualifiedName } from '../../../api/name-rules.ts';
+import { taintText } from '../describe/metadata.ts';
+import { usageError } from '../pairs.ts';
 
 type TaintFlags = FlagsOf<(typeof taintHelp)['flags']>;
 
@@ -85,47 +85,47 @@ export function splitArguments(args: readonly string[]) {
   return { resources, specs };
 }
 
+/** Parses the arguments into the taints to add and those to remove. */
 export function readTaints(
   specs: readonly string[],
 ): readonly [readonly Taint[], readonly Taint[]] {
   const add: Taint[] = [];
   const remove: Taint[] = [];
-  for (const spec of specs) {
-    if (spec.endsWith('-')) {
-      const { key, effect } = readTaint(spec.slice(0, -1));
-      remove.push({ key, effect });
-      continue;
-    }
-    const one = readTaint(spec);
-    if (one.effect === '') throw usageError(`invalid taint spec: ${spec}`, 'taint');
-    if (add.some(({ key, effect }) => key === one.key && effect === one.effect)) {
-      throw usageError(
-        'duplicated taints with the same key and effect: ' +
-          `{${one.key} ${one.value ?? ''} ${one.effect} <nil>}`,
-        'taint',
-      );
-    }
-    add.push(one);
+  for (const word of specs) {
+    const isRemoval = word.endsWith('-');
+    const text = isRemoval ? word.slice(0, -1) : word;
+    const [, key = text, value = '', effect = ''] = taintForm.exec(text) ?? [];
+    const invalid = `invalid taint spec: ${text}`;
+    const nameProblems = [...isLabelValue(value), ...isQualifiedName(key)];
+    const checks: readonly (readonly [fails: boolean, message: string])[] = [
+      [effect.includes(':'), invalid],
+      [
+        text.includes(':') && !effects.includes(effect),
+        `invalid taint effect: ${effect}, unsupported taint effect`,
+      ],
+      [value.includes('='), invalid],
+      [nameProblems.length > 0, `${invalid}, ${nameProblems.join('; ')}`],
+      [!isRemoval && effect === '', invalid],
+      [
+        !isRemoval && add.some((one) => selects({ key, effect }, one)),
+        `duplicated taints with the same key and effect: {${key} ${value} ${effect} <nil>}`,
+      ],
+    ];
+    for (const [fails, message] of checks) if (fails) throw usageError(message, 'taint');
+    if (isRemoval) remove.push({ key, effect });
+    else add.push(value === '' ? { key, effect } : { key, effect, value });
   }
   return [add, remove];
 }
 
-const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+/** `key[=value]:effect`. A word without a colon is only a key. */
+const taintForm = /^([^=:]*)(?:=([^:]*))?:(.*)$/s;
 
-function readTaint(spec: string): Taint {
-  const invalid = (why = '') => usageError(`invalid taint spec: ${spec}${why}`, 'taint');
-  const parts = spec.split(':');
-  if (parts.length > 2) throw invalid();
-  const [pair = '', effect = ''] = parts;
-  if (parts.length === 2 && !effects.includes(effect)) {
-    throw usageError(`invalid taint effect: ${effect}, unsupported taint effect`, 'taint');
-  }
-  const [key = '', value = '', ...more] = parts.length === 2 ? pair.split('=') : [pair];
-  if (more.length > 0) throw invalid();
-  const problems = [...isLabelValue(value), ...isQualifiedName(key)];
-  if (problems.length > 0) throw invalid(`, ${problems.join('; ')}`);
-  return { key, effect, ...(value === '' ? {} : { value }) };
-}
+/** Whether a change refers to a taint: by its key, and by its effect if the change has one. */
+const selects = ({ key, effect }: Taint, taint: Taint): boolean =>
+  key === taint.key && (effect === '' || effect === taint.effect);
+
+const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
 interface Changes {
   readonly add: readonly Taint[];
@@ -134,9 +134,7 @@ interface Changes {
 
 export function checkConflicts({ add, remove }: Changes): void {
   const both = add.flatMap((one) =>
-    remove
-      .filter(({ key, effect }) => key === one.key && (effect === '' || effect === one.effect))
-      .map(({ key, effect }) => `${key}=${effect}`),
+    remove.filter((removal) => selects(removal, one)).map(({ key, effect }) => `${key}=${effect}`),
   );
   if (both.length > 0) {
     throw cmdError(
@@ -163,31 +161,21 @@ export function applyTaints(
   { metadata, spec }: Tainted,
   { add, remove }: Changes,
   overwrite: boolean,
-) {
+): { taints: Taint[]; done: string } {
   const old = spec?.taints ?? [];
-  const isSame = (a: Taint, b: Taint) => a.key === b.key && a.effect === b.effect;
-  const existing = add
-    .filter((one) => old.some((other) => isSame(one, other)))
-    .map(({ key }) => key);
-  if (!overwrite && existing.length > 0) {
+  const existing = add.filter((change) => old.some((one) => selects(change, one)));
+  if (existing.length > 0 && !overwrite) {
     throw cmdError(
-      `node ${metadata.name} already has ${existing.join(',')} taint(s) with same ` +
-        'effect(s) and --overwrite is false',
+      `node ${metadata.name} already has ${existing.map(({ key }) => key).join(',')} taint(s) ` +
+        'with same effect(s) and --overwrite is false',
     );
   }
-  let taints = [...add, ...old.filter((other) => !add.some((one) => isSame(one, other)))];
-  const isAdded = taints.length !== old.length;
-  let isRemoved = false;
-  const missing: CommandError[] = [];
-  for (const one of remove) {
-    const rest = taints.filter(
-      (other) => other.key !== one.key || (one.effect !== '' && other.effect !== one.effect),
-    );
-    isRemoved = rest.length !== taints.length;
-    if (!isRemoved) missing.push(cmdError(`taint ${JSON.stringify(taintText(one))} not found`));
-    taints = rest;
-  }
-  throwIfErrors(missing);
-  const done = (isAdded && isRemoved) || overwrite ? 'modified' : isAdded ? 'tainted' : 'untainted';
-  return { taints, done };
+  const merged = [...add, ...old.filter((one) => !add.some((change) => selects(change, one)))];
+  // Each taint counts only for the first removal that selects it.
+  const removedBy = merged.map((one) => remove.find((change) => selects(change, one)));
+  const unused = remove.filter((change) => !removedBy.includes(change));
+  throwIfErrors(unused.map((one) => cmdError(`taint ${JSON.stringify(taintText(one))} not found`)));
+  const taints = merged.filter((_, i) => removedBy[i] === undefined);
+  if (overwrite || (add.length > 0 && remove.length > 0)) return { taints, done: 'modified' };
+  return { taints, done: add.length > 0 ? 'tainted' : 'untainted' };
 }
