@@ -1,4 +1,7 @@
-/** `kubectl config set-cluster`, `set-credentials`, `set-context`. */
+/**
+ * `kubectl config set-cluster`, `set-credentials`, `set-context`. The rules are those of kubectl
+ * pkg/cmd/config.
+ */
 import { encodeBase64 } from '../../../lib/formats/base64.ts';
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { normalizePath } from '../../../host/index.ts';
@@ -122,26 +125,64 @@ export const setCredentials = command(
     const env = readPairs(flags['exec-env'], 'exec-env', usage);
     checkCredentials(context, name, flags);
     editEntry(context, 'users', name, (value) => {
-      const embeds = flags['embed-certs'];
-      for (const one of ['client-certificate', 'client-key'] as const) {
-        if (flags.changed.has(one)) setFile(context, value, one, { path: flags[one], embeds });
+      for (const file of ['client-certificate', 'client-key'] as const) {
+        if (flags.changed.has(file))
+          setFile(context, value, file, { path: flags[file], embeds: flags['embed-certs'] });
       }
       copy(value, flags, ['token', 'username', 'password']);
-      setProvider(value, flags, provider);
-      setExec(value, flags, env);
-      const [setsToken, setsBasic] = [
-        flags.token !== '',
-        flags.username !== '' || flags.password !== '',
-      ];
-      if (setsBasic && !setsToken) delete value['token'];
-      if (setsToken && !setsBasic) {
-        delete value['username'];
-        delete value['password'];
-      }
+      for (const [flag, field] of replacedCredentials) if (flags[flag] !== '') delete value[field];
+      if (value['auth-provider'] || flags.changed.has('auth-provider'))
+        value['auth-provider'] = mergeProvider(
+          (value['auth-provider'] ?? {}) as Value,
+          flags,
+          provider,
+        );
+      if (value['exec'] || flags.changed.has('exec-command'))
+        value['exec'] = mergeExec((value['exec'] ?? {}) as Value, flags, env);
     });
     context.print(`User ${JSON.stringify(name)} set.\n`);
   },
 );
+
+/** Pairs of a flag and a field that it removes: a user has either a token or a password. */
+const replacedCredentials = [
+  ['token', 'username'],
+  ['token', 'password'],
+  ['username', 'token'],
+  ['password', 'token'],
+] as const;
+
+function mergeProvider(old: Value, flags: CredentialFlags, { set, remove }: Pairs): JsonObject {
+  const name = flags.changed.has('auth-provider') ? flags['auth-provider'] : old['name'];
+  const inherited = name === old['name'] ? (old['config'] as Value | undefined) : {};
+  const entries = Object.entries({ ...inherited, ...set }).filter(([key]) => !remove.includes(key));
+  return { config: entries.length === 0 ? null : Object.fromEntries(entries), name };
+}
+
+/** Pairs of a flag and the field of `exec` that it sets. */
+const execFields = [
+  ['exec-command', 'command'],
+  ['exec-api-version', 'apiVersion'],
+  ['exec-interactive-mode', 'interactiveMode'],
+  ['exec-provide-cluster-info', 'provideClusterInfo'],
+] as const;
+
+function mergeExec(old: Value, flags: CredentialFlags, { set, remove }: Pairs): JsonObject {
+  const exec = { ...old };
+  for (const [flag, field] of execFields) if (flags.changed.has(flag)) exec[field] = flags[flag];
+  const args = flags['exec-arg'].flatMap((word) => word.split(','));
+  if (args.length > 0) exec['args'] = args;
+  else if (flags.changed.has('exec-command')) delete exec['args'];
+
+  const env = ((old['env'] ?? []) as readonly Value[]).filter(
+    ({ name }) => !remove.includes(String(name)),
+  );
+  for (const [name, value] of Object.entries(set)) {
+    const at = env.findIndex((one) => one['name'] === name);
+    env[at < 0 ? env.length : at] = { name, value };
+  }
+  return env.length === 0 && old['env'] === undefined ? exec : { ...exec, env };
+}
 
 interface Pairs {
   readonly set: Readonly<Record<string, string>>;
@@ -185,46 +226,4 @@ function checkCredentials(context: Context, name: string, flags: CredentialFlags
   if (flags.changed.has('exec-interactive-mode') && !modes.includes(mode)) {
     throw cmdError(`invalid interactive mode type, can be only ${modes.join(', ')}`);
   }
-}
-
-function setProvider(value: Value, flags: CredentialFlags, { set, remove }: Pairs): void {
-  const old = value['auth-provider'] as
-    | { name: string; config?: Record<string, string> }
-    | undefined;
-  const name = flags.changed.has('auth-provider') ? flags['auth-provider'] : old?.name;
-  if (name === undefined) return;
-  const config = { ...(old?.name === name ? old.config : {}), ...set };
-  for (const key of remove) delete config[key];
-  value['auth-provider'] = { config: Object.keys(config).length === 0 ? null : config, name };
-}
-
-interface Variable {
-  readonly name: string;
-  readonly value: string;
-}
-
-function setExec(value: Value, flags: CredentialFlags, { set, remove }: Pairs): void {
-  const old = value['exec'] as JsonObject | undefined;
-  if (old === undefined && !flags.changed.has('exec-command')) return;
-  const exec: Value = { ...old } as Value;
-  if (flags.changed.has('exec-command')) {
-    exec['command'] = flags['exec-command'];
-    delete exec['args'];
-  }
-  if (flags.changed.has('exec-api-version')) exec['apiVersion'] = flags['exec-api-version'];
-  if (flags['exec-arg'].length > 0)
-    exec['args'] = flags['exec-arg'].flatMap((one) => one.split(','));
-  if (flags.changed.has('exec-interactive-mode'))
-    exec['interactiveMode'] = flags['exec-interactive-mode'];
-  if (flags.changed.has('exec-provide-cluster-info')) {
-    exec['provideClusterInfo'] = flags['exec-provide-cluster-info'];
-  }
-  const env = ((exec['env'] ?? []) as unknown as readonly Variable[])
-    .filter(({ name }) => !remove.includes(name))
-    .map((one) => ({ ...one, value: set[one.name] ?? one.value }));
-  const added = Object.keys(set)
-    .filter((name) => !env.some((one) => one.name === name))
-    .map((name) => ({ name, value: set[name] ?? '' }));
-  if (env.length + added.length > 0 || exec['env'] !== undefined) exec['env'] = [...env, ...added];
-  value['exec'] = exec;
 }
