@@ -1,13 +1,14 @@
-/** `kubectl describe`. Follows kubectl pkg/cmd/describe/describe.go. */
+/** `kubectl describe`. The rules are those of kubectl pkg/cmd/describe/describe.go. */
 import type { Coroutine } from '../../../kernel/index.ts';
 import { command } from '../command.ts';
 import type { Context } from '../context.ts';
 import { describerFor } from '../describe/index.ts';
 import { DescribeWriter } from '../describe/writer.ts';
 import { cmdError, isNotFound, throwIfErrors } from '../errors.ts';
-import { CommandError } from '../../../lib/command-error.ts';
 import { describeHelp } from '../help/describe.ts';
-import { type Info, fetchInfos, findSources } from '../targets.ts';
+import { type Info, fetchInfos, findSources, fetchAll } from '../targets.ts';
+import { CommandError } from '../../../lib/command-error.ts';
+import { attempt } from '../attempts.ts';
 
 export const describe = command(describeHelp, function* (context, { args }, flags) {
   if (args.length === 0 && flags.filename.length === 0 && flags.kustomize === '') {
@@ -26,55 +27,48 @@ export const describe = command(describeHelp, function* (context, { args }, flag
     allowsType: true,
     isNested: true,
   });
-  const { infos, errors } = yield* fetchInfos(context, found);
-  const showsByDefault =
-    !context.has('describeOmitsEvents') || (infos.length <= 1 && errors.length === 0);
-  const showEvents = flags.changed.has('show-events') ? flags['show-events'] : showsByDefault;
-  const [problem] = errors;
-  const isOneName = args.length === 2 && infos.length === 0 && errors.length === 1;
-  if (isOneName && problem !== undefined && isNotFound(problem)) {
-    return yield* describeMatching(context, args[0] ?? '', {
-      prefix: args[1] ?? '',
-      problem,
-      showEvents,
-    });
+  const exact = yield* fetchInfos(context, found);
+  // In `describe TYPE NAME`, a name that does not exist is a prefix.
+  const isPrefix =
+    args.length === 2 &&
+    exact.infos.length === 0 &&
+    exact.errors.length === 1 &&
+    isNotFound(exact.errors[0]);
+  const { infos, errors } = isPrefix
+    ? yield* fetchAll(context, { args: args.slice(0, 1), allowsType: true })
+    : exact;
+  const omitsEvents = context.has('describeOmitsEvents') && (infos.length > 1 || errors.length > 0);
+  const showEvents = flags.changed.has('show-events') ? flags['show-events'] : !omitsEvents;
+
+  if (isPrefix) {
+    throwIfErrors(errors);
+    const matches = infos.filter(({ name }) => name.startsWith(args[1] ?? ''));
+    if (matches.length === 0) throwIfErrors(exact.errors);
+    for (const info of matches) context.print(`${yield* describeOne(context, info, showEvents)}\n`);
+  } else if (infos.length > 0 || errors.length > 0) {
+    throwIfErrors([...errors, ...(yield* printDescriptions(context, infos, showEvents))]);
+  } else {
+    const place = flags['all-namespaces'] ? '' : ` in ${context.namespace} namespace.`;
+    context.printError(`No resources found${place}\n`);
   }
-  const problems: CommandError[] = [...errors];
-  let isFirst = true;
-  for (const info of infos) {
-    try {
-      const text = yield* describeOne(context, info, showEvents);
-      context.print(isFirst ? text : `\n\n${text}`);
-      isFirst = false;
-    } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
-      problems.push(error);
-    }
-  }
-  if (infos.length === 0 && problems.length === 0) {
-    context.printError(
-      flags['all-namespaces']
-        ? 'No resources found\n'
-        : `No resources found in ${context.namespace} namespace.\n`,
-    );
-  }
-  throwIfErrors(problems);
 });
 
-/** Describes the objects whose names start with a name that was not found. */
-function* describeMatching(
+/** Prints each object that can be described. Returns the errors of the others. */
+function* printDescriptions(
   context: Context,
-  type: string,
-  { prefix, problem, showEvents }: { prefix: string; problem: CommandError; showEvents: boolean },
-): Coroutine {
-  const found = yield* findSources(context, { args: [type], allowsType: true });
-  const { infos, errors } = yield* fetchInfos(context, found);
-  throwIfErrors(errors);
-  const matching = infos.filter(({ name }) => name.startsWith(prefix));
-  if (matching.length === 0) throw problem;
-  for (const info of matching) {
-    context.print(`${yield* describeOne(context, info, showEvents)}\n`);
+  infos: readonly Info[],
+  showEvents: boolean,
+): Coroutine<readonly CommandError[]> {
+  const errors: CommandError[] = [];
+  let separator = '';
+  for (const info of infos) {
+    const result = yield* attempt(describeOne(context, info, showEvents), CommandError);
+    if (typeof result === 'string') {
+      context.print(separator + result);
+      separator = '\n\n';
+    } else errors.push(result);
   }
+  return errors;
 }
 
 function* describeOne(context: Context, info: Info, showEvents: boolean): Coroutine<string> {

@@ -1,7 +1,6 @@
-/** Containers as describe shows them. Follows kubectl pkg/describe/describe.go describeContainers. */
+/** Containers as describe shows them. The rules are those of kubectl pkg/describe/describe.go. */
 import type {
   Container,
-  ContainerState,
   ContainerStatus,
   EnvVar,
   Pod,
@@ -9,8 +8,8 @@ import type {
   ResourceRequirements,
 } from '../../../api/types.gen.ts';
 import { quantityMillis, quantityValue } from '../../../api/quantity.ts';
-import { sortByText } from './metadata.ts';
 import { type DescribeWriter, orNone, rfc1123, trueFalse } from './writer.ts';
+import { sortByText } from './metadata.ts';
 
 export interface ContainersPart {
   readonly label: string;
@@ -23,87 +22,123 @@ export interface ContainersPart {
 }
 
 export function writeContainers(w: DescribeWriter, part: ContainersPart): void {
-  const { label, containers, statuses = [], pod, space } = part;
+  const { label, containers, statuses, pod, space } = part;
   w.write(0, `${space}${label}:${containers.length === 0 ? ' <none>' : ''}\n`);
   for (const container of containers) {
-    const status = statuses.find(({ name }) => name === container.name);
-    writeBasics(w, container, status, space);
-    writeCommand(w, container);
-    if (status !== undefined) writeState(w, status);
+    const status = statuses?.find(({ name }) => name === container.name);
+    w.write(1, `${space && ' '}${container.name}:\n`);
+    writeRows(w, [...processRows(w, container, status), ...(status ? statusRows(status) : [])]);
     writeResources(w, container.resources, 2);
-    writeProbes(w, container);
-    writeEnvFrom(w, container);
-    writeEnv(w, container, pod);
-    writeMounts(w, container);
+    writeRows(w, configurationRows(w, container, pod));
   }
 }
 
-function writeBasics(
+/** A title, the value beside it, and the lines below it. A row with only a title is not shown. */
+type Row = readonly [title: string, value: string | number | undefined, lines?: readonly string[]];
+
+function writeRows(w: DescribeWriter, rows: readonly Row[]): void {
+  for (const [title, value, lines = []] of rows) {
+    if (value !== undefined) w.field(2, title, value);
+    else if (lines.length > 0) w.write(2, `${title}:\n`);
+    for (const line of lines) w.write(3, `${line}\n`);
+  }
+}
+
+/** Formats the fields that have a value as lines. */
+const fieldLines = (fields: Record<string, string | number | undefined>): readonly string[] =>
+  Object.entries(fields).flatMap(([title, value]) =>
+    value === undefined ? [] : `${title}:\t${value}`,
+  );
+
+const splitLines = (words: readonly string[] | undefined): readonly string[] =>
+  words?.flatMap((word) => word.split('\n')) ?? [];
+
+function processRows(
   w: DescribeWriter,
   container: Container,
   status: ContainerStatus | undefined,
-  space: string,
-): void {
-  w.write(1, `${space === '' ? '' : ' '}${container.name}:\n`);
-  if (status !== undefined) w.field(2, 'Container ID', status.containerID);
-  w.field(2, 'Image', container.image);
-  if (status !== undefined) w.field(2, 'Image ID', status.imageID);
-  const { ports = [] } = container;
-  const suffixOf = ({ protocol = '', name }: (typeof ports)[number]) =>
-    name && w.has('describeNamesPorts') ? `${protocol} (${name})` : protocol;
-  writePorts(
-    w,
-    'Port',
-    ports.map((port) => `${port.containerPort}/${suffixOf(port)}`),
-  );
-  writePorts(
-    w,
-    'Host Port',
-    ports.map((port) => `${port.hostPort ?? 0}/${suffixOf(port)}`),
-  );
+): readonly Row[] {
+  const ports = container.ports ?? [];
+  const portRow = (title: string, side: 'containerPort' | 'hostPort'): Row => {
+    const texts = ports.map((port) => {
+      const name = port.name && w.has('describeNamesPorts') ? ` (${port.name})` : '';
+      return `${port[side] ?? 0}/${port.protocol ?? ''}${name}`;
+    });
+    return [ports.length > 1 ? `${title}s` : title, orNone(texts.join(', '))];
+  };
   const seccomp = container.securityContext?.seccompProfile;
-  if (seccomp === undefined) return;
-  w.field(2, 'SeccompProfile', seccomp.type);
-  if (seccomp.type === 'Localhost') w.field(3, 'LocalhostProfile', seccomp.localhostProfile);
+  const profile = seccomp?.type === 'Localhost' ? (seccomp.localhostProfile ?? '') : undefined;
+  return [
+    ['Container ID', status && (status.containerID ?? '')],
+    ['Image', container.image ?? ''],
+    ['Image ID', status && (status.imageID ?? '')],
+    portRow('Port', 'containerPort'),
+    portRow('Host Port', 'hostPort'),
+    ['SeccompProfile', seccomp?.type, fieldLines({ LocalhostProfile: profile })],
+    ['Command', undefined, splitLines(container.command)],
+    ['Args', undefined, splitLines(container.args)],
+  ];
 }
 
-const writePorts = (w: DescribeWriter, title: string, ports: readonly string[]): void =>
-  w.field(2, ports.length > 1 ? `${title}s` : title, orNone(ports.join(', ')));
+const statusRows = ({ state, lastState, ready, restartCount }: ContainerStatus): readonly Row[] => [
+  stateRow('State', state),
+  ...(lastState?.terminated ? [stateRow('Last State', lastState)] : []),
+  ['Ready', trueFalse(ready)],
+  ['Restart Count', restartCount ?? ''],
+];
 
-function writeCommand(w: DescribeWriter, { command = [], args = [] }: Container): void {
-  for (const [title, words] of [
-    ['Command', command],
-    ['Args', args],
-  ] as const) {
-    if (words.length > 0) w.write(2, `${title}:\n`);
-    for (const line of words.flatMap((word) => word.split('\n'))) w.write(3, `${line}\n`);
-  }
+function stateRow(title: string, state: ContainerStatus['state']): Row {
+  const { running, terminated, waiting } = state ?? {};
+  if (running) return [title, 'Running', fieldLines({ Started: rfc1123(running.startedAt) })];
+  if (!terminated) return [title, 'Waiting', fieldLines({ Reason: waiting?.reason || undefined })];
+  const { reason, message, exitCode, signal = 0, startedAt, finishedAt } = terminated;
+  const lines = fieldLines({
+    Reason: reason || undefined,
+    Message: message || undefined,
+    'Exit Code': exitCode ?? '',
+    Signal: signal > 0 ? signal : undefined,
+    Started: rfc1123(startedAt),
+    Finished: rfc1123(finishedAt),
+  });
+  return [title, 'Terminated', lines];
 }
 
-function writeState(w: DescribeWriter, status: ContainerStatus): void {
-  writeOneState(w, 'State', status.state ?? {});
-  if (status.lastState?.terminated !== undefined) writeOneState(w, 'Last State', status.lastState);
-  w.field(2, 'Ready', trueFalse(status.ready));
-  w.field(2, 'Restart Count', status.restartCount);
-}
-
-function writeOneState(w: DescribeWriter, title: string, state: ContainerState): void {
-  const { running, waiting, terminated } = state;
-  if (running !== undefined) {
-    w.field(2, title, 'Running');
-    w.field(3, 'Started', rfc1123(running.startedAt));
-  } else if (terminated !== undefined) {
-    w.field(2, title, 'Terminated');
-    if (terminated.reason) w.field(3, 'Reason', terminated.reason);
-    if (terminated.message) w.field(3, 'Message', terminated.message);
-    w.field(3, 'Exit Code', terminated.exitCode);
-    if ((terminated.signal ?? 0) > 0) w.field(3, 'Signal', terminated.signal);
-    w.field(3, 'Started', rfc1123(terminated.startedAt));
-    w.field(3, 'Finished', rfc1123(terminated.finishedAt));
-  } else {
-    w.field(2, title, 'Waiting');
-    if (waiting?.reason) w.field(3, 'Reason', waiting.reason);
-  }
+function configurationRows(
+  w: DescribeWriter,
+  container: Container,
+  pod: Pod | undefined,
+): readonly Row[] {
+  const { livenessProbe, readinessProbe, startupProbe } = container;
+  const sources = (container.envFrom ?? []).map(({ configMapRef, secretRef, prefix }) => {
+    const { name = '', optional = false } = configMapRef ?? secretRef ?? {};
+    const kind = configMapRef ? 'ConfigMap' : 'Secret';
+    return `${name}\t${kind}${prefix ? ` with prefix '${prefix}'` : ''}\tOptional: ${optional}`;
+  });
+  const variables = (container.env ?? []).flatMap((variable) => {
+    const lines = variable.valueFrom
+      ? [sourceText(variable, container, pod)]
+      : (variable.value ?? '').split('\n');
+    return lines.map((line, i) => (i === 0 ? `${variable.name}:\t${line}` : `\t${line}`));
+  });
+  const mounts = sortByText(container.volumeMounts ?? [], (one) => one.mountPath).map(
+    ({ mountPath, name, readOnly, subPath }) => {
+      const path = subPath ? `,path=${JSON.stringify(subPath)}` : '';
+      return `${mountPath} from ${name} (${readOnly ? 'ro' : 'rw'}${path})`;
+    },
+  );
+  const devices = sortByText(container.volumeDevices ?? [], (one) => one.devicePath).map(
+    ({ devicePath, name }) => `${devicePath} from ${name}`,
+  );
+  return [
+    ['Liveness', livenessProbe && probeText(w, livenessProbe)],
+    ['Readiness', readinessProbe && probeText(w, readinessProbe)],
+    ['Startup', startupProbe && probeText(w, startupProbe)],
+    ['Environment Variables from', undefined, sources],
+    ['Environment', variables.length === 0 ? '<none>' : undefined, variables],
+    ['Mounts', mounts.length === 0 ? '<none>' : undefined, mounts],
+    // kubectl repeats the `<none>` of the mounts above a list of devices.
+    ['Devices', devices.length > 0 && mounts.length === 0 ? '<none>' : undefined, devices],
+  ];
 }
 
 /** Writes limits and requests, sorted by name. */
@@ -120,16 +155,6 @@ export function writeResources(
     if (names.length > 0) w.write(level, `${title}:\n`);
     for (const name of names) w.field(level + 1, name, list?.[name]);
   }
-}
-
-function writeProbes(w: DescribeWriter, container: Container): void {
-  const probes = [
-    ['Liveness', container.livenessProbe],
-    ['Readiness', container.readinessProbe],
-    ['Startup', container.startupProbe],
-  ] as const;
-  for (const [title, probe] of probes)
-    if (probe !== undefined) w.field(2, title, probeText(w, probe));
 }
 
 /** `http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3`. */
@@ -150,29 +175,6 @@ function probeText(w: DescribeWriter, probe: Probe): string {
     return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port} ${times}`;
   if (grpc !== undefined) return `grpc <pod>:${grpc.port} ${grpc.service ?? ''} ${times}`;
   return `unknown ${times}`;
-}
-
-function writeEnvFrom(w: DescribeWriter, { envFrom = [] }: Container): void {
-  if (envFrom.length === 0) return;
-  w.write(2, 'Environment Variables from:\n');
-  for (const { configMapRef, secretRef, prefix = '' } of envFrom) {
-    const from = configMapRef === undefined ? 'Secret' : 'ConfigMap';
-    const { name = '', optional = false } = configMapRef ?? secretRef ?? {};
-    const with_ = prefix === '' ? '' : ` with prefix '${prefix}'`;
-    w.write(3, `${name}\t${from}${with_}\tOptional: ${optional}\n`);
-  }
-}
-
-function writeEnv(w: DescribeWriter, container: Container, pod: Pod | undefined): void {
-  const { env = [] } = container;
-  w.write(2, `Environment:${env.length === 0 ? '\t<none>' : ''}\n`);
-  for (const variable of env) {
-    if (variable.valueFrom === undefined) {
-      (variable.value ?? '')
-        .split('\n')
-        .forEach((line, i) => w.write(3, `${i === 0 ? `${variable.name}:` : ''}\t${line}\n`));
-    } else w.write(3, `${variable.name}:\t${sourceText(variable, container, pod)}\n`);
-  }
 }
 
 function sourceText(
@@ -232,21 +234,4 @@ function resourceValue({ resources }: Container, path: string, divisor: string):
   return name === 'cpu'
     ? String(Math.ceil(quantityMillis(quantity) / quantityMillis(units)))
     : String(Math.ceil(quantityValue(quantity) / quantityValue(units)));
-}
-
-function writeMounts(
-  w: DescribeWriter,
-  { volumeMounts = [], volumeDevices = [] }: Container,
-): void {
-  w.write(2, `Mounts:${volumeMounts.length === 0 ? '\t<none>' : ''}\n`);
-  for (const mount of sortByText(volumeMounts, ({ mountPath }) => mountPath)) {
-    const flags = [mount.readOnly === true ? 'ro' : 'rw'];
-    if (mount.subPath) flags.push(`path=${JSON.stringify(mount.subPath)}`);
-    w.write(3, `${mount.mountPath} from ${mount.name} (${flags.join(',')})\n`);
-  }
-  if (volumeDevices.length === 0) return;
-  w.write(2, `Devices:${volumeMounts.length === 0 ? '\t<none>' : ''}\n`);
-  for (const device of sortByText(volumeDevices, ({ devicePath }) => devicePath)) {
-    w.write(3, `${device.devicePath} from ${device.name}\n`);
-  }
 }
