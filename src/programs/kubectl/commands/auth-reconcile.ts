@@ -13,17 +13,10 @@ import type { CommandError } from '../../../lib/command-error.ts';
 import { authHelp } from '../help/auth.ts';
 import { ResultPrinter, dryRunStrategy } from '../printers/output.ts';
 import { type Info, fetchAll, metadataOf, withMetadata } from '../targets.ts';
+import { type Rule, allows, permissionsOf } from '../permissions.ts';
 
 const help = authHelp.children.reconcile;
 type Flags = FlagsOf<(typeof help)['flags']>;
-
-interface Rule {
-  readonly verbs?: readonly string[];
-  readonly apiGroups?: readonly string[];
-  readonly resources?: readonly string[];
-  readonly resourceNames?: readonly string[];
-  readonly nonResourceURLs?: readonly string[];
-}
 
 interface Subject {
   readonly kind: string;
@@ -220,59 +213,7 @@ function* reconcileBinding(run: ReconcileRun, info: Info): Coroutine<Result> {
 
 /** Returns the wanted rules that `owned` does not cover, each with one verb, group and resource. */
 function uncovered(owned: readonly Rule[], wanted: readonly Rule[]): readonly Rule[] {
-  return wanted.flatMap(breakdownRule).filter((one) => !owned.some((rule) => covers(rule, one)));
-}
-
-const breakdownRule = ({
-  verbs = [],
-  apiGroups = [],
-  resources = [],
-  resourceNames = [],
-  nonResourceURLs = [],
-}: Rule): readonly Rule[] => [
-  ...apiGroups.flatMap((group) =>
-    resources.flatMap((resource) =>
-      verbs.flatMap((verb): Rule[] => {
-        const one = { verbs: [verb], apiGroups: [group], resources: [resource] };
-        return resourceNames.length === 0
-          ? [one]
-          : resourceNames.map((name) => ({ ...one, resourceNames: [name] }));
-      }),
-    ),
-  ),
-  ...nonResourceURLs.flatMap((url) =>
-    verbs.map((verb) => ({ verbs: [verb], nonResourceURLs: [url] })),
-  ),
-];
-
-function covers(rule: Rule, one: Rule): boolean {
-  const has = (list: readonly string[] = [], item = '') =>
-    list.includes('*') || list.includes(item);
-  if (!has(rule.verbs, one.verbs?.[0])) return false;
-  const [url] = one.nonResourceURLs ?? [];
-  if (url !== undefined) {
-    return (rule.nonResourceURLs ?? []).some(
-      (own) => own === url || (own.endsWith('*') && url.startsWith(own.slice(0, -1))),
-    );
-  }
-  const [name] = one.resourceNames ?? [];
-  const { resourceNames = [] } = rule;
-  const isNamed =
-    resourceNames.length === 0 || (name !== undefined && resourceNames.includes(name));
-  return (
-    isNamed &&
-    has(rule.apiGroups, one.apiGroups?.[0]) &&
-    hasResource(rule, one.resources?.[0] ?? '')
-  );
-}
-
-function hasResource({ resources = [] }: Rule, resource: string): boolean {
-  const [, subresource] = resource.split('/');
-  return (
-    resources.includes('*') ||
-    resources.includes(resource) ||
-    (subresource !== undefined && resources.includes(`*/${subresource}`))
-  );
+  return wanted.flatMap(permissionsOf).filter((one) => !owned.some((rule) => allows(rule, one)));
 }
 
 const brackets = (list: readonly string[] = []): string => `[${list.join(' ')}]`;

@@ -1,12 +1,10 @@
-/**
- * `describe role`, `clusterrole`, `rolebinding`, `clusterrolebinding`.
- * Follows kubectl pkg/describe/describe.go and pkg/util/rbac/rbac.go.
- */
+/** `describe role`, `clusterrole`, `rolebinding`, `clusterrolebinding`. */
 import type { ObjectMeta } from '../../../api/object.ts';
 import type { Role, RoleBinding } from '../../../api/types.gen.ts';
 import type { Describer } from './describer.ts';
-import { sortByText, writeAnnotations, writeLabels } from './metadata.ts';
+import { writeAnnotations, writeLabels, sortByText } from './metadata.ts';
 import type { DescribeWriter } from './writer.ts';
+import { permissionsOf } from '../permissions.ts';
 
 /** A rule of a Role. */
 export type PolicyRule = NonNullable<Role['rules']>[number];
@@ -22,11 +20,25 @@ interface Line {
 }
 
 /** Formats rules as table rows: resources, URLs, names, verbs. */
-export const ruleRows = (rules: readonly PolicyRule[]): readonly string[] =>
-  sortByText(compact(rules.flatMap(breakdownRule)), sortKey).map(
+export const ruleRows = (rules: readonly PolicyRule[]): readonly string[] => {
+  const lines = new Map<string | number, Line>();
+  for (const [index, permission] of rules.flatMap(permissionsOf).entries()) {
+    const {
+      apiGroups,
+      resources,
+      resourceNames: names = [],
+      nonResourceURLs: urls = [],
+    } = permission;
+    // The verbs of one resource share a row. Those of a URL do not.
+    const key = urls.length > 0 ? index : JSON.stringify([apiGroups, resources, names]);
+    const verbs = [...new Set([lines.get(key), permission].flatMap((one) => one?.verbs ?? []))];
+    lines.set(key, { group: apiGroups?.[0] ?? '', resource: resources?.[0], names, urls, verbs });
+  }
+  return sortByText([...lines.values()], sortKey).map(
     (line) =>
       `${resourceText(line)}\t${list(line.urls)}\t${list(line.names)}\t${list(line.verbs)}\n`,
   );
+};
 
 // oxlint-disable-next-line require-yield -- a role's description needs nothing else
 export const describeRole: Describer = function* (w, { object }) {
@@ -61,47 +73,6 @@ function writeNamed(w: DescribeWriter, { name, labels, annotations }: ObjectMeta
 }
 
 const list = (items: readonly string[]): string => `[${items.join(' ')}]`;
-
-/** Splits a rule into rules with one resource, one name and one verb each. */
-function breakdownRule(rule: PolicyRule): readonly Line[] {
-  const { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs } = rule;
-  const names: readonly (readonly string[])[] =
-    resourceNames.length === 0 ? [[]] : resourceNames.map((name) => [name]);
-  const ofResources = apiGroups.flatMap((group) =>
-    resources.flatMap((resource) =>
-      verbs.flatMap((verb) =>
-        names.map((name): Line => ({ group, resource, names: name, urls: [], verbs: [verb] })),
-      ),
-    ),
-  );
-  const ofUrls = nonResourceURLs.flatMap((url) =>
-    verbs.map((verb): Line => ({
-      group: '',
-      resource: undefined,
-      names: [],
-      urls: [url],
-      verbs: [verb],
-    })),
-  );
-  return [...ofResources, ...ofUrls];
-}
-
-/** Merges the verbs of equal resources. URL rules keep one row per verb. */
-function compact(lines: readonly Line[]): readonly Line[] {
-  const simple = new Map<string, Line>();
-  const others: Line[] = [];
-  for (const line of lines) {
-    if (line.resource === undefined) {
-      others.push(line);
-      continue;
-    }
-    const key = [line.group, line.resource, ...line.names].join('\n');
-    const known = simple.get(key);
-    if (known === undefined) simple.set(key, line);
-    else simple.set(key, { ...known, verbs: [...new Set([...known.verbs, ...line.verbs])] });
-  }
-  return [...others, ...simple.values()];
-}
 
 /** Rows are sorted by the Go string of their rule. */
 const sortKey = ({ group, resource, names, urls, verbs }: Line): string =>
