@@ -1,6 +1,6 @@
 /**
- * Parses the port arguments of `kubectl port-forward`. Follows kubectl pkg/cmd/portforward and
- * client-go tools/portforward.
+ * Parses the port arguments of `kubectl port-forward`. The rules are those of kubectl
+ * pkg/cmd/portforward/portforward.go.
  */
 import type { Pod, Service } from '../../api/types.gen.ts';
 import { cmdError } from './errors.ts';
@@ -12,62 +12,65 @@ export interface ForwardedPort {
   readonly remote: number;
 }
 
-/** Splits `8080:80` into the local and the remote port. */
-function split(word: string): readonly [string, string] {
-  const parts = word.split(':');
-  return parts.length === 2 ? [parts[0] ?? '', parts[1] ?? ''] : [parts[0] ?? '', parts[0] ?? ''];
-}
-
 const isNumber = (text: string): boolean => /^[+-]?\d+$/.test(text);
 
-/** Translates Service ports into the Pod's ports (translateServicePortToTargetPort). */
+/** Splits `local:remote`. In a word of any other form, the first part is both. */
+function splitSides(word: string): { local: string; remote: string } {
+  const [local = '', remote = local, ...more] = word.split(':');
+  return { local, remote: more.length > 0 ? local : remote };
+}
+
+const isUdp = ({ protocol }: { readonly protocol?: string }): boolean => protocol === 'UDP';
+
+/** Throws if a port has declarations, and all of them are for UDP. */
+function rejectUdpOnly(
+  remote: string,
+  declarations: readonly { readonly protocol?: string }[],
+): void {
+  if (declarations.length > 0 && declarations.every(isUdp))
+    throw cmdError(`UDP protocol is not supported for ${remote}`);
+}
+
+/** Translates Service ports into the Pod's ports. */
 export function translateServicePorts(
   words: readonly string[],
   { metadata, spec }: Service,
   pod: Pod,
 ): readonly string[] {
-  const declared = spec?.ports ?? [];
-  const named = (text: string): number => {
-    if (isNumber(text)) return Number(text);
-    const found = declared.find(({ name }) => name === text)?.port;
-    if (found !== undefined) return found;
-    throw cmdError(`Service '${metadata.name}' does not have a named port '${text}'`);
-  };
-  checkUdpPorts(
-    words,
-    named,
-    declared.map(({ port, protocol }) => ({ port, protocol })),
-  );
-  return words.map((word) => {
-    const [local, remote] = split(word);
-    const number = named(remote);
-    const found = declared.find(({ port }) => port === number);
-    if (found === undefined) {
+  const ports = spec?.ports ?? [];
+  const requests = words.map(splitSides).map(({ local, remote }) => {
+    const number = isNumber(remote)
+      ? Number(remote)
+      : ports.find(({ name }) => name === remote)?.port;
+    if (number === undefined)
+      throw cmdError(`Service '${metadata.name}' does not have a named port '${remote}'`);
+    const declarations = ports.filter(({ port }) => port === number);
+    rejectUdpOnly(remote, declarations);
+    return { local: local === remote ? String(number) : local, number, port: declarations[0] };
+  });
+  return requests.map(({ local, number, port }) => {
+    if (port === undefined)
       throw cmdError(`Service ${metadata.name} does not have a service port ${number}`);
-    }
-    const { targetPort = 0 } = found;
-    let podPort = number;
-    if (spec?.clusterIP !== 'None') {
-      if (typeof targetPort === 'string') podPort = containerPort(pod, targetPort);
-      else if (targetPort !== 0) podPort = targetPort;
-    }
-    const localPort = local === remote ? String(number) : local;
-    return localPort === String(podPort) ? localPort : `${localPort}:${podPort}`;
+    const target = spec?.clusterIP === 'None' ? number : port.targetPort || number;
+    const remote = String(typeof target === 'string' ? containerPort(pod, target) : target);
+    return local === remote ? remote : `${local}:${remote}`;
   });
 }
 
-/** Converts a Pod's named ports to numbers (convertPodNamedPortToNumber). */
+/** Converts a Pod's named ports to numbers. */
 export function resolvePodPorts(words: readonly string[], pod: Pod): readonly string[] {
-  const named = (text: string) => (isNumber(text) ? Number(text) : containerPort(pod, text));
-  const declared = (pod.spec?.containers ?? []).flatMap(({ ports = [] }) =>
-    ports.map(({ containerPort: port, protocol }) => ({ port, protocol })),
-  );
-  if (declared.some(({ protocol }) => protocol === 'UDP')) checkUdpPorts(words, named, declared);
-  return words.map((word) => {
-    const [local, remote] = split(word);
+  const ports = pod.spec?.containers.flatMap((container) => container.ports ?? []) ?? [];
+  const requests = words.map(splitSides);
+  const resolve = (remote: string) =>
+    isNumber(remote) ? remote : String(containerPort(pod, remote));
+  for (const { remote } of ports.some(isUdp) ? requests : []) {
+    const number = Number(resolve(remote));
+    const declarations = ports.filter((port) => port.containerPort === number);
+    rejectUdpOnly(remote, declarations);
+  }
+  return requests.map(({ local, remote }) => {
     if (remote === '') throw cmdError('remote port cannot be empty');
-    const number = isNumber(remote) ? remote : String(named(remote));
-    return local === remote ? number : `${local}:${number}`;
+    return local === remote ? resolve(remote) : `${local}:${resolve(remote)}`;
   });
 }
 
@@ -77,29 +80,6 @@ function containerPort({ metadata, spec }: Pod, wanted: string): number {
     if (found !== undefined) return found.containerPort;
   }
   throw cmdError(`Pod '${metadata.name}' does not have a named port '${wanted}'`);
-}
-
-interface Declared {
-  readonly port: number;
-  readonly protocol?: string | undefined;
-}
-
-function checkUdpPorts(
-  words: readonly string[],
-  named: (text: string) => number,
-  declared: readonly Declared[],
-): void {
-  const has = (number: number, isUdp: boolean) =>
-    declared.some(
-      ({ port, protocol = 'TCP' }) => port === number && (protocol === 'UDP') === isUdp,
-    );
-  for (const word of words) {
-    const [, remote] = split(word);
-    const number = named(remote);
-    if (has(number, true) && !has(number, false)) {
-      throw cmdError(`UDP protocol is not supported for ${remote}`);
-    }
-  }
 }
 
 /** Follows client-go's parsePorts. */
