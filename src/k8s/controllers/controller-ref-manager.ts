@@ -1,10 +1,17 @@
 /**
  * Adoption and release: a controller adopts orphans that match its selector, and releases objects
- * whose labels no longer match. So a relabelled Pod keeps running and is replaced. Upstream:
- * pkg/controller/controller_ref_manager.go.
+ * whose labels no longer match. So a relabelled Pod keeps running and is replaced.
  */
 import { type ApiObject, keyOf } from '../../api/object.ts';
-import type { KindName, LabelPredicate, ApiWrite } from '../client/index.ts';
+import type { LabelSelector } from '../../api/types.gen.ts';
+import {
+  type ApiWrite,
+  type KindName,
+  type LabelPredicate,
+  type ReconcileView,
+  selectorMatches,
+} from '../client/index.ts';
+import type { ObjectsByKind } from '../client/resources.ts';
 import { controllerReference, controllerRefOf, isTerminating } from './owner.ts';
 
 /** The objects that a controller now owns, and the patches that adopt and release objects. */
@@ -34,20 +41,33 @@ export function claimObjects<T extends ApiObject>(
 ): ClaimResult<T> {
   const owned: T[] = [];
   const writes: ApiWrite[] = [];
-  const isOwnerTerminating = isTerminating(owner);
+  const mayChange = !isTerminating(owner);
   for (const object of candidates) {
-    const reference = controllerRefOf(object);
-    const isMatch = matches(object.metadata.labels);
-    if (reference !== undefined) {
-      if (reference.uid !== owner.metadata.uid) continue;
-      if (isMatch) owned.push(object);
-      else if (!isOwnerTerminating) writes.push(release(owner, kind, object));
-    } else if (isMatch && !isOwnerTerminating && !isTerminating(object)) {
-      owned.push(object);
-      writes.push(adopt(owner, kind, object));
-    }
+    const controller = controllerRefOf(object);
+    const wasOwned = controller?.uid === owner.metadata.uid;
+    const isAdoptable = mayChange && controller === undefined && !isTerminating(object);
+    const isOwned = (wasOwned || isAdoptable) && matches(object.metadata.labels);
+    if (isOwned) owned.push(object);
+    if (mayChange && isOwned !== wasOwned)
+      writes.push((isOwned ? adopt : release)(owner, kind, object));
   }
   return { owned, writes };
+}
+
+/** Claims an owner's objects and its namespace's orphans. The kind needs the `orphans` index. */
+export function claimSelected<K extends KindName>(
+  view: ReconcileView,
+  owner: ApiObject,
+  kind: K,
+  selector: LabelSelector | undefined,
+): ClaimResult<ObjectsByKind[K]> {
+  const orphans = view.of(kind).byIndex('orphans', owner.metadata.namespace ?? '');
+  return claimObjects(
+    owner,
+    kind,
+    [...view.ownedBy(owner, kind), ...orphans],
+    selectorMatches(selector),
+  );
 }
 
 const adopt = (owner: ApiObject, kind: KindName, object: ApiObject): ApiWrite => ({
