@@ -12,7 +12,7 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from '../../../api/types.gen.ts';
-import { findNewSet } from '../../../k8s/controllers/deployment/deployment-util.ts';
+import { findNewSet } from '../../../k8s/controllers/deployment/rollout.ts';
 import { requirementsOf } from '../../observer/references.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../examination.ts';
