@@ -1,9 +1,8 @@
 /**
- * Builds a DaemonSet's Pod for a node, with its node affinity and tolerations. Upstream:
- * pkg/controller/daemon (util/daemonset_util.go, daemon_controller.go).
+ * Builds a DaemonSet's Pod for a node, with its node affinity and tolerations.
  */
 import type { DaemonSet, Node, Pod, PodSpec, Toleration } from '../../../api/types.gen.ts';
-import { hardEffects, matchesRequiredAffinity, untoleratedTaint } from '../../client/index.ts';
+import { hardEffects, matchesRequiredAffinity, untoleratedTaint } from '../../client/placement.ts';
 import { podFromTemplate } from '../pod-control.ts';
 import { hashLabel } from './history.ts';
 
@@ -44,22 +43,17 @@ function allTolerations({ tolerations = [], hostNetwork }: PodSpec): readonly To
   return [...tolerations, ...own.filter((one) => !isThere(one))];
 }
 
-/** Whether a new Pod should run on the node, and whether an existing one may stay. */
-export function nodeShouldRunDaemonPod(
-  { spec: { template } }: DaemonSet,
-  node: Node,
-): { readonly shouldRun: boolean; readonly mayStay: boolean } {
+/** A wanted node should run a Pod. An allowed one gets no new Pod, but keeps one that it has. */
+export type Eligibility = 'wanted' | 'allowed' | 'excluded';
+
+export function eligibilityOf({ spec: { template } }: DaemonSet, node: Node): Eligibility {
   const { spec } = template;
-  const no = { shouldRun: false, mayStay: false };
-  if (spec === undefined || (spec.nodeName && spec.nodeName !== node.metadata.name)) return no;
-  if (!matchesRequiredAffinity(spec, node)) return no;
-  const tolerations = tolerationsOf(spec);
-  const { taints } = node.spec;
-  if (untoleratedTaint(taints, tolerations, hardEffects) === undefined) {
-    return { shouldRun: true, mayStay: true };
-  }
-  const mayStay = untoleratedTaint(taints, tolerations, ['NoExecute']) === undefined;
-  return { shouldRun: false, mayStay };
+  const { name } = node.metadata;
+  if (!spec || (spec.nodeName || name) !== name || !matchesRequiredAffinity(spec, node))
+    return 'excluded';
+  const taints = node.spec?.taints;
+  if (!untoleratedTaint(taints, tolerationsOf(spec), hardEffects)) return 'wanted';
+  return untoleratedTaint(taints, tolerationsOf(spec), ['NoExecute']) ? 'excluded' : 'allowed';
 }
 
 /** The body of the Pod for one node. */

@@ -20,7 +20,7 @@ export interface DaemonSetHistory {
   readonly writes: readonly ApiWrite[];
 }
 
-export function constructHistory(
+export function recordTemplate(
   set: DaemonSet,
   revisions: readonly ControllerRevision[],
   release: string,

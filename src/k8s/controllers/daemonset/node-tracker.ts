@@ -8,7 +8,7 @@ import type { DaemonSet, Node, Pod } from '../../../api/types.gen.ts';
 import { type ReconcileView, selectorMatches } from '../../client/index.ts';
 import type { ChangeReader } from '../../client/store.ts';
 import { controllerRefOf, isControlledBy } from '../owner.ts';
-import { nodeShouldRunDaemonPod, targetNode } from './daemon-pod.ts';
+import { eligibilityOf, targetNode } from './daemon-pod.ts';
 import { hashLabel } from './history.ts';
 
 /** An index that finds a DaemonSet's Pods for one node. */
@@ -57,7 +57,7 @@ export class NodeTracker {
     for (const name of open) {
       const node = view.get('Node', name);
       const here = view.of('Pod').byIndex('daemonNode', `${set.metadata.uid}/${name}`);
-      const shouldRun = node !== undefined && nodeShouldRunDaemonPod(set, node).shouldRun;
+      const shouldRun = node !== undefined && eligibilityOf(set, node) === 'wanted';
       settled.delete(name);
       if (here.length === (shouldRun ? 1 : 0) && here.every(isSettled)) {
         open.delete(name);
