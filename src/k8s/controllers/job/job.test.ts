@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runReconcile, meta, nowMs, ownedBy, secondsAgo } from '../testing.ts';
 import { ttlAfterFinishedController } from '../ttl-after-finished/ttl-after-finished.ts';
-import {
-  formatIntervals,
-  containsIndex,
-  parseIntervals,
-  countIndexes,
-  withIndexes,
-} from './intervals.ts';
+import { IndexSet } from './index-set.ts';
 import { jobController } from './job.ts';
 
 const labels = { 'batch.kubernetes.io/controller-uid': 'uid-pi' };
@@ -335,14 +329,22 @@ it.each([
   ['1,3-5,7', '1,3-5,7', 5],
   ['0-99', '0-9', 10],
 ])('formats the indexes %s as %s', (text, written, total) => {
-  const intervals = parseIntervals(text, 10);
-  expect([formatIntervals(intervals), countIndexes(intervals)]).toEqual([written, total]);
+  const indexes = IndexSet.parse(text, 10);
+  expect([indexes.toString(), indexes.size]).toEqual([written, total]);
+});
+
+it.each([
+  ['', 2, [0, 1]],
+  ['0-2,4', 3, [3, 5, 6]],
+  ['1-8', 5, [0, 9]],
+])('finds the lowest of ten indexes that "%s" lacks', (text, count, missing) => {
+  expect(IndexSet.parse(text, 10).lowestMissing(count, 10)).toEqual(missing);
 });
 
 it('merges adjacent indexes into one interval', () => {
-  const intervals = withIndexes(parseIntervals('1,4', 10), [3, 2, 2, 8]);
-  expect(formatIntervals(intervals)).toBe('1-4,8');
-  expect([0, 4, 5].map((index) => containsIndex(intervals, index))).toEqual([false, true, false]);
+  const indexes = IndexSet.parse('1,4', 10).with([3, 2, 2, 8]);
+  expect(indexes.toString()).toBe('1-4,8');
+  expect([0, 4, 5].map((index) => indexes.has(index))).toEqual([false, true, false]);
 });
 
 it.each<[string, object, number, string[], number | undefined]>([

@@ -1,42 +1,33 @@
 /**
  * The Job controller: runs Pods until enough have succeeded or too many have failed. A Job with
- * another `managedBy` is ignored. Upstream: pkg/controller/job/job_controller.go.
+ * another `managedBy` is ignored.
  *
  * Simplified (Jobs): The delay before a retry is computed from the failed Pods that still exist, so
  * deleting them shortens it.
  */
-import { isDeepEqual } from '../../../api/equal.ts';
 import { type ApiObject, keyOf } from '../../../api/object.ts';
 import type { Job, Pod } from '../../../api/types.gen.ts';
 import {
-  type ObjectEvent,
-  enqueueOwner,
-  defineController,
-  enqueueSelf,
-  type ReconcileResult,
-  selectorMatches,
-  nothingToDo,
-  type ReconcileView,
   type ApiWrite,
-  type Reason,
+  defineController,
+  enqueueOwner,
+  enqueueSelf,
+  objectEvent,
+  type ReconcileResult,
+  type ReconcileView,
+  selectorMatches,
 } from '../../client/index.ts';
-import { claimObjects } from '../controller-ref-manager.ts';
+import { claimSelected } from '../controller-ref-manager.ts';
 import { controllerRefOf, isTerminating, orphanIndex } from '../owner.ts';
-import { hasTrackingFinalizer, trackingFinalizer } from './job-pods.ts';
-import {
-  type JobSyncContext,
-  newJobSyncContext,
-  untilActiveDeadline,
-  type JobFinish,
-} from './sync-context.ts';
-import {
-  manageJob,
-  type ManageJobResult,
-  deleteActivePods,
-  removeTrackingFinalizer,
-} from './manage.ts';
-import { suspensionChange, trackJobStatus, type TrackedJobStatus } from './track.ts';
+import { requeueAfter } from '../results.ts';
+import { trackingFinalizer } from './attempts.ts';
+import { untrack } from './counting.ts';
+import { completionsReached, forcedOutcome, jobResults, trueCondition } from './outcome.ts';
+import { activeAfter, noPodChanges, planPods } from './pod-plan.ts';
+import { reportJob, suspensionChange } from './status.ts';
+import { tallyJob } from './tally.ts';
 
+const builtInManager = 'kubernetes.io/job-controller';
 const ofJob = enqueueOwner('Job');
 const jobNameLabel = 'batch.kubernetes.io/job-name';
 
@@ -67,133 +58,38 @@ function trackedFor(pod: ApiObject): readonly string[] {
   return name === undefined ? [] : [`${namespace}/${name}`];
 }
 
-export const isJobFinished = ({ status }: Job): boolean =>
-  status?.conditions?.some(
-    ({ type, status: is }) => (type === 'Complete' || type === 'Failed') && is === 'True',
-  ) === true;
-
-const isManagedExternally = ({ spec }: Job): boolean =>
-  spec.managedBy !== undefined && spec.managedBy !== 'kubernetes.io/job-controller';
-
 function reconcile(view: ReconcileView, key: string): ReconcileResult {
   const job = view.get('Job', key);
-  const stray = releaseOrphanPods(view, key, job);
-  if (job === undefined || isJobFinished(job) || isManagedExternally(job)) {
-    return stray.length === 0 ? nothingToDo : { writes: stray };
-  }
-  const candidates = [
-    ...view.of('Pod').ownedBy(job.metadata.uid),
-    ...view.of('Pod').byIndex('orphans', job.metadata.namespace ?? ''),
-  ];
-  const { owned, writes } = claimObjects(
-    job,
-    'Pod',
-    candidates,
-    selectorMatches(job.spec.selector),
-  );
-  const context = newJobSyncContext(job, owned, view);
-  const managed = managePods(context);
-  const verdict = context.verdict ?? finishIfComplete(context, managed);
-  const tracked = trackJobStatus(context, managed, verdict);
-  const waits = [
-    managed.waitMs,
-    verdict === undefined ? untilActiveDeadline(context) : undefined,
-  ].filter((wait) => wait !== undefined);
+  const leftovers = freeLeftovers(view, key, job);
+  if (job === undefined || !needsControl(job)) return { writes: leftovers };
+  const claim = claimSelected(view, job, 'Pod', job.spec.selector);
+  const tally = tallyJob(job, claim.owned, view.nowMs);
+  const forced = forcedOutcome(tally);
+  const plan = planPods(tally, forced !== undefined);
+  const isDone = activeAfter(tally, plan) === 0 && tally.successes >= (job.spec.completions ?? 1);
+  const outcome = forced ?? (isDone ? completionsReached : undefined);
+  const change = outcome || isTerminating(job) ? undefined : suspensionChange(job);
   return {
-    writes: [...stray, ...writes, ...managed.writes],
-    events: suspensionEvents(job, verdict),
+    writes: [...leftovers, ...claim.writes, ...plan.writes],
+    events: change ? [objectEvent(job, 'Normal', change.event, change.message)] : [],
     finish: (failure) =>
-      updateStatus(
-        job,
-        failure === undefined
-          ? tracked
-          : trackJobStatus(context, unchanged(context), context.verdict),
-      ),
-    ...(waits.length === 0 ? {} : { requeueAfterMs: Math.min(...waits) }),
+      failure
+        ? reportJob(tally, noPodChanges, forced, view.release)
+        : reportJob(tally, plan, outcome, view.release),
+    ...requeueAfter(...plan.delaysMs, outcome ? Infinity : tally.timeLeftMs),
   };
 }
 
-/** Removes the finalizer from Pods whose Job is gone. No other controller would. */
-function releaseOrphanPods(
-  view: ReconcileView,
-  key: string,
-  job: Job | undefined,
-): readonly ApiWrite[] {
+const needsControl = (job: Job): boolean =>
+  (job.spec.managedBy ?? builtInManager) === builtInManager &&
+  !jobResults.some((result) => trueCondition(job, result));
+
+/** Removes the finalizers from the Pods of a deleted Job with this key. No other controller would. */
+function freeLeftovers(view: ReconcileView, key: string, job: Job | undefined): ApiWrite[] {
+  const uid = job?.metadata.uid;
   return view
     .of('Pod')
     .byIndex('tracked', key)
-    .filter((pod) => {
-      const owner = controllerRefOf(pod);
-      return job === undefined || (owner !== undefined && owner.uid !== job.metadata.uid);
-    })
-    .map((pod) => removeTrackingFinalizer(pod, ['the Job of {} is no more', pod.metadata.name]));
+    .filter((pod) => job === undefined || (controllerRefOf(pod)?.uid ?? uid) !== uid)
+    .map((pod) => untrack(pod, ['the Job of {} is no more', pod.metadata.name]));
 }
-
-function managePods(context: JobSyncContext): ManageJobResult {
-  const { job, verdict } = context;
-  if (verdict !== undefined) return deleteActivePods(context, ['{} has ended', job.metadata.name]);
-  return isTerminating(job) ? unchanged(context) : manageJob(context);
-}
-
-/** The result when no Pod was created or deleted, or a write failed. */
-const unchanged = ({ active }: JobSyncContext): ManageJobResult => ({
-  writes: [],
-  active: active.length,
-  deleted: [],
-});
-
-function finishIfComplete(
-  { job, succeeded }: JobSyncContext,
-  managed: ManageJobResult,
-): JobFinish | undefined {
-  const { completions } = job.spec;
-  if (managed.active > 0 || succeeded < (completions ?? 1)) return undefined;
-  return {
-    isSuccess: true,
-    reason: 'CompletionsReached',
-    message: 'Reached expected number of succeeded pods',
-  };
-}
-
-function suspensionEvents(job: Job, verdict: JobFinish | undefined): readonly ObjectEvent[] {
-  const reason = verdict === undefined && !isTerminating(job) ? suspensionChange(job) : undefined;
-  if (reason === undefined) return [];
-  const message = reason === 'Suspended' ? 'Job suspended' : 'Job resumed';
-  return [{ about: job, draft: { type: 'Normal', reason, message } }];
-}
-
-/** Writes the status, and then removes the finalizers of the Pods that it records. */
-function updateStatus(job: Job, { status, counted, end }: TrackedJobStatus): ApiWrite[] {
-  const because: Reason = ['{} Pods of {} are active', status.active ?? 0, job.metadata.name];
-  const update: ApiWrite[] = isDeepEqual(job.status, status)
-    ? []
-    : [
-        {
-          verb: 'update',
-          kind: 'Job',
-          key: keyOf(job),
-          subresource: 'status',
-          body: { ...job, status },
-          because:
-            end === undefined
-              ? because
-              : ['{} has ended: {}', job.metadata.name, end.reason as string],
-          ...(end === undefined ? {} : { done: () => endEvent(job, end) }),
-        },
-      ];
-  const released = counted
-    .filter(hasTrackingFinalizer)
-    .map((pod): ApiWrite => removeTrackingFinalizer(pod, ['{} is counted', pod.metadata.name]));
-  return [...update, ...released];
-}
-
-const endEvent = (
-  about: Job,
-  { type, reason = '', message = '' }: NonNullable<TrackedJobStatus['end']>,
-): ObjectEvent => ({
-  about,
-  draft:
-    type === 'Complete'
-      ? { type: 'Normal', reason: 'Completed', message: 'Job completed' }
-      : { type: 'Warning', reason, message },
-});
