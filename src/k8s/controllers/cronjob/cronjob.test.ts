@@ -3,7 +3,8 @@ import { offsetAt, timeZone } from '../../../lib/time-zones.ts';
 import { formatTime, parseTime } from '../../../kernel/calendar.ts';
 import { runReconcile, meta, nowMs, ownedBy, secondsAgo } from '../testing.ts';
 import { cronJobController } from './cronjob.ts';
-import { mostRecentScheduleTime, parseSchedule, type Schedule } from './schedule.ts';
+import { parseSchedule, type Schedule } from './schedule.ts';
+import { backlogOf } from './timetable.ts';
 
 const zoneOf = (name: string) => timeZone(name) ?? { minutes: 0, rule: '' as const };
 const scheduleOf = (text: string, zone = 'UTC') => parseSchedule(text, zoneOf(zone)) as Schedule;
@@ -41,12 +42,12 @@ it('applies daylight saving time in both hemispheres', () => {
 
 it('counts missed schedule times', () => {
   const hourly = scheduleOf('@hourly');
-  expect(mostRecentScheduleTime(hourly, nowMs - 1000, nowMs - 1)).toBeUndefined();
-  expect(mostRecentScheduleTime(hourly, nowMs - 2 * 3_600_000, nowMs + 5)).toEqual({
+  expect(backlogOf(hourly, nowMs - 1000, nowMs - 1)).toBeUndefined();
+  expect(backlogOf(hourly, nowMs - 2 * 3_600_000, nowMs + 5)).toEqual({
     at: nowMs,
     count: 2,
   });
-  const far = mostRecentScheduleTime(hourly, nowMs - 500 * 3_600_000, nowMs);
+  const far = backlogOf(hourly, nowMs - 500 * 3_600_000, nowMs);
   expect(far).toEqual({ at: nowMs, count: 500 });
 });
 

@@ -59,32 +59,3 @@ function hasDay(
   const [isDay, isWeekday] = [day.values.has(time.day), weekday.values.has(time.weekday)];
   return day.isStar || weekday.isStar ? isDay && isWeekday : isDay || isWeekday;
 }
-
-/** The scheduled times in an interval. */
-export interface MissedSchedules {
-  /** The most recent scheduled time. */
-  readonly at: number;
-  readonly count: number;
-}
-
-/** Returns the scheduled times after `from` and up to `now`, or undefined if there are none. */
-export function mostRecentScheduleTime(
-  schedule: Schedule,
-  from: number,
-  now: number,
-): MissedSchedules | undefined {
-  const first = schedule.next(from);
-  if (first === undefined || first > now) return undefined;
-  const second = schedule.next(first);
-  const gap = second === undefined ? Infinity : second - first;
-  const count = Math.floor((now - first) / gap) + 1;
-  // For a long interval the count is an estimate, and only the end is iterated.
-  let at = first;
-  const from2 = Math.max(first, now - Math.min(gap, searchLimitMs) * 4);
-  let next = count > 8 ? schedule.next(from2) : second;
-  while (next !== undefined && next <= now) {
-    at = next;
-    next = schedule.next(at);
-  }
-  return { at, count };
-}
