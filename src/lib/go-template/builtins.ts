@@ -15,6 +15,7 @@ import {
   isMap,
   isNil,
   isTrue,
+  kindOf,
   typeNameOf,
 } from './value.ts';
 
@@ -66,9 +67,7 @@ export const builtins: FunctionTable = {
     fail(isNil(value) ? 'call of nil' : `non-function of type ${typeNameOf(value)}`),
   ),
   len: fn('a', (value) => new GoInt(lengthOf(value))),
-  index: fn('aa*', (value, keys) =>
-    isNil(value) ? fail('index of untyped nil') : keys.reduce(itemAt, value),
-  ),
+  index: fn('aa*', (value, keys) => keys.reduce(itemAt, value ?? fail('index of untyped nil'))),
   slice: fn('aa*', sliceOf),
   print: fn('a*', sprint),
   println: fn('a*', (args) => `${args.map(formatValue).join(' ')}\n`),
@@ -94,45 +93,49 @@ function lengthOf(value: Value): number {
   return fail(value === null ? 'len of nil pointer' : `len of type ${typeNameOf(value)}`);
 }
 
+/** Returns a value that has positions: a list or a string. */
+const asSequence = (value: Value, verb: 'index' | 'slice'): Value[] | string =>
+  typeof value === 'string' || Array.isArray(value)
+    ? value
+    : fail(`can't ${verb} item of type ${typeNameOf(value)}`);
+
+/** Returns a position from 0 up to and including `length`. */
+function asPosition(value: Value, length: number): number {
+  const position =
+    integerOf(value) ??
+    fail(`cannot index slice/array with ${isNil(value) ? 'nil' : `type ${typeNameOf(value)}`}`);
+  return position >= 0 && position <= length
+    ? Number(position)
+    : fail(`index out of range: ${position}`);
+}
+
+function asKey(value: Value): string {
+  if (typeof value === 'string') return value;
+  return isNil(value)
+    ? fail('value is nil; should be of type string')
+    : fail(`value has type ${typeNameOf(value)}; should be string`);
+}
+
+function itemAt(holder: Value, key: Value): Value {
+  if (isMap(holder)) return getKey(holder, asKey(key)) ?? zeroItemOf(holder);
+  const sequence = asSequence(holder ?? fail('index of nil pointer'), 'index');
+  const items = typeof sequence === 'string' ? bytesOf(sequence) : sequence;
+  const position = asPosition(key, items.length);
+  if (position === items.length) fail(`reflect: ${kindOf(sequence)} index out of range`);
+  return Array.isArray(items) ? items[position] : new GoInt(items[position] as number);
+}
+
+function sliceOf(value: Value, positions: readonly Value[]): Value {
+  const sequence = asSequence(value ?? fail('slice of untyped nil'), 'slice');
+  const length = lengthOf(sequence);
+  const [from = 0, to = length] = positions.map((position) => asPosition(position, length));
+  if (from > to) fail(`invalid slice index: ${from} > ${to}`);
+  return typeof sequence === 'string' ? sliceBytes(sequence, from, to) : sequence.slice(from, to);
+}
+
 /** Returns the value of a missing key: the zero value of the map's items. */
 export const zeroItemOf = (map: GoMap): Value =>
   declaredTypeOf(map)?.name === 'map[string]string' ? '' : null;
-
-function indexOf(key: Value, length: number): number {
-  const index = integerOf(key);
-  if (index === undefined)
-    return fail(`cannot index slice/array with ${isNil(key) ? 'nil' : `type ${typeNameOf(key)}`}`);
-  return index < 0 || index > length ? fail(`index out of range: ${index}`) : Number(index);
-}
-
-function itemAt(value: Value, key: Value): Value {
-  if (isNil(value)) return fail('index of nil pointer');
-  if (isMap(value)) {
-    if (typeof key === 'string') return getKey(value, key) ?? zeroItemOf(value);
-    return fail(
-      isNil(key)
-        ? 'value is nil; should be of type string'
-        : `value has type ${typeNameOf(key)}; should be string`,
-    );
-  }
-  if (typeof value !== 'string' && !Array.isArray(value))
-    return fail(`can't index item of type ${typeNameOf(value)}`);
-  const length = lengthOf(value);
-  const index = indexOf(key, length);
-  if (index === length)
-    fail(`reflect: ${Array.isArray(value) ? 'slice' : 'string'} index out of range`);
-  return Array.isArray(value) ? value[index] : new GoInt(bytesOf(value)[index] ?? 0);
-}
-
-function sliceOf(value: Value, indexes: readonly Value[]): Value {
-  if (isNil(value)) return fail('slice of untyped nil');
-  if (typeof value !== 'string' && !Array.isArray(value))
-    return fail(`can't slice item of type ${typeNameOf(value)}`);
-  const length = lengthOf(value);
-  const [from = 0, to = length] = indexes.map((index) => indexOf(index, length));
-  if (from > to) fail(`invalid slice index: ${from} > ${to}`);
-  return typeof value === 'string' ? sliceBytes(value, from, to) : value.slice(from, to);
-}
 
 /** Returns a value that `===` and `<` can compare, or undefined for a list, a map, a struct or nil. */
 const basicOf = (value: Value) => (typeof value === 'object' ? integerOf(value) : value);

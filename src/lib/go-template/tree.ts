@@ -1,54 +1,5 @@
-/** The syntax tree of a template. Follows Go's text/template/parse/node.go. */
-import { byteLength } from '../../kernel/bytes.ts';
+/** Parsed templates. */
 import type { Value } from './value.ts';
-
-export interface Pipeline {
-  readonly type: 'pipeline';
-  readonly at: number;
-  readonly variables: readonly string[];
-  readonly isAssignment: boolean;
-  readonly commands: readonly Command[];
-}
-
-export interface Command {
-  readonly type: 'command';
-  readonly at: number;
-  readonly operands: readonly Operand[];
-}
-
-export type Operand =
-  | Pipeline
-  | { readonly type: 'dot' | 'nil'; readonly at: number }
-  | { readonly type: 'constant'; readonly at: number; readonly text: string; readonly value: Value }
-  | { readonly type: 'function' | 'variable'; readonly at: number; readonly name: string }
-  /** `.a.b`, `$x.a` or `(f).a`. */
-  | {
-      readonly type: 'fields';
-      readonly at: number;
-      readonly of: Operand;
-      readonly names: readonly string[];
-    };
-
-export interface Block {
-  readonly type: 'if' | 'range' | 'with';
-  readonly pipeline: Pipeline;
-  readonly body: readonly Statement[];
-  readonly otherwise: readonly Statement[];
-}
-
-export interface Invocation {
-  readonly type: 'template';
-  readonly at: number;
-  readonly name: string;
-  readonly pipeline: Pipeline | undefined;
-}
-
-export type Statement =
-  | Pipeline
-  | Block
-  | Invocation
-  | { readonly type: 'text'; readonly text: string }
-  | { readonly type: 'break' | 'continue' };
 
 /** A text that was parsed, with the name that errors give it. */
 export interface Source {
@@ -63,40 +14,69 @@ export interface Template {
   readonly body: readonly Statement[];
 }
 
-export type Expression = Operand | Command | Invocation;
-
-/** Returns an expression as Go's error messages quote it. */
-export function sourceOf(node: Expression): string {
-  const inParens = (each: Operand) =>
-    each.type === 'pipeline' ? `(${sourceOf(each)})` : sourceOf(each);
-  switch (node.type) {
-    case 'pipeline': {
-      const sign = node.isAssignment ? '=' : ':=';
-      const declared = node.variables.length === 0 ? '' : `${node.variables.join(', ')} ${sign} `;
-      return declared + node.commands.map(sourceOf).join(' | ');
-    }
-    case 'command':
-      return node.operands.map(inParens).join(' ');
-    case 'template':
-      return `{{template ${JSON.stringify(node.name)}${node.pipeline ? ` ${sourceOf(node.pipeline)}` : ''}}}`;
-    case 'fields':
-      return `${node.of.type === 'dot' ? '' : inParens(node.of)}.${node.names.join('.')}`;
-    case 'constant':
-      return node.text;
-    case 'function':
-    case 'variable':
-      return node.name;
-    default:
-      return node.type === 'dot' ? '.' : 'nil';
-  }
+/** A part of a template as an error cites it. Its text has normalised spaces. */
+export interface Excerpt {
+  readonly offset: number;
+  readonly text: string;
 }
 
-/** Returns the line of a position, counted from 1, and its column in bytes, counted from 0. */
-export function lineAndColumn({ text }: Source, at: number): [number, number] {
-  const lines = text.slice(0, at).split('\n');
-  return [lines.length, byteLength(lines.at(-1) ?? '')];
+/** An operand without fields. The text of a variable or a function is its name. */
+export type Term = Excerpt &
+  (
+    | { readonly kind: 'dot' | 'nil' | 'variable' | 'function' }
+    | { readonly kind: 'constant'; readonly value: Value }
+    | { readonly kind: 'group'; readonly pipeline: Pipeline }
+  );
+
+/** A term with any number of fields: `1`, `.a.b`, `(f 1).a`. */
+export interface Operand extends Excerpt {
+  readonly term: Term;
+  readonly fields: readonly string[];
 }
+
+export interface Command extends Excerpt {
+  readonly head: Operand;
+  readonly args: readonly Operand[];
+  /** Whether the previous command's result is one more argument. */
+  readonly isPiped: boolean;
+}
+
+export interface Pipeline extends Excerpt {
+  /** The variables that get the result. */
+  readonly targets: readonly string[];
+  /** Whether the targets are new variables. */
+  readonly declares: boolean;
+  readonly commands: readonly Command[];
+}
+
+export interface Block {
+  readonly kind: 'if' | 'with' | 'range';
+  readonly pipeline: Pipeline;
+  readonly body: Statement[];
+  readonly otherwise: Statement[];
+}
+
+export interface Invocation extends Excerpt {
+  readonly kind: 'invocation';
+  readonly name: string;
+  readonly pipeline: Pipeline | undefined;
+}
+
+export type Jump = 'break' | 'continue';
+
+/** A string is text to print. */
+export type Statement =
+  | string
+  | Block
+  | Invocation
+  | { readonly kind: 'action'; readonly pipeline: Pipeline }
+  | { readonly kind: 'jump'; readonly jump: Jump };
 
 /** Whether a template has only white space. Such a template never replaces another. */
-export const isBlank = ({ body }: Template): boolean =>
-  body.every((node) => node.type === 'text' && node.text.trim() === '');
+export function isBlank({ body }: Template): boolean {
+  return body.every((statement) => typeof statement === 'string' && statement.trim() === '');
+}
+
+/** Returns `NAME:LINE` for an offset. */
+export const locationOf = ({ name, text }: Source, offset: number): string =>
+  `${name}:${text.slice(0, offset).split('\n').length}`;
