@@ -1,8 +1,8 @@
 /**
  * Applies JSON merge patches (RFC 7386), and creates them as kubectl does for kinds without a
- * schema. Follows apimachinery pkg/util/jsonmergepatch/patch.go.
+ * schema.
  */
-import { isDeepEqual } from '../equal.ts';
+import { isDeepEqual, isZero } from '../equal.ts';
 import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 
 /** Applies the patch. Untouched parts are shared with `current`. */
@@ -49,36 +49,24 @@ export function createThreeWayMergePatch(
   modified: JsonObject,
   current: JsonObject,
 ): JsonObject {
-  const changes = keepNulls(createMergePatch(current, modified), false);
-  const deletions = keepNulls(createMergePatch(original, modified), true);
-  return mergeKeepingNulls(deletions, changes);
+  const patch = {};
+  copyLeaves(createMergePatch(original, modified), patch, (leaf) => leaf === null);
+  copyLeaves(createMergePatch(current, modified), patch, (leaf) => leaf !== null);
+  return patch;
 }
 
-/** Keeps only the nulls of a patch (with their parent objects), or everything but the nulls. */
-function keepNulls(patch: JsonObject, nulls: boolean): JsonObject {
-  const kept: Record<string, Json> = {};
-  for (const key of Object.keys(patch)) {
-    const value = patch[key];
-    if (value === undefined) continue;
-    if (value === null) {
-      if (nulls) kept[key] = null;
-    } else if (isObject(value)) {
-      const below = keepNulls(value, nulls);
-      if (Object.keys(below).length > 0 || (!nulls && Object.keys(value).length === 0)) {
-        kept[key] = below;
-      }
-    } else if (!nulls) kept[key] = value;
+/** Copies the wanted leaves to the same paths in `target`. Lists and empty maps are leaves. */
+function copyLeaves(
+  source: JsonObject,
+  target: Record<string, Json | undefined>,
+  isWanted: (leaf: Json) => boolean,
+): void {
+  for (const [key, value] of Object.entries(source)) {
+    if (isObject(value) && !isZero(value)) {
+      const branch = { ...(target[key] as JsonObject | undefined) };
+      copyLeaves(value, branch, isWanted);
+      if (!isZero(branch)) target[key] = branch;
+    } else if (value !== undefined && isWanted(value) && !Object.hasOwn(target, key))
+      target[key] = value;
   }
-  return kept;
-}
-
-function mergeKeepingNulls(base: JsonObject, over: JsonObject): JsonObject {
-  const merged = { ...base } as Record<string, Json>;
-  for (const key of Object.keys(over)) {
-    const value = over[key];
-    const before = merged[key];
-    if (value === undefined) continue;
-    merged[key] = isObject(before) && isObject(value) ? mergeKeepingNulls(before, value) : value;
-  }
-  return merged;
 }

@@ -1,42 +1,23 @@
 /**
- * Creates strategic merge patches: two-way, and three-way as `kubectl apply` does. Follows
- * apimachinery pkg/util/strategicpatch/patch.go.
+ * Creates strategic merge patches. The rules are those of apimachinery
+ * pkg/util/strategicpatch/patch.go.
  */
-import { isDeepEqual } from '../equal.ts';
-import { type Json, type JsonObject, isObject, isList } from '../../lib/json.ts';
-import { childOf, toSchema, type Schema } from '../schema.ts';
-import {
-  areMaps,
-  deleteListPrefix,
-  keyOfItem,
-  orderPrefix,
-  patchDirective,
-  retainKeysDirective,
-  sortLike,
-  type List,
-} from './strategic-lists.ts';
-import { mergeMaps } from './strategic-merge.ts';
+import { type Json, type JsonObject, isList, isObject } from '../../lib/json.ts';
+import { isDeepEqual, isZero } from '../equal.ts';
+import { type Schema, childOf, toSchema } from '../schema.ts';
+import { type List, arrange, holdMaps, idOf, requireId } from './list-items.ts';
+import { combinePatches } from './strategic-merge.ts';
 
-interface DiffOptions {
-  readonly additions: boolean;
-  readonly deletions: boolean;
-}
-
-type Draft = Record<string, Json>;
-
-/** Returns the patch that turns `original` into `modified` (CreateTwoWayMergePatch). */
-export const createTwoWayPatch = (
+/** Returns the patch that turns `original` into `modified`. */
+export function createTwoWayPatch(
   definition: Schema | string,
   original: JsonObject,
   modified: JsonObject,
-): JsonObject =>
-  diffMaps(original, modified, toSchema(definition), { additions: true, deletions: true }, false);
+): JsonObject {
+  return describeMap(original, modified, toSchema(definition), 'everything');
+}
 
-/**
- * Returns the patch that `kubectl apply` sends: the changes from `current` (the live object) to
- * `modified` (the file), plus the deletion of fields that only `original` (the last applied
- * configuration) has. Follows CreateThreeWayMergePatch with overwrite.
- */
+/** Returns `kubectl apply`'s patch, from the last applied object, the file and the live object. */
 export function strategicDiff(
   definition: Schema | string,
   original: JsonObject,
@@ -44,159 +25,114 @@ export function strategicDiff(
   current: JsonObject,
 ): JsonObject {
   const schema = toSchema(definition);
-  const changes = diffMaps(current, modified, schema, { additions: true, deletions: false }, false);
-  const deletions = diffMaps(
-    original,
-    modified,
-    schema,
-    { additions: false, deletions: true },
-    false,
-  );
-  return mergeMaps(deletions, changes, schema, 'join');
+  const updates = describeMap(current, modified, schema, 'updates');
+  return combinePatches(schema, describeMap(original, modified, schema, 'removals'), updates);
 }
 
-function diffMaps(
-  original: JsonObject,
-  modified: JsonObject,
-  schema: Schema | undefined,
-  options: DiffOptions,
-  retainKeys: boolean,
+/** The changes that a patch includes. */
+type Scope = 'everything' | 'updates' | 'removals';
+
+const hasValue = (map: JsonObject, name: string): boolean => (map[name] ?? null) !== null;
+
+/** @param holder the schema of the map, or of the list that it is an item of. */
+function describeMap(
+  before: JsonObject,
+  after: JsonObject,
+  holder: Schema | undefined,
+  scope: Scope,
 ): JsonObject {
-  const patch: Draft = {};
-  for (const key of Object.keys(modified)) {
-    const after = modified[key];
-    if (after !== undefined) diffField(patch, key, original[key], after, schema, options);
+  const schema = holder?.type === 'list' ? holder.item : holder;
+  const patch: Record<string, Json> = {};
+  const names = Object.keys(after);
+  for (const name of names) {
+    const old = before[name];
+    const value = after[name];
+    if (value === undefined || value === old) continue;
+    const field = childOf(schema, name);
+    if (isObject(old) && isObject(value) && field?.strategy !== 'replace') {
+      const inner = describeMap(old, value, field, scope);
+      if (!isZero(inner)) patch[name] = inner;
+    } else if (isList(old) && old.length > 0 && isList(value) && field?.strategy === 'merge') {
+      const { items, subtracted, order } = describeList(old, value, field, scope);
+      if (items.length > 0) patch[name] = items;
+      if (subtracted.length > 0) patch[`$deleteFromPrimitiveList/${name}`] = subtracted;
+      if (order !== undefined) patch[`$setElementOrder/${name}`] = order;
+    } else if (scope !== 'removals' && !isDeepEqual(old, value)) patch[name] = value;
   }
-  let hasDropped = false;
-  for (const key of Object.keys(original)) {
-    if (original[key] === undefined || modified[key] !== undefined) continue;
-    hasDropped ||= original[key] !== null;
-    if (options.deletions) patch[key] = null;
-  }
-  if (retainKeys && (hasDropped || Object.keys(patch).length > 0)) {
-    const kept = Object.keys(modified).filter(
-      (key) => modified[key] !== null && modified[key] !== undefined,
-    );
-    if (kept.length > 0) patch[retainKeysDirective] = kept.sort();
+
+  const removed = Object.keys(before).filter(
+    (name) => after[name] === undefined && before[name] !== undefined,
+  );
+  if (scope !== 'updates') for (const name of removed) patch[name] = null;
+  if (holder?.retainKeys && (!isZero(patch) || removed.some((name) => hasValue(before, name)))) {
+    const retained = names.filter((name) => hasValue(after, name));
+    if (retained.length > 0) patch['$retainKeys'] = retained.sort();
   }
   return patch;
 }
 
-function diffField(
-  patch: Draft,
-  key: string,
-  before: Json | undefined,
-  after: Json,
-  schema: Schema | undefined,
-  options: DiffOptions,
-): void {
-  if (before === after) return;
-  const field = childOf(schema, key);
-  if (isObject(before) && isObject(after) && field?.strategy !== 'replace') {
-    const below = diffMaps(before, after, field, options, field?.retainKeys === true);
-    if (Object.keys(below).length > 0) patch[key] = below;
-  } else if (isList(before) && isList(after) && field?.strategy === 'merge') {
-    diffLists(patch, key, before, after, field, options);
-  } else if (options.additions && !isDeepEqual(before, after)) patch[key] = after;
+/** The change of a merged list: the patch's own list, and the values of its two directives. */
+interface ListChange {
+  readonly items: List;
+  readonly subtracted: List;
+  readonly order: List | undefined;
 }
 
-function diffLists(
-  patch: Draft,
-  key: string,
-  before: List,
-  after: List,
-  field: Schema,
-  options: DiffOptions,
-): void {
-  if (before.length === 0) {
-    if (after.length > 0 && options.additions) patch[key] = after;
-  } else if (areMaps(before, after)) diffMapLists(patch, key, before, after, field, options);
-  else diffScalarLists(patch, key, before, after, options);
-}
+function describeList(before: List, after: List, schema: Schema, scope: Scope): ListChange {
+  const key = holdMaps(before, after) ? (schema.mergeKey ?? '') : undefined;
+  // An applied `imagePullSecrets: []` is no error if the live list is `[{}]`.
+  if (scope !== 'updates' || before.length + after.length > 1) checkIds(before, after, key);
+  const reference = (item: Json): Json => (key === undefined ? item : { [key]: idOf(item, key) });
 
-function diffMapLists(
-  patch: Draft,
-  key: string,
-  before: List,
-  after: List,
-  field: Schema,
-  options: DiffOptions,
-): void {
-  const { mergeKey = '' } = field;
-  const found = diffItems(before, after, field, options);
-  const changes = sortLike(found.changes, after, mergeKey);
-  const deletions = found.gone.map((key) => ({ [patchDirective]: 'delete', [mergeKey]: key }));
-  const list = [...changes, ...deletions];
-  if (list.length > 0) patch[key] = list;
-  const isReordered = options.additions && !isSameOrder(before, after, mergeKey);
-  if (list.length === 0 && !isReordered) return;
-  patch[`${orderPrefix}/${key}`] = after.map((item) => ({ [mergeKey]: keyOfItem(item, mergeKey) }));
-}
-
-/**
- * Walks both lists sorted by merge key. If a key occurs more often in `before` than in `after`, the
- * extra item becomes a delete directive, which removes every item with that key.
- */
-function diffItems(before: List, after: List, field: Schema, options: DiffOptions) {
-  const { mergeKey = '', item: schema, retainKeys = false } = field;
-  const changes: JsonObject[] = [];
-  const gone: Json[] = [];
-  const [olds, news] = [sortByKey(before, mergeKey), sortByKey(after, mergeKey)];
-  for (let [i, j] = [0, 0]; i < olds.length || j < news.length;) {
-    const [old, item] = [olds[i] as JsonObject | undefined, news[j] as JsonObject | undefined];
-    const order =
-      old === undefined ? 1 : item === undefined ? -1 : compareKeys(old, item, mergeKey);
-    if (order <= 0) i += 1;
-    if (order >= 0) j += 1;
-    if (order < 0 && options.deletions) gone.push(keyOfItem(old as JsonObject, mergeKey));
-    if (order > 0 && options.additions) changes.push(item as JsonObject);
-    if (order !== 0 || old === undefined || item === undefined) continue;
-    const below = diffMaps(old, item, schema, options, retainKeys);
-    if (Object.keys(below).length > 0) {
-      changes.push({ ...below, [mergeKey]: keyOfItem(item, mergeKey) });
+  const updated: Json[] = [];
+  const removed: Json[] = [];
+  for (const { olds, news } of joinById(before, after, key))
+    while (olds.length + news.length > 0) {
+      const old = olds.pop();
+      const item = news.pop();
+      if (isObject(old) && isObject(item)) {
+        const patch = old === item ? {} : describeMap(old, item, schema, scope);
+        if (!isZero(patch)) updated.push(Object.assign(patch, reference(item)));
+      } else if (old === undefined && scope !== 'removals') updated.push(item as Json);
+      else if (item === undefined && scope !== 'updates') removed.push(reference(old as Json));
     }
-  }
-  return { changes, gone };
+  const items = arrange(updated, after, [], key);
+
+  const idsOf = (list: List) => list.map((item) => idOf(item, key));
+  const needsOrder =
+    updated.length + removed.length > 0 ||
+    (scope !== 'removals' && !isDeepEqual(idsOf(before), idsOf(after)));
+  const order = needsOrder ? after.map(reference) : undefined;
+  if (key === undefined) return { items, subtracted: [...new Set(removed)], order };
+  const deletions = removed.map((item) => ({ $patch: 'delete', ...(item as JsonObject) }));
+  return { items: [...items, ...deletions], subtracted: [], order };
 }
 
-/** Reverses first, because upstream's `Less` is true for equal keys and so swaps their items. */
-const sortByKey = (list: List, mergeKey: string): List =>
-  list.toReversed().sort((a, b) => compareKeys(a, b, mergeKey));
-
-const compareKeys = (a: Json, b: Json, mergeKey: string): number =>
-  compare(String(keyOfItem(a, mergeKey)), String(keyOfItem(b, mergeKey)));
-
-const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
-
-const isSameOrder = (before: List, after: List, mergeKey: string): boolean =>
-  before.length === after.length &&
-  after.every(
-    (item, index) => keyOfItem(item, mergeKey) === keyOfItem(before[index] ?? null, mergeKey),
-  );
-
-function diffScalarLists(
-  patch: Draft,
-  key: string,
-  before: List,
-  after: List,
-  options: DiffOptions,
-): void {
-  const added = options.additions ? countedDifference(after, before) : [];
-  const deleted = options.deletions
-    ? [...new Set(countedDifference(before, after))].sort((a, b) => compare(String(a), String(b)))
-    : [];
-  if (added.length > 0) patch[key] = sortLike(added, after, '');
-  if (deleted.length > 0) patch[`${deleteListPrefix}/${key}`] = deleted;
-  const isReordered = options.additions && !isDeepEqual(before, after);
-  if (deleted.length > 0 || isReordered) patch[`${orderPrefix}/${key}`] = after;
+/** Throws if items lack the merge key. The order decides which of them the error names. */
+function checkIds(before: List, after: List, key: string | undefined): void {
+  const hasId = (item: Json) => idOf(item, key) !== undefined;
+  if (before.every(hasId) && after.every(hasId)) return;
+  for (const list of before.length === 1 && after.length > 1 ? [after, before] : [before, after])
+    for (const item of [...list.slice(-2), ...list.slice(0, -2).reverse()]) requireId(item, key);
 }
 
-/** Returns the multiset difference `list` minus `other`. */
-function countedDifference(list: List, other: List): Json[] {
-  const rest = [...other];
-  return list.filter((item) => {
-    const at = rest.indexOf(item);
-    if (at >= 0) rest.splice(at, 1);
-    return at < 0;
-  });
+/** The items of the old and the new list that share an id. They pair from the back. */
+interface Group {
+  readonly id: string;
+  readonly olds: Json[];
+  readonly news: Json[];
+}
+
+/** Returns the outer join of two lists, sorted by id. */
+function joinById(before: List, after: List, key: string | undefined): readonly Group[] {
+  const groups = new Map<string, Group>();
+  const groupOf = (item: Json): Group => {
+    const id = String(idOf(item, key));
+    let group = groups.get(id);
+    if (group === undefined) groups.set(id, (group = { id, olds: [], news: [] }));
+    return group;
+  };
+  before.forEach((item) => groupOf(item).olds.push(item));
+  after.forEach((item) => groupOf(item).news.push(item));
+  return [...groups.values()].sort((a, b) => (a.id < b.id ? -1 : 1));
 }

@@ -1,281 +1,241 @@
 /**
- * Applies strategic merge patches to frozen data: lists merge by key, and directives replace or
- * delete. Follows apimachinery pkg/util/strategicpatch/patch.go.
+ * Applies strategic merge patches to frozen data. Each key of a patch's map is an instruction, and a
+ * table has the rule for each kind. The rules are those of apimachinery
+ * pkg/util/strategicpatch/patch.go.
  */
-import { isDeepEqual } from '../equal.ts';
-import { type Json, type JsonObject, isObject, isList } from '../../lib/json.ts';
-import { childOf, toSchema, type Schema } from '../schema.ts';
-import { PatchError } from './patch-error.ts';
-import {
-  areMaps,
-  deleteListPrefix,
-  identity,
-  isDeletion,
-  keyOfItem,
-  normalizeOrder,
-  orderPrefix,
-  patchDirective,
-  retainKeysDirective,
-  type List,
-} from './strategic-lists.ts';
 import { goPlain } from '../../lib/go/text.ts';
-
-/** `apply` executes directives and nulls. `join` combines two patches and keeps them. */
-export type MergeMode = 'apply' | 'join';
-
-type Draft = Record<string, Json>;
-
-const badOrderList = 'invalid patch format of setElementOrder list';
-const badRetainKeys = 'invalid patch format of retainKeys';
-const badDeleteList = 'invalid patch format of primitive list';
+import { type Json, type JsonObject, isList, isObject } from '../../lib/json.ts';
+import { isDeepEqual } from '../equal.ts';
+import { type Schema, childOf, toSchema } from '../schema.ts';
+import {
+  type Id,
+  type List,
+  actionOf,
+  arrange,
+  holdMaps,
+  idOf,
+  isOrdinary,
+  positionsIn,
+  requireId,
+} from './list-items.ts';
+import { PatchError } from './patch-error.ts';
 
 /** Applies the patch. Untouched parts are shared with `current`. Throws a PatchError. */
-export const strategicMerge = (
+export function strategicMerge(
   definition: Schema | string,
   current: JsonObject,
   patch: JsonObject,
-): JsonObject => mergeMaps(current, patch, toSchema(definition), 'apply');
-
-/** Merges `patch` into `original`. Without a schema, merges maps and replaces lists. */
-export function mergeMaps(
-  original: JsonObject | undefined,
-  patch: JsonObject,
-  schema: Schema | undefined,
-  mode: MergeMode,
 ): JsonObject {
-  const directive = patch[patchDirective];
-  if (directive !== undefined) return applyDirective(directive, patch);
-  const draft = { ...original } as Draft;
-  const left = { ...patch } as Draft;
-  retainKeys(draft, left, mode);
-  for (const key of Object.keys(left)) {
-    if (key.startsWith(orderPrefix)) mergeInOrder(draft, left, key, schema, mode);
-  }
-  for (const key of Object.keys(left)) mergeField(draft, key, left[key] ?? null, schema, mode);
-  return draft;
+  return patchMap(current, patch, toSchema(definition), objectRules);
 }
 
-function applyDirective(directive: Json, patch: JsonObject): JsonObject {
-  if (directive === 'delete') return {};
-  if (directive !== 'replace') {
-    throw new PatchError(
-      422,
-      `unknown patch type: ${goPlain(directive)} in map: ${goPlain(patch)}`,
-    );
-  }
-  const { [patchDirective]: _, ...rest } = patch;
-  return rest as JsonObject;
+/** Returns one patch with the instructions of both. Throws a PatchError if they disagree. */
+export const combinePatches = (schema: Schema, first: JsonObject, second: JsonObject): JsonObject =>
+  patchMap(first, second, schema, patchRules);
+
+type Instruction = 'retain' | 'order' | 'subtract' | 'field';
+type Rules = Readonly<Record<Instruction, (edit: MapEdit, key: string) => void>>;
+
+/** A map that is being patched. The rules change `draft`. */
+interface MapEdit {
+  readonly draft: Record<string, Json | undefined>;
+  readonly patch: JsonObject;
+  readonly schema: Schema | undefined;
+  readonly rules: Rules;
 }
 
-/** Handles `$retainKeys`: keeps only the listed fields of a union, such as a volume or strategy. */
-function retainKeys(draft: Draft, left: Draft, mode: MergeMode): void {
-  const keys = left[retainKeysDirective];
-  if (keys === undefined) return;
-  delete left[retainKeysDirective];
-  if (mode === 'join') {
-    const other = draft[retainKeysDirective];
-    if (other !== undefined && !isDeepEqual(other, keys)) {
-      throw new PatchError(
-        500,
-        `${goPlain(other)} and ${goPlain(keys)} are not deep equal: ` +
-          'this may happen when calculating the 3-way diff patch',
-      );
-    }
-    draft[retainKeysDirective] = keys;
-    return;
-  }
-  if (!isList(keys)) throw new PatchError(400, badRetainKeys);
-  for (const key of Object.keys(left)) {
-    const isSpecial = key.startsWith(deleteListPrefix) || key.startsWith(orderPrefix);
-    if (left[key] !== null && !isSpecial && !keys.includes(key)) {
-      throw new PatchError(400, badRetainKeys);
-    }
-  }
-  for (const key of Object.keys(draft)) if (!keys.includes(key)) delete draft[key];
+const isDirective = (key: string): boolean => key[0] === '$';
+
+function instructionOf(key: string): Instruction {
+  if (!isDirective(key)) return 'field';
+  if (key === '$retainKeys') return 'retain';
+  if (key.startsWith('$setElementOrder')) return 'order';
+  return key.startsWith('$deleteFromPrimitiveList') ? 'subtract' : 'field';
 }
 
-/** Handles `$setElementOrder/x`: merges the list x, if any, and sorts it in the given order. */
-function mergeInOrder(
-  draft: Draft,
-  left: Draft,
-  directive: string,
-  schema: Schema | undefined,
-  mode: MergeMode,
-): void {
-  const order = left[directive];
-  if (!isList(order)) throw new PatchError(500, badOrderList);
-  if (mode === 'join') {
-    const other = draft[directive];
-    if (other !== undefined && !isDeepEqual(other, order)) throw new PatchError(400, badOrderList);
-    draft[directive] = order;
-  }
-  delete left[directive];
-  const key = fieldOf(directive, badOrderList);
-  const [before, patch] = [draft[key], left[key]];
-  const field = childOf(schema, key);
-  const mergeKey = field?.mergeKey ?? '';
-  if (patch !== undefined) checkOrder(patch, order, mergeKey);
-  const merged = mergedList(before, patch, field, mode);
-  if (merged === undefined) return;
-  if (mergeKey !== '') for (const item of merged) keyOfItem(item, mergeKey);
-  draft[key] = normalizeOrder(merged, order, isList(before) ? before : [], mergeKey);
-  delete left[key];
+/** Returns the field that a directive names after its slash. */
+const targetOf = (key: string): string | undefined =>
+  key.includes('/') ? key.slice(key.indexOf('/') + 1) : undefined;
+
+const precedence = { retain: 0, order: 1, subtract: 2, field: 2 };
+
+/** Returns the keys to carry out, in order. A list with an order directive is left to that. */
+function planKeys(patch: JsonObject): readonly string[] {
+  const keys = Object.keys(patch);
+  if (!keys.some(isDirective)) return keys;
+  const ordered = new Set(keys.filter((key) => instructionOf(key) === 'order').map(targetOf));
+  return keys
+    .filter((key) => !ordered.has(key))
+    .sort((a, b) => precedence[instructionOf(a)] - precedence[instructionOf(b)]);
 }
 
-function mergedList(
-  before: Json | undefined,
-  patch: Json | undefined,
-  field: Schema | undefined,
-  mode: MergeMode,
-): List | undefined {
-  if (before === undefined) {
-    return patch === undefined ? undefined : (withoutDirectives(patch) as List | undefined);
-  }
-  if (!isList(before)) throw new PatchError(500, badOrderList);
-  if (patch === undefined) return before;
-  return mergeListField(before, patch as List, field, mode);
-}
+/** The rules for patching an object. */
+const objectRules: Rules = {
+  retain({ draft, patch }, key) {
+    const listed = patch[key];
+    if (listed === undefined) return;
+    const isAllowed = (name: string) =>
+      patch[name] === null || instructionOf(name) !== 'field' || (listed as List).includes(name);
+    if (!isList(listed) || !Object.keys(patch).every(isAllowed))
+      throw formatError(400, 'retainKeys');
+    for (const name of Object.keys(draft)) if (!listed.includes(name)) delete draft[name];
+  },
+  order(edit, key) {
+    const [order, name] = [edit.patch[key], targetOf(key)];
+    if (!isList(order)) throw orderError(500);
+    if (name === undefined) throw orderError(400);
+    const [existing, written] = [edit.draft[name], edit.patch[name]];
+    const mergeKey = childOf(edit.schema, name)?.mergeKey;
+    if (written !== undefined) checkOrder(written, order, mergeKey);
+    if (existing !== undefined && !isList(existing)) throw orderError(500);
+    if (written !== undefined) patchField(edit, name, isOrdinary);
+    const items = edit.draft[name];
+    if (!isList(items)) return;
+    for (const item of items) requireId(item, mergeKey);
+    edit.draft[name] = arrange(items, order, existing ?? [], mergeKey);
+  },
+  subtract({ draft, patch }, key) {
+    const name = targetOf(key);
+    if (name === undefined) throw formatError(400, 'primitive list');
+    const [items, unwanted = null] = [draft[name], patch[key]];
+    if (unwanted === null) delete draft[name];
+    else if (isList(items) && isList(unwanted))
+      draft[name] = items.filter((item) => !unwanted.includes(item));
+  },
+  field: (edit, key) => patchField(edit, key, isData),
+};
 
-function fieldOf(directive: string, problem: string): string {
-  const slash = directive.indexOf('/');
-  if (slash < 0) throw new PatchError(400, problem);
-  return directive.slice(slash + 1);
-}
-
-/** Throws unless the patch's items are in the order of its `$setElementOrder` list. */
-function checkOrder(patch: Json, order: List, mergeKey: string): void {
-  if (!isList(patch)) throw new PatchError(400, badOrderList);
-  if (order.length === 0 || patch.length === 0) return;
-  const set = patch.filter((item) => !isObject(item) || item[patchDirective] === undefined);
-  let at = 0;
-  for (const place of order) {
-    const item = set[at];
-    if (item !== undefined && identity(item, mergeKey) === identity(place, mergeKey)) at++;
-  }
-  if (at < set.length) {
+/** The rules for patching another patch, in which nulls and directives must stay. */
+const patchRules: Rules = {
+  retain({ draft, patch }, key) {
+    if (copyDirective(draft, patch, key)) return;
     throw new PatchError(
       500,
-      `The order in patch list:\n${goPlain(patch)}\n doesn't match ` +
-        `${orderPrefix} list:\n${goPlain(order)}\n`,
+      `${goPlain(draft[key])} and ${goPlain(patch[key])} are not deep equal: ` +
+        'this may happen when calculating the 3-way diff patch',
     );
-  }
+  },
+  order(edit, key) {
+    if (isList(edit.patch[key]) && !copyDirective(edit.draft, edit.patch, key))
+      throw orderError(400);
+    objectRules.order(edit, key);
+  },
+  subtract({ draft, patch }, key) {
+    draft[key] = patch[key];
+  },
+  field(edit, key) {
+    if (edit.patch[key] === null) delete edit.draft[key];
+    patchField(edit, key, isOrdinary);
+  },
+};
+
+/** Copies a directive. Returns false if the draft already has a different one. */
+function copyDirective(draft: MapEdit['draft'], patch: JsonObject, key: string): boolean {
+  if (draft[key] === undefined) draft[key] = patch[key];
+  return isDeepEqual(draft[key], patch[key]);
 }
 
-function mergeField(
-  draft: Draft,
-  name: string,
-  patch: Json,
+function patchMap(
+  existing: JsonObject,
+  patch: JsonObject,
   schema: Schema | undefined,
-  mode: MergeMode,
+  rules: Rules,
+): JsonObject {
+  if (isOrdinary(patch)) {
+    const edit = { draft: { ...existing }, patch, schema, rules };
+    for (const key of planKeys(patch)) rules[instructionOf(key)](edit, key);
+    return edit.draft;
+  }
+  const { $patch: action, ...replacement } = patch;
+  if (action !== 'delete' && action !== 'replace') throw actionError(patch);
+  return action === 'delete' ? {} : replacement;
+}
+
+/** Decides which fields of a new value are stored. */
+type FieldFilter = (value: Json) => boolean;
+
+const isData: FieldFilter = (value) => value !== null && isOrdinary(value);
+
+function patchField(
+  { draft, patch, schema, rules }: MapEdit,
+  name: string,
+  keeps: FieldFilter,
 ): void {
-  const isDelete = name.startsWith(deleteListPrefix);
-  if (isDelete && mode === 'join') {
-    draft[name] = patch;
-    return;
-  }
-  const key = isDelete ? fieldOf(name, badDeleteList) : name;
-  if (patch === null) {
-    delete draft[key];
-    if (mode === 'join') draft[key] = null;
-    return;
-  }
-  const before = draft[key];
-  if (before === undefined || jsonTypeOf(before) !== jsonTypeOf(patch)) {
-    if (!isDelete) assign(draft, key, mode === 'apply' ? withoutNulls(patch) : patch);
-    return;
-  }
-  const field = childOf(schema, key);
-  if (isDelete) draft[key] = (before as List).filter((item) => !(patch as List).includes(item));
-  else if (isObject(patch)) {
-    draft[key] =
-      field?.strategy === 'replace' ? patch : mergeMaps(before as JsonObject, patch, field, mode);
-  } else if (isList(patch)) draft[key] = mergeListField(before as List, patch, field, mode);
-  else draft[key] = patch;
+  const existing = draft[name];
+  const written = patch[name] ?? null;
+  if (isObject(existing) && isObject(written)) {
+    const field = childOf(schema, name);
+    draft[name] =
+      field?.strategy === 'replace' ? written : patchMap(existing, written, field, rules);
+  } else if (isList(existing) && isList(written)) {
+    const field = childOf(schema, name);
+    draft[name] =
+      field?.strategy === 'merge' ? patchList(existing, written, field, rules) : written;
+  } else if (keeps(written)) draft[name] = filterDeeply(written, keeps);
+  else delete draft[name];
 }
 
-function assign(draft: Draft, key: string, value: Json): void {
-  const plain = withoutDirectives(value);
-  if (plain === undefined) delete draft[key];
-  else draft[key] = plain;
-}
-
-const jsonTypeOf = (value: Json): string =>
-  isList(value) ? 'list' : value === null ? 'null' : typeof value;
-
-const mergeListField = (
-  original: List,
-  patch: List,
-  field: Schema | undefined,
-  mode: MergeMode,
-): List => (field?.strategy === 'merge' ? mergeLists(original, patch, field, mode) : patch);
-
-function mergeLists(original: List, patch: List, field: Schema, mode: MergeMode): List {
-  if (original.length === 0 && patch.length === 0) return original;
-  if (!areMaps(original, patch)) {
-    return normalizeOrder([...new Set([...original, ...patch])], patch, original, '');
-  }
-  const { mergeKey = '', item } = field;
-  if (mergeKey === '') throw new PatchError(500, 'cannot merge lists without merge key');
-  const { server, rest } = applyItemDirectives(original, patch, mergeKey);
-  const merged = [...server];
-  for (const change of rest) {
-    const key = keyOfItem(change, mergeKey);
-    const at = merged.findIndex((one) => isObject(one) && one[mergeKey] === key);
-    const before = merged[at];
-    if (before === undefined) merged.push(change);
-    else merged[at] = mergeMaps(before as JsonObject, change as JsonObject, item, mode);
-  }
-  return normalizeOrder(merged, rest, server, mergeKey);
-}
-
-/** Handles items with `$patch`: `delete` removes matching items, `replace` replaces the list. */
-function applyItemDirectives(
-  original: List,
-  patch: List,
-  mergeKey: string,
-): { readonly server: List; readonly rest: List } {
-  const rest: Json[] = [];
-  let server = original;
-  let replaces = false;
-  for (const item of patch as readonly JsonObject[]) {
-    const directive = item[patchDirective];
-    if (directive === undefined) rest.push(item);
-    else if (isDeletion(item)) {
-      const key = keyOfItem(item, mergeKey);
-      server = server.filter((one) => !isObject(one) || one[mergeKey] !== key);
-    } else if (directive === 'replace') replaces = true;
-    else if (directive === 'merge') {
-      throw new PatchError(500, 'merging lists cannot yet be specified in the patch');
-    } else {
-      throw new PatchError(
-        422,
-        `unknown patch type: ${goPlain(directive)} in map: ${goPlain(item)}`,
-      );
-    }
-  }
-  return replaces ? { server: rest, rest: [] } : { server, rest };
-}
-
-/** Strips directives from a new value, for which there is nothing to delete or replace. */
-function withoutDirectives(value: Json): Json | undefined {
-  if (isList(value)) return value.map(withoutDirectives).filter((item) => item !== undefined);
+function filterDeeply(value: Json, keeps: FieldFilter): Json {
+  if (isList(value)) return value.filter(isOrdinary).map((item) => filterDeeply(item, keeps));
   if (!isObject(value)) return value;
-  if (value[patchDirective] !== undefined) return undefined;
-  const plain: Draft = {};
-  for (const key of Object.keys(value)) {
-    const below = withoutDirectives(value[key] ?? null);
-    if (below !== undefined) plain[key] = below;
-  }
-  return plain;
-}
-
-function withoutNulls(value: Json): Json {
-  if (isList(value)) return value.map(withoutNulls);
-  if (!isObject(value)) return value;
-  const kept: Draft = {};
-  for (const key of Object.keys(value)) {
-    const below = value[key];
-    if (below !== null && below !== undefined) kept[key] = withoutNulls(below);
+  const kept: Record<string, Json> = {};
+  for (const name of Object.keys(value)) {
+    const field = value[name] ?? null;
+    if (keeps(field)) kept[name] = filterDeeply(field, keeps);
   }
   return kept;
 }
+
+function patchList(existing: List, patch: List, schema: Schema, rules: Rules): List {
+  const key = schema.mergeKey;
+  if (!holdMaps(existing, patch))
+    return arrange([...new Set([...existing, ...patch])], patch, existing, key);
+  if (key === undefined) throw new PatchError(500, 'cannot merge lists without merge key');
+
+  const deleted = new Set<Id>();
+  for (const item of patch) {
+    const action = actionOf(item);
+    if (action === 'delete') deleted.add(requireId(item, key));
+    else if (action === 'merge')
+      throw new PatchError(500, 'merging lists cannot yet be specified in the patch');
+    else if (action !== undefined && action !== 'replace') throw actionError(item);
+  }
+  const written = patch.filter(isOrdinary) as JsonObject[];
+  if (patch.some((item) => actionOf(item) === 'replace')) return arrange(written, written, [], key);
+
+  const survivors = existing.filter((item) => !deleted.has(idOf(item, key)));
+  const items = [...survivors] as JsonObject[];
+  const positions = positionsIn(items, key);
+  for (const item of written) {
+    const id = requireId(item, key);
+    const at = positions.get(id) ?? items.length;
+    const old = items[at];
+    items[at] = old === undefined ? item : patchMap(old, item, schema.item, rules);
+    positions.set(id, at);
+  }
+  return arrange(items, written, survivors, key);
+}
+
+/** Throws unless a patch's list is a subsequence of its order directive, or that is empty. */
+function checkOrder(written: Json, order: List, key: string | undefined): void {
+  if (!isList(written)) throw orderError(400);
+  const ids = order.map((item) => idOf(item, key));
+  let from = 0;
+  for (const item of ids.length === 0 ? [] : written.filter(isOrdinary)) {
+    from = ids.indexOf(idOf(item, key), from) + 1;
+    if (from > 0) continue;
+    throw new PatchError(
+      500,
+      `The order in patch list:\n${goPlain(written)}\n` +
+        ` doesn't match $setElementOrder list:\n${goPlain(order)}\n`,
+    );
+  }
+}
+
+const formatError = (code: 400 | 500, subject: string): PatchError =>
+  new PatchError(code, `invalid patch format of ${subject}`);
+
+const orderError = (code: 400 | 500): PatchError => formatError(code, 'setElementOrder list');
+
+const actionError = (map: Json): PatchError =>
+  new PatchError(422, `unknown patch type: ${goPlain(actionOf(map))} in map: ${goPlain(map)}`);
