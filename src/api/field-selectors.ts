@@ -1,6 +1,6 @@
 /**
  * Field selectors: `status.phase=Running,spec.nodeName!=a`. Each kind defines its selectable
- * fields. Follows apimachinery pkg/fields/selector.go.
+ * fields. The rules are those of apimachinery pkg/fields/selector.go.
  */
 import { goQuote } from '../lib/go/text.ts';
 import { ParseError } from '../lib/parse-error.ts';
@@ -16,54 +16,22 @@ export type FieldSelector = readonly FieldTerm[];
 
 /** Parses a field selector. Throws a ParseError with upstream's message. */
 export function parseFieldSelector(text: string): FieldSelector {
-  return splitTerms(text)
-    .filter((term) => term !== '')
-    .sort()
-    .map((term) => parseTerm(text, term));
+  const terms = text.match(/(?:[^\\,]+|\\.?)+/gs) ?? [];
+  return terms.sort().map((term) => {
+    const [, field = '', operator, value = ''] = /^(.*?)(!=|==?)(.*)/s.exec(term) ?? [];
+    if (operator === undefined)
+      throw new ParseError(`invalid selector: '${text}'; can't understand '${term}'`);
+    return { field, isEqual: operator !== '!=', value: value.replace(/\\.?|[,=]/gs, readEscape) };
+  });
 }
 
-function splitTerms(text: string): string[] {
-  const terms: string[] = [];
-  let start = 0;
-  for (let i = 0; i < text.length; i++) {
-    if (text[i] === '\\') i++;
-    else if (text[i] === ',') {
-      terms.push(text.slice(start, i));
-      start = i + 1;
-    }
-  }
-  return [...terms, text.slice(start)];
-}
-
-function parseTerm(text: string, term: string): FieldTerm {
-  const found = /!=|==|=/.exec(term);
-  if (found === null) {
-    throw new ParseError(`invalid selector: '${text}'; can't understand '${term}'`);
-  }
-  const value = unescape(term.slice(found.index + found[0].length));
-  return { field: term.slice(0, found.index), isEqual: found[0] !== '!=', value };
-}
-
-function unescape(value: string): string {
-  let plain = '';
-  for (let i = 0; i < value.length; i++) {
-    const char = value.charAt(i);
-    if (char === ',' || char === '=') {
-      throw new ParseError(
-        'invalid field selector: unescaped character in value: ' + `${char.charCodeAt(0)}`,
-      );
-    }
-    if (char !== '\\') {
-      plain += char;
-      continue;
-    }
-    const next = value.charAt(++i);
-    if (next === '' || !'\\,='.includes(next)) {
-      throw new ParseError(`invalid field selector: invalid escape sequence: \\${next}`);
-    }
-    plain += next;
-  }
-  return plain;
+/** Returns the character that an escape sequence stands for. Throws for other special text. */
+function readEscape(text: string): string {
+  if (/^\\[\\,=]/.test(text)) return text.slice(1);
+  const problem = text.startsWith('\\')
+    ? `invalid escape sequence: ${text}`
+    : `unescaped character in value: ${text.charCodeAt(0)}`;
+  throw new ParseError(`invalid field selector: ${problem}`);
 }
 
 /** Escapes `\`, `,` and `=` in a value with a backslash. */
