@@ -1,5 +1,5 @@
 /**
- * Parses cron schedules, with the error messages of robfig/cron v3 (parser.go, ParseStandard),
+ * Parses cron schedules, with the error messages of robfig/cron v3,
  * which upstream uses.
  */
 import { goDurationProblem, parseGoDuration } from '../lib/go/duration.ts';
@@ -56,77 +56,81 @@ const descriptors: Readonly<Record<string, string>> = {
 export function parseCron(schedule: string): CronFields | CronInterval | string {
   const text = schedule.replace(/^(CRON_)?TZ=\S+\s*/, '');
   if (text.startsWith('@every ')) {
-    const delay = text.slice('@every '.length);
-    const ms = parseGoDuration(delay);
-    if (ms === undefined) return `failed to parse duration ${text}: ${goDurationProblem(delay)}`;
-    // Whole seconds, at least one.
-    return { everyMs: Math.max(1, Math.floor(ms / 1_000)) * 1_000 };
+    const duration = text.slice('@every '.length);
+    const ms = parseGoDuration(duration);
+    return ms === undefined
+      ? `failed to parse duration ${text}: ${goDurationProblem(duration)}`
+      : { everyMs: Math.max(1, Math.floor(ms / 1000)) * 1000 };
   }
-  const spec = text.startsWith('@') ? descriptors[text] : text;
-  if (spec === undefined) return `unrecognized descriptor: ${text}`;
-  const words = spec.split(/\s+/).filter((field) => field !== '');
-  if (words.length !== 5) {
+  const expanded = text.startsWith('@') ? descriptors[text] : text;
+  if (expanded === undefined) return `unrecognized descriptor: ${text}`;
+  const words = expanded.match(/\S+/g) ?? [];
+  if (words.length !== bounds.length)
     return `expected exactly 5 fields, found ${words.length}: [${words.join(' ')}]`;
-  }
-  const fields: CronField[] = [];
-  for (const [index, word] of words.entries()) {
-    const field = parseField(word, bounds[index] as Bounds);
-    if (typeof field === 'string') return field;
-    fields.push(field);
-  }
-  const [minute, hour, day, month, weekday] = fields as [
-    CronField,
-    CronField,
-    CronField,
-    CronField,
-    CronField,
-  ];
-  return { minute, hour, day, month, weekday };
+
+  const fields = bounds.map((allowed, i) =>
+    (words[i]?.match(/[^,]+/g) ?? []).map((part) => readPart(part, allowed)),
+  );
+  for (const part of fields.flat())
+    for (const rule of partRules) {
+      const problem = rule(part);
+      if (problem !== false) return problem;
+    }
+  const [minute, hour, day, month, weekday] = fields.map(unionOf);
+  return { minute, hour, day, month, weekday } as CronFields;
 }
 
-function parseField(text: string, limits: Bounds): CronField | string {
-  const values = new Set<number>();
-  let isStar = false;
-  for (const part of text.split(',').filter((one) => one !== '')) {
-    const range = parseRange(part, limits);
-    if (typeof range === 'string') return range;
-    const { start, end, step, isAll } = range;
-    if (isAll && step === 1) isStar = true;
-    for (let value = start; value <= end; value += step) values.add(value);
-  }
-  return { values, isStar };
-}
-
-interface Range {
-  readonly start: number;
-  readonly end: number;
+/** One of a field's comma-separated parts, before it is checked against `partRules`. */
+interface Part {
+  readonly text: string;
+  readonly allowed: Bounds;
+  readonly isWildcard: boolean;
+  readonly from: number;
+  readonly to: number;
   readonly step: number;
-  readonly isAll: boolean;
+  /** The first word that is neither a number nor a name. */
+  readonly badWord: string | undefined;
 }
 
-function parseRange(part: string, { low, high, names = [] }: Bounds): Range | string {
-  const [range = '', step, ...more] = part.split('/');
-  if (more.length > 0) return `too many slashes: ${part}`;
-  const isAll = range === '*' || range === '?';
-  const ends = isAll ? [`${low}`, `${high}`] : range.split('-');
-  if (ends.length > 2) return `too many hyphens: ${part}`;
-  const values: number[] = [];
-  for (const end of ends) {
-    const named = names.indexOf(end.toLowerCase());
-    if (named >= 0) values.push(named + low);
-    else if (/^\d+$/.test(end)) values.push(Number(end));
-    else if (/^-\d+$/.test(end)) return `negative number (${end}) not allowed: ${end}`;
-    else return `failed to parse int from ${end}: strconv.Atoi: parsing "${end}": invalid syntax`;
-  }
-  const [start = low, end = step === undefined ? start : high] = values;
-  if (step !== undefined && !/^\d+$/.test(step)) {
-    return `failed to parse int from ${step}: strconv.Atoi: parsing "${step}": invalid syntax`;
-  }
-  if (start < low) return `beginning of range (${start}) below minimum (${low}): ${part}`;
-  if (end > high) return `end of range (${end}) above maximum (${high}): ${part}`;
-  if (start > end) return `beginning of range (${start}) beyond end of range (${end}): ${part}`;
-  if (step !== undefined && Number(step) === 0) {
-    return `step of range should be a positive number: ${part}`;
-  }
-  return { start, end, step: Number(step ?? 1), isAll };
+const partPattern = /^(?:[*?](?=\/|$)|([^-/]*)(?:-([^/]*))?)(?:\/(.*))?$/;
+
+function readPart(text: string, allowed: Bounds): Part {
+  const { low, high, names = [] } = allowed;
+  const [, first, last, step] = partPattern.exec(text) ?? [];
+  const [from, to] = [first, last].map((word) => {
+    const index = names.indexOf(word?.toLowerCase() ?? '');
+    return index < 0 ? word : String(low + index);
+  });
+  return {
+    text,
+    allowed,
+    isWildcard: from === undefined,
+    from: Number(from ?? low),
+    to: Number(to ?? (step === undefined ? from : undefined) ?? high),
+    step: Number(step ?? 1),
+    badWord: [from, to, step].find((word) => word !== undefined && !/^\d+$/.test(word)),
+  };
+}
+
+/** Each rule returns an error message, or false. The first error is reported. */
+const partRules: readonly ((part: Part) => string | false)[] = [
+  ({ text }) => /\/.*\//.test(text) && `too many slashes: ${text}`,
+  ({ text }) => /^([^-/]*-){2}/.test(text) && `too many hyphens: ${text}`,
+  ({ badWord }) =>
+    badWord !== undefined &&
+    `failed to parse int from ${badWord}: strconv.Atoi: parsing "${badWord}": invalid syntax`,
+  ({ text, from, allowed: { low } }) =>
+    from < low && `beginning of range (${from}) below minimum (${low}): ${text}`,
+  ({ text, to, allowed: { high } }) =>
+    to > high && `end of range (${to}) above maximum (${high}): ${text}`,
+  ({ text, from, to }) =>
+    from > to && `beginning of range (${from}) beyond end of range (${to}): ${text}`,
+  ({ text, step }) => step === 0 && `step of range should be a positive number: ${text}`,
+];
+
+function unionOf(parts: readonly Part[]): CronField {
+  const values = new Set<number>();
+  for (const { from, to, step } of parts)
+    for (let value = from; value <= to; value += step) values.add(value);
+  return { values, isStar: parts.some(({ isWildcard, step }) => isWildcard && step === 1) };
 }
