@@ -1,7 +1,7 @@
 /**
  * The command-line syntax and error messages of pflag, which all simulated Kubernetes programs and
  * etcdctl share: `--name=value`, `--name value`, combined one-letter flags, `--`, and positional
- * arguments between flags. Follows spf13/pflag flag.go.
+ * arguments between flags.
  */
 import { goDurationProblem, parseGoDuration } from '../go/duration.ts';
 import { parseBool, strconvError } from '../go/strconv.ts';
@@ -23,52 +23,62 @@ export type FlagToken =
 /** Splits arguments into tokens. After an error it continues with the next argument. */
 export function scanFlags(args: readonly string[], flags: FlagSet): FlagToken[] {
   const tokens: FlagToken[] = [];
-  let index = 0;
-
-  /** Adds a flag with its inline value, its bare value or the next argument, or returns an error. */
-  function addFlag(name: string, inline: string | undefined, shown: string): string | undefined {
-    const text = inline ?? flags.lookup(name)?.bare ?? args[++index];
-    if (text === undefined) return `flag needs an argument: ${shown}`;
-    tokens.push({ kind: 'flag', name, text });
-    return undefined;
-  }
-
-  function scanLong(arg: string): string | undefined {
-    const [, typed = '', inline] = /^--([^=]*)(?:=(.*))?$/s.exec(arg) ?? [];
-    const name = typed.replaceAll('_', '-');
-    if (name === '' || name.startsWith('-')) return `bad flag syntax: ${arg}`;
-    if (flags.lookup(name) === undefined) return `unknown flag: --${typed}`;
-    return addFlag(name, inline, `--${typed}`);
-  }
-
-  function scanShorthands(arg: string): string | undefined {
-    for (let at = 1; at < arg.length; at++) {
-      const letter = arg.charAt(at);
-      const rest = arg.slice(at + 1);
-      const shown = `'${letter}' in ${arg}`;
-      const name = flags.nameOfShorthand(letter);
-      if (name === undefined) return `unknown shorthand flag: ${shown}`;
-      if (/^=./s.test(rest)) return addFlag(name, rest.slice(1), shown);
-      if (flags.lookup(name)?.bare === undefined) return addFlag(name, rest || undefined, shown);
-      addFlag(name, undefined, shown);
-      // `-help` asks for help; its other letters are not flags.
-      if (name === 'help') break;
-    }
-    return undefined;
-  }
-
-  for (let isTerminated = false; index < args.length; index++) {
-    const arg = args[index] as string;
-    if (isTerminated || !/^-./s.test(arg)) tokens.push({ kind: 'argument', text: arg });
+  const unread = [...args].reverse();
+  let isTerminated = false;
+  for (let arg = unread.pop(); arg !== undefined; arg = unread.pop()) {
+    if (isTerminated || arg === '-' || !arg.startsWith('-'))
+      tokens.push({ kind: 'argument', text: arg });
     else if (arg === '--') {
       isTerminated = true;
       tokens.push({ kind: 'terminator' });
-    } else {
-      const message = arg.startsWith('--') ? scanLong(arg) : scanShorthands(arg);
-      if (message !== undefined) tokens.push({ kind: 'error', message, arg });
-    }
+    } else
+      for (const { name, text: own, message } of flagsIn(arg, flags)) {
+        const text = name === undefined ? undefined : (own ?? unread.pop());
+        tokens.push(
+          name === undefined || text === undefined
+            ? { kind: 'error', message, arg }
+            : { kind: 'flag', name, text },
+        );
+      }
   }
   return tokens;
+}
+
+/** A flag, as far as its own word describes it. */
+interface WrittenFlag {
+  /** Absent if the program has no such flag. */
+  readonly name?: string;
+  /** Undefined if the next argument is the value. */
+  readonly text?: string | undefined;
+  /** The error to report if the flag has no name, or gets no value. */
+  readonly message: string;
+}
+
+/** Returns the flags in a word that starts with a dash. */
+function flagsIn(word: string, flags: FlagSet): WrittenFlag[] {
+  if (word.startsWith('--')) {
+    const [, typed, text] = /^--([^-_=][^=]*)(?:=(.*))?/s.exec(word) ?? [];
+    if (typed === undefined) return [{ message: `bad flag syntax: ${word}` }];
+    const name = typed.replaceAll('_', '-');
+    const flag = flags.lookup(name);
+    return flag === undefined
+      ? [{ message: `unknown flag: --${typed}` }]
+      : [{ name, text: text ?? flag.bare, message: `flag needs an argument: --${typed}` }];
+  }
+  const found: WrittenFlag[] = [];
+  for (let i = 1; i < word.length; i++) {
+    const name = flags.nameOfShorthand(word.charAt(i));
+    const place = `'${word[i]}' in ${word}`;
+    if (name === undefined) return [...found, { message: `unknown shorthand flag: ${place}` }];
+    const rest = word.slice(i + 1);
+    const assigned = /^=(.+)/s.exec(rest)?.[1];
+    const bare = assigned === undefined ? flags.lookup(name)?.bare : undefined;
+    const text = assigned ?? bare ?? (rest || undefined);
+    found.push({ name, text, message: `flag needs an argument: ${place}` });
+    // Ignoring the letters after `h` makes `-help` work.
+    if (bare === undefined || name === 'help') break;
+  }
+  return found;
 }
 
 /** Returns Go's error for a value that does not have the flag's type. Other types accept any text. */
