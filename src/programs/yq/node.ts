@@ -170,16 +170,18 @@ export function numberOf({ value: text }: Node): number {
 /** Assigns a copy of `source`. The node keeps its comments, and its quotes if the type stays. */
 export function assign(node: Node, source: Node, budget: StepBudget): void {
   if (node === source) return;
-  const isEmpty = node.kind !== 'scalar' && node.items.length === 0;
-  if (isEmpty || node.tag !== source.tag) node.style = source.style;
+  if (node.tag !== source.tag || isEmptyContainer(node)) node.style = source.style;
   const { kind, tag, value, target, items } = copyNode(source, budget);
+  inheritPresentation(node, source);
   setItems(Object.assign(node, { kind, tag, value, target }), items);
-  assignAttributes(node, source);
 }
 
-/** Gives a node the comments and the anchor of `source`, and its style if the node has none. */
-export function assignAttributes(node: Node, source: Node): void {
-  node.style ||= source.style;
-  for (const name of ['anchor', 'head', 'line', 'foot'] as const)
-    node[name] = source[name] ?? node[name];
+const isEmptyContainer = ({ kind, items }: Node): boolean =>
+  kind !== 'scalar' && items.length === 0;
+
+/** Gives a node the source's anchor and comments, and its style unless the node has one to keep. */
+export function inheritPresentation(node: Node, source: Node): void {
+  if (node.style === '' || isEmptyContainer(node)) node.style = source.style;
+  for (const part of ['anchor', 'head', 'line', 'foot'] as const)
+    node[part] = source[part] ?? node[part];
 }

@@ -6,8 +6,8 @@ import { writeJson } from './json.ts';
 import {
   addItem,
   assign,
-  assignAttributes,
   copyNode,
+  inheritPresentation,
   isNull,
   isNumber,
   isTruthy,
@@ -154,8 +154,7 @@ function merge(node: Node, source: Node, flags: string, budget: StepBudget): voi
       else merge(old, item, flags, budget);
     }
   } else if (node.kind === 'map' && source.kind === 'map') {
-    if (node.items.length === 0) node.style = '';
-    assignAttributes(node, source);
+    inheritPresentation(node, source);
     const own = new Map(node.items.map((item) => [keyText(item), item]));
     for (const item of source.items) {
       const old = own.get(keyText(item));
