@@ -10,6 +10,17 @@ export const knownDifferences: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
+/** The same for 1.33 alone. */
+export const knownDifferencesOf133: ReadonlyMap<string, string> = new Map(
+  [
+    `kubectl patch pod init -p '{"spec":{"nodeName":"x"}}'`,
+    `kubectl patch pod init -p '{"spec":{"containers":[{"name":"main","command":["x"]}]}}'`,
+  ].map((line) => [
+    line,
+    "a changed spec is shown as a unified diff, as it is since 1.34, not in Go's syntax",
+  ]),
+);
+
 /** The same for kubectl 1.34 alone, which was recorded with conda-forge's build of 1.34.3. */
 export const knownDifferencesOf134: ReadonlyMap<string, string> = new Map([
   [

@@ -94,24 +94,6 @@ function intOrString(json: Json | undefined): GoValue {
   };
 }
 
-/** Go's IsZero. */
-export function isZero(value: GoValue): boolean {
-  switch (value.is) {
-    case 'plain':
-      return value.json === '' || value.json === 0 || value.json === false;
-    case 'quantity':
-      return false;
-    case 'struct':
-      return value.fields.every((field) => isZero(field.value));
-    case 'list':
-      return value.items === undefined;
-    case 'map':
-      return value.entries === undefined;
-    case 'pointer':
-      return value.to === undefined;
-  }
-}
-
 /**
  * Formats a type as Go does: `[]v1.Container`, `v1.ResourceList`, `map[string]string`.
  * @param home the package name to use for Kubernetes API types.

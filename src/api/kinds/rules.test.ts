@@ -232,24 +232,17 @@ describe('validation errors match the real server', () => {
   });
 });
 
-const commandDiff = `  core.PodSpec{
-  \tVolumes:        nil,
-  \tInitContainers: nil,
-  \tContainers: []core.Container{
-  \t\t{
-  \t\t\tName:       "nginx",
-  \t\t\tImage:      "nginx:1.14.2",
-- \t\t\tCommand:    nil,
-+ \t\t\tCommand:    []string{"sh"},
-  \t\t\tArgs:       nil,
-  \t\t\tWorkingDir: "",
-  \t\t\t... // 19 identical fields
-  \t\t},
-  \t},
-  \tEphemeralContainers: nil,
-  \tRestartPolicy:       "Always",
-  \t... // 29 identical fields
-  }
+const commandDiff = `@@ -5,7 +5,9 @@
+   {
+    "Name": "nginx",
+    "Image": "nginx:1.14.2",
+-   "Command": null,
++   "Command": [
++    "sh"
++   ],
+    "Args": null,
+    "WorkingDir": "",
+    "Ports": null,
 `;
 
 describe('immutable fields', () => {

@@ -52,7 +52,7 @@ export const differences = {
   VolumeLimitScaling: '1.37',
 
   // The API server
-  /** Validation errors show values as JSON, and changes as a unified diff. */
+  /** Validation errors show values as JSON. */
   jsonInErrors: '1.34',
   /** Validation errors no longer repeat the field's name. */
   terseValidationErrors: '1.34',

@@ -19,6 +19,29 @@ export const knownDifferences: readonly KnownDifference[] = [
     to: '',
   },
   {
+    cases: [44],
+    only: '1.33',
+    reason: "A changed spec is shown as a unified diff, as it is since 1.34, not in Go's syntax.",
+    side: 'real',
+    from: /^ {2}core\.PodSpec\{\n[^]*?^ {2}\}\n/m,
+    to: `@@ -95,7 +95,13 @@
+    "WorkingDir": "",
+    "Ports": null,
+    "EnvFrom": null,
+-   "Env": null,
++   "Env": [
++    {
++     "Name": "A",
++     "Value": "b",
++     "ValueFrom": null
++    }
++   ],
+    "Resources": {
+     "Limits": {
+      "memory": "128Mi"
+`,
+  },
+  {
     cases: [47, 48],
     only: '1.33',
     reason: 'Preemption skips nodes that are too small even when empty, as it does since 1.34.',

@@ -1,14 +1,16 @@
-/** Formats the difference between two specs as the API server does in its errors. */
+/**
+ * Formats the difference between two specs as the API server does in its errors.
+ *
+ * Simplified (API server): An error about an immutable spec shows a unified diff of JSON in every
+ * release. The real API server of 1.33 shows the change in Go's syntax, and later ones may also
+ * list unchanged lines as removed and added.
+ */
 import type { Json, JsonObject } from '../../../lib/json.ts';
 import { goValue } from '../syntax.ts';
-import { diff } from './report.ts';
-import { valueOf } from '../value.ts';
-import { fieldsOf } from './types.ts';
 import { type GoText } from '../../../lib/go/text.ts';
-import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { orderedJson } from '../../../lib/go/json.ts';
 import { marshal } from '../marshal.ts';
-import { difflibDiff } from './difflib.ts';
+import { unifiedDiff } from '../../../lib/diff/unified-diff.ts';
 
 const hostNamespaceFields = [
   'hostNetwork',
@@ -32,15 +34,13 @@ function toInternal(spec: object): Json {
   return { ...object, securityContext: securityContext as JsonObject };
 }
 
-/** Returns a function that compares two values of a type, in the format of a release. */
+/** Returns a function that compares two values of a type, with the fields of a release. */
 const diffOf =
   (type: string, convert = (value: object) => value as Json) =>
   (before: object, after: object, release: string): string => {
     const [old, next] = [convert(before), convert(after)];
-    if (!releaseHas(release, 'jsonInErrors'))
-      return diff(valueOf(type, old, fieldsOf), valueOf(type, next, fieldsOf));
     const textOf = (value: Json) => orderedJson(marshal(type, value, release), ' ');
-    return difflibDiff(textOf(old), textOf(next));
+    return unifiedDiff(`${textOf(old)}\n`, `${textOf(next)}\n`);
   };
 
 export const podSpecDiff = diffOf('PodSpec', toInternal);
