@@ -17,14 +17,18 @@ export interface Call {
   readonly at: Item;
   readonly value: Json;
   readonly inputs: Inputs;
+  /** The filter `.`, for an argument that is left out. Like any filter, it counts as a step. */
+  readonly identity: Argument;
+  /** Counts the steps for a new value, and checks its size. */
+  readonly built: (value: Json) => Item;
 }
 
 export type Builtin = (call: Call, ...args: Argument[]) => Iterable<Item>;
 
 /** Makes a builtin whose outputs are new values, which have no path. */
 export const computed = (compute: (value: Json, ...args: Argument[]) => Iterable<Json>): Builtin =>
-  function* ({ value }, ...args) {
-    for (const output of compute(value, ...args)) yield { value: output };
+  function* ({ value, built }, ...args) {
+    for (const output of compute(value, ...args)) yield built(output);
   };
 
 /** Returns each combination of the arguments' outputs. The last argument changes fastest. */

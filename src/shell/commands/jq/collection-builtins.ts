@@ -9,7 +9,11 @@ import { compare, deletePaths, getPath, isTrue, setPath } from './values.ts';
 /** An argument of which only the values are needed. */
 type Mapping = Pick<Argument, 'values'>;
 
-const itself: Mapping = { values: (value) => [value] };
+/** Gives a builtin `.` as its first argument. */
+const withIdentity =
+  (builtin: Builtin): Builtin =>
+  (call, ...args) =>
+    builtin(call, call.identity, ...args);
 
 const single = (compute: (value: Json, ...args: Argument[]) => Json): Builtin =>
   computed((value, ...args) => [compute(value, ...args)]);
@@ -44,7 +48,7 @@ function sortedGroups(collection: Json, by: Mapping): Json[][] {
 }
 
 const fromGroups = (select: (groups: Json[][]) => Json | undefined): Builtin =>
-  single((value, by: Mapping = itself) => select(sortedGroups(value, by)) ?? null);
+  single((value, by) => select(sortedGroups(value, by)) ?? null);
 
 const unique = fromGroups((groups) => groups.flatMap((group) => group.slice(0, 1)));
 const min = fromGroups((groups) => groups[0]?.[0]);
@@ -53,16 +57,16 @@ const max = fromGroups((groups) => groups.at(-1)?.at(-1));
 /** Makes `any` or `all`. Both end at the first result that has the deciding truth. */
 const quantifier = (deciding: boolean): Builtin =>
   single((value, ...args) => {
-    const condition = args.at(-1) ?? itself;
+    const condition = args.at(-1) as Argument;
     for (const one of args.at(-2)?.values(value) ?? valuesOf(value)) {
       for (const result of condition.values(one)) if (isTrue(result) === deciding) return deciding;
     }
     return !deciding;
   });
 
-const isAmong = single((value, ...args) => {
-  for (const sought of (args.at(-2) ?? itself).values(value)) {
-    for (const one of args.at(-1)?.values(value) ?? []) if (compare(sought, one) === 0) return true;
+const isAmong = single((value, source, choices) => {
+  for (const sought of source.values(value)) {
+    for (const one of choices.values(value)) if (compare(sought, one) === 0) return true;
   }
   return false;
 });
@@ -98,28 +102,30 @@ export const collectionBuiltins: Readonly<Record<string, Builtin>> = {
 
   'sort_by/1': fromGroups((groups) => groups.flat()),
   'group_by/1': fromGroups((groups) => groups),
-  'unique/0': unique,
+  'unique/0': withIdentity(unique),
   'unique_by/1': unique,
-  'min/0': min,
+  'min/0': withIdentity(min),
   'min_by/1': min,
-  'max/0': max,
+  'max/0': withIdentity(max),
   'max_by/1': max,
 
-  'any/0': quantifier(true),
+  'any/0': withIdentity(quantifier(true)),
   'any/1': quantifier(true),
   'any/2': quantifier(true),
-  'all/0': quantifier(false),
+  'all/0': withIdentity(quantifier(false)),
   'all/1': quantifier(false),
   'all/2': quantifier(false),
-  'IN/1': isAmong,
+  'IN/1': withIdentity(isAmong),
   'IN/2': isAmong,
 
   'path/1': computed((value, target) => target.paths(value)),
   'paths/0': computed((value) => pathsWhere(value, { values: () => [true] })),
   'paths/1': computed(pathsWhere),
   // As in jq, null and false are not leaves.
-  'leaf_paths/0': computed((value) =>
-    pathsWhere(value, { values: (one) => (isCollection(one) ? [] : [one]) }),
+  'leaf_paths/0': withIdentity(
+    computed((value, identity) =>
+      pathsWhere(value, { values: (one) => identity.values(!isCollection(one) && one) }),
+    ),
   ),
   'del/1': single((value, target) => deletePaths(value, target.paths(value))),
   'pick/1': single((value, target) =>

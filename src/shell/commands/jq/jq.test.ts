@@ -120,3 +120,13 @@ it.each<readonly [string, readonly unknown[]]>([
 it('reports a syntax error in a filter', () => {
   expect(() => parseFilter('.items[')).toThrow('syntax error, unexpected $end');
 });
+
+it('runs the condition of a loop once for each state', () => {
+  let count = 0;
+  const runner = new JqInterpreter({ env: {}, nowMs: 0, next: () => ++count });
+  expect([...runner.results(parseFilter('until(input > 2; . + 1)'), 0, undefined)]).toEqual([2]);
+});
+
+it('counts the members that a builtin visits against the step limit', () => {
+  expect(() => results('[range(3000)] as $a | [range(3000) | $a | all]', null)).toThrow('steps');
+});

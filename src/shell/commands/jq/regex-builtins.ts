@@ -54,7 +54,8 @@ const replace = (added: string): Builtin =>
     for (const [expression = null, flags] of combinations(value, [pattern, ...rest])) {
       let [result, end] = ['', 0];
       for (const match of findMatches(value, expression, String(flags ?? '') + added)) {
-        const inserted = [...replacement.values(namedGroups(match))].at(-1) ?? null;
+        const inserted = [...replacement.values(namedGroups(match))].at(-1);
+        if (inserted === undefined) return;
         result = calculate(
           '+',
           result + String(value).slice(end, match.offset),

@@ -368,9 +368,15 @@ export class JqInterpreter {
     }
     const builtin = builtins[key];
     if (builtin === undefined) return yield* this.function(key, args, at.value, scope);
-    const call = { at, value: at.value, inputs: this.inputs };
+    const call = {
+      at,
+      value: at.value,
+      inputs: this.inputs,
+      identity: this.argument({ type: 'identity' }, scope),
+      built: (value: Json) => this.built(value),
+    };
     for (const item of builtin(call, ...args.map((filter) => this.argument(filter, scope)))) {
-      this.effort.spend(1 + (item === at ? 0 : stepsFor(item.value)));
+      this.effort.spend();
       yield item;
     }
   }

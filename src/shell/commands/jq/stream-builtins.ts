@@ -13,10 +13,10 @@ const only =
 
 const ofType = (type: string): Builtin => only((value) => typeOf(value) === type);
 
-/** Yields an item once for each output of the condition that has the wanted truth. */
-function* where(items: Iterable<Item>, condition: Argument, wanted = true): Items {
+/** Yields an item once for each output of the condition that is true. */
+function* where(items: Iterable<Item>, condition: Argument): Items {
   for (const item of items) {
-    for (const result of condition.values(item.value)) if (isTrue(result) === wanted) yield item;
+    for (const result of condition.values(item.value)) if (isTrue(result)) yield item;
   }
 }
 
@@ -40,11 +40,19 @@ const range = computed(function* (value, ...args) {
   }
 });
 
-/** Yields a loop's states. A state has successors if the condition has the wanted truth. */
-const loop = (start: Item, condition: Argument, next: Argument, wanted: boolean): Items =>
-  recurse(start, function* (state) {
-    for (const item of where([state], condition, wanted)) yield* next.items(item);
-  });
+/** Makes `while` or `until`. Both yield the states in which the condition is true. */
+const loop = (continuesIf: boolean): Builtin =>
+  function* ({ at }, condition, next) {
+    // `recurse` asks for a state's successors right after it has yielded that state.
+    let results: readonly boolean[] = [];
+    const states = recurse(at, function* (state) {
+      for (const result of results) if (result === continuesIf) yield* next.items(state);
+    });
+    for (const state of states) {
+      results = Array.from(condition.values(state.value), isTrue);
+      for (const result of results) if (result) yield state;
+    }
+  };
 
 const fail: Builtin = ({ value }) => {
   throw new JqError(value);
@@ -103,8 +111,8 @@ export const streamBuiltins: Readonly<Record<string, Builtin>> = {
   'recurse/1': ({ at }, next) => recurse(at, (item) => next.items(item)),
   'recurse/2': ({ at }, next, condition) =>
     recurse(at, (item) => where(next.items(item), condition)),
-  'while/2': ({ at }, condition, next) => where(loop(at, condition, next, true), condition),
-  'until/2': ({ at }, condition, next) => where(loop(at, condition, next, false), condition),
+  'while/2': loop(true),
+  'until/2': loop(false),
 
   'env/0': ({ inputs }) => [{ value: inputs.env }],
   'now/0': ({ inputs }) => [{ value: inputs.nowMs / 1000 }],
