@@ -26,6 +26,7 @@ import {
   memberNode,
   topNode,
 } from './value-tree.ts';
+import { largest } from '../../kernel/lists.ts';
 
 /**
  * Returns all errors in a value. Parts that are unchanged from `previous` are not validated
@@ -144,18 +145,15 @@ const rules: readonly Rule[] = [
       (text, format, node) => !isOfFormat(format, text) && typeError(node, format, text),
     ),
   ),
-  keyword(
-    'anyOf',
-    nonNull,
-    (_, branches, node) =>
-      countPassing(node, branches) === 0 &&
-      explainNoMatch(node, branches, 'must validate at least one schema (anyOf)'),
-  ),
+  keyword('anyOf', nonNull, (_, branches, node) => {
+    const { passing, explain } = tryBranches(node, branches);
+    return passing === 0 && explain('must validate at least one schema (anyOf)');
+  }),
   keyword('oneOf', nonNull, (_, branches, node) => {
-    const count = countPassing(node, branches);
+    const { passing, explain } = tryBranches(node, branches);
     const text = 'must validate one and only one schema (oneOf). Found';
-    if (count === 0) return explainNoMatch(node, branches, `${text} none valid`);
-    return count > 1 && summaryError(node, `${text} ${count} valid alternatives`);
+    if (passing === 0) return explain(`${text} none valid`);
+    return passing > 1 && summaryError(node, `${text} ${passing} valid alternatives`);
   }),
   keyword('allOf', nonNull, (_, branches, node) => {
     const failures = branches
@@ -173,7 +171,8 @@ const rules: readonly Rule[] = [
     'not',
     nonNull,
     (_, branch, node) =>
-      countPassing(node, [branch]) > 0 && summaryError(node, 'must not validate the schema (not)'),
+      branchErrors(node, branch).length === 0 &&
+      summaryError(node, 'must not validate the schema (not)'),
   ),
   ...scalarLimits,
   keyword('items', asList, (_list, _schema, node) => itemNodes(node).map(errorsAt)),
@@ -248,18 +247,27 @@ function checkMembers(node: ValueNode): Findings {
 const branchErrors = (node: ValueNode, schema: JsonSchema): readonly FieldError[] =>
   errorsAt({ ...node, schema, old: undefined });
 
-const countPassing = (node: ValueNode, branches: readonly JsonSchema[]): number =>
-  branches.filter((branch) => branchErrors(node, branch).length === 0).length;
-
 const allNodes = createNodeSelector(() => true);
 
-/** Reports that no branch passes, with the errors of the one that fits the value best. */
-function explainNoMatch(node: ValueNode, branches: readonly JsonSchema[], text: string): Findings {
-  const scores = branches.map((branch) =>
-    allNodes.select(topNode(branch, node.value)).reduce((sum, part) => sum + scoreOf(part), 0),
-  );
-  const closest = branches[scores.indexOf(Math.max(...scores))];
-  return closest && [summaryError(node, text), branchErrors(node, closest)];
+interface BranchResults {
+  readonly passing: number;
+  /** Reports that no branch passes, with the errors of the one that fits the value best. */
+  readonly explain: (text: string) => Findings;
+}
+
+/** Checks each branch only once. Twice would take exponential time in nested branches. */
+function tryBranches(node: ValueNode, branches: readonly JsonSchema[]): BranchResults {
+  const errors = branches.map((branch) => branchErrors(node, branch));
+  return {
+    passing: errors.filter(({ length }) => length === 0).length,
+    explain(text) {
+      const scores = branches.map((branch) =>
+        allNodes.select(topNode(branch, node.value)).reduce((sum, part) => sum + scoreOf(part), 0),
+      );
+      const closest = errors[scores.indexOf(largest(scores))];
+      return closest && [summaryError(node, text), closest];
+    },
+  };
 }
 
 /** Rates how well one node fits its schema, without the nodes inside it. */

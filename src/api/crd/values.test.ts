@@ -320,3 +320,11 @@ it.each<[Json, string[]]>([
   const schema = { additionalProperties: { 'x-kubernetes-embedded-resource': true } };
   expect(embeddedResourceErrors(topNode(schema, { a })).map(({ field }) => field)).toEqual(fields);
 });
+
+it('checks each of 60 nested branches once', () => {
+  let schema = { minimum: 1 };
+  for (let i = 0; i < 60; i++) schema = { anyOf: [schema] };
+  expect(validateValue(schema, 0, undefined).at(-1).message).toContain(
+    'greater than or equal to 1',
+  );
+});

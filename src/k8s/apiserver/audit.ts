@@ -213,9 +213,12 @@ function matchesRule(rule: Rule, { context, caller: user }: AuditedRequest): boo
   );
 }
 
-/** Whether a list of a rule is empty, which allows everything, or has an entry that fits. */
+/**
+ * Whether a list of a rule is empty, which allows everything, or has an entry that fits.
+ * A single value counts as a list.
+ */
 const allows = <T>(list: readonly T[] | undefined, fits: (entry: T) => boolean): boolean =>
-  !list?.length || list.some(fits);
+  !list?.length || ([] as T[]).concat(list).some(fits);
 
 function fitsResource(
   { group, resources, resourceNames }: NonNullable<Rule['resources']>[number],

@@ -102,7 +102,7 @@ export function findMatchingVolume(
         isPossible(volume) && isSelected(volume.metadata.labels) && !volumeMismatch(volume, claim),
     );
   const sizes = fitting.map(({ spec }) => sizeOf(spec.capacity));
-  return fitting[sizes.indexOf(Math.min(...sizes))];
+  return fitting[sizes.indexOf(sizes.reduce((a, b) => Math.min(a, b), Infinity))];
 }
 
 /** Returns the volume with its claimRef set to the claim. */

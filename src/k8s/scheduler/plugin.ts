@@ -6,6 +6,7 @@
 import type { ReconcileView } from '../client/index.ts';
 import type { SchedulerSnapshot } from './cache.ts';
 import type { NodeInfo, PodInfo } from './node-info.ts';
+import { largest } from '../../kernel/lists.ts';
 
 /** Why a node is not feasible. */
 export interface NodeRejection {
@@ -68,7 +69,7 @@ export const maxScore = 100;
  * Scales the highest score to 100 or, with `reverse`, to 0.
  */
 export function normalizeByMax(scores: number[], reverse: boolean): void {
-  const highest = Math.max(0, ...scores) || 1;
+  const highest = largest(scores, 0) || 1;
   scores.forEach((score, i) => {
     const share = Math.floor((maxScore * score) / highest);
     scores[i] = reverse ? maxScore - share : share;

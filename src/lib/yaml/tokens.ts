@@ -143,9 +143,10 @@ function ruleAt(source: Source, context: 'block' | 'flow'): Rule {
   throw source.error('found character that cannot start any token');
 }
 
-/** The text between two tokens. Outside brackets, a fresh position allows no tab. */
-const gapInFlow = pattern`(?:[${white}]+|#.*|^\ufeff)*`;
-const freshGap = pattern`(?:[ ${breaks}]+|#.*|^\ufeff)*`;
+/** The white space between two tokens. Outside brackets, a fresh position allows no tab. */
+const gapInFlow = pattern`[${white}]*`;
+const freshGap = pattern`[ ${breaks}]*`;
+const ignored = pattern`#.*|^\ufeff`;
 const gapInLine = pattern`${blanks.source}${freshGap.source}`;
 const afterIndentation = pattern`(?<=^[ \t]*)`;
 const maxKeyLength = 1024;
@@ -189,6 +190,7 @@ export class Tokens {
     const { source } = this;
     const lastLine = source.line;
     source.skip(brackets > 0 ? gapInFlow : wasFresh ? freshGap : gapInLine);
+    while (source.skip(ignored)) source.skip(brackets > 0 ? gapInFlow : freshGap);
     const { offset: start, column } = source;
     const rule = ruleAt(source, brackets > 0 ? 'flow' : 'block');
     const line = rule.kind === 'end' && column > 0 ? source.line + 1 : source.line;

@@ -105,3 +105,7 @@ describe("rejects invalid YAML with kubectl's messages", () => {
 it('reads a line of two million words', () => {
   expect(readYaml('x '.repeat(2_000_000))).toHaveLength(3_999_999);
 });
+
+it('skips two million comment lines', () => {
+  expect(readYaml(`${'#\n'.repeat(2_000_000)}a`)).toBe('a');
+});

@@ -2,7 +2,6 @@
 import { type Quantity, canonicalQuantity, parseQuantity } from '../../../api/quantity.ts';
 import {
   type ResourceTexts,
-  maxResources,
   namesOf,
   readResources,
   writeResources,
@@ -125,8 +124,10 @@ function totalOf(
       name,
       { nanos: lists.reduce((sum, list) => sum + nanosOf(list[name]), 0n), format: 'DecimalSI' },
     ]);
-  const peak = initContainers
-    .map((one) => readResources(one.resources?.[side]))
-    .reduce(maxResources, Object.fromEntries(sums));
+  const peak = Object.fromEntries(sums);
+  for (const one of initContainers) {
+    for (const [name, amount] of Object.entries(readResources(one.resources?.[side])))
+      if (peak[name] === undefined || amount.nanos > peak[name].nanos) peak[name] = amount;
+  }
   return { ...writeResources(peak), ...resources?.[side] };
 }

@@ -29,13 +29,11 @@ export function nameDefinition(
   const held = status?.acceptedNames ?? { plural: '', kind: '' };
   const group = [definition, ...others].filter((one) => one.spec.group === spec.group);
   const results = fields.map(({ field, pool, reason }) => {
-    const clashes = namesIn(spec.names, field)
-      .filter((name) => !namesIn(held, field).includes(name))
-      .filter((name) =>
-        group.some((one) =>
-          pool.some((other) => namesIn(one.status?.acceptedNames, other).includes(name)),
-        ),
-      );
+    const own = new Set(namesIn(held, field));
+    const taken = new Set(
+      group.flatMap((one) => pool.flatMap((other) => namesIn(one.status?.acceptedNames, other))),
+    );
+    const clashes = namesIn(spec.names, field).filter((name) => taken.has(name) && !own.has(name));
     return {
       field,
       reason,
