@@ -2,24 +2,13 @@
 export const knownDifferences: ReadonlyMap<string, string> = new Map([
   [
     'kubectl get events --sort-by=.lastTimestamp -o custom-columns=R:.reason,M:.message',
-    'events in the same second are sorted by name, and names contain a time that differs per run',
+    'events in the same second stay in the order of their names, which contain a time that differs per run',
   ],
   [
     'kubectl drain worker-1 --ignore-daemonsets --force --delete-emptydir-data --dry-run=client',
     'the real kubectl prints its warnings in random map order',
   ],
 ]);
-
-/** The same for 1.33 alone. */
-export const knownDifferencesOf133: ReadonlyMap<string, string> = new Map(
-  [
-    `kubectl patch pod init -p '{"spec":{"nodeName":"x"}}'`,
-    `kubectl patch pod init -p '{"spec":{"containers":[{"name":"main","command":["x"]}]}}'`,
-  ].map((line) => [
-    line,
-    "a changed spec is shown as a unified diff, as it is since 1.34, not in Go's syntax",
-  ]),
-);
 
 /** The same for kubectl 1.34 alone, which was recorded with conda-forge's build of 1.34.3. */
 export const knownDifferencesOf134: ReadonlyMap<string, string> = new Map([

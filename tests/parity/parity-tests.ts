@@ -9,12 +9,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { type ParityCase, states } from './cases.ts';
 import { type Comparison, compareLive, compareRecorded, writeRecord } from './compare.ts';
-import {
-  knownDifferences,
-  knownDifferencesOf133,
-  knownDifferencesOf134,
-  notedCommands,
-} from './known-differences.ts';
+import { knownDifferences, knownDifferencesOf134, notedCommands } from './known-differences.ts';
 import { isRewriting } from '../rewriting.ts';
 import { shardOf } from '../shards.ts';
 import { findKubectl } from './worlds.ts';
@@ -47,10 +42,8 @@ async function compare(state: ParityCase): Promise<readonly Comparison[]> {
   return compared;
 }
 
-const isKnown = ({ kubectl = '1.33' }: ParityCase, line: string): boolean =>
-  knownDifferences.has(line) ||
-  (kubectl === '1.33' && knownDifferencesOf133.has(line)) ||
-  (kubectl === '1.34' && knownDifferencesOf134.has(line));
+const isKnown = ({ kubectl }: ParityCase, line: string): boolean =>
+  knownDifferences.has(line) || (kubectl === '1.34' && knownDifferencesOf134.has(line));
 
 function report(state: ParityCase, compared: readonly Comparison[]): void {
   const different = compared.filter(({ real, ours }) => real !== ours);
