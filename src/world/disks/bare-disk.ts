@@ -57,7 +57,7 @@ ExecStop=/usr/lib/ufw/ufw-init stop
 WantedBy=multi-user.target
 `,
     '/etc/fstab':
-      '# /etc/fstab: the file systems and swap to use at boot.\n' +
+      '# /etc/fstab: the devices and files to mount at boot.\n' +
       '#\n# <file system> <mount point>   <type>  <options>       <dump>  <pass>\n' +
       '/dev/sda1 / ext4 defaults 0 1\n/swap.img\tnone\tswap\tsw\t0\t0\n',
     '/swap.img': '',
