@@ -1,10 +1,11 @@
 /**
- * Applies the `dependencies` of Chart.yaml: aliases, conditions, tags and imported values. Follows
- * Helm's pkg/chart/v2/util/dependencies.go.
+ * Applies the `dependencies` of Chart.yaml: aliases, conditions, tags and imported values. The
+ * rules are those of helm/helm pkg/chart/v2/util/dependencies.go.
  */
 import { deepCopy, getKey, isMap } from '../../../lib/go-template/value.ts';
-import { type Json, isObject } from '../../../lib/json.ts';
-import { coalesceValues, mergeTables } from '../values/coalesce.ts';
+import { isObject } from '../../../lib/json.ts';
+import { coalesceValues, combinedDefaults } from '../values/coalesce.ts';
+import { keepingNulls, merge } from '../values/merge.ts';
 import { type Values, valueAt } from '../values/values.ts';
 import { type Chart, ChartError, type Warn } from './chart.ts';
 import type { Dependency } from './metadata.ts';
@@ -27,81 +28,100 @@ export function checkDependencies(chart: Chart): void {
 }
 
 /** Returns the chart with only its enabled subcharts, under their aliases, and their values in its own. */
-export const processDependencies = (chart: Chart, values: Values, warn: Warn): Chart =>
-  importValues(keepEnabled(chart, values, '', warn), warn);
-
-const isMatch = ({ name, version }: Dependency, { metadata }: Chart): boolean =>
-  metadata.name === name && isCompatibleRange(version ?? '', metadata.version);
-
-// oxlint-disable-next-line max-params -- a chart, the values, its path in them, and the log
-function keepEnabled(chart: Chart, values: Values, path: string, warn: Warn): Chart {
-  const declared = chart.metadata.dependencies;
-  if (declared === undefined) return chart;
-  const all = [
-    ...chart.subcharts.filter((sub) => !declared.some((each) => isMatch(each, sub))),
-    ...declared.flatMap((each) => {
-      const sub = chart.subcharts.find((one) => isMatch(each, one));
-      return sub ? [{ ...sub, metadata: { ...sub.metadata, name: each.alias ?? each.name } }] : [];
-    }),
-  ];
-  const coalesced = coalesceValues({ ...chart, subcharts: all }, values, warn);
-  const dependencies = declared.map((each) => {
-    const named = { ...each, name: each.alias ?? each.name };
-    return { ...named, enabled: isEnabled(named, coalesced, path, warn) };
-  });
-  const subcharts = all
-    .filter((sub) => !dependencies.some((each) => !each.enabled && each.name === sub.metadata.name))
-    .map((sub) => keepEnabled(sub, coalesced, `${path}${sub.metadata.name}.`, warn));
-  const enabled = dependencies.filter((each) => each.enabled);
-  const { dependencies: _declared, ...rest } = chart.metadata;
-  const metadata = enabled.length === 0 ? rest : { ...chart.metadata, dependencies: enabled };
-  return { ...chart, metadata, subcharts };
+export function processDependencies(chart: Chart, values: Values, warn: Warn): Chart {
+  return withImports(withSelectedSubcharts(chart, { values, prefix: '', warn }), warn);
 }
 
-/** The first condition that has a boolean value decides. Otherwise the tags do. */
-// oxlint-disable-next-line max-params -- a dependency, the values, its parent's path, and the log
-function isEnabled(dependency: Dependency, values: Values, path: string, warn: Warn): boolean {
-  const { name, condition = '', tags = [] } = dependency;
-  for (const each of condition.trim().split(',')) {
-    const value = each === '' ? undefined : valueAt(values, path + each);
+/** The values that decide which of a chart's dependencies are enabled. */
+interface Switches {
+  readonly values: Values;
+  /** The start of the paths in the chart's conditions, such as `sub.subsub.`. */
+  readonly prefix: string;
+  readonly warn: Warn;
+}
+
+const usedNameOf = ({ alias, name }: Dependency): string => alias || name;
+
+const satisfies = ({ metadata }: Chart, { name, version = '' }: Dependency): boolean =>
+  metadata.name === name && isCompatibleRange(version, metadata.version);
+
+/** Returns the undeclared subcharts, and then one for each declaration, under its alias. */
+const candidatesOf = ({ subcharts }: Chart, declared: readonly Dependency[]): Chart[] => [
+  ...subcharts.filter((sub) => !declared.some((dependency) => satisfies(sub, dependency))),
+  ...declared.flatMap((dependency) => {
+    const match = subcharts.find((sub) => satisfies(sub, dependency));
+    return match ? { ...match, metadata: { ...match.metadata, name: usedNameOf(dependency) } } : [];
+  }),
+];
+
+/** Decides by the first boolean of a dependency's condition, or else by its tags. */
+function isEnabled(dependency: Dependency, { values, prefix, warn }: Switches): boolean {
+  const { condition = '', tags = [] } = dependency;
+  for (const path of condition.trim().match(/[^,]+/g) ?? []) {
+    const value = valueAt(values, prefix + path);
     if (typeof value === 'boolean') return value;
     if (value !== undefined && !isMap(value))
-      warn(`level=WARN msg="returned non-bool value" path=${each} chart=${name}`);
+      warn(`level=WARN msg="returned non-bool value" path=${path} chart=${usedNameOf(dependency)}`);
   }
-  const table = getKey(values, 'tags');
-  const flags = tags.map((tag) => (isMap(table) ? getKey(table, tag) : undefined));
-  return flags.includes(true) || !flags.includes(false);
+  const byTag = getKey(values, 'tags');
+  const settings = isMap(byTag) ? tags.map((tag) => getKey(byTag, tag)) : [];
+  return settings.includes(true) || !settings.includes(false);
 }
 
-function importValues(parent: Chart, warn: Warn): Chart {
-  const chart = { ...parent, subcharts: parent.subcharts.map((sub) => importValues(sub, warn)) };
-  if (chart.metadata.dependencies === undefined) return chart;
-  const values = coalesceValues(chart, {}, warn, true);
-  const imported: Values = {};
-  const dependencies = chart.metadata.dependencies.map((dependency) => {
-    const pairs = dependency['import-values']?.map(importPairOf);
-    for (const { child, parent: target } of pairs ?? []) {
-      const table = valueAt(values, `${dependency.name}.${child}`);
-      if (!isMap(table)) {
-        warn(
-          `level=WARN msg="ImportValues missing table from chart" chart=${dependency.name} error="\\"${child}\\" is not a table"`,
-        );
-        continue;
-      }
-      const keys = target === '.' ? [] : target.split('.');
-      mergeTables(
-        imported,
-        keys.reduceRight<Values>((inner, key) => ({ [key]: inner }), table),
-        warn,
-      );
-    }
-    return pairs === undefined ? dependency : { ...dependency, 'import-values': pairs };
-  });
-  const metadata = { ...chart.metadata, dependencies };
-  return { ...chart, metadata, values: mergeTables(deepCopy(values), imported, warn) };
+function withSelectedSubcharts(chart: Chart, inherited: Switches): Chart {
+  const { dependencies: declared, ...otherMetadata } = chart.metadata;
+  if (declared === undefined) return chart;
+  const { prefix, warn } = inherited;
+  const candidates = candidatesOf(chart, declared);
+  const values = coalesceValues({ ...chart, subcharts: candidates }, inherited.values, warn);
+  const disabled = declared.filter((one) => !isEnabled(one, { values, prefix, warn }));
+  const dependencies = declared
+    .filter((one) => !disabled.includes(one))
+    .map((one) => ({ ...one, name: usedNameOf(one), enabled: true }));
+  return {
+    ...chart,
+    metadata: dependencies.length > 0 ? { ...chart.metadata, dependencies } : otherMetadata,
+    subcharts: candidates
+      .filter(({ metadata }) => !disabled.some((one) => usedNameOf(one) === metadata.name))
+      .map((sub) =>
+        withSelectedSubcharts(sub, { values, prefix: `${prefix}${sub.metadata.name}.`, warn }),
+      ),
+  };
 }
 
-const importPairOf = (entry: Json): { child: string; parent: string } =>
-  isObject(entry)
-    ? { child: String(entry['child']), parent: String(entry['parent']) }
-    : { child: `exports.${String(entry)}`, parent: '.' };
+/** Returns a dependency's `import-values` in their long form. */
+const importsOf = (dependency: Dependency): { child: string; parent: string }[] =>
+  (dependency['import-values'] ?? []).map((entry) =>
+    isObject(entry)
+      ? { child: String(entry['child']), parent: String(entry['parent']) }
+      : { child: `exports.${String(entry)}`, parent: '.' },
+  );
+
+const nestAt = (path: string, map: Values): Values =>
+  path === '.' ? map : path.split('.').reduceRight<Values>((inner, key) => ({ [key]: inner }), map);
+
+/** Returns the maps that the dependencies import from `defaults`, merged. The earlier one wins. */
+function importedValues(declared: readonly Dependency[], defaults: Values, warn: Warn): Values {
+  const imports = declared.flatMap((one) => importsOf(one).map((paths) => ({ ...one, ...paths })));
+  return imports.reduce<Values>((total, { name, child, parent }) => {
+    const map = valueAt(defaults, `${name}.${child}`);
+    if (isMap(map)) return merge(keepingNulls, total, nestAt(parent, map), { warn });
+    warn(
+      `level=WARN msg="ImportValues missing table from chart" chart=${name} error="\\"${child}\\" is not a table"`,
+    );
+    return total;
+  }, {});
+}
+
+function withImports(selected: Chart, warn: Warn): Chart {
+  const chart = { ...selected, subcharts: selected.subcharts.map((sub) => withImports(sub, warn)) };
+  const dependencies = chart.metadata.dependencies?.map((one) =>
+    one['import-values'] ? { ...one, 'import-values': importsOf(one) } : one,
+  );
+  if (dependencies === undefined) return chart;
+  const defaults = combinedDefaults(chart, warn);
+  const imported = importedValues(dependencies, defaults, warn);
+  // The defaults share maps with the imports and with each other, so the merge needs a copy.
+  const values = merge(keepingNulls, deepCopy(defaults), imported, { warn });
+  return { ...chart, metadata: { ...chart.metadata, dependencies }, values };
+}

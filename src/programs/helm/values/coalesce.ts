@@ -1,4 +1,7 @@
-/** Combines user values with the defaults of a chart. Follows Helm's pkg/chart/common/util/coalesce.go. */
+/**
+ * Combines user values with the defaults of a chart. The rules are those of helm/helm
+ * pkg/chart/common/util/coalesce.go.
+ */
 import {
   type Value,
   deepCopy,
@@ -7,130 +10,116 @@ import {
   setKey,
   typeNameOf,
 } from '../../../lib/go-template/value.ts';
-import { goPlain, goQuote } from '../../../lib/go/text.ts';
+import { goQuote } from '../../../lib/go/text.ts';
 import { type Chart, ChartError, type Warn } from '../chart/chart.ts';
-import { type Values, jsonOf } from './values.ts';
+import {
+  type MergeContext,
+  type MergeRules,
+  deletingNulls,
+  infoLine,
+  keepAndWarn,
+  keepingNulls,
+  merge,
+  mergeNested,
+  remove,
+  showValue,
+  take,
+} from './merge.ts';
+import type { Values } from './values.ts';
 
-interface Merging {
-  readonly warn: Warn;
-  /** Whether `null` is kept. Otherwise it removes the default. */
-  readonly keepsNull: boolean;
-  /** The path of the table, for warnings. */
-  readonly prefix: string;
-}
+const skipNonMap = keepAndWarn(({ path }) => `warning: skipped value for ${path}: Not a table.`);
 
-const below = (merging: Merging, key: string): Merging => ({
-  ...merging,
-  prefix: merging.prefix === '' ? key : `${merging.prefix}.${key}`,
+/** The rules for the top level of a chart's defaults, while more values may still be laid over them. */
+const provisionalDefaults: MergeRules = {
+  ...keepingNulls,
+  map: { ...keepingNulls.map, other: skipNonMap },
+  other: {},
+};
+
+/** Returns the rules for the top level of a chart's defaults, under the user's values. */
+const finalDefaults = ({ subcharts }: Chart): MergeRules => ({
+  absent: { map: ({ offered }) => withoutNulls(offered), other: take },
+  null: { null: remove, map: remove, other: remove },
+  map: {
+    // A subchart's nulls must still meet its own defaults.
+    map: (entry) =>
+      subcharts.some(({ metadata }) => metadata.name === entry.key)
+        ? mergeNested(keepingNulls, entry)
+        : mergeNested(deletingNulls, { ...entry, offered: withoutNulls(entry.offered) }),
+    other: skipNonMap,
+  },
 });
 
-const report = ({ warn }: Merging, message: string): void =>
-  warn(`level=INFO msg=${goQuote(message)}`);
+const keepMap = keepAndWarn(({ key }) => `key ${key} is table. Skipping`);
+const keepNonMap = keepAndWarn(
+  ({ key }) => `Conflict: cannot merge map onto non-map for ${goQuote(key)}. Skipping.`,
+);
 
-/** Returns the values that templates see: `values` over the defaults of the chart and its subcharts. */
-// oxlint-disable-next-line max-params -- the last has a default
-export const coalesceValues = (
+/**
+ * The rules for a subchart's `global`, where the parent's wins. As in Helm, the copies are shallow:
+ * a subchart's changes to deeper maps show in its parent and its siblings.
+ */
+const inheritedGlobals: MergeRules = {
+  absent: { null: take, map: ({ offered }) => ({ ...(offered as Values) }), other: take },
+  null: { map: keepNonMap, other: take },
+  other: { null: take, map: keepNonMap, other: take },
+  map: {
+    null: keepMap,
+    map: (entry) =>
+      merge(keepingNulls, { ...(entry.offered as Values) }, entry.own as Values, entry),
+    other: keepMap,
+  },
+};
+
+/** Returns the values that a chart's templates see. They share nothing with the arguments. */
+export const coalesceValues = (chart: Chart, values: Values, warn: Warn): Values =>
+  fillTree(chart, deepCopy(values), finalDefaults, { warn, path: chart.metadata.name });
+
+/** Returns the defaults of a chart over those of its subcharts, with all their nulls. */
+export const combinedDefaults = (chart: Chart, warn: Warn): Values =>
+  fillTree(chart, {}, () => provisionalDefaults, { warn, path: chart.metadata.name });
+
+/** Fills the gaps in `target` from `source`, and returns `target`. */
+export const coalesceTables = (target: Values, source: Values, warn: Warn): Values =>
+  merge(deletingNulls, target, source, { warn });
+
+function fillTree(
   chart: Chart,
   values: Values,
-  warn: Warn,
-  keepsNull = false,
-): Values => coalesce(chart, deepCopy(values), { warn, keepsNull, prefix: '' });
-
-/** Adds to `target` what only `source` has. A `null` in `target` removes the key. */
-export const coalesceTables = (target: Values, source: Values, warn: Warn): Values =>
-  fillTable(target, source, { warn, keepsNull: false, prefix: '' });
-
-/** Like `coalesceTables`, but keeps `null`. */
-export const mergeTables = (target: Values, source: Values, warn: Warn): Values =>
-  fillTable(target, source, { warn, keepsNull: true, prefix: '' });
-
-function coalesce(chart: Chart, target: Values, outer: Merging): Values {
-  const merging = below(outer, chart.metadata.name);
-  for (const entry of Object.entries(deepCopy(chart.values)))
-    addDefault(chart, target, entry, merging);
-  for (const sub of chart.subcharts) {
-    const { name } = sub.metadata;
-    if (!Object.hasOwn(target, name)) setKey(target, name, {});
-    const own = target[name];
-    if (!isMap(own)) throw new ChartError(`type mismatch on ${name}: ${formatAsBool(own)}`);
-    copyGlobals(own, target, merging);
-    coalesce(sub, own, merging);
-  }
-  return target;
-}
-
-/** Helm formats the value with `%t`. */
-const formatAsBool = (value: Value): string =>
-  typeof value === 'boolean'
-    ? String(value)
-    : `%!t(${value === null ? '' : `${typeNameOf(value)}=`}${goPlain(jsonOf(value))})`;
-
-// oxlint-disable-next-line max-params -- a chart, the values, one default, and the options
-function addDefault(
-  chart: Chart,
-  target: Values,
-  [key, fallback]: [string, Value],
-  merging: Merging,
-): void {
-  const given = getKey(target, key);
-  if (given === undefined) {
-    if (merging.keepsNull) setKey(target, key, fallback);
-    else if (fallback !== null) setKey(target, key, removeNulls(fallback));
-  } else if (given === null && !merging.keepsNull) delete target[key];
-  else if (isMap(given) && isMap(fallback)) {
-    // A subchart's nulls must survive until they meet its own defaults.
-    const keepsNull = merging.keepsNull || chart.subcharts.some((sub) => sub.metadata.name === key);
-    if (!keepsNull) removeNulls(fallback);
-    fillTable(given, fallback, { ...below(merging, key), keepsNull });
-  } else if (isMap(given) && fallback !== null)
-    report(merging, `warning: skipped value for ${merging.prefix}.${key}: Not a table.`);
-}
-
-function removeNulls(value: Value): Value {
-  if (!isMap(value)) return value;
-  for (const [key, item] of Object.entries(value)) {
-    if (item === null) delete value[key];
-    else removeNulls(item);
-  }
-  return value;
-}
-
-function copyGlobals(child: Values, parent: Values, merging: Merging): void {
-  const [{ global: target = {} }, { global: source = {} }] = [child, parent];
-  if (!isMap(target) || !isMap(source)) {
-    const side = isMap(target) ? 'source' : 'destination';
-    return report(merging, `warning: skipping globals because ${side} global is not a table.`);
-  }
-  for (const [key, value] of Object.entries(source)) {
-    const own = getKey(target, key);
-    if (own === undefined || (!isMap(value) && !isMap(own)))
-      setKey(target, key, isMap(value) ? { ...value } : value);
-    else if (!isMap(value)) report(merging, `key ${key} is table. Skipping`);
-    else if (isMap(own))
-      setKey(
-        target,
-        key,
-        fillTable({ ...value }, own, { ...below(merging, key), keepsNull: true }),
-      );
-    else report(merging, `Conflict: cannot merge map onto non-map for ${goQuote(key)}. Skipping.`);
-  }
-  child['global'] = target;
-}
-
-function fillTable(target: Values, source: Values, merging: Merging): Values {
-  for (const [key, fallback] of Object.entries(source)) {
-    const given = getKey(target, key);
-    if (given === undefined) setKey(target, key, fallback);
-    else if (given === null) {
-      if (!merging.keepsNull && fallback !== null) delete target[key];
-    } else if (isMap(given) && isMap(fallback)) fillTable(given, fallback, below(merging, key));
-    else if (isMap(fallback) || (isMap(given) && fallback !== null)) {
-      const [path, shown] = [below(merging, key).prefix, goPlain(jsonOf(fallback))];
-      const problem = isMap(fallback)
-        ? `cannot overwrite table with non table for ${path}`
-        : `destination for ${path} is a table. Ignoring non-table value`;
-      report(merging, `warning: ${problem} (${shown})`);
+  rulesOf: (chart: Chart) => MergeRules,
+  context: MergeContext,
+): Values {
+  const { warn, path } = context;
+  merge(rulesOf(chart), values, deepCopy(chart.values), context);
+  for (const subchart of chart.subcharts) {
+    const { name } = subchart.metadata;
+    const section = sectionOf(values, name);
+    const { global: own = {} } = section;
+    const { global: inherited = {} } = values;
+    if (isMap(own) && isMap(inherited))
+      section['global'] = merge(inheritedGlobals, own, inherited, context);
+    else {
+      const side = isMap(own) ? 'source' : 'destination';
+      warn(infoLine(`warning: skipping globals because ${side} global is not a table.`));
     }
+    fillTree(subchart, section, rulesOf, { warn, path: `${path}.${name}` });
   }
-  return target;
+  return values;
+}
+
+/** Returns the map under a subchart's name, which it adds if there is none. */
+function sectionOf(values: Values, name: string): Values {
+  if (getKey(values, name) === undefined) setKey(values, name, {});
+  const section = getKey(values, name);
+  if (isMap(section)) return section;
+  // Helm formats the value with Go's verb for booleans.
+  const typed = section === null ? '<nil>' : `${typeNameOf(section)}=${showValue(section)}`;
+  const shown = typeof section === 'boolean' ? section : `%!t(${typed})`;
+  throw new ChartError(`type mismatch on ${name}: ${shown}`);
+}
+
+function withoutNulls(value: Value): Value {
+  if (!isMap(value)) return value;
+  const entries = Object.entries(value).filter(([, item]) => item !== null);
+  return Object.fromEntries(entries.map(([key, item]) => [key, withoutNulls(item)]));
 }
