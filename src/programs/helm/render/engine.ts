@@ -1,5 +1,6 @@
 /**
- * Runs the templates of a chart and its subcharts. Follows Helm's pkg/engine/engine.go.
+ * Runs the templates of a chart and its subcharts. The rules are those of helm/helm
+ * pkg/engine/engine.go.
  *
  * Simplified (Helm): A named template may include itself 40 times, where Helm allows 1,000, and the
  * templates of a chart may take 3,000,000 steps. Each distinct `lookup` asks the cluster once.
@@ -21,7 +22,7 @@ import { chartFunctions } from '../functions/index.ts';
 import { baseOf } from '../functions/strings.ts';
 import type { Values } from '../values/values.ts';
 import type { Capabilities } from './capabilities.ts';
-import { type ReleaseOptions, type Renderable, asValues, renderablesOf } from './objects.ts';
+import { type ChartScope, type ReleaseOptions, asValues, chartScopes } from './objects.ts';
 import {
   ChartFailureError,
   describeExecutionError,
@@ -85,7 +86,7 @@ export function* renderTemplates(
       return answers.get(key);
     });
     try {
-      const files = engine.render(renderablesOf(chart, deepCopy(values), options));
+      const files = engine.render(chart, deepCopy(values));
       if (open.size === 0) return files;
     } catch (error) {
       if (open.size === 0 || !(error instanceof ChartError || error instanceof LimitError))
@@ -95,12 +96,28 @@ export function* renderTemplates(
   }
 }
 
-/** Deeper paths come first, so that a parent's named template replaces a subchart's. */
-function compareRenderables({ path: a }: Renderable, { path: b }: Renderable): number {
-  return b.split('/').length - a.split('/').length || (a < b ? 1 : -1);
+const withoutMissingValues = (text: string): string => text.replaceAll('<no value>', '');
+
+interface TemplateFile extends ChartScope {
+  readonly path: string;
+  readonly text: string;
+  /** Whether the file only defines named templates. */
+  readonly isPartial: boolean;
 }
 
-const withoutMissingValues = (text: string): string => text.replaceAll('<no value>', '');
+const templateFilesOf = (scope: ChartScope): TemplateFile[] =>
+  scope.chart.templates
+    .map(({ name, data }) => ({
+      ...scope,
+      path: `${scope.folder}/${name}`,
+      text: data,
+      isPartial: baseOf(name).startsWith('_'),
+    }))
+    .filter(({ isPartial }) => isPartial || scope.chart.metadata.type !== 'library');
+
+/** Sorts first the file whose named templates win: a parent's before a subchart's. */
+const byPrecedence = ({ path: a }: TemplateFile, { path: b }: TemplateFile): number =>
+  a.split('/').length - b.split('/').length || Number(a > b) - Number(a < b);
 
 class Engine {
   private readonly options: EngineOptions;
@@ -137,31 +154,30 @@ class Engine {
     };
   }
 
-  render(renderables: readonly Renderable[]): Map<string, string> {
-    const sorted = renderables.toSorted(compareRenderables);
-    const templates = new Map<string, Template>();
-    this.scopes.push(templates);
-    const rendered = new Map<string, string>();
+  render(chart: Chart, values: Values): Map<string, string> {
+    const charts = chartScopes(chart, values, this.options);
+    const files = charts.flatMap(templateFilesOf).sort(byPrecedence).reverse();
     try {
-      for (const { path, text } of sorted) {
-        for (const [name, template] of parse({ name: path, text }, this.environment.functions))
-          if (!isBlank(template) || !templates.has(name)) templates.set(name, template);
-      }
-      for (const { path, basePath, scope } of sorted) {
-        if (baseOf(path).startsWith('_')) continue;
-        scope['Template'] = asValues({ Name: path, BasePath: basePath });
-        rendered.set(
-          path,
-          withoutMissingValues(execute(templates.get(path) as Template, scope, this.environment)),
-        );
-      }
+      this.scopes.push(this.definitionsOf(files));
+      const manifests = files.filter(({ isPartial }) => !isPartial);
+      return new Map(manifests.map((file) => [file.path, this.outputOf(file)]));
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
-      throw new ChartError(
-        error.executing ? describeExecutionError(error) : describeParseError(error),
-      );
+      throw new ChartError((error.executing ? describeExecutionError : describeParseError)(error));
     }
-    return rendered;
+  }
+
+  /** Parses files into one namespace. The last definition of a name wins, unless it is blank. */
+  private definitionsOf(files: readonly TemplateFile[]): Map<string, Template> {
+    const { functions } = this.environment;
+    const all = files.flatMap(({ path, text }) => [...parse({ name: path, text }, functions)]);
+    return new Map([...all.toReversed(), ...all.filter(([, template]) => !isBlank(template))]);
+  }
+
+  private outputOf({ path, folder, dot }: TemplateFile): string {
+    dot['Template'] = asValues({ Name: path, BasePath: `${folder}/templates` });
+    const template = this.findTemplate(path) as Template;
+    return withoutMissingValues(execute(template, dot, this.environment));
   }
 
   private findTemplate(name: string): Template | undefined {

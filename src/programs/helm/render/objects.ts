@@ -10,6 +10,7 @@ import {
   deepCopy,
   getKey,
   isMap,
+  setKey,
   stringList,
   typed,
 } from '../../../lib/go-template/value.ts';
@@ -29,15 +30,6 @@ export interface ReleaseOptions {
   /** 0 for `helm lint`, which neither installs nor upgrades. */
   readonly revision: number;
   readonly isUpgrade: boolean;
-}
-
-/** A template file, with the value of its dot. */
-export interface Renderable {
-  /** The path from the top chart: `web/charts/db/templates/service.yaml`. */
-  readonly path: string;
-  readonly text: string;
-  readonly basePath: string;
-  readonly scope: GoMap;
 }
 
 /** Gives a map Helm's type `Values`. */
@@ -62,38 +54,43 @@ export const asValues = (map: GoMap): GoMap =>
     },
   });
 
-/** Returns the templates of a chart and its subcharts. They may change `values`. */
-export function renderablesOf(
+/** A chart of the tree that is being rendered. */
+export interface ChartScope {
+  readonly chart: Chart;
+  /** The start of its files' paths, such as `web/charts/redis`. */
+  readonly folder: string;
+  /** The value of `.` in its files. They share it, and may change it. */
+  readonly dot: GoMap;
+}
+
+/** Returns the scopes of a chart and all its subcharts, level by level. */
+export function chartScopes(
   top: Chart,
-  topValues: Values,
-  { release, capabilities }: { release: ReleaseOptions; capabilities: Capabilities },
-): Renderable[] {
+  values: Values,
+  facts: { release: ReleaseOptions; capabilities: Capabilities },
+): ChartScope[] {
   const shared = {
-    Release: releaseObject(release),
-    Capabilities: capabilitiesObject(capabilities),
+    Release: releaseObject(facts.release),
+    Capabilities: capabilitiesObject(facts.capabilities),
   };
-  const found: Renderable[] = [];
-  const visit = (chart: Chart, values: Value, path: string): GoMap => {
-    const own = isMap(values) ? values : {};
-    const subcharts = chart.subcharts.map((sub) => {
-      const { name } = sub.metadata;
-      return [name, visit(sub, getKey(own, name), `${path}/charts/${name}`)];
-    });
-    const scope = asValues({
+  const dotOf = (chart: Chart, own: Value) =>
+    asValues({
       ...shared,
       Chart: { ...chartObject(chart.metadata), IsRoot: chart === top },
       Files: filesObject(chart.files),
-      Values: asValues(own),
-      Subcharts: Object.fromEntries(subcharts) as GoMap,
+      Values: asValues(isMap(own) ? own : {}),
+      Subcharts: {},
     });
-    for (const { name, data } of chart.templates) {
-      if (chart.metadata.type === 'library' && !baseOf(name).startsWith('_')) continue;
-      found.push({ path: `${path}/${name}`, text: data, basePath: `${path}/templates`, scope });
+  const scopes = [{ chart: top, folder: top.metadata.name, dot: dotOf(top, values) }];
+  for (const parent of scopes) {
+    for (const chart of parent.chart.subcharts) {
+      const { name } = chart.metadata;
+      const dot = dotOf(chart, getKey(parent.dot['Values'] as Values, name));
+      setKey(parent.dot['Subcharts'] as GoMap, name, dot);
+      scopes.push({ chart, folder: `${parent.folder}/charts/${name}`, dot });
     }
-    return scope;
-  };
-  visit(top, topValues, top.metadata.name);
-  return found;
+  }
+  return scopes;
 }
 
 const releaseObject = ({ name, namespace, revision, isUpgrade }: ReleaseOptions): GoMap => ({
