@@ -59,18 +59,14 @@ const expand = (template: string, match: RegExpExecArray): string =>
     return (/^\d+$/.test(name) ? match[Number(name)] : match.groups?.[name]) ?? '';
   });
 
+/** Returns at most `limit` pieces between the matches. An empty match at either end does not cut. */
 function split(source: string, text: string, limit: number): string[] {
-  if (limit === 0) return [];
-  if (source !== '' && text === '') return [''];
-  const parts: string[] = [];
-  let [start, end] = [0, 0];
-  for (const match of findAll(source, text, limit)) {
-    if (parts.length === limit - 1) break;
-    end = match.index;
-    if (end + match[0].length !== 0) parts.push(text.slice(start, end));
-    start = end + match[0].length;
-  }
-  return end === text.length ? parts : [...parts, text.slice(start)];
+  if (limit === 0 || text === '') return limit === 0 || source === '' ? [] : [''];
+  const cuts = findAll(source, text, limit)
+    .map(({ 0: match, index }) => ({ start: index, end: index + match.length }))
+    .filter(({ start, end }) => end > 0 && start < text.length)
+    .slice(0, limit > 0 ? limit - 1 : undefined);
+  return [0, ...cuts.map(({ end }) => end)].map((from, i) => text.slice(from, cuts[i]?.start));
 }
 
 const versionOf = (text: string): Version => parseVersion(text) ?? fail('invalid semantic version');

@@ -58,11 +58,12 @@ function splitIntoMap(separator: string, limit: number, text: string) {
   return stringMap(Object.fromEntries(parts.map((part, i) => [`_${i}`, part])));
 }
 
+/** Shortens a text to `width` with `...`, so that the part at `left` stays visible. */
 function abbreviate(left: number, width: number, text: string): string {
-  if (width < 4 || (left > 0 && width < 7) || text.length <= width) return text;
-  const from = Math.min(left, text.length - (width - 3));
-  if (from <= 4) return `${text.slice(0, width - 3)}...`;
-  return `...${from + width - 3 < text.length ? abbreviate(0, width - 3, text.slice(from)) : text.slice(from)}`;
+  if (text.length <= width || width < (left > 0 ? 7 : 4)) return text;
+  const keepsHead = left <= 4 || text.length <= width + 1;
+  const shown = keepsHead ? text : `...${text.slice(Math.min(left, text.length - width + 3))}`;
+  return shown.length > width ? `${shown.slice(0, width - 3)}...` : shown;
 }
 
 /** Breaks lines at spaces. With `breaksWords`, also inside a word that is longer than a line. */
@@ -70,20 +71,20 @@ function wrap(
   text: string,
   { width, newline, breaksWords }: { width: number; newline: string; breaksWords: boolean },
 ): string {
+  // From this index on, the rest fits in one line, and keeps all its spaces.
+  const fitsFrom = text.length - width;
+  if (fitsFrom <= 0) return text;
+  const wholeWords = `[^ ].{0,${width - 1}}(?= )`;
+  const longWord = breaksWords ? `[^ ]{1,${width}}` : '[^ ]+';
   const lines: string[] = [];
-  let at = 0;
-  while (text.length - at > width) {
-    if (text[at] === ' ') {
-      at += 1;
-      continue;
-    }
-    const space = text.slice(at, at + width + 1).lastIndexOf(' ');
-    const end = space >= 0 ? at + space : breaksWords ? at + width : text.indexOf(' ', at + width);
-    if (end < 0) break;
-    lines.push(text.slice(at, end));
-    at = space < 0 && breaksWords ? end : end + 1;
+  let end = 0;
+  for (const { 0: line, index } of text.matchAll(new RegExp(`${wholeWords}|${longWord}`, 'gs'))) {
+    if (index >= fitsFrom) break;
+    lines.push(line);
+    end = index + line.length;
   }
-  return join([...lines, text.slice(at)], newline || '\n');
+  if (end < text.length) lines.push(text.slice(end).replace(/^ /, '').slice(-width));
+  return join(lines, newline || '\n');
 }
 
 /** Turns `HTTPServer` and `http server` into `http_server`. */
