@@ -3,7 +3,7 @@ import { parseGoDuration } from '../../../lib/go/duration.ts';
 import { command } from '../command.ts';
 import { HelmError, prefixErrors } from '../errors.ts';
 import { boolFlag, listFlag } from '../flags.ts';
-import { collectErrors, connect } from '../release/cluster.ts';
+import { collectErrors, connect, errorsOf } from '../release/cluster.ts';
 import { HookRunner, hooksOf, readLog } from '../release/hooks.ts';
 import { timeoutFlag } from '../release/options.ts';
 import { printRelease } from '../release/print-release.ts';
@@ -29,15 +29,14 @@ export const test = command(
         (!hasNames || filter.includes(`name=${hook.name}`)) &&
         !filter.includes(`!name=${hook.name}`),
     );
-    const runner = new HookRunner(cluster, release, {
+    const options = {
       timeoutMs: parseGoDuration(timeout) ?? 0,
       isServerSide: release.apply_method === 'ssa',
       waits: true,
       skipsHooks: false,
-    });
-    const problems = yield* collectErrors([tests], function* (all) {
-      for (const hook of all) yield* runner.runOne(hook, 'test');
-    });
+    };
+    const runner = new HookRunner(cluster, release, options);
+    const problems = yield* errorsOf(runner.run('test', tests));
     yield* cluster.releases.update(release);
     printRelease(helm, release, { hidesNotes: true, isVerbose: helm.settings.DEBUG });
     if (logs) helm.print('\n');
@@ -50,7 +49,7 @@ export const test = command(
       const log = yield* prefixErrors(`unable to get pod logs for ${pod.name}`, reading);
       helm.print(`POD LOGS: ${pod.name}\n${log}\n`);
     });
-    yield* runner.cleanUp();
+    yield* runner.tidyUp();
     problems.push(...logProblems);
     if (problems.length > 0) throw new HelmError(problems.join('\n'));
   },

@@ -1,5 +1,6 @@
-/** Creates, updates and deletes the objects of a manifest. Follows helm/helm pkg/kube/client.go. */
-import { createMergePatch, strategicDiff } from '../../../api/patch/index.ts';
+/** Creates, updates and deletes the objects of a manifest. */
+import { createMergePatch } from '../../../api/patch/merge-patch.ts';
+import { strategicDiff } from '../../../api/patch/strategic-diff.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { JsonObject } from '../../../lib/json.ts';
 import { migrateToServerSideApply } from '../../kubectl/commands/apply-migrate.ts';
@@ -126,7 +127,8 @@ export class Cluster {
   }
 
   /**
-   * Changes a release's objects from `current` to `target`.
+   * Changes a release's objects from `current` to `target`. The rules are those of helm/helm
+   * pkg/kube/client.go.
    * @param created receives the objects that are new, also if there is an error.
    */
   // oxlint-disable-next-line max-params -- the last one is a result
@@ -147,14 +149,12 @@ export class Cluster {
         yield* prefixErrors('failed to create resource', this.createOne(info, options, created));
         continue;
       }
-      const original = current.find((one) => isSameObject(one, info))?.object ?? live;
-      problems.push(
-        ...(yield* collectErrors([info], () => this.updateOne(info, { original, live }, options))),
-      );
+      const earlier = current.find((old) => isSameObject(old, info))?.object ?? live;
+      problems.push(...(yield* errorsOf(this.overwrite({ info, earlier, live }, options))));
     }
-    const removed = current.filter((one) => !target.some((info) => isSameObject(one, info)));
+    const unwanted = current.filter((old) => !target.some((info) => isSameObject(old, info)));
     if (problems.length === 0)
-      problems.push(...(yield* collectErrors(removed, (info) => this.deleteUnlessKept(info))));
+      problems.push(...(yield* collectErrors(unwanted, (info) => this.prune(info))));
     if (problems.length > 0) throw new HelmError(problems.join(' && '));
   }
 
@@ -172,14 +172,26 @@ export class Cluster {
     if (problems.length > 0) throw new HelmError(problems.join('; '));
   }
 
-  private *deleteUnlessKept(info: Info): Coroutine {
+  private *overwrite(change: Change, options: ApplyOptions): Coroutine {
+    const { info, live } = change;
+    if (options.isServerSide) {
+      const migration = { object: live, manager: fieldManager, from: fieldManager };
+      if (options.migratesFields) yield* migrateToServerSideApply(this.kube, info, migration);
+      yield* this.apply(info, options);
+      return;
+    }
+    const { failure, ...write } = (options.forcesReplace ? planReplacement : planPatch)(change);
+    const request = { path: pathOf(info), query: { fieldManager }, ...write };
+    if (Object.keys(write.body).length > 0)
+      yield* prefixErrors(failure, this.kube.request(request));
+  }
+
+  /** Deletes an object, unless it is gone or asks to be kept. */
+  private *prune(info: Info): Coroutine {
     const live = yield* this.get(info);
     if (live === undefined || isKept(live)) return;
-    const { namespace, name, resource } = info;
-    yield* prefixErrors(
-      `failed to delete resource namespace=${namespace}, name=${name}, kind=${resource.kind}`,
-      this.delete([info]),
-    );
+    const shown = `namespace=${info.namespace}, name=${info.name}, kind=${info.resource.kind}`;
+    yield* prefixErrors(`failed to delete resource ${shown}`, this.delete([info]));
   }
 
   private *createOne(info: Info, options: ApplyOptions, created: Info[]): Coroutine {
@@ -187,36 +199,6 @@ export class Cluster {
       ? yield* this.apply(info, options)
       : yield* this.kube.create(info, info.object, { fieldManager });
     created.push({ ...info, name: metadataOf(object).name });
-  }
-
-  private *updateOne(
-    info: Info,
-    { original, live }: { original: JsonObject; live: JsonObject },
-    options: ApplyOptions,
-  ): Coroutine {
-    const { resource, name, object } = info;
-    const request = { path: pathOf(info), query: { fieldManager } };
-    if (options.forcesReplace === true) {
-      const { resourceVersion = '' } = metadataOf(live);
-      const metadata = { ...(object['metadata'] as JsonObject), resourceVersion };
-      const put = this.kube.request({ ...request, method: 'PUT', body: { ...object, metadata } });
-      yield* prefixErrors('failed to replace object', put);
-    } else if (options.isServerSide) {
-      const owners = { object: live, manager: fieldManager, from: fieldManager };
-      if (options.migratesFields === true) yield* migrateToServerSideApply(this.kube, info, owners);
-      yield* this.apply(info, options);
-    } else {
-      const definition = definitionOf(resource);
-      const body =
-        definition === undefined
-          ? createMergePatch(original, object)
-          : strategicDiff(definition, original, object, live);
-      if (Object.keys(body).length === 0) return;
-      yield* prefixErrors(
-        `cannot patch "${name}" with kind ${resource.kind}`,
-        this.kube.request({ ...request, method: 'PATCH', contentType: patchType(resource), body }),
-      );
-    }
   }
 
   private *apply(info: Info, { forcesConflicts = false }: ApplyOptions): Coroutine<JsonObject> {
@@ -240,6 +222,39 @@ export class Cluster {
       );
     }
   }
+}
+
+/** An object as the new revision wants it, as the earlier one wanted it, and as the server has it. */
+interface Change {
+  readonly info: Info;
+  readonly earlier: JsonObject;
+  readonly live: JsonObject;
+}
+
+interface ClientSideWrite {
+  /** An error's prefix. */
+  readonly failure: string;
+  readonly method: 'PUT' | 'PATCH';
+  readonly contentType?: string;
+  readonly body: JsonObject;
+}
+
+function planReplacement({ info: { object }, live }: Change): ClientSideWrite {
+  const { resourceVersion = '' } = metadataOf(live);
+  const metadata = { ...(object['metadata'] as JsonObject), resourceVersion };
+  return { failure: 'failed to replace object', method: 'PUT', body: { ...object, metadata } };
+}
+
+function planPatch({ info: { name, resource, object }, earlier, live }: Change): ClientSideWrite {
+  const definition = definitionOf(resource);
+  return {
+    failure: `cannot patch "${name}" with kind ${resource.kind}`,
+    method: 'PATCH',
+    contentType: patchType(resource),
+    body: definition
+      ? strategicDiff(definition, earlier, object, live)
+      : createMergePatch(earlier, object),
+  };
 }
 
 function checkOptions(options: ApplyOptions, operation: 'create' | 'update'): void {
@@ -270,3 +285,7 @@ export function* collectErrors<T>(
   }
   return messages;
 }
+
+/** Runs all the steps, and returns the messages of those that failed. */
+export const errorsOf = (...steps: Coroutine[]): Coroutine<string[]> =>
+  collectErrors(steps, (step) => step);

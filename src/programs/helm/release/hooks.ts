@@ -1,10 +1,12 @@
-/** Runs a release's hooks. Follows helm/helm pkg/action/hooks.go. */
+/**
+ * Runs a release's hooks. The rules are those of helm/helm pkg/action/hooks.go.
+ */
+import type { Pod } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { JsonObject } from '../../../lib/json.ts';
-import { type Info, itemsOf, metadataOf } from '../../kubectl/targets.ts';
-import { messageOf, prefixErrors } from '../errors.ts';
+import { type Info, itemsOf } from '../../kubectl/targets.ts';
+import { prefixErrors } from '../errors.ts';
 import { timestamp } from '../timestamps.ts';
-import type { Cluster } from './cluster.ts';
+import { type Cluster, errorsOf } from './cluster.ts';
 import { hookReadiness } from './readiness.ts';
 import type { Release, ReleaseHook } from './release.ts';
 import { waitUntilDeleted, waitUntilReady } from './wait.ts';
@@ -26,12 +28,37 @@ export const hooksOf = ({ hooks = [] }: Release, event: string): ReleaseHook[] =
         (a.weight ?? 0) - (b.weight ?? 0) || Number(a.name > b.name) - Number(a.name < b.name),
     );
 
+/** Runs the hooks of an event until one fails, and tidies up after them. */
+export function* runHooks(
+  cluster: Cluster,
+  release: Release,
+  event: string,
+  options: HookOptions,
+): Coroutine {
+  if (options.skipsHooks) return;
+  const runner = new HookRunner(cluster, release, options);
+  // Not `finally`, which would also tidy up after Ctrl-C.
+  try {
+    yield* runner.run(event, hooksOf(release, event));
+  } catch (error) {
+    yield* runner.tidyUp();
+    throw error;
+  }
+  yield* runner.tidyUp();
+}
+
+/** The queries that find the Pods of a hook, by its kind. */
+const podQueries = new Map<string, (name: string) => Record<string, string>>([
+  ['Job', (name) => ({ labelSelector: `job-name=${name}` })],
+  ['Pod', (name) => ({ fieldSelector: `metadata.name=${name}` })],
+]);
+
+/** Runs hooks, and remembers those that it created, so that it can apply their policies later. */
 export class HookRunner {
   private readonly cluster: Cluster;
   private readonly release: Release;
   private readonly options: HookOptions;
-  /** The hooks that have ended, and whose delete policies have not been applied yet. */
-  private readonly ended: ReleaseHook[] = [];
+  private readonly created: ReleaseHook[] = [];
 
   constructor(cluster: Cluster, release: Release, options: HookOptions) {
     this.cluster = cluster;
@@ -39,82 +66,75 @@ export class HookRunner {
     this.options = options;
   }
 
-  /** Runs the hooks of an event until one fails, and then applies their delete policies. */
-  *run(event: string): Coroutine {
-    if (this.options.skipsHooks) return;
-    try {
-      for (const hook of hooksOf(this.release, event)) yield* this.runOne(hook, event);
-    } catch (error) {
-      yield* this.cleanUp();
-      throw error;
+  *run(event: string, hooks: readonly ReleaseHook[]): Coroutine {
+    for (const hook of hooks) {
+      if (!hook.delete_policies?.length) hook.delete_policies = ['before-hook-creation'];
+      if (isDeletedOn('before-hook-creation', hook)) yield* this.remove(hook);
+      const infos = yield* this.objectsOf(hook, event);
+      yield* this.track(hook, this.launch(hook, infos, event));
     }
-    yield* this.cleanUp();
   }
 
-  /** Creates a hook's objects, and waits until they have finished. */
-  *runOne(hook: ReleaseHook, event: string): Coroutine {
-    const { cluster, options } = this;
-    const now = () => timestamp(cluster.helm.nowMs);
-    if (!hook.delete_policies?.length) hook.delete_policies = ['before-hook-creation'];
-    yield* this.deleteIf(hook, 'before-hook-creation');
-    const failure = `unable to build kubernetes object for ${event} hook ${hook.path}`;
-    const infos = yield* cluster.build(hook.manifest, failure);
-    const started_at = now();
+  /** Applies the policies for each created hook's outcome, the newest hook first. */
+  *tidyUp(): Coroutine {
+    for (const hook of this.created.toReversed()) {
+      const outcome = hook.last_run.phase === 'Succeeded' ? 'hook-succeeded' : 'hook-failed';
+      if (hook.output_log_policies?.includes(outcome)) {
+        for (const message of yield* errorsOf(printLogs(this.cluster, hook)))
+          this.cluster.helm.printError(`error outputting logs for hook: ${message}\n`);
+      }
+      if (isDeletedOn(outcome, hook)) yield* this.remove(hook);
+    }
+  }
+
+  /** Runs `work`, and keeps its times and its outcome in the hook's `last_run`. */
+  private *track(hook: ReleaseHook, work: Coroutine): Coroutine {
+    const { helm, releases } = this.cluster;
+    const started_at = timestamp(helm.nowMs);
     hook.last_run = { started_at, phase: 'Running' };
-    yield* cluster.releases.record(this.release);
+    yield* releases.record(this.release);
     let phase = 'Failed';
-    let created: readonly Info[] = [];
     try {
-      created = yield* prefixErrors(
-        `warning: Hook ${event} ${hook.path} failed`,
-        cluster.create(infos, { isServerSide: options.isServerSide }),
-      );
-      this.ended.unshift(hook);
-      yield* waitUntilReady(cluster, created, options.timeoutMs, hookReadiness);
+      yield* work;
       phase = 'Succeeded';
     } finally {
-      hook.last_run = { started_at, completed_at: now(), phase };
+      hook.last_run = { started_at, completed_at: timestamp(helm.nowMs), phase };
     }
   }
 
-  /** Prints the logs of the hooks that have ended, and deletes them, if their policies say so. */
-  *cleanUp(): Coroutine {
-    for (const hook of this.ended.splice(0)) {
-      const policy = hook.last_run.phase === 'Succeeded' ? 'hook-succeeded' : 'hook-failed';
-      try {
-        if (hook.output_log_policies?.includes(policy)) yield* this.printLogs(hook);
-      } catch (error) {
-        this.cluster.helm.printError(`error outputting logs for hook: ${messageOf(error)}\n`);
-      }
-      yield* this.deleteIf(hook, policy);
-    }
+  private *launch(hook: ReleaseHook, infos: readonly Info[], event: string): Coroutine {
+    const { isServerSide, timeoutMs } = this.options;
+    const creating = this.cluster.create(infos, { isServerSide });
+    const running = yield* prefixErrors(`warning: Hook ${event} ${hook.path} failed`, creating);
+    this.created.push(hook);
+    yield* waitUntilReady(this.cluster, running, timeoutMs, hookReadiness);
   }
 
-  private *deleteIf(hook: ReleaseHook, policy: string): Coroutine {
-    // Deleting a definition would delete all its objects.
-    if (hook.kind === 'CustomResourceDefinition' || !hook.delete_policies?.includes(policy)) return;
-    const { cluster, options } = this;
-    const failure = `unable to build kubernetes object for deleting hook ${hook.path}`;
-    const infos = yield* cluster.build(hook.manifest, failure);
-    yield* cluster.delete(infos);
-    if (options.waits) yield* waitUntilDeleted(cluster, infos, options.timeoutMs);
+  private *remove(hook: ReleaseHook): Coroutine {
+    const infos = yield* this.objectsOf(hook, 'deleting');
+    yield* this.cluster.delete(infos);
+    if (this.options.waits) yield* waitUntilDeleted(this.cluster, infos, this.options.timeoutMs);
   }
 
-  private *printLogs({ kind, name, manifest, path }: ReleaseHook): Coroutine {
-    if (kind !== 'Job' && kind !== 'Pod') return;
-    const { kube, helm } = this.cluster;
-    const [info] = yield* this.cluster.build(manifest, path);
-    const pods = `/api/v1/namespaces/${info?.namespace ?? ''}/pods`;
-    const query =
-      kind === 'Job'
-        ? { labelSelector: `job-name=${name}` }
-        : { fieldSelector: `metadata.name=${name}` };
-    for (const pod of itemsOf(yield* kube.request({ path: pods, query }))) {
-      for (const container of (pod['spec'] as JsonObject)['containers'] as JsonObject[]) {
-        const log = `${pods}/${metadataOf(pod).name}/log`;
-        helm.printError(yield* readLog(this.cluster, log, String(container['name'])));
-      }
-    }
+  private objectsOf({ manifest, path }: ReleaseHook, purpose: string): Coroutine<Info[]> {
+    const failure = `unable to build kubernetes object for ${purpose} hook ${path}`;
+    return this.cluster.build(manifest, failure);
+  }
+}
+
+/** Whether a policy deletes a hook. A CRD always stays, since all its objects would go with it. */
+const isDeletedOn = (policy: string, { kind, delete_policies = [] }: ReleaseHook): boolean =>
+  kind !== 'CustomResourceDefinition' && delete_policies.includes(policy);
+
+function* printLogs(cluster: Cluster, hook: ReleaseHook): Coroutine {
+  const query = podQueries.get(hook.kind)?.(hook.name);
+  if (query === undefined) return;
+  const [first] = yield* cluster.build(hook.manifest, hook.path);
+  const path = `/api/v1/namespaces/${first?.namespace}/pods`;
+  const pods = itemsOf(yield* cluster.kube.request({ path, query })) as unknown as Pod[];
+  for (const { metadata, spec } of pods) {
+    for (const { name } of spec?.containers ?? [])
+      cluster.helm.printError(yield* readLog(cluster, `${path}/${metadata.name}/log`, name));
   }
 }
 

@@ -1,13 +1,22 @@
-/** Rolls a release back, as a new revision. Follows helm/helm pkg/action/rollback.go. */
+/**
+ * Rolls a release back, as a new revision. The rules are those of helm/helm pkg/action/rollback.go.
+ */
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Info } from '../../kubectl/targets.ts';
-import { HelmError, messageOf, prefixErrors, wrapError } from '../errors.ts';
+import { HelmError } from '../errors.ts';
 import { timestamp } from '../timestamps.ts';
 import type { Cluster } from './cluster.ts';
-import { HookRunner } from './hooks.ts';
-import { type RolloutOptions, usesServerSide, waitIfAsked } from './options.ts';
-import { withOwner } from './ownership.ts';
-import { type Release, releaseNameProblem, setStatus } from './release.ts';
+import { type RolloutOptions, usesServerSide } from './options.ts';
+import { releaseNameProblem } from './release.ts';
+import {
+  type Procedure,
+  type Rollout,
+  buildObjects,
+  cleanUpIfAsked,
+  recordFailure,
+  rollOut,
+  storeRevision,
+  supersedeReplaced,
+} from './rollout.ts';
 import { releaseNotFound, systemLabels } from './storage.ts';
 
 export interface RollbackOptions extends RolloutOptions {
@@ -20,82 +29,70 @@ export interface RollbackOptions extends RolloutOptions {
   readonly isDryRun: boolean;
 }
 
+const rollback: Procedure<RollbackOptions> = {
+  command: 'rollback',
+  checks: [],
+  setup: [storeRevision, buildObjects],
+  isCancellable: false,
+  onSuccess: [
+    ({ cluster, release }) => cluster.releases.supersedeDeployed(release.name),
+    markDeployed,
+  ],
+  onFailure({ stage }) {
+    if (stage === 'write')
+      return [
+        logFailure,
+        supersedeReplaced,
+        recordFailure('Rollback'),
+        (rollout) => cleanUpIfAsked(rollout),
+      ];
+    // As in Helm, a failed hook leaves the revision pending.
+    return stage === 'wait' ? [recordFailure('Release'), failWithName] : [];
+  },
+};
+
 export function* rollBack(cluster: Cluster, name: string, options: RollbackOptions): Coroutine {
-  if (releaseNameProblem(name) !== undefined)
+  if (releaseNameProblem(name))
     throw new HelmError(`prepareRollback: Release name is invalid: ${name}`);
   if (options.version < 0) throw new HelmError('invalid release revision');
   const history = yield* cluster.releases.history(name);
-  const current = history.at(-1);
-  if (current === undefined) throw new HelmError(releaseNotFound);
-  const version = options.version || current.version - 1;
-  const previous = history.find((revision) => revision.version === version);
-  if (previous === undefined) throw new HelmError(`release has no ${version} version`);
-  const isServerSide = usesServerSide(options.serverSide, previous.apply_method);
-  if (options.isDryRun) return;
-  const target: Release = {
-    ...previous,
-    info: {
-      first_deployed: current.info.first_deployed,
-      last_deployed: timestamp(cluster.helm.nowMs),
-      description: `Rollback to ${version}`,
-      status: 'pending-rollback',
-      notes: previous.info.notes,
+  const replaced = history.at(-1);
+  if (replaced === undefined) throw new HelmError(releaseNotFound);
+  const wanted = options.version || replaced.version - 1;
+  const restored = history.find(({ version }) => version === wanted);
+  if (restored === undefined) throw new HelmError(`release has no ${wanted} version`);
+  const isServerSide = usesServerSide(options.serverSide, restored.apply_method);
+  const labels = Object.entries(restored.labels).filter(([key]) => !systemLabels.includes(key));
+  yield* rollOut(rollback, {
+    cluster,
+    replaced,
+    release: {
+      ...restored,
+      version: replaced.version + 1,
+      info: {
+        first_deployed: replaced.info.first_deployed,
+        last_deployed: timestamp(cluster.helm.nowMs),
+        status: 'pending-rollback',
+        description: `Rollback to ${wanted}`,
+        notes: restored.info.notes,
+      },
+      apply_method: isServerSide ? 'ssa' : 'csa',
+      labels: Object.fromEntries(labels),
     },
-    version: current.version + 1,
-    apply_method: isServerSide ? 'ssa' : 'csa',
-    labels: Object.fromEntries(
-      Object.entries(previous.labels).filter(([key]) => !systemLabels.includes(key)),
-    ),
-  };
-  yield* cluster.releases.create(target, options.maxHistory);
-  yield* perform(cluster, current, target, { ...options, isServerSide, migratesFields: true });
-  yield* cluster.releases.supersedeDeployed(name);
-  target.info.status = 'deployed';
-  yield* cluster.releases.update(target);
+    options: { ...options, isServerSide, migratesFields: true },
+    isDryRun: options.isDryRun,
+  });
 }
 
-function* perform(
-  cluster: Cluster,
-  current: Release,
-  target: Release,
-  options: RollbackOptions,
-): Coroutine {
-  const { helm, releases } = cluster;
-  const [before, after] = yield* buildBoth(cluster, current, target);
-  const hooks = new HookRunner(cluster, target, options);
-  yield* hooks.run('pre-rollback');
-  const created: Info[] = [];
-  try {
-    yield* cluster.update(before, after, options, created);
-  } catch (error) {
-    const description = `Rollback "${target.name}" failed: ${messageOf(error)}`;
-    helm.log('WARN', description);
-    current.info.status = 'superseded';
-    setStatus(target, 'failed', description);
-    yield* releases.record(current);
-    yield* releases.record(target);
-    if (options.cleansUp)
-      yield* prefixErrors('an error occurred while cleaning up resources', cluster.delete(created));
-    throw error;
-  }
-  try {
-    yield* waitIfAsked(cluster, after, options);
-  } catch (error) {
-    setStatus(target, 'failed', `Release "${target.name}" failed: ${messageOf(error)}`);
-    yield* releases.record(target);
-    throw wrapError(`release ${target.name} failed`, error);
-  }
-  yield* hooks.run('post-rollback');
+function markDeployed({ cluster, release }: Rollout): Coroutine {
+  release.info.status = 'deployed';
+  return cluster.releases.update(release);
 }
 
-/** Returns the objects of the current revision, and those of the one that replaces it. */
-export function* buildBoth(
-  cluster: Cluster,
-  current: Release,
-  target: Release,
-): Coroutine<[Info[], Info[]]> {
-  const failure = (which: string) =>
-    `unable to build kubernetes objects from ${which} release manifest`;
-  const before = yield* cluster.build(current.manifest, failure('current'));
-  return [before, withOwner(yield* cluster.build(target.manifest, failure('new')), target)];
+function* logFailure({ cluster, release }: Rollout, message: string): Coroutine {
+  cluster.helm.log('WARN', `Rollback "${release.name}" failed: ${message}`);
+}
+
+function failWithName({ release }: Rollout, message: string): never {
+  throw new HelmError(`release ${release.name} failed: ${message}`);
 }

@@ -1,25 +1,35 @@
-/** Upgrades a release to a new chart or new values. Follows helm/helm pkg/action/upgrade.go. */
+/**
+ * Upgrades a release to a new chart or new values. The rules are those of helm/helm
+ * pkg/action/upgrade.go.
+ */
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { Info } from '../../kubectl/targets.ts';
 import type { HelmContext } from '../context.ts';
-import { HelmError, messageOf, prefixErrors, wrapError } from '../errors.ts';
+import { HelmError, prefixErrors } from '../errors.ts';
 import { timestamp } from '../timestamps.ts';
 import { coalesceTables } from '../values/coalesce.ts';
 import { valuesFromJson } from '../values/values.ts';
-import { cancellable } from './cancel.ts';
-import { type Cluster, connect, isSameObject } from './cluster.ts';
-import { HookRunner } from './hooks.ts';
-import { usesServerSide, waitIfAsked } from './options.ts';
-import { findAdopted } from './ownership.ts';
+import { connect } from './cluster.ts';
+import { usesServerSide } from './options.ts';
 import { computedValues } from './print-release.ts';
-import { type Release, releaseNameProblem, setStatus } from './release.ts';
+import { type Release, type ReleaseStatus, releaseNameProblem, setStatus } from './release.ts';
 import {
   type ChartRequest,
   type DeployOptions,
   checkDeployOptions,
   renderRevision,
 } from './render-release.ts';
-import { buildBoth, rollBack } from './rollback.ts';
+import { rollBack } from './rollback.ts';
+import {
+  type Procedure,
+  type Rollout,
+  adoptObjects,
+  buildObjects,
+  cleanUpIfAsked,
+  recordFailure,
+  rollOut,
+  storeRevision,
+  supersedeReplaced,
+} from './rollout.ts';
 
 export interface UpgradeOptions extends DeployOptions {
   /** The flag that says what becomes of the last revision's values, if one was given. */
@@ -30,149 +40,126 @@ export interface UpgradeOptions extends DeployOptions {
   readonly cleansUp: boolean;
 }
 
+const upgrade: Procedure<UpgradeOptions> = {
+  command: 'upgrade',
+  checks: [buildObjects, adoptObjects],
+  setup: [storeRevision],
+  isCancellable: true,
+  errorPrefixes: { preHooks: 'pre-upgrade hooks failed', postHooks: 'post-upgrade hooks failed' },
+  onSuccess: [supersedeReplaced, markDeployed],
+  onFailure: () => [
+    logFailure,
+    recordFailure('Upgrade'),
+    (rollout, message) => cleanUpIfAsked(rollout, originalError(message)),
+    rollBackIfAsked,
+  ],
+};
+
+const originalError = (message: string): string => `. original upgrade error: ${message}`;
+
 export function* upgradeRelease(
   helm: HelmContext,
   request: ChartRequest,
   given: UpgradeOptions,
 ): Coroutine<Release> {
+  const { name } = request;
   const cluster = yield* connect(helm);
   checkDeployOptions(given);
-  const { last, current } = yield* findRevisions(cluster, request.name);
-  const isServerSide = usesServerSide(given.serverSide, last.apply_method);
-  const options = { ...given, isServerSide, migratesFields: current.apply_method !== 'ssa' };
-  const release = yield* prepare(cluster, request, { last, current }, options);
-  const [before, after] = yield* buildBoth(cluster, current, release);
-  const added = after.filter((info) => !before.some((one) => isSameObject(one, info)));
-  const adopted = yield* prefixErrors(
-    'unable to continue with update',
-    findAdopted(cluster, added, { release, takesOwnership: options.takesOwnership }),
-  );
-  if (options.dryRun !== 'none') {
-    release.info.description = options.description || 'Dry run complete';
-    return release;
-  }
-  yield* cluster.releases.create(release, options.maxHistory);
-  const created: Info[] = [];
-  function* perform(): Coroutine {
-    const hooks = new HookRunner(cluster, release, options);
-    yield* prefixErrors('pre-upgrade hooks failed', hooks.run('pre-upgrade'));
-    yield* cluster.update([...before, ...adopted], after, options, created);
-    yield* waitIfAsked(cluster, after, options);
-    yield* prefixErrors('post-upgrade hooks failed', hooks.run('post-upgrade'));
-  }
-  try {
-    yield* cancellable(helm, release.name, perform());
-  } catch (error) {
-    yield* fail(cluster, release, { error, created }, options);
-  }
-  current.info.status = 'superseded';
-  yield* cluster.releases.record(current);
-  setStatus(release, 'deployed', options.description || 'Upgrade complete');
-  yield* cluster.releases.update(release);
-  return release;
-}
-
-interface Revisions {
-  readonly last: Release;
-  /** The revision that is replaced: the last deployed one, if there is one. */
-  readonly current: Release;
-}
-
-function* findRevisions({ releases }: Cluster, name: string): Coroutine<Revisions> {
-  if (releaseNameProblem(name) !== undefined)
-    throw new HelmError(`release name is invalid: ${name}`);
-  const history = yield* releases.history(name);
-  const last = history.at(-1);
-  if (last?.info.status.startsWith('pending-'))
-    throw new HelmError('another operation (install/upgrade/rollback) is in progress');
-  const current =
-    history.findLast(({ info }) => info.status === 'deployed') ??
-    (['failed', 'superseded'].includes(last?.info.status ?? '') ? last : undefined);
-  if (!last || !current) throw new HelmError(`"${name}" has no deployed releases`);
-  return { last, current };
-}
-
-function* prepare(
-  cluster: Cluster,
-  request: ChartRequest,
-  { last, current }: Revisions,
-  options: UpgradeOptions,
-): Coroutine<Release> {
-  const { helm } = cluster;
-  const { name, namespace } = current;
+  if (releaseNameProblem(name)) throw new HelmError(`release name is invalid: ${name}`);
+  const { last, replaced } = startingPoint(name, yield* cluster.releases.history(name));
+  const options = {
+    ...given,
+    isServerSide: usesServerSide(given.serverSide, last.apply_method),
+    migratesFields: replaced.apply_method !== 'ssa',
+  };
+  const isDryRun = options.dryRun !== 'none';
+  const identity = { name: replaced.name, namespace: replaced.namespace };
   const version = last.version + 1;
-  const { notes, ...rendered } = yield* renderRevision(
-    helm,
-    withEarlierValues(helm, request, current, options),
-    { ...options, cluster, release: { name, namespace, revision: version, isUpgrade: true } },
-  );
+  const inherited = inheritance[options.valuesFlag ?? 'none'](helm, request, replaced);
+  const { notes, ...content } = yield* renderRevision(helm, inherited, {
+    ...options,
+    cluster,
+    release: { ...identity, revision: version, isUpgrade: true },
+  });
   const labels = Object.entries({ ...last.labels, ...options.labels });
-  return {
-    ...rendered,
-    name,
-    namespace,
+  const release: Release = {
+    ...identity,
+    ...content,
+    version,
     info: {
-      first_deployed: current.info.first_deployed,
+      first_deployed: replaced.info.first_deployed,
       last_deployed: timestamp(helm.nowMs),
-      description: 'Preparing upgrade',
       status: 'pending-upgrade',
+      description: isDryRun ? options.description || 'Dry run complete' : 'Preparing upgrade',
       notes,
     },
-    version,
     apply_method: options.isServerSide ? 'ssa' : 'csa',
     labels: Object.fromEntries(labels.filter(([, value]) => value !== 'null')),
   };
+  yield* rollOut(upgrade, { cluster, release, replaced, options, isDryRun });
+  return release;
 }
 
-/** Without a flag, the earlier values are kept only if no new ones are given. */
-function withEarlierValues(
-  helm: HelmContext,
-  request: ChartRequest,
-  current: Release,
-  { valuesFlag }: UpgradeOptions,
-): ChartRequest {
-  if (valuesFlag === 'reset-values') return request;
-  const earlier = valuesFromJson(current.config ?? {});
-  if (valuesFlag === undefined)
-    return Object.keys(request.values).length === 0 ? { ...request, values: earlier } : request;
-  const values = coalesceTables(request.values, earlier, helm.warn);
-  if (valuesFlag === 'reset-then-reuse-values') return { ...request, values };
-  const defaults = valuesFromJson(computedValues(helm, current));
-  return { ...request, values, chart: { ...request.chart, values: defaults } };
+const newestWith = (
+  revisions: readonly Release[],
+  ...statuses: ReleaseStatus[]
+): Release | undefined => revisions.findLast(({ info }) => statuses.includes(info.status));
+
+/** Returns the last revision, and the one that an upgrade replaces. Throws if it cannot start. */
+function startingPoint(name: string, history: Release[]): { last: Release; replaced: Release } {
+  const last = history.at(-1);
+  if (last?.info.status.startsWith('pending-'))
+    throw new HelmError('another operation (install/upgrade/rollback) is in progress');
+  const replaced =
+    newestWith(history, 'deployed') ?? newestWith(history.slice(-1), 'failed', 'superseded');
+  if (last && replaced) return { last, replaced };
+  throw new HelmError(`"${name}" has no deployed releases`);
 }
 
-/** Records the failure, cleans up and rolls back as the flags say. Always throws. */
-function* fail(
-  cluster: Cluster,
-  release: Release,
-  { error, created }: { error: unknown; created: readonly Info[] },
-  options: UpgradeOptions,
-): Coroutine<never> {
-  const { name } = release;
-  const message = messageOf(error);
-  const during = (step: string) =>
-    `an error occurred while ${step}. original upgrade error: ${message}`;
-  cluster.helm.log('WARN', 'upgrade failed', { name, error: message });
-  setStatus(release, 'failed', `Upgrade "${name}" failed: ${message}`);
-  yield* cluster.releases.record(release);
-  if (options.cleansUp)
-    yield* prefixErrors(during('cleaning up resources'), cluster.delete(created));
-  if (!options.rollsBackOnFailure) throw error;
-  const history = yield* cluster.releases.history(name);
-  const good = history.findLast(({ info }) => ['superseded', 'deployed'].includes(info.status));
-  if (good === undefined) {
-    throw wrapError(
-      'unable to find a previously successful release when attempting to rollback. original upgrade error',
-      error,
+type Inheritance = (helm: HelmContext, request: ChartRequest, replaced: Release) => ChartRequest;
+
+const withOldValues: Inheritance = (helm, request, { config = {} }) => ({
+  ...request,
+  values: coalesceTables(request.values, valuesFromJson(config), helm.warn),
+});
+
+/** The values that an upgrade takes from the replaced revision, for each flag. */
+const inheritance: Record<NonNullable<UpgradeOptions['valuesFlag']> | 'none', Inheritance> = {
+  none: (helm, request, replaced) =>
+    Object.keys(request.values).length > 0 ? request : withOldValues(helm, request, replaced),
+  'reset-values': (_, request) => request,
+  'reset-then-reuse-values': withOldValues,
+  'reuse-values': (helm, request, replaced) => ({
+    ...withOldValues(helm, request, replaced),
+    chart: { ...request.chart, values: valuesFromJson(computedValues(helm, replaced)) },
+  }),
+};
+
+function markDeployed({ cluster, release, options }: Rollout<UpgradeOptions>): Coroutine {
+  setStatus(release, 'deployed', options.description || 'Upgrade complete');
+  return cluster.releases.update(release);
+}
+
+function* logFailure({ cluster, release }: Rollout, message: string): Coroutine {
+  cluster.helm.log('WARN', 'upgrade failed', { name: release.name, error: message });
+}
+
+function* rollBackIfAsked(
+  { cluster, release: { name }, options }: Rollout<UpgradeOptions>,
+  message: string,
+): Coroutine {
+  if (!options.rollsBackOnFailure) return;
+  const target = newestWith(yield* cluster.releases.history(name), 'superseded', 'deployed');
+  if (target === undefined)
+    throw new HelmError(
+      `unable to find a previously successful release when attempting to rollback${originalError(message)}`,
     );
-  }
-  const rollback = { version: good.version, maxHistory: 0, cleansUp: false, isDryRun: false };
+  const own = { version: target.version, maxHistory: 0, cleansUp: false, isDryRun: false };
   yield* prefixErrors(
-    during('rolling back the release'),
-    rollBack(cluster, name, { ...options, ...rollback }),
+    `an error occurred while rolling back the release${originalError(message)}`,
+    rollBack(cluster, name, { ...options, ...own }),
   );
-  throw wrapError(
-    `release ${name} failed, and has been rolled back due to rollback-on-failure being set`,
-    error,
+  throw new HelmError(
+    `release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${message}`,
   );
 }
