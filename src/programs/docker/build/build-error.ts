@@ -44,19 +44,15 @@ export function didYouMean(word: string, names: readonly string[]): string {
   return best !== undefined && distanceOf(best) < 3 ? ` (did you mean ${best}?)` : '';
 }
 
-/** Formats the lines around an error. Follows solver/errdefs/source.go. */
+/** Formats the lines around an error. */
 export function formatExcerpt(name: string, text: string, { line, endLine }: LineRange): string {
-  const lines = text.split('\n');
-  if (line < 1 || line > lines.length) return '';
-  let [start, end] = [line, Math.min(endLine, lines.length)];
-  for (let padding = start === end ? 4 : 2; padding > 0; padding -= 1) {
-    if (start > 1) [start, padding] = [start - 1, padding - 1];
-    if (end < lines.length) [end, padding] = [end + 1, padding - 1];
-  }
-  const rows = lines.slice(start - 1, end).map((content, i) => {
-    const mark = start + i >= line && start + i <= endLine ? '>>>' : '   ';
-    return ` ${String(start + i).padStart(3)} | ${mark} ${content}\n`;
+  const rows = text.split('\n').map((content, i) => {
+    const mark = i + 1 >= line && i + 1 <= endLine ? '>>>' : '   ';
+    return ` ${String(i + 1).padStart(3)} | ${mark} ${content}\n`;
   });
+  if (rows[line - 1] === undefined) return '';
+  const context = Math.min(endLine, rows.length) === line ? 2 : 1;
+  const shown = rows.slice(Math.max(line - 1 - context, 0), endLine + context);
   const rule = `${'-'.repeat(20)}\n`;
-  return `${name}:${line}\n${rule}${rows.join('')}${rule}`;
+  return `${name}:${line}\n${rule}${shown.join('')}${rule}`;
 }

@@ -1,10 +1,11 @@
 /**
- * Expands the variables in a Dockerfile's words, and removes quotes. Follows BuildKit's
- * frontend/dockerfile/shell.
+ * Expands the variables in a Dockerfile's words, and removes quotes. The rules are those of
+ * moby/buildkit frontend/dockerfile/shell/lex.go.
  */
-import { checkTextLength, Nesting } from '../../../kernel/limits.ts';
+import { Nesting, checkTextLength } from '../../../kernel/limits.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { goQuote } from '../../../lib/go/text.ts';
+import { memoize } from '../../../lib/memoize.ts';
 import { BuildError } from './build-error.ts';
 
 export type Variables = ReadonlyMap<string, string>;
@@ -15,144 +16,144 @@ export type Variables = ReadonlyMap<string, string>;
  */
 export type ExpansionMode = 'word' | 'display' | 'heredoc';
 
+/** Returns the pattern of one token in each context, for an escape character. */
+const grammarOf = memoize((escape: string) => {
+  const mark = escapeSpecials(escape);
+  const reference = String.raw`\$(?<name>\d+|\w+)|\$\{(?<braced>\d+|\w*)(?<modifier>##|%%|//|:?.?)`;
+  const token = (...special: string[]) => new RegExp([...special, '[\\w ]+|.'].join('|'), 'sy');
+  return {
+    unquoted: token(`${mark}(?<escaped>.?)`, `(?<quote>['"])`, reference),
+    heredoc: token(`${mark}(?<escaped>[$${mark}])`, reference),
+    '"': token(`${mark}(?<escaped>["$${mark}])`, reference),
+    "'": token(),
+  };
+}, 2);
+
+const unclosedMessages = {
+  "'": 'unexpected end of statement while looking for matching single-quote',
+  '"': 'unexpected end of statement while looking for matching double-quote',
+  '}': "syntax error: missing '}'",
+  '/': "syntax error: missing '/'",
+};
+
+type Closer = keyof typeof unclosedMessages;
+
+interface Variable {
+  readonly name: string;
+  readonly value: string;
+  /** Why the variable counts as missing, if it does. It is `empty` only after a colon. */
+  readonly lack: 'unset' | 'empty' | undefined;
+}
+
+interface Modifier {
+  /** The character that ends each operand. */
+  readonly closers: readonly Closer[];
+  readonly apply: (variable: Variable, ...operands: string[]) => string;
+}
+
+const unary = (apply: Modifier['apply']): Modifier => ({ closers: ['}'], apply });
+
+const fallback = unary(({ value, lack }, word) => (lack ? word : value));
+const alternative = unary(({ lack }, word) => (lack ? '' : word));
+const requirement = unary(({ name, value, lack }, word) =>
+  lack ? fail(`${name}: ${word || `is not allowed to be ${lack}`}`) : value,
+);
+
+/** Returns a modifier that keeps the first group of a pattern, if the value matches. */
+const trimming = (patternOf: (glob: string) => string): Modifier =>
+  unary(({ value }, glob) => linearRegExp(patternOf(glob)).exec(value)?.[1] ?? value);
+
+const replacing = (flags: string): Modifier => ({
+  closers: ['/', '}'],
+  apply({ value }, glob, word) {
+    let length = value.length;
+    return value.replace(linearRegExp(globSource(glob), flags), (match) => {
+      length = checkTextLength(length - match.length + word.length);
+      return word;
+    });
+  },
+});
+
+/** The modifiers, by the text that follows the name in `${…}`. */
+const modifiers: Readonly<Record<string, Modifier>> = {
+  '}': { closers: [], apply: ({ value }) => value },
+  '-': fallback,
+  ':-': fallback,
+  '+': alternative,
+  ':+': alternative,
+  '?': requirement,
+  ':?': requirement,
+  '#': trimming((glob) => `^${globSource(glob, '.*?')}([^]*)`),
+  '##': trimming((glob) => `^${globSource(glob)}([^]*)`),
+  '%': trimming((glob) => `^([^]*)${globSource(glob)}$`),
+  '%%': trimming((glob) => `^([^]*?)${globSource(glob)}$`),
+  '/': replacing(''),
+  '//': replacing('g'),
+};
+
+const escapeSpecials = (text: string): string => text.replace(/[\\^$.+()[\]{}|]/g, '\\$&');
+
+const globSource = (glob: string, star = '.*'): string =>
+  escapeSpecials(glob).replaceAll('?', '.').replaceAll('*', star);
+
+function fail(message: string): never {
+  throw new BuildError(message);
+}
+
 export function expand(
   text: string,
   variables: Variables,
   escape = '\\',
   mode: ExpansionMode = 'word',
 ): string {
-  try {
-    return new Expansion(text, variables, escape, mode).until('');
-  } catch (problem) {
-    if (!(problem instanceof BuildError)) throw problem;
-    if (mode === 'display') return text;
-    throw new BuildError(`failed to process ${goQuote(text)}: ${problem.message}`);
-  }
-}
+  const grammar = grammarOf(escape);
+  const outsideQuotes = mode === 'heredoc' ? grammar.heredoc : grammar.unquoted;
+  const isDisplay = mode === 'display';
+  const nesting = new Nesting();
+  let at = 0;
 
-class Expansion {
-  private readonly text: string;
-  private readonly variables: Variables;
-  private readonly escape: string;
-  private readonly mode: ExpansionMode;
-  private readonly nesting = new Nesting();
-  private at = 0;
-
-  constructor(text: string, variables: Variables, escape: string, mode: ExpansionMode) {
-    this.text = text;
-    this.variables = variables;
-    this.escape = escape;
-    this.mode = mode;
-  }
-
-  private peek(): string {
-    return this.text.charAt(this.at);
-  }
-
-  private next(): string {
-    return this.text.charAt(this.at++);
-  }
-
-  private kept(text: string): string {
-    return this.mode === 'display' ? text : '';
-  }
-
-  /** Expands up to a character, or to the end if `stop` is empty. */
-  until(stop: string): string {
-    const hasQuotes = this.mode !== 'heredoc';
+  /** Expands the tokens up to a closing character, which it skips, or up to the end. */
+  function expandUntil(closer?: Closer): string {
+    const pattern = closer === '"' || closer === "'" ? grammar[closer] : outsideQuotes;
     let result = '';
-    for (let char = this.next(); char !== stop; char = this.next()) {
-      if (char === '') throw new BuildError(`syntax error: missing '${stop}'`);
-      if (char === '$') result += this.variable();
-      else if (char === "'" && hasQuotes) result += this.singleQuoted();
-      else if (char === '"' && hasQuotes) result += this.doubleQuoted();
-      else if (char === this.escape && (hasQuotes || ['$', char].includes(this.peek())))
-        result += this.kept(char) + this.next();
-      else result += char;
+    while (text[at] !== closer) {
+      pattern.lastIndex = at;
+      const token = pattern.exec(text) ?? fail(unclosedMessages[closer as Closer]);
+      at = pattern.lastIndex;
+      result += expandToken(token);
       checkTextLength(result.length);
     }
+    at += 1;
     return result;
   }
 
-  private singleQuoted(): string {
-    const end = this.text.indexOf("'", this.at);
-    if (end < 0) throw unclosed('single-quote');
-    const inner = this.text.slice(this.at, end);
-    this.at = end + 1;
-    return this.kept("'") + inner + this.kept("'");
-  }
-
-  private doubleQuoted(): string {
-    let result = '';
-    for (let char = this.next(); char !== '"'; char = this.next()) {
-      if (char === '') throw unclosed('double-quote');
-      if (char === '$') result += this.variable();
-      else if (char === this.escape && ['"', '$', char].includes(this.peek()))
-        result += this.kept(char) + this.next();
-      else result += char;
-      checkTextLength(result.length);
+  function expandToken({ 0: source, index, groups = {} }: RegExpExecArray): string {
+    const { escaped, quote, braced, name = braced, modifier } = groups;
+    if (quote !== undefined) {
+      const content = expandUntil(quote as Closer);
+      return isDisplay ? quote + content + quote : content;
     }
-    return this.kept('"') + result + this.kept('"');
+    if (name === undefined) return isDisplay ? source : (escaped ?? source);
+    const value =
+      modifier === undefined ? variables.get(name) : nesting.within(() => modify(name, modifier));
+    return isDisplay && !variables.has(name) ? text.slice(index, at) : (value ?? '');
   }
 
-  private name(): string {
-    const start = this.at;
-    const allowed = /\d/.test(this.peek()) ? /\d/ : /\w/;
-    while (allowed.test(this.peek())) this.at += 1;
-    return this.text.slice(start, this.at);
+  function modify(name: string, modifier: string): string {
+    if (modifier === '') fail(unclosedMessages['}']);
+    if (name === '') fail('syntax error: bad substitution');
+    const { closers, apply } =
+      modifiers[modifier] ?? fail(`unsupported modifier (${modifier}) in substitution`);
+    const value = variables.get(name);
+    const isEmpty = value === '' && modifier.startsWith(':');
+    const lack = value === undefined ? 'unset' : isEmpty ? 'empty' : undefined;
+    return apply({ name, value: value ?? '', lack }, ...closers.map(expandUntil));
   }
 
-  private variable(): string {
-    const start = this.at - 1;
-    const isBraced = this.peek() === '{';
-    if (isBraced) this.at += 1;
-    const name = this.name();
-    if (name === '' && !isBraced) return '$';
-    if (name === '' && this.peek() !== '') throw new BuildError('syntax error: bad substitution');
-    const value = this.variables.get(name);
-    const result = isBraced ? this.nesting.within(() => this.modify(name, value)) : (value ?? '');
-    return value === undefined && this.mode === 'display'
-      ? this.text.slice(start, this.at)
-      : result;
+  try {
+    return expandUntil();
+  } catch (error) {
+    if (!(error instanceof BuildError)) throw error;
+    return isDisplay ? text : fail(`failed to process ${goQuote(text)}: ${error.message}`);
   }
-
-  /** Applies what follows the name in `${NAME:-default}` and its like. */
-  private modify(name: string, value: string | undefined): string {
-    const first = this.next();
-    if (first === '}') return value ?? '';
-    if (first === '') throw new BuildError("syntax error: missing '}'");
-    const isDoubled = '#%/'.includes(first) && this.peek() === first;
-    const modifier = first === ':' || isDoubled ? first + this.next() : first;
-    const isSet = first === ':' ? value !== undefined && value !== '' : value !== undefined;
-    if (first === '/') {
-      const pattern = linearRegExp(patternSource(this.until('/')), isDoubled ? 'g' : '');
-      const replacement = this.until('}');
-      return (value ?? '').replace(pattern, () => replacement);
-    }
-    if (!/^(:?[-+?]|##?|%%?)$/.test(modifier))
-      throw new BuildError(`unsupported modifier (${modifier}) in substitution`);
-    const word = this.until('}');
-    if (first === '#' || first === '%') return trim(value ?? '', word, first === '#', isDoubled);
-    if (modifier.endsWith('+')) return isSet ? word : '';
-    if (isSet) return value ?? '';
-    if (modifier.endsWith('-')) return word;
-    const reason = `is not allowed to be ${value === undefined ? 'unset' : 'empty'}`;
-    throw new BuildError(`${name}: ${word || reason}`);
-  }
-}
-
-const unclosed = (quote: string): BuildError =>
-  new BuildError(`unexpected end of statement while looking for matching ${quote}`);
-
-const patternSource = (pattern: string, star = '.*'): string =>
-  pattern
-    .replaceAll(/[.+^${}()|[\]\\]/g, '\\$&')
-    .replaceAll('?', '.')
-    .replaceAll(/\*+/g, star);
-
-/** Removes the shortest or longest match of a pattern from the start or the end. */
-function trim(value: string, pattern: string, isPrefix: boolean, isLongest: boolean): string {
-  const turn = (text: string): string => (isPrefix ? text : [...text].toReversed().join(''));
-  const start = linearRegExp(`^${patternSource(turn(pattern), isLongest ? '.*' : '.*?')}`);
-  return turn(turn(value).replace(start, ''));
 }
