@@ -1,7 +1,7 @@
 /** Applies a Kustomization's objects server-side, and deletes them. Upstream: github.com/fluxcd/pkg/ssa. */
 import type { ApiObject } from '../../api/object.ts';
 import { sleep } from '../../host/index.ts';
-import { isOk } from '../../k8s/client/network-failure.ts';
+import { isOk } from '../../k8s/client/index.ts';
 import type { Reason } from '../../k8s/client/reason.ts';
 import type { ApiRequest, ApiResponse } from '../../k8s/client/wire.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -82,6 +82,23 @@ function dryRunError(object: ApiObject, response: ApiResponse): ReconcileError {
   return new ReconcileError(`${labelOf(object)} ${what}: ${failureOf(response)}`);
 }
 
+const isDefinition = ({ kind }: ApiObject): boolean => kind === 'CustomResourceDefinition';
+const isPrerequisite = (object: ApiObject): boolean =>
+  isDefinition(object) || object.kind === 'Namespace';
+
+/** The time that the API server gets to start serving a new kind. */
+const newKindDelayMs = 2_000;
+
+/** An object as it is applied, and its API path. */
+interface Target {
+  readonly path: string;
+  readonly object: ApiObject;
+}
+
+interface Change extends Target {
+  readonly outcome: 'created' | 'configured';
+}
+
 /** Makes the changes of one reconciliation. */
 export class ResourceManager {
   /** The objects that were applied, whether or not they changed. */
@@ -102,52 +119,16 @@ export class ResourceManager {
 
   /** Applies Namespaces and CRDs, and then the rest. Returns a line for each object that changed. */
   *applyAll(objects: readonly ApiObject[]): Coroutine<string[]> {
-    const isFirst = ({ kind }: ApiObject) => /^(Namespace|CustomResourceDefinition)$/.test(kind);
-    const first = yield* this.applyStage(objects.filter(isFirst));
-    // The API server needs a moment to serve a new kind.
-    if (first.some((line) => line.startsWith('CustomResourceDefinition'))) yield* sleep(2_000);
-    return [...first, ...(yield* this.applyStage(objects.filter((object) => !isFirst(object))))];
-  }
-
-  /** Tries all objects in a dry run, so that one invalid object stops the others too. */
-  private *applyStage(objects: readonly ApiObject[]): Coroutine<string[]> {
-    const { controller, because } = this;
-    const requests: ApiRequest[] = [];
     const lines: string[] = [];
-    for (const given of objects) {
-      const path = yield* this.pathOf(given);
-      if (path === undefined)
-        throw new ReconcileError(
-          `${labelOf(given)} dry-run failed: no matches for kind "${given.kind}" in version "${given.apiVersion}"`,
-        );
-      const found = yield* controller.client.call({ method: 'GET', path });
-      const existing = isOk(found) ? (found.body as unknown as ApiObject) : undefined;
-      const { namespace, ...metadata } = given.metadata;
-      const labels = { ...metadata.labels, ...this.ownerLabels };
-      const place = path.includes(`/namespaces/${namespace}/`) && { namespace };
-      const object = { ...given, metadata: { ...metadata, ...place, labels } } as ApiObject;
-      this.inventory.push(entryOf(object));
-      if (isDisabled(object, 'reconcile') || isDisabled(existing, 'reconcile')) continue;
-      const request: ApiRequest = {
-        method: 'PATCH',
-        path,
-        query: { fieldManager: manager, force: 'true' },
-        headers: { 'content-type': 'application/apply-patch+yaml' },
-        body: object as unknown as Json,
-        because,
-      };
-      const query = { ...request.query, dryRun: 'All' };
-      const tried = yield* controller.client.call({ ...request, query });
-      if (!isOk(tried)) throw dryRunError(object, tried);
-      const body = existing && takeOverPatch(existing);
-      const headers = { 'content-type': 'application/merge-patch+json' };
-      if (body) yield* controller.call({ method: 'PATCH', path, headers, body, because });
-      else if (existing && contentOf(existing) === contentOf(tried.body as unknown as ApiObject))
-        continue;
-      requests.push(request);
-      lines.push(`${labelOf(object)} ${existing ? 'configured' : 'created'}`);
+    const batches = [objects.filter(isPrerequisite), objects.filter((one) => !isPrerequisite(one))];
+    for (const batch of batches) {
+      const changes = yield* this.planChanges(batch);
+      for (const change of changes) {
+        yield* this.controller.call(this.applyRequest(change));
+        lines.push(`${labelOf(change.object)} ${change.outcome}`);
+      }
+      if (changes.some(({ object }) => isDefinition(object))) yield* sleep(newKindDelayMs);
     }
-    for (const request of requests) yield* controller.call(request);
     return lines;
   }
 
@@ -170,6 +151,61 @@ export class ResourceManager {
       lines.push(`${labelOf(named)} ${isKept ? 'skipped' : 'deleted'}`);
     }
     return lines;
+  }
+
+  /** Tries all objects before any is applied, so that an invalid one stops the others. */
+  private *planChanges(objects: readonly ApiObject[]): Coroutine<Change[]> {
+    const changes: Change[] = [];
+    for (const object of objects) {
+      const target = yield* this.targetOf(object);
+      this.inventory.push(entryOf(target.object));
+      const outcome = yield* this.prepare(target);
+      if (outcome !== undefined) changes.push({ ...target, outcome });
+    }
+    return changes;
+  }
+
+  private *targetOf(given: ApiObject): Coroutine<Target> {
+    const path = yield* this.pathOf(given);
+    if (path === undefined)
+      throw new ReconcileError(
+        `${labelOf(given)} dry-run failed: no matches for kind "${given.kind}" in version "${given.apiVersion}"`,
+      );
+    const { namespace, ...rest } = given.metadata;
+    const metadata = {
+      ...rest,
+      ...(path.includes(`/namespaces/${namespace}/`) && { namespace }),
+      labels: { ...rest.labels, ...this.ownerLabels },
+    };
+    return { path, object: { ...given, metadata } as ApiObject };
+  }
+
+  /** Sends a dry run, and takes over kubectl's fields. Returns the effect of an apply, if it has one. */
+  private *prepare(target: Target): Coroutine<Change['outcome'] | undefined> {
+    const { controller, because } = this;
+    const { path, object } = target;
+    const found = yield* controller.client.call({ method: 'GET', path });
+    const live = isOk(found) ? (found.body as unknown as ApiObject) : undefined;
+    if ([object, live].some((one) => isDisabled(one, 'reconcile'))) return undefined;
+    const trial = yield* controller.client.call(this.applyRequest(target, { dryRun: 'All' }));
+    if (!isOk(trial)) throw dryRunError(object, trial);
+    if (live === undefined) return 'created';
+    const body = takeOverPatch(live);
+    const headers = { 'content-type': 'application/merge-patch+json' };
+    if (body) yield* controller.call({ method: 'PATCH', path, headers, body, because });
+    const hasDrifted = contentOf(live) !== contentOf(trial.body as unknown as ApiObject);
+    return body || hasDrifted ? 'configured' : undefined;
+  }
+
+  private applyRequest({ path, object }: Target, query?: { dryRun: string }): ApiRequest {
+    return {
+      method: 'PATCH',
+      path,
+      query: { fieldManager: manager, force: 'true', ...query },
+      headers: { 'content-type': 'application/apply-patch+yaml' },
+      body: object as unknown as JsonObject,
+      because: this.because,
+    };
   }
 
   /** Returns an object's API path, or undefined if the server does not have its kind. */
