@@ -7,7 +7,7 @@
 import { keyOf } from '../../../api/object.ts';
 import type { Node } from '../../../api/types.gen.ts';
 import { type ApiClient, isOk, nothingToDo } from '../../../k8s/client/index.ts';
-import { type Cluster, clusters, type Condition } from '../api.ts';
+import { type Cluster, type Condition, clusters } from '../api.ts';
 import { conditionOf, withCondition } from '../conditions.ts';
 import { type Caches, Runner } from '../runner.ts';
 import { statusWrites } from '../view.ts';
@@ -61,22 +61,20 @@ function observe(client: ApiClient | string, then: (observation: Observation) =>
 }
 
 export function runClusterStatus(caches: Caches, members: Members, timings: StatusTimings): void {
-  /** The latest result for each member, and since when it has been the same. */
-  const streaks = new Map<string, { readonly status: string; readonly sinceMs: number }>();
+  /** The status of each member's latest probes, and the time from which it is trusted, by uid. */
+  const streaks = new Map<string | undefined, { status: string; trustedAtMs: number }>();
 
-  /** Returns the condition to report. It changes only after the result has lasted for its threshold. */
-  function adjust(cluster: Cluster, observed: Condition): Condition {
-    const { uid } = cluster.metadata;
-    let streak = streaks.get(uid);
-    if (streak?.status !== observed.status) {
-      streak = { status: observed.status, sinceMs: streak === undefined ? 0 : caches.nowMs };
-      streaks.set(uid, streak);
+  /** Returns the probe's condition, or the stored one while a new status has not lasted long enough. */
+  function conditionToReport(cluster: Cluster, probed: Condition): Condition {
+    const { status } = probed;
+    let streak = streaks.get(cluster.metadata.uid);
+    if (streak?.status !== status) {
+      const delayMs = status === 'True' ? timings.successThresholdMs : timings.failureThresholdMs;
+      streak = { status, trustedAtMs: streak ? caches.nowMs + delayMs : -Infinity };
+      streaks.set(cluster.metadata.uid, streak);
     }
-    const current = conditionOf(cluster, 'Ready') ?? observed;
-    const threshold =
-      observed.status === 'True' ? timings.successThresholdMs : timings.failureThresholdMs;
-    const isEarly = caches.nowMs < streak.sinceMs + threshold;
-    return current.status !== observed.status && isEarly ? current : observed;
+    const stored = conditionOf(cluster, 'Ready') ?? probed;
+    return stored.status === status || caches.nowMs >= streak.trustedAtMs ? probed : stored;
   }
 
   const runner = new Runner(caches, 'cluster-status-controller', (name, perform) => {
@@ -85,7 +83,7 @@ export function runClusterStatus(caches: Caches, members: Members, timings: Stat
     observe(members.clientOf(asked), ({ ready, ...facts }) => {
       const cluster = caches.get<Cluster>(clusters, name);
       if (cluster?.metadata.uid !== asked.metadata.uid) return perform(nothingToDo);
-      const condition = adjust(cluster, ready);
+      const condition = conditionToReport(cluster, ready);
       const conditions = withCondition(cluster, condition, caches.nowMs);
       const status = { ...cluster.status, ...facts, conditions };
       const writes = statusWrites(clusters, cluster, status, ['{}: {}', name, condition.message]);
