@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { HorizontalPodAutoscaler, Pod } from '../../../api/types.gen.ts';
+import { type ApiRequest, type EventDraft, resources } from '../../client/index.ts';
 import { meta, nowMs, secondsAgo } from '../testing.ts';
-import { type ScalingHistory, normalizeDesiredReplicas } from './limits.ts';
-import { computeReplicasForMetrics } from './metrics.ts';
-import { type PodUsage, getResourceReplicas, type UsageByPod } from './replicas.ts';
+import type { PodUsage, UsageByPod } from './metrics-client.ts';
+import { readMetric, type Workload } from './readings.ts';
+import { Round } from './round.ts';
+import { ScalingHistory } from './scaling-history.ts';
 
 interface PodOptions {
   readonly phase?: string;
@@ -38,7 +40,28 @@ const used = (...amounts: (readonly [string, number])[]): UsageByPod =>
       { at: nowMs - 10_000, windowMs: 15_000, containers: { c: { cpu } } },
     ]),
   );
-const half = { resource: 'cpu', utilization: 50 };
+const metric = (name: string, averageValue?: string) => ({
+  type: 'Resource',
+  resource: {
+    name,
+    target: averageValue
+      ? { type: 'AverageValue', averageValue }
+      : { type: 'Utilization', averageUtilization: 50 },
+  },
+});
+const cpu = metric('cpu');
+const memory = metric('memory', '1Gi');
+const read = (facts: Partial<Workload>, spec = cpu) =>
+  readMetric(spec, {
+    current: 1,
+    pods: [pod('a')],
+    usage: used(['a', 100]),
+    behavior: undefined,
+    release: 'v1.33.1',
+    nowMs,
+    ...facts,
+  });
+const measuring = (current: object) => ({ status: { resource: { current } } });
 
 describe('the replica calculation', () => {
   it.each<[string, number, Pod[], UsageByPod, number]>([
@@ -80,7 +103,7 @@ describe('the replica calculation', () => {
       3,
     ],
   ])('%s', (_, current, pods, usage, replicas) => {
-    expect(getResourceReplicas(half, current, pods, usage, nowMs)).toMatchObject({ replicas });
+    expect(read({ current, pods, usage })).toMatchObject({ replicas });
   });
 
   it.each<[Pod[], UsageByPod, string]>([
@@ -96,12 +119,13 @@ describe('the replica calculation', () => {
       'missing request for cpu in container c of Pod a',
     ],
   ])('returns an error if it cannot be done', (pods, usage, why) =>
-    expect(getResourceReplicas(half, 1, pods, usage, nowMs)).toBe(why),
+    expect(read({ pods, usage })).toMatchObject({
+      problem: `failed to get cpu utilization: ${why}`,
+    }),
   );
 
   it('uses the tolerance of the direction', () => {
-    const replicas = (behavior: object) =>
-      getResourceReplicas({ ...half, behavior }, 1, [pod('a')], used(['a', 54]), nowMs);
+    const replicas = (behavior: object) => read({ behavior, usage: used(['a', 54]) });
     expect(replicas({ scaleUp: { tolerance: '50m' } })).toMatchObject({ replicas: 2 });
     expect(replicas({ scaleDown: { tolerance: '50m' } })).toMatchObject({ replicas: 1 });
   });
@@ -111,16 +135,13 @@ describe('the replica calculation', () => {
       ...pod('a'),
       spec: { ...pod('a').spec, resources: { requests: { cpu: '1' } } },
     };
-    expect(getResourceReplicas(half, 1, [large], used(['a', 100]), nowMs)).toMatchObject({
-      utilization: 10,
-    });
+    expect(read({ pods: [large] })).toMatchObject(measuring({ averageUtilization: 10 }));
   });
 
   it('supports an average value per Pod as the target', () => {
-    const question = { resource: 'cpu', average: 100 };
-    expect(getResourceReplicas(question, 1, [pod('a')], used(['a', 250]), nowMs)).toEqual({
+    expect(read({ usage: used(['a', 250]) }, metric('cpu', '100m'))).toMatchObject({
       replicas: 3,
-      average: 250,
+      ...measuring({ averageValue: '250m' }),
     });
   });
 });
@@ -137,20 +158,12 @@ const policy = (type: string, value: number, periodSeconds = 60) => ({
 });
 
 describe('the scaling limits', () => {
-  it.each<[string, object, Partial<ScalingHistory>, number, number, number, string]>([
+  it.each<[string, object, { proposed?: number; added?: number }, number, number, number, string]>([
     ['within the limits', {}, {}, 2, 3, 3, 'DesiredWithinRange'],
     ['to twice as many, or four', {}, {}, 1, 9, 4, 'ScaleUpLimit'],
     ['to the maximum', {}, {}, 6, 30, 10, 'TooManyReplicas'],
     ['to the minimum', { minReplicas: 2 }, {}, 4, 1, 2, 'TooFewReplicas'],
-    [
-      'down only after five minutes',
-      {},
-      { recommendations: [{ at: nowMs - 200_000, replicas: 8 }] },
-      8,
-      2,
-      8,
-      'DesiredWithinRange',
-    ],
+    ['down only after five minutes', {}, { proposed: 8 }, 8, 2, 8, 'DesiredWithinRange'],
     [
       'up by so many a minute',
       { behavior: { scaleUp: { policies: [policy('Pods', 2)] } } },
@@ -163,7 +176,7 @@ describe('the scaling limits', () => {
     [
       'minus the Pods added in this period',
       { behavior: { scaleUp: { policies: [policy('Pods', 2)] } } },
-      { changes: [{ at: nowMs - 10_000, by: 1 }] },
+      { added: 1 },
       3,
       9,
       4,
@@ -194,38 +207,69 @@ describe('the scaling limits', () => {
       5,
       'ScaleDownLimit',
     ],
-  ])('%s', (_, spec, memory, current, desired, replicas, reason) => {
-    const known: ScalingHistory = { recommendations: [], changes: [], ...memory };
-    const answer = normalizeDesiredReplicas(autoscaler(spec), known, current, desired, nowMs);
-    expect([answer.replicas, answer.limited.reason]).toEqual([replicas, reason]);
+  ])('%s', (_, fields, { proposed, added }, current, desired, replicas, reason) => {
+    const { spec } = autoscaler(fields);
+    const history = new ScalingHistory(300_000);
+    if (proposed) history.propose(spec, current, proposed, nowMs - 200_000);
+    if (added) history.recordChange(added, nowMs - 10_000);
+    const answer = history.propose(spec, current, desired, nowMs);
+    expect([answer.replicas, answer.reasons[1]]).toEqual([replicas, reason]);
+  });
+});
+
+/** Runs a round for a target with one measured Pod. Returns the written status and the Events. */
+function runRound(spec: object, replicas = 1, failing?: string) {
+  const events: string[] = [];
+  const containers = [{ name: 'c', usage: { cpu: '100m' } }];
+  const answers: Record<string, object> = {
+    'GET scale': { spec: { replicas }, status: { selector: '!other' } },
+    'GET pods': { items: [{ metadata: { name: 'a' }, containers }] },
+  };
+  const sent: Record<string, any> = {};
+  const request = ({ method, path, body }: ApiRequest, done: (response: object) => void) => {
+    const name = `${method} ${path.split('/').at(-1)}`;
+    sent[name] = body;
+    done(
+      name === failing
+        ? { status: 500, body: { message: 'down' } }
+        : { status: 200, body: answers[name] },
+    );
+  };
+  const context = {
+    client: { request, process: { site: { clock: nowMs }, program: { release: 'v1.33.1' } } },
+    recorder: {
+      record: (_: object, { reason, message }: EventDraft) => events.push(`${reason}: ${message}`),
+    },
+    pods: { store: { inNamespace: () => [pod('a')] } },
+    served: [resources.Deployment],
+  };
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'a' };
+  const object = autoscaler({ scaleTargetRef, metrics: [cpu], ...spec });
+  new Round(context as never, object, new ScalingHistory(0)).start();
+  return { events, status: sent['PUT status'].status };
+}
+
+describe('a round', () => {
+  it.each<[string, object, number, string | undefined]>([
+    ['FailedGetScale', {}, 1, 'GET scale'],
+    ['FailedUpdateScale', {}, 1, 'PUT scale'],
+    ['ScalingDisabled', {}, 0, undefined],
+    ['SucceededRescale', {}, 11, 'GET pods'],
+    ['FailedGetExternalMetric', { metrics: [cpu, { type: 'External' }] }, 3, undefined],
+    ['SucceededRescale', { metrics: [cpu, { type: 'External' }] }, 1, undefined],
+  ])('reports %s (case %#)', (reason, spec, replicas, failing) => {
+    const { conditions } = runRound(spec, replicas, failing).status;
+    expect(conditions).toContainEqual(expect.objectContaining({ reason }));
   });
 });
 
 describe('metrics', () => {
-  const cpu = {
-    type: 'Resource',
-    resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } },
-  };
-  const facts = {
-    release: 'v1.33.1',
-    behavior: undefined,
-    current: 1,
-    pods: [pod('a')],
-    usage: used(['a', 100]),
-    nowMs,
-  };
-
   it('uses the metric that asks for the most replicas', () => {
-    const memory = {
-      type: 'Resource',
-      resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } },
-    };
-    const computed = computeReplicasForMetrics(autoscaler({ metrics: [memory, cpu] }), facts);
-    expect(computed).toMatchObject({
-      replicas: 2,
-      metric: 'cpu resource utilization (percentage of request)',
-    });
-    expect(computed.statuses[1]).toEqual({
+    const { events, status } = runRound({ metrics: [memory, cpu] });
+    expect(events).toEqual([
+      'SuccessfulRescale: New size: 2; reason: cpu resource utilization (percentage of request) above target',
+    ]);
+    expect(status.currentMetrics[1]).toEqual({
       type: 'Resource',
       resource: { name: 'cpu', current: { averageUtilization: 100, averageValue: '100m' } },
     });
@@ -234,27 +278,19 @@ describe('metrics', () => {
   it.each([
     ['v1.33.1', '2048'],
     ['v1.34.0', '2Ki'],
-  ])('formats memory on %s as %s', (release, text) => {
-    const resource = { name: 'memory', target: { type: 'AverageValue', averageValue: '1Gi' } };
+  ])('formats memory on %s as %s', (release, averageValue) => {
     const usage = new Map([['a', { at: nowMs, windowMs: 0, containers: { c: { memory: 2048 } } }]]);
-    const { statuses } = computeReplicasForMetrics(
-      autoscaler({ metrics: [{ type: 'Resource', resource }] }),
-      { ...facts, usage, release },
-    );
-    expect(statuses[0]?.resource?.current.averageValue).toBe(text);
+    expect(read({ usage, release }, memory)).toMatchObject(measuring({ averageValue }));
   });
 
   it('reports the full error if no metric is available', () => {
-    const usage = 'unable to fetch metrics from resource metrics API: nobody is there';
-    const why = 'failed to get cpu utilization: unable to get metrics for resource cpu: ' + usage;
-    expect(
-      computeReplicasForMetrics(autoscaler({ metrics: [cpu] }), { ...facts, usage }),
-    ).toMatchObject({
-      replicas: undefined,
-      failures: [{ reason: 'FailedGetResourceMetric', message: why }],
-      error:
-        'invalid metrics (1 invalid out of 1), first error is: ' +
+    const why =
+      'failed to get cpu utilization: unable to get metrics for resource cpu: ' +
+      'unable to fetch metrics from resource metrics API: down';
+    expect(runRound({}, 1, 'GET pods').events).toEqual([
+      `FailedGetResourceMetric: ${why}`,
+      'FailedComputeMetricsReplicas: invalid metrics (1 invalid out of 1), first error is: ' +
         `failed to get cpu resource metric value: ${why}`,
-    });
+    ]);
   });
 });

@@ -1,11 +1,18 @@
 /**
- * Fetches Pod usage from the resource metrics API. Upstream:
- * pkg/controller/podautoscaler/metrics/client.go (resourceMetricsClient).
+ * Fetches Pod usage from the resource metrics API.
  */
 import { amountOf } from '../../../api/kinds/pod/queries.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
 import { type ApiClient, type ApiResponse, isOk } from '../../client/index.ts';
-import type { PodUsage, UsageByPod } from './replicas.ts';
+
+/** A Pod's usage from the metrics API: CPU in millicores, memory in bytes. */
+export interface PodUsage {
+  readonly at: number;
+  readonly windowMs: number;
+  readonly containers: Readonly<Record<string, Readonly<Record<string, number>>>>;
+}
+
+export type UsageByPod = ReadonlyMap<string, PodUsage>;
 
 interface PodMetrics {
   readonly metadata: { readonly name: string };
