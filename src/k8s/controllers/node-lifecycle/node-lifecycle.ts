@@ -1,24 +1,25 @@
 /**
  * The node lifecycle controller: checks every 5 s for node heartbeats (Lease or status). A node
  * without one for the grace period is marked Unknown and tainted, and its Pods are marked not
- * ready. Upstream: pkg/controller/nodelifecycle/node_lifecycle_controller.go (monitorNodeHealth).
+ * ready. The rules are those of pkg/controller/nodelifecycle/node_lifecycle_controller.go.
  */
-import { podCondition } from '../../../api/kinds/pod/queries.ts';
 import { keyOf } from '../../../api/object.ts';
-import type { Lease, Node, NodeCondition, Pod } from '../../../api/types.gen.ts';
+import { isPodReady } from '../../../api/kinds/pod/queries.ts';
+import type { Node, Pod } from '../../../api/types.gen.ts';
 import { formatTime } from '../../../kernel/calendar.ts';
 import {
-  type ApiClient,
-  type ControllerContext,
-  EventRecorder,
-  ControllerRunner,
-  type InformerFactory,
-  performWrites,
   type ApiWrite,
+  type ControllerContext,
+  ControllerRunner,
+  EventRecorder,
   type Reason,
+  writeToRequest,
 } from '../../client/index.ts';
-import type { StartController, ControllerManagerOptions } from '../options.ts';
+import { findCondition } from '../condition.ts';
+import type { StartController } from '../options.ts';
+import { registerTimer } from '../timer.ts';
 import { nodeEvents } from './events.ts';
+import { Heartbeats } from './heartbeats.ts';
 import {
   nodeTaintController,
   notReadyTaint,
@@ -29,249 +30,170 @@ import {
 } from './taints.ts';
 import { ZoneEvictionLimiter } from './zones.ts';
 
-const startupGraceMs = 60_000;
-const watchedConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
-
-/** A node's last heartbeat, and when the controller saw it. It does not trust other clocks. */
-interface NodeHealth {
-  heartbeat: string | undefined;
-  renewTime: string | undefined;
-  probedAt: number;
-}
+const healthTaints = [notReadyTaint, unreachableTaint];
+const kubeletConditions = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
+const stoppedPosting = {
+  status: 'Unknown',
+  reason: 'NodeStatusUnknown',
+  message: 'Kubelet stopped posting node status.',
+};
+const neverPosted = {
+  status: 'Unknown',
+  reason: 'NodeStatusNeverUpdated',
+  message: 'Kubelet never posted node status.',
+};
 
 export const nodeLifecycle: StartController = (context, options) => {
   new ControllerRunner(context, nodeTaintController, 'node-lifecycle-controller').start();
-  new NodeLifecycle(context, options).start();
+  const monitor = new NodeMonitor(context, options.nodeMonitorGracePeriodMs);
+  const setTimer = registerTimer(context.client.process, (): void => {
+    setTimer(options.nodeMonitorPeriodMs, {});
+    if (caches.every(({ hasSynced }) => hasSynced)) monitor.runRound();
+  });
+  const caches = (['Node', 'Lease', 'Pod'] as const).map((kind) => context.informers.of(kind));
+  setTimer(options.nodeMonitorPeriodMs, {});
 };
 
-class NodeLifecycle {
-  private readonly client: ApiClient;
-  private readonly informers: InformerFactory;
-  private readonly options: ControllerManagerOptions;
+interface MonitoredNode {
+  /** The version that was seen last. */
+  node: Node;
+  readonly leaseKey: string;
+  readonly heartbeats: Heartbeats;
+}
+
+class NodeMonitor {
+  private readonly context: ControllerContext;
+  private readonly graceMs: number;
   private readonly recorder: EventRecorder;
-  private readonly address: number;
-  private readonly health = new Map<string, NodeHealth>();
-  /** Nodes that were Ready until their heartbeats stopped. */
-  private readonly lost = new Set<string>();
-  private readonly known = new Map<string, Node>();
-  private readonly toTaint = new Set<string>();
-  private readonly zones = new ZoneEvictionLimiter();
+  private readonly limiter = new ZoneEvictionLimiter();
+  private readonly monitored = new Map<string, MonitoredNode>();
+  /** The names of the unhealthy nodes that wait for the limiter to allow their NoExecute taint. */
+  private readonly waiting = new Set<string>();
 
-  constructor({ client, informers }: ControllerContext, options: ControllerManagerOptions) {
-    this.client = client;
-    this.informers = informers;
-    this.options = options;
-    this.recorder = new EventRecorder(client, { component: 'node-controller' });
-    const { process } = client;
-    this.address = process.site.register(this);
-    process.onExit(() => process.site.unregister(this.address));
+  constructor(context: ControllerContext, graceMs: number) {
+    this.context = context;
+    this.graceMs = graceMs;
+    this.recorder = new EventRecorder(context.client, { component: 'node-controller' });
   }
 
-  start(): void {
-    for (const kind of ['Node', 'Lease', 'Pod'] as const) this.informers.of(kind);
-    this.scheduleNextRound();
-  }
+  runRound(): void {
+    const { store } = this.context.informers.of('Node');
+    const { now } = this.context.client.process.site;
+    const nodes = store.list();
+    this.limiter.update(nodes);
+    if (this.limiter.isAllDown) this.waiting.clear();
 
-  /** Called by the kernel only: checks the health of all nodes. */
-  receive(): void {
-    this.scheduleNextRound();
-    const isReady = ['Node', 'Lease', 'Pod'].every(
-      (kind) => this.informers.of(kind as 'Node').hasSynced,
-    );
-    if (!isReady) return;
-    const nodes = this.informers.of('Node').store.list();
-    this.register(nodes);
-    this.zones.update(nodes);
-    // If all zones are down, the controller is probably the one cut off, so taint no more nodes.
-    if (this.zones.isAllDown) this.toTaint.clear();
-    for (const node of nodes) this.monitorNodeHealth(node);
-    for (const name of [...this.toTaint]) this.addNoExecuteTaint(name);
-  }
-
-  private get now(): number {
-    return this.client.process.site.now;
-  }
-
-  private scheduleNextRound(): void {
-    this.client.process.site.after(this.options.nodeMonitorPeriodMs, this.address, {});
-  }
-
-  private register(nodes: readonly Node[]): void {
-    const names = new Set<string>();
-    for (const node of nodes) {
-      const { name } = node.metadata;
-      names.add(name);
-      if (!this.known.has(name)) this.recordNodeEvent(node, nodeEvents.registered(name));
-      this.known.set(name, node);
+    const observed = nodes.map((node) => this.observe(node, now));
+    if (this.monitored.size > nodes.length) {
+      for (const [name, { node }] of this.monitored) if (!store.get(name)) this.forget(node);
     }
-    for (const [name, node] of [...this.known]) {
-      if (names.has(name)) continue;
-      this.recordNodeEvent(node, nodeEvents.removing(name));
-      this.known.delete(name);
-      this.health.delete(name);
-      this.lost.delete(name);
-      this.toTaint.delete(name);
+    for (const one of observed) this.react(one);
+
+    for (const name of this.waiting) {
+      const node = store.get(name) as Node;
+      // This is the cached status, so the taint comes a round after the status was written.
+      const status = readyCondition(node)?.status;
+      if ((status !== 'False' && status !== 'Unknown') || !this.limiter.tryTaint(node, now))
+        continue;
+      const taint = taintFor(status);
+      this.waiting.delete(name);
+      this.setTaint(node, taint, ['{} is {}: Pods that do not tolerate it must go', name, taint]);
     }
   }
 
-  private monitorNodeHealth(node: Node): void {
-    const observed = readyCondition(node);
-    const silentMs = this.now - this.updateHealth(node).probedAt;
-    const graceMs = observed === undefined ? startupGraceMs : this.options.nodeMonitorGracePeriodMs;
-    const isSilent = silentMs > graceMs;
-    if (isSilent && observed?.status !== 'Unknown') this.declareUnknown(node);
-    this.processTaintBaseEviction(node, isSilent ? 'Unknown' : observed?.status);
-    const wasReady = observed?.status === 'True';
-    const isReady = wasReady && !isSilent;
-    if (wasReady && !isReady) this.recordNodeEvent(node, nodeEvents.notReady(node.metadata.name));
-    if (wasReady && !isReady) this.lost.add(node.metadata.name);
-    else if (wasReady) this.lost.delete(node.metadata.name);
-    // A kubelet that reports its node as not ready updates its Pods itself.
-    if (this.lost.has(node.metadata.name)) this.markPodsNotReady(node, wasReady);
-  }
-
-  private updateHealth(node: Node): NodeHealth {
+  private observe(node: Node, now: number): MonitoredNode {
     const { name } = node.metadata;
-    const lease: Lease | undefined = this.informers
-      .of('Lease')
-      .store.get(`kube-node-lease/${name}`);
-    const heartbeat = readyCondition(node)?.lastHeartbeatTime;
-    const renewTime = lease?.spec?.renewTime;
-    let health = this.health.get(name);
-    if (health === undefined) {
-      this.health.set(name, (health = { heartbeat, renewTime, probedAt: this.now }));
-    } else if (health.heartbeat !== heartbeat || health.renewTime !== renewTime) {
-      const isAlive = readyCondition(node)?.status !== 'Unknown' || health.renewTime !== renewTime;
-      health.heartbeat = heartbeat;
-      health.renewTime = renewTime;
-      if (isAlive) health.probedAt = this.now;
+    let known = this.monitored.get(name);
+    if (known === undefined) {
+      const heartbeats = new Heartbeats(this.graceMs, now);
+      this.monitored.set(name, (known = { node, leaseKey: `kube-node-lease/${name}`, heartbeats }));
+      this.announce(node, 'registered');
     }
-    return health;
+    const lease = this.context.informers.of('Lease').store.get(known.leaseKey);
+    known.node = node;
+    known.heartbeats.observe(readyCondition(node), lease?.spec?.renewTime, now);
+    return known;
   }
 
-  private declareUnknown(node: Node): void {
-    const time = formatTime(this.client.process.site.clock);
-    const unknown = watchedConditions.map((type) => this.unknown(node, type, time));
-    const before = node.status?.conditions ?? [];
-    const isOf = (type: string) => (condition: NodeCondition) => condition.type === type;
-    // Keep the order of the existing conditions, and append new ones.
-    const conditions = [
-      ...before.map((condition) => unknown.find(isOf(condition.type)) ?? condition),
-      ...unknown.filter(({ type }) => !before.some(isOf(type))),
-    ];
-    this.write({
-      verb: 'update',
-      kind: 'Node',
-      key: keyOf(node),
-      subresource: 'status',
-      body: { ...node, status: { ...node.status, conditions } },
-      because: [
-        'no sign of life from {} for {} s',
-        node.metadata.name,
-        this.options.nodeMonitorGracePeriodMs / 1000,
-      ],
-    });
+  private forget(node: Node): void {
+    this.monitored.delete(node.metadata.name);
+    this.waiting.delete(node.metadata.name);
+    this.announce(node, 'removing');
   }
 
-  private unknown(node: Node, type: string, time: string): NodeCondition {
-    const current = node.status?.conditions?.find((condition) => condition.type === type);
-    if (current === undefined) {
-      return {
-        type,
-        status: 'Unknown',
-        reason: 'NodeStatusNeverUpdated',
-        message: 'Kubelet never posted node status.',
-        lastHeartbeatTime: node.metadata.creationTimestamp,
-        lastTransitionTime: time,
-      };
-    }
-    if (current.status === 'Unknown') return current;
-    return {
-      ...current,
-      status: 'Unknown',
-      reason: 'NodeStatusUnknown',
-      message: 'Kubelet stopped posting node status.',
-      lastTransitionTime: time,
-    };
-  }
-
-  /**
-   * Queues an unready node for its zone's rate-limited tainting. A ready node loses its taints at
-   * once.
-   */
-  private processTaintBaseEviction(node: Node, status: string | undefined): void {
+  /** Makes the node's status, its taints and its Pods agree with its heartbeats. */
+  private react({ node, heartbeats: { isSilent, isCutOff } }: MonitoredNode): void {
     const { name } = node.metadata;
-    const has = (key: string) =>
-      node.spec.taints?.some((taint) => taint.key === key && taint.effect === 'NoExecute') ?? false;
+    const { clock } = this.context.client.process.site;
+    const reported = readyCondition(node)?.status;
+    const status = isSilent ? 'Unknown' : reported;
     if (status === 'True') {
-      this.toTaint.delete(name);
-      this.swapTaints(
-        node,
-        undefined,
-        [notReadyTaint, unreachableTaint],
-        ['{} is ready again', name],
-      );
+      this.waiting.delete(name);
+      if (hasHealthTaint(node)) this.setTaint(node, undefined, ['{} is ready again', name]);
       return;
     }
-    const [wanted, other] =
-      status === 'False' ? [notReadyTaint, unreachableTaint] : [unreachableTaint, notReadyTaint];
-    if (has(other)) this.swapTaints(node, wanted, [other], ['{} is now {}', name, wanted]);
-    else if (!has(wanted)) this.toTaint.add(name);
-  }
+    if (status !== reported) this.send(markUnknown(node, this.graceMs, formatTime(clock)));
+    const taint = taintFor(status);
+    if (hasHealthTaint(node)) this.setTaint(node, taint, ['{} is now {}', name, taint]);
+    else this.waiting.add(name);
 
-  private addNoExecuteTaint(name: string): void {
-    const node = this.informers.of('Node').store.get(name);
-    const status = node === undefined ? undefined : readyCondition(node)?.status;
-    // A status set in this round must reach the cache first, so the taint comes 5 s later, as
-    // upstream.
-    if (node === undefined || (status !== 'False' && status !== 'Unknown')) return;
-    if (!this.zones.tryTaint(node, this.now)) return;
-    this.toTaint.delete(name);
-    const [add, remove] =
-      status === 'False' ? [notReadyTaint, unreachableTaint] : [unreachableTaint, notReadyTaint];
-    this.swapTaints(
-      node,
-      add,
-      [remove],
-      ['{} is {}: Pods that do not tolerate it must go', name, add],
-    );
-  }
-
-  private swapTaints(
-    node: Node,
-    add: string | undefined,
-    remove: readonly string[],
-    because: Reason,
-  ): void {
-    const taints = swapNoExecute(node, add, remove, this.client.process.site.clock);
-    if (taints !== undefined) this.write(writeTaints(node, taints, because));
-  }
-
-  /** Marks the Pods of an unreachable node as not ready, so that Services stop using them. */
-  private markPodsNotReady(node: Node, isFirstTime: boolean): void {
-    for (const pod of this.informers.of('Pod').store.byIndex('onNode', node.metadata.name)) {
-      const ready = podCondition(pod, 'Ready');
-      if (ready?.status !== 'True') continue;
-      this.write(markNotReady(pod, formatTime(this.client.process.site.clock)));
-      if (isFirstTime) this.recorder.record(pod, nodeEvents.podOnNotReady());
+    if (!isCutOff) return;
+    const wasReady = reported === 'True';
+    if (wasReady) this.announce(node, 'notReady');
+    // Services stop using Pods that are not ready.
+    const pods = this.context.informers.of('Pod').store.byIndex('onNode', name);
+    for (const pod of pods.filter(isPodReady)) {
+      this.send(markNotReady(pod, formatTime(clock)));
+      if (wasReady) this.recorder.record(pod, nodeEvents.podOnNotReady());
     }
   }
 
-  private recordNodeEvent(node: Node, draft: Parameters<EventRecorder['record']>[1]): void {
-    // Upstream's node Events refer to the name and UID, without a resourceVersion.
-    const { name, uid } = node.metadata;
-    this.recorder.recordAbout({ kind: 'Node', name, uid }, draft);
+  /** Leaves the node with only this health taint, or with none. */
+  private setTaint(node: Node, taint: string | undefined, because: Reason): void {
+    const others = healthTaints.filter((key) => key !== taint);
+    const taints = swapNoExecute(node, taint, others, this.context.client.process.site.clock);
+    if (taints !== undefined) this.send(writeTaints(node, taints, because));
   }
 
-  private write(write: ApiWrite): void {
-    // A failed write is retried in the next round.
-    performWrites(
-      this.client,
-      [write],
-      { wrote: () => undefined, failed: () => undefined },
-      () => undefined,
-    );
+  /** Sends a write and ignores the result: the next round retries. */
+  private send(write: ApiWrite): void {
+    this.context.client.request(writeToRequest(write), () => undefined);
   }
+
+  /** Records an Event. As in a real cluster, its reference to the node has no resourceVersion. */
+  private announce(
+    { metadata: { name, uid } }: Node,
+    event: 'registered' | 'removing' | 'notReady',
+  ): void {
+    this.recorder.recordAbout({ kind: 'Node', name, uid }, nodeEvents[event](name));
+  }
+}
+
+const taintFor = (readyStatus: string | undefined): string =>
+  readyStatus === 'False' ? notReadyTaint : unreachableTaint;
+
+const hasHealthTaint = ({ spec }: Node): boolean =>
+  spec.taints?.some(({ key, effect }) => effect === 'NoExecute' && healthTaints.includes(key)) ??
+  false;
+
+function markUnknown(node: Node, graceMs: number, lastTransitionTime: string): ApiWrite {
+  const { name, creationTimestamp: lastHeartbeatTime } = node.metadata;
+  const present = (node.status?.conditions ?? []).map((condition) =>
+    kubeletConditions.includes(condition.type) && condition.status !== 'Unknown'
+      ? { ...condition, ...stoppedPosting, lastTransitionTime }
+      : condition,
+  );
+  const absent = kubeletConditions
+    .filter((type) => findCondition(present, type) === undefined)
+    .map((type) => ({ type, ...neverPosted, lastHeartbeatTime, lastTransitionTime }));
+  return {
+    verb: 'update',
+    kind: 'Node',
+    key: name,
+    subresource: 'status',
+    body: { ...node, status: { ...node.status, conditions: [...present, ...absent] } },
+    because: ['no sign of life from {} for {} s', name, graceMs / 1000],
+  };
 }
 
 /** An update, as upstream's UpdateStatus is: the controller's role allows no patch. */
