@@ -1,18 +1,20 @@
 /**
  * Protects a ServiceCIDR from deletion while Services have addresses in it, and sets its Ready
- * condition. Upstream: pkg/controller/servicecidrs/servicecidrs_controller.go.
+ * condition. The rules are those of pkg/controller/servicecidrs/servicecidrs_controller.go.
  */
 import type { ApiObject } from '../../api/object.ts';
 import type { IPAddress, ServiceCIDR } from '../../api/types.gen.ts';
 import { formatTime, parseTime } from '../../kernel/calendar.ts';
 import {
+  type ApiWrite,
   defineController,
   enqueueSelf,
-  type ReconcileResult,
   nothingToDo,
+  type Reason,
+  type ReconcileResult,
   type ReconcileView,
-  type ApiWrite,
 } from '../client/index.ts';
+import { findCondition } from './condition.ts';
 
 const finalizer = 'networking.k8s.io/service-cidr-finalizer';
 /** The time that API servers may need to learn that a range is being deleted. */
@@ -43,107 +45,73 @@ const deletingCidrs = (view: ReconcileView, matches: (cidr: string) => boolean):
     )
     .map(({ metadata }) => metadata.name);
 
+/** A stage in the life of a range: its change of the finalizer, and its Ready condition. */
+interface Stage {
+  readonly change?: (name: string) => ApiWrite;
+  readonly condition?: typeof ready;
+  readonly requeueAfterMs?: number;
+}
+
+const ready = { status: 'True', reason: '', message: 'Kubernetes Service CIDR is ready' };
+const terminating = { status: 'False', reason: 'Terminating', message: blocked };
+
+function stageOf(view: ReconcileView, range: ServiceCIDR): Stage {
+  const { finalizers, deletionTimestamp } = range.metadata;
+  const isLive = deletionTimestamp === undefined;
+  if (!finalizers?.includes(finalizer)) return isLive ? { change: protect, condition: ready } : {};
+  if (isLive || isInUse(view, range)) return { condition: isLive ? ready : terminating };
+  const requeueAfterMs = (parseTime(deletionTimestamp) ?? 0) + graceMs - view.nowMs;
+  return requeueAfterMs > 0 ? { requeueAfterMs } : { change: release };
+}
+
 function reconcile(view: ReconcileView, name: string): ReconcileResult {
   const range = view.get('ServiceCIDR', name);
   if (range === undefined) return nothingToDo;
-  if (range.metadata.deletionTimestamp !== undefined) return release(view, range);
-  const ready = {
-    type: 'Ready',
-    status: 'True',
-    reason: '',
-    message: 'Kubernetes Service CIDR is ready',
-  };
-  const writes = [...protect(range), ...setCondition(view, range, ready)];
-  return writes.length === 0 ? nothingToDo : { writes };
-}
-
-function protect({ metadata }: ServiceCIDR): ApiWrite[] {
-  if (metadata.finalizers?.includes(finalizer) === true) return [];
-  return [
-    {
-      verb: 'patch',
-      kind: 'ServiceCIDR',
-      key: metadata.name,
-      body: { metadata: { finalizers: [finalizer] } },
-      accepts: [404],
-      because: ['the range {} must not go while it is used', metadata.name],
-    },
-  ];
-}
-
-interface Condition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason: string;
-  readonly message: string;
-}
-
-/** Sets a condition, unless it is already set. */
-function setCondition(
-  { nowMs }: ReconcileView,
-  range: ServiceCIDR,
-  condition: Condition,
-): ApiWrite[] {
-  const known = range.status?.conditions?.find(({ type }) => type === condition.type);
-  // Keep the message that the API server wrote for the default range.
-  if (known?.status === condition.status && (known.reason ?? '') === condition.reason) return [];
-  const lastTransitionTime = formatTime(nowMs);
-  return [
-    {
-      verb: 'patch',
-      kind: 'ServiceCIDR',
-      key: range.metadata.name,
-      subresource: 'status',
-      body: { status: { conditions: [{ ...condition, lastTransitionTime }] } },
-      accepts: [404],
-      because: ['{}: {}', range.metadata.name, condition.message],
-    },
-  ];
-}
-
-function release(view: ReconcileView, range: ServiceCIDR): ReconcileResult {
-  const { name, deletionTimestamp = '', finalizers = [] } = range.metadata;
-  if (!finalizers.includes(finalizer)) return nothingToDo;
-  if (isNeeded(view, range)) {
-    const terminating = { type: 'Ready', status: 'False', reason: 'Terminating', message: blocked };
-    return { writes: setCondition(view, range, terminating) };
+  const { change, condition, ...requeue } = stageOf(view, range);
+  const writes = change ? [change(name)] : [];
+  // The message is not compared, so the default range keeps the one from the API server.
+  const { status, reason = '' } = findCondition(range.status?.conditions, 'Ready') ?? {};
+  if (condition && (condition.status !== status || condition.reason !== reason)) {
+    const lastTransitionTime = formatTime(view.nowMs);
+    const conditions = [{ type: 'Ready', ...condition, lastTransitionTime }];
+    const write = patch(name, { status: { conditions } }, ['{}: {}', name, condition.message]);
+    writes.push({ ...write, subresource: 'status' });
   }
-  const wait = (parseTime(deletionTimestamp) ?? 0) + graceMs - view.nowMs;
-  if (wait > 0) return { writes: [], requeueAfterMs: wait };
-  return {
-    writes: [
-      {
-        verb: 'patch',
-        kind: 'ServiceCIDR',
-        key: name,
-        body: { metadata: { '$deleteFromPrimitiveList/finalizers': [finalizer] } },
-        accepts: [404],
-        because: ['nobody has an address out of {} any more', name],
-      },
-    ],
-  };
+  return { writes, ...requeue };
 }
 
-/** Whether an address would be left without any range. */
-function isNeeded(view: ReconcileView, range: ServiceCIDR): boolean {
-  const all = view.of('ServiceCIDR').list();
-  const others = all.filter(({ metadata }) => metadata.name !== range.metadata.name);
-  const cidrs = range.spec?.cidrs ?? [];
-  const isWithin = (cidr: string) =>
-    others.some(({ spec }) => (spec?.cidrs ?? []).some((one) => contains(one, cidr)));
-  if (cidrs.every(isWithin)) return false;
-  return view
-    .of('IPAddress')
-    .list()
-    .some(
-      (address) =>
-        isManaged(address) &&
-        cidrs.some((cidr) => containsAddress(cidr, address.metadata.name)) &&
-        !others.some(({ spec }) =>
-          (spec?.cidrs ?? []).some((cidr) => containsAddress(cidr, address.metadata.name)),
-        ),
+/** Whether a Service has an address that only this range contains. */
+function isInUse(view: ReconcileView, range: ServiceCIDR): boolean {
+  const ranges = view.of('ServiceCIDR').list();
+  const addresses = view.of('IPAddress').list().filter(isManaged);
+  return addresses.some(({ metadata: { name: ip } }) => {
+    const around = ranges.filter(({ spec }) =>
+      spec?.cidrs?.some((cidr) => containsAddress(cidr, ip)),
     );
+    return around.length === 1 && around[0] === range;
+  });
 }
+
+const protect = (name: string): ApiWrite =>
+  patch(name, { metadata: { finalizers: [finalizer] } }, [
+    'the range {} must not go while it is used',
+    name,
+  ]);
+
+const release = (name: string): ApiWrite =>
+  patch(name, { metadata: { '$deleteFromPrimitiveList/finalizers': [finalizer] } }, [
+    'nobody has an address out of {} any more',
+    name,
+  ]);
+
+const patch = (key: string, body: object, because: Reason): ApiWrite => ({
+  verb: 'patch',
+  kind: 'ServiceCIDR',
+  key,
+  body,
+  accepts: [404],
+  because,
+});
 
 const isManaged = ({ metadata }: IPAddress | ApiObject): boolean =>
   metadata.labels?.['ipaddress.kubernetes.io/managed-by'] === allocator;
@@ -174,11 +142,4 @@ function containsAddress(cidr: string, ip: string): boolean {
   const address = numberOf(ip);
   if (span === undefined || address === undefined) return false;
   return address > span.first && address < span.first + span.size - 1;
-}
-
-function contains(outer: string, inner: string): boolean {
-  const a = spanOf(outer);
-  const b = spanOf(inner);
-  if (a === undefined || b === undefined) return outer === inner;
-  return a.first <= b.first && a.first + a.size >= b.first + b.size;
 }
