@@ -6,7 +6,7 @@ import type { Context } from '../context.ts';
 import { cmdError } from '../errors.ts';
 import { kustomizeHelp } from '../help/kustomize.ts';
 import { type BuildOptions, build } from '../kustomize/build.ts';
-import { Resource, effectiveNamespace } from '../kustomize/resource.ts';
+import { effectiveNamespace, idOf } from '../kustomize/resource.ts';
 import { yamlText } from '../../../lib/yaml/print.ts';
 
 // oxlint-disable-next-line require-yield -- files only
@@ -37,7 +37,7 @@ export const kustomize = command(kustomizeHelp, function* (context, { args }, fl
 
 /** Returns an object's output file name: `default_apps_v1_deployment_web.yaml`. */
 function fileNameOf(object: JsonObject): string {
-  const { id } = new Resource(object);
+  const id = idOf(object);
   const namespace = id.isClusterScoped ? '' : effectiveNamespace(id);
   const parts = [namespace, id.group, id.version, id.kind, id.name].filter((part) => part !== '');
   return `${parts.join('_').toLowerCase()}.yaml`;

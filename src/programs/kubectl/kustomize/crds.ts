@@ -1,82 +1,53 @@
 /**
- * `crds`: which fields of custom resources hold names, labels and annotations. The files are
- * OpenAPI definitions as code generators write them (not CustomResourceDefinitions).
- * Follows kustomize api/internal/accumulator/loadconfigfromcrds.go.
+ * Derives field specs from the OpenAPI definitions in `crds`. The rules are those of kustomize
+ * api/internal/accumulator/loadconfigfromcrds.go.
  */
-import type { JsonObject } from '../../../lib/json.ts';
-import { bareMessage, cmdError } from '../errors.ts';
-import { CommandError } from '../../../lib/command-error.ts';
-import { decodeYaml } from '../manifest/decode.ts';
+import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { NameReference, TransformerConfig } from './field-tables.ts';
-import type { Loader } from './loader.ts';
+import { asMap, propertyOf } from './values.ts';
 
-interface CrdFieldSpecs {
-  readonly nameReference: NameReference[];
-  readonly commonLabels: FieldSpec[];
-  readonly commonAnnotations: FieldSpec[];
-  readonly namePrefix: FieldSpec[];
+/** The limit on the parts of a path, which ends recursive types. */
+const maxDepth = 20;
+
+interface Property {
+  readonly spec: FieldSpec;
+  readonly schema: JsonObject;
 }
 
-type Types = Readonly<Record<string, { readonly Schema?: JsonObject }>>;
+/** Lists the properties of every kind, each followed by those of the type that it refers to. */
+function listProperties(types: JsonObject): readonly Property[] {
+  const fieldsOf = (type: Json | undefined): JsonObject =>
+    typeof type === 'string'
+      ? asMap(propertyOf(propertyOf(types[type], 'Schema'), 'properties'))
+      : {};
+  const below = (kind: string, type: Json | undefined, keys: readonly string[]): Property[] =>
+    Object.entries(keys.length < maxDepth ? fieldsOf(type) : {}).flatMap(([key, schema]) => [
+      { spec: { kind, path: [...keys, key].join('/') }, schema: asMap(schema) },
+      ...below(kind, propertyOf(schema, '$ref'), [...keys, key]),
+    ]);
+  return Object.keys(types)
+    .filter((type) => ['apiVersion', 'kind', 'metadata'].every((key) => key in fieldsOf(type)))
+    .flatMap((type) => below(type.slice(type.lastIndexOf('.') + 1), type, []));
+}
 
-/** Reads the field specs that the `crds` files add to the transformer configuration. */
-export function loadConfigFromCrds(
-  paths: readonly string[],
-  loader: Loader,
-): Partial<TransformerConfig> {
-  const found: CrdFieldSpecs = {
-    nameReference: [],
-    commonLabels: [],
-    commonAnnotations: [],
-    namePrefix: [],
+function referencesOf({ spec, schema }: Property): readonly NameReference[] {
+  const version = schema['x-kubernetes-object-ref-api-version'];
+  const kind = schema['x-kubernetes-object-ref-kind'];
+  if (typeof version !== 'string' || typeof kind !== 'string') return [];
+  const key = String(schema['x-kubernetes-object-ref-name-key'] ?? 'name');
+  return [{ version, kind, fieldSpecs: [{ ...spec, path: `${spec.path}/${key}` }] }];
+}
+
+/** Returns the field specs that a file of definitions adds. */
+export function tablesOfCrds(types: JsonObject): Partial<TransformerConfig> {
+  const properties = listProperties(types);
+  const markedWith = (key: string): FieldSpec[] =>
+    properties.filter(({ schema }) => key in schema).map(({ spec }) => spec);
+  return {
+    commonAnnotations: markedWith('x-kubernetes-annotation'),
+    commonLabels: markedWith('x-kubernetes-label-selector'),
+    namePrefix: markedWith('x-kubernetes-identity'),
+    nameReference: properties.flatMap(referencesOf),
   };
-  for (const path of paths) {
-    const types = (decodeYaml(loadCrdFile(path, paths, loader)).value ?? {}) as Types;
-    for (const [name, { Schema: schema }] of Object.entries(types)) {
-      const properties = propertiesOf(schema);
-      if (!['apiVersion', 'kind', 'metadata'].every((field) => field in properties)) continue;
-      walk({ types, kind: name.slice(name.lastIndexOf('.') + 1), found }, schema, []);
-    }
-  }
-  return found;
-}
-
-function loadCrdFile(path: string, paths: readonly string[], loader: Loader): string {
-  try {
-    return loader.load(path);
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    throw cmdError(`loading CRDs [${paths.join(' ')}]: ${bareMessage(error)}`);
-  }
-}
-
-const propertiesOf = (schema: JsonObject | undefined) =>
-  (schema?.['properties'] ?? {}) as Readonly<Record<string, JsonObject>>;
-
-interface Walk {
-  readonly types: Types;
-  readonly kind: string;
-  readonly found: CrdFieldSpecs;
-}
-
-function walk(where: Walk, schema: JsonObject | undefined, path: readonly string[]): void {
-  const { types, kind, found } = where;
-  for (const [name, property] of Object.entries(propertiesOf(schema))) {
-    const at = [...path, name];
-    const spec = { kind, path: at.join('/') };
-    if ('x-kubernetes-annotation' in property) found.commonAnnotations.push(spec);
-    if ('x-kubernetes-label-selector' in property) found.commonLabels.push(spec);
-    if ('x-kubernetes-identity' in property) found.namePrefix.push(spec);
-    const version = property['x-kubernetes-object-ref-api-version'];
-    const other = property['x-kubernetes-object-ref-kind'];
-    if (typeof version === 'string' && typeof other === 'string') {
-      const key = property['x-kubernetes-object-ref-name-key'] ?? 'name';
-      const fieldSpecs = [{ kind, path: [...at, String(key)].join('/') }];
-      found.nameReference.push({ kind: other, version, fieldSpecs });
-    }
-    const reference = property['$ref'];
-    // The depth limit stops recursive types.
-    if (typeof reference === 'string' && at.length < 20) walk(where, types[reference]?.Schema, at);
-  }
 }

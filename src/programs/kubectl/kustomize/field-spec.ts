@@ -1,10 +1,9 @@
-/**
- * A field path in kustomize's configuration, such as `spec/template/spec/containers/image`. Paths
- * descend into lists implicitly. Follows kustomize api/filters/fieldspec/fieldspec.go.
- */
-import type { Json, JsonObject } from '../../../lib/json.ts';
+/** A field path in kustomize's configuration, such as `spec/template/spec/containers/image`. */
+import { type Json, type JsonObject, isList, isObject } from '../../../lib/json.ts';
+import { memoize } from '../../../lib/memoize.ts';
 import { cmdError } from '../errors.ts';
-import { type Gvk, type Resource, idText, isSelected } from './resource.ts';
+import { type Item, withObject } from './item.ts';
+import { type Gvk, idText, isSelected } from './resource.ts';
 
 export interface FieldSpec extends Partial<Gvk> {
   /** Parts separated by slashes. `\/` is a literal slash. */
@@ -13,63 +12,44 @@ export interface FieldSpec extends Partial<Gvk> {
   readonly create?: boolean;
 }
 
-/** Computes a field's new value. The argument is undefined if the field is being created. */
-export type FieldUpdate = (value: Json | undefined) => Json;
+/** Computes a field's new value. Null stands for a field that is being created. */
+type Edit = (old: Json) => Json;
 
-/** Splits at the slashes that are not escaped. */
-export const splitPath = (path: string): readonly string[] =>
-  path
-    .replaceAll('\\/', '\0')
-    .split('/')
-    .map((text) => text.replaceAll('\0', '/'));
+const parsePath = memoize(
+  (path) =>
+    path.split(/(?<!\\)\//).map((part) => ({
+      key: part.replace(/\[\]$/, '').replaceAll('\\/', '/'),
+      canCreate: !part.endsWith('[]'),
+    })),
+  1000,
+);
 
-/** Changes the fields at a spec's path, if the spec applies to this object. */
-export function changeField(
-  resource: Resource,
-  spec: FieldSpec,
-  change: FieldUpdate,
-  makesFields = true,
-): void {
-  if (!isSelected(resource.gvk, spec)) return;
-  const creates = makesFields && spec.create === true;
-  try {
-    resource.object = updateAtPath(
-      resource.object,
-      splitPath(spec.path),
-      creates,
-      change,
-    ) as JsonObject;
-  } catch (error) {
-    if (!(error instanceof NodeKindError)) throw error;
-    const { path } = spec;
-    throw cmdError(
-      `considering field '${path}' of object ${idText(resource.id)}: ${error.message}`,
-    );
-  }
+/**
+ * Edits the fields at a path, whatever the object's kind. A list on the way stands for all its
+ * elements. The rules are those of kustomize api/filters/fieldspec/fieldspec.go.
+ */
+export function editPath(item: Item, { path, create }: FieldSpec, edit: Edit): Item {
+  const parts = parsePath(path);
+  const visit = (node: Json, depth: number): Json => {
+    const part = parts[depth];
+    if (part === undefined) return edit(node);
+    if (isList(node)) return node.map((one) => (one === null ? one : visit(one, depth)));
+    if (node !== null && !isObject(node)) {
+      throw cmdError(
+        `considering field '${path}' of object ${idText(item.id)}: expected sequence or mapping node`,
+      );
+    }
+    const map = node ?? {};
+    const old = map[part.key] ?? null;
+    const value = old !== null || (create && part.canCreate) ? visit(old, depth + 1) : old;
+    return value === old ? map : { ...map, [part.key]: value };
+  };
+  return withObject(item, visit(item.object, 0) as JsonObject);
 }
 
-class NodeKindError extends Error {}
+/** Edits the fields of each spec that selects the object. */
+export const editFields = (item: Item, specs: readonly FieldSpec[], edit: Edit): Item =>
+  specs.reduce((now, spec) => (isSelected(now.id, spec) ? editPath(now, spec, edit) : now), item);
 
-// oxlint-disable-next-line max-params -- one step of a walk
-function updateAtPath(
-  value: Json,
-  path: readonly string[],
-  creates: boolean,
-  change: FieldUpdate,
-): Json {
-  const [head, ...rest] = path;
-  if (head === undefined) return change(value);
-  if (value === null) return value;
-  if (Array.isArray(value)) {
-    return (value as readonly Json[]).map((item) => updateAtPath(item, path, creates, change));
-  }
-  if (typeof value !== 'object') throw new NodeKindError('expected sequence or mapping node');
-  const map = value as JsonObject;
-  const key = head.replace(/\[\]$/, '');
-  const below = map[key];
-  const isNew = below === undefined || below === null;
-  if (isNew && (!creates || key !== head)) return value;
-  if (isNew && rest.length === 0) return { ...map, [key]: change(undefined) };
-  const after = updateAtPath(isNew ? {} : below, rest, creates, change);
-  return after === below ? value : { ...map, [key]: after };
-}
+export const withoutCreate = (spec: FieldSpec): FieldSpec =>
+  spec.create ? { ...spec, create: false } : spec;

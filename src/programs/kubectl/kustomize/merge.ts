@@ -90,14 +90,9 @@ function mergeItems(before: List, patch: List, { keys, item }: ListMergeOptions)
   // Ignore merge keys that no item has, such as the protocol of ports.
   const used = keys.filter((key) => maps.some((one) => one[key] !== undefined));
   const isSame = (a: Json, b: Json): boolean => {
-    let isShared = false;
-    for (const key of used) {
-      const [x, y] = [(a as JsonObject)[key], (b as JsonObject)[key]];
-      if (x === undefined || y === undefined) continue;
-      if (String(x) !== String(y)) return false;
-      isShared = true;
-    }
-    return isShared;
+    const [left, right] = [a as JsonObject, b as JsonObject];
+    const common = used.filter((key) => left[key] !== undefined && right[key] !== undefined);
+    return common.length > 0 && common.every((key) => String(left[key]) === String(right[key]));
   };
   const rest = [...before];
   const first: Json[] = [];

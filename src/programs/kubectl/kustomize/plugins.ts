@@ -1,223 +1,146 @@
 /**
- * `transformers`, `generators` and `validators`: kustomize's built-in plugins, each configured by
- * its own file. Not supported: Helm charts, IAMPolicyGenerator, ValueAddTransformer and external
- * plugins. Follows kustomize api/internal/plugins/loader and api/internal/builtins.
+ * The built-in plugins in `generators`, `transformers` and `validators`. Each is translated to the
+ * fields of a kustomization that do the same. The rules are those of kustomize
+ * api/internal/builtins.
  */
-import type { Json } from '../../../lib/json.ts';
-import { bareMessage, cmdError } from '../errors.ts';
-import { notSimulatedError } from '../settings.ts';
-import { CommandError } from '../../../lib/command-error.ts';
-import { yamlText } from '../../../lib/yaml/print.ts';
-import type { FieldSpec } from './field-spec.ts';
-import type { TransformerConfig } from './field-tables.ts';
-import { generateResource } from './generate.ts';
-import type { Generator, ImageChange, Kustomization, Patch, Selector } from './kustomization.ts';
-import type { Loader } from './loader.ts';
-import { mergePatches, applyPatchEntry } from './patch.ts';
-import { replaceFields } from './replace.ts';
-import { type Resource, gvkText, idText } from './resource.ts';
-import { ResMap } from './resources.ts';
-import { sortResources } from './sort.ts';
-import {
-  addHashes,
-  addToNames,
-  setNamespace,
-  setPairs,
-  setReplicas,
-  setImages,
-} from './transform.ts';
 import { compactJson } from '../../../lib/go/json.ts';
+import { notSimulatedError } from '../settings.ts';
+import { type EditContext, type Edits, type ReplicaCount, applyEdits } from './edits.ts';
+import { fail } from './failures.ts';
+import type { FieldSpec } from './field-spec.ts';
+import { type GeneratedKind, generate, placeGenerated } from './generators.ts';
+import type { Item, Items } from './item.ts';
+import type { Generator, ImageChange, Kustomization, Patch } from './kustomization.ts';
+import { patchSourceProblem } from './patches.ts';
+import { type ResId, gvkText, idText } from './resource.ts';
 
-type Texts = Readonly<Record<string, string>>;
-
-/** Every field that a built-in plugin may have. */
-interface Config extends Generator, Omit<Patch, 'options'> {
-  readonly metadata?: { readonly name?: string; readonly namespace?: string };
+/** The settings of all transformers. Each reads a few. */
+interface Config extends Patch, Pick<Kustomization, 'replacements' | 'sortOptions'> {
   readonly fieldSpecs?: readonly FieldSpec[];
+  readonly unsetOnly?: boolean;
   readonly prefix?: string;
   readonly suffix?: string;
-  readonly labels?: Texts;
-  readonly annotations?: Texts;
-  readonly unsetOnly?: boolean;
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly annotations?: Readonly<Record<string, string>>;
+  readonly replica?: ReplicaCount;
+  readonly imageTag?: ImageChange;
   readonly jsonOp?: string;
   readonly paths?: readonly string[];
   readonly patches?: string;
-  readonly replica?: { readonly name?: string; readonly count?: number };
-  readonly imageTag?: ImageChange;
-  readonly replacements?: Kustomization['replacements'];
-  readonly sortOptions?: Kustomization['sortOptions'];
-  readonly target?: Selector;
 }
 
-/** The resources, loader and configuration that a plugin uses. */
-export interface PluginContext {
-  readonly resources: ResMap;
-  readonly loader: Loader;
-  readonly tables: TransformerConfig;
+type Translation = (config: Config, id: ResId) => Edits;
+
+const refuse = (id: ResId, problem: string): never =>
+  fail(`plugin ${idText(id)} fails configuration: ${problem}`);
+
+const toAffixes: Translation = ({ prefix, suffix, fieldSpecs }, id) =>
+  fieldSpecs !== undefined
+    ? { namePrefix: prefix, nameSuffix: suffix }
+    : refuse(id, 'fieldSpecs is not expected to be nil');
+
+function toPatch(
+  config: Config,
+  id: ResId,
+  patch = config.patch,
+  options?: Patch['options'],
+): Edits {
+  const { path, target } = config;
+  const entry = {
+    ...(path && { path }),
+    ...(patch && { patch }),
+    ...(target && { target }),
+    ...(options && { options }),
+  };
+  const problem = patchSourceProblem(entry, config);
+  return problem ? refuse(id, problem) : { patches: [entry] };
 }
 
-type Transform = (work: PluginContext, config: Config) => void;
+const transformers = new Map(
+  Object.entries<Translation>({
+    NamespaceTransformer: ({ unsetOnly }, { namespace }) =>
+      unsetOnly ? { missingNamespace: namespace } : { namespace },
+    PrefixTransformer: toAffixes,
+    SuffixTransformer: toAffixes,
+    PrefixSuffixTransformer: toAffixes,
+    LabelTransformer: ({ labels }) => ({ commonLabels: labels }),
+    AnnotationsTransformer: ({ annotations }) => ({ commonAnnotations: annotations }),
+    ReplicaCountTransformer: ({ replica }) => ({ replicas: [replica ?? {}] }),
+    ImageTagTransformer: ({ imageTag }) => ({ images: [imageTag ?? {}] }),
+    ReplacementTransformer: ({ replacements }) => ({ replacements }),
+    PatchTransformer: (config, id) => toPatch(config, id, config.patch, config.options),
+    PatchJson6902Transformer: (config, id) => toPatch(config, id, config.jsonOp),
+    PatchStrategicMergeTransformer: ({ paths, patches }) => ({
+      patchesStrategicMerge: [...(paths ?? []), patches ?? ''],
+    }),
+    HashTransformer: () => ({ hashNow: true }),
+    SortOrderTransformer: (config) => ({ sortNow: config }),
+  }),
+);
 
-const specsOf = ({ fieldSpecs }: Config): readonly FieldSpec[] => {
-  if (fieldSpecs === undefined) throw misconfigured('fieldSpecs is not expected to be nil');
-  return fieldSpecs;
-};
+const generators = new Map<string, GeneratedKind>([
+  ['ConfigMapGenerator', 'ConfigMap'],
+  ['SecretGenerator', 'Secret'],
+]);
 
-class PluginConfigError extends CommandError {}
-const misconfigured = (why: string) => new PluginConfigError(why, 1);
+const notSimulated = ['HelmChartInflationGenerator', 'IAMPolicyGenerator', 'ValueAddTransformer'];
 
-function names(work: PluginContext, config: Config): void {
-  const specs = specsOf(config);
-  if (config.prefix) addToNames(work.resources, config.prefix, 'prefixes', specs);
-  if (config.suffix) addToNames(work.resources, config.suffix, 'suffixes', specs);
-}
-
-function namespaced(
-  { resources, tables }: PluginContext,
-  { metadata, fieldSpecs, unsetOnly }: Config,
-): void {
-  const { namespace = '' } = metadata ?? {};
-  if (namespace === '') return;
-  const wanted =
-    unsetOnly === true
-      ? new ResMap(resources.list.filter((one) => one.namespace === ''))
-      : resources;
-  setNamespace(wanted, namespace, fieldSpecs ?? tables.namespace);
-}
-
-function patched(
-  { resources, loader }: PluginContext,
-  { path = '', patch = '', target, options }: Config,
-): void {
-  if (path === '' && patch === '') throw misconfigured('must specify one of patch and path in\n');
-  if (path !== '' && patch !== '') {
-    throw misconfigured("patch and path can't be set at the same time\n");
+/** Returns a plugin's kind. Throws if the plugin is external or not simulated. */
+function builtInKindOf({ object, id: { kind } }: Item): string {
+  if (object['apiVersion'] !== 'builtin') {
+    fail(`external plugins disabled; unable to load external plugin '${kind}'`);
   }
-  applyPatchEntry(
-    resources,
-    {
-      ...(path === '' ? { patch } : { path }),
-      ...(target === undefined ? {} : { target }),
-      ...(options === undefined ? {} : { options: options as Readonly<Record<string, boolean>> }),
-    },
-    loader,
-  );
-  resources.dropEmpty();
+  if (notSimulated.includes(kind)) throw notSimulatedError(`the plugin ${kind}`);
+  return kind;
 }
 
-const transforms: Readonly<Record<string, Transform>> = {
-  NamespaceTransformer: namespaced,
-  PrefixTransformer: names,
-  SuffixTransformer: names,
-  PrefixSuffixTransformer: names,
-  LabelTransformer: ({ resources }, config) =>
-    setPairs(resources, config.labels ?? {}, config.fieldSpecs ?? []),
-  AnnotationsTransformer: ({ resources }, config) =>
-    setPairs(resources, config.annotations ?? {}, config.fieldSpecs ?? []),
-  PatchTransformer: patched,
-  PatchJson6902Transformer: (work, { jsonOp, options: _, ...config }) =>
-    patched(work, { ...config, ...(jsonOp === undefined ? {} : { patch: jsonOp }) }),
-  PatchStrategicMergeTransformer: ({ resources, loader }, { paths = [], patches }) =>
-    mergePatches(
-      resources,
-      {
-        patchesStrategicMerge: [...paths, ...(patches === undefined ? [] : [patches])],
-      },
-      loader,
-    ),
-  ReplicaCountTransformer: ({ resources }, { replica = {}, fieldSpecs = [] }) =>
-    setReplicas(resources, replica, fieldSpecs),
-  ImageTagTransformer: ({ resources }, { imageTag = {}, fieldSpecs = [] }) =>
-    setImages(resources, imageTag, fieldSpecs),
-  ReplacementTransformer: ({ resources, loader }, { replacements = [] }) =>
-    replaceFields(resources, { replacements }, loader),
-  HashTransformer: ({ resources }) => addHashes(resources),
-  SortOrderTransformer: ({ resources }, { sortOptions }) => {
-    resources.list = [...sortResources(resources.list, sortOptions)];
-  },
-};
+export function runTransformer(items: Items, plugin: Item, context: EditContext): Items {
+  const { id } = plugin;
+  const kind = builtInKindOf(plugin);
+  if (generators.has(kind)) fail(`plugin ${idText(id)} not a transformer`);
+  const translate = transformers.get(kind) ?? fail(`unable to load builtin ${gvkText(id)}`);
+  const config = plugin.object as Config;
+  const specs = config.fieldSpecs ?? [];
+  const tables = {
+    ...context.tables,
+    namespace: config.fieldSpecs ?? context.tables.namespace,
+    namePrefix: specs,
+    nameSuffix: specs,
+    commonLabels: specs,
+    commonAnnotations: specs,
+    replicas: specs,
+    images: specs,
+  };
+  return applyEdits(items, translate(config, id), { ...context, tables });
+}
 
-const generated = { ConfigMapGenerator: 'ConfigMap', SecretGenerator: 'Secret' } as const;
-const isGenerator = (kind: string): kind is keyof typeof generated => kind in generated;
-
-/** Runs the plugins of `transformers`. */
-export function runPlugins(configs: ResMap, work: PluginContext): void {
-  for (const config of configs.list) {
-    const transform = findTransform(config);
-    if (transform === undefined) throw cmdError(`plugin ${idText(config.id)} not a transformer`);
-    withConfigErrors(config, () => transform(work, config.object as unknown as Config));
+export function runGenerator(items: Items, plugin: Item, context: EditContext): Items {
+  const { id } = plugin;
+  const kind = generators.get(builtInKindOf(plugin));
+  if (!kind) {
+    // An error in the plugin's configuration takes precedence.
+    runTransformer([], plugin, context);
+    fail(`plugin ${idText(id)} not a generator`);
   }
+  const config = plugin.object as Generator;
+  const entry = {
+    ...config,
+    name: config.name || id.name,
+    namespace: config.namespace || id.namespace,
+  };
+  return placeGenerated(items, generate(kind, entry, context.loader), entry.behavior);
 }
 
-/** Yields the objects that the plugins of `generators` produce. */
-export function* runGeneratorPlugins(
-  configs: ResMap,
-  loader: Loader,
-  tables: TransformerConfig,
-): IterableIterator<Resource> {
-  for (const config of configs.list) {
-    const transform = findTransform(config);
-    const { metadata, ...rest } = config.object as unknown as Config;
-    if (isGenerator(config.kind)) {
-      const args = {
-        ...rest,
-        name: rest.name || (metadata?.name ?? ''),
-        namespace: rest.namespace || (metadata?.namespace ?? ''),
-      };
-      yield generateResource(generated[config.kind], args, undefined, loader);
-    } else if (transform !== undefined) {
-      const work = { resources: new ResMap(), loader, tables };
-      withConfigErrors(config, () => transform(work, config.object as unknown as Config));
-      throw cmdError(`plugin ${idText(config.id)} not a generator`);
+/** Throws if validators have removed or changed an object, or if different objects share an id. */
+export function checkUnchanged(before: Items, after: Items): void {
+  const prefix = "validator shouldn't modify the resource map";
+  const firstById = new Map(after.toReversed().map(({ id, object }) => [idText(id), object]));
+  for (const { id, object } of before) {
+    const now =
+      firstById.get(idText(id)) ??
+      fail(`${prefix}: id in self missing from other; id: ${idText(id)}`);
+    if (now !== object && compactJson(now) !== compactJson(object)) {
+      fail(`${prefix}: nodes unequal: \n -- ${compactJson(object)},\n -- ${compactJson(now)}\n`);
     }
   }
 }
-
-/** Runs the plugins of `validators`, which may fail but must not change any object. */
-export function validate(configs: ResMap, work: PluginContext): void {
-  const { resources } = work;
-  const before = resources.list.map((one) => ({ id: one.id, object: one.object }));
-  runPlugins(configs, work);
-  for (const { id, object } of before) {
-    const after = resources.list.find((one) => idText(one.id) === idText(id));
-    const modifiedError = (why: string) =>
-      cmdError(`validator shouldn't modify the resource map: ${why}`);
-    if (after === undefined)
-      throw modifiedError(`id in self missing from other; id: ${idText(id)}`);
-    const [old, now] = [object, after.object].map((one) => compactJson(one));
-    if (old !== now) throw modifiedError(`nodes unequal: \n -- ${old},\n -- ${now}\n`);
-  }
-}
-
-/**
- * Returns a plugin's transform function, or undefined for a generator. Throws for an unknown
- * plugin.
- */
-function findTransform(config: Resource): Transform | undefined {
-  const { group, version } = config.gvk;
-  if (group !== '' || version !== 'builtin') {
-    throw cmdError(`external plugins disabled; unable to load external plugin '${config.kind}'`);
-  }
-  if (/^(HelmChartInflationGenerator|IAMPolicyGenerator|ValueAddTransformer)$/.test(config.kind))
-    throw notSimulatedError(`the plugin ${config.kind}`);
-  const transform = transforms[config.kind];
-  if (transform === undefined && !isGenerator(config.kind)) {
-    throw cmdError(`unable to load builtin ${gvkText(config.gvk)}`);
-  }
-  return transform;
-}
-
-/** Runs `work` and adds the plugin's name to any configuration error. */
-function withConfigErrors(config: Resource, work: () => void): void {
-  try {
-    work();
-  } catch (error) {
-    if (!(error instanceof PluginConfigError)) throw error;
-    const why = bareMessage(error);
-    const text = why.endsWith('\n') ? yamlText(config.object as Json) : '';
-    throw cmdError(`plugin ${idText(config.id)} fails configuration: ${why}${text}`);
-  }
-}
-
-/** Whether an entry is inline YAML rather than a path: it has several lines. */
-export const isInline = (entry: string): boolean => entry.includes('\n');

@@ -4,7 +4,7 @@
  */
 import { cmdError } from '../errors.ts';
 import type { Kustomization } from './kustomization.ts';
-import { type Resource, gvkText, isSameGvk } from './resource.ts';
+import { type Gvk, gvkText, isSameGvk } from './resource.ts';
 
 const first = [
   'Namespace',
@@ -33,10 +33,10 @@ const first = [
 const last = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'];
 
 /** Sorts the resources according to `sortOptions`. */
-export function sortResources(
-  list: readonly Resource[],
+export function sortResources<T extends Sortable>(
+  list: readonly T[],
   options: Kustomization['sortOptions'] = { order: 'legacy' },
-): readonly Resource[] {
+): readonly T[] {
   const { order = '', legacySortOptions } = options;
   if (order !== 'legacy' && order !== 'fifo') {
     throw cmdError("the field 'sortOptions.order' must be one of [fifo, legacy]");
@@ -56,7 +56,7 @@ export function sortResources(
     const early = orderFirst.indexOf(kind);
     return early >= 0 ? early - orderFirst.length : orderLast.indexOf(kind) + 1;
   };
-  const compare = (a: Resource, b: Resource): number => {
+  const compare = (a: Sortable, b: Sortable): number => {
     if (!isSameGvk(a.gvk, b.gvk)) {
       return rank(a.kind) - rank(b.kind) || byText(kindKey(a), kindKey(b));
     }
@@ -67,10 +67,17 @@ export function sortResources(
 
 const byText = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
 
-function kindKey({ gvk }: Resource): string {
+function kindKey({ gvk }: Sortable): string {
   return `${gvk.group || '~G'}_${gvk.version || '~V'}_${gvk.kind || '~K'}`;
 }
 
-function nameKey({ gvk, namespace, name }: Resource): string {
+function nameKey({ gvk, namespace, name }: Sortable): string {
   return `${gvkText(gvk)}|${namespace || '~X'}|${name || '~N'}`;
+}
+
+interface Sortable {
+  readonly gvk: Gvk;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
 }

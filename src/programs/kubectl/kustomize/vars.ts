@@ -1,89 +1,83 @@
-/** `vars`: `$(NAME)` in commands and the like. Follows kustomize api/filters/refvar, api/types/var.go. */
-import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
-import { cmdError } from '../errors.ts';
-import { type FieldSpec, changeField } from './field-spec.ts';
+/**
+ * The deprecated `vars` and their `$(NAME)`. The rules are those of kustomize api/filters/refvar.
+ */
+import { type Json, isList, isObject } from '../../../lib/json.ts';
+import { defaultPath, splitPath } from './dotted-path.ts';
+import { fail } from './failures.ts';
+import { type FieldSpec, editFields, withoutCreate } from './field-spec.ts';
+import { type Items, hasId } from './item.ts';
 import type { Var } from './kustomization.ts';
-import { splitFieldPath } from './replace.ts';
-import { type ResId, type Resource, gvkText, isSameGvk, isSameId } from './resource.ts';
-import type { ResMap } from './resources.ts';
+import { type Gvk, effectiveNamespace, gvkText, isSameGvk } from './resource.ts';
+import { mapValues, propertyOf } from './values.ts';
 
-/** Binds a var to its source object now, because names change later. */
-export function bindVar(resources: ResMap, one: Var): void {
-  const { name } = one;
-  const id = idOf(one);
-  const matches = (other: ResId): boolean =>
-    id.namespace === '' ? other.name === id.name && isSameGvk(other, id) : isSameId(other, id);
-  const found = resources.byAnyId(matches);
-  if (found.length > 1) {
-    throw cmdError(
-      `found ${found.length} resId matches for var ${goVar(one)} (unable to disambiguate)`,
-    );
-  }
-  for (const resource of found) resource.vars = [...resource.vars, name];
+function gvkOf({ objref }: Var): Gvk {
+  const [version = objref.version, group = objref.group] =
+    objref.apiVersion?.split('/').reverse() ?? [];
+  return { group: group ?? '', version: version ?? '', kind: objref.kind ?? '' };
 }
 
-/** Substitutes the vars. Returns the names of the unused ones. */
-export function resolveVars(
-  { list }: ResMap,
+const pathOf = ({ fieldref }: Var): string => fieldref?.fieldPath ?? defaultPath;
+
+const describe = (one: Var): string => `{${one.name} ${gvkText(gvkOf(one))} {${pathOf(one)}}}`;
+
+/** Marks the object that a var names, so that it can be found after later renames. */
+export function bindVar(items: Items, one: Var): Items {
+  const gvk = gvkOf(one);
+  const { name = '', namespace } = one.objref;
+  const found = items.filter((item) =>
+    hasId(
+      item,
+      (id) =>
+        id.name === name &&
+        isSameGvk(id, gvk) &&
+        (!namespace || effectiveNamespace(id) === namespace),
+    ),
+  );
+  if (found.length > 1) {
+    fail(`found ${found.length} resId matches for var ${describe(one)} (unable to disambiguate)`);
+  }
+  return items.map((item) =>
+    item === found[0] ? { ...item, vars: [...item.vars, one.name] } : item,
+  );
+}
+
+function readVar(items: Items, one: Var): Json {
+  const { object } =
+    items.find(({ vars }) => vars.includes(one.name)) ??
+    fail(`var '${describe(one)}' cannot be mapped to a field in the set of known resources`);
+  const keys = splitPath(pathOf(one).replace(/\[(\d+)\]/g, '.$1'));
+  const value = keys.reduce<Json | undefined>(propertyOf, object);
+  if (value !== undefined) return value;
+  return fail(`field specified in var '${describe(one)}' not found in corresponding resource`);
+}
+
+/** Replaces the vars in the fields of the specs, and warns about those that none of them uses. */
+export function substituteVars(
+  items: Items,
   vars: readonly Var[],
   specs: readonly FieldSpec[],
-): readonly string[] {
-  const values = new Map(vars.map((one) => [one.name, valueOf(one, list)]));
+  warn: (line: string) => void,
+): Items {
+  if (vars.length === 0) return items;
+  const values = new Map(vars.map((one) => [`$(${one.name})`, readVar(items, one)]));
   const used = new Set<string>();
-  const expand = (text: string): Json => {
-    const whole = /^\$\(([^)]*)\)$/.exec(text)?.[1];
-    const value = whole === undefined ? undefined : values.get(whole);
-    if (whole !== undefined && value !== undefined) {
-      used.add(whole);
-      return value;
-    }
-    return text.replace(/\$(?:\$|\(([^)]*)\))/g, (all, name: string | undefined) => {
-      if (name === undefined) return '$';
-      if (!values.has(name)) return all;
-      used.add(name);
-      return String(values.get(name));
-    });
+  const lookUp = (token: string): Json => {
+    used.add(token);
+    const value = token === '$$' ? '$' : values.get(token);
+    return value === undefined ? token : value;
   };
-  const change = (old: Json | undefined): Json => expandIn(old ?? null, expand);
-  for (const resource of list) {
-    for (const spec of specs) changeField(resource, spec, change, false);
-  }
-  return vars.map(({ name }) => name).filter((name) => !used.has(name));
-}
-
-/** Expands a string, or the strings directly inside a list or map. */
-function expandIn(value: Json, expand: (text: string) => Json): Json {
-  const one = (item: Json): Json => (typeof item === 'string' ? expand(item) : item);
-  if (isList(value)) return value.map(one);
-  if (value === null || typeof value !== 'object') return one(value);
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, one(item ?? null)]));
-}
-
-function valueOf(one: Var, list: readonly Resource[]): Json {
-  const { name, fieldref } = one;
-  const source = list.find(({ vars }) => vars.includes(name));
-  if (source === undefined) {
-    throw cmdError(`var '${goVar(one)}' cannot be mapped to a field in the set of known resources`);
-  }
-  const path = splitFieldPath(
-    (fieldref?.fieldPath ?? 'metadata.name').replace(/\[(\d+)\]/g, '.$1'),
-  );
-  const value = path.reduce<Json | undefined>(
-    (at, key) => (at as JsonObject | undefined)?.[key],
-    source.object,
-  );
-  if (value !== undefined) return value;
-  throw cmdError(`field specified in var '${goVar(one)}' not found in corresponding resource`);
-}
-
-function idOf({ objref }: Var): ResId {
-  const [version = objref.version ?? '', group = objref.group ?? ''] =
-    objref.apiVersion?.split('/').reverse() ?? [];
-  const { kind = '', name = '', namespace = '' } = objref;
-  return { group, version, kind, name, namespace, isClusterScoped: false };
-}
-
-/** Formats a var as Go's `%v` does. */
-function goVar(one: Var): string {
-  return `{${one.name} ${gvkText(idOf(one))} {${one.fieldref?.fieldPath ?? 'metadata.name'}}}`;
+  const expand = (text: Json): Json => {
+    if (typeof text !== 'string') return text;
+    // A var that is the whole text keeps the type of its value.
+    return values.has(text)
+      ? lookUp(text)
+      : text.replace(/\$\$|\$\([^)]*\)/g, (token) => String(lookUp(token)));
+  };
+  const edit = (field: Json): Json =>
+    isList(field) ? field.map(expand) : isObject(field) ? mapValues(field, expand) : expand(field);
+  const existing = specs.map(withoutCreate);
+  const result = items.map((item) => editFields(item, existing, edit));
+  const unused = vars.map(({ name }) => name).filter((name) => !used.has(`$(${name})`));
+  if (unused.length > 0) warn(`well-defined vars that were never replaced: ${unused.join(',')}`);
+  return result;
 }
