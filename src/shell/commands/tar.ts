@@ -2,7 +2,8 @@
  * tar: create, extract and list. The messages are GNU's on Debian and Ubuntu, otherwise BusyBox's.
  */
 import { gunzipSync, gzipSync } from 'fflate';
-import { type Process, normalizePath, parentOf } from '../../host/index.ts';
+import { packEntry, unpackEntry } from '../../host/file-tree.ts';
+import { type Process, normalizePath } from '../../host/index.ts';
 import { ByteDecoder, bytesOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -180,23 +181,12 @@ function collectEntries(process: Process, walk: Walk, name: string, entries: Tar
   const isFollowed = walk.followsLinks && !walk.parents.includes(real);
   const entry = isFollowed ? process.files.stat(path) : process.files.entry(path);
   if (entry === undefined || (entry.type !== 'link' && !process.files.open(path))) return;
-  const time = Math.floor(process.files.writtenAt(path) / 1000);
-  if (entry.type === 'file') {
-    entries.push({ name, type: 'file', mode: entry.mode, text: entry.text, time });
-  } else if (entry.type === 'link') {
-    entries.push({ name, type: 'link', mode: 0o777, text: entry.target, time });
-  } else {
-    const below = name.endsWith('/') ? name : `${name}/`;
-    entries.push({ name: below, type: 'directory', mode: entry.mode, text: '', time });
-    for (const child of process.files.list(path) ?? []) {
-      collectEntries(
-        process,
-        { ...walk, parents: [...walk.parents, real] },
-        `${below}${child}`,
-        entries,
-      );
-    }
-  }
+  const packed = packEntry(name.replace(/\/$/, ''), entry, process.files.writtenAt(path));
+  entries.push(packed);
+  if (entry.type !== 'directory') return;
+  const below = { ...walk, parents: [...walk.parents, real] };
+  for (const child of process.files.list(path) ?? [])
+    collectEntries(process, below, `${packed.name}${child}`, entries);
 }
 
 /** The record size of GNU and BusyBox tar. */
@@ -288,14 +278,9 @@ const isWanted = (name: string, { operands, letters }: TarArgs): boolean =>
   });
 
 function extract(process: Process, base: string, entry: TarEntry): string | undefined {
-  const { files } = process;
   // Never write outside the extraction directory.
   const path = normalizePath(`${base}/${normalizePath(entry.name)}`);
-  if (entry.type === 'directory') return files.makeDirectory(path);
-  const problem = files.makeDirectory(parentOf(path));
-  if (problem !== undefined) return problem;
-  if (entry.type === 'file') return files.write(path, entry.text, entry.mode);
-  return files.link(path, entry.text);
+  return unpackEntry(process.files, path, entry, true)?.error;
 }
 
 function list(process: Process, entry: TarEntry, isLong: boolean): void {

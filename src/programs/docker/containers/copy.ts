@@ -1,5 +1,6 @@
 /** `cp` and `export`. */
 import { errnoMessage } from '../../../host/errno.ts';
+import { listTree, packEntry, type TreeEntry, writeTree } from '../../../host/file-tree.ts';
 import { type Files, normalizePath, parentOf } from '../../../host/index.ts';
 import { isStdoutTerminal } from '../../../host/terminal.ts';
 import { textOf } from '../../../kernel/bytes.ts';
@@ -7,7 +8,6 @@ import { type TarEntry, writeTar } from '../../../lib/formats/tar-archive.ts';
 import { clientError, type CommandContext, type DockerCommand } from '../command.ts';
 import type { EngineContainer } from '../engine/container.ts';
 import { EngineError, NotSimulatedError } from '../engine/errors.ts';
-import { listTree, type TreeEntry, writeTree } from '../engine/file-tree.ts';
 import { mountsOf } from '../engine/start.ts';
 import { humanSize } from '../format.ts';
 
@@ -49,14 +49,9 @@ function locationOf(context: CommandContext, text: string): Location {
 function archiveOf(files: Files, top: string, tree: readonly TreeEntry[]): Uint8Array {
   return writeTar(
     tree.map(([path, entry]): TarEntry => {
-      const time = Math.floor(files.writtenAt(`${top}/${path}`) / 1000);
-      const name = path.slice(1);
-      if (entry.type === 'link')
-        return { name, type: 'link', mode: 0o777, text: entry.target, time };
-      const { type, mode, owner = 0, group = 0 } = entry;
-      if (type === 'directory')
-        return { name: `${name}/`, type, mode, text: '', time, owner, group };
-      return { name, type, mode, text: entry.text, time, owner, group };
+      const packed = packEntry(path.slice(1), entry, files.writtenAt(`${top}/${path}`));
+      if (entry.type === 'link') return packed;
+      return { ...packed, owner: entry.owner ?? 0, group: entry.group ?? 0 };
     }),
   );
 }

@@ -1,7 +1,7 @@
 /** An engine's volumes: directories on the machine's disk that outlive containers. */
 import type { Files, Machine } from '../../../host/index.ts';
 import { EngineError } from './errors.ts';
-import { listTree, writeTree } from './file-tree.ts';
+import { listTree, writeTree } from '../../../host/file-tree.ts';
 import { newId, validName } from './ids.ts';
 
 export interface Volume {
