@@ -9,6 +9,8 @@ it.each([
   ['name prefix a c', 'c.b', 'c.b'],
   ['name suffix b c answer auto', 'a.c', 'a.b'],
   ['name regex (.)\\.b {1}.c answer name (.)\\.c {1}.d', 'a.c', 'a.d'],
+  ['name substring . $&', 'a$&.b$&', 'a$&.b$&'],
+  ['name regex (b) {0}1', 'b1', 'b1'],
   ['name a.b c; name c d', 'c', 'a.b'],
   ['continue name a.b c; name c d', 'd', 'a.b'],
 ])('"%s" looks up a.b as %s, and answers for %s', (rules, lookedUp, answered) => {

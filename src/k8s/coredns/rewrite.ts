@@ -1,9 +1,6 @@
 /**
  * The `rewrite` plugin's rules for names. Names here end in a dot, as the patterns expect.
- * The syntax and the errors are those of plugin/rewrite/name.go:
- *
- *     rule    = [stop | continue] name (FROM TO | HOW FROM TO [answer item+])
- *     item    = answer | auto | name PATTERN TO | value PATTERN TO
+ * The rules are those of CoreDNS's plugin/rewrite/name.go.
  *
  * Simplified (DNS): Programs accept an answer for another name than they asked for, so a `rewrite`
  * rule works without `answer auto`. glibc and Go would discard such an answer.
@@ -11,22 +8,20 @@
 import type { DnsRecord } from '../../host/net/dns.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
 import { CorefileError, type Directive } from './corefile.ts';
+import { readFields } from './rewrite-grammar.ts';
 
-/** Maps a full name to another. Returns undefined if the name does not match. */
-type Substitution = (name: string) => string | undefined;
-
-/** A change to one field of each record in an answer. */
-type AnswerEdit = readonly [field: 'name' | 'data', substitute: Substitution];
+/** A pattern, and the new name for a match. Every way of matching compiles to this form. */
+type Substitution = readonly [pattern: RegExp, rename: (match: RegExpExecArray) => string];
 
 export interface RewriteRule {
   /** `name`, or the type of a rule that is not simulated. */
   readonly type: string;
-  readonly question?: Substitution;
-  /** Whether a match skips the later rules. */
-  readonly isFinal?: boolean;
-  /** Whether the answer gets back the name that the rule replaced. */
-  readonly isReversed?: boolean;
-  readonly answer?: readonly AnswerEdit[];
+  readonly stops: boolean;
+  /** The change to the asked name. Only a `name` rule has one. */
+  readonly question: Substitution | undefined;
+  /** Whether answers get back the name that this rule replaced. */
+  readonly restoresName: boolean;
+  readonly answers: Readonly<Record<'name' | 'value', readonly Substitution[]>>;
 }
 
 /** Compiles a pattern in Go's syntax. Returns undefined if it is invalid. */
@@ -42,104 +37,70 @@ export function compilePattern(source: string): RegExp | undefined {
   }
 }
 
-function fail(message: string): never {
-  throw new CorefileError(message);
-}
-
 const fullName = (name: string): string => name.toLowerCase() + (name.endsWith('.') ? '' : '.');
 
-/** Defines a way of matching that takes FROM and TO as names, not as a pattern and a template. */
-const literally =
-  (replace: (name: string, from: string, to: string) => string | false) =>
-  (from: string, to: string): Substitution => {
-    const [fullFrom, fullTo] = [fullName(from), fullName(to)];
-    return (name) => replace(name, fullFrom, fullTo) || undefined;
-  };
-
-const exactly = literally((name, from, to) => name === from && to);
-const placeholder = /\{(\d+)\}/g;
-
-function byPattern(source: string, to: string): Substitution {
-  const pattern = compilePattern(source) ?? fail(`invalid regex matching pattern: ${source}`);
-  // With an empty alternative the pattern always matches, which shows its number of groups.
-  const groups = (compilePattern(`${source}|`)?.exec('')?.length ?? 1) - 1;
-  if (new Set(to.match(placeholder)).size > groups)
-    fail(
-      `the rewrite regex pattern (${to}) uses more subexpressions than its corresponding matching regex pattern (${source})`,
-    );
-  const template = fullName(to);
-  return (name) => {
-    const match = pattern.exec(name);
-    return match ? template.replace(placeholder, (_, k) => match[Number(k)] ?? '') : undefined;
-  };
-}
-
-const matchers = new Map([
-  ['exact', exactly],
-  ['prefix', literally((name, from, to) => name.startsWith(from) && to + name.slice(from.length))],
-  [
-    'suffix',
-    literally((name, from, to) => name.endsWith(from) && name.slice(0, -from.length) + to),
-  ],
-  ['substring', literally((name, from, to) => name.includes(from) && name.split(from).join(to))],
-  ['regex', byPattern],
+/** The anchors before and after the text, for each literal way of matching. */
+const anchors = new Map([
+  ['exact', ['^', '$']],
+  ['prefix', ['^', '']],
+  ['suffix', ['', '$']],
+  ['substring', ['', '']],
 ]);
-
-const typesNotSimulated = new Set(['class', 'cname', 'edns0', 'rcode', 'ttl', 'type']);
+const placeholder = /\{(\d+)\}/g;
 const typesWithNameAsData = new Set(['CNAME', 'NS', 'PTR']);
 
-/** Parses a `rewrite` directive. Throws a CorefileError if it is invalid. */
-export function parseRewrite({ args, block }: Directive): RewriteRule {
-  const words = args.concat(
-    args.length < 2 ? block.flatMap((line) => [line.name, ...line.args]) : [],
-  );
-  const takeKeyword = () => words.shift()?.toLowerCase();
-  const first = words[0] ?? fail('no rule type specified for rewrite');
-  const mode = /^(?:stop|continue)$/i.test(first) ? takeKeyword() : 'stop';
-  const type = takeKeyword() ?? fail(`${mode} rule must begin with a rule type`);
-  if (typesNotSimulated.has(type)) return { type };
-  if (type === 'answer') fail('response rewrites must begin with a name rule');
-  if (type !== 'name') fail(`invalid rule type "${first}"`);
-  const how = words.length > 2 ? (takeKeyword() as string) : 'exact';
-  const [from, to] = takePair(words) ?? fail('too few arguments for a name rule');
-  const items = takeAnswerItems(words, `for ${how} rule`);
-  const matcher =
-    matchers.get(how) ??
-    fail(
+function compileSubstitution(how: string, from: string, to: string): Substitution {
+  const replacement = fullName(to);
+  const literal = anchors.get(how)?.join(fullName(from).replace(/\W/g, '\\$&'));
+  if (literal !== undefined) {
+    const pattern = new RegExp(literal);
+    return [pattern, ({ input }) => input.split(pattern).join(replacement)];
+  }
+  if (how !== 'regex') {
+    throw new CorefileError(
       `name rule supports only exact, prefix, suffix, substring, and regex name matching, received: ${how}`,
     );
+  }
+  const pattern = compilePattern(from);
+  if (pattern === undefined) throw new CorefileError(`invalid regex matching pattern: ${from}`);
+  const groups = (compilePattern(`${from}|`)?.exec('')?.length ?? 1) - 1;
+  if (new Set(to.match(placeholder)).size > groups) {
+    throw new CorefileError(
+      `the rewrite regex pattern (${to}) uses more subexpressions than its corresponding matching regex pattern (${from})`,
+    );
+  }
+  return [
+    pattern,
+    (match) => replacement.replace(placeholder, (_, group: string) => match[Number(group)] ?? ''),
+  ];
+}
+
+/** Applies a substitution to a full name. Returns undefined if it does not match. */
+function substitute(name: string, [pattern, rename]: Substitution): string | undefined {
+  const match = pattern.exec(name);
+  return match === null ? undefined : rename(match);
+}
+
+export function parseRewrite({ args, block }: Directive): RewriteRule {
+  const more = args.length < 2 ? block.flatMap((line) => [line.name, ...line.args]) : [];
+  const answers: Record<'name' | 'value', Substitution[]> = { name: [], value: [] };
+  let isAuto = false;
+  const { mode, type, how, from, to } = readFields(
+    [...args, ...more],
+    ({ item, pattern, replacement }) => {
+      isAuto ||= item === 'auto';
+      if (item === 'name' || item === 'value')
+        answers[item].push(compileSubstitution('regex', pattern, replacement));
+    },
+  );
+  const question = type === 'name' ? compileSubstitution(how, from, to) : undefined;
   return {
     type,
-    question: matcher(from, to),
-    isFinal: mode === 'stop',
-    isReversed: how === 'exact' || items.includes('auto'),
-    answer: items.filter((item) => typeof item !== 'string'),
+    stops: mode === 'stop',
+    question,
+    restoresName: isAuto || how === 'exact',
+    answers,
   };
-}
-
-const takePair = (words: string[]): [string, string] | undefined =>
-  words.length < 2 ? undefined : (words.splice(0, 2) as [string, string]);
-
-/** Takes all remaining words. An item without arguments is returned as its keyword. */
-function takeAnswerItems(words: string[], place: string): (AnswerEdit | string)[] {
-  if (words.length === 1) fail(`invalid arguments ${place}`);
-  if ((words[0] ?? 'answer') !== 'answer')
-    fail(`exceeded the number of arguments for a non-answer rule argument ${place}`);
-  const items: (AnswerEdit | string)[] = [];
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    if (word === 'answer' || word === 'auto') items.push(word);
-    else if (word === 'name' || word === 'value') {
-      const pair = takePair(words) ?? fail(`${word} answer rule ${place}: 2 arguments required`);
-      items.push([word === 'name' ? 'name' : 'data', byPattern(...pair)]);
-    } else fail(`invalid type "${word}" for answer rule ${place}`);
-  }
-  return items;
-}
-
-function editRecord(record: DnsRecord, [field, substitute]: AnswerEdit): DnsRecord {
-  const holdsName = field === 'name' || typesWithNameAsData.has(record.type);
-  const result = holdsName ? substitute(fullName(record[field])) : undefined;
-  return result === undefined ? record : { ...record, [field]: result.slice(0, -1) };
 }
 
 /** Returns the name to look up instead, and a function that rewrites each record of its answer. */
@@ -147,16 +108,30 @@ export function applyRewrites(
   rules: readonly RewriteRule[],
   asked: string,
 ): { readonly name: string; readonly revert: (record: DnsRecord) => DnsRecord } {
+  const applied: { rule: RewriteRule; before: string; after: string }[] = [];
   let name = fullName(asked);
-  const edits: AnswerEdit[] = [];
-  for (const { question, answer = [], isReversed, isFinal } of rules) {
-    const result = question?.(name);
-    if (result === undefined) continue;
-    edits.unshift(...answer);
-    const back = exactly(result, name);
-    if (isReversed) edits.unshift(['name', back], ['data', back]);
-    name = result;
-    if (isFinal) break;
+  for (const rule of rules) {
+    const after = rule.question && substitute(name, rule.question);
+    if (after === undefined) continue;
+    applied.push({ rule, before: name, after });
+    name = after;
+    if (rule.stops) break;
   }
-  return { name: name.slice(0, -1), revert: (record) => edits.reduce(editRecord, record) };
+  const revertField = (field: 'name' | 'value', answered: string): string =>
+    applied.reduceRight(
+      (value, { rule, before, after }) =>
+        rule.answers[field].reduce(
+          (text, substitution) => substitute(fullName(text), substitution)?.slice(0, -1) ?? text,
+          rule.restoresName && fullName(value) === after ? before.slice(0, -1) : value,
+        ),
+      answered,
+    );
+  return {
+    name: name.slice(0, -1),
+    revert: (record) => ({
+      ...record,
+      name: revertField('name', record.name),
+      data: typesWithNameAsData.has(record.type) ? revertField('value', record.data) : record.data,
+    }),
+  };
 }
