@@ -1,155 +1,98 @@
-/**
- * One member's time as the leader. It commits an entry, answers a read and stays the leader by the
- * same rule: a majority has acknowledged a number (an index, a heartbeat round or a period).
- */
-import { type Acknowledged, LogFeed } from './log-feed.ts';
+/** A leader's data, and the functions that record events in it. `reconcile.ts` acts on the data. */
 import type { MemberState } from './member-state.ts';
-import type { Message, Proposal } from './messages.ts';
+import type { BodyOf, Proposal } from './messages.ts';
+import { type Peer, applyTransition, transitions } from './peers.ts';
 import { quorumOf } from './state.ts';
 
-interface WaitingRead {
-  readonly read: string;
-  readonly by: string;
-  readonly round: number;
+export interface Leadership {
+  /** The other members, in the order in which they get messages. */
+  peers: readonly Peer[];
+  /** The unanswered reads, oldest first. */
+  readonly reads: { readonly read: string; readonly by: string; readonly round: number }[];
+  handover: { readonly to: Peer; readonly wasUpToDate: boolean; isSent: boolean } | undefined;
+  /** The last index that may hold a membership change. */
+  changeIndex: number;
+  /** The last index of the log when the reconciler last ran. */
+  reconciledIndex: number;
 }
 
-export class Leadership {
-  /** A feed for each other member, in the order in which they became known. */
-  readonly feeds = new Map<string, LogFeed>();
-  private readonly member: MemberState;
-  private readonly own: Acknowledged = { index: 0, round: Infinity, period: Infinity };
-  private readonly reads: WaitingRead[] = [];
-  private voters: readonly Acknowledged[] = [];
-  private period = 1;
-  /** The last index that may hold a membership change. */
-  private lastChange: number;
-  /** The target of the current handover, or the empty string. */
-  private successor = '';
+export function createLeadership(member: MemberState): Leadership {
+  const { index } = member.log.last;
+  const peers = listPeers(member, []);
+  return { peers, reads: [], handover: undefined, changeIndex: index, reconciledIndex: index };
+}
 
-  constructor(member: MemberState) {
-    this.member = member;
-    this.lastChange = member.log.last.index;
-    this.adoptConfiguration();
+/** Returns the peers of the current configuration. Known ones keep their data and their order. */
+export function listPeers(member: MemberState, known: readonly Peer[]): Peer[] {
+  const { voters, learners } = member.configuration;
+  const unlisted = new Set([...voters, ...learners].filter((id) => id !== member.id));
+  const peers = known.filter(({ id }) => unlisted.delete(id));
+  const assumed = member.log.last.index;
+  for (const id of unlisted)
+    peers.push({
+      id,
+      isVoter: false,
+      state: 'unsure',
+      confirmed: 0,
+      assumed,
+      echoed: 0,
+      replies: 1,
+    });
+  for (const peer of peers) peer.isVoter = member.isVoter(peer.id);
+  return peers;
+}
+
+/** Whether a counter has reached a value on a majority of the voters. `own` is the leader's count. */
+export function hasMajority(
+  member: MemberState,
+  { peers }: Leadership,
+  counter: 'confirmed' | 'echoed' | 'replies',
+  { atLeast, own = atLeast }: { readonly atLeast: number; readonly own?: number },
+): boolean {
+  let count = own >= atLeast && member.isVoter(member.id) ? 1 : 0;
+  for (const peer of peers) if (peer.isVoter && peer[counter] >= atLeast) count += 1;
+  return count >= quorumOf(member.configuration.voters.length);
+}
+
+/** Adds an entry. Drops a second membership change, since two could give disjoint majorities. */
+export function recordProposal(
+  member: MemberState,
+  leadership: Leadership,
+  { data, isConfChange = false }: Proposal,
+): void {
+  const { log, term, durable } = member;
+  if (isConfChange && leadership.changeIndex > durable.applied) {
+    return member.report(
+      `ignoring conf change: possible unapplied conf change at index ${leadership.changeIndex} (applied to ${durable.applied})`,
+    );
   }
+  const index = log.last.index + 1;
+  log.put({ index, term, data, isConfChange });
+  if (isConfChange) leadership.changeIndex = index;
+}
 
-  adoptConfiguration(): void {
-    const { member, feeds } = this;
-    const { voters, learners } = member.configuration;
-    const peers = [...voters, ...learners].filter((id) => id !== member.id);
-    for (const id of feeds.keys()) if (!peers.includes(id)) feeds.delete(id);
-    for (const id of peers) if (!feeds.has(id)) feeds.set(id, new LogFeed(member, id, this.period));
-    this.voters = voters.map((id) => feeds.get(id)?.acknowledged ?? this.own);
-    if (!member.isVoter(this.successor)) this.successor = '';
+/** Records a peer's reply. An outdated one only shows that the peer is alive. */
+export function recordReply(
+  peer: Peer,
+  reply: BodyOf<'MsgAppResp' | 'MsgHeartbeatResp'>,
+  lastIndex: number,
+): void {
+  const { confirmed, assumed } = peer;
+  peer.replies += 1;
+  if (reply.type === 'MsgHeartbeatResp') {
+    peer.echoed = Math.max(peer.echoed, reply.round);
+    applyTransition(
+      peer,
+      confirmed < lastIndex ? transitions.foundBehind : transitions.foundUpToDate,
+    );
+    return;
   }
-
-  receive({ from, body }: Message): void {
-    const feed = this.feeds.get(from);
-    if (feed === undefined) return;
-    const { acknowledged } = feed;
-    if (body.type === 'MsgProp') this.propose(body.proposal);
-    else if (body.type === 'MsgReadIndex') this.acceptRead(body.read, from);
-    else if (body.type === 'MsgAppResp') {
-      acknowledged.period = this.period;
-      if (body.isRejected) feed.rewind(body.index);
-      else this.confirmEntries(from, feed, body.index);
-    } else if (body.type === 'MsgHeartbeatResp') {
-      acknowledged.period = this.period;
-      acknowledged.round = Math.max(acknowledged.round, body.round);
-      feed.retry();
-      this.answerReads();
-    }
-  }
-
-  /** Ends the period and any handover. Returns whether a majority responded in that period. */
-  renew(): boolean {
-    this.member.age = 0;
-    this.successor = '';
-    return this.reachedByMajority('period') >= this.period++;
-  }
-
-  sendHeartbeats(): void {
-    for (const feed of this.feeds.values()) feed.sendHeartbeat();
-  }
-
-  propose({ data, isConfChange = false }: Proposal): boolean {
-    if (this.successor !== '') return false;
-    const { log, term, durable } = this.member;
-    // Two concurrent membership changes could give disjoint majorities.
-    if (isConfChange && this.lastChange > durable.applied) {
-      this.member.report(
-        `ignoring conf change: possible unapplied conf change at index ${this.lastChange} (applied to ${durable.applied})`,
-      );
-      return true;
-    }
-    log.put({ index: log.last.index + 1, term, data, isConfChange });
-    if (isConfChange) this.lastChange = log.last.index;
-    for (const feed of this.feeds.values()) feed.update();
-    return true;
-  }
-
-  acceptRead(read: string, by: string): void {
-    this.reads.push({ read, by, round: ++this.member.readCount });
-    this.sendHeartbeats();
-    this.answerReads();
-  }
-
-  handOverTo(id: string): void {
-    const { member } = this;
-    const feed = this.feeds.get(id);
-    if (feed === undefined || !member.isVoter(id)) return;
-    member.report(`[term ${member.term}] starts to transfer leadership to ${id}`);
-    member.age = 0;
-    this.successor = id;
-    if (feed.isBehind) return feed.update();
-    member.send(id, { type: 'MsgTimeoutNow' });
-    member.report(`sends MsgTimeoutNow to ${id} immediately as ${id} already has up-to-date log`);
-  }
-
-  /** Commits the entries that a majority has on disk. Returns whether there were new ones. */
-  raiseCommit(): boolean {
-    const { member } = this;
-    this.own.index = member.log.stable;
-    const index = this.reachedByMajority('index');
-    // An entry of an earlier term could still be overwritten: see figure 8 of the Raft paper.
-    if (index <= member.commit || member.log.termAt(index) !== member.term) return false;
-    member.commit = member.decided = index;
-    for (const feed of this.feeds.values()) feed.update();
-    this.answerReads();
-    return true;
-  }
-
-  private confirmEntries(id: string, feed: LogFeed, index: number): void {
-    const wasStreaming = feed.isStreaming;
-    if (!feed.confirm(index)) return;
-    if (!this.raiseCommit() && !wasStreaming) feed.update();
-    if (id !== this.successor || feed.isBehind) return;
-    this.member.send(id, { type: 'MsgTimeoutNow' });
-    this.member.report(`sent MsgTimeoutNow to ${id} after received MsgAppResp`);
-  }
-
-  private answerReads(): void {
-    const { member, reads } = this;
-    const index = member.commit;
-    // A leader knows the true commit index only after it has committed an entry of its own.
-    if (reads.length === 0 || member.log.termAt(index) !== member.term) return;
-    const round = this.reachedByMajority('round');
-    while (reads[0] !== undefined && reads[0].round <= round) {
-      const { read, by } = reads.shift() as WaitingRead;
-      if (by === member.id) member.notices.push({ type: 'read', read, index });
-      else member.send(by, { type: 'MsgReadIndexResp', read, index });
-    }
-  }
-
-  /** Returns the highest value that a majority of the voters has acknowledged. */
-  private reachedByMajority(measure: keyof Acknowledged): number {
-    const { voters } = this;
-    let highest = 0;
-    for (const { [measure]: value } of voters) {
-      if (value <= highest) continue;
-      let count = 0;
-      for (const voter of voters) if (voter[measure] >= value) count += 1;
-      if (count >= quorumOf(voters.length)) highest = value;
-    }
-    return highest;
+  const index = Math.max(reply.index, confirmed);
+  if (reply.isRejected) peer.assumed = Math.min(assumed, index);
+  else if (index <= lastIndex) peer.confirmed = index;
+  if (peer.assumed < assumed) applyTransition(peer, transitions.rejected);
+  if (peer.confirmed > confirmed) {
+    peer.assumed = Math.max(assumed, index);
+    applyTransition(peer, transitions.confirmed);
   }
 }

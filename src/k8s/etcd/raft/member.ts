@@ -7,9 +7,18 @@
  */
 import type { SeededRandom } from '../../../kernel/index.ts';
 import { followLeader } from './following.ts';
-import { Leadership } from './leadership.ts';
+import {
+  type Leadership,
+  createLeadership,
+  hasMajority,
+  listPeers,
+  recordProposal,
+  recordReply,
+} from './leadership.ts';
 import { MemberState } from './member-state.ts';
 import type { Configuration, Message, Proposal } from './messages.ts';
+import { type Peer, applyTransition, transitions } from './peers.ts';
+import { type Occasion, reconcile } from './reconcile.ts';
 import type { DiskWrite, RaftRole } from './state.ts';
 import { Poll, type RoundKind, ballotText, castBallot, rounds } from './voting.ts';
 
@@ -71,8 +80,16 @@ export class Raft extends MemberState {
         if (this.joinTerm(message))
           this.notices.push({ type: 'read', read: body.read, index: body.index });
         return;
-      default:
-        if (this.joinTerm(message)) this.leadership?.receive(message);
+      default: {
+        const peer = this.joinTerm(message) ? this.peerOf(from) : undefined;
+        if (peer === undefined) return;
+        if (body.type === 'MsgProp') this.propose(body.proposal);
+        else if (body.type === 'MsgReadIndex') this.requestRead(body.read, from);
+        else {
+          recordReply(peer, body, this.log.last.index);
+          this.reconcile(body.type === 'MsgHeartbeatResp' ? 'echo' : 'change');
+        }
+      }
     }
   }
 
@@ -83,8 +100,13 @@ export class Raft extends MemberState {
     if (leadership === undefined) {
       this.timeout ??= electionTicks + random.below(electionTicks);
       if (this.age >= this.timeout) this.startElection();
-    } else if (this.age < electionTicks || leadership.renew()) leadership.sendHeartbeats();
-    else {
+    } else if (this.age < electionTicks) this.reconcile('tick');
+    else if (hasMajority(this, leadership, 'replies', { atLeast: 1 })) {
+      this.age = 0;
+      leadership.handover = undefined;
+      for (const peer of leadership.peers) peer.replies = 0;
+      this.reconcile('tick');
+    } else {
       this.report('stepped down to follower since quorum is not active', 'warn');
       this.takeRole('follower');
     }
@@ -102,19 +124,31 @@ export class Raft extends MemberState {
 
   /** Passes a proposal to the leader. Returns false if there is none, or if it is handing over. */
   propose(proposal: Proposal): boolean {
-    if (this.leadership !== undefined) return this.leadership.propose(proposal);
-    if (this.leader !== '') this.send(this.leader, { type: 'MsgProp', proposal });
-    return this.leader !== '';
+    const { leader, leadership } = this;
+    if (leader === '' || leadership?.handover !== undefined) return false;
+    if (leadership === undefined) this.send(leader, { type: 'MsgProp', proposal });
+    else recordProposal(this, leadership, proposal);
+    this.reconcile('change');
+    return true;
   }
 
   /** Asks for the index that a linearizable read must see. A `read` notice gives the answer. */
-  requestRead(read: string): void {
-    if (this.leadership !== undefined) this.leadership.acceptRead(read, this.id);
-    else if (this.leader !== '') this.send(this.leader, { type: 'MsgReadIndex', read });
+  requestRead(read: string, by = this.id): void {
+    if (this.leadership !== undefined) {
+      this.leadership.reads.push({ read, by, round: ++this.readCount });
+      this.reconcile('read');
+    } else if (this.leader !== '') this.send(this.leader, { type: 'MsgReadIndex', read });
   }
 
   handOverTo(id: string): void {
-    this.leadership?.handOverTo(id);
+    const to = this.peerOf(id);
+    if (this.leadership === undefined || !to?.isVoter) return;
+    this.report(`[term ${this.term}] starts to transfer leadership to ${id}`);
+    this.age = 0;
+    const wasUpToDate = to.confirmed === this.log.last.index;
+    this.leadership.handover = { to, wasUpToDate, isSent: false };
+    if (!wasUpToDate) applyTransition(to, transitions.neededForHandover);
+    this.reconcile('change');
   }
 
   setConfiguration(configuration: Configuration): void {
@@ -123,8 +157,11 @@ export class Raft extends MemberState {
     this.report(`switched to configuration voters=(${inDecimal(voters)})${others}`);
     this.configuration = configuration;
     if (this.isVoter(this.leader)) {
-      this.leadership?.adoptConfiguration();
-      this.leadership?.raiseCommit();
+      const { leadership } = this;
+      if (leadership === undefined) return;
+      leadership.peers = listPeers(this, leadership.peers);
+      if (!this.isVoter(leadership.handover?.to.id ?? '')) leadership.handover = undefined;
+      this.reconcile('change');
     } else if (this.role === 'leader') this.takeRole('follower');
     // Proposals to a removed leader would be lost.
     else this.leader = '';
@@ -132,7 +169,13 @@ export class Raft extends MemberState {
 
   /** Answers a `snapshot-wanted` notice with the state at the applied index. */
   provideSnapshot(to: string, data: unknown): void {
-    this.leadership?.feeds.get(to)?.sendSnapshot(data);
+    const peer = this.peerOf(to);
+    if (peer === undefined) return;
+    const { configuration, durable, log } = this;
+    const index = durable.applied;
+    const snapshot = { index, term: log.termAt(index) ?? 0, configuration, data };
+    peer.assumed = index;
+    this.send(to, { type: 'MsgSnap', snapshot });
   }
 
   /** Records that a write from `takeOutput` is on disk. */
@@ -144,12 +187,20 @@ export class Raft extends MemberState {
       durable.vote = vote;
     }
     log.stable = log.written;
-    this.leadership?.raiseCommit();
+    this.reconcile('change');
   }
 
   /** Returns the last index that another member has confirmed. Only a leader knows it. */
   replicatedIndexOf(id: string): number | undefined {
-    return this.leadership?.feeds.get(id)?.acknowledged.index;
+    return this.peerOf(id)?.confirmed;
+  }
+
+  private peerOf(id: string): Peer | undefined {
+    return this.leadership?.peers.find((peer) => peer.id === id);
+  }
+
+  private reconcile(occasion: Occasion): void {
+    if (this.leadership !== undefined) reconcile(this, this.leadership, occasion);
   }
 
   /** Moves on to a message's term. Returns false if that term is over. */
@@ -187,10 +238,10 @@ export class Raft extends MemberState {
     this.age = 0;
     this.poll = this.timeout = undefined;
     this.leader = role === 'leader' ? this.id : '';
-    this.leadership = role === 'leader' ? new Leadership(this) : undefined;
+    this.leadership = role === 'leader' ? createLeadership(this) : undefined;
     this.notices.push({ type: 'role', role });
     this.report(`became ${role} at term ${this.term}`);
     // The commit of this empty entry also commits those of earlier terms.
-    this.leadership?.propose({ data: undefined });
+    if (role === 'leader') this.propose({ data: undefined });
   }
 }
