@@ -84,12 +84,12 @@ function reconcile(view: ReconcileView, name: string): ReconcileResult {
 function isInUse(view: ReconcileView, range: ServiceCIDR): boolean {
   const ranges = view.of('ServiceCIDR').list();
   const addresses = view.of('IPAddress').list().filter(isManaged);
-  return addresses.some(({ metadata: { name: ip } }) => {
-    const around = ranges.filter(({ spec }) =>
-      spec?.cidrs?.some((cidr) => containsAddress(cidr, ip)),
-    );
-    return around.length === 1 && around[0] === range;
-  });
+  const contains = ({ spec }: ServiceCIDR, ip: string) =>
+    spec?.cidrs?.some((cidr) => containsAddress(cidr, ip));
+  return addresses.some(
+    ({ metadata: { name: ip } }) =>
+      contains(range, ip) && !ranges.some((other) => other !== range && contains(other, ip)),
+  );
 }
 
 const protect = (name: string): ApiWrite =>

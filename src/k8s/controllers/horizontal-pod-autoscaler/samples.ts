@@ -95,7 +95,7 @@ function requestOf(pod: Pod, { name, container }: SampledResource): Amount {
     .filter((one) => container === undefined || one.name === container)
     .map((one): Amount => {
       const quantity = one.resources?.requests?.[name];
-      return quantity === undefined
+      return typeof quantity !== 'string'
         ? { value: 0, problem: `missing request for ${name} in container ${one.name} of ${where}` }
         : { value: amountOf(name, quantity) };
     });

@@ -85,7 +85,7 @@ export const containerStatusesOf = ({ status }: Pod): readonly ContainerStatus[]
 ];
 
 const matchRule = ({ spec }: Job, pod: Pod): RuleMatch | undefined =>
-  spec.podFailurePolicy?.rules.flatMap((rule, position) =>
+  spec.podFailurePolicy?.rules?.flatMap((rule, position) =>
     causesUnder(rule, pod).map((cause) => ({
       action: rule.action,
       message: `${cause} matching ${rule.action} rule at index ${position}`,

@@ -115,6 +115,11 @@ describe('a Job', () => {
       ['delete Pod x/b', 'patch Pod x/a', 'patch Pod x/b'],
     ],
     [
+      'counts a failure under a podFailurePolicy without rules',
+      [job({ backoffLimit: 0, podFailurePolicy: {} }), failedPod('a')],
+      ['patch Pod x/a'],
+    ],
+    [
       'OnFailure: restarts are limited',
       [
         job({ backoffLimit: 2, template: { spec: { restartPolicy: 'OnFailure' } } }),
