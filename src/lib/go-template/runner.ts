@@ -33,9 +33,9 @@ function runBody(frame: Frame, body: readonly Statement[], dot: Slot): Jump | un
       frame.output += text;
     } else if (statement.kind === 'invocation') frame.output += invoke(frame, statement);
     else jump = statement.kind === 'jump' ? statement.jump : runBlock(frame, statement);
+    checkTextLength(frame.output.length);
     if (jump !== undefined) break;
   }
-  checkTextLength(frame.output.length);
   frame.dot = outerDot;
   frame.variables = variables;
   environment.nesting.leave();

@@ -94,7 +94,7 @@ const modifiers: Readonly<Record<string, Modifier>> = {
 const escapeSpecials = (text: string): string => text.replace(/[\\^$.+()[\]{}|]/g, '\\$&');
 
 const globSource = (glob: string, star = '.*'): string =>
-  escapeSpecials(glob).replaceAll('?', '.').replaceAll('*', star);
+  escapeSpecials(glob).replaceAll('?', '.').replaceAll(/\*+/g, star);
 
 function fail(message: string): never {
   throw new BuildError(message);

@@ -67,7 +67,6 @@ function findProblems(root: Json, values: Json): readonly Problem[] {
   const budget = new StepBudget(1_000_000, "steps in a chart's schema");
 
   function evaluate(schema: Json, value: Json, at: string): readonly Problem[] {
-    budget.spend();
     if (typeof schema === 'boolean') return schema ? [] : [{ at, message: 'false schema' }];
     if (!isObject(schema))
       throw invalidSchema('schema', `got ${typeOf(schema)}, want boolean or object`);
@@ -82,6 +81,7 @@ function findProblems(root: Json, values: Json): readonly Problem[] {
   }
 
   function apply(schema: Json | undefined, value: Json, at: string): readonly Problem[] {
+    budget.spend();
     if (schema === undefined) return [];
     const causes = nesting.within(() => evaluate(schema ?? true, value, at));
     return causes.length > 1 ? [{ at, message: groupMessage, causes }] : causes;

@@ -41,6 +41,7 @@ export function build(directory: string, place: BuildOptions): readonly JsonObje
     fields,
     loader,
     schemas,
+    depth: 0,
     warn,
     path: '',
   });

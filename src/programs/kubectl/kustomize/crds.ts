@@ -6,6 +6,7 @@ import type { Json, JsonObject } from '../../../lib/json.ts';
 import type { FieldSpec } from './field-spec.ts';
 import type { NameReference, TransformerConfig } from './field-tables.ts';
 import { asMap, propertyOf } from './values.ts';
+import { StepBudget } from '../../../kernel/limits.ts';
 
 /** The limit on the parts of a path, which ends recursive types. */
 const maxDepth = 20;
@@ -15,20 +16,28 @@ interface Property {
   readonly schema: JsonObject;
 }
 
-/** Lists the properties of every kind, each followed by those of the type that it refers to. */
+/** Lists the marked properties of every kind, also those of the types that it refers to. */
 function listProperties(types: JsonObject): readonly Property[] {
   const fieldsOf = (type: Json | undefined): JsonObject =>
     typeof type === 'string'
       ? asMap(propertyOf(propertyOf(types[type], 'Schema'), 'properties'))
       : {};
-  const below = (kind: string, type: Json | undefined, keys: readonly string[]): Property[] =>
-    Object.entries(keys.length < maxDepth ? fieldsOf(type) : {}).flatMap(([key, schema]) => [
-      { spec: { kind, path: [...keys, key].join('/') }, schema: asMap(schema) },
-      ...below(kind, propertyOf(schema, '$ref'), [...keys, key]),
-    ]);
-  return Object.keys(types)
-    .filter((type) => ['apiVersion', 'kind', 'metadata'].every((key) => key in fieldsOf(type)))
-    .flatMap((type) => below(type.slice(type.lastIndexOf('.') + 1), type, []));
+  const found: Property[] = [];
+  const budget = new StepBudget(5_000_000, 'properties in `crds`');
+  const visit = (kind: string, type: Json | undefined, keys: readonly string[]): void => {
+    for (const [key, value] of Object.entries(keys.length < maxDepth ? fieldsOf(type) : {})) {
+      budget.spend();
+      const schema = asMap(value);
+      if (Object.keys(schema).some((name) => name.startsWith('x-kubernetes-')))
+        found.push({ spec: { kind, path: [...keys, key].join('/') }, schema });
+      visit(kind, schema['$ref'], [...keys, key]);
+    }
+  };
+  for (const type of Object.keys(types)) {
+    if (['apiVersion', 'kind', 'metadata'].every((key) => key in fieldsOf(type)))
+      visit(type.slice(type.lastIndexOf('.') + 1), type, []);
+  }
+  return found;
 }
 
 function referencesOf({ spec, schema }: Property): readonly NameReference[] {

@@ -29,11 +29,13 @@ import { type Loader, httpError } from './loader.ts';
 import type { PatchContext } from './patches.ts';
 import { checkUnchanged, runGenerator, runTransformer } from './plugins.ts';
 import { bindVar } from './vars.ts';
+import { checkNesting } from '../../../kernel/limits.ts';
 
 interface Layer extends PatchContext {
   readonly fields: Kustomization;
   /** The directory relative to the top layer, for origin annotations. */
   readonly path: string;
+  readonly depth: number;
   readonly warn: (line: string) => void;
 }
 
@@ -122,7 +124,13 @@ const descend =
           : `expected kind != 'Component' for ${where}`,
       );
     }
-    const layer = { ...parent, fields, loader, path: joinPath(parent.path, entry) };
+    const layer = {
+      ...parent,
+      fields,
+      loader,
+      path: joinPath(parent.path, entry),
+      depth: checkNesting(parent.depth + 1),
+    };
     return withContext(`recursed accumulation of ${where}`, () => applyLayer(state, layer));
   };
 

@@ -12,7 +12,7 @@ export interface Argument {
   paths(input: Json): readonly Path[];
 }
 
-export interface Call {
+export interface BuiltinCall {
   /** The input, with its path. */
   readonly at: Item;
   readonly value: Json;
@@ -23,7 +23,7 @@ export interface Call {
   readonly built: (value: Json) => Item;
 }
 
-export type Builtin = (call: Call, ...args: Argument[]) => Iterable<Item>;
+export type Builtin = (call: BuiltinCall, ...args: Argument[]) => Iterable<Item>;
 
 /** Makes a builtin whose outputs are new values, which have no path. */
 export const computed = (compute: (value: Json, ...args: Argument[]) => Iterable<Json>): Builtin =>
