@@ -41,6 +41,7 @@ const sections: Readonly<Record<string, readonly string[]>> = {
   ],
   kubectl: [
     'kubectl exec, attach and cp',
+    'kubectl get',
     'kubectl port-forward and proxy',
     'kubectl --help',
     'kubectl --record',

@@ -1,7 +1,7 @@
 /**
  * `--sort-by`. The rules are those of kubectl pkg/cmd/get/sorter.go.
  *
- * Simplified (kubectl): In `kubectl get --sort-by` and `kubectl events`, ties keep the server's
+ * Simplified (kubectl get): With `--sort-by` and in `kubectl events`, ties keep the server's
  * order, and so do objects without the field. The real kubectl may reorder them.
  */
 import {
