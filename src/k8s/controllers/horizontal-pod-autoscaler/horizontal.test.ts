@@ -4,7 +4,7 @@ import { type ApiRequest, type EventDraft, resources } from '../../client/index.
 import { meta, nowMs, secondsAgo } from '../testing.ts';
 import type { PodUsage, UsageByPod } from './metrics-client.ts';
 import { readMetric, type Workload } from './readings.ts';
-import { Round } from './round.ts';
+import { driveRound } from './round.ts';
 import { ScalingHistory } from './scaling-history.ts';
 
 interface PodOptions {
@@ -245,7 +245,7 @@ function runRound(spec: object, replicas = 1, failing?: string) {
   };
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'a' };
   const object = autoscaler({ scaleTargetRef, metrics: [cpu], ...spec });
-  new Round(context as never, object, new ScalingHistory(0)).start();
+  driveRound(context as never, object, new ScalingHistory(0));
   return { events, status: sent['PUT status'].status };
 }
 

@@ -12,7 +12,7 @@ import { releaseHas } from '../../../lib/kubernetes/differences.ts';
 import { EventRecorder, releaseOf } from '../../client/index.ts';
 import type { StartController } from '../options.ts';
 import { registerTimer } from '../timer.ts';
-import { Round } from './round.ts';
+import { driveRound } from './round.ts';
 import { ScalingHistory } from './scaling-history.ts';
 
 export const horizontalPodAutoscaler: StartController = ({ client, informers }, options) => {
@@ -46,6 +46,6 @@ export const horizontalPodAutoscaler: StartController = ({ client, informers }, 
   }
 
   function startRound(autoscaler: HorizontalPodAutoscaler): void {
-    new Round(context, autoscaler, histories.get(keyOf(autoscaler)) as ScalingHistory).start();
+    driveRound(context, autoscaler, histories.get(keyOf(autoscaler)) as ScalingHistory);
   }
 };

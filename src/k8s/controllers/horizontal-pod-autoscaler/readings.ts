@@ -32,7 +32,7 @@ export interface Workload {
   readonly nowMs: number;
 }
 
-interface Proposal {
+export interface Proposal {
   readonly replicas: number;
   readonly label: string;
   readonly status: MetricStatus;

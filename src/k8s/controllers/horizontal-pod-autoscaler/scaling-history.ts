@@ -15,7 +15,7 @@ interface Entry {
 }
 
 /** A replica count, with the reasons of the conditions that explain it. */
-interface LimitedCount {
+export interface LimitedCount {
   readonly replicas: number;
   readonly reasons: readonly ConditionReason[];
 }
