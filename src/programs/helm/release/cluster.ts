@@ -11,7 +11,7 @@ import { decodeDocuments } from '../../kubectl/manifest/decode.ts';
 import { type Info, metadataOf } from '../../kubectl/targets.ts';
 import { definitionOf, patchType } from '../../kubectl/three-way.ts';
 import type { HelmContext } from '../context.ts';
-import { HelmError, messageOf, prefixErrors, wrapError } from '../errors.ts';
+import { HelmError, messageOf, wrapError } from '../errors.ts';
 import { ReleaseStorage } from './storage.ts';
 
 /** How objects are written. */
@@ -127,8 +127,7 @@ export class Cluster {
   }
 
   /**
-   * Changes a release's objects from `current` to `target`. The rules are those of helm/helm
-   * pkg/kube/client.go.
+   * Changes a release's objects from `current` to `target`.
    * @param created receives the objects that are new, also if there is an error.
    */
   // oxlint-disable-next-line max-params -- the last one is a result
@@ -139,23 +138,25 @@ export class Cluster {
     created: Info[] = [],
   ): Coroutine {
     checkOptions(options, 'update');
-    const problems: string[] = [];
-    for (const info of target) {
-      const live = yield* prefixErrors(
-        'could not get information about the resource',
-        this.get(info),
-      );
-      if (live === undefined) {
-        yield* prefixErrors('failed to create resource', this.createOne(info, options, created));
-        continue;
+    const failures: { readonly isWanted: boolean; readonly message: string }[] = [];
+    for (const entry of planUpdate(current, target)) {
+      const { info, isWanted } = entry;
+      // Old objects stay unless all the wanted ones are in place.
+      if (!isWanted && failures[0]?.isWanted) break;
+      let step: ErrorPolicy = isWanted ? readingWanted : {};
+      try {
+        const live = yield* this.get(info);
+        const action = updateActions[chooseAction(entry, live, options)];
+        step = action;
+        yield* action.run(this, { ...entry, live: live ?? {}, options, created });
+      } catch (cause) {
+        const error = step.prefix ? wrapError(step.prefix(info), cause) : cause;
+        if (step.isFatal) throw error;
+        failures.push({ isWanted, message: messageOf(error) });
       }
-      const earlier = current.find((old) => isSameObject(old, info))?.object ?? live;
-      problems.push(...(yield* errorsOf(this.overwrite({ info, earlier, live }, options))));
     }
-    const unwanted = current.filter((old) => !target.some((info) => isSameObject(old, info)));
-    if (problems.length === 0)
-      problems.push(...(yield* collectErrors(unwanted, (info) => this.prune(info))));
-    if (problems.length > 0) throw new HelmError(problems.join(' && '));
+    if (failures.length > 0)
+      throw new HelmError(failures.map(({ message }) => message).join(' && '));
   }
 
   /** Deletes objects, and ignores those that do not exist. */
@@ -172,36 +173,14 @@ export class Cluster {
     if (problems.length > 0) throw new HelmError(problems.join('; '));
   }
 
-  private *overwrite(change: Change, options: ApplyOptions): Coroutine {
-    const { info, live } = change;
-    if (options.isServerSide) {
-      const migration = { object: live, manager: fieldManager, from: fieldManager };
-      if (options.migratesFields) yield* migrateToServerSideApply(this.kube, info, migration);
-      yield* this.apply(info, options);
-      return;
-    }
-    const { failure, ...write } = (options.forcesReplace ? planReplacement : planPatch)(change);
-    const request = { path: pathOf(info), query: { fieldManager }, ...write };
-    if (Object.keys(write.body).length > 0)
-      yield* prefixErrors(failure, this.kube.request(request));
-  }
-
-  /** Deletes an object, unless it is gone or asks to be kept. */
-  private *prune(info: Info): Coroutine {
-    const live = yield* this.get(info);
-    if (live === undefined || isKept(live)) return;
-    const shown = `namespace=${info.namespace}, name=${info.name}, kind=${info.resource.kind}`;
-    yield* prefixErrors(`failed to delete resource ${shown}`, this.delete([info]));
-  }
-
-  private *createOne(info: Info, options: ApplyOptions, created: Info[]): Coroutine {
+  *createOne(info: Info, options: ApplyOptions, created: Info[]): Coroutine {
     const object = options.isServerSide
       ? yield* this.apply(info, options)
       : yield* this.kube.create(info, info.object, { fieldManager });
     created.push({ ...info, name: metadataOf(object).name });
   }
 
-  private *apply(info: Info, { forcesConflicts = false }: ApplyOptions): Coroutine<JsonObject> {
+  *apply(info: Info, { forcesConflicts = false }: ApplyOptions): Coroutine<JsonObject> {
     try {
       if (info.name === '') throw new HelmError('resource name may not be empty');
       return yield* this.kube.request({
@@ -224,38 +203,102 @@ export class Cluster {
   }
 }
 
-/** An object as the new revision wants it, as the earlier one wanted it, and as the server has it. */
-interface Change {
+/** One object of an update. */
+interface PlanEntry {
   readonly info: Info;
-  readonly earlier: JsonObject;
-  readonly live: JsonObject;
+  readonly isWanted: boolean;
+  /** A wanted object as the current manifest has it. */
+  readonly earlier?: JsonObject | undefined;
 }
 
-interface ClientSideWrite {
-  /** An error's prefix. */
-  readonly failure: string;
-  readonly method: 'PUT' | 'PATCH';
-  readonly contentType?: string;
-  readonly body: JsonObject;
+const planUpdate = (current: readonly Info[], target: readonly Info[]): PlanEntry[] => [
+  ...target.map((info) => ({
+    info,
+    isWanted: true,
+    earlier: current.find((old) => isSameObject(old, info))?.object,
+  })),
+  ...current
+    .filter((old) => !target.some((info) => isSameObject(old, info)))
+    .map((info) => ({ info, isWanted: false })),
+];
+
+type ActionName = 'keep' | 'delete' | 'create' | 'replace' | 'apply' | 'patch';
+
+function chooseAction(
+  { isWanted }: PlanEntry,
+  live: JsonObject | undefined,
+  options: ApplyOptions,
+): ActionName {
+  if (live === undefined) return isWanted ? 'create' : 'keep';
+  if (!isWanted) return isKept(live) ? 'keep' : 'delete';
+  return options.forcesReplace ? 'replace' : options.isServerSide ? 'apply' : 'patch';
 }
 
-function planReplacement({ info: { object }, live }: Change): ClientSideWrite {
-  const { resourceVersion = '' } = metadataOf(live);
-  const metadata = { ...(object['metadata'] as JsonObject), resourceVersion };
-  return { failure: 'failed to replace object', method: 'PUT', body: { ...object, metadata } };
+interface ErrorPolicy {
+  readonly prefix?: (info: Info) => string;
+  /** Whether an error ends the update at once, and hides the earlier ones. */
+  readonly isFatal?: boolean;
 }
 
-function planPatch({ info: { name, resource, object }, earlier, live }: Change): ClientSideWrite {
-  const definition = definitionOf(resource);
-  return {
-    failure: `cannot patch "${name}" with kind ${resource.kind}`,
-    method: 'PATCH',
-    contentType: patchType(resource),
-    body: definition
-      ? strategicDiff(definition, earlier, object, live)
-      : createMergePatch(earlier, object),
-  };
+interface UpdateAction extends ErrorPolicy {
+  run(
+    cluster: Cluster,
+    input: PlanEntry & { live: JsonObject; options: ApplyOptions; created: Info[] },
+  ): Coroutine;
 }
+
+const readingWanted: ErrorPolicy = {
+  prefix: () => 'could not get information about the resource',
+  isFatal: true,
+};
+
+const addressOf = (info: Info) => ({ path: pathOf(info), query: { fieldManager } });
+
+/** The writes of an update. The rules are those of helm/helm pkg/kube/client.go. */
+const updateActions: Readonly<Record<ActionName, UpdateAction>> = {
+  keep: { *run() {} },
+  delete: {
+    prefix: ({ namespace, name, resource }) =>
+      `failed to delete resource namespace=${namespace}, name=${name}, kind=${resource.kind}`,
+    run: (cluster, { info }) => cluster.delete([info]),
+  },
+  create: {
+    prefix: () => 'failed to create resource',
+    isFatal: true,
+    run: (cluster, { info, options, created }) => cluster.createOne(info, options, created),
+  },
+  replace: {
+    prefix: () => 'failed to replace object',
+    *run({ kube }, { info, live }) {
+      const { resourceVersion = '' } = metadataOf(live);
+      const metadata = { ...(info.object['metadata'] as JsonObject), resourceVersion };
+      yield* kube.request({
+        ...addressOf(info),
+        method: 'PUT',
+        body: { ...info.object, metadata },
+      });
+    },
+  },
+  apply: {
+    *run(cluster, { info, live, options }) {
+      const migration = { object: live, manager: fieldManager, from: fieldManager };
+      if (options.migratesFields) yield* migrateToServerSideApply(cluster.kube, info, migration);
+      yield* cluster.apply(info, options);
+    },
+  },
+  patch: {
+    prefix: ({ name, resource }) => `cannot patch "${name}" with kind ${resource.kind}`,
+    *run({ kube }, { info, live, earlier = live }) {
+      const definition = definitionOf(info.resource);
+      const body = definition
+        ? strategicDiff(definition, earlier, info.object, live)
+        : createMergePatch(earlier, info.object);
+      const contentType = patchType(info.resource);
+      if (Object.keys(body).length > 0)
+        yield* kube.request({ ...addressOf(info), method: 'PATCH', contentType, body });
+    },
+  },
+};
 
 function checkOptions(options: ApplyOptions, operation: 'create' | 'update'): void {
   if (options.forcesConflicts === true && !options.isServerSide) {
@@ -286,6 +329,6 @@ export function* collectErrors<T>(
   return messages;
 }
 
-/** Runs all the steps, and returns the messages of those that failed. */
-export const errorsOf = (...steps: Coroutine[]): Coroutine<string[]> =>
-  collectErrors(steps, (step) => step);
+/** Runs a coroutine, and returns the message of its error, if any, as a list. */
+export const errorsOf = (work: Coroutine): Coroutine<string[]> =>
+  collectErrors([work], (step) => step);
