@@ -94,10 +94,10 @@ export const protocols = ['SCTP', 'TCP', 'UDP'] as const;
 /** Whether `net.ParseIP` accepts the text as an IPv4 or IPv6 address. */
 export const isIp = (text: string): boolean => isIpv4(text) || isIpv6(text);
 
-export function isIpv4(text: string): boolean {
-  const parts = text.split('.');
-  return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) <= 255);
-}
+const octet = '(?:25[0-5]|2[0-4]\\d|[01]?\\d?\\d)';
+const ipv4 = new RegExp(`^${octet}(?:\\.${octet}){3}$`);
+
+export const isIpv4 = (text: string): boolean => ipv4.test(text);
 
 export function isIpv6(text: string): boolean {
   if (!text.includes(':') || !/^[0-9a-fA-F:.]+$/.test(text)) return false;

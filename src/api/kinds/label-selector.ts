@@ -2,6 +2,7 @@
 import { ParseError } from '../../lib/parse-error.ts';
 import { matches, toSelector, validateLabelSelector } from '../selectors.ts';
 import type { LabelSelector } from '../types.gen.ts';
+import { collectErrors } from '../validation/findings.ts';
 import type { Errors } from './checks.ts';
 
 export function checkLabelSelector(
@@ -9,7 +10,7 @@ export function checkLabelSelector(
   selector: LabelSelector | undefined | null,
   path: string,
 ): void {
-  if (selector) errors.push(...validateLabelSelector(selector, path));
+  if (selector) collectErrors(validateLabelSelector(selector, path), errors);
 }
 
 type Labels = Readonly<Record<string, string>>;
