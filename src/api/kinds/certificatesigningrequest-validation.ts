@@ -2,16 +2,32 @@
  * Follows pkg/apis/certificates/validation/validation.go. The contents of the request (ASN.1,
  * signature) and of the certificate are not checked.
  */
+import { bytesOf } from '../../kernel/bytes.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/formats/base64.ts';
-import { duplicate, forbidden, invalid, notSupported, required, tooLong } from '../field.ts';
 import { goQuote, type GoText } from '../../lib/go/text.ts';
+import { forbidden, invalid } from '../field.ts';
 import type { WriteContext } from '../kind.ts';
-import { isDnsLabel, isDnsSubdomain } from '../names.ts';
-import type { CertificateSigningRequest as Request } from '../types.gen.ts';
+import { isDnsLabel, isDnsSubdomain, type Rule } from '../names.ts';
+import type {
+  CertificateSigningRequestCondition,
+  CertificateSigningRequest as Request,
+} from '../types.gen.ts';
+import { collectErrors, type Findings } from '../validation/findings.ts';
 import { conditionsOf, decisions, isSameConditions } from './certificatesigningrequest-strategy.ts';
 import type { Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
-import { bytesOf } from '../../kernel/bytes.ts';
+import {
+  all,
+  type Check,
+  each,
+  errorsOf,
+  fields,
+  first,
+  rule,
+  when,
+  withContext,
+} from './rule-table.ts';
+import { among, format, invalidIf, maxLength, nonEmpty, oneOf, unique } from './value-rules.ts';
 
 const usages: readonly string[] = [
   'any',
@@ -47,36 +63,11 @@ export function validateRequest(
   subresource: '' | 'status',
   context?: WriteContext,
 ): Errors {
-  const errors: Errors = [...metadataProblems(next, previous, subresource)];
-  errors.push(...specProblems(next), ...conditionProblems(next));
-  if (previous === undefined) return errors;
-  errors.push(...changeProblems(next, previous, context?.subresource ?? ''));
-  return errors;
-}
-
-function specProblems({ spec }: Request): Errors {
-  const errors: Errors = [];
-  const text = decodeBase64(spec.request ?? '') ?? '';
-  if (!/-----BEGIN CERTIFICATE REQUEST-----[\s\S]*-----END CERTIFICATE REQUEST-----/.test(text)) {
-    const reason = 'PEM block type must be CERTIFICATE REQUEST';
-    errors.push(invalid('spec.request', goBytes(text), reason));
-  }
-  const given = spec.usages ?? [];
-  if (given.length === 0) errors.push(required('spec.usages'));
-  given.forEach((usage, i) => {
-    if (usages.includes(usage)) return;
-    errors.push(notSupported(`spec.usages[${i}]`, usage, usages));
-  });
-  given.forEach((usage, i) => {
-    if (given.indexOf(usage) < i) errors.push(duplicate(`spec.usages[${i}]`, usage));
-  });
-  errors.push(...signerProblems(spec.signerName ?? ''));
-  const { expirationSeconds: seconds } = spec;
-  if (seconds !== undefined && seconds < 600) {
-    const reason = 'may not specify a duration less than 600 seconds (10 minutes)';
-    errors.push(invalid('spec.expirationSeconds', seconds, reason));
-  }
-  return errors;
+  return collectErrors([
+    metadataProblems(next, previous, subresource),
+    errorsOf(signingRequest, next, undefined),
+    previous && forbiddenChanges(next, previous, context?.subresource ?? ''),
+  ]);
 }
 
 const goBytes = (text: string): GoText => ({
@@ -87,99 +78,132 @@ const goBytes = (text: string): GoText => ({
   toJson: () => encodeBase64(text) || null,
 });
 
-function signerProblems(name: string): Errors {
-  const field = 'spec.signerName';
-  if (name === '') return [required(field)];
-  if (name === 'kubernetes.io/legacy-unknown') {
-    return [invalid(field, name, 'the legacy signerName is not allowed via this API version')];
-  }
-  const [domain = '', path = '', ...more] = name.split('/');
-  if (!name.includes('/') || more.length > 0) {
-    const reason =
-      "must be a fully qualified domain and path of the form 'example.com/signer-name'";
-    return [invalid(field, name, reason)];
-  }
-  const errors: Errors = [];
-  if (domain.length > 253) errors.push(tooLong(field, 253));
-  const labels = domain.split('.');
-  errors.push(...labelProblems(field, domain, labels, isDnsLabel));
-  if (labels.length < 2) {
-    const reason = 'should be a domain with at least two segments separated by dots';
-    errors.push(invalid(field, domain, reason));
-  }
-  errors.push(...labelProblems(field, path, path.split('.'), isDnsSubdomain));
-  if (name.length > 571) errors.push(tooLong(field, 571));
-  return errors;
-}
+const pemRequest = rule<string>((encoded = '', path) => {
+  const text = decodeBase64(encoded) ?? '';
+  const header = '-----BEGIN CERTIFICATE REQUEST-----';
+  const start = text.indexOf(header);
+  const isFramed =
+    start >= 0 && text.includes('-----END CERTIFICATE REQUEST-----', start + header.length);
+  return !isFramed && invalid(path, goBytes(text), 'PEM block type must be CERTIFICATE REQUEST');
+});
 
-/** Reports only the first invalid label. */
-function labelProblems(
-  field: string,
-  whole: string,
-  labels: readonly string[],
-  rule: (label: string) => readonly string[],
-): Errors {
-  for (const label of labels) {
-    const problems = rule(label);
-    if (problems.length === 0) continue;
-    return problems.map((problem) =>
-      invalid(field, whole, `validating label ${goQuote(label)}: ${problem}`),
-    );
-  }
-  return [];
-}
-
-function conditionProblems(request: Request): Errors {
-  const errors: Errors = [];
-  const seen = new Set<string>();
-  conditionsOf(request).forEach(({ type, status }, i) => {
-    const path = `status.conditions[${i}]`;
-    if (type === '') errors.push(required(`${path}.type`));
-    const isFixed = ['Approved', 'Denied', 'Failed'].includes(type);
-    const allowed = isFixed ? ['True'] : ['False', 'True', 'Unknown'];
-    if (!status) errors.push(required(`${path}.status`));
-    else if (!allowed.includes(status)) {
-      errors.push(notSupported(`${path}.status`, status, allowed));
-    }
-    const other = type === 'Approved' ? 'Denied' : type === 'Denied' ? 'Approved' : undefined;
-    if (other !== undefined && seen.has(other)) {
-      const reason = 'Approved and Denied conditions are mutually exclusive';
-      errors.push(invalid(`${path}.type`, type, reason));
-    }
-    if (seen.has(type)) errors.push(duplicate(`${path}.type`, type));
-    seen.add(type);
+/** Reports the first dot-separated part that breaks a name rule. */
+const dottedParts = (messagesOf: Rule): Check<string> =>
+  format((text) => {
+    const part = text.split('.').find((one) => messagesOf(one).length > 0);
+    return part === undefined
+      ? []
+      : messagesOf(part).map((message) => `validating label ${goQuote(part)}: ${message}`);
   });
-  return errors;
+
+/** Checks one side of `DOMAIN/PATH`. */
+const side =
+  (index: 0 | 1, check: Check<string>): Check<string> =>
+  (errors, name, path, owner, scope) =>
+    check(errors, name.split('/')[index]!, path, owner, scope);
+
+const signerName = first<string>(
+  nonEmpty(),
+  invalidIf(
+    (name) => name === 'kubernetes.io/legacy-unknown',
+    'the legacy signerName is not allowed via this API version',
+  ),
+  invalidIf(
+    (name) => name.split('/').length !== 2,
+    "must be a fully qualified domain and path of the form 'example.com/signer-name'",
+  ),
+  all(
+    side(
+      0,
+      all(
+        maxLength(253),
+        dottedParts(isDnsLabel),
+        invalidIf(
+          (domain) => !domain.includes('.'),
+          'should be a domain with at least two segments separated by dots',
+        ),
+      ),
+    ),
+    side(1, dottedParts(isDnsSubdomain)),
+    maxLength(571),
+  ),
+);
+
+type Condition = CertificateSigningRequestCondition;
+
+/** The condition types that are always true and cannot be removed. */
+const finalTypes: readonly string[] = [...decisions, 'Failed'];
+
+/** Maps each decision to the index of the first condition with the opposite one, or -1. */
+const indexOpposites = (conditions: readonly Condition[]): Map<string, number> =>
+  new Map([
+    ['Approved', conditions.findIndex(({ type }) => type === 'Denied')],
+    ['Denied', conditions.findIndex(({ type }) => type === 'Approved')],
+  ]);
+
+const condition = fields<Condition, Map<string, number>>(
+  {
+    type: nonEmpty(),
+    status: first(
+      when((_, { type }) => finalTypes.includes(type), oneOf('True')),
+      oneOf('False', 'True', 'Unknown'),
+    ),
+  },
+  {
+    type: [
+      invalidIf((type, _, { context, index }) => {
+        const opposite = context.get(type) ?? -1;
+        return opposite >= 0 && opposite < index;
+      }, 'Approved and Denied conditions are mutually exclusive'),
+      unique(),
+    ],
+  },
+);
+
+const signingRequest = fields<Request>({
+  spec: fields<Request['spec']>({
+    request: pemRequest,
+    usages: [nonEmpty(), each(among(...usages)), each(unique())],
+    signerName,
+    'expirationSeconds?': invalidIf(
+      (seconds) => seconds < 600,
+      'may not specify a duration less than 600 seconds (10 minutes)',
+    ),
+  }),
+  status: fields<Request['status']>({
+    'conditions?': withContext<readonly Condition[], unknown, Map<string, number>>(
+      indexOpposites,
+      each(condition),
+    ),
+  }),
+});
+
+/** Classifies what an update does to the conditions of one type. */
+function changeOf(next: Request, previous: Request, type: string): string | undefined {
+  const [after = [], before = []] = [next, previous].map((request) =>
+    conditionsOf(request).filter((one) => one.type === type),
+  );
+  if (after.length !== before.length) return after.length > before.length ? 'add' : 'remove';
+  return isSameConditions(after, before) ? undefined : 'modify';
 }
 
-function changeProblems(next: Request, previous: Request, subresource: string): Errors {
-  const errors: Errors = [];
-  const of = (request: Request, wanted: string) =>
-    conditionsOf(request).filter(({ type }) => type === wanted);
-  const forbid = (verb: string, type: string) =>
-    errors.push(
-      forbidden('status.conditions', `updates may not ${verb} a condition of type "${type}"`),
-    );
-  for (const type of [...decisions, 'Failed']) {
-    if (of(next, type).length < of(previous, type).length) forbid('remove', type);
-  }
-  if (subresource !== 'approval') {
-    for (const type of decisions) {
-      const [before, after] = [of(previous, type), of(next, type)];
-      if (after.length > before.length) forbid('add', type);
-      else if (after.length === before.length && !isSameConditions(before, after)) {
-        forbid('modify', type);
-      }
-    }
-  }
-  const before = previous.status?.certificate ?? '';
-  if ((next.status?.certificate ?? '') !== before) {
-    const field = 'status.certificate';
-    if (subresource !== 'status') {
-      errors.push(forbidden(field, 'updates may not set certificate content'));
-    } else if (before !== '') {
-      errors.push(forbidden(field, 'updates may not modify existing certificate content'));
-    }
-  }
-  return errors;
+function forbiddenChanges(next: Request, previous: Request, subresource: string): Findings {
+  const refuse = (verbs: readonly string[], types: readonly string[]): Findings =>
+    types.map((type) => {
+      const verb = changeOf(next, previous, type) ?? '';
+      return (
+        verbs.includes(verb) &&
+        forbidden('status.conditions', `updates may not ${verb} a condition of type "${type}"`)
+      );
+    });
+  const issued = previous.status?.certificate ?? '';
+  return [
+    refuse(['remove'], finalTypes),
+    subresource !== 'approval' && refuse(['add', 'modify'], decisions),
+    issued !== (next.status?.certificate ?? '') &&
+      (subresource === 'status'
+        ? issued !== '' &&
+          forbidden('status.certificate', 'updates may not modify existing certificate content')
+        : forbidden('status.certificate', 'updates may not set certificate content')),
+  ];
 }

@@ -1,41 +1,23 @@
 /**
- * Follows pkg/apis/core/validation/validation.go (ValidateConfigMap, ValidateSecret and updates).
+ * Follows pkg/apis/core/validation/validation.go.
  */
+import { byteLength } from '../../kernel/bytes.ts';
+import { base64Length, decodeBase64 } from '../../lib/formats/base64.ts';
+import { goJsonError } from '../../lib/go/json-syntax.ts';
 import { isDeepEqual } from '../equal.ts';
 import { at, forbidden, invalid, required, tooLong } from '../field.ts';
-import { goJsonError } from '../../lib/go/json-syntax.ts';
 import { isConfigMapKey, nameIsDnsSubdomain } from '../names.ts';
 import type { ConfigMap, Secret } from '../types.gen.ts';
 import { validateImmutable } from '../validation/object-meta.ts';
-import { base64Length, decodeBase64 } from '../../lib/formats/base64.ts';
-import { checkRule, type Errors } from './checks.ts';
+import type { Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
-import { byteLength } from '../../kernel/bytes.ts';
+import { all, byField, type Check, errorsOf, fields, first, rule } from './rule-table.ts';
+import { format, invalidIf } from './value-rules.ts';
 
-/** The maximum data size of one object: 1 MiB. */
-const maxBytes = 1024 * 1024;
 const rules = { namespaced: true, name: nameIsDnsSubdomain };
-type Texts = Readonly<Record<string, string>>;
-
-export const validateConfigMap = validateMetadata<ConfigMap>(rules, (next, previous) => {
-  const errors: Errors = [];
-  checkImmutable(errors, next, previous, ['data', 'binaryData']);
-  const { data = {}, binaryData = {} } = next;
-  let size = 0;
-  for (const key of Object.keys(data).sort()) {
-    checkRule(errors, at('data', key), key, isConfigMapKey);
-    if (Object.hasOwn(binaryData, key)) {
-      errors.push(invalid(at('data', key), key, 'duplicate of key present in binaryData'));
-    }
-    size += byteLength(data[key] ?? '');
-  }
-  for (const key of Object.keys(binaryData).sort()) {
-    checkRule(errors, at('binaryData', key), key, isConfigMapKey);
-    size += base64Length(binaryData[key] ?? '');
-  }
-  if (size > maxBytes) errors.push(tooLong('[]', maxBytes));
-  return errors;
-});
+export const validateConfigMap = validateMetadata<ConfigMap>(rules, (next, previous) =>
+  errorsOf(configMap, next, previous),
+);
 
 function checkImmutable<T extends { readonly immutable?: boolean }>(
   errors: Errors,
@@ -51,53 +33,90 @@ function checkImmutable<T extends { readonly immutable?: boolean }>(
   }
 }
 
-export const validateSecret = validateMetadata<Secret>(rules, (next, previous) => {
-  const errors: Errors = [];
-  if (previous !== undefined) {
-    errors.push(...validateImmutable(next.type, previous.type, 'type'));
-    checkImmutable(errors, next, previous, ['data']);
-  }
-  const { data = {}, type } = next;
-  let size = 0;
-  for (const key of Object.keys(data).sort()) {
-    checkRule(errors, at('data', key), key, isConfigMapKey);
-    size += base64Length(data[key] ?? '');
-  }
-  if (size > maxBytes) errors.push(tooLong('data', maxBytes));
-  checkType(errors, type ?? '', data, next.metadata.annotations ?? {});
-  return errors;
-});
+export const validateSecret = validateMetadata<Secret>(rules, (next, previous) =>
+  errorsOf(secret, next, previous),
+);
 
-/** Checks that a Secret of a well-known type has the required keys. */
-function checkType(errors: Errors, type: string, data: Texts, annotations: Texts): void {
-  const lacks = (key: string) => data[key] === undefined;
-  const need = (...keys: readonly string[]) => {
-    for (const key of keys) if (lacks(key)) errors.push(required(at('data', key)));
+type Data = Readonly<Record<string, string>>;
+
+const maxBytes = 1024 * 1024;
+const sizeOf = (data: Data | undefined, measure: (value: string) => number): number =>
+  Object.values(data ?? {}).reduce((sum, value) => sum + measure(value), 0);
+
+const dataKey = format(isConfigMapKey);
+const eachKey =
+  <O>(check: Check<string, O>): Check<Data, O> =>
+  (errors, data, path, owner, scope) => {
+    for (const key of Object.keys(data).sort()) check(errors, key, at(path, key), owner, scope);
   };
-  if (type === 'kubernetes.io/service-account-token') {
-    const key = 'kubernetes.io/service-account.name';
-    if (!annotations[key]) errors.push(required(at('metadata.annotations', key)));
-  } else if (type === 'kubernetes.io/dockercfg') checkDockerConfig(errors, data, '.dockercfg');
-  else if (type === 'kubernetes.io/dockerconfigjson')
-    checkDockerConfig(errors, data, '.dockerconfigjson');
-  else if (type === 'kubernetes.io/basic-auth') {
-    if (lacks('username') && lacks('password')) need('username', 'password');
-  } else if (type === 'kubernetes.io/ssh-auth') {
-    if (!data['ssh-privatekey']) errors.push(required('data[ssh-privatekey]'));
-  } else if (type === 'kubernetes.io/tls') need('tls.crt', 'tls.key');
-}
 
-/** Requires registry credentials to be JSON. This catches data that was base64-encoded twice. */
-function checkDockerConfig(errors: Errors, data: Texts, key: string): void {
-  const encoded = data[key];
-  if (encoded === undefined) {
-    errors.push(required(at('data', key)));
-    return;
-  }
-  const text = decodeBase64(encoded) ?? '';
-  try {
-    JSON.parse(text);
-  } catch {
-    errors.push(invalid(at('data', key), '<secret contents redacted>', goJsonError(text)));
-  }
-}
+const configMap = fields<ConfigMap, ConfigMap | undefined>(
+  (errors, next, _path, _owner, { context }) =>
+    checkImmutable(errors, next, context, ['data', 'binaryData']),
+  {
+    'data?': eachKey<ConfigMap>(
+      all(
+        dataKey,
+        invalidIf(
+          (key, { binaryData }) => binaryData && Object.hasOwn(binaryData, key),
+          'duplicate of key present in binaryData',
+        ),
+      ),
+    ),
+    'binaryData?': eachKey(dataKey),
+  },
+  rule(
+    ({ data, binaryData }) =>
+      sizeOf(data, byteLength) + sizeOf(binaryData, base64Length) > maxBytes &&
+      tooLong('[]', maxBytes),
+  ),
+);
+
+/** Requires at least one of the keys. */
+const anyKey = (...keys: string[]): Check<Secret> =>
+  rule(
+    ({ data }) =>
+      keys.every((key) => data?.[key] === undefined) &&
+      keys.map((key) => required(at('data', key))),
+  );
+
+const jsonKey = (key: string): Check<Secret> =>
+  first(anyKey(key), (errors, { data }) => {
+    const text = decodeBase64(data?.[key] ?? '') ?? '';
+    try {
+      JSON.parse(text);
+    } catch {
+      errors.push(invalid(at('data', key), '<secret contents redacted>', goJsonError(text)));
+    }
+  });
+
+const accountAnnotation = 'kubernetes.io/service-account.name';
+
+const secret = fields<Secret, Secret | undefined>(
+  {
+    type: rule(
+      (type, path, _, { context }) => context && validateImmutable(type, context.type, path),
+    ),
+  },
+  (errors, next, _path, _owner, { context }) => checkImmutable(errors, next, context, ['data']),
+  {
+    'data?': [
+      eachKey(dataKey),
+      rule((data, path) => sizeOf(data, base64Length) > maxBytes && tooLong(path, maxBytes)),
+    ],
+  },
+  byField<Secret>('type', {
+    'kubernetes.io/basic-auth': anyKey('username', 'password'),
+    'kubernetes.io/dockercfg': jsonKey('.dockercfg'),
+    'kubernetes.io/dockerconfigjson': jsonKey('.dockerconfigjson'),
+    'kubernetes.io/service-account-token': rule(
+      ({ metadata }) =>
+        !metadata.annotations?.[accountAnnotation] &&
+        required(at('metadata.annotations', accountAnnotation)),
+    ),
+    'kubernetes.io/ssh-auth': rule(
+      ({ data }) => !data?.['ssh-privatekey'] && required('data[ssh-privatekey]'),
+    ),
+    'kubernetes.io/tls': all(anyKey('tls.crt'), anyKey('tls.key')),
+  }),
+);

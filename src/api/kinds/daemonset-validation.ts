@@ -1,10 +1,14 @@
 /**
- * Follows pkg/apis/apps/validation/validation.go (ValidateDaemonSet…).
+ * Follows pkg/apis/apps/validation/validation.go.
  */
-import { invalid, notSupported, required } from '../field.ts';
-import { goValue } from '../go/syntax.ts';
+import { invalid } from '../field.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
-import type { DaemonSet, DaemonSetSpec } from '../types.gen.ts';
+import type {
+  DaemonSet,
+  DaemonSetSpec,
+  DaemonSetUpdateStrategy,
+  RollingUpdateDaemonSet,
+} from '../types.gen.ts';
 import { checkNotNegative, type Errors } from './checks.ts';
 import { checkLabelSelector, isEmptySelector } from './label-selector.ts';
 import { validateMetadata } from './metadata.ts';
@@ -22,7 +26,10 @@ import {
   checkCollisions,
   checkSelectorUnchanged,
   goAmount,
+  strategyAmong,
 } from './replicas-validation.ts';
+import { all, fields, rule } from './rule-table.ts';
+import { adapt, notNegative, requiredIf } from './value-rules.ts';
 
 const counts = [
   'currentNumberScheduled',
@@ -46,69 +53,54 @@ export const validateDaemonSet = validateMetadata<DaemonSet>(
       return errors;
     }
     if (previous !== undefined && next.spec === previous.spec) return errors;
-    checkSpec(errors, next.spec);
+    checkSpec(errors, next.spec, 'spec');
     if (previous !== undefined)
       checkSelectorUnchanged(errors, next.spec.selector, previous.spec.selector);
     return errors;
   },
 );
 
-function checkSpec(errors: Errors, spec: DaemonSetSpec): void {
-  const { selector, template } = spec;
-  checkLabelSelector(errors, selector, 'spec.selector');
-  checkSelects(errors, selector, template, 'spec.template');
-  if (selector && isEmptySelector(selector)) {
-    errors.push(
-      invalid(
-        'spec.selector',
-        goLabelSelector(selector),
-        'empty selector is invalid for daemonset',
-      ),
-    );
-  }
-  checkPodTemplate(errors, template, 'spec.template');
-  checkSharedDisks(errors, template, 'spec.template');
-  checkRunningTemplate(errors, template, 'spec.template', 'DaemonSet');
-  checkNotNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
-  checkStrategy(errors, spec);
-  checkNotNegative(errors, 'spec.revisionHistoryLimit', spec.revisionHistoryLimit);
-}
+const rollingAmounts = fields<RollingUpdateDaemonSet>(
+  { maxUnavailable: adapt(checkAmount), maxSurge: adapt(checkAmount) },
+  { maxUnavailable: adapt(checkAtMost100Percent), maxSurge: adapt(checkAtMost100Percent) },
+  {
+    maxUnavailable: requiredIf(
+      (amount, { maxSurge }) => amountValue(amount) === 0 && amountValue(maxSurge) === 0,
+      'cannot be 0 when maxSurge is 0',
+    ),
+    maxSurge: rule(
+      (amount, path, { maxUnavailable }) =>
+        amountValue(amount) !== 0 &&
+        amountValue(maxUnavailable) !== 0 &&
+        invalid(path, goAmount(amount), 'may not be set when maxUnavailable is non-zero'),
+    ),
+  },
+);
 
-function checkStrategy(errors: Errors, { updateStrategy = {} }: DaemonSetSpec): void {
-  const { type, rollingUpdate } = updateStrategy;
-  if (type === 'OnDelete') return;
-  const path = 'spec.updateStrategy';
-  if (type !== 'RollingUpdate') {
-    errors.push(
-      notSupported(path, goValue('apps.DaemonSetUpdateStrategy', updateStrategy), [
-        'RollingUpdate',
-        'OnDelete',
-      ]),
-    );
-    return;
-  }
-  if (!rollingUpdate) {
-    errors.push(required(`${path}.rollingUpdate`));
-    return;
-  }
-  const { maxUnavailable, maxSurge } = rollingUpdate;
-  const [unavailablePath, surgePath] = [
-    `${path}.rollingUpdate.maxUnavailable`,
-    `${path}.rollingUpdate.maxSurge`,
-  ];
-  checkAmount(errors, unavailablePath, maxUnavailable);
-  checkAmount(errors, surgePath, maxSurge);
-  checkAtMost100Percent(errors, unavailablePath, maxUnavailable);
-  checkAtMost100Percent(errors, surgePath, maxSurge);
-  const [hasUnavailable, hasSurge] = [
-    amountValue(maxUnavailable) !== 0,
-    amountValue(maxSurge) !== 0,
-  ];
-  if (hasUnavailable && hasSurge) {
-    errors.push(
-      invalid(surgePath, goAmount(maxSurge), 'may not be set when maxUnavailable is non-zero'),
-    );
-  } else if (!hasUnavailable && !hasSurge) {
-    errors.push(required(unavailablePath, 'cannot be 0 when maxSurge is 0'));
-  }
-}
+const checkSpec = fields<DaemonSetSpec>(
+  {
+    selector: checkLabelSelector,
+    template: (errors, template, path, { selector }) =>
+      checkSelects(errors, selector, template, path),
+  },
+  {
+    'selector?': rule(
+      (selector, path) =>
+        isEmptySelector(selector) &&
+        invalid(path, goLabelSelector(selector), 'empty selector is invalid for daemonset'),
+    ),
+    template: [
+      checkPodTemplate,
+      checkSharedDisks,
+      (errors, template, path) => checkRunningTemplate(errors, template, path, 'DaemonSet'),
+    ],
+    minReadySeconds: notNegative,
+    updateStrategy: strategyAmong<DaemonSetUpdateStrategy>('apps.DaemonSetUpdateStrategy', {
+      RollingUpdate: fields<DaemonSetUpdateStrategy>({
+        rollingUpdate: [requiredIf((amounts) => !amounts), rollingAmounts],
+      }),
+      OnDelete: all(),
+    }),
+    revisionHistoryLimit: notNegative,
+  },
+);

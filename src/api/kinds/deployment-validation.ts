@@ -1,11 +1,15 @@
 /**
- * Follows pkg/apis/apps/validation/validation.go (ValidateDeployment…).
+ * Follows pkg/apis/apps/validation/validation.go.
  */
-import { forbidden, invalid, notSupported, required } from '../field.ts';
-import { goValue } from '../go/syntax.ts';
+import { invalid } from '../field.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
-import type { Deployment, DeploymentSpec } from '../types.gen.ts';
-import { checkNotNegative, type Errors } from './checks.ts';
+import type {
+  Deployment,
+  DeploymentSpec,
+  DeploymentStrategy,
+  RollingUpdateDeployment,
+} from '../types.gen.ts';
+import type { Errors } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 import { checkReplicated } from './pod/validate-template.ts';
 import {
@@ -16,7 +20,10 @@ import {
   checkCounts,
   checkSelectorUnchanged,
   goAmount,
+  strategyAmong,
 } from './replicas-validation.ts';
+import { fields, rule } from './rule-table.ts';
+import { adapt, forbid, invalidIf, notNegative, requiredIf } from './value-rules.ts';
 
 const parts = ['updatedReplicas', 'readyReplicas', 'availableReplicas'];
 const counts = [
@@ -37,57 +44,49 @@ export const validateDeployment = validateMetadata<Deployment>(
       return errors;
     }
     if (previous !== undefined && next.spec === previous.spec) return errors;
-    checkSpec(errors, next.spec);
+    checkSpec(errors, next.spec, 'spec');
     if (previous !== undefined)
       checkSelectorUnchanged(errors, next.spec.selector, previous.spec.selector);
     return errors;
   },
 );
 
-function checkSpec(errors: Errors, spec: DeploymentSpec): void {
-  checkNotNegative(errors, 'spec.replicas', spec.replicas);
-  checkReplicated(errors, spec);
-  checkStrategy(errors, spec);
-  checkNotNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
-  checkNotNegative(errors, 'spec.revisionHistoryLimit', spec.revisionHistoryLimit);
-  const deadline = spec.progressDeadlineSeconds;
-  if (deadline === undefined) return;
-  checkNotNegative(errors, 'spec.progressDeadlineSeconds', deadline);
-  if (deadline > (spec.minReadySeconds ?? 0)) return;
-  errors.push(
-    invalid('spec.progressDeadlineSeconds', deadline, 'must be greater than minReadySeconds'),
-  );
-}
+const rollingAmounts = fields<RollingUpdateDeployment>(
+  { maxUnavailable: adapt(checkAmount), maxSurge: adapt(checkAmount) },
+  {
+    maxUnavailable: [
+      rule(
+        (amount, path, { maxSurge }) =>
+          amountValue(amount) === 0 &&
+          amountValue(maxSurge) === 0 &&
+          invalid(path, goAmount(amount), 'may not be 0 when `maxSurge` is 0'),
+      ),
+      adapt(checkAtMost100Percent),
+    ],
+  },
+);
 
-function checkStrategy(errors: Errors, { strategy = {} }: DeploymentSpec): void {
-  const { type = '', rollingUpdate } = strategy;
-  const path = 'spec.strategy.rollingUpdate';
-  if (type === 'Recreate') {
-    if (rollingUpdate) {
-      errors.push(forbidden(path, "may not be specified when strategy `type` is 'Recreate'"));
-    }
-  } else if (type !== 'RollingUpdate') {
-    errors.push(
-      notSupported('spec.strategy', goValue('apps.DeploymentStrategy', strategy), [
-        'Recreate',
-        'RollingUpdate',
-      ]),
-    );
-  } else if (!rollingUpdate) {
-    errors.push(required(path, 'this should be defaulted and never be nil'));
-  } else {
-    const { maxUnavailable, maxSurge } = rollingUpdate;
-    checkAmount(errors, `${path}.maxUnavailable`, maxUnavailable);
-    checkAmount(errors, `${path}.maxSurge`, maxSurge);
-    if (amountValue(maxUnavailable) === 0 && amountValue(maxSurge) === 0) {
-      errors.push(
-        invalid(
-          `${path}.maxUnavailable`,
-          goAmount(maxUnavailable),
-          'may not be 0 when `maxSurge` is 0',
-        ),
-      );
-    }
-    checkAtMost100Percent(errors, `${path}.maxUnavailable`, maxUnavailable);
-  }
-}
+const strategies = {
+  Recreate: fields<DeploymentStrategy>({
+    'rollingUpdate?': forbid("may not be specified when strategy `type` is 'Recreate'"),
+  }),
+  RollingUpdate: fields<DeploymentStrategy>({
+    rollingUpdate: [
+      requiredIf((amounts) => !amounts, 'this should be defaulted and never be nil'),
+      rollingAmounts,
+    ],
+  }),
+};
+
+const checkSpec = fields<DeploymentSpec>({ replicas: notNegative }, checkReplicated, {
+  strategy: strategyAmong<DeploymentStrategy>('apps.DeploymentStrategy', strategies),
+  minReadySeconds: notNegative,
+  revisionHistoryLimit: notNegative,
+  'progressDeadlineSeconds?': [
+    notNegative,
+    invalidIf(
+      (seconds, { minReadySeconds = 0 }) => seconds <= minReadySeconds,
+      'must be greater than minReadySeconds',
+    ),
+  ],
+});

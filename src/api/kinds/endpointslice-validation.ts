@@ -1,83 +1,89 @@
 /**
  * Follows pkg/apis/discovery/validation/validation.go.
  */
-import { at, child, duplicate, invalid, required, tooMany } from '../field.ts';
-import { isDnsLabel, isDnsSubdomain, isQualifiedName, nameIsDnsSubdomain } from '../names.ts';
-import type { Endpoint, EndpointSlice } from '../types.gen.ts';
+import { nameIsDnsSubdomain } from '../names.ts';
+import type { DiscoveryEndpointPort, Endpoint, EndpointSlice } from '../types.gen.ts';
 import { validateImmutable } from '../validation/object-meta.ts';
-import { checkOneOf, checkRule, isIpv4, isIpv6, protocols, type Errors } from './checks.ts';
-import { checkNonSpecialIp } from './ip-validation.ts';
+import { isIpv4, isIpv6 } from './checks.ts';
+import { ordinaryIp } from './ip-validation.ts';
 import { validateMetadata } from './metadata.ts';
-
-const maxEndpoints = 1000;
-const maxAddresses = 100;
-const maxPorts = 20_000;
+import {
+  byField,
+  type Check,
+  each,
+  eachNew,
+  errorsOf,
+  fields,
+  first,
+  rule,
+  when,
+  withContext,
+} from './rule-table.ts';
+import {
+  dnsLabel,
+  dnsSubdomain,
+  ifSet,
+  invalidIf,
+  maxItems,
+  nonEmpty,
+  oneOf,
+  qualifiedName,
+  unique,
+  validProtocol,
+} from './value-rules.ts';
 
 export const validateEndpointSlice = validateMetadata<EndpointSlice>(
   { namespaced: true, name: nameIsDnsSubdomain },
-  (next, previous) => {
-    const errors: Errors = [];
-    checkOneOf(errors, 'addressType', next.addressType, ['FQDN', 'IPv4', 'IPv6']);
-    const { endpoints = [] } = next;
-    if (endpoints.length > maxEndpoints) {
-      errors.push(tooMany('endpoints', endpoints.length, maxEndpoints));
-    } else {
-      // Unchanged endpoints have already been validated.
-      const known = new Set(previous?.endpoints);
-      for (let index = 0; index < endpoints.length; index++) {
-        const endpoint = endpoints[index] as Endpoint;
-        if (!known.has(endpoint)) checkEndpoint(errors, endpoint, next.addressType, index);
-      }
-    }
-    if (next.ports !== previous?.ports) checkPorts(errors, next.ports ?? []);
-    if (previous !== undefined) {
-      errors.push(...validateImmutable(next.addressType, previous.addressType, 'addressType'));
-    }
-    return errors;
-  },
+  (next, previous) => errorsOf(slice, next, previous),
 );
 
-function checkEndpoint(errors: Errors, endpoint: Endpoint, type: string, index: number): void {
-  const path = at('endpoints', index);
-  const addressesPath = child(path, 'addresses');
-  const { addresses = [], nodeName, hostname } = endpoint;
-  if (addresses.length === 0) {
-    errors.push(required(addressesPath, 'must contain at least 1 address'));
-  } else if (addresses.length > maxAddresses) {
-    errors.push(tooMany(addressesPath, addresses.length, maxAddresses));
-  }
-  for (const [i, address] of addresses.entries()) {
-    checkAddress(errors, address, type, at(addressesPath, i));
-  }
-  if (nodeName !== undefined) checkRule(errors, child(path, 'nodeName'), nodeName, isDnsSubdomain);
-  if (hostname !== undefined) checkRule(errors, child(path, 'hostname'), hostname, isDnsLabel);
+type Previous = EndpointSlice | undefined;
+
+function endpointsWith(...address: Check<string>[]): Check<EndpointSlice, unknown, Previous> {
+  const endpoint = fields<Endpoint>({
+    addresses: [nonEmpty('must contain at least 1 address'), maxItems(100), each(...address)],
+    'nodeName?': dnsSubdomain,
+    'hostname?': dnsLabel,
+  });
+  return fields<EndpointSlice, Previous>({
+    endpoints: first(
+      maxItems(1000),
+      withContext<readonly Endpoint[], unknown, Set<Endpoint>, Previous>(
+        (_list, _slice, { context }) => new Set(context?.endpoints),
+        eachNew<Endpoint>(endpoint),
+      ),
+    ),
+  });
 }
 
-function checkAddress(errors: Errors, address: string, type: string, path: string): void {
-  if (type === 'FQDN') return checkRule(errors, path, address, isDnsSubdomain);
-  if (type === 'IPv4' && !isIpv4(address)) {
-    errors.push(invalid(path, address, 'must be a valid IPv4 address'));
-  }
-  if (type === 'IPv6' && !isIpv6(address)) {
-    errors.push(invalid(path, address, 'must be a valid IPv6 address'));
-  }
-  if (type === 'IPv4' || type === 'IPv6') checkNonSpecialIp(errors, path, address);
-}
+const addressTypes = {
+  FQDN: endpointsWith(dnsSubdomain),
+  IPv4: endpointsWith(
+    invalidIf((ip) => !isIpv4(ip), 'must be a valid IPv4 address'),
+    ordinaryIp,
+  ),
+  IPv6: endpointsWith(
+    invalidIf((ip) => !isIpv6(ip), 'must be a valid IPv6 address'),
+    ordinaryIp,
+  ),
+};
 
-function checkPorts(errors: Errors, ports: NonNullable<EndpointSlice['ports']>): void {
-  if (ports.length > maxPorts) {
-    errors.push(tooMany('ports', ports.length, maxPorts));
-    return;
-  }
-  const names = new Set<string>();
-  for (const [index, { name = '', protocol, appProtocol }] of ports.entries()) {
-    const path = at('ports', index);
-    if (name !== '') checkRule(errors, child(path, 'name'), name, isDnsLabel);
-    if (names.has(name)) errors.push(duplicate(child(path, 'name'), name));
-    names.add(name);
-    checkOneOf(errors, child(path, 'protocol'), protocol, protocols);
-    if (appProtocol !== undefined) {
-      checkRule(errors, child(path, 'appProtocol'), appProtocol, isQualifiedName);
-    }
-  }
-}
+const port = fields<DiscoveryEndpointPort>({
+  name: [ifSet(dnsLabel), unique()],
+  protocol: validProtocol,
+  'appProtocol?': qualifiedName,
+});
+
+const slice = fields<EndpointSlice, Previous>(
+  { addressType: oneOf(...Object.keys(addressTypes)) },
+  byField<EndpointSlice, Previous>('addressType', addressTypes, endpointsWith()),
+  {
+    ports: when(
+      (ports, _, { context }) => ports !== context?.ports,
+      first(maxItems(20_000), each(port)),
+    ),
+    addressType: rule(
+      (type, path, _, { context }) => context && validateImmutable(type, context.addressType, path),
+    ),
+  },
+);

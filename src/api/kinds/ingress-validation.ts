@@ -3,31 +3,31 @@
  */
 import { at, child, forbidden, invalid, required } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
-import {
-  isDnsSubdomain,
-  isPortName,
-  isPortNumber,
-  isWildcardDnsSubdomain,
-  nameIsDnsSubdomain,
-} from '../names.ts';
+import { isDnsSubdomain, isWildcardDnsSubdomain, nameIsDnsSubdomain } from '../names.ts';
 import type {
   HTTPIngressPath,
   Ingress,
   IngressBackend,
   IngressClass,
+  IngressServiceBackend,
+  ServiceBackendPort,
   TypedLocalObjectReference,
 } from '../types.gen.ts';
 import { validateImmutable } from '../validation/object-meta.ts';
-import {
-  checkAmong,
-  checkDomainPath,
-  checkRequired,
-  checkRule,
-  type Errors,
-  isIp,
-} from './checks.ts';
+import { checkAmong, checkDomainPath, checkRule, type Errors, isIp } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
+import { byField, fields, first, orEmpty, plain, when } from './rule-table.ts';
 import { checkServiceName } from './service-validation.ts';
+import {
+  adapt,
+  among,
+  format,
+  ifSet,
+  nonEmpty,
+  rejectObject,
+  requiredIf,
+  validPort,
+} from './value-rules.ts';
 
 export const validateIngress = validateMetadata<Ingress>(
   { namespaced: true, name: nameIsDnsSubdomain },
@@ -88,69 +88,75 @@ function checkHost(errors: Errors, host: string, path: string): void {
   checkRule(errors, path, host, host.includes('*') ? isWildcardDnsSubdomain : isDnsSubdomain);
 }
 
-const badSequences = ['//', '/./', '/../', '%2f', '%2F'];
-const badSuffixes = ['/..', '/.'];
+const backendPort = first<IngressBackend>(
+  when(
+    ({ service }) => service?.port?.name && service.port.number,
+    rejectObject('cannot set both port name & port number'),
+  ),
+  requiredIf(
+    ({ service }) => service && !service.port?.name && !service.port?.number,
+    'port name or number is required',
+  ),
+  fields<IngressBackend>({
+    service: fields<IngressServiceBackend>({
+      port: fields<ServiceBackendPort>({ name: ifSet(validPort), number: ifSet(validPort) }),
+    }),
+  }),
+);
 
-function checkPath(
-  errors: Errors,
-  { path: target = '', pathType, backend }: HTTPIngressPath,
-  path: string,
-): void {
-  const targetPath = child(path, 'path');
-  if (pathType === undefined) {
-    errors.push(required(child(path, 'pathType'), 'pathType must be specified'));
-    return;
-  }
-  if (pathType === 'Exact' || pathType === 'Prefix') {
-    if (!target.startsWith('/'))
-      errors.push(invalid(targetPath, target, 'must be an absolute path'));
-    else {
-      for (const bad of badSequences) {
-        if (target.includes(bad))
-          errors.push(invalid(targetPath, target, `must not contain '${bad}'`));
-      }
-      for (const bad of badSuffixes) {
-        if (target.endsWith(bad))
-          errors.push(invalid(targetPath, target, `cannot end with '${bad}'`));
-      }
-    }
-  } else if (pathType === 'ImplementationSpecific') {
-    if (target !== '' && !target.startsWith('/')) {
-      errors.push(invalid(targetPath, target, 'must be an absolute path'));
-    }
-  } else {
-    checkAmong(errors, child(path, 'pathType'), pathType, [
-      'Exact',
-      'ImplementationSpecific',
-      'Prefix',
-    ]);
-  }
-  checkBackend(errors, backend, child(path, 'backend'));
-}
+const checkBackend = plain<IngressBackend>(
+  orEmpty<IngressBackend>(
+    first(
+      when(
+        ({ resource, service }) => resource && service,
+        rejectObject('cannot set both resource and service backends'),
+      ),
+      when(
+        ({ resource, service }) => !resource && !service,
+        rejectObject('resource or service backend is required'),
+      ),
+      fields<IngressBackend>(
+        {
+          'resource?': checkReference,
+          service: fields<IngressServiceBackend>({
+            name: first(nonEmpty(), adapt(checkServiceName)),
+          }),
+        },
+        backendPort,
+      ),
+    ),
+  ),
+);
 
-function checkBackend(errors: Errors, { service, resource }: IngressBackend, path: string): void {
-  if (resource && service) {
-    errors.push(invalid(path, '', 'cannot set both resource and service backends'));
-  } else if (resource) {
-    checkReference(errors, resource, child(path, 'resource'));
-  } else if (!service) errors.push(invalid(path, '', 'resource or service backend is required'));
-  else {
-    const namePath = child(path, 'service.name');
-    if (checkRequired(errors, namePath, service.name)) {
-      checkServiceName(errors, namePath, service.name);
-    }
-    const { name = '', number = 0 } = service.port ?? {};
-    const portPath = child(path, 'service.port');
-    if (name !== '' && number !== 0) {
-      errors.push(invalid(path, '', 'cannot set both port name & port number'));
-    } else if (name !== '') checkRule(errors, child(portPath, 'name'), name, isPortName);
-    else if (number !== 0) {
-      for (const message of isPortNumber(number)) {
-        errors.push(invalid(child(portPath, 'number'), number, message));
-      }
-    } else errors.push(required(path, 'port name or number is required'));
-  }
-}
+const absolutePath = format((text) => (text.startsWith('/') ? [] : ['must be an absolute path']));
+const normalizedPath = fields<HTTPIngressPath>({
+  path: first(
+    absolutePath,
+    format((text) => [
+      ...['//', '/./', '/../', '%2f', '%2F']
+        .filter((part) => text.includes(part))
+        .map((part) => `must not contain '${part}'`),
+      ...['/..', '/.'].filter((end) => text.endsWith(end)).map((end) => `cannot end with '${end}'`),
+    ]),
+  ),
+});
+const pathTypes = {
+  Exact: normalizedPath,
+  ImplementationSpecific: fields<HTTPIngressPath>({ path: ifSet(absolutePath) }),
+  Prefix: normalizedPath,
+};
+
+const checkPath = plain<HTTPIngressPath>(
+  first(
+    fields<HTTPIngressPath>({
+      pathType: requiredIf((type) => type === undefined, 'pathType must be specified'),
+    }),
+    fields<HTTPIngressPath>(byField<HTTPIngressPath>('pathType', pathTypes), {
+      pathType: among(...Object.keys(pathTypes)),
+      backend: checkBackend,
+    }),
+  ),
+);
 
 export const validateIngressClass = validateMetadata<IngressClass>(
   { namespaced: false, name: nameIsDnsSubdomain },

@@ -1,31 +1,28 @@
 /**
- * Validates the IP addresses of endpoints. Follows pkg/apis/core/validation/validation.go
- * (ValidateNonSpecialIP / ValidateEndpointIP).
+ * Validates the IP addresses of endpoints.
+ * The rules are those of pkg/apis/core/validation/validation.go.
  */
-import { invalid } from '../field.ts';
-import { type Errors, isIp } from './checks.ts';
+import { isIp } from './checks.ts';
+import { format } from './value-rules.ts';
+
+const specialRanges: readonly { pattern: RegExp; name: string; cidrs?: string }[] = [
+  { pattern: /^(0\.0\.0\.0|::)$/, name: 'unspecified' },
+  { pattern: /^(127\.|::1$)/, name: 'in the loopback range', cidrs: '127.0.0.0/8, ::1/128' },
+  {
+    pattern: /^(169\.254\.|fe[89ab])/i,
+    name: 'in the link-local range',
+    cidrs: '169.254.0.0/16, fe80::/10',
+  },
+  {
+    pattern: /^(224\.0\.0\.|ff02:)/i,
+    name: 'in the link-local multicast range',
+    cidrs: '224.0.0.0/24, ff02::/10',
+  },
+];
 
 /** Rejects unspecified, loopback and link-local addresses. */
-export function checkNonSpecialIp(errors: Errors, path: string, ip: string): void {
-  if (!isIp(ip)) {
-    errors.push(invalid(path, ip, 'must be a valid IP address'));
-    return;
-  }
-  const lower = ip.toLowerCase();
-  if (lower === '0.0.0.0' || lower === '::') {
-    errors.push(invalid(path, ip, `may not be unspecified (${ip})`));
-  }
-  if (lower.startsWith('127.') || lower === '::1') {
-    errors.push(invalid(path, ip, 'may not be in the loopback range (127.0.0.0/8, ::1/128)'));
-  }
-  if (lower.startsWith('169.254.') || /^fe[89ab]/.test(lower)) {
-    errors.push(
-      invalid(path, ip, 'may not be in the link-local range (169.254.0.0/16, fe80::/10)'),
-    );
-  }
-  if (lower.startsWith('224.0.0.') || lower.startsWith('ff02:')) {
-    errors.push(
-      invalid(path, ip, 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)'),
-    );
-  }
-}
+export const ordinaryIp = format((ip) => {
+  if (!isIp(ip)) return ['must be a valid IP address'];
+  const range = specialRanges.find(({ pattern }) => pattern.test(ip));
+  return range ? [`may not be ${range.name} (${range.cidrs ?? ip})`] : [];
+});

@@ -1,13 +1,13 @@
 /**
  * Follows pkg/apis/batch/validation/validation.go.
  */
+import { timeZone } from '../../lib/time-zones.ts';
+import { parseCron } from '../cron.ts';
 import { isDeepEqual } from '../equal.ts';
 import { child, invalid, notSupported, required, until } from '../field.ts';
-import { parseCron } from '../cron.ts';
 import { goPodTemplate } from '../go/diff/pod-spec.ts';
 import { goValue } from '../go/syntax.ts';
 import { isDnsLabel, nameIsDnsSubdomain } from '../names.ts';
-import { timeZone } from '../../lib/time-zones.ts';
 import type { CronJob, Job, JobSpec, PodSpec } from '../types.gen.ts';
 import { immutableMessage } from '../validation/object-meta.ts';
 import { checkDomainPath, checkNotNegative, checkOneOf, type Errors } from './checks.ts';
@@ -17,6 +17,8 @@ import { checkLabelSelector, selectsLabels } from './label-selector.ts';
 import { validateMetadata } from './metadata.ts';
 import { withNodesOf } from './pod/validate-gated.ts';
 import { checkPodTemplate, checkSelects, goLabelSelector } from './pod/validate-template.ts';
+import { fields, first, when } from './rule-table.ts';
+import { adapt, among, invalidIf, notNegative, requiredIf } from './value-rules.ts';
 
 const rules = { namespaced: true, name: nameIsDnsSubdomain };
 
@@ -74,58 +76,46 @@ function checkHostnames(errors: Errors, { metadata: { name }, spec }: Job): void
   );
 }
 
-const numbers = [
-  'parallelism',
-  'completions',
-  'activeDeadlineSeconds',
-  'backoffLimit',
-  'ttlSecondsAfterFinished',
-  'backoffLimitPerIndex',
-  'maxFailedIndexes',
-] as const;
+const restartPolicy = first<string | undefined, JobSpec>(
+  requiredIf((policy) => policy === 'Always', 'valid values: "OnFailure", "Never"'),
+  among('OnFailure', 'Never'),
+  invalidIf(
+    (policy, job) => policy !== 'Never' && job.podFailurePolicy,
+    'only "Never" is supported when podFailurePolicy is specified',
+  ),
+);
 
-function checkJobSpec(errors: Errors, spec: JobSpec, path: string): void {
-  for (const name of numbers) checkNotNegative(errors, child(path, name), spec[name]);
-  if (spec.managedBy !== undefined)
-    checkDomainPath(errors, child(path, 'managedBy'), spec.managedBy);
-  const { completionMode, completions, parallelism = 0 } = spec;
-  if (completionMode !== undefined) {
-    const modePath = child(path, 'completionMode');
-    if (completionMode !== 'NonIndexed' && completionMode !== 'Indexed') {
-      errors.push(notSupported(modePath, completionMode, ['NonIndexed', 'Indexed']));
-    } else if (completionMode === 'Indexed') {
-      if (completions === undefined) {
-        errors.push(required(child(path, 'completions'), 'when completion mode is Indexed'));
-      }
-      if (parallelism > 100_000) {
-        errors.push(
-          invalid(
-            child(path, 'parallelism'),
-            parallelism,
-            'must be less than or equal to 100000 when completion mode is Indexed',
-          ),
-        );
-      }
-    }
-  }
-  checkJobPolicies(errors, spec, path);
-  checkPodTemplate(errors, spec.template, child(path, 'template'));
-  const policy = spec.template.spec?.restartPolicy ?? '';
-  if (policy !== 'OnFailure' && policy !== 'Never') {
-    const policyPath = child(path, 'template.spec.restartPolicy');
-    if (policy === 'Always') {
-      errors.push(required(policyPath, 'valid values: "OnFailure", "Never"'));
-    } else errors.push(notSupported(policyPath, policy, ['OnFailure', 'Never']));
-  } else if (spec.podFailurePolicy && policy !== 'Never') {
-    errors.push(
-      invalid(
-        child(path, 'template.spec.restartPolicy'),
-        policy,
-        'only "Never" is supported when podFailurePolicy is specified',
+const checkJobSpec = fields<JobSpec>(
+  {
+    parallelism: notNegative,
+    completions: notNegative,
+    activeDeadlineSeconds: notNegative,
+    backoffLimit: notNegative,
+    ttlSecondsAfterFinished: notNegative,
+    backoffLimitPerIndex: notNegative,
+    maxFailedIndexes: notNegative,
+    'managedBy?': adapt(checkDomainPath),
+    'completionMode?': among('NonIndexed', 'Indexed'),
+  },
+  when(
+    (job) => job.completionMode === 'Indexed',
+    fields<JobSpec>({
+      completions: requiredIf((count) => count === undefined, 'when completion mode is Indexed'),
+      'parallelism?': invalidIf(
+        (count) => count > 100_000,
+        'must be less than or equal to 100000 when completion mode is Indexed',
       ),
-    );
-  }
-}
+    }),
+  ),
+  checkJobPolicies,
+  {
+    template: [
+      checkPodTemplate,
+      (errors, { spec }, path, job, scope) =>
+        restartPolicy(errors, spec?.restartPolicy, child(path, 'spec.restartPolicy'), job, scope),
+    ],
+  },
+);
 
 /**
  * Rejects changes to immutable fields. The scheduling fields of the template can change while the

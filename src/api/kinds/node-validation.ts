@@ -1,14 +1,16 @@
 /**
- * Follows pkg/apis/core/validation/validation.go (ValidateNode, ValidateNodeUpdate).
+ * Follows pkg/apis/core/validation/validation.go.
  */
-import { at, child, forbidden, invalid, type FieldError, duplicate } from '../field.ts';
-import { isLabelValue, isQualifiedName, nameIsDnsSubdomain } from '../names.ts';
-import type { Node, Taint } from '../types.gen.ts';
-import { checkRule, cidrMessage, type Errors, isCidr } from './checks.ts';
-import { validateMetadata } from './metadata.ts';
-import { checkTaintEffect } from './pod/validate-scheduling.ts';
-import { checkQuantity } from './pod/validate-resources.ts';
+import { at, duplicate, forbidden, invalid } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
+import { nameIsDnsSubdomain } from '../names.ts';
+import type { Node, Taint } from '../types.gen.ts';
+import { cidrMessage, type Errors, isCidr } from './checks.ts';
+import { validateMetadata } from './metadata.ts';
+import { checkQuantity } from './pod/validate-resources.ts';
+import { taintEffect } from './pod/validate-scheduling.ts';
+import { each, fields, ifRepeated, plain, rule } from './rule-table.ts';
+import { joinedLabelValue, qualifiedName } from './value-rules.ts';
 
 export const validateNode = validateMetadata<Node>(
   { namespaced: false, name: nameIsDnsSubdomain },
@@ -32,22 +34,17 @@ export const validateNode = validateMetadata<Node>(
   },
 );
 
-function checkTaints(errors: Errors, taints: readonly Taint[], path: string): void {
-  const seen = new Set<string>();
-  for (const [index, taint] of taints.entries()) {
-    const itemPath = at(path, index);
-    const { key, value = '', effect } = taint;
-    checkRule(errors, child(itemPath, 'key'), key, isQualifiedName);
-    const wrong = isLabelValue(value);
-    if (wrong.length > 0) errors.push(invalid(child(itemPath, 'value'), value, wrong.join(';')));
-    checkTaintEffect(errors, effect, child(itemPath, 'effect'));
-    if (seen.has(`${key}:${effect}`)) errors.push(duplicateTaint(itemPath, taint));
-    seen.add(`${key}:${effect}`);
-  }
-}
-
-const duplicateTaint = (field: string, taint: Taint): FieldError =>
-  duplicate(field, goValue('Taint', taint), 'taints must be unique by key and effect pair');
+const checkTaints = plain<readonly Taint[]>(
+  each(
+    fields<Taint>({ key: qualifiedName, value: joinedLabelValue, effect: taintEffect }),
+    ifRepeated(
+      rule((taint, path) =>
+        duplicate(path, goValue('Taint', taint), 'taints must be unique by key and effect pair'),
+      ),
+      ({ key, effect }) => `${key}:${effect}`,
+    ),
+  ),
+);
 
 type Spec = Node['spec'];
 

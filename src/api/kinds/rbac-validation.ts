@@ -2,9 +2,11 @@
  * Follows pkg/apis/rbac/validation/validation.go.
  */
 import { isDeepEqual } from '../equal.ts';
-import { at, child, invalid, notSupported, required } from '../field.ts';
-import { isDnsSubdomain, nameIsPathSegment } from '../names.ts';
+import { invalid } from '../field.ts';
+import { goValue } from '../go/syntax.ts';
+import { nameIsPathSegment } from '../names.ts';
 import type {
+  AggregationRule,
   ClusterRole,
   ClusterRoleBinding,
   PolicyRule,
@@ -13,141 +15,122 @@ import type {
   RoleBinding,
   RoleRef,
 } from '../types.gen.ts';
-import { checkRule, type Errors } from './checks.ts';
 import { checkLabelSelector } from './label-selector.ts';
 import { validateMetadata } from './metadata.ts';
-import { goValue } from '../go/syntax.ts';
+import {
+  all,
+  byField,
+  type Check,
+  each,
+  errorsOf,
+  fields,
+  orEmpty,
+  rule,
+  when,
+} from './rule-table.ts';
+import { among, dnsSubdomain, format, ifSet, invalidIf, nonEmpty, reject } from './value-rules.ts';
 
 /** The API group of roles, and of User and Group subjects. */
 export const rbacGroup = 'rbac.authorization.k8s.io';
 
 export const validateRole = validateMetadata<Role>(
   { namespaced: true, name: nameIsPathSegment },
-  ({ rules = [] }) => {
-    const errors: Errors = [];
-    for (const [index, rule] of rules.entries())
-      checkPolicyRule(errors, rule, true, at('rules', index));
-    return errors;
-  },
+  (next) => errorsOf(role, next, undefined),
 );
 
 export const validateClusterRole = validateMetadata<ClusterRole>(
   { namespaced: false, name: nameIsPathSegment },
-  ({ rules, aggregationRule }) => {
-    const errors: Errors = [];
-    for (const [index, rule] of (rules ?? []).entries()) {
-      checkPolicyRule(errors, rule, false, at('rules', index));
-    }
-    if (aggregationRule === undefined) return errors;
-    const path = 'aggregationRule.clusterRoleSelectors';
-    const selectors = aggregationRule.clusterRoleSelectors ?? [];
-    if (selectors.length === 0) {
-      errors.push(
-        required(path, 'at least one clusterRoleSelector required if aggregationRule is non-nil'),
-      );
-    }
-    for (const [index, selector] of selectors.entries()) {
-      checkLabelSelector(errors, selector, at(path, index));
-    }
-    return errors;
-  },
+  (next) => errorsOf(clusterRole, next, undefined),
 );
-
-function checkPolicyRule(
-  errors: Errors,
-  rule: PolicyRule,
-  isNamespaced: boolean,
-  path: string,
-): void {
-  const {
-    verbs = [],
-    apiGroups = [],
-    resources = [],
-    resourceNames = [],
-    nonResourceURLs = [],
-  } = rule;
-  if (verbs.length === 0) {
-    errors.push(required(child(path, 'verbs'), 'verbs must contain at least one value'));
-  }
-  if (nonResourceURLs.length > 0) {
-    const urlsPath = child(path, 'nonResourceURLs');
-    if (isNamespaced) {
-      errors.push(
-        invalid(urlsPath, nonResourceURLs, 'namespaced rules cannot apply to non-resource URLs'),
-      );
-    }
-    if (apiGroups.length > 0 || resources.length > 0 || resourceNames.length > 0) {
-      errors.push(
-        invalid(
-          urlsPath,
-          nonResourceURLs,
-          'rules cannot apply to both regular resources and non-resource URLs',
-        ),
-      );
-    }
-    return;
-  }
-  if (apiGroups.length === 0) {
-    errors.push(
-      required(child(path, 'apiGroups'), 'resource rules must supply at least one api group'),
-    );
-  }
-  if (resources.length === 0) {
-    errors.push(
-      required(child(path, 'resources'), 'resource rules must supply at least one resource'),
-    );
-  }
-}
 
 export const validateRoleBinding = validateMetadata<RoleBinding>(
   { namespaced: true, name: nameIsPathSegment },
-  (next, previous) => checkBinding(next, previous, true),
+  (next, previous) => errorsOf(roleBinding, next, previous?.roleRef),
 );
 
 export const validateClusterRoleBinding = validateMetadata<ClusterRoleBinding>(
   { namespaced: false, name: nameIsPathSegment },
-  (next, previous) => checkBinding(next, previous, false),
+  (next, previous) => errorsOf(clusterRoleBinding, next, previous?.roleRef),
 );
 
-type Binding = RoleBinding | ClusterRoleBinding;
+const policyRule = (...urlChecks: Check<readonly string[]>[]): Check<PolicyRule> =>
+  fields<PolicyRule>(
+    {
+      verbs: nonEmpty('verbs must contain at least one value'),
+      'nonResourceURLs?': when(
+        (urls) => urls.length,
+        all(...urlChecks),
+        invalidIf(
+          (_, { apiGroups, resources, resourceNames }) =>
+            apiGroups?.length || resources?.length || resourceNames?.length,
+          'rules cannot apply to both regular resources and non-resource URLs',
+        ),
+      ),
+    },
+    when(
+      ({ nonResourceURLs }) => !nonResourceURLs?.length,
+      fields<PolicyRule>({
+        apiGroups: nonEmpty('resource rules must supply at least one api group'),
+        resources: nonEmpty('resource rules must supply at least one resource'),
+      }),
+    ),
+  );
 
-function checkBinding(next: Binding, previous: Binding | undefined, isNamespaced: boolean): Errors {
-  const errors: Errors = [];
-  const { apiGroup, kind, name } = next.roleRef;
-  if (apiGroup !== rbacGroup) {
-    errors.push(notSupported('roleRef.apiGroup', apiGroup, [rbacGroup]));
-  }
-  const kinds = isNamespaced ? ['Role', 'ClusterRole'] : ['ClusterRole'];
-  if (!kinds.includes(kind)) errors.push(notSupported('roleRef.kind', kind, kinds));
-  if (!name) errors.push(required('roleRef.name'));
-  else checkRule(errors, 'roleRef.name', name, (value) => nameIsPathSegment(value, false));
-  for (const [index, subject] of (next.subjects ?? []).entries()) {
-    checkSubject(errors, subject, isNamespaced, at('subjects', index));
-  }
-  if (previous !== undefined && !isDeepEqual(next.roleRef, previous.roleRef)) {
-    errors.push(invalid('roleRef', goRoleRef(next.roleRef), 'cannot change roleRef'));
-  }
-  return errors;
+const role = fields<Role>({
+  rules: each(policyRule(reject('namespaced rules cannot apply to non-resource URLs'))),
+});
+
+const clusterRole = fields<ClusterRole>({
+  rules: each(policyRule()),
+  aggregationRule: fields<AggregationRule>({
+    clusterRoleSelectors: [
+      nonEmpty('at least one clusterRoleSelector required if aggregationRule is non-nil'),
+      each(checkLabelSelector),
+    ],
+  }),
+});
+
+type Binding = Pick<RoleBinding, 'roleRef' | 'subjects'>;
+
+/** Returns the check of a binding. Its context is the stored `roleRef`. */
+function bindingTo(
+  roleKinds: readonly string[],
+  ...accountNamespace: Check<string | undefined>[]
+): Check<Binding, unknown, RoleRef | undefined> {
+  const apiGroup = among(rbacGroup);
+  const subjectKinds = {
+    ServiceAccount: fields<RbacSubject>({
+      name: ifSet(dnsSubdomain),
+      apiGroup: among(''),
+      namespace: accountNamespace,
+    }),
+    User: fields<RbacSubject>({ apiGroup }),
+    Group: fields<RbacSubject>({ apiGroup }),
+  };
+  return fields<Binding, RoleRef | undefined>(
+    {
+      roleRef: orEmpty<RoleRef>(
+        fields<RoleRef>({
+          apiGroup,
+          kind: among(...roleKinds),
+          name: [nonEmpty(), format((name) => nameIsPathSegment(name, false))],
+        }),
+      ),
+      subjects: each(
+        fields<RbacSubject>({ name: nonEmpty(), kind: among(...Object.keys(subjectKinds)) }),
+        byField<RbacSubject>('kind', subjectKinds),
+      ),
+    },
+    {
+      roleRef: rule(
+        (ref, path, _, { context }) =>
+          context &&
+          !isDeepEqual(ref, context) &&
+          invalid(path, goValue('rbac.RoleRef', ref), 'cannot change roleRef'),
+      ),
+    },
+  );
 }
 
-const goRoleRef = (reference: RoleRef) => goValue('rbac.RoleRef', reference);
-
-function checkSubject(
-  errors: Errors,
-  subject: RbacSubject,
-  isNamespaced: boolean,
-  path: string,
-): void {
-  const { kind, name, namespace, apiGroup = '' } = subject;
-  const groupPath = child(path, 'apiGroup');
-  if (!name) errors.push(required(child(path, 'name')));
-  if (kind === 'ServiceAccount') {
-    if (name) checkRule(errors, child(path, 'name'), name, isDnsSubdomain);
-    if (apiGroup !== '') errors.push(notSupported(groupPath, apiGroup, ['']));
-    if (!isNamespaced && !namespace) errors.push(required(child(path, 'namespace')));
-  } else if (kind === 'User' || kind === 'Group') {
-    if (apiGroup !== rbacGroup) errors.push(notSupported(groupPath, apiGroup, [rbacGroup]));
-  } else {
-    errors.push(notSupported(child(path, 'kind'), kind, ['ServiceAccount', 'User', 'Group']));
-  }
-}
+const roleBinding = bindingTo(['Role', 'ClusterRole']);
+const clusterRoleBinding = bindingTo(['ClusterRole'], nonEmpty());

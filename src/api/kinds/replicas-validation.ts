@@ -2,15 +2,16 @@
  * Validation that replicated workloads share: status counts and rolling update amounts. Follows
  * pkg/apis/apps/validation/validation.go.
  */
-import { isDeepEqual } from '../equal.ts';
-import { child, invalid } from '../field.ts';
-import { goValue } from '../go/syntax.ts';
 import type { GoText } from '../../lib/go/text.ts';
+import { isDeepEqual } from '../equal.ts';
+import { child, invalid, notSupported } from '../field.ts';
+import { goValue } from '../go/syntax.ts';
 import { isPercent } from '../names.ts';
 import type { LabelSelector } from '../types.gen.ts';
 import { immutableMessage } from '../validation/object-meta.ts';
 import { checkNotNegative, type Errors } from './checks.ts';
 import { goLabelSelector } from './pod/validate-template.ts';
+import { byField, type Check, orEmpty } from './rule-table.ts';
 
 type Counts = Readonly<Record<string, unknown>>;
 
@@ -91,3 +92,14 @@ export function checkSelectorUnchanged(
   if (isDeepEqual(next, previous)) return;
   errors.push(invalid('spec.selector', goLabelSelector(next ?? {}), immutableMessage));
 }
+
+/** Checks an update strategy by its type. The error of an unknown type shows it as `goType`. */
+export const strategyAmong = <T extends { readonly type?: string }>(
+  goType: string,
+  types: Readonly<Record<string, Check<T>>>,
+): Check<T | undefined> =>
+  orEmpty<T>(
+    byField<T>('type', types, (errors, strategy, path) =>
+      errors.push(notSupported(path, goValue(goType, strategy), Object.keys(types))),
+    ),
+  );

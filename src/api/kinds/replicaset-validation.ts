@@ -24,7 +24,7 @@ export const validateReplicaSet = validateMetadata<ReplicaSet>(
     const { spec } = next;
     checkNotNegative(errors, 'spec.replicas', spec.replicas);
     checkNotNegative(errors, 'spec.minReadySeconds', spec.minReadySeconds);
-    checkReplicated(errors, spec);
+    checkReplicated(errors, spec, 'spec');
     if (previous !== undefined)
       checkSelectorUnchanged(errors, spec.selector, previous.spec.selector);
     return errors;

@@ -1,10 +1,10 @@
 /**
  * The standard resource names in quotas and limits. Follows pkg/apis/core/helper/helpers.go and
- * validation.go (validateResourceName and related functions).
+ * validation.go.
  */
-import { invalid } from '../field.ts';
 import { goText } from '../../lib/go/text.ts';
-import { isQualifiedName } from '../names.ts';
+import { invalid } from '../field.ts';
+import { isQualifiedName, type Rule } from '../names.ts';
 import { checkRule, type Errors } from './checks.ts';
 
 const container = ['cpu', 'memory', 'ephemeral-storage'];
@@ -44,26 +44,32 @@ export const isIntegerResource = (name: string): boolean =>
 export const isOvercommitAllowed = (name: string): boolean =>
   isNative(name) && !name.startsWith('hugepages-');
 
-export function checkResourceName(errors: Errors, path: string, name: string): void {
-  const before = errors.length;
-  checkRule(errors, path, name, isQualifiedName);
-  if (errors.length > before || name.includes('/')) return;
-  if (quota.has(name) || name === 'storage' || isHuge(name)) return;
-  errors.push(invalid(path, goText(name), 'must be a standard resource type or fully qualified'));
-}
+/** Returns the rule that a name without a domain is a standard one. */
+const standard =
+  (isStandard: (name: string) => boolean, use: string): Rule =>
+  (name) =>
+    name.includes('/') || isStandard(name) ? [] : [`must be a standard resource ${use}`];
 
-export function checkQuotaName(errors: Errors, path: string, name: string): void {
-  checkResourceName(errors, path, name);
-  if (name.includes('/') || isQuotaName(name)) return;
-  errors.push(invalid(path, goText(name), 'must be a standard resource for quota'));
-}
+/** A malformed name passes this rule, because it has its own error. */
+const standardType = standard(
+  (name) => isQuotaName(name) || name === 'storage' || isQualifiedName(name).length > 0,
+  'type or fully qualified',
+);
 
-export function checkContainerName(errors: Errors, path: string, name: string): void {
-  checkResourceName(errors, path, name);
-  if (!name.includes('/')) {
-    if (container.includes(name) || name.startsWith('hugepages-')) return;
-    errors.push(invalid(path, goText(name), 'must be a standard resource for containers'));
-  } else if (!isNative(name) && !isExtended(name)) {
-    errors.push(invalid(path, goText(name), "doesn't follow extended resource name standard"));
-  }
-}
+/** Returns a check of the rules for all resource names, and then of those for one use. */
+const nameCheck =
+  (...rules: Rule[]) =>
+  (errors: Errors, path: string, name: string): void => {
+    if (container.includes(name)) return;
+    checkRule(errors, path, name, isQualifiedName);
+    for (const messagesOf of [standardType, ...rules])
+      for (const message of messagesOf(name)) errors.push(invalid(path, goText(name), message));
+  };
+
+export const checkResourceName = nameCheck();
+export const checkQuotaName = nameCheck(standard(isQuotaName, 'for quota'));
+export const checkContainerName = nameCheck(
+  standard((name) => name.startsWith('hugepages-'), 'for containers'),
+  (name) =>
+    isNative(name) || isExtended(name) ? [] : ["doesn't follow extended resource name standard"],
+);

@@ -1,35 +1,32 @@
-/** Follows pkg/apis/core/validation/validation.go (ValidateResourceQuota and related functions). */
-import { at, invalid, required, type FieldError, until } from '../field.ts';
-import { type GoText } from '../../lib/go/text.ts';
+/** Follows pkg/apis/core/validation/validation.go. */
+import type { FieldErrorValue, GoText } from '../../lib/go/text.ts';
+import { at, child, type FieldError, invalid, until } from '../field.ts';
+import { goValue } from '../go/syntax.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import { parseQuantity, quantityProblem } from '../quantity.ts';
-import type { ResourceQuota, ScopedResourceSelectorRequirement } from '../types.gen.ts';
+import type {
+  ResourceQuota,
+  ScopedResourceSelectorRequirement,
+  ScopeSelector,
+} from '../types.gen.ts';
 import { type Errors, negativeMessage } from './checks.ts';
 import { goQuantity } from './go-quantity.ts';
 import { validateMetadata } from './metadata.ts';
-import { checkQuotaName, isQuotaName, isIntegerResource } from './resource-names.ts';
-import { goValue } from '../go/syntax.ts';
+import { checkQuotaName, isIntegerResource, isQuotaName } from './resource-names.ts';
+import { byField, each, fields, plain, rule, unindexed, withContext } from './rule-table.ts';
+import { invalidIf, nonEmpty, reject } from './value-rules.ts';
 
 type Spec = NonNullable<ResourceQuota['spec']>;
 type List = Readonly<Record<string, string>>;
 
 const immutable = 'field is immutable';
-const plain = ['Terminating', 'NotTerminating', 'BestEffort', 'NotBestEffort'];
-const scopes = [...plain, 'PriorityClass', 'CrossNamespacePodAffinity'];
-const conflicts = [
-  ['BestEffort', 'NotBestEffort'],
-  ['Terminating', 'NotTerminating'],
-];
-const compute = ['cpu', 'memory', 'limits.cpu', 'limits.memory', 'requests.cpu', 'requests.memory'];
-
 export const validateQuota = validateMetadata<ResourceQuota>(
   { namespaced: true, name: nameIsDnsSubdomain },
   ({ spec = {}, status = {} }, previous, subresource) => {
     const errors: Errors = [];
     if (subresource === '') {
       checkAmounts(errors, 'spec.hard', spec.hard);
-      checkScopes(errors, spec);
-      checkSelector(errors, spec);
+      checkScopes(errors, spec, 'spec');
     }
     if (subresource === 'status' || previous === undefined) {
       checkAmounts(errors, 'status.hard', status.hard);
@@ -60,93 +57,102 @@ function checkAmounts(errors: Errors, path: string, list: List = {}): void {
   }
 }
 
-/** Whether a quota with this scope can limit this resource. */
-function isScopeValidFor(scope: string, name: string): boolean {
-  if (!isQuotaName(name) || !scopes.includes(scope)) return true;
-  return name === 'pods' || (scope !== 'BestEffort' && compute.includes(name));
+const podResources = /^(pods|((limits|requests)\.)?(cpu|memory))$/;
+/** The standard resources that each scope can limit. */
+const scopeResources = Object.entries({
+  Terminating: podResources,
+  NotTerminating: podResources,
+  BestEffort: /^pods$/,
+  NotBestEffort: podResources,
+  PriorityClass: podResources,
+  CrossNamespacePodAffinity: podResources,
+});
+
+type Expression = ScopedResourceSelectorRequirement;
+interface Context {
+  readonly spec: Spec;
+  readonly shownScopes: GoText;
+  /** The resources in `spec.hard` that each known scope cannot limit. */
+  readonly misfits: ReadonlyMap<string, readonly string[]>;
 }
 
-function checkScopeName(errors: Errors, scope: string, unsupported: FieldError): void {
-  if (scope === 'VolumeAttributesClass')
-    errors.push(until('attributesClassScope', unsupported, `the scope ${scope}`));
-  else if (!scopes.includes(scope)) errors.push(unsupported);
+function contextOf(spec: Spec): Context {
+  const names = Object.keys(spec.hard ?? {}).filter(isQuotaName);
+  const misfits = new Map(
+    scopeResources.map(([scope, allowed]) => [scope, names.filter((name) => !allowed.test(name))]),
+  );
+  return { spec, shownScopes: goScopes(spec.scopes), misfits };
 }
 
-function checkScopes(errors: Errors, { scopes: given = [], hard = {} }: Spec): void {
-  const path = 'spec.scopes';
-  const shown = goScopes(given);
-  for (const scope of given) {
-    checkScopeName(errors, scope, invalid(path, shown, 'unsupported scope'));
-    for (const name of Object.keys(hard).sort()) {
-      if (isScopeValidFor(scope, name)) continue;
-      errors.push(invalid(path, shown, 'unsupported scope applied to resource'));
-    }
-  }
-  checkConflicts(errors, path, given, shown);
+function unknownScope(name: string, path: string, shown: FieldErrorValue): FieldError {
+  const error = invalid(path, shown, 'unsupported scope');
+  return name === 'VolumeAttributesClass'
+    ? until('attributesClassScope', error, `the scope ${name}`)
+    : error;
 }
 
-function checkConflicts(
-  errors: Errors,
-  path: string,
-  given: readonly string[],
-  shown: GoText,
-): void {
-  for (const pair of conflicts) {
-    if (pair.every((one) => given.includes(one))) {
-      errors.push(invalid(path, shown, 'conflicting scopes'));
-    }
-  }
-}
+const misfitMessage = 'unsupported scope applied to resource';
 
-function checkSelector(errors: Errors, { scopeSelector, hard = {}, scopes: own }: Spec): void {
-  if (scopeSelector === undefined) return;
-  const path = 'spec.scopeSelector.matchExpressions';
-  const expressions = scopeSelector.matchExpressions ?? [];
-  for (const expression of expressions) {
-    const { scopeName } = expression;
-    checkScopeName(errors, scopeName, invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
-    for (const name of Object.keys(hard).sort()) {
-      if (isScopeValidFor(scopeName, name)) continue;
-      errors.push(invalid(path, scopeSelector as never, 'unsupported scope applied to resource'));
-    }
-    checkExpression(errors, path, expression);
-  }
-  const names = expressions.map(({ scopeName }) => scopeName);
-  checkConflicts(errors, path, names, goScopes(own));
-}
-
-function checkExpression(
-  errors: Errors,
-  path: string,
-  { scopeName, operator, values = [] }: ScopedResourceSelectorRequirement,
-): void {
-  if (scopeName !== 'PriorityClass' && scopes.includes(scopeName) && operator !== 'Exists') {
-    errors.push(
-      invalid(
-        `${path}.operator`,
-        operator,
-        "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, " +
-          'ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ' +
-          'ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity',
-      ),
+const noOpposites = rule<readonly (string | Expression)[], unknown, Context>(
+  (list, path, _, { context }) => {
+    const names = list.map((item) => (typeof item === 'string' ? item : item.scopeName));
+    return ['BestEffort', 'Terminating'].map(
+      (name) =>
+        names.includes(name) &&
+        names.includes(`Not${name}`) &&
+        invalid(path, context.shownScopes, 'conflicting scopes'),
     );
-  }
-  if (operator === 'In' || operator === 'NotIn') {
-    if (values.length > 0) return;
-    errors.push(
-      required(
-        `${path}.values`,
-        "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector",
-      ),
-    );
-  } else if (operator === 'Exists' || operator === 'DoesNotExist') {
-    if (values.length === 0) return;
-    errors.push(
-      invalid(
-        `${path}.values`,
-        values,
-        "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector",
-      ),
-    );
-  } else errors.push(invalid(`${path}.operator`, operator, 'not a valid selector operator'));
-}
+  },
+);
+
+const listedScope = rule<string, unknown, Context>(
+  (name, path, _, { context: { misfits, shownScopes } }) =>
+    misfits.get(name)?.map(() => invalid(path, shownScopes, misfitMessage)) ??
+    unknownScope(name, path, shownScopes),
+);
+
+const someValues = fields<Expression>({
+  values: nonEmpty(
+    "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector",
+  ),
+});
+const noValues = fields<Expression>({
+  values: invalidIf(
+    (values) => values?.length,
+    "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector",
+  ),
+});
+
+const expression = fields<Expression, Context>(
+  rule(
+    ({ scopeName }, path, _, { context: { misfits, spec } }) =>
+      misfits
+        .get(scopeName)
+        ?.map(() => invalid(path, spec.scopeSelector as FieldErrorValue, misfitMessage)) ??
+      unknownScope(scopeName, child(path, 'scopeName'), scopeName),
+  ),
+  {
+    operator: invalidIf(
+      (operator, { scopeName }, { context }) =>
+        operator !== 'Exists' && scopeName !== 'PriorityClass' && context.misfits.has(scopeName),
+      "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity",
+    ),
+  },
+  byField<Expression>(
+    'operator',
+    { In: someValues, NotIn: someValues, Exists: noValues, DoesNotExist: noValues },
+    fields<Expression>({ operator: reject('not a valid selector operator') }),
+  ),
+);
+
+const checkScopes = plain<Spec>(
+  withContext<Spec, unknown, Context>(
+    contextOf,
+    fields<Spec, Context>({
+      'scopes?': [each(unindexed(listedScope)), noOpposites],
+      scopeSelector: fields<ScopeSelector, Context>({
+        'matchExpressions?': [each(unindexed(expression)), noOpposites],
+      }),
+    }),
+  ),
+);

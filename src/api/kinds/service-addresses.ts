@@ -1,22 +1,26 @@
 /**
  * Addresses and ports of a Service.
- * Follows pkg/apis/core/validation/validation.go (ValidateServiceClusterIPsRelatedFields,
- * validateServicePort).
+ * Follows pkg/apis/core/validation/validation.go.
  */
-import { at, child, duplicate, forbidden, invalid, notSupported, required } from '../field.ts';
-import { isDnsLabel, isPortNumber, isQualifiedName } from '../names.ts';
-import type { ServicePort, ServiceSpec } from '../types.gen.ts';
-import {
-  checkOneOf,
-  checkPort,
-  checkRule,
-  ipMessage,
-  isIp,
-  isIpv6,
-  protocols,
-  type Errors,
-} from './checks.ts';
+import { at, child, duplicate, forbidden, invalid } from '../field.ts';
 import { goValue } from '../go/syntax.ts';
+import type { ServicePort, ServiceSpec } from '../types.gen.ts';
+import { type Errors, isIpv6 } from './checks.ts';
+import { all, each, fields, first, plain, rule, when } from './rule-table.ts';
+import {
+  among,
+  dnsLabel,
+  ifSet,
+  invalidIf,
+  ipAddress,
+  namedIfSeveral,
+  oneOf,
+  qualifiedName,
+  requiredIf,
+  unique,
+  validPort,
+  validProtocol,
+} from './value-rules.ts';
 
 export function checkKubeletPort(errors: Errors, { ports = [] }: ServiceSpec): void {
   for (const [index, { port }] of ports.entries()) {
@@ -31,83 +35,66 @@ export function checkKubeletPort(errors: Errors, { ports = [] }: ServiceSpec): v
   }
 }
 
-export function checkPorts(errors: Errors, ports: readonly ServicePort[]): void {
-  const names = new Set<string>();
-  for (const [index, port] of ports.entries()) {
-    const path = at('spec.ports', index);
-    const { name = '' } = port;
-    if (name !== '') {
-      checkRule(errors, child(path, 'name'), name, isDnsLabel);
-      if (names.has(name)) errors.push(duplicate(child(path, 'name'), name));
-      names.add(name);
-    } else if (ports.length > 1) errors.push(required(child(path, 'name')));
-    for (const message of isPortNumber(port.port)) {
-      errors.push(invalid(child(path, 'port'), port.port, message));
-    }
-    checkOneOf(errors, child(path, 'protocol'), port.protocol, protocols);
-    checkPort(errors, child(path, 'targetPort'), port.targetPort);
-    if (port.appProtocol !== undefined) {
-      checkRule(errors, child(path, 'appProtocol'), port.appProtocol, isQualifiedName);
-    }
-  }
-}
+export const checkPorts = plain<readonly ServicePort[]>(
+  each(
+    fields<ServicePort>({
+      name: [namedIfSeveral, ifSet(dnsLabel, unique())],
+      port: validPort,
+      protocol: validProtocol,
+      targetPort: validPort,
+      'appProtocol?': qualifiedName,
+    }),
+  ),
+);
 
-const policies = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
+const clusterAddresses = first<readonly string[], ServiceSpec>(
+  all(
+    each(ipAddress),
+    invalidIf((ips) => ips.length > 2, 'may only hold up to 2 values'),
+  ),
+  all(
+    invalidIf(
+      (ips) => new Set(ips.map(isIpv6)).size < ips.length,
+      'may specify no more than one IP for each IP family',
+    ),
+    each(
+      rule((ip, path, { ipFamilies }, { index }) => {
+        const family = ipFamilies?.[index];
+        return (
+          family !== undefined &&
+          (family === 'IPv6') !== isIpv6(ip) &&
+          invalid(path, ip, `expected an ${family} value as indicated by \`ipFamilies[${index}]\``)
+        );
+      }),
+    ),
+  ),
+);
 
-export function checkAddresses(errors: Errors, spec: ServiceSpec): void {
-  const { clusterIP = '', clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = spec;
-  const path = 'spec.clusterIPs';
-  if (clusterIP !== '' && clusterIPs.length === 0) errors.push(required(path));
-  else if (clusterIP !== '' && clusterIPs[0] !== clusterIP) {
-    errors.push(invalid(path, clusterIPs, 'first value must match `clusterIP`'));
-  } else if (clusterIP === '' && clusterIPs.length > 0) {
-    errors.push(invalid(path, clusterIPs, 'must be empty when `clusterIP` is not specified'));
-  }
-  for (const [index, family] of ipFamilies.entries()) {
-    if (family !== 'IPv4' && family !== 'IPv6') {
-      errors.push(notSupported(at('spec.ipFamilies', index), family, ['IPv4', 'IPv6']));
-    }
-    if (ipFamilies.indexOf(family) < index)
-      errors.push(duplicate(at('spec.ipFamilies', index), family));
-  }
-  if (ipFamilyPolicy !== undefined)
-    checkOneOf(errors, 'spec.ipFamilyPolicy', ipFamilyPolicy, policies);
-  checkClusterIps(errors, clusterIPs, ipFamilies, path);
-}
+const addressFields = fields<ServiceSpec>({
+  clusterIPs: first(
+    requiredIf((ips, { clusterIP }) => clusterIP && !ips?.length),
+    invalidIf(
+      (ips, { clusterIP }) => clusterIP && ips?.[0] !== clusterIP,
+      'first value must match `clusterIP`',
+    ),
+    invalidIf(
+      (ips, { clusterIP }) => !clusterIP && ips?.length,
+      'must be empty when `clusterIP` is not specified',
+    ),
+  ),
+  ipFamilies: each(among('IPv4', 'IPv6'), unique()),
+  'ipFamilyPolicy?': oneOf('PreferDualStack', 'RequireDualStack', 'SingleStack'),
+  'clusterIPs?': [
+    invalidIf(
+      (ips) => ips[0] === 'None' && ips.length > 1,
+      "'None' must be the first and only value",
+    ),
+    when((ips) => ips[0] !== 'None', clusterAddresses),
+  ],
+});
 
-function checkClusterIps(
-  errors: Errors,
-  clusterIPs: readonly string[],
-  families: readonly string[],
-  path: string,
-): void {
-  if (clusterIPs[0] === 'None') {
-    if (clusterIPs.length > 1) {
-      errors.push(invalid(path, clusterIPs, "'None' must be the first and only value"));
-    }
-    return;
-  }
-  const before = errors.length;
-  for (const [index, ip] of clusterIPs.entries()) {
-    if (!isIp(ip)) errors.push(invalid(at(path, index), ip, ipMessage));
-  }
-  if (clusterIPs.length > 2) errors.push(invalid(path, clusterIPs, 'may only hold up to 2 values'));
-  if (errors.length > before) return;
-  if (clusterIPs.length === 2 && isIpv6(clusterIPs[0] ?? '') === isIpv6(clusterIPs[1] ?? '')) {
-    errors.push(invalid(path, clusterIPs, 'may specify no more than one IP for each IP family'));
-  }
-  for (const [index, ip] of clusterIPs.entries()) {
-    const family = families[index];
-    if (family === undefined || (family === 'IPv6') === isIpv6(ip)) continue;
-    errors.push(
-      invalid(
-        at(path, index),
-        ip,
-        `expected an ${family} value as indicated by \`ipFamilies[${index}]\``,
-      ),
-    );
-  }
-}
+export const checkAddresses = (errors: Errors, spec: ServiceSpec): void =>
+  addressFields(errors, spec, 'spec');
 
 export function checkNodePorts(errors: Errors, { type, ports = [] }: ServiceSpec): void {
   const [nodePorts, pairs] = [new Set<string>(), new Set<string>()];

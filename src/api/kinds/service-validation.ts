@@ -2,7 +2,8 @@
  * Follows pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate).
  */
 import { isDeepEqual } from '../equal.ts';
-import { at, forbidden, invalid, required, since, until, notSupported } from '../field.ts';
+import { at, forbidden, invalid, notSupported, required, since, until } from '../field.ts';
+import { goValue } from '../go/syntax.ts';
 import { isDnsSubdomain, isQualifiedName, nameIsDns1035Label, nameIsDnsLabel } from '../names.ts';
 import type { Service, ServiceSpec } from '../types.gen.ts';
 import { validateLabels } from '../validation/object-meta.ts';
@@ -16,8 +17,8 @@ import {
   isCidr,
   isIp,
 } from './checks.ts';
-import { checkNonSpecialIp } from './ip-validation.ts';
-import { validateMetadata, type ValidateKind } from './metadata.ts';
+import { ordinaryIp } from './ip-validation.ts';
+import { type ValidateKind, validateMetadata } from './metadata.ts';
 import {
   checkAddresses,
   checkKubeletPort,
@@ -25,7 +26,6 @@ import {
   checkPorts,
 } from './service-addresses.ts';
 import { isExternallyAccessible } from './service-defaults.ts';
-import { goValue } from '../go/syntax.ts';
 
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
 
@@ -100,14 +100,14 @@ function checkSpec(errors: Errors, spec: ServiceSpec): void {
     errors.push(required('spec.ports'));
   }
   checkType(errors, spec);
-  checkPorts(errors, ports);
+  checkPorts(errors, ports, 'spec.ports');
   if (spec.selector !== undefined) errors.push(...validateLabels(spec.selector, 'spec.selector'));
   checkAffinity(errors, spec);
   if (type !== 'ExternalName') checkAddresses(errors, spec);
   for (const [index, ip] of (spec.externalIPs ?? []).entries()) {
     const path = at('spec.externalIPs', index);
     if (!isIp(ip)) errors.push(invalid(path, ip, ipMessage));
-    else checkNonSpecialIp(errors, path, ip);
+    else ordinaryIp(errors, ip, path);
   }
   checkOneOf(errors, 'spec.type', type, types);
   checkNodePorts(errors, spec);

@@ -1,208 +1,214 @@
 /**
- * Validates a container. Follows pkg/apis/core/validation/validation.go (validateContainerCommon
- * and its callees).
+ * Validates a container. Follows pkg/apis/core/validation/validation.go.
  */
-import {
-  at,
-  child,
-  duplicate,
-  invalid,
-  notSupported,
-  required,
-  since,
-  until,
-} from '../../field.ts';
 import { goText } from '../../../lib/go/text.ts';
-import {
-  isConfigMapKey,
-  isDnsLabel,
-  isDnsSubdomain,
-  isPortName,
-  isPortNumber,
-  isRelaxedEnvName,
-} from '../../names.ts';
+import { child, duplicate, invalid, notFoundValue, notSupported, required } from '../../field.ts';
 import type {
   Container,
   ContainerPort,
   ContainerResizePolicy,
   EnvFromSource,
   EnvVar,
-  EnvVarSource,
+  EphemeralContainer,
+  PodSpec,
+  ResourceRequirements,
+  VolumeMount,
 } from '../../types.gen.ts';
+import type { Errors } from '../checks.ts';
 import {
-  checkOneOf,
-  checkRequired,
-  checkRule,
-  checkShared,
-  protocols,
-  type Errors,
-} from '../checks.ts';
-import { checkFieldRef, checkResourceFieldRef, envFieldPaths } from './validate-downward.ts';
-import { checkDevices, checkMounts } from './validate-mounts.ts';
+  all,
+  type Check,
+  each,
+  fields,
+  first,
+  ifRepeated,
+  type PlainCheck,
+  rule,
+  shared,
+  unindexed,
+  when,
+} from '../rule-table.ts';
+import {
+  forbid,
+  ifSet,
+  nonEmpty,
+  oneOf,
+  requiredIf,
+  requiredLabel,
+  unique,
+  validPort,
+  validProtocol,
+} from '../value-rules.ts';
+import { envImport, envVariable } from './validate-env.ts';
+import { hooksAndProbes } from './validate-hooks.ts';
+import { deviceList, mountList } from './validate-mounts.ts';
 import { checkResources } from './validate-resources.ts';
+import { checkRestartPolicy } from './validate-restart.ts';
 import { checkSecurityContext } from './validate-security.ts';
-import type { VolumeTable } from './validate-volume.ts';
-import { checkFileKeyRef } from './validate-env-files.ts';
-
-const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
-const messagePolicies = ['File', 'FallbackToLogsOnError'];
-
-/** Runs the checks that apply to regular, init and ephemeral containers. */
-export function checkContainer(
-  errors: Errors,
-  container: Container,
-  volumes: VolumeTable,
-  path: string,
-): void {
-  if (container.name) checkRule(errors, child(path, 'name'), container.name, isDnsLabel);
-  else errors.push(required(child(path, 'name')));
-  if (!container.image) errors.push(required(child(path, 'image')));
-  checkOneOf(
-    errors,
-    child(path, 'terminationMessagePolicy'),
-    container.terminationMessagePolicy,
-    messagePolicies,
-  );
-  checkShared(errors, container.ports, child(path, 'ports'), checkContainerPorts);
-  checkShared(errors, container.env, child(path, 'env'), checkEnv);
-  checkShared(errors, container.envFrom, child(path, 'envFrom'), checkEnvFrom);
-  checkMounts(errors, container, volumes, child(path, 'volumeMounts'));
-  checkDevices(errors, container, volumes, child(path, 'volumeDevices'));
-  checkOneOf(errors, child(path, 'imagePullPolicy'), container.imagePullPolicy, pullPolicies);
-  checkShared(errors, container.resources, child(path, 'resources'), checkResources);
-  checkShared(errors, container.resizePolicy, child(path, 'resizePolicy'), checkResizePolicy);
-  checkShared(
-    errors,
-    container.securityContext,
-    child(path, 'securityContext'),
-    checkSecurityContext,
-  );
-}
-
-function checkContainerPorts(
-  errors: Errors,
-  ports: readonly ContainerPort[] | undefined,
-  path: string,
-): void {
-  if (ports === undefined) return;
-  const names = new Set<string>();
-  for (const [index, port] of ports.entries()) {
-    const itemPath = at(path, index);
-    checkPortName(errors, names, port, child(itemPath, 'name'));
-    if (!port.containerPort) errors.push(required(child(itemPath, 'containerPort')));
-    else checkPortNumber(errors, child(itemPath, 'containerPort'), port.containerPort);
-    if (port.hostPort) checkPortNumber(errors, child(itemPath, 'hostPort'), port.hostPort);
-    checkOneOf(errors, child(itemPath, 'protocol'), port.protocol, protocols);
-  }
-}
-
-function checkPortName(
-  errors: Errors,
-  names: Set<string>,
-  { name }: ContainerPort,
-  path: string,
-): void {
-  if (!name) return;
-  const messages = isPortName(name);
-  for (const message of messages) errors.push(invalid(path, name, message));
-  if (messages.length > 0) return;
-  if (names.has(name)) errors.push(duplicate(path, name));
-  else names.add(name);
-}
-
-function checkPortNumber(errors: Errors, path: string, port: number): void {
-  for (const message of isPortNumber(port)) errors.push(invalid(path, port, message));
-}
-
-function checkEnv(errors: Errors, env: readonly EnvVar[] | undefined, path: string): void {
-  if (env === undefined) return;
-  for (const [index, variable] of env.entries()) {
-    const itemPath = at(path, index);
-    if (!variable.name) errors.push(required(child(itemPath, 'name')));
-    else checkRule(errors, child(itemPath, 'name'), variable.name, isRelaxedEnvName);
-    if (!variable.valueFrom) continue;
-    checkEnvSource(errors, variable, variable.valueFrom, child(itemPath, 'valueFrom'));
-  }
-}
-
-function checkEnvSource(errors: Errors, { value }: EnvVar, from: EnvVarSource, path: string): void {
-  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef } = from;
-  if (fieldRef) checkFieldRef(errors, fieldRef, envFieldPaths, child(path, 'fieldRef'));
-  if (resourceFieldRef) {
-    checkResourceFieldRef(errors, resourceFieldRef, child(path, 'resourceFieldRef'), false);
-  }
-  if (configMapKeyRef) checkKeyRef(errors, configMapKeyRef, child(path, 'configMapKeyRef'));
-  if (secretKeyRef) checkKeyRef(errors, secretKeyRef, child(path, 'secretKeyRef'));
-  if (fileKeyRef) checkFileKeyRef(errors, fileKeyRef, child(path, 'fileKeyRef'));
-  const sources = [fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef].filter(
-    Boolean,
-  ).length;
-  if (sources === 0) {
-    const start = 'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`';
-    errors.push(
-      until('EnvFiles', invalid(path, '', `${start} or \`secretKeyRef\``)),
-      since('EnvFiles', invalid(path, '', `${start}, \`secretKeyRef\` or \`fileKeyRef\``)),
-    );
-  } else if (value) {
-    errors.push(invalid(path, '', 'may not be specified when `value` is not empty'));
-  } else if (sources > 1) {
-    errors.push(invalid(path, '', 'may not have more than one field specified at a time'));
-  }
-}
-
-function checkKeyRef(
-  errors: Errors,
-  { name = '', key }: { name?: string; key: string },
-  path: string,
-): void {
-  checkRule(errors, child(path, 'name'), name, isDnsSubdomain);
-  if (checkRequired(errors, child(path, 'key'), key)) {
-    checkRule(errors, child(path, 'key'), key, isConfigMapKey);
-  }
-}
-
-function checkEnvFrom(
-  errors: Errors,
-  sources: readonly EnvFromSource[] | undefined,
-  path: string,
-): void {
-  if (sources === undefined) return;
-  for (const [index, { prefix, configMapRef, secretRef }] of sources.entries()) {
-    const itemPath = at(path, index);
-    if (prefix) checkRule(errors, child(itemPath, 'prefix'), prefix, isRelaxedEnvName);
-    if (configMapRef) checkRefName(errors, configMapRef, child(itemPath, 'configMapRef'));
-    if (secretRef) checkRefName(errors, secretRef, child(itemPath, 'secretRef'));
-    if (!configMapRef && !secretRef) {
-      errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'));
-    } else if (configMapRef && secretRef) {
-      errors.push(invalid(path, '', 'may not have more than one field specified at a time'));
-    }
-  }
-}
-
-function checkRefName(errors: Errors, { name = '' }: { name?: string }, path: string): void {
-  if (checkRequired(errors, child(path, 'name'), name)) {
-    checkRule(errors, child(path, 'name'), name, isDnsSubdomain);
-  }
-}
-
-function checkResizePolicy(
-  errors: Errors,
-  policies: readonly ContainerResizePolicy[],
-  path: string,
-): void {
-  const resizable = ['cpu', 'memory'];
-  const seen = new Set<string>();
-  for (const [index, { resourceName: name, restartPolicy }] of policies.entries()) {
-    if (seen.has(name)) errors.push(duplicate(at(path, index), goText(name)));
-    seen.add(name);
-    if (name === '') errors.push(required(path));
-    else if (!resizable.includes(name)) errors.push(notSupported(path, goText(name), resizable));
-    checkOneOf(errors, path, restartPolicy, ['NotRequired', 'RestartContainer']);
-  }
-}
+import type { VolumeContext } from './validate-volume.ts';
 
 export function checkImageSpace(errors: Errors, { image = '' }: Container, path: string): void {
   if (image.trim().length === image.length) return;
   errors.push(invalid(child(path, 'image'), image, 'must not have leading or trailing whitespace'));
 }
+
+type Role = 'regular' | 'init' | 'ephemeral';
+
+export interface PodContext extends VolumeContext {
+  readonly spec: PodSpec;
+  /** The container names so far, each with the role of its first container. */
+  readonly roles: Map<string, Role>;
+}
+
+const port = fields<ContainerPort>({
+  'name?': ifSet(first<string>(validPort, unique())),
+  containerPort: first(
+    requiredIf((number) => !number),
+    validPort,
+  ),
+  'hostPort?': ifSet(validPort),
+  protocol: validProtocol,
+});
+
+const resizable = ['cpu', 'memory'];
+const resizeRestart = oneOf('NotRequired', 'RestartContainer');
+const resizePolicy = all<ContainerResizePolicy>(
+  ifRepeated(
+    rule(({ resourceName }, path) => duplicate(path, goText(resourceName))),
+    (policy) => policy.resourceName,
+  ),
+  unindexed(
+    rule(({ resourceName: name }, path) =>
+      name
+        ? !resizable.includes(name) && notSupported(path, goText(name), resizable)
+        : required(path),
+    ),
+    (errors, { restartPolicy }, path) => resizeRestart(errors, restartPolicy, path),
+  ),
+);
+
+const containerAs = (role: Role): Check<Container, unknown, PodContext> =>
+  fields<Container, PodContext>(
+    {
+      name: requiredLabel,
+      image: nonEmpty(),
+      terminationMessagePolicy: oneOf('File', 'FallbackToLogsOnError'),
+      'ports?': shared<readonly ContainerPort[]>(each(port)),
+      'env?': shared<readonly EnvVar[]>(each(envVariable)),
+      'envFrom?': shared<readonly EnvFromSource[]>(each(envImport)),
+      'volumeMounts?': mountList,
+      'volumeDevices?': deviceList,
+      imagePullPolicy: oneOf('Always', 'IfNotPresent', 'Never'),
+      'resources?': shared<ResourceRequirements>((errors, resources, path) =>
+        checkResources(errors, resources, path),
+      ),
+      'resizePolicy?': shared<readonly ContainerResizePolicy[]>(each(resizePolicy)),
+      'securityContext?': shared(checkSecurityContext),
+    },
+    (errors, { name }, path, _, { context: { roles } }) => {
+      const earlier = roles.get(name);
+      if (!earlier) roles.set(name, role);
+      else if (name || role !== 'init' || earlier !== 'init')
+        errors.push(duplicate(child(path, 'name'), name));
+    },
+  );
+
+/** Reports host ports that containers which run together ask for twice. */
+export const distinctHostPorts: PlainCheck<readonly Container[] | undefined> = (
+  errors,
+  containers,
+  path,
+) => {
+  let taken: Set<string> | undefined;
+  containers?.forEach(({ ports }, i) =>
+    ports?.forEach(({ protocol, hostIP = '', hostPort }, j) => {
+      if (!hostPort) return;
+      const key = `${protocol}/${hostIP}/${hostPort}`;
+      if (taken?.has(key)) errors.push(duplicate(`${path}[${i}].ports[${j}].hostPort`, key));
+      (taken ??= new Set()).add(key);
+    }),
+  );
+};
+
+export const regularContainer = all<Container, unknown, PodContext>(
+  containerAs('regular'),
+  hooksAndProbes,
+  rule(
+    ({ securityContext }, path, _, { context }) =>
+      securityContext?.procMount === 'Unmasked' &&
+      context.spec.hostUsers !== false &&
+      invalid(
+        child(path, 'securityContext.procMount'),
+        'Unmasked',
+        '`hostUsers` must be false to use `Unmasked`',
+      ),
+  ),
+  (errors, container, path) => checkRestartPolicy(errors, container, path, false),
+);
+
+const sidecarOnly = forbid('may not be set for init containers without restartPolicy=Always');
+
+export const initContainer = all<Container, unknown, PodContext>(
+  containerAs('init'),
+  // A real cluster also reports these conflicts at index 0.
+  when(
+    ({ ports }) => ports,
+    unindexed((errors, container, path) => distinctHostPorts(errors, [container], path)),
+  ),
+  (errors, container, path) => checkRestartPolicy(errors, container, path, true),
+  when(({ restartPolicy }) => restartPolicy === 'Always', hooksAndProbes),
+  when(
+    ({ restartPolicy }) => restartPolicy !== 'Always',
+    fields<Container>({
+      'lifecycle?': sidecarOnly,
+      'livenessProbe?': sidecarOnly,
+      'readinessProbe?': sidecarOnly,
+      'startupProbe?': sidecarOnly,
+    }),
+  ),
+);
+
+const ephemeralFields = new Set([
+  'name',
+  'image',
+  'command',
+  'args',
+  'workingDir',
+  'env',
+  'envFrom',
+  'volumeMounts',
+  'volumeDevices',
+  'terminationMessagePath',
+  'terminationMessagePolicy',
+  'imagePullPolicy',
+  'securityContext',
+  'stdin',
+  'stdinOnce',
+  'tty',
+  'targetContainerName',
+]);
+const notEphemeral = forbid('cannot be set for an Ephemeral Container');
+
+/** Whether a field counts as unset. Defaulting adds `resources: {}` to every container. */
+const isBlank = (value: unknown = {}): boolean =>
+  typeof value === 'object' && Object.keys(value ?? {}).length === 0;
+
+export const ephemeralContainer = fields<EphemeralContainer, PodContext>(
+  containerAs('ephemeral'),
+  {
+    'targetContainerName?': rule((name, path, _, { context }) => {
+      const role = context.roles.get(name);
+      return name !== '' && role !== 'regular' && role !== 'init' && notFoundValue(path, name);
+    }),
+  },
+  (errors, container, path) => {
+    for (const [name, value] of Object.entries(container))
+      if (!ephemeralFields.has(name) && !isBlank(value))
+        notEphemeral(errors, value, child(path, name));
+  },
+  {
+    volumeMounts: each(
+      fields<VolumeMount>({ subPath: ifSet(notEphemeral), subPathExpr: ifSet(notEphemeral) }),
+    ),
+  },
+);

@@ -1,72 +1,65 @@
-/**
- * Validates the files that volumes create from keys and fields, and paths inside volumes. Follows
- * pkg/apis/core/validation/validation.go (validateKeyToPath, validateDownwardAPIVolumeFile,
- * validateLocalDescendingPath, …).
- */
-import { at, child, invalid, required } from '../../field.ts';
-import type { DownwardAPIVolumeFile, KeyToPath } from '../../types.gen.ts';
-import { checkRequired, type Errors } from '../checks.ts';
-import { checkFieldRef, checkResourceFieldRef, volumeFieldPaths } from './validate-downward.ts';
+/** Validates the files that volumes create from keys and fields, and paths inside volumes. */
+import { invalid, required } from '../../field.ts';
+import type { DownwardAPIProjection, DownwardAPIVolumeFile, KeyToPath } from '../../types.gen.ts';
+import { all, each, fields, first, plain, type PlainCheck, rule, when } from '../rule-table.ts';
+import { invalidIf, nonEmpty } from '../value-rules.ts';
+import { volumeFieldRef, volumeResourceRef } from './validate-downward.ts';
 
-const modeMessage = 'must be a number between 0 and 0777 (octal), both inclusive';
+export const fileMode = plain<number | undefined>(
+  invalidIf(
+    (mode = 0) => mode < 0 || mode > 0o777,
+    'must be a number between 0 and 0777 (octal), both inclusive',
+  ),
+);
 
-export function checkMode(errors: Errors, path: string, mode: number | undefined): void {
-  if (mode !== undefined && (mode < 0 || mode > 0o777))
-    errors.push(invalid(path, mode, modeMessage));
-}
+export const hasBackstep = (text = ''): boolean =>
+  text.includes('..') && text.split('/').includes('..');
 
-export function checkItems(
-  errors: Errors,
-  items: readonly KeyToPath[] | undefined,
-  path: string,
-): void {
-  if (items === undefined) return;
-  for (const [index, { key, path: target, mode }] of items.entries()) {
-    const itemPath = at(path, index);
-    checkRequired(errors, child(itemPath, 'key'), key);
-    checkRequired(errors, child(itemPath, 'path'), target);
-    checkUnreservedPath(errors, child(itemPath, 'path'), target);
-    checkMode(errors, child(itemPath, 'mode'), mode);
-  }
-}
+export const noBackstep = invalidIf<string>(hasBackstep, "must not contain '..'");
 
-/** Like upstream, reports errors at the volume's path, not the item's. */
-export function checkDownwardFile(errors: Errors, file: DownwardAPIVolumeFile, path: string): void {
-  checkRequired(errors, child(path, 'path'), file.path);
-  checkUnreservedPath(errors, child(path, 'path'), file.path);
-  const { fieldRef, resourceFieldRef } = file;
-  if (fieldRef) {
-    checkFieldRef(errors, fieldRef, volumeFieldPaths, child(path, 'fieldRef'));
-    if (resourceFieldRef) {
-      errors.push(
+/** Requires a path that stays below the folder that it is relative to. */
+export const innerPath = all<string>(
+  invalidIf((text) => text.startsWith('/'), 'must be a relative path'),
+  noBackstep,
+);
+
+/** Validates the path of a file that a volume creates. The kubelet reserves names such as `..data`. */
+export const filePath = plain<string>(
+  first(
+    nonEmpty(),
+    all(
+      innerPath,
+      invalidIf(
+        (text) => text.startsWith('..') && !text.startsWith('../'),
+        "must not start with '..'",
+      ),
+    ),
+  ),
+);
+
+export const keyFiles = plain<readonly KeyToPath[] | undefined>(
+  each(fields<KeyToPath>({ key: nonEmpty(), path: filePath, 'mode?': fileMode })),
+);
+
+const downwardFile = fields<DownwardAPIVolumeFile>(
+  {
+    path: filePath,
+    'fieldRef?': volumeFieldRef,
+    'resourceFieldRef?': when((_, file) => !file.fieldRef, volumeResourceRef),
+  },
+  rule(({ fieldRef, resourceFieldRef }, path) =>
+    fieldRef
+      ? resourceFieldRef &&
         invalid(
           path,
           'resource',
           'fieldRef and resourceFieldRef can not be specified simultaneously',
-        ),
-      );
-    }
-  } else if (resourceFieldRef) {
-    checkResourceFieldRef(errors, resourceFieldRef, child(path, 'resourceFieldRef'), true);
-  } else errors.push(required(path, 'one of fieldRef and resourceFieldRef is required'));
-  checkMode(errors, child(path, 'mode'), file.mode);
-}
+        )
+      : !resourceFieldRef && required(path, 'one of fieldRef and resourceFieldRef is required'),
+  ),
+  { 'mode?': fileMode },
+);
 
-/** Requires a relative path without `..`. */
-export function checkDescendingPath(errors: Errors, path: string, target: string): void {
-  if (target.startsWith('/')) errors.push(invalid(path, target, 'must be a relative path'));
-  checkNoBacksteps(errors, path, target);
-}
-
-export function checkUnreservedPath(errors: Errors, path: string, target: string): void {
-  checkDescendingPath(errors, path, target);
-  if (target.startsWith('..') && !target.startsWith('../')) {
-    errors.push(invalid(path, target, "must not start with '..'"));
-  }
-}
-
-export function checkNoBacksteps(errors: Errors, path: string, target: string): void {
-  if (target.includes('..') && target.split('/').includes('..')) {
-    errors.push(invalid(path, target, "must not contain '..'"));
-  }
-}
+/** Validates downward API items. As on a real cluster, errors do not name the item. */
+export const downwardFiles: PlainCheck<DownwardAPIProjection> = (errors, { items }, path) =>
+  items?.forEach((file) => downwardFile(errors, file, path));

@@ -1,150 +1,121 @@
 /**
- * Validates a container's volume mounts and block devices. Follows
- * pkg/apis/core/validation/validation.go (ValidateVolumeMounts, ValidateVolumeDevices).
+ * Validates a container's volume mounts and block devices.
+ * The rules are those of pkg/apis/core/validation/validation.go.
  */
-import {
-  at,
-  child,
-  forbidden,
-  invalid,
-  notFoundValue,
-  notSupported,
-  required,
-} from '../../field.ts';
+import { notFoundValue } from '../../field.ts';
 import type { Container, VolumeDevice, VolumeMount } from '../../types.gen.ts';
-import type { Errors } from '../checks.ts';
-import { checkDescendingPath } from './validate-files.ts';
-import type { VolumeTable } from './validate-volume.ts';
+import {
+  type Check,
+  each,
+  fields,
+  first,
+  ifRepeated,
+  rule,
+  unindexed,
+  when,
+  withContext,
+} from '../rule-table.ts';
+import { among, forbid, invalidIf, nonEmpty, reject } from '../value-rules.ts';
+import { hasBackstep, innerPath } from './validate-files.ts';
+import type { VolumeContext } from './validate-volume.ts';
 
-export function checkMounts(
-  errors: Errors,
-  container: Container,
-  volumes: VolumeTable,
-  path: string,
-): void {
-  const { volumeMounts: mounts, volumeDevices: devices = [] } = container;
-  if (mounts === undefined) return;
-  const points = new Set<string>();
-  for (const [index, mount] of mounts.entries()) {
-    checkMount(errors, mount, { volumes, points, devices }, at(path, index));
-    checkSubPaths(errors, mount, path, at(path, index));
-    if (mount.mountPropagation !== undefined) {
-      checkPropagation(errors, mount, container, child(path, 'mountPropagation'));
-    }
-  }
+interface Context extends VolumeContext {
+  readonly container: Container;
+  /** The names and paths in the container's other list: its devices for a mount, and the reverse. */
+  readonly names: ReadonlySet<string> | undefined;
+  readonly paths: ReadonlySet<string> | undefined;
 }
+type TextCheck = Check<string, unknown, Context>;
 
-interface MountContext {
-  readonly volumes: VolumeTable;
-  readonly points: Set<string>;
-  readonly devices: readonly VolumeDevice[];
-}
+const setOf = <K extends string>(
+  list: readonly Record<NoInfer<K>, string>[] | undefined,
+  key: K,
+): Set<string> | undefined => list && new Set(list.map((item) => item[key]));
 
-function checkMount(
-  errors: Errors,
-  { name, mountPath }: VolumeMount,
-  context: MountContext,
-  path: string,
-): void {
-  const { volumes, points, devices } = context;
-  if (!name) errors.push(required(child(path, 'name')));
-  if (!volumes.has(name)) errors.push(notFoundValue(child(path, 'name'), name));
-  if (!mountPath) errors.push(required(child(path, 'mountPath')));
-  if (points.has(mountPath)) {
-    errors.push(invalid(child(path, 'mountPath'), mountPath, 'must be unique'));
-  }
-  points.add(mountPath);
-  if (devices.some((device) => device.name === name)) {
-    errors.push(invalid(child(path, 'name'), name, 'must not already exist in volumeDevices'));
-  }
-  if (devices.some((device) => device.devicePath === mountPath)) {
-    errors.push(
-      invalid(
-        child(path, 'mountPath'),
-        mountPath,
-        'must not already exist as a path in volumeDevices',
-      ),
-    );
-  }
-}
+const knownVolume: TextCheck = rule(
+  (name, path, _, { context }) => !context.volumes.has(name) && notFoundValue(path, name),
+);
+const nameNotIn = (list: string): TextCheck =>
+  invalidIf(
+    (name, _, { context }) => context.names?.has(name),
+    `must not already exist in ${list}`,
+  );
+const pathNotIn = (list: string): TextCheck =>
+  invalidIf(
+    (text, _, { context }) => context.paths?.has(text),
+    `must not already exist as a path in ${list}`,
+  );
+const usedOnce = (): TextCheck => ifRepeated(reject('must be unique'));
 
-/** Like upstream, reports an invalid sub-path at the list's path, not the item's. */
-function checkSubPaths(
-  errors: Errors,
-  { subPath, subPathExpr }: VolumeMount,
-  listPath: string,
-  itemPath: string,
-): void {
-  if (subPath) checkDescendingPath(errors, child(listPath, 'subPath'), subPath);
-  if (!subPathExpr) return;
-  if (subPath) {
-    errors.push(
-      invalid(
-        child(itemPath, 'subPathExpr'),
-        subPathExpr,
+const mount = fields<VolumeMount, Context>(
+  { name: [nonEmpty(), knownVolume], mountPath: [nonEmpty(), usedOnce()] },
+  when(
+    (_mount, _, { context }) => context.names,
+    fields<VolumeMount, Context>({
+      name: nameNotIn('volumeDevices'),
+      mountPath: pathNotIn('volumeDevices'),
+    }),
+  ),
+  {
+    'subPath?': unindexed(innerPath),
+    'subPathExpr?': [
+      invalidIf(
+        (text, { subPath }) => text && subPath,
         'subPathExpr and subPath are mutually exclusive',
       ),
-    );
-  }
-  checkDescendingPath(errors, child(listPath, 'subPathExpr'), subPathExpr);
-}
+      unindexed(innerPath),
+    ],
+    'mountPropagation?': unindexed(
+      among('Bidirectional', 'HostToContainer', 'None'),
+      when(
+        (mode, _, { context }) =>
+          mode === 'Bidirectional' && !context.container.securityContext?.privileged,
+        forbid('Bidirectional mount propagation is available only to privileged containers'),
+      ),
+    ),
+  },
+);
 
-const propagations = ['Bidirectional', 'HostToContainer', 'None'];
+const device = fields<VolumeDevice, Context>(
+  {
+    name: [
+      nonEmpty(),
+      usedOnce(),
+      knownVolume,
+      invalidIf((name, _, { context }) => {
+        const volume = context.volumes.get(name);
+        return volume && !volume.persistentVolumeClaim && !volume.ephemeral;
+      }, 'can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode'),
+    ],
+    devicePath: [
+      nonEmpty(),
+      first(invalidIf(hasBackstep, "can not contain backsteps ('..')"), usedOnce()),
+    ],
+  },
+  { name: nameNotIn('volumeMounts'), devicePath: pathNotIn('volumeMounts') },
+);
 
-function checkPropagation(
-  errors: Errors,
-  { mountPropagation = '' }: VolumeMount,
-  container: Container,
-  path: string,
-): void {
-  if (!propagations.includes(mountPropagation)) {
-    errors.push(notSupported(path, mountPropagation, propagations));
-  }
-  if (mountPropagation === 'Bidirectional' && container.securityContext?.privileged !== true) {
-    errors.push(
-      forbidden(path, 'Bidirectional mount propagation is available only to privileged containers'),
-    );
-  }
-}
+export const mountList = withContext<Container['volumeMounts'], Container, Context, VolumeContext>(
+  (_, container, { context: { volumes } }) => ({
+    volumes,
+    container,
+    names: setOf(container.volumeDevices, 'name'),
+    paths: setOf(container.volumeDevices, 'devicePath'),
+  }),
+  each(mount),
+);
 
-export function checkDevices(
-  errors: Errors,
-  { volumeDevices, volumeMounts = [] }: Container,
-  volumes: VolumeTable,
-  path: string,
-): void {
-  if (volumeDevices === undefined) return;
-  const [names, paths] = [new Set<string>(), new Set<string>()];
-  for (const [index, { name, devicePath }] of volumeDevices.entries()) {
-    const [namePath, devPath] = [
-      child(at(path, index), 'name'),
-      child(at(path, index), 'devicePath'),
-    ];
-    const volume = volumes.get(name);
-    if (!name) errors.push(required(namePath));
-    if (names.has(name)) errors.push(invalid(namePath, name, 'must be unique'));
-    if (volume && !volume.persistentVolumeClaim && !volume.ephemeral) {
-      errors.push(
-        invalid(
-          namePath,
-          name,
-          'can only use volume source type of ' +
-            'PersistentVolumeClaim or Ephemeral for block mode',
-        ),
-      );
-    }
-    if (!volume) errors.push(notFoundValue(namePath, name));
-    if (!devicePath) errors.push(required(devPath));
-    if (paths.has(devicePath)) errors.push(invalid(devPath, devicePath, 'must be unique'));
-    if (devicePath.split('/').includes('..')) {
-      errors.push(invalid(devPath, devicePath, "can not contain backsteps ('..')"));
-    } else paths.add(devicePath);
-    if (volumeMounts.some((mount) => mount.name === name)) {
-      errors.push(invalid(namePath, name, 'must not already exist in volumeMounts'));
-    }
-    if (volumeMounts.some((mount) => mount.mountPath === devicePath)) {
-      errors.push(invalid(devPath, devicePath, 'must not already exist as a path in volumeMounts'));
-    }
-    names.add(name);
-  }
-}
+export const deviceList = withContext<
+  Container['volumeDevices'],
+  Container,
+  Context,
+  VolumeContext
+>(
+  (_, container, { context: { volumes } }) => ({
+    volumes,
+    container,
+    names: setOf(container.volumeMounts, 'name'),
+    paths: setOf(container.volumeMounts, 'mountPath'),
+  }),
+  each(device),
+);

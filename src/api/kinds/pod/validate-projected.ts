@@ -5,20 +5,20 @@
 import { at, child, forbidden, invalid } from '../../field.ts';
 import type { Volume, VolumeProjection } from '../../types.gen.ts';
 import { checkRequired, type Errors } from '../checks.ts';
-import { checkDownwardFile, checkItems, checkMode, checkUnreservedPath } from './validate-files.ts';
+import { alternatives } from '../value-rules.ts';
+import { downwardFiles, fileMode, filePath, keyFiles } from './validate-files.ts';
 
 export function checkProjected(
   errors: Errors,
   { defaultMode, sources: parts = [] }: NonNullable<Volume['projected']>,
   path: string,
 ): void {
-  checkMode(errors, child(path, 'defaultMode'), defaultMode);
+  fileMode(errors, defaultMode, child(path, 'defaultMode'));
   const targets = new Set<string>();
   for (const [index, part] of parts.entries()) {
     checkProjection(errors, part, at(child(path, 'sources'), index));
     const token = part.serviceAccountToken?.path;
-    if (token !== undefined && checkRequired(errors, child(path, 'path'), token))
-      checkUnreservedPath(errors, child(path, 'path'), token);
+    if (token !== undefined) filePath(errors, token, child(path, 'path'));
     for (const target of projectedPaths(part)) {
       if (targets.has(target)) errors.push(invalid(path, target, 'conflicting duplicate paths'));
       targets.add(target);
@@ -26,29 +26,27 @@ export function checkProjected(
   }
 }
 
+const sourcesOf = alternatives([
+  'secret',
+  'configMap',
+  'downwardAPI',
+  'serviceAccountToken',
+  'clusterTrustBundle',
+  'podCertificate',
+]);
+
 function checkProjection(errors: Errors, part: VolumeProjection, path: string): void {
-  const kinds = [
-    'secret',
-    'configMap',
-    'downwardAPI',
-    'serviceAccountToken',
-    'clusterTrustBundle',
-    'podCertificate',
-  ] as const;
-  const used = kinds.filter((kind) => part[kind]);
   for (const kind of ['secret', 'configMap'] as const) {
     const source = part[kind];
     if (!source) continue;
     checkRequired(errors, child(child(path, kind), 'name'), source.name);
-    checkItems(errors, source.items, child(child(path, kind), 'items'));
+    keyFiles(errors, source.items, child(child(path, kind), 'items'));
   }
-  for (const file of part.downwardAPI?.items ?? []) {
-    checkDownwardFile(errors, file, child(path, 'downwardAPI'));
-  }
+  if (part.downwardAPI) downwardFiles(errors, part.downwardAPI, child(path, 'downwardAPI'));
   if (part.serviceAccountToken) {
     checkToken(errors, part.serviceAccountToken, child(path, 'serviceAccountToken'));
   }
-  if (used.length > 1)
+  if (sourcesOf(part).length > 1)
     errors.push(forbidden(path, 'may not specify more than 1 volume type per source'));
 }
 

@@ -1,8 +1,8 @@
 /**
  * Security contexts of Pods and containers.
- * Follows pkg/apis/core/validation/validation.go (ValidateSecurityContext, validatePodSpecSecurityContext).
+ * Follows pkg/apis/core/validation/validation.go.
  */
-import { at, child, duplicate, invalid, required, forbidden } from '../../field.ts';
+import { at, child, forbidden, invalid } from '../../field.ts';
 import { goValue } from '../../go/syntax.ts';
 import { isUserId } from '../../names.ts';
 import type {
@@ -14,7 +14,9 @@ import type {
   Sysctl,
 } from '../../types.gen.ts';
 import { checkAmong, checkShared, type Errors } from '../checks.ts';
-import { checkNoBacksteps } from './validate-files.ts';
+import { type Check, each, fields, first, plain, rule } from '../rule-table.ts';
+import { among, invalidIf, nonEmpty, requiredIf, unique } from '../value-rules.ts';
+import { innerPath } from './validate-files.ts';
 
 /** Validates a container's security context. */
 export function checkSecurityContext(errors: Errors, context: SecurityContext, path: string): void {
@@ -88,72 +90,57 @@ function checkId(errors: Errors, path: string, id: number | undefined): void {
   for (const message of isUserId(id)) errors.push(invalid(path, id, message));
 }
 
-function checkSysctls(errors: Errors, sysctls: readonly Sysctl[], path: string): void {
-  const segment = '[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
-  const shape = `^(${segment}[\\./])*${segment}$`;
-  const seen = new Set<string>();
-  for (const [index, { name }] of sysctls.entries()) {
-    const where = child(at(path, index), 'name');
-    if (name === '') errors.push(required(where));
-    else if (name.length > 253 || !new RegExp(shape).test(name)) {
-      errors.push(
-        invalid(where, name, `must have at most 253 characters and match regex ${shape}`),
-      );
-    } else if (seen.has(name)) errors.push(duplicate(where, name));
-    seen.add(name);
-  }
-}
+const sysctlFormat = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$';
+const sysctlPattern = new RegExp(sysctlFormat);
 
-function checkProfiles(
-  errors: Errors,
-  { seccompProfile, appArmorProfile }: SecurityContext | PodSecurityContext,
-  path: string,
-): void {
-  const isUsual =
-    seccompProfile?.type === 'RuntimeDefault' && seccompProfile.localhostProfile === undefined;
-  if (seccompProfile && !isUsual)
-    checkSeccomp(errors, seccompProfile, child(path, 'seccompProfile'));
-  if (appArmorProfile) checkAppArmor(errors, appArmorProfile, child(path, 'appArmorProfile'));
-}
-
-const profileTypes = ['Localhost', 'RuntimeDefault', 'Unconfined'];
-
-function checkProfileType(errors: Errors, type: string, path: string, field: string): void {
-  if (type !== '') checkAmong(errors, child(path, 'type'), type, profileTypes);
-  else errors.push(required(child(path, 'type'), `type is required when ${field} is set`));
-}
-
-function checkSeccomp(errors: Errors, profile: SeccompProfile, path: string): void {
-  const { type, localhostProfile: file } = profile;
-  const where = child(path, 'localhostProfile');
-  checkProfileType(errors, type, path, 'seccompProfile');
-  if (file === undefined) {
-    if (type === 'Localhost')
-      errors.push(required(where, 'must be set when seccomp type is Localhost'));
-  } else if (type === 'Localhost') {
-    if (file.startsWith('/')) errors.push(invalid(where, file, 'must be a relative path'));
-    checkNoBacksteps(errors, where, file);
-  } else {
-    errors.push(
-      invalid(
-        where,
-        goValue('SeccompProfile', profile),
-        'can only be set when seccomp type is Localhost',
+const checkSysctls = plain<readonly Sysctl[]>(
+  each(
+    fields<Sysctl>({
+      name: first(
+        nonEmpty(),
+        invalidIf(
+          (name) => name.length > 253 || !sysctlPattern.test(name),
+          `must have at most 253 characters and match regex ${sysctlFormat}`,
+        ),
+        unique(),
       ),
-    );
-  }
-}
+    }),
+  ),
+);
 
-function checkAppArmor(
-  errors: Errors,
-  { type, localhostProfile: name }: AppArmorProfile,
-  path: string,
-): void {
-  const where = child(path, 'localhostProfile');
-  checkProfileType(errors, type, path, 'appArmorProfile');
-  if (type === 'Localhost') {
-    if (!name) errors.push(required(where, 'must be set when AppArmor type is Localhost'));
-  } else if (name !== undefined && profileTypes.includes(type)) {
-    errors.push(invalid(where, name, 'can only be set when AppArmor type is Localhost'));
-  }
-}
+const builtInProfiles = ['RuntimeDefault', 'Unconfined'];
+const profileType = (field: string): Check<string> =>
+  first(nonEmpty(`type is required when ${field} is set`), among('Localhost', ...builtInProfiles));
+
+const checkProfiles = fields<Pick<SecurityContext, 'seccompProfile' | 'appArmorProfile'>>({
+  'seccompProfile?': fields<SeccompProfile>({
+    type: profileType('seccompProfile'),
+    localhostProfile: requiredIf(
+      (file, { type }) => type === 'Localhost' && file === undefined,
+      'must be set when seccomp type is Localhost',
+    ),
+    'localhostProfile?': first(
+      rule(
+        (_, path, profile) =>
+          profile.type !== 'Localhost' &&
+          invalid(
+            path,
+            goValue('SeccompProfile', profile),
+            'can only be set when seccomp type is Localhost',
+          ),
+      ),
+      innerPath,
+    ),
+  }),
+  'appArmorProfile?': fields<AppArmorProfile>({
+    type: profileType('appArmorProfile'),
+    localhostProfile: requiredIf(
+      (name, { type }) => type === 'Localhost' && !name,
+      'must be set when AppArmor type is Localhost',
+    ),
+    'localhostProfile?': invalidIf(
+      (_, { type }) => builtInProfiles.includes(type),
+      'can only be set when AppArmor type is Localhost',
+    ),
+  }),
+});

@@ -1,16 +1,18 @@
 /**
- * Validates a workload's selector and Pod template. Follows pkg/apis/core/validation
- * (ValidatePodTemplateSpec) and pkg/apis/apps/validation (ValidatePodTemplateSpecForReplicaSet).
+ * Validates a workload's selector and Pod template. Follows pkg/apis/core/validation and pkg/apis/apps/validation.
  */
-import { at, child, forbidden, invalid, notSupported, required } from '../../field.ts';
-import { type GoText } from '../../../lib/go/text.ts';
+import type { GoText } from '../../../lib/go/text.ts';
+import { child, forbidden, invalid, notSupported, required } from '../../field.ts';
+import { goValue } from '../../go/syntax.ts';
 import { validateLabelSelector } from '../../selectors.ts';
-import type { LabelSelector, PodTemplateSpec } from '../../types.gen.ts';
+import type { LabelSelector, PodSpec, PodTemplateSpec } from '../../types.gen.ts';
+import { collectErrors } from '../../validation/findings.ts';
 import { validateAnnotations, validateLabels } from '../../validation/object-meta.ts';
 import type { Errors } from '../checks.ts';
 import { checkLabelSelector, isEmptySelector, selectsLabels } from '../label-selector.ts';
+import { fields, first, orEmpty, plain, rule, when } from '../rule-table.ts';
+import { forbid } from '../value-rules.ts';
 import { checkPodSpec } from './validate-spec.ts';
-import { goValue } from '../../go/syntax.ts';
 
 /** Validates a template's labels and annotations. */
 export function checkTemplateMetadata(
@@ -18,23 +20,21 @@ export function checkTemplateMetadata(
   { metadata }: PodTemplateSpec,
   path: string,
 ): void {
-  errors.push(...validateLabels(metadata?.labels, child(path, 'labels')));
-  errors.push(...validateAnnotations(metadata?.annotations, child(path, 'annotations')));
+  collectErrors(validateLabels(metadata?.labels, child(path, 'labels')), errors);
+  collectErrors(validateAnnotations(metadata?.annotations, child(path, 'annotations')), errors);
 }
 
-export function checkPodTemplate(errors: Errors, template: PodTemplateSpec, path: string): void {
-  checkTemplateMetadata(errors, template, path);
-  const spec = template.spec ?? { containers: [] };
-  checkPodSpec(errors, spec, child(path, 'spec'));
-  if ((spec.ephemeralContainers ?? []).length > 0) {
-    errors.push(
-      forbidden(
-        child(path, 'spec.ephemeralContainers'),
-        'ephemeral containers not allowed in pod template',
+export const checkPodTemplate = fields<PodTemplateSpec>(checkTemplateMetadata, {
+  spec: [
+    (errors, spec = { containers: [] }, path) => checkPodSpec(errors, spec, path),
+    fields<PodSpec>({
+      ephemeralContainers: when(
+        (list) => list?.length,
+        forbid('ephemeral containers not allowed in pod template'),
       ),
-    );
-  }
-}
+    }),
+  ],
+});
 
 const mismatch = '`selector` does not match template `labels`';
 
@@ -95,37 +95,44 @@ export function checkRunningTemplate(
 }
 
 /** Many Pods can share a GCE disk only for reading. */
-export function checkSharedDisks(errors: Errors, template: PodTemplateSpec, path: string): void {
-  for (const [index, { gcePersistentDisk }] of (template.spec?.volumes ?? []).entries()) {
-    if (gcePersistentDisk === undefined || gcePersistentDisk.readOnly === true) continue;
-    const diskPath = child(at(child(path, 'spec.volumes'), index), 'gcePersistentDisk.readOnly');
-    errors.push(
-      invalid(
-        diskPath,
-        false,
-        'must be true for replicated pods > 1; GCE PD can only ' +
-          'be mounted on multiple machines if it is read-only',
-      ),
-    );
-  }
-}
+export const checkSharedDisks = plain<PodTemplateSpec>(
+  rule(({ spec }, path) =>
+    spec?.volumes?.map(
+      ({ gcePersistentDisk: disk }, index) =>
+        disk &&
+        !disk.readOnly &&
+        invalid(
+          `${path}.spec.volumes[${index}].gcePersistentDisk.readOnly`,
+          false,
+          'must be true for replicated pods > 1; GCE PD can only be mounted on multiple machines if it is read-only',
+        ),
+    ),
+  ),
+);
+
+type Replicated = { selector?: LabelSelector; template?: PodTemplateSpec; replicas?: number };
 
 /** Validates the selector and template of a ReplicaSet or Deployment. */
-export function checkReplicated(
-  errors: Errors,
-  spec: { selector?: LabelSelector; template?: PodTemplateSpec; replicas?: number },
-): void {
-  const { selector, template = {}, replicas = 0 } = spec;
-  checkWorkloadSelector(errors, selector, 'spec.selector', 'deployment');
-  if (selector && validateLabelSelector(selector, '').length > 0) {
-    errors.push(invalid('spec.selector', goLabelSelector(selector), 'invalid label selector'));
-    return;
-  }
-  const path = 'spec.template';
-  if (selector === undefined || !isEmptySelector(selector)) {
-    checkSelects(errors, selector, template, path);
-  }
-  checkPodTemplate(errors, template, path);
-  if (replicas > 1) checkSharedDisks(errors, template, path);
-  checkRunningTemplate(errors, template, path, 'ReplicaSet');
-}
+export const checkReplicated = fields<Replicated>(
+  {
+    selector: (errors, selector, path) =>
+      checkWorkloadSelector(errors, selector, path, 'deployment'),
+  },
+  first(
+    fields<Replicated>({
+      'selector?': rule(
+        (selector, path) =>
+          validateLabelSelector(selector, path).length > 0 &&
+          invalid(path, goLabelSelector(selector), 'invalid label selector'),
+      ),
+    }),
+    fields<Replicated>({
+      template: orEmpty<PodTemplateSpec, Replicated>(
+        (errors, template, path, { selector }) => checkSelects(errors, selector, template, path),
+        checkPodTemplate,
+        when((_, { replicas = 0 }) => replicas > 1, checkSharedDisks),
+        (errors, template, path) => checkRunningTemplate(errors, template, path, 'ReplicaSet'),
+      ),
+    }),
+  ),
+);

@@ -1,215 +1,162 @@
 /**
- * Validates a Pod's volumes. Follows pkg/apis/core/validation/validation.go (ValidateVolumes,
- * validateVolumeSource).
+ * Validates a Pod's volumes.
+ * The rules are those of pkg/apis/core/validation/validation.go.
  */
-import {
-  at,
-  child,
-  duplicate,
-  forbidden,
-  invalid,
-  notSupported,
-  required,
-  since,
-} from '../../field.ts';
-import { isDnsLabel, isDnsSubdomain } from '../../names.ts';
-import type { EmptyDirVolumeSource, Volume, ImageVolumeSource } from '../../types.gen.ts';
-import { checkRequired, checkRule, checkShared, type Errors, checkAmong } from '../checks.ts';
+import { child, duplicate, forbidden, required, since } from '../../field.ts';
+import { isDnsSubdomain } from '../../names.ts';
+import type {
+  ConfigMapVolumeSource,
+  DownwardAPIVolumeSource,
+  EmptyDirVolumeSource,
+  EphemeralVolumeSource,
+  HostPathVolumeSource,
+  ImageVolumeSource,
+  NFSVolumeSource,
+  PersistentVolumeClaimTemplate,
+  SecretVolumeSource,
+  Volume,
+} from '../../types.gen.ts';
+import { checkShared } from '../checks.ts';
 import { checkClaimSpec } from '../claim-spec-validation.ts';
-import { checkDownwardFile, checkItems, checkMode, checkNoBacksteps } from './validate-files.ts';
+import { fields, first, type PlainCheck, rule, when } from '../rule-table.ts';
+import {
+  alternatives,
+  among,
+  forbid,
+  format,
+  invalidIf,
+  nonEmpty,
+  requiredIf,
+  requiredLabel,
+} from '../value-rules.ts';
+import { downwardFiles, fileMode, keyFiles, noBackstep } from './validate-files.ts';
 import { checkProjected } from './validate-projected.ts';
 
-/** The valid volumes by name. Mounts can refer only to these. */
-export type VolumeTable = ReadonlyMap<string, Volume>;
-
-const noVolumes: VolumeTable = new Map();
-
-/** Appends errors for invalid volumes and returns the valid ones. */
-export function checkVolumes(
-  errors: Errors,
-  volumes: readonly Volume[] | undefined,
-  path: string,
-): VolumeTable {
-  if (volumes === undefined || volumes.length === 0) return noVolumes;
-  const table = new Map<string, Volume>();
-  for (const [index, volume] of volumes.entries()) {
-    const itemPath = at(path, index);
-    const before = errors.length;
-    checkSource(errors, volume, itemPath);
-    const namePath = child(itemPath, 'name');
-    if (checkRequired(errors, namePath, volume.name)) {
-      checkRule(errors, namePath, volume.name, isDnsLabel);
-    }
-    if (table.has(volume.name)) errors.push(duplicate(namePath, volume.name));
-    if (errors.length === before) table.set(volume.name, volume);
-  }
-  return table;
-}
-
-type SourceCheck = (errors: Errors, source: never, path: string) => void;
-type SourceName = Exclude<keyof Volume, 'name'>;
-
-/** In upstream's order. If a volume has several sources, all but the first are forbidden. */
-const sources: readonly (readonly [SourceName, SourceCheck])[] = [
-  ['emptyDir', checkEmptyDir],
-  ['hostPath', checkHostPath as SourceCheck],
-  [
-    'gitRepo',
-    ((errors, { repository }: { repository: string }, path) => {
-      checkRequired(errors, child(path, 'repository'), repository);
-    }) as SourceCheck,
-  ],
-  ['gcePersistentDisk', requires('pdName')],
-  ['awsElasticBlockStore', requires('volumeID')],
-  ['secret', checkSecret as SourceCheck],
-  ['nfs', checkNfs as SourceCheck],
-  ['iscsi', requires('targetPortal', 'iqn')],
-  ['glusterfs', requires('endpoints', 'path')],
-  ['flocker', () => undefined],
-  ['persistentVolumeClaim', requires('claimName')],
-  ['rbd', requires('monitors', 'image')],
-  ['cinder', requires('volumeID')],
-  ['cephfs', requires('monitors')],
-  ['quobyte', requires('registry', 'volume')],
-  ['downwardAPI', checkDownward as SourceCheck],
-  ['fc', () => undefined],
-  ['flexVolume', requires('driver')],
-  ['configMap', checkConfigMap as SourceCheck],
-  ['azureFile', requires('secretName', 'shareName')],
-  ['vsphereVolume', requires('volumePath')],
-  ['photonPersistentDisk', requires('pdID')],
-  ['portworxVolume', requires('volumeID')],
-  ['azureDisk', requires('diskName', 'diskURI')],
-  ['storageos', () => undefined],
-  ['projected', checkProjected as SourceCheck],
-  ['scaleIO', requires('gateway', 'system', 'volumeName')],
-  ['csi', checkCsiDriver],
-  ['ephemeral', checkEphemeral as SourceCheck],
-  ['image', checkImage],
-];
-
-function checkImage(
-  errors: Errors,
-  { reference, pullPolicy }: ImageVolumeSource,
-  path: string,
-): void {
-  if (!reference) {
-    const error = required(child(path, 'reference'));
-    errors.push(path.includes('template.') ? since('templateImageReference', error) : error);
-  }
-  checkAmong(errors, child(path, 'pullPolicy'), pullPolicy, ['Always', 'IfNotPresent', 'Never']);
-}
-
-function requires(...names: readonly string[]): SourceCheck {
-  return (errors, source: Readonly<Record<string, unknown>>, path) => {
-    for (const name of names) {
-      const value = source[name];
-      if (value === undefined || value === '' || (Array.isArray(value) && value.length === 0)) {
-        errors.push(required(child(path, name)));
-      }
-    }
-  };
-}
-
-function checkSource(errors: Errors, volume: Volume, path: string): void {
-  let count = 0;
-  for (const [name, check] of sources) {
-    const source = volume[name];
-    if (source === undefined || source === null) continue;
-    if (count > 0) {
-      errors.push(forbidden(child(path, name), 'may not specify more than 1 volume type'));
-    } else {
-      count++;
-      checkShared(errors, source as object, child(path, name), check as never);
-    }
-  }
-  if (count === 0) errors.push(required(path, 'must specify a volume type'));
-}
-
-const hostPathTypes = [
-  '',
-  'BlockDevice',
-  'CharDevice',
-  'Directory',
-  'DirectoryOrCreate',
-  'File',
-  'FileOrCreate',
-  'Socket',
-];
-
-function checkEmptyDir(errors: Errors, { sizeLimit }: EmptyDirVolumeSource, path: string): void {
-  if (!sizeLimit?.startsWith('-')) return;
-  errors.push(
-    forbidden(child(path, 'sizeLimit'), 'SizeLimit field must be a valid resource quantity'),
-  );
-}
-
 /** Validates the CSI driver name of a Pod's volume or a PersistentVolume. */
-export function checkCsiDriver(errors: Errors, { driver }: { driver: string }, path: string): void {
-  checkRequired(errors, child(path, 'driver'), driver);
-  checkRule(errors, child(path, 'driver'), driver, (name) => isDnsSubdomain(name.toLowerCase()));
-}
+export const checkCsiDriver = fields<{ driver: string }>({
+  driver: [nonEmpty(), format((name) => isDnsSubdomain(name.toLowerCase()))],
+});
 
 /** Validates the host path of a Pod's volume or a PersistentVolume. */
-export function checkHostPath(
-  errors: Errors,
-  { path: hostPath, type = '' }: NonNullable<Volume['hostPath']>,
-  path: string,
-): void {
-  if (!checkRequired(errors, child(path, 'path'), hostPath)) return;
-  checkNoBacksteps(errors, child(path, 'path'), hostPath);
-  if (!hostPathTypes.includes(type)) {
-    errors.push(notSupported(child(path, 'type'), type, hostPathTypes));
-  }
-}
-
-function checkSecret(
-  errors: Errors,
-  { secretName, defaultMode, items }: NonNullable<Volume['secret']>,
-  path: string,
-): void {
-  checkRequired(errors, child(path, 'secretName'), secretName);
-  checkMode(errors, child(path, 'defaultMode'), defaultMode);
-  checkItems(errors, items, child(path, 'items'));
-}
-
-function checkConfigMap(
-  errors: Errors,
-  { name, defaultMode, items }: NonNullable<Volume['configMap']>,
-  path: string,
-): void {
-  checkRequired(errors, child(path, 'name'), name);
-  checkMode(errors, child(path, 'defaultMode'), defaultMode);
-  checkItems(errors, items, child(path, 'items'));
-}
+export const checkHostPath = fields<HostPathVolumeSource>({
+  path: [nonEmpty(), noBackstep],
+  'type?': when(
+    (_, { path }) => path,
+    among(
+      '',
+      'BlockDevice',
+      'CharDevice',
+      'Directory',
+      'DirectoryOrCreate',
+      'File',
+      'FileOrCreate',
+      'Socket',
+    ),
+  ),
+});
 
 /** Validates the NFS source of a Pod's volume or a PersistentVolume. */
-export function checkNfs(
-  errors: Errors,
-  { server, path: exported }: NonNullable<Volume['nfs']>,
-  path: string,
-): void {
-  checkRequired(errors, child(path, 'server'), server);
-  checkRequired(errors, child(path, 'path'), exported);
-  if (!exported.startsWith('/')) {
-    errors.push(invalid(child(path, 'path'), exported, 'must be an absolute path'));
+export const checkNfs = fields<NFSVolumeSource>({
+  server: nonEmpty(),
+  path: [nonEmpty(), invalidIf((text = '') => !text.startsWith('/'), 'must be an absolute path')],
+});
+
+const needs = <T>(...names: (keyof NoInfer<T> & string)[]): PlainCheck<T> =>
+  fields<object>(Object.fromEntries(names.map((name) => [name, nonEmpty()]))) as PlainCheck<T>;
+
+type SourceName = Exclude<keyof Volume, 'name'>;
+
+/** The volume sources. If a volume has several, the first one here counts. */
+const sources: { readonly [K in SourceName]: PlainCheck<NonNullable<Volume[K]>> } = {
+  emptyDir: fields<EmptyDirVolumeSource>({
+    'sizeLimit?': when(
+      (size) => String(size).startsWith('-'),
+      forbid('SizeLimit field must be a valid resource quantity'),
+    ),
+  }),
+  hostPath: checkHostPath,
+  gitRepo: needs('repository'),
+  gcePersistentDisk: needs('pdName'),
+  awsElasticBlockStore: needs('volumeID'),
+  secret: fields<SecretVolumeSource>({
+    secretName: nonEmpty(),
+    defaultMode: fileMode,
+    items: keyFiles,
+  }),
+  nfs: checkNfs,
+  iscsi: needs('targetPortal', 'iqn'),
+  glusterfs: needs('endpoints', 'path'),
+  flocker: needs(),
+  persistentVolumeClaim: needs('claimName'),
+  rbd: needs('monitors', 'image'),
+  cinder: needs('volumeID'),
+  cephfs: needs('monitors'),
+  quobyte: needs('registry', 'volume'),
+  downwardAPI: fields<DownwardAPIVolumeSource>({ defaultMode: fileMode }, downwardFiles),
+  fc: needs(),
+  flexVolume: needs('driver'),
+  configMap: fields<ConfigMapVolumeSource>({
+    name: nonEmpty(),
+    defaultMode: fileMode,
+    items: keyFiles,
+  }),
+  azureFile: needs('secretName', 'shareName'),
+  vsphereVolume: needs('volumePath'),
+  photonPersistentDisk: needs('pdID'),
+  portworxVolume: needs('volumeID'),
+  azureDisk: needs('diskName', 'diskURI'),
+  storageos: needs(),
+  projected: checkProjected,
+  scaleIO: needs('gateway', 'system', 'volumeName'),
+  csi: checkCsiDriver,
+  ephemeral: fields<EphemeralVolumeSource>({
+    volumeClaimTemplate: [
+      requiredIf((template) => !template),
+      fields<PersistentVolumeClaimTemplate>({
+        spec: (errors, spec = {}, path) => checkClaimSpec(errors, spec, path),
+      }),
+    ],
+  }),
+  image: fields<ImageVolumeSource>({
+    reference: rule(
+      (reference, path) =>
+        !reference &&
+        (path.includes('template.')
+          ? since('templateImageReference', required(path))
+          : required(path)),
+    ),
+    'pullPolicy?': among('Always', 'IfNotPresent', 'Never'),
+  }),
+};
+const sourcesOf = alternatives(Object.keys(sources) as SourceName[]);
+
+const singleSource: PlainCheck<Volume> = (errors, volume, path) => {
+  const names = sourcesOf(volume);
+  if (names.length === 0) errors.push(required(path, 'must specify a volume type'));
+  for (const name of names) {
+    if (name === names[0])
+      checkShared<object>(
+        errors,
+        volume[name],
+        child(path, name),
+        sources[name] as PlainCheck<object>,
+      );
+    else errors.push(forbidden(child(path, name), 'may not specify more than 1 volume type'));
   }
+};
+
+export interface VolumeContext {
+  /** The volumes that have no errors, by name. Containers can use only these. */
+  readonly volumes: Map<string, Volume>;
 }
 
-function checkDownward(
-  errors: Errors,
-  { defaultMode, items }: NonNullable<Volume['downwardAPI']>,
-  path: string,
-): void {
-  checkMode(errors, child(path, 'defaultMode'), defaultMode);
-  for (const file of items ?? []) checkDownwardFile(errors, file, path);
-}
-
-function checkEphemeral(
-  errors: Errors,
-  { volumeClaimTemplate }: NonNullable<Volume['ephemeral']>,
-  path: string,
-): void {
-  if (volumeClaimTemplate === undefined) errors.push(required(child(path, 'volumeClaimTemplate')));
-  else checkClaimSpec(errors, volumeClaimTemplate.spec, child(path, 'volumeClaimTemplate.spec'));
-}
+/** Validates a volume, and adds it to the context if it passes. */
+export const podVolume = first<Volume, unknown, VolumeContext>(
+  fields<Volume, VolumeContext>(singleSource, {
+    name: first(
+      requiredLabel,
+      rule((name, path, _, { context }) => context.volumes.has(name) && duplicate(path, name)),
+    ),
+  }),
+  (_errors, volume, _path, _owner, { context }) => context.volumes.set(volume.name, volume),
+);
