@@ -1,183 +1,233 @@
 /**
- * Decides whether an object is ready. Follows kubernetes-sigs/cli-utils pkg/kstatus/status and
- * helm/helm internal/statusreaders.
+ * Decides whether an object is ready. The rules are those of kubernetes-sigs/cli-utils
+ * pkg/kstatus/status and helm/helm internal/statusreaders.
  *
  * Simplified (Helm): `--wait` judges a StatefulSet or a ReplicaSet by its own status. If its Pods
  * crash, the command ends at `--timeout`, and not earlier.
  */
-import type { JsonObject } from '../../../lib/json.ts';
+import { type JsonObject, isObject } from '../../../lib/json.ts';
 
 export interface Readiness {
   readonly status: 'Current' | 'InProgress' | 'Failed' | 'Terminating' | 'NotFound';
   readonly message: string;
 }
 
-interface StatusCondition {
-  readonly type: string;
-  readonly status: string;
-  readonly reason?: string;
-  readonly message?: string;
+/** Reads an object by dotted paths. Any part of the object may be missing. */
+class ObjectReader {
+  readonly kind: string;
+  private readonly object: unknown;
+
+  constructor(kind: string, object: unknown) {
+    this.kind = kind;
+    this.object = object;
+  }
+
+  get(path: string): unknown {
+    return path.split('.').reduce((at, key) => (isObject(at) ? at[key] : undefined), this.object);
+  }
+
+  number(path: string, fallback = 0): number {
+    return Number(this.get(path) ?? fallback);
+  }
+
+  list(path: string): readonly ObjectReader[] {
+    const items = this.get(path);
+    return Array.isArray(items) ? items.map((item) => new ObjectReader(this.kind, item)) : [];
+  }
+
+  condition(type: string): ObjectReader | undefined {
+    return this.list('status.conditions').find((one) => one.get('type') === type);
+  }
 }
 
-const current: Readiness = { status: 'Current', message: 'Resource is current' };
-const inProgress = (message: string): Readiness => ({ status: 'InProgress', message });
-const failed = (message: string): Readiness => ({ status: 'Failed', message });
+type Read<T> = (object: ObjectReader) => T;
 
-/** Returns the value at a path such as `status.replicas`. */
-const field = (object: JsonObject, path: string): unknown =>
-  path.split('.').reduce<unknown>((at, key) => (at as JsonObject | undefined)?.[key], object);
+/** A row of a table. The first row that applies decides; if none does, the object is Current. */
+type Rule = readonly [
+  applies: Read<boolean>,
+  status: Readiness['status'],
+  message?: string | Read<string>,
+];
 
-const count = (object: JsonObject, path: string, fallback = 0): number =>
-  Number(field(object, path) ?? fallback);
+const otherwise = (): boolean => true;
+const not =
+  (test: Read<boolean>): Read<boolean> =>
+  (o) =>
+    !test(o);
+const both =
+  (a: Read<boolean>, b: Read<boolean>): Read<boolean> =>
+  (o) =>
+    a(o) && b(o);
+const is =
+  (path: string, value: unknown): Read<boolean> =>
+  (o) =>
+    o.get(path) === value;
+const holds =
+  (type: string): Read<boolean> =>
+  (o) =>
+    o.condition(type)?.get('status') === 'True';
+const progressIs =
+  (reason: string): Read<boolean> =>
+  (o) =>
+    o.condition('Progressing')?.get('reason') === reason;
+const messageOf =
+  (type: string): Read<string> =>
+  (o) =>
+    String(o.condition(type)?.get('message') ?? '');
 
-function condition(object: JsonObject, type: string): StatusCondition | undefined {
-  const all = field(object, 'status.conditions');
-  return Array.isArray(all) ? (all as StatusCondition[]).find((c) => c?.type === type) : undefined;
+const desired: Read<number> = (o) =>
+  o.kind === 'DaemonSet' ? o.number('status.desiredNumberScheduled') : o.number('spec.replicas', 1);
+const surplus: Read<number> = (o) => o.number('status.replicas') - desired(o);
+const crashingContainers: Read<unknown[]> = (o) =>
+  o
+    .list('status.containerStatuses')
+    .filter(is('state.waiting.reason', 'CrashLoopBackOff'))
+    .map((container) => container.get('name'));
+const isRunningUnready = both(is('status.phase', 'Running'), not(holds('Ready')));
+
+/** Makes the rule that waits until a count in the status reaches its goal. */
+const tooFew = (field: string, label: string, goal = desired): Rule => [
+  (o) => o.number(`status.${field}`) < goal(o),
+  'InProgress',
+  (o) => `${label}: ${o.number(`status.${field}`)}/${goal(o)}`,
+];
+const tooMany: Rule = [
+  (o) => surplus(o) > 0,
+  'InProgress',
+  (o) => `Pending termination: ${surplus(o)}`,
+];
+const jobFailed: Rule = [
+  holds('Failed'),
+  'Failed',
+  (o) =>
+    `Job Failed. failed: ${o.number('status.failed')}/` +
+    o.number('spec.completions', o.number('spec.parallelism', 1)),
+];
+
+const generation: Read<number> = (o) => o.number('metadata.generation');
+const observed: Read<number> = (o) => o.number('status.observedGeneration', generation(o));
+
+const commonRules: readonly Rule[] = [
+  [
+    not(is('metadata.deletionTimestamp', undefined)),
+    'Terminating',
+    'Resource scheduled for deletion',
+  ],
+  [
+    (o) => observed(o) !== generation(o),
+    'InProgress',
+    (o) =>
+      `${o.kind} generation is ${generation(o)}, but latest observed generation is ${observed(o)}`,
+  ],
+];
+
+const rulesByKind = new Map(
+  Object.entries<readonly Rule[]>({
+    CustomResourceDefinition: [[not(holds('Established')), 'InProgress', 'Install in progress']],
+    DaemonSet: [
+      [
+        is('status.observedGeneration', undefined),
+        'InProgress',
+        'DaemonSet status.observedGeneration not found',
+      ],
+      tooFew('currentNumberScheduled', 'Current'),
+      tooFew('updatedNumberScheduled', 'Updated'),
+      tooFew('numberAvailable', 'Available'),
+    ],
+    Deployment: [
+      [is('spec.paused', true), 'Current'],
+      [progressIs('ProgressDeadlineExceeded'), 'Failed', 'Progress deadline exceeded'],
+      tooFew('replicas', 'Replicas'),
+      tooFew('updatedReplicas', 'Updated'),
+      tooMany,
+      tooFew('availableReplicas', 'Available'),
+      tooFew('readyReplicas', 'Ready'),
+      [
+        both(
+          (o) => o.number('spec.progressDeadlineSeconds') < 2 ** 31 - 1,
+          not(progressIs('NewReplicaSetAvailable')),
+        ),
+        'InProgress',
+        'ReplicaSet not Available',
+      ],
+      [not(holds('Available')), 'InProgress', 'Deployment not Available'],
+    ],
+    Job: [
+      [both(holds('Failed'), holds('Complete')), 'Current'],
+      jobFailed,
+      [is('status.startTime', undefined), 'InProgress', 'Job not started'],
+    ],
+    PersistentVolumeClaim: [
+      [
+        not(is('status.phase', 'Bound')),
+        'InProgress',
+        (o) => `PVC is not Bound. phase: ${o.get('status.phase') ?? 'unknown'}`,
+      ],
+    ],
+    Pod: [
+      [is('status.phase', 'Pending'), 'InProgress', 'Pod is in the Pending phase'],
+      [
+        (o) => isRunningUnready(o) && crashingContainers(o).length > 0,
+        'Failed',
+        (o) => `Containers in CrashLoop state: ${crashingContainers(o).join(',')}`,
+      ],
+      [isRunningUnready, 'InProgress', 'Pod is running but is not Ready'],
+    ],
+    ReplicaSet: [
+      [holds('ReplicaFailure'), 'InProgress', 'Replica Failure condition. Check Pods'],
+      tooFew('fullyLabeledReplicas', 'Labelled'),
+      tooFew('availableReplicas', 'Available'),
+      tooMany,
+    ],
+    StatefulSet: [
+      [is('spec.updateStrategy.type', 'OnDelete'), 'Current'],
+      tooFew('replicas', 'Replicas'),
+      tooFew('readyReplicas', 'Ready'),
+      tooMany,
+      tooFew(
+        'updatedReplicas',
+        'updated',
+        (o) => desired(o) - o.number('spec.updateStrategy.rollingUpdate.partition'),
+      ),
+    ],
+  }),
+);
+
+const otherRules: readonly Rule[] = [
+  [holds('Stalled'), 'Failed', messageOf('Stalled')],
+  [holds('Ready'), 'Current'],
+  [(o) => o.condition('Ready') !== undefined, 'InProgress', messageOf('Ready')],
+];
+
+const hookRules = new Map(
+  Object.entries<readonly Rule[]>({
+    Job: [[holds('Complete'), 'Current'], jobFailed, [otherwise, 'InProgress', 'Job in progress']],
+    Pod: [
+      [is('status.phase', 'Succeeded'), 'Current'],
+      [is('status.phase', 'Failed'), 'Failed', (o) => `pod ${o.get('metadata.name')} failed`],
+      [otherwise, 'InProgress', 'Pod in progress'],
+    ],
+  }),
+);
+
+function judge(rules: readonly Rule[], kind: string, object: JsonObject): Readiness {
+  const reader = new ObjectReader(kind, object);
+  const [, status = 'Current', message = 'Resource is current'] =
+    rules.find(([applies]) => applies(reader)) ?? [];
+  return { status, message: typeof message === 'string' ? message : message(reader) };
 }
-
-const isTrue = (object: JsonObject, type: string): boolean =>
-  condition(object, type)?.status === 'True';
-
-/** Reports a count of the status that is below the wanted number. */
-function tooFew(object: JsonObject, label: string, name: string, wanted: number) {
-  const have = count(object, `status.${name}`);
-  return have < wanted ? inProgress(`${label}: ${have}/${wanted}`) : undefined;
-}
-
-function tooMany(object: JsonObject, wanted: number) {
-  const extra = count(object, 'status.replicas') - wanted;
-  return extra > 0 ? inProgress(`Pending termination: ${extra}`) : undefined;
-}
-
-function deployment(object: JsonObject): Readiness {
-  const reason = condition(object, 'Progressing')?.reason;
-  if (field(object, 'spec.paused') === true) return current;
-  if (reason === 'ProgressDeadlineExceeded') return failed('Progress deadline exceeded');
-  const wanted = count(object, 'spec.replicas', 1);
-  const pending =
-    tooFew(object, 'Replicas', 'replicas', wanted) ??
-    tooFew(object, 'Updated', 'updatedReplicas', wanted) ??
-    tooMany(object, wanted) ??
-    tooFew(object, 'Available', 'availableReplicas', wanted) ??
-    tooFew(object, 'Ready', 'readyReplicas', wanted);
-  if (pending !== undefined) return pending;
-  if (
-    reason !== 'NewReplicaSetAvailable' &&
-    count(object, 'spec.progressDeadlineSeconds') < 2 ** 31 - 1
-  )
-    return inProgress('ReplicaSet not Available');
-  return isTrue(object, 'Available') ? current : inProgress('Deployment not Available');
-}
-
-function statefulSet(object: JsonObject): Readiness {
-  if (field(object, 'spec.updateStrategy.type') === 'OnDelete') return current;
-  const wanted = count(object, 'spec.replicas', 1);
-  const partition = count(object, 'spec.updateStrategy.rollingUpdate.partition');
-  return (
-    tooFew(object, 'Replicas', 'replicas', wanted) ??
-    tooFew(object, 'Ready', 'readyReplicas', wanted) ??
-    tooMany(object, wanted) ??
-    tooFew(object, 'updated', 'updatedReplicas', wanted - partition) ??
-    current
-  );
-}
-
-function replicaSet(object: JsonObject): Readiness {
-  if (isTrue(object, 'ReplicaFailure')) return inProgress('Replica Failure condition. Check Pods');
-  const wanted = count(object, 'spec.replicas', 1);
-  return (
-    tooFew(object, 'Labelled', 'fullyLabeledReplicas', wanted) ??
-    tooFew(object, 'Available', 'availableReplicas', wanted) ??
-    tooMany(object, wanted) ??
-    current
-  );
-}
-
-function daemonSet(object: JsonObject): Readiness {
-  if (field(object, 'status.observedGeneration') === undefined)
-    return inProgress('DaemonSet status.observedGeneration not found');
-  const wanted = count(object, 'status.desiredNumberScheduled');
-  return (
-    tooFew(object, 'Current', 'currentNumberScheduled', wanted) ??
-    tooFew(object, 'Updated', 'updatedNumberScheduled', wanted) ??
-    tooFew(object, 'Available', 'numberAvailable', wanted) ??
-    current
-  );
-}
-
-function pod(object: JsonObject): Readiness {
-  const phase = field(object, 'status.phase');
-  if (phase === 'Pending') return inProgress('Pod is in the Pending phase');
-  if (phase !== 'Running' || isTrue(object, 'Ready')) return current;
-  const crashing = ((field(object, 'status.containerStatuses') ?? []) as JsonObject[])
-    .filter((status) => field(status, 'state.waiting.reason') === 'CrashLoopBackOff')
-    .map((status) => status['name']);
-  return crashing.length > 0
-    ? failed(`Containers in CrashLoop state: ${crashing.join(',')}`)
-    : inProgress('Pod is running but is not Ready');
-}
-
-function finishedJob(object: JsonObject): Readiness {
-  if (isTrue(object, 'Complete')) return current;
-  if (!isTrue(object, 'Failed')) return inProgress('Job in progress');
-  const completions = count(object, 'spec.completions', count(object, 'spec.parallelism', 1));
-  return failed(`Job Failed. failed: ${count(object, 'status.failed')}/${completions}`);
-}
-
-function startedJob(object: JsonObject): Readiness {
-  if (isTrue(object, 'Failed')) return finishedJob(object);
-  return field(object, 'status.startTime') === undefined ? inProgress('Job not started') : current;
-}
-
-function claim(object: JsonObject): Readiness {
-  const phase = String(field(object, 'status.phase') ?? 'unknown');
-  return phase === 'Bound' ? current : inProgress(`PVC is not Bound. phase: ${phase}`);
-}
-
-/** Judges any other kind by its conditions. */
-function otherKind(object: JsonObject): Readiness {
-  const stalled = condition(object, 'Stalled');
-  if (stalled?.status === 'True') return failed(stalled.message ?? '');
-  const ready = condition(object, 'Ready');
-  return ready === undefined || ready.status === 'True' ? current : inProgress(ready.message ?? '');
-}
-
-const byKind: Readonly<Record<string, (object: JsonObject) => Readiness>> = {
-  CustomResourceDefinition: (object) =>
-    isTrue(object, 'Established') ? current : inProgress('Install in progress'),
-  DaemonSet: daemonSet,
-  Deployment: deployment,
-  Job: startedJob,
-  PersistentVolumeClaim: claim,
-  Pod: pod,
-  ReplicaSet: replicaSet,
-  StatefulSet: statefulSet,
-};
 
 /** Judges an object for `--wait`. */
 export function readinessOf(kind: string, object: JsonObject): Readiness {
-  if (field(object, 'metadata.deletionTimestamp') !== undefined)
-    return { status: 'Terminating', message: 'Resource scheduled for deletion' };
-  const generation = count(object, 'metadata.generation');
-  const observed = count(object, 'status.observedGeneration', generation);
-  if (observed !== generation) {
-    return inProgress(
-      `${kind} generation is ${generation}, but latest observed generation is ${observed}`,
-    );
-  }
-  return (byKind[kind] ?? otherKind)(object);
+  return judge([...commonRules, ...(rulesByKind.get(kind) ?? otherRules)], kind, object);
 }
 
 /** Judges an object for `--wait-for-jobs`. */
-export const readinessWithJobs = (kind: string, object: JsonObject): Readiness =>
-  kind === 'Job' ? finishedJob(object) : readinessOf(kind, object);
+export const readinessWithJobs = (kind: string, object: JsonObject): Readiness => {
+  return kind === 'Job' ? hookReadiness(kind, object) : readinessOf(kind, object);
+};
 
 /** Judges a hook. A Job or a Pod must finish; any other object only has to exist. */
 export function hookReadiness(kind: string, object: JsonObject): Readiness {
-  if (kind === 'Job') return finishedJob(object);
-  const phase = field(object, 'status.phase');
-  if (kind !== 'Pod' || phase === 'Succeeded') return current;
-  return phase === 'Failed'
-    ? failed(`pod ${String(field(object, 'metadata.name'))} failed`)
-    : inProgress('Pod in progress');
+  return judge(hookRules.get(kind) ?? [], kind, object);
 }
