@@ -181,30 +181,25 @@ export function roleOf(
   return entry?.object as Role | undefined;
 }
 
+const covers = (entries: readonly string[] | undefined, wanted: string): boolean =>
+  entries?.some((entry) => entry === wanted || entry === '*') ?? false;
+
+/** Whether each of a rule's lists that concerns the action has an entry that covers it. */
 export function isAllowedByRule(rule: PolicyRule, attempted: AccessAttributes): boolean {
-  if (!has(rule.verbs, attempted.verb)) return false;
-  if (attempted.path !== undefined) return matchesPath(rule.nonResourceURLs ?? [], attempted.path);
-  if (!has(rule.apiGroups ?? [], attempted.group)) return false;
-  if (!matchesResource(rule.resources ?? [], attempted)) return false;
-  const names = rule.resourceNames ?? [];
-  return names.length === 0 || names.includes(attempted.name);
-}
-
-const has = (list: readonly string[], item: string): boolean =>
-  list.includes('*') || list.includes(item);
-
-function matchesResource(
-  resources: readonly string[],
-  { resource, subresource }: AccessAttributes,
-): boolean {
-  const full = subresource === '' ? resource : `${resource}/${subresource}`;
-  return resources.some(
-    (one) => one === '*' || one === full || (subresource !== '' && one === `*/${subresource}`),
+  const { verb, path, name, resource, subresource } = attempted;
+  if (!covers(rule.verbs, verb)) return false;
+  if (path !== undefined)
+    return (
+      rule.nonResourceURLs?.some((url) =>
+        url.endsWith('*') ? path.startsWith(url.slice(0, -1)) : url === path,
+      ) ?? false
+    );
+  const { apiGroups, resources, resourceNames } = rule;
+  return (
+    covers(apiGroups, attempted.group) &&
+    (!resourceNames?.length || resourceNames.includes(name)) &&
+    (subresource === ''
+      ? covers(resources, resource)
+      : covers(resources, `${resource}/${subresource}`) || covers(resources, `*/${subresource}`))
   );
 }
-
-const matchesPath = (patterns: readonly string[], path: string): boolean =>
-  patterns.some(
-    (one) =>
-      one === '*' || one === path || (one.endsWith('*') && path.startsWith(one.slice(0, -1))),
-  );
