@@ -1,6 +1,6 @@
 /**
  * Parses the ListOptions of a list or watch: labelSelector, fieldSelector, resourceVersion and so
- * on. Follows apimachinery pkg/apis/meta/internalversion/validation.
+ * on. The rules are those of apimachinery pkg/apis/meta/internalversion/validation.
  */
 import { fieldSelectorProblem, parseFieldSelector } from '../../api/field-selectors.ts';
 import type { FieldSelector } from '../../api/field-selectors.ts';
@@ -9,7 +9,6 @@ import type { ApiObject } from '../../api/object.ts';
 import { ParseError } from '../../lib/parse-error.ts';
 import { type Requirement, parseSelector } from '../../api/selectors.ts';
 import { StatusError, badRequest, invalidObject } from '../../api/status.ts';
-import type { ServerOptions } from './options.ts';
 import { type RequestContext, intParam, param } from './request-context.ts';
 import { isTrue } from './paths.ts';
 import type { Resource } from './resource.ts';
@@ -69,63 +68,86 @@ export interface ResourceVersionOptions {
   readonly match: '' | 'NotOlderThan' | 'Exact';
 }
 
-const matches = ['Exact', 'NotOlderThan'];
+const matchField = 'resourceVersionMatch';
+
+interface VersionQuery {
+  readonly resourceVersion: string;
+  readonly match: string;
+  readonly continues: boolean;
+  readonly hasInitialEvents: boolean;
+}
+
+interface VersionRules {
+  /** The supported values of resourceVersionMatch. */
+  readonly matches: readonly string[];
+  /** The forbidden combinations of options. All that apply are reported. */
+  readonly conflicts: readonly {
+    readonly when: (query: VersionQuery, context: RequestContext) => boolean;
+    readonly field?: string;
+    readonly detail: string;
+  }[];
+}
+
+const listRules: VersionRules = {
+  matches: ['Exact', 'NotOlderThan', ''],
+  conflicts: [
+    {
+      when: ({ match, resourceVersion }) => match !== '' && resourceVersion === '',
+      detail: 'resourceVersionMatch is forbidden unless resourceVersion is provided',
+    },
+    {
+      when: ({ match, continues }) => match !== '' && continues,
+      detail: 'resourceVersionMatch is forbidden when continue is provided',
+    },
+    {
+      when: ({ match, resourceVersion }) => match === 'Exact' && resourceVersion === '0',
+      detail: 'resourceVersionMatch "exact" is forbidden for resourceVersion "0"',
+    },
+  ],
+};
+
+const watchRules: VersionRules = {
+  matches: ['NotOlderThan'],
+  conflicts: [
+    {
+      when: ({ match, hasInitialEvents }) => hasInitialEvents && match !== 'NotOlderThan',
+      detail: 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan',
+    },
+    {
+      when: ({ hasInitialEvents }, { server }) => hasInitialEvents && !server.options.hasWatchList,
+      field: 'sendInitialEvents',
+      detail:
+        'sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled',
+    },
+    {
+      when: ({ match, hasInitialEvents }) => match !== '' && !hasInitialEvents,
+      detail: 'resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided',
+    },
+  ],
+};
 
 /** Returns resourceVersion and resourceVersionMatch, validated as upstream does. */
 export function versionsOf(context: RequestContext, isWatch: boolean): ResourceVersionOptions {
-  for (const name of ['limit', 'timeoutSeconds']) intParam(context, name);
+  intParam(context, 'limit');
+  intParam(context, 'timeoutSeconds');
   const resourceVersion = param(context, 'resourceVersion');
-  const match = param(context, 'resourceVersionMatch');
-  const errors = isWatch
-    ? watchErrors(match, param(context, 'sendInitialEvents') !== '', context.server.options)
-    : listErrors(match, resourceVersion, param(context, 'continue'));
-  if (errors.length > 0) {
-    const kind = { group: 'meta.k8s.io', kind: 'ListOptions' };
-    throw new StatusError(invalidObject(kind, '', errors));
-  }
+  const match = param(context, matchField);
+  const query = {
+    resourceVersion,
+    match,
+    continues: param(context, 'continue') !== '',
+    hasInitialEvents: param(context, 'sendInitialEvents') !== '',
+  };
+  const { matches, conflicts } = isWatch ? watchRules : listRules;
+  const errors: FieldError[] = [];
+  for (const { when, field = matchField, detail } of conflicts)
+    if (when(query, context)) errors.push(forbidden(field, detail));
+  if (match !== '' && !matches.includes(match))
+    errors.push(notSupported(matchField, match, matches));
+  if (errors.length > 0)
+    throw new StatusError(invalidObject({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors));
   checkVersion(resourceVersion);
   return { resourceVersion, match: match as ResourceVersionOptions['match'] };
-}
-
-const matchField = 'resourceVersionMatch';
-
-function listErrors(match: string, resourceVersion: string, from: string): FieldError[] {
-  if (match === '') return [];
-  const errors: FieldError[] = [];
-  const refuse = (detail: string) => errors.push(forbidden(matchField, detail));
-  if (resourceVersion === '') {
-    refuse('resourceVersionMatch is forbidden unless resourceVersion is provided');
-  }
-  if (from !== '') refuse('resourceVersionMatch is forbidden when continue is provided');
-  if (!matches.includes(match)) errors.push(notSupported(matchField, match, [...matches, '']));
-  if (match === 'Exact' && resourceVersion === '0') {
-    refuse('resourceVersionMatch "exact" is forbidden for resourceVersion "0"');
-  }
-  return errors;
-}
-
-function watchErrors(
-  match: string,
-  isSent: boolean,
-  { hasWatchList }: ServerOptions,
-): FieldError[] {
-  const newest = 'NotOlderThan';
-  const errors: FieldError[] = [];
-  const refuse = (detail: string) => errors.push(forbidden(matchField, detail));
-  if (isSent && match !== newest) {
-    refuse(`sendInitialEvents requires setting resourceVersionMatch to ${newest}`);
-  }
-  if (isSent && !hasWatchList) {
-    const detail =
-      'sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled';
-    errors.push(forbidden('sendInitialEvents', detail));
-  }
-  if (match === '') return errors;
-  if (!isSent) {
-    refuse('resourceVersionMatch is forbidden for watch unless sendInitialEvents is provided');
-  }
-  if (match !== newest) errors.push(notSupported(matchField, match, [newest]));
-  return errors;
 }
 
 /** Throws if a resourceVersion is not a number. */
