@@ -100,42 +100,49 @@ export function signalOf(text: string): Signal {
   throw new EngineError(`invalid signal: ${text}`);
 }
 
-/** The greatest number of ports in a range. Each published port is a process. */
-const maxPortRange = 100;
+const bindingSyntax =
+  /^(?:(?:(?<ip>[^/]*):)?(?<host>[^:/]*):)?(?<port>[^:/]*)(?:\/(?<proto>[^/]*))?/;
 
-/** Parses `80` or `8000-8010`. Returns undefined if it is invalid. */
-function portRange(text: string): number[] | undefined {
+/** Parses `80` or `80-90`. An invalid range has size 0. */
+function portRangeOf(text: string): { first: number; size: number } {
   const [, from, to = from] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(text) ?? [];
   const [first, last] = [Number(from), Number(to)];
-  if (!(first <= last && last <= 65_535)) return undefined;
-  if (last - first >= maxPortRange)
-    throw new NotSimulatedError(`a range of more than ${maxPortRange} ports`);
-  return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
+  return { first, size: first <= last && last <= 65535 ? last - first + 1 : 0 };
 }
 
 /** Parses `[[IP:]HOST_PORT:]PORT[/PROTOCOL]`. */
 export function bindingsOf({ flavor }: CommandContext, text: string): PortBinding[] {
-  const fail = (problem: string) => clientError(flavor, problem);
-  if (text.startsWith('[')) throw new NotSimulatedError('IPv6');
-  const [ports = '', given = 'tcp'] = text.split('/');
-  const protocol = given.toLowerCase();
-  const [inner = '', outer = '', ...address] = ports.split(':').toReversed();
-  const hostIp = address.toReversed().join(':') || anyAddress;
-  if (!isIp(hostIp)) throw fail(`invalid IP address: ${hostIp}`);
-  if (inner === '') throw fail(`no port specified: ${text}<empty>`);
-  const [containerPorts, hostPorts] = [portRange(inner), outer === '' ? [] : portRange(outer)];
-  if (containerPorts === undefined) throw fail(`invalid containerPort: ${inner}`);
-  if (hostPorts === undefined) throw fail(`invalid hostPort: ${outer}`);
-  if (protocol === 'sctp') throw new NotSimulatedError('SCTP');
-  if (protocol !== 'tcp' && protocol !== 'udp') throw fail(`invalid proto: ${given}`);
-  if (outer !== '' && hostPorts.length !== containerPorts.length) {
-    if (containerPorts.length === 1)
-      throw new NotSimulatedError('a range of host ports for one port');
-    throw fail(`invalid ranges specified for container and host Ports: ${inner} and ${outer}`);
-  }
-  return containerPorts.map((containerPort, index) => {
-    return { hostIp, hostPort: hostPorts[index] ?? 0, containerPort, protocol };
-  });
+  const { ip, host = '', port = '', proto = 'tcp' } = bindingSyntax.exec(text)?.groups ?? {};
+  const hostIp = ip || anyAddress;
+  const protocol = proto.toLowerCase();
+  const inside = portRangeOf(port);
+  const outside = host === '' ? inside : portRangeOf(host);
+  const problems: readonly [applies: boolean, kind: 'invalid' | 'unsimulated', text: string][] = [
+    [text.startsWith('['), 'unsimulated', 'IPv6'],
+    [!isIp(hostIp), 'invalid', `invalid IP address: ${ip}`],
+    [port === '', 'invalid', `no port specified: ${text}<empty>`],
+    // Each published port is a process.
+    [Math.max(inside.size, outside.size) > 100, 'unsimulated', 'a range of more than 100 ports'],
+    [inside.size === 0, 'invalid', `invalid containerPort: ${port}`],
+    [outside.size === 0, 'invalid', `invalid hostPort: ${host}`],
+    [protocol === 'sctp', 'unsimulated', 'SCTP'],
+    [protocol !== 'tcp' && protocol !== 'udp', 'invalid', `invalid proto: ${proto}`],
+    [inside.size === 1 && outside.size > 1, 'unsimulated', 'a range of host ports for one port'],
+    [
+      inside.size !== outside.size,
+      'invalid',
+      `invalid ranges specified for container and host Ports: ${port} and ${host}`,
+    ],
+  ];
+  const [, kind, problem] = problems.find(([applies]) => applies) ?? [];
+  if (problem)
+    throw kind === 'invalid' ? clientError(flavor, problem) : new NotSimulatedError(problem);
+  return Array.from({ length: inside.size }, (_, i) => ({
+    hostIp,
+    hostPort: host === '' ? 0 : outside.first + i,
+    containerPort: inside.first + i,
+    protocol: protocol as PortBinding['protocol'],
+  }));
 }
 
 function restartPolicyOf({ flags, flavor }: CommandContext): RestartPolicy {
