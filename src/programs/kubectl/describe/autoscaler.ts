@@ -1,128 +1,130 @@
-/** `describe hpa`. Follows kubectl pkg/describe/describe.go describeHorizontalPodAutoscalerV2. */
+/** `describe hpa`. The rules are those of kubectl pkg/describe/describe.go. */
 import type {
   HPAScalingRules,
   HorizontalPodAutoscaler,
   MetricSpec,
   MetricStatus,
+  MetricTarget,
+  MetricValueStatus,
 } from '../../../api/types.gen.ts';
 import { type Describer, eventsOf, writeHead } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { type DescribeWriter, rfc1123 } from './writer.ts';
+import { type Rows, ifSet, indented, nonEmpty, table, writeRows } from './rows.ts';
+import { rfc1123 } from './writer.ts';
 
 export const describeAutoscaler: Describer = function* (w, subject) {
-  const { context, resource, namespace } = subject;
-  // kubectl describes version 2, whichever version was named.
+  const { context, resource, namespace, name } = subject;
+  // kubectl describes v2, whichever version was named.
   const object =
     resource.version === 'v2'
       ? subject.object
-      : yield* context.get({ ...resource, version: 'v2' }, namespace, subject.name);
-  const { metadata, spec, status } = object as unknown as HorizontalPodAutoscaler;
+      : yield* context.get({ ...resource, version: 'v2' }, namespace, name);
   const events = yield* eventsOf(subject);
-  const { kind, name } = spec.scaleTargetRef;
+  const { metadata, spec, status } = object as unknown as HorizontalPodAutoscaler;
+  const { scaleTargetRef: target, behavior, metrics, minReplicas, maxReplicas } = spec ?? {};
+  const conditions = nonEmpty(status?.conditions)?.map((one) => [
+    one.type,
+    one.status,
+    one.reason,
+    one.message,
+  ]);
   writeHead(w, metadata);
-  w.field(0, 'CreationTimestamp', rfc1123(metadata.creationTimestamp));
-  w.field(0, 'Reference', `${kind}/${name}`);
-  w.write(0, 'Metrics:\t( current / target )\n');
-  (spec.metrics ?? []).forEach((metric, i) =>
-    w.write(1, `${metricText(metric, status?.currentMetrics?.[i])}\n`),
-  );
-  w.field(0, 'Min replicas', spec.minReplicas ?? '<unset>');
-  w.field(0, 'Max replicas', spec.maxReplicas);
-  if (spec.behavior !== undefined) {
-    w.write(0, 'Behavior:\n');
-    writeDirection(w, 'Scale Up', spec.behavior.scaleUp);
-    writeDirection(w, 'Scale Down', spec.behavior.scaleDown);
-  }
-  w.field(
-    0,
-    `${kind} pods`,
-    `${status?.currentReplicas ?? 0} current / ${status?.desiredReplicas ?? 0} desired`,
-  );
-  writeConditions(w, status?.conditions);
+  writeRows(w, [
+    {
+      CreationTimestamp: rfc1123(metadata.creationTimestamp),
+      Reference: `${target?.kind}/${target?.name}`,
+      Metrics: '( current / target )',
+    },
+    indented(
+      2,
+      metrics?.map((metric, i) => metricRow(metric, status?.currentMetrics?.[i])),
+    ),
+    {
+      'Min replicas': minReplicas ?? '<unset>',
+      'Max replicas': maxReplicas ?? '',
+      Behavior: behavior && [
+        {
+          'Scale Up': ifSet(behavior.scaleUp, scalingRows),
+          'Scale Down': ifSet(behavior.scaleDown, scalingRows),
+        },
+      ],
+      [`${target?.kind} pods`]: `${status?.currentReplicas ?? 0} current / ${status?.desiredReplicas ?? 0} desired`,
+      Conditions: conditions && table(['Type', 'Status', 'Reason', 'Message'], conditions),
+    },
+  ]);
   writeEvents(w, events);
 };
 
-const unknown = '<unknown>';
+const scalingRows = ({
+  stabilizationWindowSeconds,
+  selectPolicy,
+  policies,
+}: HPAScalingRules): Rows[] => [
+  ifSet(stabilizationWindowSeconds, (seconds) => `Stabilization Window: ${seconds} seconds`),
+  nonEmpty(policies) && [
+    `Select Policy: ${selectPolicy ?? 'Max'}`,
+    {
+      Policies: policies?.map(
+        ({ type, value, periodSeconds }) =>
+          `- Type: ${type}\tValue: ${value}\tPeriod: ${periodSeconds} seconds`,
+      ),
+    },
+  ],
+];
 
-/** Formats a metric with its current and target values. */
-function metricText(metric: MetricSpec, now: MetricStatus | undefined): string {
-  const { external, pods, object, resource, containerResource } = metric;
-  if (external !== undefined) {
-    const { averageValue, value = '0' } = external.target;
-    const title = JSON.stringify(external.metric.name);
-    const current = now?.external?.current;
-    return averageValue === undefined
-      ? `${title} (target value):\t${current === undefined ? unknown : (current.value ?? '0')} / ${value}`
-      : `${title} (target average value):\t${current?.averageValue ?? unknown} / ${averageValue}`;
-  }
-  if (pods !== undefined) {
-    return (
-      `${JSON.stringify(pods.metric.name)} on pods:\t` +
-      `${now?.pods?.current.averageValue ?? unknown} / ${pods.target.averageValue ?? '0'}`
-    );
-  }
-  if (object !== undefined) {
-    const { kind, name } = object.describedObject;
-    const isAverage = object.target.type === 'AverageValue';
-    const key = isAverage ? 'averageValue' : 'value';
-    // kubectl writes this in two pieces and indents only the first, so the result is the same.
-    return (
-      `"${object.metric.name}" on ${kind}/${name} (target ${isAverage ? 'average ' : ''}value):\t` +
-      `${now?.object?.current[key] ?? unknown} / ${object.target[key] ?? '0'}`
-    );
-  }
-  if (resource !== undefined) {
-    return `resource ${resource.name} on pods${shareText(resource.target, now?.resource?.current)}`;
-  }
-  if (containerResource !== undefined) {
-    const { name, container, target } = containerResource;
-    return (
-      `resource ${name} of container "${container}" on pods` +
-      shareText(target, now?.containerResource?.current)
-    );
-  }
-  return `<unknown metric type ${JSON.stringify(metric.type)}>`;
-}
+/** Returns a metric's current and target amounts. */
+type Measure = (
+  now: MetricValueStatus | undefined,
+  target: MetricTarget | undefined,
+) => readonly [current: string | undefined, target: string | undefined];
 
-type Target = NonNullable<MetricSpec['resource']>['target'];
-type Current = NonNullable<MetricStatus['resource']>['current'];
+const average: Measure = (now, target) => [now?.averageValue, target?.averageValue];
+const total: Measure = (now, target) => [now?.value, target?.value];
+const totalOrZero: Measure = (now, target) => [now && (now.value ?? '0'), target?.value];
+const utilization: Measure = (now, target) => [
+  ifSet(now?.averageUtilization, (percent) => `${percent}% (${now?.averageValue ?? 0})`),
+  ifSet(target?.averageUtilization, (percent) => `${percent}%`) ?? '<auto>',
+];
 
-function shareText(target: Target, current: Current | undefined): string {
-  if (target.averageValue !== undefined) {
-    return `:\t${current?.averageValue ?? unknown} / ${target.averageValue}`;
-  }
-  const { averageUtilization: share } = current ?? {};
-  const { averageUtilization: wanted } = target;
-  const now = share === undefined ? unknown : `${share}% (${current?.averageValue ?? '0'})`;
-  // The two spaces are the indentation of kubectl's second write.
-  return `  (as a percentage of request):\t${now} / ${wanted === undefined ? '<auto>' : `${wanted}%`}`;
-}
+const sourceLabels = {
+  external: ({ external }) => JSON.stringify(external?.metric?.name),
+  pods: ({ pods }) => `${JSON.stringify(pods?.metric?.name)} on pods`,
+  object: ({ object }) =>
+    `"${object?.metric?.name}" on ${object?.describedObject?.kind}/${object?.describedObject?.name}`,
+  resource: ({ resource }) => `resource ${resource?.name} on pods`,
+  containerResource: ({ containerResource: source }) =>
+    `resource ${source?.name} of container "${source?.container}" on pods`,
+} satisfies Record<string, (metric: MetricSpec) => string>;
 
-function writeDirection(
-  w: DescribeWriter,
-  title: string,
-  rules: HPAScalingRules | undefined,
-): void {
-  if (rules === undefined) return;
-  w.write(1, `${title}:\n`);
-  const { stabilizationWindowSeconds: seconds, policies = [], selectPolicy = 'Max' } = rules;
-  if (seconds !== undefined) w.write(2, `Stabilization Window: ${seconds} seconds\n`);
-  if (policies.length === 0) return;
-  w.write(2, `Select Policy: ${selectPolicy}\n`);
-  w.write(2, 'Policies:\n');
-  for (const { type, value, periodSeconds } of policies) {
-    w.write(3, `- Type: ${type}\tValue: ${value}\tPeriod: ${periodSeconds} seconds\n`);
-  }
-}
+type MetricFormat = readonly [
+  source: keyof typeof sourceLabels,
+  measure: Measure,
+  suffix: string,
+  when?: (target: MetricTarget | undefined) => boolean,
+];
 
-function writeConditions(
-  w: DescribeWriter,
-  conditions: HorizontalPodAutoscaler['status']['conditions'] = [],
-): void {
-  if (conditions.length === 0) return;
-  w.write(0, 'Conditions:\n  Type\tStatus\tReason\tMessage\n');
-  w.write(1, '----\t------\t------\t-------\n');
-  for (const { type, status, reason = '', message = '' } of conditions) {
-    w.write(1, `${type}\t${status}\t${reason}\t${message}\n`);
-  }
+const hasAverage = (target: MetricTarget | undefined): boolean =>
+  target?.averageValue !== undefined;
+
+/** The formats of a metric. The first that fits its source and its target is used. */
+const metricFormats: readonly MetricFormat[] = [
+  ['external', average, ' (target average value)', hasAverage],
+  ['external', totalOrZero, ' (target value)'],
+  ['pods', average, ''],
+  ['object', average, ' (target average value)', (target) => target?.type === 'AverageValue'],
+  ['object', total, ' (target value)'],
+  ['resource', average, '', hasAverage],
+  ['resource', utilization, '  (as a percentage of request)'],
+  ['containerResource', average, '', hasAverage],
+  ['containerResource', utilization, '  (as a percentage of request)'],
+];
+
+function metricRow(metric: MetricSpec, status: MetricStatus | undefined): Rows {
+  const format = metricFormats.find(
+    ([source, , , when]) => metric[source] && (when?.(metric[source].target) ?? true),
+  );
+  if (!format) return `<unknown metric type ${JSON.stringify(metric.type)}>`;
+  const [source, measure, suffix] = format;
+  const [current, target] = measure(status?.[source]?.current, metric[source]?.target);
+  return { [sourceLabels[source](metric) + suffix]: `${current ?? '<unknown>'} / ${target ?? 0}` };
 }

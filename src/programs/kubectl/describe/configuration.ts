@@ -13,8 +13,9 @@ import { ServerError } from '../errors.ts';
 import { itemsOf } from '../targets.ts';
 import { type Describer, type DescribeTarget, eventsOf, writeHead } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { sortByText, writeAnnotations, writeLabels } from './metadata.ts';
-import { type DescribeWriter, rfc1123 } from './writer.ts';
+import { labelsAndAnnotations, nameAndNamespace, sortByText, sortedEntries } from './metadata.ts';
+import { type Rows, indented, nonEmpty, table, writeRows } from './rows.ts';
+import { rfc1123 } from './writer.ts';
 
 export const describeConfigMap: Describer = function* (w, subject) {
   const { metadata, data = {}, binaryData = {} } = subject.object as unknown as ConfigMap;
@@ -92,30 +93,37 @@ export const describeNamespace: Describer = function* (w, subject) {
   const { metadata, status } = subject.object as unknown as Namespace;
   const quotas = yield* listIn<ResourceQuota>(subject, 'resourcequotas');
   const ranges = yield* listIn<LimitRange>(subject, 'limitranges');
-  w.field(0, 'Name', metadata.name);
-  writeLabels(w, 'Labels', metadata.labels);
-  writeAnnotations(w, 'Annotations', metadata.annotations);
-  w.field(0, 'Status', status?.phase);
-  writeNamespaceConditions(w, status?.conditions);
-  if (quotas !== undefined) {
-    w.write(0, '\n');
-    writeQuotas(w, quotas);
-  }
-  if (ranges !== undefined) {
-    w.write(0, '\n');
-    if (ranges.length === 0) w.write(0, 'No LimitRange resource.\n');
-    else {
-      w.write(
-        0,
-        'Resource Limits\n Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio\n',
-      );
-      w.write(
-        0,
-        ' ----\t--------\t---\t---\t---------------\t-------------\t-----------------------\n',
-      );
-      for (const range of ranges) writeLimits(w, range, ' ');
-    }
-  }
+  const conditions = nonEmpty(status?.conditions)?.map((one) => [
+    one.type,
+    one.status,
+    rfc1123(one.lastTransitionTime),
+    one.reason,
+    one.message,
+  ]);
+  const quotaList = sortByText(quotas ?? [], (quota) => quota.metadata.name).map((quota) => [
+    { Name: quota.metadata.name ?? '' },
+    quotaRows(quota, { bullet: '*', dashes: 3 }),
+  ]);
+  writeRows(w, [
+    {
+      Name: metadata.name ?? '',
+      ...labelsAndAnnotations(metadata),
+      Status: status?.phase ?? '',
+      Conditions:
+        conditions &&
+        table(['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'], conditions),
+    },
+    quotas && [
+      '',
+      quotas.length === 0 ? 'No resource quota.' : ['Resource Quotas', indented(2, quotaList)],
+    ],
+    ranges && [
+      '',
+      ranges.length === 0
+        ? 'No LimitRange resource.'
+        : ['Resource Limits', indented(1, limitsTable(ranges))],
+    ],
+  ]);
 };
 
 /** Lists a resource in the described namespace. Returns undefined if the server refuses. */
@@ -135,36 +143,6 @@ function* listIn<T>(
   }
 }
 
-function writeNamespaceConditions(
-  w: DescribeWriter,
-  conditions: NonNullable<Namespace['status']>['conditions'] = [],
-): void {
-  if (conditions.length === 0) return;
-  w.write(0, 'Conditions:\n');
-  w.write(1, 'Type\tStatus\tLastTransitionTime\tReason\tMessage\n');
-  w.write(1, '----\t------\t------------------\t------\t-------\n');
-  for (const { type, status, lastTransitionTime, reason = '', message = '' } of conditions) {
-    w.write(1, `${type}\t${status}\t${rfc1123(lastTransitionTime)}\t${reason}\t${message}\n`);
-  }
-}
-
-function writeQuotas(w: DescribeWriter, quotas: readonly ResourceQuota[]): void {
-  if (quotas.length === 0) {
-    w.write(0, 'No resource quota.\n');
-    return;
-  }
-  w.write(0, 'Resource Quotas\n');
-  for (const { metadata, spec, status } of sortByText(quotas, (quota) => quota.metadata.name)) {
-    w.field(1, 'Name', metadata.name);
-    writeScopes(w, spec?.scopes, { level: 1, indent: '' });
-    w.write(1, 'Resource\tUsed\tHard\n');
-    w.write(1, '--------\t---\t---\n');
-    for (const name of Object.keys(status?.hard ?? {}).sort()) {
-      w.write(1, `${name}\t${status?.used?.[name] ?? '0'}\t${status?.hard?.[name] ?? ''}\n`);
-    }
-  }
-}
-
 const scopeTexts: Readonly<Record<string, string>> = {
   Terminating:
     'have an active deadline. These pods have a limited lifespan on a node before being ' +
@@ -179,56 +157,56 @@ const scopeTexts: Readonly<Record<string, string>> = {
     'guaranteed quality of service.',
 };
 
-function writeScopes(
-  w: DescribeWriter,
-  scopes: readonly string[] = [],
-  { level, indent }: { level: number; indent: string },
-): void {
-  if (scopes.length === 0) return;
-  const sorted = [...scopes].sort();
-  w.field(level, 'Scopes', sorted.join(', '));
-  for (const scope of sorted) {
-    const text = scopeTexts[scope];
-    if (text !== undefined) w.write(level, `${indent}* Matches all pods that ${text}\n`);
-  }
-}
-
 // oxlint-disable-next-line require-yield -- a quota's description needs nothing else
 export const describeQuota: Describer = function* (w, subject) {
-  const { metadata, spec, status } = subject.object as unknown as ResourceQuota;
-  w.field(0, 'Name', metadata.name);
-  w.field(0, 'Namespace', metadata.namespace);
-  writeScopes(w, spec?.scopes, { level: 0, indent: ' ' });
-  w.write(0, 'Resource\tUsed\tHard\n');
-  w.write(0, '--------\t----\t----\n');
-  for (const name of Object.keys(status?.hard ?? {}).sort()) {
-    w.write(0, `${name}\t${status?.used?.[name] ?? '0'}\t${status?.hard?.[name] ?? ''}\n`);
-  }
+  const quota = subject.object as unknown as ResourceQuota;
+  writeRows(w, [nameAndNamespace(quota.metadata), quotaRows(quota, { bullet: ' *', dashes: 4 })]);
 };
 
 // oxlint-disable-next-line require-yield -- a range's description needs nothing else
 export const describeLimitRange: Describer = function* (w, subject) {
   const range = subject.object as unknown as LimitRange;
-  w.field(0, 'Name', range.metadata.name);
-  w.field(0, 'Namespace', range.metadata.namespace);
-  w.write(0, 'Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio\n');
-  w.write(0, '----\t--------\t---\t---\t---------------\t-------------\t-----------------------\n');
-  writeLimits(w, range, '');
+  writeRows(w, [nameAndNamespace(range.metadata), limitsTable([range])]);
 };
 
-function writeLimits(w: DescribeWriter, { spec }: LimitRange, prefix: string): void {
-  for (const item of spec?.limits ?? []) {
-    const lists = [
-      item.min,
-      item.max,
-      item.defaultRequest,
-      item.default,
-      item.maxLimitRequestRatio,
-    ];
-    const names = new Set(lists.flatMap((list) => Object.keys(list ?? {})));
-    for (const name of [...names].sort()) {
-      const cells = lists.map((list) => list?.[name] ?? '-');
-      w.write(0, `${prefix}${item.type}\t${name}\t${cells.join('\t')}\n`);
-    }
-  }
+function quotaRows(
+  { spec, status }: ResourceQuota,
+  { bullet, dashes }: { bullet: string; dashes: number },
+): Rows {
+  const scopes = nonEmpty(spec?.scopes)?.toSorted();
+  const cells = sortedEntries(status?.hard).map(([name, hard]) => [
+    name,
+    status.used?.[name] ?? 0,
+    hard,
+  ]);
+  return [
+    { Scopes: scopes?.join(', ') },
+    scopes?.map(
+      (scope) => scopeTexts[scope] && `${bullet} Matches all pods that ${scopeTexts[scope]}`,
+    ),
+    table(['Resource', 'Used', 'Hard'], cells, { dashes: { Used: dashes, Hard: dashes } }),
+  ];
+}
+
+const limitColumns = {
+  Min: 'min',
+  Max: 'max',
+  'Default Request': 'defaultRequest',
+  'Default Limit': 'default',
+  'Max Limit/Request Ratio': 'maxLimitRequestRatio',
+} as const;
+
+function limitsTable(ranges: readonly LimitRange[]): Rows {
+  const cells = ranges
+    .flatMap(({ spec }) => spec?.limits ?? [])
+    .flatMap((limit) => {
+      const columns = Object.values(limitColumns).map((field) => limit[field] ?? {});
+      const names = [...new Set(columns.flatMap(Object.keys))].sort();
+      return names.map((name) => [
+        limit.type,
+        name,
+        ...columns.map((column) => column[name] ?? '-'),
+      ]);
+    });
+  return table(['Type', 'Resource', ...Object.keys(limitColumns)], cells);
 }

@@ -8,6 +8,7 @@ import type {
   ResourceRequirements,
 } from '../../../api/types.gen.ts';
 import { quantityMillis, quantityValue } from '../../../api/quantity.ts';
+import { type Fields, type Rows, indented, nonEmpty, writeRows } from './rows.ts';
 import { type DescribeWriter, orNone, rfc1123, trueFalse } from './writer.ts';
 import { sortByText } from './metadata.ts';
 
@@ -27,28 +28,17 @@ export function writeContainers(w: DescribeWriter, part: ContainersPart): void {
   for (const container of containers) {
     const status = statuses?.find(({ name }) => name === container.name);
     w.write(1, `${space && ' '}${container.name}:\n`);
-    writeRows(w, [...processRows(w, container, status), ...(status ? statusRows(status) : [])]);
-    writeResources(w, container.resources, 2);
-    writeRows(w, configurationRows(w, container, pod));
+    writeRows(
+      w,
+      indented(4, [
+        processRows(w, container, status),
+        status && statusRows(status),
+        () => writeResources(w, container.resources, 2),
+        configurationRows(w, container, pod),
+      ]),
+    );
   }
 }
-
-/** A title, the value beside it, and the lines below it. A row with only a title is not shown. */
-type Row = readonly [title: string, value: string | number | undefined, lines?: readonly string[]];
-
-function writeRows(w: DescribeWriter, rows: readonly Row[]): void {
-  for (const [title, value, lines = []] of rows) {
-    if (value !== undefined) w.field(2, title, value);
-    else if (lines.length > 0) w.write(2, `${title}:\n`);
-    for (const line of lines) w.write(3, `${line}\n`);
-  }
-}
-
-/** Formats the fields that have a value as lines. */
-const fieldLines = (fields: Record<string, string | number | undefined>): readonly string[] =>
-  Object.entries(fields).flatMap(([title, value]) =>
-    value === undefined ? [] : `${title}:\t${value}`,
-  );
 
 const splitLines = (words: readonly string[] | undefined): readonly string[] =>
   words?.flatMap((word) => word.split('\n')) ?? [];
@@ -57,42 +47,47 @@ function processRows(
   w: DescribeWriter,
   container: Container,
   status: ContainerStatus | undefined,
-): readonly Row[] {
+): Rows {
   const ports = container.ports ?? [];
-  const portRow = (title: string, side: 'containerPort' | 'hostPort'): Row => {
+  const portRow = (title: string, side: 'containerPort' | 'hostPort'): Fields => {
     const texts = ports.map((port) => {
       const name = port.name && w.has('describeNamesPorts') ? ` (${port.name})` : '';
       return `${port[side] ?? 0}/${port.protocol ?? ''}${name}`;
     });
-    return [ports.length > 1 ? `${title}s` : title, orNone(texts.join(', '))];
+    return { [ports.length > 1 ? `${title}s` : title]: orNone(texts.join(', ')) };
   };
   const seccomp = container.securityContext?.seccompProfile;
   const profile = seccomp?.type === 'Localhost' ? (seccomp.localhostProfile ?? '') : undefined;
   return [
-    ['Container ID', status && (status.containerID ?? '')],
-    ['Image', container.image ?? ''],
-    ['Image ID', status && (status.imageID ?? '')],
-    portRow('Port', 'containerPort'),
-    portRow('Host Port', 'hostPort'),
-    ['SeccompProfile', seccomp?.type, fieldLines({ LocalhostProfile: profile })],
-    ['Command', undefined, splitLines(container.command)],
-    ['Args', undefined, splitLines(container.args)],
+    {
+      'Container ID': status && (status.containerID ?? ''),
+      Image: container.image ?? '',
+      'Image ID': status && (status.imageID ?? ''),
+      ...portRow('Port', 'containerPort'),
+      ...portRow('Host Port', 'hostPort'),
+      SeccompProfile: seccomp && (seccomp.type ?? ''),
+    },
+    indented(2, { LocalhostProfile: profile }),
+    {
+      Command: nonEmpty(splitLines(container.command)),
+      Args: nonEmpty(splitLines(container.args)),
+    },
   ];
 }
 
-const statusRows = ({ state, lastState, ready, restartCount }: ContainerStatus): readonly Row[] => [
-  stateRow('State', state),
-  ...(lastState?.terminated ? [stateRow('Last State', lastState)] : []),
-  ['Ready', trueFalse(ready)],
-  ['Restart Count', restartCount ?? ''],
+const statusRows = ({ state, lastState, ready, restartCount }: ContainerStatus): Rows => [
+  stateRows('State', state),
+  lastState?.terminated && stateRows('Last State', lastState),
+  { Ready: trueFalse(ready), 'Restart Count': restartCount ?? '' },
 ];
 
-function stateRow(title: string, state: ContainerStatus['state']): Row {
+function stateRows(title: string, state: ContainerStatus['state']): Rows {
   const { running, terminated, waiting } = state ?? {};
-  if (running) return [title, 'Running', fieldLines({ Started: rfc1123(running.startedAt) })];
-  if (!terminated) return [title, 'Waiting', fieldLines({ Reason: waiting?.reason || undefined })];
+  const rows = (name: string, details: Fields): Rows => [{ [title]: name }, indented(2, details)];
+  if (running) return rows('Running', { Started: rfc1123(running.startedAt) });
+  if (!terminated) return rows('Waiting', { Reason: waiting?.reason || undefined });
   const { reason, message, exitCode, signal = 0, startedAt, finishedAt } = terminated;
-  const lines = fieldLines({
+  return rows('Terminated', {
     Reason: reason || undefined,
     Message: message || undefined,
     'Exit Code': exitCode ?? '',
@@ -100,14 +95,9 @@ function stateRow(title: string, state: ContainerStatus['state']): Row {
     Started: rfc1123(startedAt),
     Finished: rfc1123(finishedAt),
   });
-  return [title, 'Terminated', lines];
 }
 
-function configurationRows(
-  w: DescribeWriter,
-  container: Container,
-  pod: Pod | undefined,
-): readonly Row[] {
+function configurationRows(w: DescribeWriter, container: Container, pod: Pod | undefined): Rows {
   const { livenessProbe, readinessProbe, startupProbe } = container;
   const sources = (container.envFrom ?? []).map(({ configMapRef, secretRef, prefix }) => {
     const { name = '', optional = false } = configMapRef ?? secretRef ?? {};
@@ -130,14 +120,17 @@ function configurationRows(
     ({ devicePath, name }) => `${devicePath} from ${name}`,
   );
   return [
-    ['Liveness', livenessProbe && probeText(w, livenessProbe)],
-    ['Readiness', readinessProbe && probeText(w, readinessProbe)],
-    ['Startup', startupProbe && probeText(w, startupProbe)],
-    ['Environment Variables from', undefined, sources],
-    ['Environment', variables.length === 0 ? '<none>' : undefined, variables],
-    ['Mounts', mounts.length === 0 ? '<none>' : undefined, mounts],
-    // kubectl repeats the `<none>` of the mounts above a list of devices.
-    ['Devices', devices.length > 0 && mounts.length === 0 ? '<none>' : undefined, devices],
+    {
+      Liveness: livenessProbe && probeText(w, livenessProbe),
+      Readiness: readinessProbe && probeText(w, readinessProbe),
+      Startup: startupProbe && probeText(w, startupProbe),
+      'Environment Variables from': nonEmpty(sources),
+      Environment: nonEmpty(variables) ?? '<none>',
+      Mounts: nonEmpty(mounts) ?? '<none>',
+      // kubectl repeats the `<none>` of the mounts above a list of devices.
+      Devices: nonEmpty(devices) && (mounts.length === 0 ? '<none>' : []),
+    },
+    indented(2, devices),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** `describe deployment`. Follows kubectl pkg/describe/describe.go describeDeployment. */
+/** `describe deployment`. The rules are those of kubectl pkg/describe/describe.go. */
 import type { JsonObject } from '../../../lib/json.ts';
 import { isDeepEqual } from '../../../api/equal.ts';
 import type { Deployment, ReplicaSet } from '../../../api/types.gen.ts';
@@ -8,47 +8,49 @@ import { ServerError } from '../errors.ts';
 import { itemsOf } from '../targets.ts';
 import { type Describer, eventsOf } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { writeAnnotations, writeLabels } from './metadata.ts';
+import { labelsAndAnnotations, nameAndNamespace } from './metadata.ts';
 import { writePodTemplate } from './pod-template.ts';
+import { ifSet, writeRows } from './rows.ts';
 import { selectorText, writeConditions } from './workloads.ts';
-import { rfc1123 } from './writer.ts';
+import { orNone, rfc1123 } from './writer.ts';
 
 export const describeDeployment: Describer = function* (w, subject) {
   const deployment = subject.object as unknown as Deployment;
   const { metadata, spec, status } = deployment;
   const events = yield* eventsOf(subject);
   const { older, newest } = yield* tryListReplicaSets(subject.context, deployment);
-  w.field(0, 'Name', metadata.name);
-  w.field(0, 'Namespace', metadata.namespace);
-  w.field(0, 'CreationTimestamp', rfc1123(metadata.creationTimestamp));
-  writeLabels(w, 'Labels', metadata.labels);
-  writeAnnotations(w, 'Annotations', metadata.annotations);
-  w.field(0, 'Selector', selectorText(spec?.selector));
-  w.field(
-    0,
-    'Replicas',
-    `${spec?.replicas ?? 1} desired | ${status?.updatedReplicas ?? 0} updated | ` +
-      `${status?.replicas ?? 0} total | ${status?.availableReplicas ?? 0} available | ` +
-      `${status?.unavailableReplicas ?? 0} unavailable`,
-  );
-  w.field(0, 'StrategyType', spec?.strategy?.type);
-  w.field(0, 'MinReadySeconds', spec?.minReadySeconds ?? 0);
-  const rolling = spec?.strategy?.rollingUpdate;
-  if (rolling !== undefined) {
-    w.field(
-      0,
-      'RollingUpdateStrategy',
-      `${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`,
-    );
-  }
-  writePodTemplate(w, spec?.template);
-  writeConditions(w, status?.conditions);
-  if (older.length > 0 || newest !== undefined) {
-    w.field(0, 'OldReplicaSets', replicaSetsText(older));
-    w.field(0, 'NewReplicaSet', replicaSetsText(newest === undefined ? [] : [newest]));
-  }
+  const { type, rollingUpdate } = spec?.strategy ?? {};
+  writeRows(w, [
+    {
+      ...nameAndNamespace(metadata),
+      CreationTimestamp: rfc1123(metadata.creationTimestamp),
+      ...labelsAndAnnotations(metadata),
+      Selector: selectorText(spec?.selector),
+      Replicas: [
+        `${spec?.replicas ?? 1} desired`,
+        `${status?.updatedReplicas ?? 0} updated`,
+        `${status?.replicas ?? 0} total`,
+        `${status?.availableReplicas ?? 0} available`,
+        `${status?.unavailableReplicas ?? 0} unavailable`,
+      ].join(' | '),
+      StrategyType: type ?? '',
+      MinReadySeconds: spec?.minReadySeconds ?? 0,
+      RollingUpdateStrategy:
+        rollingUpdate &&
+        `${rollingUpdate.maxUnavailable} max unavailable, ${rollingUpdate.maxSurge} max surge`,
+    },
+    () => writePodTemplate(w, spec?.template),
+    () => writeConditions(w, status?.conditions),
+    (newest ?? older[0]) && {
+      OldReplicaSets: orNone(older.map(replicaSetText).join(', ')),
+      NewReplicaSet: orNone(ifSet(newest, replicaSetText)),
+    },
+  ]);
   writeEvents(w, events);
 };
+
+const replicaSetText = ({ metadata, spec, status }: ReplicaSet): string =>
+  `${metadata.name} (${status?.replicas ?? 0}/${spec?.replicas ?? 1} replicas created)`;
 
 /** Lists the ReplicaSets, or returns none if the user may not list them. */
 function* tryListReplicaSets(
@@ -62,16 +64,6 @@ function* tryListReplicaSets(
     throw error;
   }
 }
-
-const replicaSetsText = (sets: readonly ReplicaSet[]): string =>
-  sets.length === 0
-    ? '<none>'
-    : sets
-        .map(
-          ({ metadata, spec, status }) =>
-            `${metadata.name} (${status?.replicas ?? 0}/${spec?.replicas ?? 1} replicas created)`,
-        )
-        .join(', ');
 
 export interface ReplicaSets {
   readonly all: readonly ReplicaSet[];

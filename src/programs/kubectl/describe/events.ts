@@ -1,4 +1,7 @@
-/** The events at the end of a description. Follows kubectl pkg/describe/describe.go. */
+/**
+ * The events at the end of a description.
+ * The rules are those of kubectl pkg/describe/describe.go.
+ */
 import type { JsonObject } from '../../../lib/json.ts';
 import type { Event } from '../../../api/types.gen.ts';
 import { parseTime } from '../../../kernel/calendar.ts';
@@ -6,6 +9,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import type { Context } from '../context.ts';
 import { CommandError } from '../../../lib/command-error.ts';
 import { itemsOf } from '../targets.ts';
+import { table, writeRows } from './rows.ts';
 import { type DescribeWriter, sinceText } from './writer.ts';
 
 /** The object whose events are fetched. */
@@ -41,27 +45,26 @@ export function* findEvents(
 }
 
 export function writeEvents(w: DescribeWriter, events: readonly Event[] | undefined): void {
-  if (events === undefined) return;
-  if (events.length === 0) {
-    w.write(0, 'Events:\t<none>\n');
-    return;
-  }
+  if (!events?.length) return writeRows(w, { Events: events && '<none>' });
+  // The scheduler's events have no lastTimestamp, so they come first.
+  const timeOf = (event: Event): number => parseTime(event.lastTimestamp ?? '') ?? 0;
+  const cells = events
+    .toSorted((a, b) => timeOf(a) - timeOf(b))
+    .map((event) => {
+      const path = w.has('describeEventFieldPath') && event.involvedObject?.fieldPath;
+      return [
+        event.type,
+        event.reason,
+        ageText(w.nowMs, event),
+        event.source?.component || event.reportingComponent,
+        (path ? `${path}: ` : '') + (event.message ?? '').trim(),
+      ];
+    });
   w.flush();
-  w.write(0, 'Events:\n  Type\tReason\tAge\tFrom\tMessage\n');
-  w.write(1, '----\t------\t----\t----\t-------\n');
-  for (const event of events.toSorted((a, b) => lastTime(a) - lastTime(b))) {
-    const source = event.source?.component || event.reportingComponent;
-    const path = w.has('describeEventFieldPath') ? event.involvedObject.fieldPath : undefined;
-    w.write(
-      1,
-      `${event.type ?? ''}\t${event.reason ?? ''}\t${ageText(w.nowMs, event)}\t${source ?? ''}\t` +
-        `${path ? `${path}: ` : ''}${(event.message ?? '').trim()}\n`,
-    );
-  }
+  writeRows(w, {
+    Events: table(['Type', 'Reason', 'Age', 'From', 'Message'], cells, { dashes: { Age: 4 } }),
+  });
 }
-
-// The scheduler's events have only an eventTime, so describe sorts them first.
-const lastTime = ({ lastTimestamp }: Event): number => parseTime(lastTimestamp ?? '') ?? 0;
 
 /** When an event was last seen, in ms since 1970. */
 export const lastSeen = ({ series, lastTimestamp, eventTime, firstTimestamp }: Event): number =>
@@ -69,10 +72,10 @@ export const lastSeen = ({ series, lastTimestamp, eventTime, firstTimestamp }: E
 
 /** `5s`, or `5s (x3 over 2m)`. */
 export function ageText(nowMs: number, event: Event): string {
-  const first = sinceText(nowMs, event.eventTime || event.firstTimestamp);
-  const { series, count = 0 } = event;
-  if (series !== undefined && series !== null) {
-    return `${sinceText(nowMs, series.lastObservedTime)} (x${series.count ?? 0} over ${first})`;
-  }
-  return count > 1 ? `${sinceText(nowMs, event.lastTimestamp)} (x${count} over ${first})` : first;
+  const { series, count = 0, eventTime, firstTimestamp, lastTimestamp } = event;
+  const age = sinceText(nowMs, eventTime || firstTimestamp);
+  const repeats = series ?? (count > 1 && { count, lastObservedTime: lastTimestamp });
+  return repeats
+    ? `${sinceText(nowMs, repeats.lastObservedTime)} (x${repeats.count ?? 0} over ${age})`
+    : age;
 }

@@ -1,11 +1,12 @@
 /** The generic describer, for kinds without their own: prints every field under its name. */
 import type { ObjectMeta } from '../../../api/object.ts';
-import { type Json, type JsonObject, isList } from '../../../lib/json.ts';
+import { goPlain } from '../../../lib/go/text.ts';
+import { type Json, isObject } from '../../../lib/json.ts';
 import { type Describer, eventsOf } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { writeAnnotations, writeLabels } from './metadata.ts';
+import { labelsAndAnnotations, nameAndNamespace, sortedEntries } from './metadata.ts';
+import { type Rows, writeRows } from './rows.ts';
 import type { DescribeWriter } from './writer.ts';
-import { goPlain } from '../../../lib/go/text.ts';
 
 const skipped = new Set([
   '.metadata.managedFields',
@@ -16,56 +17,43 @@ const skipped = new Set([
 ]);
 
 export const describeGeneric: Describer = function* (w, subject) {
-  const { name, namespace, labels, annotations } = subject.object[
-    'metadata'
-  ] as unknown as ObjectMeta;
+  const metadata = subject.object['metadata'] as unknown as ObjectMeta;
   const events = yield* eventsOf(subject);
-  w.field(0, 'Name', name);
-  w.field(0, 'Namespace', namespace);
-  writeLabels(w, 'Labels', labels);
-  writeAnnotations(w, 'Annotations', annotations);
-  writeContent(w, 0, subject.object, '');
+  writeRows(w, [
+    nameAndNamespace(metadata),
+    labelsAndAnnotations(metadata),
+    jsonRows(w, subject.object, ''),
+  ]);
   writeEvents(w, events);
 };
 
-// oxlint-disable-next-line max-params -- a walk down a tree
-function writeContent(w: DescribeWriter, level: number, content: JsonObject, path: string): void {
-  for (const field of Object.keys(content).sort()) {
-    const value = content[field];
-    const fieldPath = `${path}.${field}`;
-    if (value === undefined || skipped.has(fieldPath)) continue;
-    if (isList(value)) {
-      w.write(level, `${titleOf(w, field)}:\n`);
-      for (const item of value) writeItem(w, level + 1, item, fieldPath);
-    } else if (value !== null && typeof value === 'object') {
-      w.write(level, `${titleOf(w, field)}:\n`);
-      writeContent(w, level + 1, value, fieldPath);
-    } else w.field(level, titleOf(w, field), goPlain(value));
-  }
-}
-
-// oxlint-disable-next-line max-params -- a walk down a tree
-function writeItem(w: DescribeWriter, level: number, item: Json, path: string): void {
-  if (item !== null && typeof item === 'object' && !isList(item))
-    writeContent(w, level, item, path);
-  else w.write(level, `${goPlain(item)}\n`);
+/** Lays out a map as fields, and any other value as a line. */
+function jsonRows(w: DescribeWriter, json: Json, path: string): Rows {
+  if (!isObject(json)) return goPlain(json);
+  return sortedEntries(json).map(([key, value]) => {
+    const at = `${path}.${key}`;
+    if (value === undefined || skipped.has(at)) return undefined;
+    const items = isObject(value) ? [value] : value;
+    return {
+      [titleOf(w, key)]: Array.isArray(items)
+        ? items.map((item) => jsonRows(w, item, at))
+        : goPlain(value),
+    };
+  });
 }
 
 const acronyms = ['API', 'URL', 'UID', 'OSB', 'GUID'];
+const words = /-|[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g;
+const wordsWithAcronyms = /[A-Z]{3,}[a-z]+|-|[A-Z]?[a-z]+|[A-Z]+(?![a-z])/g;
 
-/** `creationTimestamp` → `Creation Timestamp`. */
-function titleOf(w: DescribeWriter, field: string): string {
-  if (!/^[\p{L}-]+$/u.test(field)) return field;
+/** Turns a key such as `apiVersion` into `API Version`. */
+function titleOf(w: DescribeWriter, key: string): string {
+  if (/[^\p{L}-]/u.test(key)) return key;
   const keepsAcronyms = w.has('describeKeepsAcronyms');
-  const isLowered = w.has('describeLowersAcronyms') && !keepsAcronyms;
-  const word = keepsAcronyms
-    ? /[A-Z]{3,}[a-z]+|[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g
-    : /[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-/g;
-  return (field.match(word) ?? [field])
-    .map((part) => {
-      const upper = part.toUpperCase();
-      const rest = (isLowered ? part.toLowerCase() : part).slice(1);
-      return acronyms.includes(upper) ? upper : part.charAt(0).toUpperCase() + rest;
-    })
-    .join(' ');
+  const lowers = !keepsAcronyms && w.has('describeLowersAcronyms');
+  const capitalize = (word: string): string =>
+    acronyms.includes(word.toUpperCase())
+      ? word.toUpperCase()
+      : word.charAt(0).toUpperCase() + (lowers ? word.slice(1).toLowerCase() : word.slice(1));
+  return (key.match(keepsAcronyms ? wordsWithAcronyms : words) ?? [key]).map(capitalize).join(' ');
 }

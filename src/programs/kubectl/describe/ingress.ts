@@ -1,91 +1,62 @@
-/** `describe ingress`, `ingressclass`. Follows kubectl pkg/describe/describe.go IngressDescriber. */
-import type {
-  EndpointSlice,
-  Ingress,
-  IngressBackend,
-  IngressClass,
-  Service,
-} from '../../../api/types.gen.ts';
+/** `describe ingress`, `ingressclass`. The rules are those of kubectl pkg/describe/describe.go. */
+import type { Ingress, IngressBackend, IngressClass, Service } from '../../../api/types.gen.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import { ServerError, bareMessage } from '../errors.ts';
-import { itemsOf } from '../targets.ts';
-import { type Describer, type DescribeTarget, eventsOf, writeHead } from './describer.ts';
+import { type DescribeTarget, type Describer, eventsOf, writeHead } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { writeAnnotations, writeLabels } from './metadata.ts';
-import { endpointsText } from './service.ts';
-import type { DescribeWriter } from './writer.ts';
+import { annotationsText, distinctText, labelsText } from './metadata.ts';
+import { nonEmpty, table, writeRows } from './rows.ts';
+import { endpointsText, listSlices } from './service.ts';
 
 export const describeIngress: Describer = function* (w, subject) {
   const { metadata, spec, status } = subject.object as unknown as Ingress;
   const events = yield* eventsOf(subject);
-  w.field(0, 'Name', metadata.name);
-  writeLabels(w, 'Labels', metadata.labels);
-  w.field(0, 'Namespace', metadata.namespace);
-  const addresses = (status?.loadBalancer?.ingress ?? [])
-    .map(({ ip, hostname }) => ip || hostname || '')
-    .filter((address) => address !== '');
-  w.field(0, 'Address', [...new Set(addresses)].sort().join(','));
-  w.field(0, 'Ingress Class', spec?.ingressClassName ?? '<none>');
-  const fallback =
-    spec?.defaultBackend === undefined
-      ? '<default>'
-      : yield* backendText(subject, spec.defaultBackend);
-  w.field(0, 'Default backend', fallback);
-  writeTls(w, spec?.tls);
-  w.write(0, 'Rules:\n  Host\tPath\tBackends\n');
-  w.write(1, '----\t----\t--------\n');
-  const rules = (spec?.rules ?? []).filter(({ http }) => http !== undefined);
-  for (const { host, http } of rules) {
-    w.write(1, `${host || '*'}\t\n`);
-    for (const { path = '', backend } of http?.paths ?? []) {
-      w.write(2, `\t${path} \t${yield* backendText(subject, backend)}\n`);
-    }
+  const fallback = spec?.defaultBackend
+    ? yield* resolveBackend(subject, spec.defaultBackend)
+    : '<default>';
+  const routes: string[][] = [];
+  for (const { host, http } of spec?.rules ?? []) {
+    if (http) routes.push([host || '*', '']);
+    for (const { path = '', backend } of http?.paths ?? [])
+      routes.push(['  ', `${path} `, yield* resolveBackend(subject, backend)]);
   }
-  if (rules.length === 0) w.write(1, `*\t*\t${fallback}\n`);
-  writeAnnotations(w, 'Annotations', metadata.annotations);
+  writeRows(w, {
+    Name: metadata.name ?? '',
+    Labels: labelsText(metadata.labels),
+    Namespace: metadata.namespace ?? '',
+    Address: distinctText(status?.loadBalancer?.ingress?.map(({ ip, hostname }) => ip || hostname)),
+    'Ingress Class': spec?.ingressClassName ?? '<none>',
+    'Default backend': fallback,
+    TLS: nonEmpty(spec?.tls)?.map(
+      ({ secretName, hosts = [] }) =>
+        `${secretName ? `${secretName} terminates` : 'SNI routes'} ${hosts.join(',')}`,
+    ),
+    Rules: table(['Host', 'Path', 'Backends'], nonEmpty(routes) ?? [['*', '*', fallback]]),
+    Annotations: annotationsText(metadata.annotations),
+  });
   writeEvents(w, events);
 };
 
-function writeTls(w: DescribeWriter, tls: Ingress['spec']['tls'] = []): void {
-  if (tls.length === 0) return;
-  w.write(0, 'TLS:\n');
-  for (const { secretName = '', hosts } of tls) {
-    const names = (hosts ?? []).join(',');
-    w.write(1, secretName === '' ? `SNI routes ${names}\n` : `${secretName} terminates ${names}\n`);
-  }
-}
-
-/** Formats a backend and its endpoints: `web:80 (10.244.1.2:8080)`. */
-function* backendText(
-  { context, namespace }: DescribeTarget,
-  backend: IngressBackend,
+/** Formats a backend. For a Service, fetches the endpoints: `web:80 (10.244.1.2:8080)`. */
+function* resolveBackend(
+  subject: DescribeTarget,
+  { service, resource }: IngressBackend = {},
 ): Coroutine<string> {
-  const { service, resource } = backend;
-  if (service === undefined) {
-    return resource === undefined
-      ? ''
-      : `APIGroup: ${resource.apiGroup ?? '<none>'}, ` +
-          `Kind: ${resource.kind}, Name: ${resource.name}`;
-  }
-  const { name, port } = service;
-  const text = `${name}:${port?.number || (port?.name ?? '')}`;
+  if (!service)
+    return resource
+      ? `APIGroup: ${resource.apiGroup ?? '<none>'}, Kind: ${resource.kind}, Name: ${resource.name}`
+      : '';
+  const { number, name } = service.port ?? {};
+  const address = `${service.name}:${number || (name ?? '')}`;
   try {
-    const list = yield* context.request({
-      path: `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`,
-      query: { labelSelector: `kubernetes.io/service-name=${name}` },
-    });
-    const found = yield* context.request({
-      path: `/api/v1/namespaces/${namespace}/services/${name}`,
-    });
-    const ports = (found as unknown as Service).spec?.ports ?? [];
-    const servicePort = ports.findLast((one) =>
-      port?.number ? one.port === port.number : Boolean(port?.name) && one.name === port?.name,
-    );
-    const slices = itemsOf(list) as unknown as readonly EndpointSlice[];
-    return `${text} (${endpointsText(slices, servicePort?.name ?? '')})`;
+    const slices = yield* listSlices(subject, service.name);
+    const path = `/api/v1/namespaces/${subject.namespace}/services/${service.name}`;
+    const { spec } = (yield* subject.context.request({ path })) as unknown as Service;
+    const port = spec?.ports?.findLast((one) => (number ? one.port === number : one.name === name));
+    return `${address} (${endpointsText(slices, port?.name ?? '')})`;
   } catch (error) {
     if (!(error instanceof ServerError)) throw error;
-    return `${text} (<error: ${bareMessage(error)}>)`;
+    return `${address} (<error: ${bareMessage(error)}>)`;
   }
 }
 

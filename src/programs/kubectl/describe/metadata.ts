@@ -1,52 +1,55 @@
 /** Labels, annotations, tolerations and taints over several lines. */
 import type { Taint, Toleration } from '../../../api/types.gen.ts';
-import type { OwnerReference } from '../../../api/object.ts';
+import type { ObjectMeta, OwnerReference } from '../../../api/object.ts';
 import { lastAppliedKey } from '../three-way.ts';
+import { type Fields, stacked } from './rows.ts';
 import type { DescribeWriter } from './writer.ts';
 
 type Pairs = Readonly<Record<string, string>> | undefined;
 
+/** The number of characters after which an annotation or a volume attribute is cut. */
+const maxWidth = 140;
+
+export const truncate = (line: string): string =>
+  line.length > maxWidth ? `${line.slice(0, maxWidth)}...` : line;
+
+export const labelsText = (labels: Pairs): string =>
+  stacked(sortedEntries(labels).map(([key, value]) => `${key}=${value ?? ''}`));
+
+export function annotationsText(annotations: Pairs): string {
+  const shown = sortedEntries(annotations).filter(([key]) => key !== lastAppliedKey);
+  return stacked(
+    shown.flatMap(([key, value]) => {
+      const lines = (value ?? '').replace(/\n$/, '').split('\n');
+      const inline = `${key}: ${lines[0]}`;
+      const fits = lines.length === 1 && inline.length <= maxWidth;
+      return fits ? inline : [`${key}:`, ...lines.map((line) => truncate(`  ${line}`))];
+    }),
+  );
+}
+
+export const nameAndNamespace = ({ name, namespace }: ObjectMeta): Fields => ({
+  Name: name ?? '',
+  Namespace: namespace ?? '',
+});
+
+export const labelsAndAnnotations = ({ labels, annotations }: ObjectMeta): Fields => ({
+  Labels: labelsText(labels),
+  Annotations: annotationsText(annotations),
+});
+
 /** Writes `Title:  a=b`, one pair per line, sorted by key. */
 export function writeLabels(w: DescribeWriter, title: string, labels: Pairs): void {
-  writeLines(
-    w,
-    title,
-    Object.keys(labels ?? {})
-      .sort()
-      .map((key) => `${key}=${labels?.[key] ?? ''}`),
-  );
+  w.field(0, title, labelsText(labels));
 }
 
 /** Writes lines under one title, aligned with the first. */
 export function writeLines(w: DescribeWriter, title: string, lines: readonly string[]): void {
-  w.write(0, `${title}:\t${lines[0] ?? '<none>'}\n`);
-  for (const line of lines.slice(1)) w.write(0, `\t${line}\n`);
+  w.field(0, title, stacked(lines));
 }
 
-const maxAnnotationLength = 140;
-
 export function writeAnnotations(w: DescribeWriter, title: string, annotations: Pairs): void {
-  const keys = Object.keys(annotations ?? {})
-    .filter((key) => key !== lastAppliedKey)
-    .sort();
-  w.write(0, `${title}:\t`);
-  if (keys.length === 0) w.write(0, '<none>\n');
-  keys.forEach((key, i) => {
-    if (i > 0) w.write(0, '\t');
-    const value = (annotations?.[key] ?? '').replace(/\n$/, '');
-    if (value.length + key.length + 2 <= maxAnnotationLength && !value.includes('\n')) {
-      w.write(0, `${key}: ${value}\n`);
-      return;
-    }
-    w.write(0, `${key}:\n`);
-    for (const line of value.split('\n')) {
-      const shown =
-        line.length > maxAnnotationLength - 2
-          ? `${line.slice(0, maxAnnotationLength - 2)}...`
-          : line;
-      w.write(0, `\t  ${shown}\n`);
-    }
-  });
+  w.field(0, title, annotationsText(annotations));
 }
 
 export function writeTolerations(
@@ -54,22 +57,13 @@ export function writeTolerations(
   title: string,
   tolerations: readonly Toleration[] = [],
 ): void {
-  writeLines(w, title, sortByText(tolerations, ({ key = '' }) => key).map(tolerationText));
+  writeLines(w, title, sortByText(tolerations, ({ key }) => key ?? '').map(tolerationText));
 }
 
-function tolerationText({
-  key = '',
-  value = '',
-  effect = '',
-  operator,
-  tolerationSeconds,
-}: Toleration) {
-  let text = key;
-  if (value !== '') text += `=${value}`;
-  if (effect !== '') text += `:${effect}`;
-  if (operator === 'Exists' && value === '')
-    text += key !== '' || effect !== '' ? ' op=Exists' : 'op=Exists';
-  return tolerationSeconds === undefined ? text : `${text} for ${tolerationSeconds}s`;
+function tolerationText({ key, value, effect, operator, tolerationSeconds }: Toleration): string {
+  const taint = [key, value && `=${value}`, effect && `:${effect}`].join('');
+  const match = [taint, operator === 'Exists' && !value && 'op=Exists'].filter(Boolean).join(' ');
+  return tolerationSeconds === undefined ? match : `${match} for ${tolerationSeconds}s`;
 }
 
 export function writeTaints(w: DescribeWriter, title: string, taints: readonly Taint[] = []): void {
@@ -78,12 +72,20 @@ export function writeTaints(w: DescribeWriter, title: string, taints: readonly T
 
 /** `key=value:Effect`. */
 export function taintText({ key, value = '', effect }: Taint): string {
-  if (effect === '') return value === '' ? key : `${key}=${value}:`;
-  return value === '' ? `${key}:${effect}` : `${key}=${value}:${effect}`;
+  if (value) return `${key}=${value}:${effect}`;
+  return effect === '' ? key : `${key}:${effect}`;
 }
 
 export const sortByText = <T>(items: readonly T[], textOf: (item: T) => string): readonly T[] =>
   items.toSorted((a, b) => (textOf(a) < textOf(b) ? -1 : textOf(a) > textOf(b) ? 1 : 0));
+
+export const sortedEntries = <T>(
+  map: Readonly<Record<string, T>> | undefined,
+): readonly [string, T][] => sortByText(Object.entries(map ?? {}), ([key]) => key);
+
+/** Joins the distinct, non-empty texts by commas, sorted. */
+export const distinctText = (texts: readonly (string | undefined)[] = []): string =>
+  [...new Set(texts)].filter(Boolean).sort().join(',');
 
 /** Formats an object's controller like `ReplicaSet/web-5d4`, or returns undefined. */
 export function controllerText(metadata: {

@@ -1,28 +1,41 @@
 /** Writes the Pod template in a workload's description. */
-import type { PodTemplateSpec, TopologySpreadConstraint } from '../../../api/types.gen.ts';
 import { formatLabelSelector } from '../../../api/selectors.ts';
+import type {
+  Container,
+  PodTemplateSpec,
+  TopologySpreadConstraint,
+} from '../../../api/types.gen.ts';
 import { writeContainers } from './container.ts';
-import { sortByText, writeAnnotations, writeLabels, writeTolerations } from './metadata.ts';
+import { annotationsText, labelsText, sortByText, writeTolerations } from './metadata.ts';
+import { type Rows, ifSet, nonEmpty, stacked, writeRows } from './rows.ts';
 import { writeVolumes } from './volumes.ts';
 import type { DescribeWriter } from './writer.ts';
 
 export function writePodTemplate(w: DescribeWriter, template: PodTemplateSpec | undefined): void {
-  w.write(0, 'Pod Template:\n');
-  const spec = template?.spec;
-  writeLabels(w, '  Labels', template?.metadata?.labels);
-  const { annotations } = template?.metadata ?? {};
-  if (Object.keys(annotations ?? {}).length > 0) writeAnnotations(w, '  Annotations', annotations);
-  if (spec?.serviceAccountName) w.field(1, 'Service Account', spec.serviceAccountName);
-  const { initContainers = [], containers = [] } = spec ?? {};
-  if (initContainers.length > 0) {
-    writeContainers(w, { label: 'Init Containers', containers: initContainers, space: '  ' });
-  }
-  writeContainers(w, { label: 'Containers', containers, space: '  ' });
-  writeVolumes(w, spec?.volumes, '  ');
-  writeSpread(w, spec?.topologySpreadConstraints, '  ');
-  if (spec?.priorityClassName) w.field(1, 'Priority Class Name', spec.priorityClassName);
-  writeLabels(w, '  Node-Selectors', spec?.nodeSelector);
-  writeTolerations(w, '  Tolerations', spec?.tolerations);
+  const { metadata, spec } = template ?? {};
+  const annotations = metadata?.annotations ?? {};
+  const containerRows =
+    (label: string, containers: readonly Container[] = []): Rows =>
+    (_, space) =>
+      writeContainers(w, { label, containers, space });
+  writeRows(w, {
+    'Pod Template': [
+      {
+        Labels: labelsText(metadata?.labels),
+        Annotations: nonEmpty(Object.keys(annotations)) && annotationsText(annotations),
+        'Service Account': spec?.serviceAccountName || undefined,
+      },
+      nonEmpty(spec?.initContainers) && containerRows('Init Containers', spec?.initContainers),
+      containerRows('Containers', spec?.containers),
+      (_, space) => writeVolumes(w, spec?.volumes, space),
+      (_, space) => writeSpread(w, spec?.topologySpreadConstraints, space),
+      {
+        'Priority Class Name': spec?.priorityClassName || undefined,
+        'Node-Selectors': labelsText(spec?.nodeSelector),
+      },
+      (_, space) => writeTolerations(w, `${space}Tolerations`, spec?.tolerations),
+    ],
+  });
 }
 
 export function writeSpread(
@@ -30,18 +43,11 @@ export function writeSpread(
   constraints: readonly TopologySpreadConstraint[] = [],
   space = '',
 ): void {
-  if (constraints.length === 0) return;
-  w.write(0, `${space}Topology Spread Constraints:\t`);
-  sortByText(constraints, ({ topologyKey }) => topologyKey).forEach((constraint, i) => {
-    if (i > 0) w.write(0, `${space}\t`);
-    const { topologyKey, whenUnsatisfiable, maxSkew, labelSelector } = constraint;
-    const selector =
-      labelSelector === undefined
-        ? ''
-        : ` for selector ${formatLabelSelector(labelSelector as never)}`;
-    w.write(
-      0,
-      `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${selector}\n`,
-    );
-  });
+  const lines = sortByText(constraints, (one) => one.topologyKey).map((one) =>
+    [
+      `${one.topologyKey}:${one.whenUnsatisfiable} when max skew ${one.maxSkew} is exceeded`,
+      ifSet(one.labelSelector, (selector) => ` for selector ${formatLabelSelector(selector)}`),
+    ].join(''),
+  );
+  writeRows(w, { 'Topology Spread Constraints': nonEmpty(lines) && stacked(lines, space) }, space);
 }

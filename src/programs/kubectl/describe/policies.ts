@@ -1,109 +1,75 @@
 /**
  * `describe networkpolicy`, `poddisruptionbudget`, `priorityclass`.
- * Follows kubectl pkg/describe/describe.go.
+ * The rules are those of kubectl pkg/describe/describe.go.
  */
 import { formatLabels } from '../../../api/selectors.ts';
-import type { NetworkPolicy, PodDisruptionBudget, PriorityClass } from '../../../api/types.gen.ts';
+import type {
+  NetworkPolicy,
+  NetworkPolicyEgressRule,
+  NetworkPolicyIngressRule,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+  PodDisruptionBudget,
+  PriorityClass,
+} from '../../../api/types.gen.ts';
+import { goTimeText } from '../../../lib/go/text.ts';
 import { type Describer, eventsOf } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { writeAnnotations, writeLabels } from './metadata.ts';
+import { labelsAndAnnotations, nameAndNamespace } from './metadata.ts';
+import { type Rows, nonEmpty, writeRows } from './rows.ts';
 import { selectorText } from './workloads.ts';
-import { type DescribeWriter, orNone } from './writer.ts';
-import { goTimeText } from '../../../lib/go/text.ts';
-
-type PolicySpec = NonNullable<NetworkPolicy['spec']>;
-type IngressRule = NonNullable<PolicySpec['ingress']>[number];
-type Peer = NonNullable<IngressRule['from']>[number];
-type Port = NonNullable<IngressRule['ports']>[number];
+import { orNone } from './writer.ts';
 
 // oxlint-disable-next-line require-yield -- a policy's description needs nothing else
 export const describeNetworkPolicy: Describer = function* (w, { object }) {
   const { metadata, spec } = object as unknown as NetworkPolicy;
-  w.field(0, 'Name', metadata.name);
-  w.field(0, 'Namespace', metadata.namespace);
-  w.field(0, 'Created on', goTimeText(metadata.creationTimestamp));
-  writeLabels(w, 'Labels', metadata.labels);
-  writeAnnotations(w, 'Annotations', metadata.annotations);
-  w.write(0, 'Spec:\n');
-  w.write(1, 'PodSelector: ');
-  const pods = selectorText(spec?.podSelector);
-  w.write(
-    2,
-    pods === '<none>'
-      ? '<none> (Allowing the specific traffic to all pods in this namespace)\n'
-      : `${pods}\n`,
-  );
-  const types = spec?.policyTypes ?? [];
-  if (types.includes('Ingress')) {
-    w.write(1, 'Allowing ingress traffic:\n');
-    writeRules(
-      w,
-      incoming,
-      (spec?.ingress ?? []).map(({ ports, from }) => ({ ports, peers: from })),
-    );
-  } else w.write(1, 'Not affecting ingress traffic\n');
-  if (types.includes('Egress')) {
-    w.write(1, 'Allowing egress traffic:\n');
-    writeRules(
-      w,
-      outgoing,
-      (spec?.egress ?? []).map(({ ports, to }) => ({ ports, peers: to })),
-    );
-  } else w.write(1, 'Not affecting egress traffic\n');
-  w.write(1, `Policy Types: ${orNone(types.join(', '))}\n`);
+  const selector = selectorText(spec?.podSelector);
+  const note =
+    selector === '<none>' ? ' (Allowing the specific traffic to all pods in this namespace)' : '';
+  writeRows(w, {
+    ...nameAndNamespace(metadata),
+    'Created on': goTimeText(metadata.creationTimestamp),
+    ...labelsAndAnnotations(metadata),
+    Spec: [
+      `PodSelector:     ${selector}${note}`,
+      directions.map((direction) =>
+        spec?.policyTypes?.includes(direction.type)
+          ? { [`Allowing ${direction.name} traffic`]: trafficRows(direction, spec[direction.name]) }
+          : `Not affecting ${direction.name} traffic`,
+      ),
+      `Policy Types: ${orNone(spec?.policyTypes?.join(', '))}`,
+    ],
+  });
 };
 
-interface Direction {
-  readonly type: 'ingress' | 'egress';
-  readonly title: 'From' | 'To';
-  readonly end: 'source' | 'destination';
-}
+const directions = [
+  { type: 'Ingress', name: 'ingress', peers: 'from', title: 'From', end: 'source' },
+  { type: 'Egress', name: 'egress', peers: 'to', title: 'To', end: 'destination' },
+] as const;
 
-const incoming: Direction = { type: 'ingress', title: 'From', end: 'source' };
-const outgoing: Direction = { type: 'egress', title: 'To', end: 'destination' };
+const trafficRows = (
+  { name, peers, title, end }: (typeof directions)[number],
+  rules: readonly (NetworkPolicyIngressRule & NetworkPolicyEgressRule)[] | undefined,
+): Rows[] =>
+  nonEmpty(rules)?.map((rule, i) => [
+    i > 0 && '----------',
+    nonEmpty(rule.ports)?.map(portText) ?? 'To Port: <any> (traffic allowed to all ports)',
+    nonEmpty(rule[peers])?.map((peer) => ({ [title]: peerRows(peer) })) ??
+      `${title}: <any> (traffic not restricted by ${end})`,
+  ]) ?? [`<none> (Selected pods are isolated for ${name} connectivity)`];
 
-interface Rule {
-  readonly ports: readonly Port[] | undefined;
-  readonly peers: readonly Peer[] | undefined;
-}
+const portText = ({ port = '<nil>', endPort, protocol = 'TCP' }: NetworkPolicyPort): string =>
+  endPort === undefined
+    ? `To Port: ${port}/${protocol}`
+    : `To Port Range: ${port}-${endPort}/${protocol}`;
 
-function writeRules(
-  w: DescribeWriter,
-  { type, title, end }: Direction,
-  rules: readonly Rule[],
-): void {
-  if (rules.length === 0) {
-    w.write(2, `<none> (Selected pods are isolated for ${type} connectivity)\n`);
-  }
-  rules.forEach(({ ports = [], peers = [] }, i) => {
-    if (i > 0) w.write(2, '----------\n');
-    if (ports.length === 0) w.write(2, 'To Port: <any> (traffic allowed to all ports)\n');
-    for (const port of ports) w.write(2, `${portText(port)}\n`);
-    if (peers.length === 0) w.write(2, `${title}: <any> (traffic not restricted by ${end})\n`);
-    for (const peer of peers) {
-      w.write(2, `${title}:\n`);
-      writePeer(w, peer);
-    }
-  });
-}
-
-function portText({ port, endPort, protocol = 'TCP' }: Port): string {
-  const from = port ?? '<nil>';
-  return endPort === undefined
-    ? `To Port: ${from}/${protocol}`
-    : `To Port Range: ${from}-${endPort}/${protocol}`;
-}
-
-function writePeer(w: DescribeWriter, { podSelector, namespaceSelector, ipBlock }: Peer): void {
-  if (namespaceSelector !== undefined) {
-    w.write(3, `NamespaceSelector: ${selectorText(namespaceSelector)}\n`);
-  }
-  if (podSelector !== undefined) w.write(3, `PodSelector: ${selectorText(podSelector)}\n`);
-  if (namespaceSelector !== undefined || podSelector !== undefined || ipBlock === undefined) return;
-  w.write(3, 'IPBlock:\n');
-  w.write(4, `CIDR: ${ipBlock.cidr}\n`);
-  w.write(4, `Except: ${(ipBlock.except ?? []).join(', ')}\n`);
-}
+const peerRows = ({ namespaceSelector, podSelector, ipBlock }: NetworkPolicyPeer): Rows[] => [
+  namespaceSelector && `NamespaceSelector: ${selectorText(namespaceSelector)}`,
+  podSelector && `PodSelector: ${selectorText(podSelector)}`,
+  !(namespaceSelector ?? podSelector) && {
+    IPBlock: ipBlock && [`CIDR: ${ipBlock.cidr}`, `Except: ${ipBlock.except?.join(', ') ?? ''}`],
+  },
+];
 
 export const describePodDisruptionBudget: Describer = function* (w, subject) {
   const { metadata, spec, status } = subject.object as unknown as PodDisruptionBudget;

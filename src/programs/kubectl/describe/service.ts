@@ -1,63 +1,65 @@
 /** `describe service`, `endpoints`, `endpointslice`. */
 import { formatLabels } from '../../../api/selectors.ts';
-import type {
-  EndpointSlice,
-  Endpoints,
-  LoadBalancerIngress,
-  Service,
-  ServicePort,
-} from '../../../api/types.gen.ts';
+import type { EndpointSlice, Endpoints, Service } from '../../../api/types.gen.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
 import { itemsOf } from '../targets.ts';
-import { type Describer, eventsOf, writeHead } from './describer.ts';
+import { type DescribeTarget, type Describer, eventsOf, writeHead } from './describer.ts';
 import { writeEvents } from './events.ts';
+import { nonEmpty, writeRows } from './rows.ts';
 import { type DescribeWriter, orNone } from './writer.ts';
 
 export const describeService: Describer = function* (w, subject) {
-  const { metadata, spec, status } = subject.object as unknown as Service;
-  const list = yield* subject.context.request({
-    path: `/apis/discovery.k8s.io/v1/namespaces/${subject.namespace}/endpointslices`,
-    query: { labelSelector: `kubernetes.io/service-name=${subject.name}` },
-  });
-  const slices = itemsOf(list) as unknown as readonly EndpointSlice[];
+  const { metadata, spec = {}, status } = subject.object as unknown as Service;
+  const slices = yield* listSlices(subject, subject.name);
   const events = yield* eventsOf(subject);
   writeHead(w, metadata);
-  w.field(0, 'Selector', orNone(formatLabels(spec?.selector)));
-  w.field(0, 'Type', spec?.type);
-  if (spec?.ipFamilyPolicy) w.field(0, 'IP Family Policy', spec.ipFamilyPolicy);
-  w.field(0, 'IP Families', orNone((spec?.ipFamilies ?? []).join(',')));
-  w.field(0, 'IP', spec?.clusterIP);
-  w.field(0, 'IPs', orNone((spec?.clusterIPs ?? []).join(',')));
-  if (spec?.externalIPs?.length) w.field(0, 'External IPs', spec.externalIPs.join(','));
-  if (spec?.loadBalancerIP) w.field(0, 'Desired LoadBalancer IP', spec.loadBalancerIP);
-  if (spec?.externalName) w.field(0, 'External Name', spec.externalName);
-  const ingress = status?.loadBalancer?.ingress ?? [];
-  if (ingress.length > 0) w.field(0, 'LoadBalancer Ingress', ingress.map(ingressText).join(', '));
-  for (const port of spec?.ports ?? []) writePort(w, port, slices);
-  w.field(0, 'Session Affinity', spec?.sessionAffinity);
-  if (spec?.externalTrafficPolicy)
-    w.field(0, 'External Traffic Policy', spec.externalTrafficPolicy);
-  if (spec?.internalTrafficPolicy)
-    w.field(0, 'Internal Traffic Policy', spec.internalTrafficPolicy);
-  if (spec?.healthCheckNodePort) w.field(0, 'HealthCheck NodePort', spec.healthCheckNodePort);
-  if (spec?.loadBalancerSourceRanges?.length) {
-    w.field(0, 'LoadBalancer Source Ranges', spec.loadBalancerSourceRanges.join(','));
-  }
-  if (spec?.trafficDistribution && w.has('describeTrafficDistribution'))
-    w.field(0, 'Traffic Distribution', spec.trafficDistribution);
+  writeRows(w, [
+    {
+      Selector: orNone(formatLabels(spec.selector)),
+      Type: spec.type ?? '',
+      'IP Family Policy': spec.ipFamilyPolicy || undefined,
+      'IP Families': orNone(spec.ipFamilies?.join(',')),
+      IP: spec.clusterIP ?? '',
+      IPs: orNone(spec.clusterIPs?.join(',')),
+      'External IPs': nonEmpty(spec.externalIPs)?.join(','),
+      'Desired LoadBalancer IP': spec.loadBalancerIP || undefined,
+      'External Name': spec.externalName || undefined,
+      'LoadBalancer Ingress': nonEmpty(status?.loadBalancer?.ingress)
+        ?.map(({ ip, ipMode, hostname }) =>
+          ip ? ip + (ipMode === undefined ? '' : ` (${ipMode})`) : hostname,
+        )
+        .join(', '),
+    },
+    spec.ports?.map(({ name = '', port, protocol = 'TCP', targetPort, appProtocol, nodePort }) => ({
+      Port: `${name || '<unset>'}\t${port}/${protocol}`,
+      TargetPort: `${targetPort ?? port}/${protocol}`,
+      AppProtocol: (w.has('describeAppProtocol') && appProtocol) || undefined,
+      NodePort: nodePort ? `${name || '<unset>'}\t${nodePort}/${protocol}` : undefined,
+      Endpoints: endpointsText(slices, name),
+    })),
+    {
+      'Session Affinity': spec.sessionAffinity ?? '',
+      'External Traffic Policy': spec.externalTrafficPolicy || undefined,
+      'Internal Traffic Policy': spec.internalTrafficPolicy || undefined,
+      'HealthCheck NodePort': spec.healthCheckNodePort || undefined,
+      'LoadBalancer Source Ranges': nonEmpty(spec.loadBalancerSourceRanges)?.join(','),
+      'Traffic Distribution':
+        (w.has('describeTrafficDistribution') && spec.trafficDistribution) || undefined,
+    },
+  ]);
   writeEvents(w, events);
 };
 
-const ingressText = ({ ip, ipMode, hostname = '' }: LoadBalancerIngress): string =>
-  ip ? (ipMode === undefined ? ip : `${ip} (${ipMode})`) : hostname;
-
-function writePort(w: DescribeWriter, port: ServicePort, slices: readonly EndpointSlice[]): void {
-  const name = port.name || '<unset>';
-  const protocol = port.protocol ?? 'TCP';
-  w.field(0, 'Port', `${name}\t${port.port}/${protocol}`);
-  w.field(0, 'TargetPort', `${port.targetPort ?? port.port}/${protocol}`);
-  if (port.appProtocol && w.has('describeAppProtocol')) w.field(0, 'AppProtocol', port.appProtocol);
-  if (port.nodePort) w.field(0, 'NodePort', `${name}\t${port.nodePort}/${protocol}`);
-  w.field(0, 'Endpoints', endpointsText(slices, port.name ?? ''));
+/** Lists the EndpointSlices of a Service in the described object's namespace. */
+export function* listSlices(
+  { context, namespace }: DescribeTarget,
+  service: string,
+): Coroutine<readonly EndpointSlice[]> {
+  const list = yield* context.request({
+    path: `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`,
+    query: { labelSelector: `kubernetes.io/service-name=${service}` },
+  });
+  return itemsOf(list) as unknown as readonly EndpointSlice[];
 }
 
 /** Formats the first three ready endpoints of a port, and the number of others. */

@@ -1,144 +1,135 @@
-/** Volumes as describe shows them. Follows kubectl pkg/describe/describe.go describeVolumes. */
-import type { Volume } from '../../../api/types.gen.ts';
+/** Volumes as describe shows them. The rules are those of kubectl pkg/describe/describe.go. */
+import type { PersistentVolumeSpec, Volume, VolumeProjection } from '../../../api/types.gen.ts';
+import { sortedEntries, truncate } from './metadata.ts';
+import { type Rows, type Value, indented, nonEmpty, pairRows, stacked, writeRows } from './rows.ts';
 import type { DescribeWriter } from './writer.ts';
 
-type Lines = readonly (readonly [string, string | number | boolean | undefined])[];
+type Lines = readonly (readonly [string, Value])[];
 
-export function writeVolumes(w: DescribeWriter, volumes: readonly Volume[] = [], space = ''): void {
-  if (volumes.length === 0) {
-    w.write(0, `${space}Volumes:\t<none>\n`);
-    return;
-  }
-  w.write(0, `${space}Volumes:\n`);
-  for (const volume of volumes) {
-    w.write(1, `${space === '' ? '' : ' '}${volume.name}:\n`);
-    const lines = volumeFields(volume);
-    if (lines === undefined) w.write(1, '<unknown>\n');
-    else for (const [title, value] of lines) w.field(2, title, value);
-    if (volume.downwardAPI !== undefined) writeItems(w, volume.downwardAPI.items ?? []);
-  }
-}
+/** The fields of each source that an object can have. The first source that is set counts. */
+type Sources<T> = {
+  readonly [Key in keyof T]?: (source: NonNullable<T[Key]>) => Record<string, Value> | Lines;
+};
 
-function writeItems(
-  w: DescribeWriter,
-  items: NonNullable<NonNullable<Volume['downwardAPI']>['items']>,
-): void {
-  w.write(2, 'Items:\n');
-  for (const { fieldRef, resourceFieldRef, path } of items) {
-    if (fieldRef !== undefined) w.write(3, `${fieldRef.fieldPath} -> ${path}\n`);
-    if (resourceFieldRef !== undefined) w.write(3, `${resourceFieldRef.resource} -> ${path}\n`);
-  }
-}
+const csiType = 'CSI (a Container Storage Interface (CSI) volume source)';
 
-/** Returns the fields that describe a volume, or undefined for an unknown volume type. */
-export function volumeFields(volume: Volume): Lines | undefined {
-  const { hostPath, emptyDir, secret, configMap, persistentVolumeClaim: claim, nfs } = volume;
-  if (hostPath !== undefined) {
-    return [
-      ['Type', 'HostPath (bare host directory volume)'],
-      ['Path', hostPath.path],
-      ['HostPathType', hostPath.type ?? '<none>'],
-    ];
-  }
-  if (emptyDir !== undefined) {
-    return [
-      ['Type', "EmptyDir (a temporary directory that shares a pod's lifetime)"],
-      ['Medium', emptyDir.medium],
-      ['SizeLimit', emptyDir.sizeLimit ?? '<unset>'],
-    ];
-  }
-  if (secret !== undefined) {
-    return [
-      ['Type', 'Secret (a volume populated by a Secret)'],
-      ['SecretName', secret.secretName],
-      ['Optional', secret.optional ?? false],
-    ];
-  }
-  if (configMap !== undefined) {
-    return [
-      ['Type', 'ConfigMap (a volume populated by a ConfigMap)'],
-      ['Name', configMap.name],
-      ['Optional', configMap.optional ?? false],
-    ];
-  }
-  if (nfs !== undefined) {
-    return [
-      ['Type', 'NFS (an NFS mount that lasts the lifetime of a pod)'],
-      ['Server', nfs.server],
-      ['Path', nfs.path],
-      ['ReadOnly', nfs.readOnly ?? false],
-    ];
-  }
-  if (claim !== undefined) {
-    return [
-      [
-        'Type',
-        'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
-      ],
-      ['ClaimName', claim.claimName],
-      ['ReadOnly', claim.readOnly ?? false],
-    ];
-  }
-  return linesOfOthers(volume);
-}
+const volumeSources = {
+  hostPath: ({ path, type }) => ({
+    Type: 'HostPath (bare host directory volume)',
+    Path: path,
+    HostPathType: type ?? '<none>',
+  }),
+  emptyDir: ({ medium, sizeLimit }) => ({
+    Type: "EmptyDir (a temporary directory that shares a pod's lifetime)",
+    Medium: medium,
+    SizeLimit: sizeLimit ?? '<unset>',
+  }),
+  secret: ({ secretName, optional }) => ({
+    Type: 'Secret (a volume populated by a Secret)',
+    SecretName: secretName,
+    Optional: optional ?? false,
+  }),
+  configMap: ({ name, optional }) => ({
+    Type: 'ConfigMap (a volume populated by a ConfigMap)',
+    Name: name,
+    Optional: optional ?? false,
+  }),
+  nfs: ({ server, path, readOnly }) => ({
+    Type: 'NFS (an NFS mount that lasts the lifetime of a pod)',
+    Server: server,
+    Path: path,
+    ReadOnly: readOnly ?? false,
+  }),
+  persistentVolumeClaim: ({ claimName, readOnly }) => ({
+    Type: 'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)',
+    ClaimName: claimName,
+    ReadOnly: readOnly ?? false,
+  }),
+  downwardAPI: () => ({ Type: 'DownwardAPI (a volume populated by information about the pod)' }),
+  projected: ({ sources }): Lines => [
+    ['Type', 'Projected (a volume that contains injected data from multiple sources)'],
+    ...(sources ?? []).flatMap((source) => sourceFields(projectedSources, source) ?? []),
+  ],
+  gitRepo: ({ repository, revision }) => ({
+    Type: 'GitRepo (a volume that is pulled from git when the pod is created)',
+    Repository: repository,
+    Revision: revision,
+  }),
+  csi: ({ driver, fsType, readOnly }) => ({
+    Type: csiType,
+    Driver: driver,
+    FSType: fsType,
+    ReadOnly: readOnly ?? false,
+  }),
+  image: ({ reference, pullPolicy }) => ({
+    Type: 'Image (a container image or OCI artifact)',
+    Reference: reference,
+    PullPolicy: pullPolicy,
+  }),
+  ephemeral: () => ({
+    Type: 'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
+  }),
+} satisfies Sources<Volume>;
 
-function linesOfOthers({ downwardAPI, projected, csi, image, gitRepo, ephemeral }: Volume) {
-  if (downwardAPI !== undefined) {
-    return [['Type', 'DownwardAPI (a volume populated by information about the pod)']] as const;
-  }
-  if (projected !== undefined) return projectedLines(projected);
-  if (gitRepo !== undefined) {
-    return [
-      ['Type', 'GitRepo (a volume that is pulled from git when the pod is created)'],
-      ['Repository', gitRepo.repository],
-      ['Revision', gitRepo.revision],
-    ] as const;
-  }
-  if (csi !== undefined) {
-    return [
-      ['Type', 'CSI (a Container Storage Interface (CSI) volume source)'],
-      ['Driver', csi.driver],
-      ['FSType', csi.fsType],
-      ['ReadOnly', csi.readOnly ?? false],
-    ] as const;
-  }
-  if (image !== undefined) {
-    return [
-      ['Type', 'Image (a container image or OCI artifact)'],
-      ['Reference', image.reference],
-      ['PullPolicy', image.pullPolicy],
-    ] as const;
-  }
-  if (ephemeral !== undefined) {
-    return [
-      [
-        'Type',
-        'EphemeralVolume (an inline specification for a volume that gets created and ' +
-          'deleted with the pod)',
-      ],
-    ] as const;
+const projectedSources: Sources<VolumeProjection> = {
+  secret: ({ name, optional }) => ({ SecretName: name, Optional: optional ?? false }),
+  downwardAPI: () => ({ DownwardAPI: true }),
+  configMap: ({ name, optional }) => ({ ConfigMapName: name, Optional: optional ?? false }),
+  serviceAccountToken: ({ expirationSeconds }) => ({ TokenExpirationSeconds: expirationSeconds }),
+};
+
+const persistentSources: Sources<PersistentVolumeSpec> = {
+  hostPath: volumeSources.hostPath,
+  nfs: volumeSources.nfs,
+  local: ({ path }) => ({
+    Type: 'LocalVolume (a persistent volume backed by local storage on a node)',
+    Path: path,
+  }),
+  csi: ({ driver, fsType, volumeHandle, readOnly, volumeAttributes }) => ({
+    Type: csiType,
+    Driver: driver,
+    FSType: fsType,
+    VolumeHandle: volumeHandle,
+    ReadOnly: readOnly ?? false,
+    VolumeAttributes: stacked(
+      sortedEntries(volumeAttributes).map((pair) => `    ${truncate(pair.join('='))}`),
+      ' '.repeat(8),
+    ),
+  }),
+};
+
+function sourceFields<T>(sources: Sources<T>, object: T): Lines | undefined {
+  for (const key in sources) {
+    const source = object?.[key];
+    const fields = source && sources[key]?.(source);
+    if (fields) return Array.isArray(fields) ? fields : Object.entries(fields);
   }
   return undefined;
 }
 
-function projectedLines({ sources = [] }: NonNullable<Volume['projected']>): Lines {
-  return [
-    ['Type', 'Projected (a volume that contains injected data from multiple sources)'] as const,
-    ...sources.flatMap(({ secret, downwardAPI, configMap, serviceAccountToken: token }): Lines => {
-      if (secret !== undefined) {
-        return [
-          ['SecretName', secret.name],
-          ['Optional', secret.optional ?? false],
-        ];
-      }
-      if (downwardAPI !== undefined) return [['DownwardAPI', true]];
-      if (configMap !== undefined) {
-        return [
-          ['ConfigMapName', configMap.name],
-          ['Optional', configMap.optional ?? false],
-        ];
-      }
-      return token === undefined ? [] : [['TokenExpirationSeconds', token.expirationSeconds]];
-    }),
-  ];
+export function writeVolumes(w: DescribeWriter, volumes: readonly Volume[] = [], space = ''): void {
+  const rows = volumes.map((volume): Rows => {
+    const fields = volumeFields(volume);
+    const items = volume.downwardAPI?.items?.map(({ fieldRef, resourceFieldRef, path }) => [
+      fieldRef && `${fieldRef.fieldPath} -> ${path}`,
+      resourceFieldRef && `${resourceFieldRef.resource} -> ${path}`,
+    ]);
+    return [
+      `${space && ' '}${volume.name}:`,
+      fields
+        ? indented(2, [pairRows(fields), { Items: volume.downwardAPI && [items] }])
+        : '<unknown>',
+    ];
+  });
+  writeRows(w, { [`${space}Volumes`]: nonEmpty(rows) ?? '<none>' });
+}
+
+/** Returns the fields that describe a volume, or undefined for an unknown volume type. */
+export function volumeFields(volume: Volume): Lines | undefined {
+  return sourceFields<Volume>(volumeSources, volume);
+}
+
+export function persistentSourceRows(spec: PersistentVolumeSpec): Rows {
+  const fields = sourceFields(persistentSources, spec);
+  return fields ? indented(2, pairRows(fields)) : '<unknown>';
 }

@@ -2,15 +2,22 @@
 import { formatLabelSelector, formatLabels } from '../../../api/selectors.ts';
 import type {
   DaemonSet,
-  PersistentVolumeClaim,
   ReplicaSet,
   ReplicationController,
   StatefulSet,
 } from '../../../api/types.gen.ts';
 import { type Describer, eventsOf, podsStatus } from './describer.ts';
 import { writeEvents } from './events.ts';
-import { controllerText, writeAnnotations, writeLabels } from './metadata.ts';
+import {
+  controllerText,
+  labelsAndAnnotations,
+  labelsText,
+  nameAndNamespace,
+  writeAnnotations,
+  writeLabels,
+} from './metadata.ts';
 import { writePodTemplate } from './pod-template.ts';
+import { indented, nonEmpty, writeRows } from './rows.ts';
 import { type DescribeWriter, orNone, rfc1123 } from './writer.ts';
 
 /** Formats a label selector for list requests and `Selector:` lines: `app=web,tier=front`. */
@@ -94,47 +101,40 @@ export const describeStatefulSet: Describer = function* (w, subject) {
   const selector = selectorText(spec?.selector);
   const pods = yield* podsStatus(subject, selector, metadata.uid);
   const events = yield* eventsOf(subject);
-  w.field(0, 'Name', metadata.name);
-  w.field(0, 'Namespace', metadata.namespace);
-  w.field(0, 'CreationTimestamp', rfc1123(metadata.creationTimestamp));
-  w.field(0, 'Selector', selector);
-  writeLabels(w, 'Labels', metadata.labels);
-  writeAnnotations(w, 'Annotations', metadata.annotations);
-  const {
-    serviceName,
-    podManagementPolicy,
-    persistentVolumeClaimRetentionPolicy: retention,
-  } = (w.has('describeStatefulSetPolicies') ? spec : undefined) ?? {};
-  if (serviceName) w.field(0, 'Service Name', serviceName);
-  if (podManagementPolicy) w.field(0, 'Pod Management Policy', podManagementPolicy);
-  w.field(0, 'Replicas', `${spec?.replicas ?? 1} desired | ${status?.replicas ?? 0} total`);
-  w.field(0, 'Update Strategy', spec?.updateStrategy?.type);
-  const rolling = spec?.updateStrategy?.rollingUpdate;
-  if (rolling?.partition !== undefined) w.field(1, 'Partition', rolling.partition);
-  if (rolling?.maxUnavailable !== undefined) w.field(1, 'MaxUnavailable', rolling.maxUnavailable);
-  if (retention !== undefined) {
-    w.write(0, 'Persistent Volume Claim Retention Policy:\n');
-    w.field(1, 'WhenDeleted', retention.whenDeleted);
-    w.field(1, 'WhenScaled', retention.whenScaled);
-  }
-  w.field(0, 'Pods Status', pods);
-  writePodTemplate(w, spec?.template);
-  writeClaims(w, spec?.volumeClaimTemplates as readonly PersistentVolumeClaim[] | undefined);
+  const policies = w.has('describeStatefulSetPolicies') ? spec : undefined;
+  const retention = policies?.persistentVolumeClaimRetentionPolicy;
+  const { type, rollingUpdate } = spec?.updateStrategy ?? {};
+  const claims = spec?.volumeClaimTemplates?.map(({ metadata, spec }) => ({
+    Name: metadata?.name ?? '',
+    StorageClass: spec?.storageClassName ?? '',
+    Labels: labelsText(metadata?.labels),
+    Annotations: labelsText(metadata?.annotations),
+    Capacity: spec?.resources?.requests?.['storage'] ?? '<default>',
+    'Access Modes': `[${spec?.accessModes?.join(' ') ?? ''}]`,
+  }));
+  writeRows(w, [
+    {
+      ...nameAndNamespace(metadata),
+      CreationTimestamp: rfc1123(metadata.creationTimestamp),
+      Selector: selector,
+      ...labelsAndAnnotations(metadata),
+      'Service Name': policies?.serviceName || undefined,
+      'Pod Management Policy': policies?.podManagementPolicy || undefined,
+      Replicas: `${spec?.replicas ?? 1} desired | ${status?.replicas ?? 0} total`,
+      'Update Strategy': type ?? '',
+    },
+    indented(2, {
+      Partition: rollingUpdate?.partition,
+      MaxUnavailable: rollingUpdate?.maxUnavailable,
+    }),
+    {
+      'Persistent Volume Claim Retention Policy': retention && [
+        { WhenDeleted: retention.whenDeleted ?? '', WhenScaled: retention.whenScaled ?? '' },
+      ],
+      'Pods Status': pods,
+    },
+    () => writePodTemplate(w, spec?.template),
+    { 'Volume Claims': nonEmpty(claims) ?? '<none>' },
+  ]);
   writeEvents(w, events);
 };
-
-function writeClaims(w: DescribeWriter, claims: readonly PersistentVolumeClaim[] = []): void {
-  if (claims.length === 0) {
-    w.write(0, 'Volume Claims:\t<none>\n');
-    return;
-  }
-  w.write(0, 'Volume Claims:\n');
-  for (const { metadata, spec } of claims) {
-    w.field(1, 'Name', metadata.name);
-    w.field(1, 'StorageClass', spec?.storageClassName);
-    writeLabels(w, '  Labels', metadata.labels);
-    writeLabels(w, '  Annotations', metadata.annotations);
-    w.field(1, 'Capacity', spec?.resources?.requests?.['storage'] ?? '<default>');
-    w.field(1, 'Access Modes', `[${(spec?.accessModes ?? []).join(' ')}]`);
-  }
-}
