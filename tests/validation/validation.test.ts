@@ -107,3 +107,12 @@ describe.each([
     },
   );
 });
+
+test.each([
+  ['secrets', { data: { password: null } }, 201],
+  ['configmaps', { binaryData: { logo: null } }, 201],
+])('answers a request for %s with a null value', (plural, fields, status) => {
+  const url = `/api/v1/namespaces/default/${plural}`;
+  const body = { metadata: { name: 'a' }, ...fields };
+  expect(startRig().request({ method: 'POST', path: url, body }).status).toBe(status);
+});

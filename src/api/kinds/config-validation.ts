@@ -41,7 +41,7 @@ type Data = Readonly<Record<string, string>>;
 
 const maxBytes = 1024 * 1024;
 const sizeOf = (data: Data | undefined, measure: (value: string) => number): number =>
-  Object.values(data ?? {}).reduce((sum, value) => sum + measure(value), 0);
+  Object.values(data ?? {}).reduce((sum, value) => sum + measure(value ?? ''), 0);
 
 const dataKey = format(isConfigMapKey);
 const eachKey =

@@ -48,7 +48,7 @@ export function checkPodResources(errors: Errors, spec: PodSpec, path: string): 
     const detail = `must be greater than or equal to aggregate container requests of ${writeResources(totals)[name]}`;
     errors.push(invalid(at(child(path, 'requests'), name), requests[name], detail));
   }
-  for (const [index, container] of spec.containers.entries()) {
+  for (const [index, container] of (spec.containers ?? []).entries()) {
     const own = container.resources?.limits;
     for (const name of exceeding(readResources(own), readResources(limits))) {
       const detail = `must be less than or equal to pod limits of ${limits[name]}`;
