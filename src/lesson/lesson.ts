@@ -1,6 +1,7 @@
 /** A lesson as data: its tasks, and the conditions that show they are done. No code, no prose. */
 import type { ControlGroup } from '../lib/controls.ts';
 import type { RequestTarget } from '../trace/goal-request.ts';
+import type { ForbiddenEffects } from './review/review.ts';
 import type { LessonWorld } from './lesson-world.ts';
 import type { VisitorsInput } from '../lib/traffic/visitors.ts';
 
@@ -194,10 +195,14 @@ export interface Condition {
   readonly history?: CommandRule;
   /** An answer that the learner types or clicks. */
   readonly answer?: AnswerRule;
+  /** None of these side effects has appeared since the step started. */
+  readonly forbid?: ForbiddenEffects;
 }
 
 export interface Goal extends Condition {
   readonly id: string;
+  /** The question of a repair's review that it answers. Without it, the goal is about the symptom. */
+  readonly about?: 'cause' | 'side-effects';
   /** For `assert`, `error`, `traffic` and `request`: one of the world's clusters. Defaults to the first. */
   readonly cluster?: string;
   /** For `always` and `never`: the condition must hold until this is true, which must happen. */

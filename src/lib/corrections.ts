@@ -64,6 +64,8 @@ export const corrections = {
   upgradeRunsJob: '1.1.0',
   /** The default roles have more of the rules that Kubernetes 1.35 to 1.37 added. */
   newerDefaultRoles: '1.1.0',
+  /** A task's goals must outlast the probes' thresholds, and in a repair the replacement of the Pods. */
+  lastingRepairs: '1.1.0',
 } as const satisfies Record<string, keyof typeof revisions>;
 
 export type Correction = keyof typeof corrections;

@@ -71,6 +71,11 @@ export class ClusterState {
     return (this.kinds.get(kind) as ReadonlyMap<string, T> | undefined) ?? none;
   }
 
+  /** The kinds that have had objects. */
+  get kindNames(): string[] {
+    return [...this.kinds.keys()];
+  }
+
   /** Returns the newest version of an object. */
   find<T extends ApiObject>(kind: string, name: string, namespace?: string): T | undefined {
     for (const object of this.of<T>(kind).values()) {

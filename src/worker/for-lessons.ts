@@ -84,3 +84,5 @@ export {
 export { missingObjects } from '../lesson/missing-objects.ts';
 export { helpLevelIn } from '../lesson/help-level.ts';
 export { incidentPhase } from '../lesson/incident/phase.ts';
+export type { Difference, RepairReview, SideEffect } from '../lesson/review/review.ts';
+export type { Reviewed } from '../lesson/review/reviewed-task.ts';

@@ -9,6 +9,7 @@ import { readExamEntry, valueOf } from '../../lesson/exam/read/read-exam.ts';
 import { readTask, readTaskToCheck } from '../../lesson/exam/read/read-task.ts';
 import { UsageError } from '../command.ts';
 import { readerOf } from './folder.ts';
+import { printReview } from './print-review.ts';
 
 /** Returns ids such as `exams/cka-1`, `tasks/drain-a-node` and `drills/scale-up`. */
 export const practiceIn = (folder: string): string[] =>
@@ -55,6 +56,7 @@ export function playTask(
   }
   console.log(candidate.transcript);
   if (!isReady) throw new UsageError('the setup fails, or "until" stays false', 1);
+  if (!id.startsWith('drills/')) printReview(candidate.session, task);
   const score = candidate.handIn();
   console.log(`\n${describeScore(score, '\n')}\n${score.points} of ${task.points} points`);
   return 0;

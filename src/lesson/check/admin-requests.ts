@@ -1,12 +1,16 @@
-/** Sends the administrator's requests with which a snapshot is restored. */
+/** Sends the administrator's requests with which a snapshot is restored, or a review replaces Pods. */
 import { kindByGvk } from '../../api/kinds/index.ts';
 import type { ApiObject } from '../../api/object.ts';
 import type { CustomResourceDefinition } from '../../api/types.gen.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { adminCredentialOf } from '../../world/disks/cluster-kubeconfigs.ts';
-import type { Learner } from './learner.ts';
+import type { Input, World } from '../../world/index.ts';
 
-type Client = Pick<Learner, 'world' | 'state' | 'enter'>;
+interface Client {
+  readonly world: World;
+  readonly state: ClusterState;
+  enter(input: Input, ms: number): void;
+}
 type SendRequest = (method: string, object: ApiObject, body: unknown) => void;
 
 const defaultCredential = {

@@ -69,6 +69,8 @@ export interface Task {
   readonly host: string | undefined;
   readonly conditions: readonly Condition[];
   readonly docs: readonly DocLink[];
+  /** Whether it asks for a repair, whose goals must also be met after the Pods are replaced. */
+  readonly isRepair: boolean;
   readonly points: number;
   readonly goals: readonly TaskGoal[];
   /** The edition of those goals. */
@@ -100,6 +102,8 @@ export function taskInEdition(task: Task, edition = 1): Task {
 
 export interface TaskGoal {
   readonly id: string;
+  /** As in a lesson's goal. `evidence` is no part of the repair, and is not tested again with new Pods. */
+  readonly about?: NonNullable<Goal['about']> | 'evidence';
   /** 0 for a goal that only guards others. */
   readonly points: number;
   /** Goals that must also be met, or this one earns nothing. */

@@ -8,17 +8,20 @@ import type { TimedInput, World } from '../../world/index.ts';
 import type { GoalView, Lesson, LessonView } from '../lesson.ts';
 import { Progress } from '../progress/progress.ts';
 import { judgeScript } from './condition-setup.ts';
-import { type CommandTest, type Task, taskInEdition, taskStep } from './exam.ts';
+import { type CommandTest, type Task, type TaskGoal, taskInEdition, taskStep } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 import { valuesOf } from '../goals/finding/finding-values.ts';
 import { RecoveryTracker } from './recovery.ts';
 import type { GoalScore, Moment, TaskScore } from './score.ts';
 import { RequestJudge } from './request-judge.ts';
+import { hasCorrection, revisionOf } from '../../lib/corrections.ts';
+import type { Relapse } from '../review/review.ts';
+import { probeThresholdMs, replacePods } from '../review/trials.ts';
 
 /** A state counts once it has lasted this long, so a crashing Pod is not ready by chance. */
 const stableMs: Ms = 5_000;
 /** The same for a goal that is met late or after a restart, as a crash loop would meet it too. */
-const confirmMs: Ms = 2 * 60_000;
+const minConfirmMs: Ms = 2 * 60_000;
 /** The time between two looks at a cluster that runs on. */
 const recheckMs: Ms = 5_000;
 const commandLimitMs: Ms = 60_000;
@@ -37,13 +40,17 @@ interface GoalHistory {
   /** Since when it has been met, or has been wrong in this way. */
   readonly since: Ms;
   readonly lostAt: Ms | undefined;
+  /** Whether it has ever changed from missed to met. */
+  readonly wasEarned: boolean;
 }
 
 /** Returns the task's lesson with its goals. One more is never met, so the step is never solved. */
 export function judgedLesson({ module, goals }: Task): Lesson {
   const states = goals.flatMap(({ test }) => ('state' in test ? [test.state] : []));
   const step = { id: taskStep, goals: [...states, { id: '', cel: 'false' }], hints: [] };
-  return { ...module.lesson, steps: [step] };
+  // An incident's setup names its visitors.
+  const { setup } = module.lesson.steps[0] ?? {};
+  return { ...module.lesson, steps: [{ ...step, ...(setup && { setup }) }] };
 }
 
 /** Whether an input does more than open the console and log in. */
@@ -51,6 +58,29 @@ const isWork = ({ input }: TimedInput): boolean =>
   input.type === 'line'
     ? !/^(ssh [\w-]+|exit)?$/.test(input.text.trim())
     : input.type !== 'resize' && !('hangsUp' in input);
+
+/** The judge's own deletions must not break a goal about side effects, or about the past. */
+const mustOutlastPods = ({ about, test }: TaskGoal): boolean =>
+  (about === undefined || about === 'cause') &&
+  !('state' in test && (test.state.always ?? test.state.never ?? test.state.history));
+
+/** Gives each met goal its points, unless it needs one that is missed. */
+function withPoints(all: readonly TaskGoal[], tested: readonly GoalScore[]): TaskScore {
+  const goals: GoalScore[] = [];
+  for (const [i, { needs, points }] of all.entries()) {
+    const own = tested[i] as GoalScore;
+    const unmet = goals.find(
+      (other) => needs.includes(other.id) && (!other.isMet || other.blockedBy !== undefined),
+    );
+    const blockedBy = own.isMet ? unmet && (unmet.blockedBy ?? unmet.id) : undefined;
+    goals.push({
+      ...own,
+      points: own.isMet && blockedBy === undefined ? points : 0,
+      ...(blockedBy !== undefined && { blockedBy }),
+    });
+  }
+  return { points: goals.reduce((sum, { points }) => sum + points, 0), goals };
+}
 
 export class TaskJudge {
   readonly progress: Progress;
@@ -63,6 +93,9 @@ export class TaskJudge {
   private readonly histories = new Map<string, GoalHistory>();
   private lastView: LessonView | undefined;
   private begunAt: Ms = 0;
+  private confirmMs = minConfirmMs;
+  /** The workloads whose new Pods did not become ready. Undefined unless the Pods were replaced. */
+  notReplaced: readonly Relapse[] | undefined;
   private running = { run: firstRun, output: '', code: undefined as number | undefined };
 
   /** @param edition that of the session's `begin` move. */
@@ -96,18 +129,74 @@ export class TaskJudge {
   /**
    * Lets the cluster settle and its back-offs run out, and returns the score of one moment.
    * @param inputs those of the session.
+   * @param onSettled is called before a test changes the cluster.
    */
-  judge(world: World, inputs: readonly TimedInput[]): TaskScore {
+  judge(world: World, inputs: readonly TimedInput[], onSettled?: () => void): TaskScore {
+    const handedInAt = world.now;
+    const hasWorked = inputs.some((timed) => timed.at >= this.begunAt && isWork(timed));
+    // A challenge's learner sees the goals, and has already waited for the back-offs.
+    const isChallenge = this.task.module.lesson.kind !== 'task';
+    const mustLast = isChallenge || hasCorrection(revisionOf(world.plan.book), 'lastingRepairs');
+    world.runUntil(handedInAt + this.task.settleMs);
+    if (mustLast && hasWorked) this.outlastProbes(world, handedInAt);
+    const moments =
+      this.isLegacy || !hasWorked || isChallenge
+        ? [this.metSince(world.now - stableMs)]
+        : this.runOn(world, handedInAt);
+    const score = this.bestScore(world, handedInAt, moments, onSettled);
+    return mustLast && hasWorked && this.task.isRepair && score.points > 0
+      ? this.scoreWithNewPods(world, handedInAt, score)
+      : score;
+  }
+
+  /** Lets the cluster settle as after a hand-in, and tests nothing. */
+  settle(world: World): void {
     const handedInAt = world.now;
     world.runUntil(handedInAt + this.task.settleMs);
-    const hasWorked = inputs.some((timed) => timed.at >= this.begunAt && isWork(timed));
-    if (this.isLegacy || !hasWorked)
-      return this.score(world, handedInAt, this.metSince(world.now - stableMs));
-    const moments = this.runOn(world, handedInAt);
-    // Test commands may change the cluster, so they run only once, at the last moment.
-    if (this.hasCommands) return this.score(world, handedInAt, [...moments].at(-1) ?? []);
+    Array.from(this.runOn(world, handedInAt));
+  }
+
+  private outlastProbes(world: World, handedInAt: Ms): void {
+    const thresholdMs = probeThresholdMs(world, this.cluster, this.begunAt);
+    this.confirmMs = Math.max(minConfirmMs, thresholdMs);
+    world.runUntil(Math.max(world.now, handedInAt + thresholdMs));
+  }
+
+  private bestScore(
+    world: World,
+    handedInAt: Ms,
+    moments: Iterable<readonly string[]>,
+    onSettled?: () => void,
+  ): TaskScore {
+    // Test commands may change the cluster, so they run only at the last moment.
+    if (this.hasCommands) {
+      const met = [...moments].at(-1) ?? [];
+      onSettled?.();
+      return this.score(world, handedInAt, met);
+    }
     const scores = Array.from(moments, (met) => this.score(world, handedInAt, met));
+    onSettled?.();
     return scores.reduce((best, score) => (score.points > best.points ? score : best));
+  }
+
+  /** Replaces the Pods, and tests the met goals again. That can only lose points. */
+  private scoreWithNewPods(world: World, handedInAt: Ms, first: TaskScore): TaskScore {
+    const tested = this.task.goals.filter(
+      (goal, i) => first.goals[i]?.isMet && mustOutlastPods(goal),
+    );
+    if (tested.length === 0) return first;
+    const met = (): string[] => this.metSince(world.now - stableMs);
+    this.notReplaced = replacePods(world, this.cluster, () =>
+      tested.every(({ id, test }) => !('state' in test) || met().includes(id)),
+    );
+    if (this.notReplaced === undefined) return first;
+    const lost = this.testGoals(tested, world, handedInAt, met()).filter(({ isMet }) => !isMet);
+    const moment = { is: 'end', at: handedInAt } as const;
+    const goals = first.goals.map((goal): GoalScore => {
+      const again = lost.find(({ id }) => id === goal.id);
+      return again ? { ...again, moment, lostAfter: 'new-pods' } : goal;
+    });
+    return withPoints(this.task.goals, goals);
   }
 
   private get hasCommands(): boolean {
@@ -124,7 +213,7 @@ export class TaskJudge {
     let limitMs = 0;
     for (; ; world.runUntil(world.now + recheckMs)) {
       const { now } = world;
-      const met = this.metSince(Math.max(trustedAt, now - confirmMs));
+      const met = this.metSince(Math.max(trustedAt, now - this.confirmMs));
       if (met.join() !== previous) yield met;
       previous = met.join();
       const open = this.task.goals
@@ -137,7 +226,7 @@ export class TaskJudge {
         open.length > 0 || (this.hasCommands && this.recovery.isRecovering(handedInAt, now));
       if (!isConfirming && !mayImprove) return;
       limitMs = Math.max(limitMs, this.recovery.limitMs, this.task.settleMs);
-      if (now >= handedInAt + limitMs + (isConfirming ? confirmMs : 0)) return;
+      if (now >= handedInAt + limitMs + (isConfirming ? this.confirmMs : 0)) return;
     }
   }
 
@@ -150,7 +239,7 @@ export class TaskJudge {
 
   /** Returns when the containers that may be between two crashes were restarted. */
   private recentRestarts({ now, plan }: World): Ms[] {
-    return this.recovery.restartTimes(plan.epoch).filter((at) => now - at < confirmMs);
+    return this.recovery.restartTimes(plan.epoch).filter((at) => now - at < this.confirmMs);
   }
 
   /**
@@ -158,32 +247,26 @@ export class TaskJudge {
    * @param met the ids of the state goals that count.
    */
   private score(world: World, handedInAt: Ms, met: readonly string[]): TaskScore {
+    return withPoints(this.task.goals, this.testGoals(this.task.goals, world, handedInAt, met));
+  }
+
+  /** Returns whether each goal is met, without points. */
+  private testGoals(
+    goals: readonly TaskGoal[],
+    world: World,
+    handedInAt: Ms,
+    met: readonly string[],
+  ): GoalScore[] {
     // Read the state first: the commands may change it.
-    const { goals: all } = this.task;
     const findings = this.progress.explainGoals();
-    const states = all.map(({ id }) =>
+    const states = goals.map(({ id }) =>
       this.scoreState(id, handedInAt, met.includes(id), findings[id]),
     );
-    const goals: GoalScore[] = [];
-    for (const [i, goal] of all.entries()) {
-      const { id, test, needs, points } = goal;
-      const own =
-        'request' in test
-          ? this.requests.score(id, test.request, world, handedInAt)
-          : 'command' in test
-            ? this.scoreCommand(id, test.command, world, handedInAt)
-            : states[i];
-      const unmet = goals.find(
-        (other) => needs.includes(other.id) && (!other.isMet || other.blockedBy !== undefined),
-      );
-      const blockedBy = own?.isMet ? unmet && (unmet.blockedBy ?? unmet.id) : undefined;
-      goals.push({
-        ...(own as GoalScore),
-        points: own?.isMet && blockedBy === undefined ? points : 0,
-        ...(blockedBy !== undefined && { blockedBy }),
-      });
-    }
-    return { points: goals.reduce((sum, { points }) => sum + points, 0), goals };
+    return goals.map(({ id, test }, i) => {
+      if ('request' in test) return this.requests.score(id, test.request, world, handedInAt);
+      if ('command' in test) return this.scoreCommand(id, test.command, world, handedInAt);
+      return states[i] as GoalScore;
+    });
   }
 
   private observe(at: Ms): void {
@@ -206,6 +289,7 @@ export class TaskJudge {
         actual,
         since: at,
         lostAt: isLost ? at : before?.lostAt,
+        wasEarned: before !== undefined && (before.wasEarned || goal.isMet),
       });
     }
   }
@@ -218,7 +302,7 @@ export class TaskJudge {
   ): GoalScore | undefined {
     const history = this.histories.get(id);
     if (history === undefined) return undefined;
-    const { view, since, lostAt } = history;
+    const { view, since, lostAt, wasEarned } = history;
     if (isMet) return { id, points: 0, isMet };
     const changed: Moment | undefined =
       lostAt === undefined
@@ -235,6 +319,7 @@ export class TaskJudge {
       points: 0,
       isMet: false,
       moment,
+      ...(wasEarned && (lostAt ?? 0) > handedInAt && { lostAfter: 'waiting' }),
       ...(why && { why }),
       ...(finding && { finding }),
     };

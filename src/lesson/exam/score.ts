@@ -5,6 +5,7 @@ import type { Condition } from './conditions.ts';
 import { type Exam, rightOption } from './exam.ts';
 import type { Finding } from '../goals/finding/finding.ts';
 import type { ExamHabit } from './habits/habit.ts';
+import type { Trial } from '../review/review.ts';
 
 export interface GoalScore {
   readonly id: string;
@@ -12,6 +13,8 @@ export interface GoalScore {
   readonly isMet: boolean;
   /** Set if it is met, but earns nothing because this other goal is not. */
   readonly blockedBy?: string;
+  /** Set if it was met at the hand-in, but did not last. */
+  readonly lostAfter?: Trial;
   /** The reason why it is missed. Absent if it became true only in the last seconds. */
   readonly why?: UnmetReason | StoredReason;
   /** For a goal on the cluster's state: the fact that makes it false. */

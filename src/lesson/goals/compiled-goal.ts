@@ -1,13 +1,15 @@
 /** Compiles a goal's expressions, and finds the kinds that it depends on. */
 import { type CompiledRule, compileRule } from './command-goal.ts';
 import { requiresVariables, variableKinds } from './container-variables.ts';
-import { callKind, lineKind, visitorKind } from './pseudo-kinds.ts';
+import { anyObjectKind, callKind, lineKind, visitorKind } from './pseudo-kinds.ts';
 import type { CompiledExpression, LessonScope } from './scope.ts';
 import type { AnswerRule, Goal, PartialObject, RequestTest, Traffic } from '../lesson.ts';
 import { visitorLimitsIn } from './finding/visitor-conditions.ts';
+import type { ForbiddenEffects } from '../review/review.ts';
 
 export interface CompiledGoal {
   readonly id: string;
+  readonly about: Goal['about'];
   readonly cluster: string | undefined;
   readonly test: GoalTest;
   /** Ends the period that an `always` or `never` goal covers. */
@@ -23,6 +25,7 @@ export interface CompiledGoal {
 export type GoalTest =
   | { readonly type: 'cel' | 'always' | 'never' | 'eventually'; readonly expr: CompiledExpression }
   | { readonly type: 'assert' | 'error'; readonly part: PartialObject }
+  | { readonly type: 'forbid'; readonly forbidden: ForbiddenEffects }
   | { readonly type: 'traffic'; readonly traffic: Traffic }
   | { readonly type: 'request'; readonly request: RequestTest }
   | { readonly type: 'history'; readonly rule: CompiledRule }
@@ -41,6 +44,7 @@ export function compileGoal(scope: LessonScope, goal: Goal): CompiledGoal {
       : [];
   return {
     id: goal.id,
+    about: goal.about,
     cluster: goal.cluster,
     test,
     until,
@@ -55,6 +59,7 @@ function compileTest(scope: LessonScope, goal: Goal): GoalTest {
   const { assert, error, traffic, request, history, answer } = goal;
   if (assert !== undefined) return { type: 'assert', part: assert };
   if (error !== undefined) return { type: 'error', part: error };
+  if (goal.forbid !== undefined) return { type: 'forbid', forbidden: goal.forbid };
   if (traffic !== undefined) return { type: 'traffic', traffic };
   if (request !== undefined) return { type: 'request', request };
   if (history !== undefined) return { type: 'history', rule: compileRule(history) };
@@ -73,6 +78,7 @@ function kindsOf(test: GoalTest): Iterable<string> {
   if ('part' in test)
     return [test.part.kind, ...(requiresVariables(test.part) ? variableKinds : [])];
   if (test.type === 'request') return [];
+  if (test.type === 'forbid') return [anyObjectKind];
   // The target's addresses decide which calls count.
   return test.type === 'traffic' ? [callKind, test.traffic.to.kind] : [lineKind];
 }

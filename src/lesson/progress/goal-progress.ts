@@ -12,13 +12,16 @@ import type { GoalView, PartialObject, UnmetReason } from '../lesson.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { matches } from '../goals/match.ts';
 import { objectsIn, type ObjectsOf } from '../goals/resources.ts';
-import type { CompiledExpression, LookUp } from '../goals/scope.ts';
+import { type CompiledExpression, functionContextKey, type LookUp } from '../goals/scope.ts';
 import { noValue } from '../goals/no-value.ts';
 import type { GoalContext } from '../goals/goal-context.ts';
 import { isAnswer, type Answer, answerValue } from '../goals/answer.ts';
 import { TrafficCount } from '../goals/traffic-count.ts';
 import { explainOutcome, targetIn } from '../goals/request-goal.ts';
 import type { RequestOutcome, RequestTarget } from '../../trace/goal-request.ts';
+import type { FunctionContext } from '../goals/functions/lesson-function.ts';
+import { effectText, type SideEffect } from '../review/review.ts';
+import { findForbidden } from '../review/side-effects.ts';
 
 const unsent: UnmetReason = { is: 'unsent', actual: noValue, want: noValue };
 const untrue: UnmetReason = { is: 'untrue', actual: noValue, want: noValue };
@@ -47,6 +50,8 @@ export class GoalProgress {
   private answer: Answer | undefined;
   /** Why a `request` goal is not met; undefined while it is. */
   private requestMiss: UnmetReason | undefined = unsent;
+  /** The side effects that a `forbid` goal has found. */
+  private effects: readonly SideEffect[] = [];
 
   constructor(goal: CompiledGoal, context: GoalContext) {
     this.goal = goal;
@@ -104,10 +109,11 @@ export class GoalProgress {
 
   get view(): GoalView {
     const { broken, dueAt, answer, isMet } = this;
-    const { id, test } = this.goal;
+    const { id, test, about } = this.goal;
     const view = {
       id,
       isMet,
+      ...(about && { about }),
       ...(broken === undefined ? {} : { brokenAt: broken.at }),
       ...(dueAt === undefined ? {} : { heldUntil: dueAt }),
       ...(test.type === 'answer' ? { asks: test.asks } : {}),
@@ -137,6 +143,11 @@ export class GoalProgress {
         return this.answer !== undefined && this.isTrue(test.expr);
       case 'history':
         return explainCommandRule(test.rule, context) === undefined;
+      case 'forbid': {
+        const { start, cluster } = context.lookUp(functionContextKey) as FunctionContext;
+        this.effects = findForbidden(start(), cluster(), test.forbidden);
+        return this.effects.length === 0;
+      }
       case 'request':
         return this.requestMiss === undefined;
       case 'traffic':
@@ -166,6 +177,15 @@ export class GoalProgress {
     switch (test.type) {
       case 'request':
         return this.requestMiss ?? unsent;
+      case 'forbid': {
+        const { effects } = this;
+        return {
+          is: 'side-effects',
+          effects,
+          actual: effects.map(effectText).join(', '),
+          want: noValue,
+        };
+      }
       case 'traffic': {
         const { requests = 0, failed = 0, share = 0 } = count ?? {};
         const { is, than } = test.traffic.success;
@@ -225,6 +245,7 @@ export class GoalProgress {
           new Frame(this.context.parts, this.lookUp),
           this.context.state,
         );
+      case 'forbid':
       case 'request':
       case 'traffic':
         return undefined;

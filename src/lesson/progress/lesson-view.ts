@@ -2,6 +2,7 @@
 import type { DiagramKind, LessonPane, StepCost, Quiz } from '../lesson.ts';
 import type { RequestProblem } from '../../trace/goal-request.ts';
 import type { VisitorTarget } from '../../lib/traffic/visitors.ts';
+import type { SideEffect } from '../review/review.ts';
 
 export interface LessonView {
   readonly id: string;
@@ -67,6 +68,7 @@ export interface StepView {
 export interface GoalView {
   readonly id: string;
   readonly isMet: boolean;
+  readonly about?: 'cause' | 'side-effects';
   /** When an `always` or `never` goal was violated, or a limit on the step's visitors exceeded. */
   readonly brokenAt?: number;
   /** Set while the condition is true but must stay true until this time. */
@@ -97,6 +99,7 @@ export type UnmetReason = { readonly actual: string; readonly want: string } &
     | { readonly is: 'request'; readonly request: string; readonly problem?: RequestProblem }
     /** Kubarium's own request has no outcome yet. It waits for the other goals. */
     | { readonly is: 'unsent' }
+    | { readonly is: 'side-effects'; readonly effects: readonly SideEffect[] }
     /** A required command was not used, a forbidden one was, or there were too many. */
     | { readonly is: 'unused' | 'used' | 'too-many' }
     /** There is no answer yet, or the answer is wrong. */

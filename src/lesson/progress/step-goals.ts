@@ -39,9 +39,14 @@ export class StepGoals {
     return [...this.active].find(({ goal }) => goal.id === id)?.finding;
   }
 
-  private waiting({ id, needs }: CompiledGoal): GoalView {
+  private waiting({ id, needs, about }: CompiledGoal): GoalView {
     const goal = needs.find((need) => !this.wasMet.has(need)) ?? '';
-    return { id, isMet: false, why: { is: 'waiting', goal, actual: noValue, want: goal } };
+    return {
+      id,
+      isMet: false,
+      ...(about && { about }),
+      why: { is: 'waiting', goal, actual: noValue, want: goal },
+    };
   }
 
   /** Evaluates the goals that depend on a kind, or all goals if no kind is given. */

@@ -33,9 +33,10 @@ export class StepRequests {
     this.state = state;
     const later = new Set<string>();
     for (const progress of all) {
-      const { id, needs } = progress.goal;
+      const { id, needs, about } = progress.goal;
       if (progress.target !== undefined || needs.some((need) => later.has(need))) later.add(id);
-      else this.prerequisites.push(progress);
+      // A workaround is told from no repair by its responses.
+      else if (about !== 'cause') this.prerequisites.push(progress);
     }
   }
 

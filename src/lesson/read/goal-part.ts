@@ -10,6 +10,7 @@ import type {
 } from '../lesson.ts';
 import type { YamlPart } from './yaml-part.ts';
 import { readRequest } from './request-part.ts';
+import { readAbout, readForbidden } from './review-part.ts';
 
 /** The parser for each condition. A goal has exactly one of them. */
 const conditions: { readonly [Key in keyof Condition]-?: (part: YamlPart) => Condition[Key] } = {
@@ -23,6 +24,7 @@ const conditions: { readonly [Key in keyof Condition]-?: (part: YamlPart) => Con
   request: readRequest,
   history: readCommandRule,
   answer: readAnswerRule,
+  forbid: readForbidden,
 };
 const names = Object.keys(conditions) as (keyof Condition)[];
 
@@ -41,7 +43,7 @@ const acceptsHoldFor: readonly (keyof Condition)[] = [
 const acceptsCluster: readonly (keyof Condition)[] = ['assert', 'error', 'traffic', 'request'];
 
 export function readGoal(part: YamlPart): Goal {
-  const fields = part.fields(['id'], [...names, 'until', 'holdFor', 'needs', 'cluster']);
+  const fields = part.fields(['id'], [...names, 'until', 'holdFor', 'needs', 'cluster', 'about']);
   const id = fields.id.id();
   const given = names.filter((name) => fields[name] !== undefined);
   if (given.length !== 1) part.report(`goal "${id}" needs one of ${names.join(', ')}`);
@@ -63,6 +65,7 @@ export function readGoal(part: YamlPart): Goal {
   }
   return {
     id,
+    ...readAbout(fields),
     ...(cluster === undefined ? {} : { cluster: cluster.text() }),
     ...(value === undefined ? {} : { [name]: conditions[name](value) }),
     ...(until === undefined ? {} : { until: until.text() }),

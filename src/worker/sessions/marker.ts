@@ -22,6 +22,9 @@ import {
 import { worldByName } from '../../world/index.ts';
 import { judgeSession } from './judge-session.ts';
 import { replayResult, verifySolvedSteps } from './verify-result.ts';
+import type { RepairReview } from '../../lesson/review/review.ts';
+import type { Reviewed } from '../../lesson/review/reviewed-task.ts';
+import { reviewSession } from './review-session.ts';
 
 export interface HandedInFile {
   /** The id of the lesson, or with `isExam` that of the exam. */
@@ -46,6 +49,7 @@ export interface Marker {
   readExam(bytes: Uint8Array): ExamFile | SessionProblem | undefined;
   /** Scores the session of an exam task or a drill. */
   judge(session: SessionFile, task: Task): TaskScore;
+  review(session: SessionFile, reviewed: Reviewed): RepairReview;
 }
 
 export function createMarker(descriptions: () => Descriptions): Marker {
@@ -66,18 +70,17 @@ export function createMarker(descriptions: () => Descriptions): Marker {
       if (isSessionProblem(session)) throw new Error(session.detail);
       return markOf(session, lesson, replayResult(session, lesson, descriptions));
     },
-    solvedSteps(stored, lesson) {
-      const session = readSession(stored);
-      if (isSessionProblem(session)) throw new Error(session.detail);
-      return verifySolvedSteps(session, lesson, descriptions);
-    },
-    judge(stored, task) {
-      // The session may be from an earlier release, whose world opened at another time.
-      const session = readSession(stored);
-      if (isSessionProblem(session)) throw new Error(session.detail);
-      return judgeSession(session, task, descriptions);
-    },
+    solvedSteps: (stored, lesson) => verifySolvedSteps(reopen(stored), lesson, descriptions),
+    judge: (stored, task) => judgeSession(reopen(stored), task, descriptions),
+    review: (stored, reviewed) => reviewSession(reopen(stored), reviewed, descriptions),
   };
+}
+
+/** A stored session may be from an earlier release, whose world opened at another time. */
+function reopen(stored: SessionFile): SessionFile {
+  const session = readSession(stored);
+  if (isSessionProblem(session)) throw new Error(session.detail);
+  return session;
 }
 
 function examIn(bytes: Uint8Array): ExamFile | SessionProblem | undefined {

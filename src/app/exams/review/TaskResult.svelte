@@ -25,6 +25,7 @@
   import type { Review } from './review.svelte.ts';
   import TaskHabits from './TaskHabits.svelte';
   import { type Purpose, visit } from './visit.svelte.ts';
+  import SessionReview from '../../learning/review/SessionReview.svelte';
 
   let { review, exam, task, number }: { review: Review; exam: Exam; task: Task; number: number } =
     $props();
@@ -32,7 +33,8 @@
   const words = $derived(reviewMessages.current);
   const texts = $derived(task.module.words[i18n.lessonLanguage]);
   const step = $derived(texts.steps[taskStep]);
-  const isStarted = $derived(review.file.sessions[task.id] !== undefined);
+  const session = $derived(review.file.sessions[task.id]);
+  const isStarted = $derived(session !== undefined);
   const score = $derived(isStarted ? review.scores[task.id] : notStarted);
   const failure = $derived(review.failures[task.id]);
   const isBlocked = $derived(visit.opening !== undefined);
@@ -113,6 +115,7 @@
         {#if score}
           {#if score.goals.length === 0}<p class="quiet">{words.notStarted}</p>{/if}
           <GoalList {task} {score} {afterMiss} />
+          {#if session && score.goals.length > 0}<SessionReview {task} {session} />{/if}
         {:else if failure !== undefined}
           <p class="warning">{words.failure(failure)}</p>
           <p>

@@ -40,6 +40,7 @@
   import { visit } from './visit.svelte.ts';
   import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
   import Button from '../../ui/Button.svelte';
+  import SessionReview from '../../learning/review/SessionReview.svelte';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -72,7 +73,9 @@
   const score = $derived(file && shownScores(file)[name.id]);
   const missed = $derived(score?.goals.find((goal) => goal.id === visit.goal));
 
-  let checked = $state.raw<{ score: TaskScore; at: number } | { failure: string } | undefined>();
+  let checked = $state.raw<
+    { score: TaskScore; session: SessionFile } | { failure: string } | undefined
+  >();
   let isChecking = $state(false);
   /** Counts the changes of session, after which a running check is out of date. */
   let generation = 0;
@@ -102,7 +105,7 @@
     const outcome = await (async () => {
       const whole = await world.director?.export();
       const session = whole && upToShownTime(whole);
-      return session && { score: await judgeTask(task, session), at: session.until };
+      return session && { score: await judgeTask(task, session), session };
     })().catch((problem: unknown) => ({
       failure: problem instanceof Error ? problem.message : String(problem),
     }));
@@ -172,12 +175,13 @@
           <p class="warning" {@attach reveal}>{words.failure(checked.failure)}</p>
         {:else if checked}
           <p class="checked" {@attach reveal}>
-            {words.checked(checked.score.points, task.points, formatClock(checked.at))}
+            {words.checked(checked.score.points, task.points, formatClock(checked.session.until))}
           </p>
         {/if}
       </div>
       {#if checked && 'score' in checked}
         <GoalList {task} score={checked.score} />
+        <SessionReview {task} session={checked.session} />
         <TaskHabits score={checked.score} />
         <details>
           <summary>{words.explanation}</summary>

@@ -6,6 +6,7 @@
   import { lesson } from '../lesson/lesson.svelte.ts';
   import { messages } from './messages.ts';
   import Repair from './Repair.svelte';
+  import OpenReview from '../review/OpenReview.svelte';
 
   let { incident }: { incident: Incident } = $props();
 
@@ -17,6 +18,7 @@
     <b>{words.outcomes['given-up']}</b> {lesson.isOver ? words.practiceDone : words.givenUpAbout}
   {:else}<b>{words.outcomes.solved}</b> {words.solvedAbout}{/if}
 </p>
+{#if lesson.isOver}<OpenReview />{/if}
 {#each incident.causes as cause, index (cause)}
   <h3>{words.cause(index + 1, incident.causes.length)}</h3>
   <p>{cause.title[i18n.lessonLanguage]}</p>

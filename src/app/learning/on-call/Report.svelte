@@ -19,6 +19,7 @@
   import CommandChart from './CommandChart.svelte';
   import { messages } from './messages.ts';
   import Repair from './Repair.svelte';
+  import OpenReview from '../review/OpenReview.svelte';
 
   interface Props {
     incident: Incident;
@@ -80,6 +81,7 @@
       </div>
     </dl>
     <div class="causes">
+      <section><OpenReview /></section>
       {#each incident.causes as cause, index (cause)}
         <section>
           <h3>

@@ -62,6 +62,7 @@
       {:else if own?.isMet === false}
         {@const miss = describeMiss(goal, own, words)}
         <div class="why">
+          {#if own.lostAfter}<b>{words.review.lostAfter[own.lostAfter]}</b>{/if}
           <dl>
             {#each ROWS as row (row)}
               {@const text = miss[row]}

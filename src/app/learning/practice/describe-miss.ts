@@ -10,6 +10,7 @@ import {
 } from '../../locales/describe-finding.ts';
 import { exampleOf } from '../../../lib/pattern-example.ts';
 import { describeRequest } from '../../locales/describe-request.ts';
+import { describeEffects } from '../../locales/describe-review.ts';
 
 /** A sentence. `listing` is a value that is too long for it, and follows it. */
 export interface Text {
@@ -42,6 +43,10 @@ export function describeMiss({ test }: TaskGoal, score: GoalScore, words: GoalMe
       found: { spans: [actual] },
     };
   }
+  if (why?.is === 'side-effects')
+    return {
+      found: sentence(describeEffects(why.effects, words.review).join(words.findings.gap)),
+    };
   if ('request' in test) return { found: sentence(words.notTrue) };
   if (why === undefined) return { found: sentence(words.unstable) };
   const { cel, always, never, eventually } = test.state;

@@ -1,8 +1,10 @@
 /** The sentences about a task's goals. Text between backticks is shown as code. */
 import { findings } from './findings.ts';
 import { requestOutcomes } from './request-goal.ts';
+import { messages as review } from './repair-review.ts';
 
 export const messages = {
+  review,
   met: 'Met',
   missed: 'Missed',
   points: (some: number, all: number) => `${some}/${all}`,

@@ -1,8 +1,10 @@
 import type { messages as english } from '../en/exam-goals.ts';
 import { findings } from './findings.ts';
 import { requestOutcomes } from './request-goal.ts';
+import { messages as review } from './repair-review.ts';
 
 export const messages: typeof english = {
+  review,
   met: '已达成',
   missed: '未达成',
   points: (some, all) => `${some}/${all}`,

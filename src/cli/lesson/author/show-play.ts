@@ -14,6 +14,8 @@ import { VisitorTracker } from '../../../lesson/goals/visitors/visitor-tracker.t
 import { scriptedVisitors } from '../../../lesson/lesson-visitors.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { ClusterState } from '../../../trace/cluster-state.ts';
+import { moduleOf, solutionsOf } from '../../../lesson/page-parts.ts';
+import { printReview } from '../print-review.ts';
 
 /** @param asked see `findPlaythrough`. */
 export function showPlay(folder: string, id: string, asked: string | undefined): number {
@@ -25,6 +27,8 @@ export function showPlay(folder: string, id: string, asked: string | undefined):
     return 1;
   }
   play(learner);
+  if (source.lesson.kind === 'challenge')
+    printReview(learner.session, { module: moduleOf(source), solutions: solutionsOf(source) });
   learner.printSummary();
   return 0;
 }

@@ -23,7 +23,7 @@ export class Candidate {
   transcript = '';
   readonly player: Player;
   private readonly task: Task;
-  private readonly judge: TaskJudge;
+  readonly judge: TaskJudge;
   private hasSetupFailed = false;
   private isEditing = false;
   private begunAt: Ms = 0;
@@ -43,7 +43,7 @@ export class Candidate {
     return {
       ...sessionHeader(world.name),
       ...{ seed: world.seed, epoch: defaultEpoch, until: this.player.world.now },
-      inputs: this.player.inputs,
+      inputs: [...this.player.inputs],
       lesson: {
         id,
         moves: [

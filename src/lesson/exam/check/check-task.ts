@@ -159,7 +159,16 @@ class TaskProver {
 export const describeScore = ({ goals }: TaskScore, separator = '; '): string =>
   goals.map((goal) => `${goal.id} ${describeGoal(goal)}`).join(separator);
 
-function describeGoal({ isMet, points, blockedBy, why, finding, ran }: GoalScore): string {
+function describeGoal({
+  isMet,
+  points,
+  blockedBy,
+  why,
+  finding,
+  ran,
+  lostAfter,
+}: GoalScore): string {
+  if (lostAfter === 'new-pods') return 'is missed after the Pods are replaced';
   if (blockedBy !== undefined) return `needs ${blockedBy}`;
   if (isMet) return `earns ${points}`;
   if (ran !== undefined) return `is missed (exit code ${ran.code}, ${JSON.stringify(ran.output)})`;

@@ -96,6 +96,7 @@ function parseTask(
       'world',
       'host',
       'docs',
+      'repair',
       'wait',
       'waive',
       'earlierGoals',
@@ -105,6 +106,7 @@ function parseTask(
   for (const [key, part] of whole.entries()) places.set(key, part.place);
   for (const key of ['setup', 'until']) places.set(key, places.get(key) ?? whole.place);
   if (name.set === drillSet) fields.docs?.report('a drill shows no docs');
+  if (fields.repair?.data() !== true) fields.repair?.report('repair can only be true');
   const lessonId = fields.lesson.id();
   const host = fields.host?.text() ?? (name.set === drillSet ? undefined : 'control-plane');
   const own = {
@@ -169,6 +171,7 @@ function parseTask(
   checkAttemptNames([...solutions, ...wrong], problems);
   const task: Task = {
     ...{ id: name.id, lessonId, host, conditions, points },
+    isRepair: fields.repair !== undefined,
     docs: readTaskDocs(fields.docs),
     ...editionWith(today),
     edition: earlier.length + 1,

@@ -4,8 +4,9 @@ import type { SourceLocation } from '../../read/problems.ts';
 import type { YamlPart } from '../../read/yaml-part.ts';
 import type { CommandTest, TaskGoal } from '../exam.ts';
 import { readRequest } from '../../read/request-part.ts';
+import { readAbout } from '../../read/review-part.ts';
 
-const stateKeys = ['assert', 'error', 'cel', 'always', 'never'] as const;
+const stateKeys = ['assert', 'error', 'cel', 'always', 'never', 'forbid'] as const;
 
 export interface ParsedGoal {
   readonly goal: TaskGoal;
@@ -27,7 +28,7 @@ export function readTaskGoals(parts: readonly YamlPart[], lessonId: string): Par
 function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: string): ParsedGoal {
   const fields = part.fields(
     ['id', 'points', 'en', 'zh'],
-    [...stateKeys, 'request', 'run', 'prints', 'fails', 'needs', 'lesson'],
+    [...stateKeys, 'request', 'run', 'prints', 'fails', 'needs', 'lesson', 'about'],
   );
   const id = fields.id.id();
   if (earlier.includes(id)) part.report(`duplicate goal "${id}"`);
@@ -49,8 +50,10 @@ function readTaskGoal(part: YamlPart, earlier: readonly string[], lessonId: stri
       ? { state: readGoal(part.withData({ id, [key]: fields[key]?.data() ?? 'false' })) }
       : { command: readCommandTest(run, prints, fails) };
   const points = fields.points.count();
+  const about =
+    fields.about?.text() === 'evidence' ? ({ about: 'evidence' } as const) : readAbout(fields);
   return {
-    goal: { id, points, needs, lessonId: fields.lesson?.id() ?? lessonId, test },
+    goal: { id, points, needs, lessonId: fields.lesson?.id() ?? lessonId, test, ...about },
     place: part.place,
     en,
     zh,

@@ -21,44 +21,54 @@ const bindings =
 const optionalMaps =
   /^(?:metadata|labels|annotations|data|resources|requests|limits|securityContext|nodeSelector|affinity|matchLabels)$/;
 
-/** Returns paths such as `spec.containers[web].image` and `data[index.html]`. */
-export function changedFields(before: ApiObject, after: ApiObject): string[] {
+export interface FieldChange {
+  /** Such as `spec.containers[web].image` or `data[index.html]`. */
+  readonly path: string;
+  readonly from: Json | undefined;
+  readonly to: Json | undefined;
+}
+
+export function fieldChanges(before: ApiObject, after: ApiObject): FieldChange[] {
   const compare = (
     a: Json | undefined,
     b: Json | undefined,
     path: string,
     key: string,
     parent: string,
-  ): string[] => {
+  ): FieldChange[] => {
+    const change = { path, from: a, to: b };
     const field = `${before.kind} ${path}`;
     if (a === b || maintained.some((pattern) => pattern.test(field))) return [];
     if (a === undefined && bindings.test(field)) return [];
     if (field === 'Service spec.clusterIP' && a !== 'None' && b !== 'None') return [];
     if (field === 'ClusterRole rules' && 'aggregationRule' in before) return [];
     if (typeof a === 'string' && typeof b === 'string')
-      return isSameMeaning(a, b, key, parent) ? [] : [path];
+      return isSameMeaning(a, b, key, parent) ? [] : [change];
     const [oldList, newList] = [a ?? [], b ?? []];
     if (isList(oldList) && isList(newList)) {
       const lists = [oldList, newList].map((list) =>
         list.filter((item) => !isAddedByCluster(item, key)),
       );
       if (!lists.flat().every(isObject))
-        return JSON.stringify(lists[0]) === JSON.stringify(lists[1]) ? [] : [path];
+        return JSON.stringify(lists[0]) === JSON.stringify(lists[1]) ? [] : [change];
       const [one = {}, other = {}] = keyItems(lists as JsonObject[][]);
       return Object.keys({ ...one, ...other }).flatMap((name) =>
         compare(one[name], other[name], `${path}[${name}]`, '', key),
       );
     }
     const [one, other] = [a ?? {}, b ?? {}];
-    if (!isObject(one) || !isObject(other)) return [path];
+    if (!isObject(one) || !isObject(other)) return [change];
     const keys = Object.keys({ ...one, ...other });
-    if (keys.length === 0) return (a && b) || optionalMaps.test(key) ? [] : [path];
+    if (keys.length === 0) return (a && b) || optionalMaps.test(key) ? [] : [change];
     return keys.flatMap((inner) =>
       compare(one[inner], other[inner], appendKey(path, inner), inner, key),
     );
   };
   return compare(before as unknown as Json, after as unknown as Json, '', '', '');
 }
+
+export const changedFields = (before: ApiObject, after: ApiObject): string[] =>
+  fieldChanges(before, after).map(({ path }) => path);
 
 function appendKey(path: string, key: string): string {
   if (/[./]/.test(key)) return `${path}[${key}]`;

@@ -95,5 +95,5 @@ function startsWith(path: readonly string[], [first, ...rest]: readonly string[]
 }
 
 /** Matches a text exactly, or by its start if the pattern ends in `*`. */
-const matchesWildcard = (pattern: string, text: string): boolean =>
+export const matchesWildcard = (pattern: string, text: string): boolean =>
   pattern.endsWith('*') ? text.startsWith(pattern.slice(0, -1)) : text === pattern;

@@ -111,7 +111,7 @@ export const podSpecFunctions: readonly LessonFunction[] = [
   },
 ];
 
-function podSpecOf({ spec }: Workload): PodSpec {
+export function podSpecOf({ spec }: Workload): PodSpec {
   const template = spec.jobTemplate ?? spec.template;
   return template === undefined ? spec : podSpecOf(template);
 }

@@ -7,6 +7,10 @@
   import AnswerInput from './AnswerInput.svelte';
   import RichText from '../text/RichText.svelte';
   import { messages } from '../messages.ts';
+  import { toSpans } from '../../../locales/describe-finding.ts';
+  import { describeEffects } from '../../../locales/describe-review.ts';
+  import { reviewWords } from '../../review/messages.ts';
+  import { lesson } from '../lesson.svelte.ts';
 
   let {
     goal,
@@ -22,6 +26,10 @@
   const isMet = $derived(goal.isMet);
   const brokenAt = $derived(goal.brokenAt);
   const isWaiting = $derived(goal.why?.is === 'waiting');
+  const isWorkaround = $derived(
+    goal.id === lesson.goals.find(({ about, why }) => about === 'cause' && why)?.id &&
+      lesson.goals.every((each) => each.about !== undefined || each.isMet),
+  );
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lifecycle.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
 </script>
@@ -52,6 +60,17 @@
       </small>
     {:else if goal.heldUntil !== undefined && secondsLeft > 0}
       <small aria-live="off">{messages.current.held(secondsLeft)}</small>
+    {/if}
+    {#if goal.why?.is === 'side-effects'}
+      {#each describeEffects(goal.why.effects, reviewWords.current) as text (text)}
+        <small><RichText spans={toSpans(text)} /></small>
+      {/each}
+    {:else if isWorkaround}
+      <small class="workaround">
+        {world.lesson?.visitors
+          ? reviewWords.current.servedWorkaround
+          : reviewWords.current.verdicts.workaround}
+      </small>
     {/if}
     {#if goal.asks && !isMet && !isWaiting}<AnswerInput {goal} labelledby={uid} />{/if}
   </div>
@@ -117,5 +136,10 @@
     from {
       stroke-dashoffset: 12;
     }
+  }
+  small.workaround {
+    color: var(--warning);
+    font-size: inherit;
+    font-weight: 600;
   }
 </style>

@@ -14,7 +14,9 @@
 
   const metCount = $derived(lesson.goals.filter(({ isMet }) => isMet).length);
   const current = $derived(
-    lesson.goals.find(({ brokenAt }) => brokenAt !== undefined) ??
+    lesson.goals.find(
+      ({ brokenAt, why }) => brokenAt !== undefined || why?.is === 'side-effects',
+    ) ??
       lesson.goals.find(({ why }) => why && why.is !== 'waiting' && why.is !== 'unsent') ??
       lesson.goals.find(({ isMet }) => !isMet),
   );

@@ -10,6 +10,7 @@
   import NewSteps from '../../progress/NewSteps.svelte';
   import { reveal } from '../text/reveal.ts';
   import { messages } from '../messages.ts';
+  import { world } from '../../../state/world.svelte.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 </script>
@@ -19,14 +20,17 @@
     <h3>
       <svg viewBox="0 0 18 18" aria-hidden="true">
         <circle cx="9" cy="9" r="9" /><path d="m5.2 9.3 2.6 2.6 5-5.4" />
-      </svg>{lesson.isChallenge
-        ? `${messages.current.fixed} · ${challengeMessages.current.cause}`
-        : messages.current.stepDone}
+      </svg>{lesson.isChallenge ? messages.current.fixed : messages.current.stepDone}
     </h3>
     {#if step.predict && lesson.prediction?.outcome !== undefined}
       <Guess words={step.predict} hasQuestion />
     {/if}
   </div>
+  {#if lesson.isChallenge && !world.lesson?.isShown}
+    {#await import('../../review/OpenReview.svelte') then { default: OpenReview }}<OpenReview
+      />{/await}
+  {/if}
+  {#if lesson.isChallenge}<h3>{challengeMessages.current.cause}</h3>{/if}
   <Blocks blocks={step.done} {onact} />
   <ChangeCount words={step} />
   {#if lesson.isNextStepNew}<NewSteps />{/if}

@@ -1,0 +1,112 @@
+/** Words the review of a repair, for the page and the command line. Text in backticks is code. */
+import type { Difference, RepairReview, SideEffect } from '../../worker/for-lessons.ts';
+import type { messages } from './en/repair-review.ts';
+
+type Words = typeof messages;
+export type Tone = 'good' | 'bad' | 'neutral';
+
+export interface ReviewLine {
+  readonly text: string;
+  /** The goal whose text follows. */
+  readonly goal?: string;
+  readonly isHarmless?: true;
+}
+
+export interface ReviewAnswer {
+  readonly question: string;
+  readonly answer: string;
+  readonly tone: Tone;
+  readonly lines: readonly ReviewLine[];
+}
+
+const maxListed = 3;
+
+const code = (text: string): string => `\`${text.replaceAll('`', "'") || '""'}\``;
+
+const place = ({ subject, namespace = 'default' }: SideEffect | Difference, words: Words): string =>
+  namespace === 'default' ? code(subject) : words.inNamespace(code(subject), code(namespace));
+
+function list(texts: readonly string[], { separator }: Words): string {
+  const all = [...new Set(texts)].map(code);
+  return (all.length > maxListed ? [...all.slice(0, maxListed), '…'] : all).join(separator);
+}
+
+/** Returns one sentence for each rule and subject. */
+export function describeEffects(effects: readonly SideEffect[], words: Words): string[] {
+  const keyOf = (effect: SideEffect): string => effect.rule + place(effect, words);
+  return [...new Map(effects.map((each) => [keyOf(each), each]))].map(([key, effect]) => {
+    const details = effects.flatMap((each) => (keyOf(each) === key ? each.detail : []));
+    return words.effects[effect.rule](place(effect, words), list(details, words));
+  });
+}
+
+function describeDifference(difference: Difference, words: Words): string {
+  const { is, path, actual, healthy } = difference;
+  const field = path?.replace(/^spec\.(template\.spec\.)?/, '');
+  const subject = place(difference, words) + (field ? ` ${code(field)}` : '');
+  if (actual === undefined && healthy === undefined) return words[is](subject);
+  const show = (value: string | undefined): string =>
+    value === undefined ? words.unset : code(value);
+  return words.values(subject, show(actual), show(healthy));
+}
+
+export function describeVerdict(
+  { verdict, hasVisitors, isRepair }: RepairReview,
+  words: Words,
+): string {
+  if (verdict === 'workaround' && hasVisitors) return words.servedWorkaround;
+  return verdict === 'clean' && isRepair ? words.complete : words.verdicts[verdict];
+}
+
+export function describeAnswers(review: RepairReview, words: Words): ReviewAnswer[] {
+  const { isSymptomGone, isCauseGone, leftBroken, relapses } = review;
+  const yesOrNo = (question: string, isGood: boolean, lines: ReviewLine[] = []): ReviewAnswer => ({
+    question,
+    answer: isGood ? words.yes : words.no,
+    tone: isGood ? 'good' : 'bad',
+    lines,
+  });
+  const lasts = yesOrNo(words.questions.lasts, relapses.length === 0, [
+    ...(['restarts', 'no-new-pods'] as const).flatMap((is) => {
+      const subjects = relapses.flatMap((each) => (each.is === is ? each.subject : []));
+      return subjects.length > 0 ? { text: words.relapses[is](list(subjects, words)) } : [];
+    }),
+    ...relapses.flatMap((each) =>
+      each.is === 'goal' ? { text: words.relapses[each.after], goal: each.goal } : [],
+    ),
+  ]);
+  const rest = describeRest(review, words);
+  if (!review.isRepair) return relapses.length > 0 ? [lasts, rest] : [rest];
+  const passed: ReviewAnswer =
+    isSymptomGone && review.werePodsReplaced
+      ? { ...lasts, answer: words.lasts }
+      : { ...lasts, answer: words.untested, tone: 'neutral' };
+  return [
+    yesOrNo(words.questions.symptom, isSymptomGone),
+    yesOrNo(
+      words.questions.cause,
+      isCauseGone,
+      describeEffects(leftBroken, words).map((text) => ({ text })),
+    ),
+    relapses.length > 0 ? lasts : passed,
+    rest,
+  ];
+}
+
+function describeRest(review: RepairReview, words: Words): ReviewAnswer {
+  const harmful = [
+    ...describeEffects(review.sideEffects, words).map((text) => ({ text })),
+    ...review.violatedGoals.map((goal) => ({ text: words.violated, goal })),
+  ];
+  const harmless = review.differences.map((each): ReviewLine => ({
+    text: describeDifference(each, words),
+    isHarmless: true,
+  }));
+  const lines = [...harmful, ...harmless];
+  return {
+    question: words.questions.rest,
+    answer: lines.length === 0 ? words.nothing : '',
+    tone: harmful.length > 0 ? 'bad' : harmless.length > 0 ? 'neutral' : 'good',
+    lines,
+  };
+}

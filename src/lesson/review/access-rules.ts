@@ -1,0 +1,50 @@
+/** The side effects on access: traffic that NetworkPolicies newly allow, and permissions. */
+import type { ApiObject } from '../../api/object.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
+import { workloadKinds } from '../goals/functions/access/peers.ts';
+import { addedPermissions } from '../goals/functions/access/permission-sets.ts';
+import { TrafficComparison } from '../goals/functions/access/traffic-sets.ts';
+import type { SideEffect } from './review.ts';
+
+/** An object in its cluster. */
+export interface Version {
+  readonly object: ApiObject;
+  readonly state: ClusterState;
+}
+
+/** Returns lines such as `ingress: any` for a workload that was isolated. */
+export function newTraffic(before: Version, after: Version): string[] {
+  const { kind, metadata } = before.object;
+  const { name, namespace = '' } = metadata;
+  const policies = [...before.state.of('NetworkPolicy').values()];
+  if (!workloadKinds.some((each) => each === kind)) return [];
+  if (!policies.some((policy) => policy.metadata.namespace === namespace)) return [];
+  return (['Ingress', 'Egress'] as const).flatMap((side) => {
+    const [earlier = [], now = []] = [before, after].map(({ state }) =>
+      new TrafficComparison(
+        { now: state, start: state },
+        { kind, name, namespace },
+        side,
+        [],
+      ).extra(),
+    );
+    if (earlier.includes('any')) return [];
+    // A line with ports is within an earlier one for the same peer, or for any peer.
+    const isNew = (line: string): boolean =>
+      [line, line.replace(/ on .*/, ''), line.replace(/.* on /, 'any on ')].every(
+        (each) => !earlier.includes(each),
+      );
+    return now.filter(isNew).map((line) => `${side.toLowerCase()}: ${line}`);
+  });
+}
+
+/** Returns the permissions that subjects have in `more`, but not in `less`. */
+export const permissionEffects = (
+  rule: SideEffect['rule'],
+  more: ClusterState,
+  less: ClusterState,
+): SideEffect[] =>
+  addedPermissions(more, less, []).map((line) => {
+    const [subject = '', detail = ''] = line.split(/: (.*)/);
+    return { rule, subject, detail };
+  });

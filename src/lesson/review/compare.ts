@@ -1,0 +1,158 @@
+/**
+ * Compares the learner's cluster with its start, and with the healthy cluster that the task's own solution
+ * leaves. A change counts only if it differs from both, so nothing that the task requires is held against anyone.
+ */
+import type { ApiObject } from '../../api/object.ts';
+import type { Json } from '../../lib/json.ts';
+import { fieldChanges } from '../goals/functions/changed-fields.ts';
+import { isStaticPod, maintainedObjects, subjectOf } from './objects.ts';
+import { insecureSetting, without } from './pod-rules.ts';
+import type { Difference, RepairReview, SideEffect } from './review.ts';
+import { findSideEffects } from './side-effects.ts';
+import { machineEffects, type WorldState } from './world-state.ts';
+
+export interface ComparedStates {
+  readonly start: WorldState;
+  readonly end: WorldState;
+  readonly healthy: WorldState;
+}
+
+type Comparison = Pick<RepairReview, 'leftBroken' | 'sideEffects' | 'differences'>;
+
+/** The side effects that are faults whoever caused them. */
+const faults: readonly SideEffect['rule'][] = [
+  'unready',
+  'cordoned',
+  'stopped',
+  'disabled',
+  'unreachable',
+];
+const maxValueLength = 160;
+
+const placeOf = ({ subject, namespace }: Pick<SideEffect, 'subject' | 'namespace'>): string =>
+  `${subject} ${namespace}`;
+const keyOf = (effect: SideEffect): string => `${effect.rule} ${placeOf(effect)}`;
+
+const effectsBetween = (before: WorldState, after: WorldState): SideEffect[] => [
+  ...findSideEffects(before.cluster, after.cluster),
+  ...machineEffects(before, after),
+];
+
+/** @param isRepair if false, the goals judge the fields that the solution sets, and these are left out. */
+export function compareStates(states: ComparedStates, isRepair: boolean): Comparison {
+  const { start, end, healthy } = states;
+  const own = new Set(effectsBetween(start, end).map(keyOf));
+  // Where the solution changes a program too, another spelling is no other program.
+  const needed = new Set(findSideEffects(start.cluster, healthy.cluster, ['program']).map(keyOf));
+  const worse = effectsBetween(healthy, end).filter((effect) => !needed.has(keyOf(effect)));
+  const components = [...healthy.cluster.of('Pod').values()].filter(isStaticPod).map(subjectOf);
+  const isFault = ({ rule, subject }: SideEffect): boolean =>
+    faults.includes(rule) || (rule === 'deleted' && components.includes(subject));
+  const files = fileDifferences(states);
+  return {
+    leftBroken: isRepair ? worse.filter((each) => !own.has(keyOf(each)) && isFault(each)) : [],
+    sideEffects: [...worse.filter((each) => own.has(keyOf(each))), ...insecureFiles(files)],
+    differences: [...objectDifferences(states, isRepair), ...files].map(shorten),
+  };
+}
+
+function objectDifferences(
+  { start, end, healthy }: ComparedStates,
+  isRepair: boolean,
+): Difference[] {
+  const [earlier, wanted] = [maintainedObjects(start.cluster), maintainedObjects(healthy.cluster)];
+  const current = maintainedObjects(end.cluster);
+  // The solution's new objects may have other names.
+  const expectedKinds = [...wanted].flatMap(([key, { kind }]) =>
+    earlier.has(key) || current.has(key) ? [] : kind,
+  );
+  return [...current].flatMap(([key, object]): Difference[] => {
+    const [before, ideal] = [earlier.get(key), wanted.get(key)];
+    const place = { subject: subjectOf(object), namespace: object.metadata.namespace };
+    // A static Pod is compared as its file.
+    if (before === object || isStaticPod(object)) return [];
+    if (before === undefined && ideal === undefined) {
+      if (!expectedKinds.includes(object.kind)) return [{ is: 'added', ...place }];
+      expectedKinds.splice(expectedKinds.indexOf(object.kind), 1);
+    }
+    if (before === undefined) return [];
+    return fieldDifferences(before, object, ideal ?? before, isRepair).map((field) => ({
+      is: 'changed',
+      ...place,
+      ...field,
+    }));
+  });
+}
+
+function fieldDifferences(
+  before: ApiObject,
+  actual: ApiObject,
+  healthy: ApiObject,
+  isRepair: boolean,
+): Pick<Difference, 'path' | 'actual' | 'healthy'>[] {
+  const withoutKeys = (path: string): string => path.replaceAll(/\[.*?\]/g, '');
+  const own = new Set(fieldChanges(before, actual).map(({ path }) => path));
+  const judged = isRepair ? [] : fieldChanges(before, healthy).map(({ path }) => withoutKeys(path));
+  const show = (value: Json | undefined): string | undefined =>
+    value !== undefined && actual.kind === 'Secret'
+      ? '…'
+      : typeof value === 'string'
+        ? value
+        : JSON.stringify(value);
+  return fieldChanges(healthy, actual)
+    .filter(({ path }) => own.has(path) && !judged.includes(withoutKeys(path)))
+    .filter(({ path }) => !/\]\.name$/.test(path))
+    .map(({ path, from, to }) => ({ path, ...differingLines(show(to), show(from)) }))
+    .filter((field) => field.actual !== undefined || field.healthy !== undefined);
+}
+
+function fileDifferences({ start, end, healthy }: ComparedStates): Difference[] {
+  return [...end.machines].flatMap(([subject, { files, isReachable }]) => {
+    const earlier = start.machines.get(subject)?.files ?? files;
+    const wanted = healthy.machines.get(subject)?.files ?? earlier;
+    const paths = isReachable ? new Set([...earlier.keys(), ...files.keys()]) : [];
+    return [...paths].flatMap((path): Difference[] => {
+      const [before, text, ideal] = [earlier, files, wanted].map((each) => each.get(path));
+      if (text === before || text === ideal) return [];
+      if (text === undefined) return [{ is: 'removed', subject, path }];
+      if (ideal === undefined && before === undefined) return [{ is: 'added', subject, path }];
+      // New keys and certificates are random, so those that the solution also creates are not compared.
+      if (/-----BEGIN |-data: /.test(text))
+        return ideal === before ? [{ is: 'changed', subject, path }] : [];
+      const lines = differingLines(`${text}\n`, ideal ?? before);
+      return (lines.actual ?? lines.healthy) ? [{ is: 'changed', subject, path, ...lines }] : [];
+    });
+  });
+}
+
+/** Reduces texts of several lines to those that the other lacks, without comments. */
+function differingLines(
+  actual: string | undefined,
+  healthy: string | undefined,
+): Pick<Difference, 'actual' | 'healthy'> {
+  if (!`${actual}${healthy}`.includes('\n')) return { actual, healthy };
+  const [own = [], other = []] = [actual, healthy].map((text = '') =>
+    text
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => line !== '' && !line.startsWith('#')),
+  );
+  return {
+    actual: without(own, other).join('; ') || undefined,
+    healthy: without(other, own).join('; ') || undefined,
+  };
+}
+
+/** A static Pod's manifest is left out, since the rules for Pods cover it. */
+const insecureFiles = (files: readonly Difference[]): SideEffect[] =>
+  files.flatMap(({ subject, path = '', actual = '' }) => {
+    const [detail] = path.includes('/manifests/') ? [] : (insecureSetting.exec(actual) ?? []);
+    return detail === undefined ? [] : { rule: 'credentials', subject, detail };
+  });
+
+function shorten(difference: Difference): Difference {
+  const [actual, healthy] = [difference.actual, difference.healthy].map((text) =>
+    text && text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text,
+  );
+  return { ...difference, actual, healthy };
+}

@@ -1,0 +1,70 @@
+/** Gives challenges, incidents and exam tasks the one form in which they are reviewed, and plays their solutions. */
+import type { Ms } from '../../kernel/index.ts';
+import type { SessionFile } from '../../session/session-file.ts';
+import { Learner } from '../check/learner.ts';
+import type { LessonModule, Solutions } from '../course.ts';
+import { Candidate } from '../exam/check/candidate.ts';
+import { type Task, type TaskGoal, taskStep } from '../exam/exam.ts';
+import type { Goal, Step } from '../lesson.ts';
+import { captureWorld, type WorldState } from './world-state.ts';
+
+/** An exam's task, or a challenge or an incident. */
+export type Reviewed = Task | { readonly module: LessonModule; readonly solutions: Solutions };
+
+/** The time for a rollout to end, and for a crash to show, after a challenge's goals are met. */
+const settleMs: Ms = 40_000;
+
+export function asTask(reviewed: Reviewed): Task {
+  if ('goals' in reviewed) return reviewed;
+  const { module, solutions } = reviewed;
+  const { id, steps } = module.lesson;
+  const { goals, earlierGoals = [] } = steps[0] as Step;
+  const editionOf = (own: readonly Goal[]): Task['earlierEditions'][number] => ({
+    module,
+    settleMs,
+    // An answer says nothing about the cluster.
+    goals: own.filter(({ answer }) => answer === undefined).map((goal) => taskGoalOf(goal, id)),
+  });
+  return {
+    ...{ id, lessonId: id, solutions, isRepair: true, points: goals.length },
+    ...{ bullets: [], conditions: [], docs: [], host: undefined },
+    ...editionOf(goals),
+    edition: earlierGoals.length + 1,
+    earlierEditions: earlierGoals.map(editionOf),
+  };
+}
+
+function taskGoalOf({ needs: _, ...state }: Goal, lessonId: string): TaskGoal {
+  const { id, about, request } = state;
+  const test = request ? { request } : { state };
+  return { id, lessonId, points: 1, needs: [], test, ...(about && { about }) };
+}
+
+export interface PlayedSolution {
+  readonly session: SessionFile;
+  readonly healthy: WorldState;
+}
+
+/** Plays the first solution in a new cluster. */
+export function playOwnSolution(reviewed: Reviewed): PlayedSolution {
+  const { module, solutions } = reviewed;
+  const step = module.lesson.steps[0]?.id ?? taskStep;
+  const actions = solutions[0]?.[step] ?? [];
+  if ('goals' in reviewed) {
+    const candidate = new Candidate(reviewed);
+    candidate.setUp();
+    candidate.logIn();
+    candidate.act(actions.filter((action) => 'command' in action || 'waitMs' in action));
+    const { session, player, judge } = candidate;
+    judge.settle(player.world);
+    return { session, healthy: captureWorld(player.world, judge.cluster) };
+  }
+  const learner = new Learner(module.lesson);
+  learner.setUp();
+  learner.begin(step);
+  learner.act(actions.map((action) => ({ ...action, place: { file: '', line: 0 } })));
+  learner.until(() => learner.isSolved, module.waits?.[step] ?? settleMs);
+  const { session } = learner;
+  learner.settle(settleMs);
+  return { session, healthy: captureWorld(learner.world, learner.state) };
+}

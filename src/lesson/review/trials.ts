@@ -1,0 +1,82 @@
+/** Tests whether a repair lasts. The tests change the world, so they run only in a replay. */
+import type { ApiObject } from '../../api/object.ts';
+import type { Container, Event, Pod } from '../../api/types.gen.ts';
+import type { Ms } from '../../kernel/index.ts';
+import type { ClusterState } from '../../trace/cluster-state.ts';
+import type { World } from '../../world/index.ts';
+import { adminRequests } from '../check/admin-requests.ts';
+import { controllerOf, isDeleting, isHealthy, subjectOf, workloadOf } from './objects.ts';
+import type { Relapse } from './review.ts';
+
+const longestProbeMs: Ms = 10 * 60_000;
+/** The time for the kubelet to act on a failed probe, and to report that. */
+const probeMarginMs: Ms = 10_000;
+/** Allows for a slow start, and for some crashes of a Pod that needs another. */
+const replacementLimitMs: Ms = 4 * 60_000;
+/** Covers the cache of CoreDNS, which still has the old Pods' addresses. */
+const propagationMs: Ms = 35_000;
+const pollMs: Ms = 1_000;
+
+/** Returns how long the probes of the containers that started after a time need to fail; 0 if there are none. */
+export function probeThresholdMs({ plan }: World, cluster: ClusterState, since: Ms): Ms {
+  const containers = [...cluster.of<Pod>('Pod').values()].flatMap(({ spec, status }) =>
+    spec.containers.filter(({ name }) => {
+      const { state } = status?.containerStatuses?.find((each) => each.name === name) ?? {};
+      return Date.parse(state?.running?.startedAt ?? '') - plan.epoch >= since - pollMs;
+    }),
+  );
+  return Math.min(longestProbeMs, Math.max(0, ...containers.flatMap(thresholdsOf)));
+}
+
+const thresholdsOf = ({ livenessProbe, readinessProbe }: Container): Ms[] =>
+  [livenessProbe, readinessProbe].flatMap((probe) => {
+    if (probe === undefined) return [];
+    const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
+    return 1_000 * (initialDelaySeconds + periodSeconds * failureThreshold) + probeMarginMs;
+  });
+
+/** Returns the workloads in whose present Pods a probe has restarted a container since a time. */
+export function probeRestarts({ plan }: World, cluster: ClusterState, since: Ms): Relapse[] {
+  return [...cluster.of<Event>('Event').values()].flatMap((event) => {
+    const { reason, message = '', involvedObject, lastTimestamp } = event;
+    const pod = cluster.objects.get(involvedObject.uid ?? '');
+    const isNew = Date.parse(lastTimestamp ?? '') - plan.epoch > since;
+    return pod && !isDeleting(pod) && isNew && reason === 'Killing' && message.includes(' probe')
+      ? { is: 'restarts', subject: subjectOf(workloadOf(pod, cluster)) }
+      : [];
+  });
+}
+
+/**
+ * Deletes the Pods that a controller replaces, and waits for the new ones and for the goals.
+ * Returns the workloads that did not recover, or undefined if the API server deleted nothing.
+ */
+export function replacePods(
+  world: World,
+  cluster: ClusterState,
+  areGoalsMet: () => boolean,
+): Relapse[] | undefined {
+  const pods = [...cluster.of<Pod>('Pod').values()].filter((pod) =>
+    /Set$/.test(controllerOf(pod, cluster)?.kind ?? ''),
+  );
+  const workloads = [...new Set(pods.map((pod) => workloadOf(pod, cluster)))].filter(isHealthy);
+  const current = (objects: readonly ApiObject[]): ApiObject[] =>
+    objects.flatMap(({ metadata }) => cluster.objects.get(metadata.uid) ?? []);
+  const unready = (): ApiObject[] => current(workloads).filter((each) => !isHealthy(each));
+  const run = (ms: Ms): void => world.runUntil(world.now + ms);
+  const end = world.now + replacementLimitMs;
+  const runUntil = (condition: () => boolean): void => {
+    while (!condition() && world.now < end) run(pollMs);
+  };
+  const send = adminRequests(
+    { world, state: cluster, enter: (input) => world.enter({ at: world.now + 1, input }) },
+    undefined,
+  );
+  for (const pod of pods) send('DELETE', pod, { gracePeriodSeconds: 2 });
+  run(probeMarginMs);
+  if (current(pods).filter((pod) => !isDeleting(pod)).length === pods.length) return undefined;
+  runUntil(() => unready().length === 0);
+  run(propagationMs);
+  runUntil(() => unready().length === 0 && areGoalsMet());
+  return unready().map((each) => ({ is: 'no-new-pods', subject: subjectOf(each) }));
+}

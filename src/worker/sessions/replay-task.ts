@@ -1,0 +1,56 @@
+/** Replays a task's session up to its hand-in, with a judge that follows it. */
+import type { Descriptions } from '../../api/open-api.ts';
+import type { TraceEntry } from '../../kernel/index.ts';
+import type { Task } from '../../lesson/exam/exam.ts';
+import { TaskJudge } from '../../lesson/exam/judge.ts';
+import { HeadlessEngine } from '../../session/headless-engine.ts';
+import type { SessionFile } from '../../session/session-file.ts';
+import type { World } from '../../world/index.ts';
+import { type MigratedSession, migrateSession } from './migrate-session.ts';
+
+export interface Beginning {
+  readonly at: number;
+  readonly edition?: number;
+}
+
+export interface ReplayListener {
+  /** Is called when the setup has ended. */
+  begin(world: World, judge: TaskJudge): void;
+  handleEntry?(entry: TraceEntry): void;
+}
+
+export const beginningOf = ({ lesson }: SessionFile): Beginning | undefined =>
+  lesson?.moves.flatMap(({ at, move }) => (move.do === 'begin' ? { ...move, at } : []))[0];
+
+/** @param listen is called for each replay, since a migration may need several. */
+export function replayTask<Listener extends ReplayListener>(
+  session: SessionFile,
+  task: Task,
+  descriptions: () => Descriptions,
+  listen: () => Listener,
+): MigratedSession<HeadlessEngine & { judge: TaskJudge; listener: Listener }> {
+  const { at: begunAt = 0, edition } = beginningOf(session) ?? {};
+  const replayed = migrateSession(session, (history) => {
+    const judge = new TaskJudge(task, edition);
+    const listener = listen();
+    let hasBegun = false;
+    const opened: HeadlessEngine = new HeadlessEngine({
+      ...{ ...history, descriptions },
+      sink: (entry) => {
+        if (!hasBegun && entry.at > begunAt) {
+          hasBegun = true;
+          judge.begin(begunAt);
+          listener.begin(opened.world, judge);
+        }
+        judge.handleEntry(entry);
+        listener.handleEntry?.(entry);
+      },
+    });
+    const { watch } = judge.progress;
+    opened.world.watch(watch && { ...watch, hasRootUse: true });
+    return Object.assign(opened, { judge, listener });
+  });
+  const { engine, session: played } = replayed;
+  engine.advance(Math.max(session.until, begunAt, played.inputs.at(-1)?.at ?? 0, engine.now));
+  return replayed;
+}

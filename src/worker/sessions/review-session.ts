@@ -1,0 +1,91 @@
+/** Reviews the repair in the session of an incident, a challenge or an exam task, by replaying it. */
+import type { Descriptions } from '../../api/open-api.ts';
+import { withEarlierValues } from '../../lesson/earlier-values.ts';
+import { type Task, type TaskGoal, taskInEdition } from '../../lesson/exam/exam.ts';
+import type { TaskJudge } from '../../lesson/exam/judge.ts';
+import { compareStates } from '../../lesson/review/compare.ts';
+import { type Relapse, type RepairReview, verdictOf } from '../../lesson/review/review.ts';
+import {
+  asTask,
+  type PlayedSolution,
+  playOwnSolution,
+  type Reviewed,
+} from '../../lesson/review/reviewed-task.ts';
+import { probeRestarts } from '../../lesson/review/trials.ts';
+import { captureWorld, type WorldState } from '../../lesson/review/world-state.ts';
+import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
+import type { SessionFile } from '../../session/session-file.ts';
+import type { World } from '../../world/index.ts';
+import { beginningOf, replayTask } from './replay-task.ts';
+
+interface Examination {
+  readonly start: WorldState;
+  readonly end: WorldState;
+  /** The goals that were not met even before the tests of whether the repair lasts. */
+  readonly missed: readonly string[];
+  readonly relapses: readonly Relapse[];
+  readonly werePodsReplaced: boolean;
+}
+
+export function reviewSession(
+  session: SessionFile,
+  reviewed: Reviewed,
+  descriptions: () => Descriptions,
+  solution: PlayedSolution = playOwnSolution(reviewed),
+): RepairReview {
+  const current = asTask(reviewed);
+  const task = withEarlierValues(
+    current,
+    current.module.lesson.world,
+    releaseOfWorld(session.world),
+  );
+  const { goals, edition, isRepair } = taskInEdition(task, beginningOf(session)?.edition);
+  const { start, end, missed, relapses, werePodsReplaced } = examine(session, task, descriptions);
+  // A test that the task's own solution fails too says nothing about the learner's.
+  const expected =
+    relapses.length > 0 ? examine(solution.session, current, descriptions).relapses : [];
+  const own = new Map(relapses.map((each) => [JSON.stringify(each), each]));
+  for (const each of expected) own.delete(JSON.stringify(each));
+  const comparison = compareStates({ start, end, healthy: solution.healthy }, isRepair);
+  const missedAbout = (about: TaskGoal['about']): string[] =>
+    goals.flatMap((goal) => (goal.about === about && missed.includes(goal.id) ? goal.id : []));
+  const isSymptomGone = missedAbout(undefined).length === 0;
+  const hasCauseGoal = goals.some(({ about }) => about === 'cause');
+  const answers = {
+    ...{ edition, isRepair, isSymptomGone, werePodsReplaced },
+    hasVisitors: session.inputs.some(({ input }) => input.type === 'visitors'),
+    isCauseGone:
+      (hasCauseGoal ? missedAbout('cause').length === 0 : isSymptomGone) &&
+      comparison.leftBroken.length === 0,
+    relapses: [...own.values()],
+    violatedGoals: missedAbout('side-effects'),
+    ...comparison,
+  };
+  return { verdict: verdictOf(answers), ...answers };
+}
+
+function examine(session: SessionFile, task: Task, descriptions: () => Descriptions): Examination {
+  const { engine, session: played } = replayTask(session, task, descriptions, () => ({
+    start: undefined as WorldState | undefined,
+    begin(world: World, { cluster }: TaskJudge): void {
+      this.start = captureWorld(world, cluster);
+    },
+  }));
+  const { world, judge, listener, now: handedInAt } = engine;
+  let end = captureWorld(world, judge.cluster);
+  const relapses: Relapse[] = [];
+  const { goals } = judge.judge(world, played.inputs, () => {
+    end = captureWorld(world, judge.cluster);
+    relapses.push(...probeRestarts(world, judge.cluster, handedInAt));
+  });
+  relapses.push(...probeRestarts(world, judge.cluster, handedInAt), ...(judge.notReplaced ?? []));
+  for (const { id, lostAfter } of goals)
+    if (lostAfter !== undefined) relapses.push({ is: 'goal', goal: id, after: lostAfter });
+  return {
+    start: listener.start ?? end,
+    end,
+    missed: goals.flatMap(({ id, isMet, lostAfter }) => (isMet || lostAfter ? [] : id)),
+    relapses,
+    werePodsReplaced: judge.notReplaced !== undefined,
+  };
+}
