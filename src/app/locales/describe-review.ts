@@ -1,8 +1,8 @@
-/** Words the review of a repair, for the page and the command line. Text in backticks is code. */
+/** Describes the review of a repair, for the page and the command line. Text in backticks is code. */
 import type { Difference, RepairReview, SideEffect } from '../../worker/for-lessons.ts';
 import type { messages } from './en/repair-review.ts';
 
-type Words = typeof messages;
+type ReviewMessages = typeof messages;
 export type Tone = 'good' | 'bad' | 'neutral';
 
 export interface ReviewLine {
@@ -23,16 +23,19 @@ const maxListed = 3;
 
 const code = (text: string): string => `\`${text.replaceAll('`', "'") || '""'}\``;
 
-const place = ({ subject, namespace = 'default' }: SideEffect | Difference, words: Words): string =>
+const place = (
+  { subject, namespace = 'default' }: SideEffect | Difference,
+  words: ReviewMessages,
+): string =>
   namespace === 'default' ? code(subject) : words.inNamespace(code(subject), code(namespace));
 
-function list(texts: readonly string[], { separator }: Words): string {
+function list(texts: readonly string[], { separator }: ReviewMessages): string {
   const all = [...new Set(texts)].map(code);
   return (all.length > maxListed ? [...all.slice(0, maxListed), '…'] : all).join(separator);
 }
 
 /** Returns one sentence for each rule and subject. */
-export function describeEffects(effects: readonly SideEffect[], words: Words): string[] {
+export function describeEffects(effects: readonly SideEffect[], words: ReviewMessages): string[] {
   const keyOf = (effect: SideEffect): string => effect.rule + place(effect, words);
   return [...new Map(effects.map((each) => [keyOf(each), each]))].map(([key, effect]) => {
     const details = effects.flatMap((each) => (keyOf(each) === key ? each.detail : []));
@@ -40,7 +43,7 @@ export function describeEffects(effects: readonly SideEffect[], words: Words): s
   });
 }
 
-function describeDifference(difference: Difference, words: Words): string {
+function describeDifference(difference: Difference, words: ReviewMessages): string {
   const { is, path, actual, healthy } = difference;
   const field = path?.replace(/^spec\.(template\.spec\.)?/, '');
   const subject = place(difference, words) + (field ? ` ${code(field)}` : '');
@@ -52,13 +55,13 @@ function describeDifference(difference: Difference, words: Words): string {
 
 export function describeVerdict(
   { verdict, hasVisitors, isRepair }: RepairReview,
-  words: Words,
+  words: ReviewMessages,
 ): string {
   if (verdict === 'workaround' && hasVisitors) return words.servedWorkaround;
   return verdict === 'clean' && isRepair ? words.complete : words.verdicts[verdict];
 }
 
-export function describeAnswers(review: RepairReview, words: Words): ReviewAnswer[] {
+export function describeAnswers(review: RepairReview, words: ReviewMessages): ReviewAnswer[] {
   const { isSymptomGone, isCauseGone, leftBroken, relapses } = review;
   const yesOrNo = (question: string, isGood: boolean, lines: ReviewLine[] = []): ReviewAnswer => ({
     question,
@@ -93,7 +96,7 @@ export function describeAnswers(review: RepairReview, words: Words): ReviewAnswe
   ];
 }
 
-function describeRest(review: RepairReview, words: Words): ReviewAnswer {
+function describeRest(review: RepairReview, words: ReviewMessages): ReviewAnswer {
   const harmful = [
     ...describeEffects(review.sideEffects, words).map((text) => ({ text })),
     ...review.violatedGoals.map((goal) => ({ text: words.violated, goal })),
