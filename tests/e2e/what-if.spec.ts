@@ -24,7 +24,8 @@ test('What if? repeats a drain with a budget, and compares the branches', async 
   await waitUntilStored(page, 'create pdb');
   await reloadHeld(page);
   await click('Replay and compare');
-  const verdict = /\d+ requests failed on A, and none on B/;
+  // On A, the evicted Pod's replacement stays Pending.
+  const verdict = /so far: [1-9]\d* on A, and 0 on B/;
   await expect(dialog).toContainText(verdict, { timeout: 60_000 });
   await expect(dialog).toContainText('1 input no longer applied');
   await expect(dialog).toContainText("would violate the pod's disruption budget");

@@ -13,7 +13,8 @@ import { InputTranslator, isKubectlEdit } from './input-translator.ts';
 import { diffObjects, type ObjectSnapshot, overlaps, snapshotObjects } from './object-fields.ts';
 import { type InputPair, isShared } from './pair-inputs.ts';
 import { SpanTraffic } from './span-traffic.ts';
-import { leadMs } from './time-limits.ts';
+import { leadMs, maxExtensionMs, quietMs } from './time-limits.ts';
+import { unsettledPodUids, unsettledUids } from './unsettled.ts';
 
 type Runs = readonly [BranchRun, BranchRun];
 
@@ -33,19 +34,41 @@ export function* compareBranches(
   const [source, sourceTraffic] = start(alignment.spans[0]);
   const [target, targetTraffic] = start(alignment.spans[1]);
   const runs = [source, target] as const;
-  const inputs = yield* withProgress(compareInputs(alignment, runs), runs, context);
-  return {
-    branches: [sourceTraffic.summary, targetTraffic.summary],
-    inputs,
-    fields: diffObjects(objectsOf(source), objectsOf(target)),
-  };
+
+  function* play(): Sliced<BranchComparison> {
+    yield* source.advanceToBefore(alignment.spans[0].fork);
+    // A Pod that was already unready at the fork may never become ready.
+    const earlier = new Set(unsettledPodUids(source));
+    const isSettled = (run: BranchRun): boolean =>
+      unsettledUids(run).every((uid) => earlier.has(uid));
+    const describeInputs = yield* compareInputs(alignment, runs);
+    // The change may have made a rollout slower, and its last Pods can still lose requests.
+    for (let extra = 0, wanted = 0; extra < maxExtensionMs; extra += second) {
+      if (!runs.every(isSettled)) wanted = extra + second + quietMs;
+      if (extra >= wanted) break;
+      yield* source.advanceTo(sourceTraffic.extend(second));
+      yield* target.advanceTo(targetTraffic.extend(second));
+    }
+    return {
+      branches: [
+        { ...sourceTraffic.summary, isFinal: isSettled(source) },
+        { ...targetTraffic.summary, isFinal: isSettled(target) },
+      ],
+      inputs: describeInputs(),
+      fields: diffObjects(objectsOf(source), objectsOf(target)),
+    };
+  }
+  return yield* withProgress(play(), runs, context);
 }
 
 const objectsOf = ({ engine }: BranchRun): ObjectSnapshot =>
   snapshotObjects(engine.observer.cluster);
 
-/** Plays both runs to the ends of their spans, and stops before each input of the first. */
-function* compareInputs({ spans, pairs }: Alignment, runs: Runs): Sliced<ComparedInput[]> {
+/**
+ * Plays both runs to the ends of their spans, and stops before each input of the first. Returns a
+ * function that describes the inputs, since a command may still end in an extended span.
+ */
+function* compareInputs({ spans, pairs }: Alignment, runs: Runs): Sliced<() => ComparedInput[]> {
   const [source, target] = runs;
   const translator = new InputTranslator(source, target);
   const notes = new Map<InputPair, InputNote[]>();
@@ -73,14 +96,15 @@ function* compareInputs({ spans, pairs }: Alignment, runs: Runs): Sliced<Compare
   }
   yield* source.advanceTo(spans[0].until);
   yield* target.advanceTo(spans[1].until);
-  return pairs.map((pair) => {
-    const { what, isScripted, isReadOnly } = (pair[1] ?? pair[0]) as BranchInput;
-    const early = notes.get(pair) ?? [];
-    const isExplained = early.some(({ is }) => is === 'target-gone');
-    const late = isShared(pair) && !isExplained ? commandNotes(pair, runs, change ?? []) : [];
-    const times = [pair[0]?.at, pair[1]?.at] as const;
-    return { what, isScripted, isReadOnly, times, notes: [...early, ...late] };
-  });
+  return () =>
+    pairs.map((pair) => {
+      const { what, isScripted, isReadOnly } = (pair[1] ?? pair[0]) as BranchInput;
+      const early = notes.get(pair) ?? [];
+      const isExplained = early.some(({ is }) => is === 'target-gone');
+      const late = isShared(pair) && !isExplained ? commandNotes(pair, runs, change ?? []) : [];
+      const times = [pair[0]?.at, pair[1]?.at] as const;
+      return { what, isScripted, isReadOnly, times, notes: [...early, ...late] };
+    });
 }
 
 /** Returns the files that an input is about to replace, if only the second branch has their text. */

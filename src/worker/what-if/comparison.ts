@@ -79,6 +79,8 @@ export interface ComparedBranch {
   readonly failedEarlier: number;
   /** The part of the span that lies beyond the branch's end, and was simulated without inputs. */
   readonly extendedMs: number;
+  /** False if the span ends during a rollout, or with Pods that have become unready since the fork. */
+  readonly isFinal: boolean;
 }
 
 export interface BranchComparison {

@@ -1,6 +1,4 @@
 /** Repeats the later inputs of the original branch at the end of the changed one. */
-import { isPodFinished, isPodReady, isPodTerminating } from '../../api/kinds/pod/queries.ts';
-import type { Deployment, Pod } from '../../api/types.gen.ts';
 import { type Ms, second, timeResolution } from '../../kernel/index.ts';
 import { inputsOf } from '../../session/timeline-entry.ts';
 import type { Input } from '../../world/inputs/input.ts';
@@ -10,16 +8,21 @@ import type { Sliced } from '../restore/solution-player.ts';
 import { type BranchInput, laterInputs } from './branch-inputs.ts';
 import { BranchRun, type RunContext, withProgress } from './branch-run.ts';
 import { InputTranslator } from './input-translator.ts';
-import { leadMs, maxCommandWaitMs, maxSettleMs, maxTailMs, shiftStepMs } from './time-limits.ts';
+import {
+  leadMs,
+  maxCommandWaitMs,
+  maxSettleMs,
+  maxTailMs,
+  quietMs,
+  shiftStepMs,
+} from './time-limits.ts';
+import { unsettledUids } from './unsettled.ts';
 
 interface RepeatedBranch {
   /** The changed branch with the repeated inputs, at its end. */
   readonly run: BranchRun;
   readonly isSettled: boolean;
 }
-
-/** A change has rolled out when no Pod has been starting or stopping for this long. */
-const quietMs = 2 * second;
 
 const roundUp = (ms: Ms, step: Ms): Ms => Math.max(0, Math.ceil(ms / step) * step);
 
@@ -82,17 +85,6 @@ function* settle(
     if (unsettledUids(target).some((uid) => !earlier.has(uid))) busyAt = engine.now;
     return engine.now - busyAt >= quietMs;
   });
-}
-
-function unsettledUids({ engine }: BranchRun): string[] {
-  const { cluster } = engine.observer;
-  const pods = [...cluster.of<Pod>('Pod').values()].filter(
-    (pod) => isPodTerminating(pod) || (!isPodFinished(pod) && !isPodReady(pod)),
-  );
-  const rollouts = [...cluster.of<Deployment>('Deployment').values()].filter(
-    ({ spec, status }) => !spec?.paused && (status?.updatedReplicas ?? 0) < (status?.replicas ?? 0),
-  );
-  return [...pods, ...rollouts].map(({ metadata }) => metadata.uid);
 }
 
 /** Returns the last input's shift. An input that has to wait delays all later ones equally. */

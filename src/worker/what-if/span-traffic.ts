@@ -7,7 +7,7 @@ import type { ComparedBranch } from './comparison.ts';
 const maxBuckets = 1_000;
 
 export class SpanTraffic {
-  private readonly span: BranchSpan;
+  private span: BranchSpan;
   private readonly bucketLength: number;
   private readonly buckets = new Map<number, TrafficBucket>();
   private failedEarlier = 0;
@@ -30,7 +30,13 @@ export class SpanTraffic {
     this.buckets.set(index, known ? sumBuckets([known, added]) : added);
   }
 
-  get summary(): ComparedBranch {
+  /** Makes the span longer, and returns its new end. */
+  extend(ms: number): number {
+    this.span = { ...this.span, until: this.span.until + ms };
+    return this.span.until;
+  }
+
+  get summary(): Omit<ComparedBranch, 'isFinal'> {
     const { branch, from, until } = this.span;
     const buckets = [...this.buckets.values()];
     return {

@@ -11,3 +11,7 @@ export const maxTailMs = 10 * minute;
 export const leadMs = 5 * second;
 /** Inputs shift by a multiple of a node's heartbeat interval, so that a fault hits a similar phase. */
 export const shiftStepMs = 10 * second;
+/** A change has rolled out when no Pod has been starting or stopping for this long. */
+export const quietMs = 2 * second;
+/** The longest time by which a comparison is extended, so that a rollout can finish. */
+export const maxExtensionMs = minute;

@@ -143,6 +143,20 @@ describe('What if?', { timeout: 120_000 }, () => {
     ]);
   });
 
+  it.each([
+    ['waits for a rollout that the change makes slower', '1.1', true],
+    ['is not final while a rollout is unfinished', 'missing', false],
+  ])('%s', async (_, tag, isFinal) => {
+    const learner = await Learner.withShop(manifest(1, '1.0', probe));
+    await learner.do(`kubectl set image deploy/web shop=kubarium/shop:${tag}`, 8);
+    await learner.goBackBefore('set image');
+    await learner.do('kubectl scale deploy web --replicas 3');
+    const [a, b] = (await learner.replay()).branches;
+    expect(b.isFinal).toBe(isFinal);
+    expect(b.extendedMs).toBeGreaterThan(5_000);
+    expect(b.until - b.from).toBe(a.until - a.from);
+  });
+
   it('reports a drain that a budget blocks, and still runs the next command', async () => {
     const learner = await Learner.withShop();
     const { node } = await learner.pod();

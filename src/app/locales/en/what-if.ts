@@ -45,6 +45,9 @@ export const messages = {
     a + b === 0
       ? 'No request failed on either branch.'
       : `${count(a, 'request')} failed on A, and ${b === 0 ? 'none' : b} on B.`,
+  verdictSoFar: (a: number, b: number) => `Failed requests so far: ${a} on A, and ${b} on B.`,
+  notFinal: (letters: readonly string[]) =>
+    `Not final: on ${letters.join(' and ')}, a rollout is unfinished or Pods are not ready.`,
   failed: (failed: number, all: number, percent: number) =>
     `${failed} of ${all} failed (${percent}%)`,
   slowest: (time: string) => `slowest ${time}`,

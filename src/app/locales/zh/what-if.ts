@@ -42,6 +42,9 @@ export const messages: typeof english = {
     a + b === 0
       ? '两个分支上都没有请求失败。'
       : `A 上有 ${a} 个请求失败，B 上${b === 0 ? '一个也没有' : `有 ${b} 个`}。`,
+  verdictSoFar: (a, b) => `到目前为止失败的请求：A 上 ${a} 个，B 上 ${b} 个。`,
+  notFinal: (letters) =>
+    `这还不是最终结果：${letters.join(' 和 ')} 上的发布尚未完成，或有 Pod 未就绪。`,
   failed: (failed, all, percent) => `${all} 个请求中 ${failed} 个失败（${percent}%）`,
   slowest: (time) => `最慢 ${time}`,
   noVisitors:

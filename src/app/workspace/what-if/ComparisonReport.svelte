@@ -15,6 +15,10 @@
   const { branches, inputs, fields } = $derived(comparison);
   const [a, b] = $derived(branches);
   const chartCount = $derived(branches.filter(({ buckets }) => buckets.length > 0).length);
+  const unfinished = $derived(
+    branches.flatMap(({ isFinal }, side) => (isFinal ? [] : letterOf(side))),
+  );
+  const verdict = $derived(unfinished.length > 0 ? words.verdictSoFar : words.verdict);
 
   const inputsWith = (test: (note: InputNote) => boolean): number =>
     inputs.filter(({ notes }) => notes.some(test)).length;
@@ -26,7 +30,8 @@
 </script>
 
 <p class="verdict">
-  {#if chartCount === 2}<b>{words.verdict(a.total.failed, b.total.failed)}</b>{/if}
+  {#if chartCount === 2}<b>{verdict(a.total.failed, b.total.failed)}</b>{/if}
+  {#if unfinished.length > 0}<span>{words.notFinal(unfinished)}</span>{/if}
   {#if inputsWith(isNotApplied) > 0}<span>{words.notApplied(inputsWith(isNotApplied))}</span>{/if}
   {#if inputsWith(isOverwrite) > 0}<span>{words.overwritten}</span>{/if}
   {#if !whatIf.isSettled}<span>{words.notSettled}</span>{/if}
