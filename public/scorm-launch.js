@@ -309,7 +309,9 @@
     if (isExam) saveAttempt(true);
     else if (shown.lesson === lesson) {
       for (const id of shown.solved) if (steps.includes(id)) solved.add(id);
-      step = shown.step ?? step;
+      // SCORM 1.2 has no status for giving up an incident, so the location says it.
+      const isGivenUp = solved.size === 0 && (shown.isGivenUp || step === 'gave up');
+      step = isGivenUp ? 'gave up' : (shown.step ?? step);
       if (hasCredit) void ask({ kubarium: 'result' });
     }
     report();

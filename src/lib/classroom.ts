@@ -46,6 +46,8 @@ export interface Position {
   readonly steps: number;
   /** The first open goal or question. Absent if the step is solved or has none. */
   readonly goal?: string | undefined;
+  /** Set if the learner gave up this incident. It then has no open goal. */
+  readonly isGivenUp?: true;
   /** The values of the lesson's `{name}` placeholders. */
   readonly names: readonly (readonly [string, string])[];
 }
@@ -205,10 +207,18 @@ const isCount = (value: unknown): value is number =>
 
 function readPosition(value: unknown): Position | undefined {
   if (!isObject(value)) return undefined;
-  const { lesson, step, solved, steps, goal, names } = value;
+  const { lesson, step, solved, steps, goal, names, isGivenUp } = value;
   if (!isId(lesson) || !isId(step) || !(goal === undefined || isId(goal))) return undefined;
   if (!isCount(solved) || !isCount(steps) || !Array.isArray(names)) return undefined;
-  return { lesson, step, solved, steps, goal, names: limitNames(names) };
+  return {
+    lesson,
+    step,
+    solved,
+    steps,
+    goal,
+    names: limitNames(names),
+    ...(isGivenUp === true && { isGivenUp }),
+  };
 }
 
 function readRunningExam(value: unknown): RunningExam | undefined {

@@ -23,6 +23,9 @@ export function ownMoves({ lesson }: SessionFile): readonly LessonMove[] {
   return [...(restoreOf(moves)?.move.moves ?? []), ...later];
 }
 
+export const hasGivenUp = (session: SessionFile): boolean =>
+  ownMoves(session).some((move) => move.do === 'give-up');
+
 /** Returns the inputs of a session and its earlier attempts, without those of a working cluster. */
 export function ownInputs({ inputs, lesson }: SessionFile): readonly TimedInput[] {
   const restore = restoreOf(lesson?.moves);

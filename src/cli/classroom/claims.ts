@@ -5,10 +5,12 @@ import { isPaper } from '../../lesson/exam/paper.ts';
 import { resultOf } from '../../lesson/results/result.ts';
 import type { HandedInExam } from '../../lib/classroom.ts';
 import { isObject } from '../../lib/json.ts';
+import type { TimedMove } from '../../session/session-file.ts';
 
 export interface SessionClaim {
   /** The number of solved steps. */
   readonly solved: number;
+  readonly isGivenUp: boolean;
   /** The number of the learner's moves in the lesson, and their hash. */
   readonly moves: number;
   readonly movesHash: string;
@@ -17,15 +19,18 @@ export interface SessionClaim {
 /** Returns the claim of a session, with at most `maxMoves` moves. A damaged one solves nothing. */
 export function readSessionClaim(content: Buffer, maxMoves = Infinity): SessionClaim {
   try {
-    const session = JSON.parse(String(content)) as { lesson?: { moves: unknown[] } };
+    const session = JSON.parse(String(content)) as {
+      lesson?: { moves: (Partial<TimedMove> | null)[] };
+    };
     const moves = session.lesson?.moves.slice(0, maxMoves) ?? [];
     return {
       solved: new Set(resultOf(session)?.reached).size,
+      isGivenUp: moves.some((entry) => entry?.move?.do === 'give-up'),
       moves: moves.length,
       movesHash: createHash('sha256').update(JSON.stringify(moves)).digest('base64'),
     };
   } catch {
-    return { solved: 0, moves: 0, movesHash: '' };
+    return { solved: 0, isGivenUp: false, moves: 0, movesHash: '' };
   }
 }
 

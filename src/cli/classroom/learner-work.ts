@@ -140,9 +140,14 @@ export class LearnerWork {
 
 /**
  * Whether a session takes the place of the furthest one. With as many solved steps it must continue
- * that one, so that a practice run does not replace the learner's first answers.
+ * that one, so that a practice run does not replace the learner's first answers, or hide that they gave up.
  */
-function supersedes(content: Buffer, { solved }: SessionClaim, furthest: SessionClaim): boolean {
+function supersedes(
+  content: Buffer,
+  { solved, isGivenUp }: SessionClaim,
+  furthest: SessionClaim,
+): boolean {
   if (solved !== furthest.solved) return solved > furthest.solved;
-  return solved === 0 || readSessionClaim(content, furthest.moves).movesHash === furthest.movesHash;
+  if (solved === 0) return isGivenUp || !furthest.isGivenUp;
+  return readSessionClaim(content, furthest.moves).movesHash === furthest.movesHash;
 }

@@ -6,7 +6,7 @@ import { editionOf, stepsOfEdition } from './editions.ts';
 import type { Lesson } from '../lesson.ts';
 import { QuizProgress } from '../progress/quiz-progress.ts';
 import { resultOf } from './result.ts';
-import { ownMoves } from '../../session/own-work.ts';
+import { hasGivenUp, ownMoves } from '../../session/own-work.ts';
 
 export interface Mark {
   /** The number of solved steps. */
@@ -15,6 +15,8 @@ export interface Mark {
   readonly steps: number | undefined;
   /** The steps that are not solved. */
   readonly missing: readonly string[];
+  /** Whether the learner gave up an incident before solving it. */
+  readonly isGivenUp: boolean;
   readonly comparison: MarkComparison;
   /** Set if the lesson has more steps now than in the edition that was taken. */
   readonly earlierEdition: number | undefined;
@@ -39,6 +41,7 @@ export function markOf(
     solved: (steps ?? reached).filter((step) => reached.includes(step)).length,
     steps: steps?.length,
     missing: steps?.filter((step) => !reached.includes(step)) ?? [],
+    isGivenUp: reached.length === 0 && hasGivenUp(session),
     comparison: compareResult(session, lesson, replay),
     earlierEdition: edition < (newest ?? 0) ? edition : undefined,
     questions: lesson && gradeFirstAnswers(session, lesson),

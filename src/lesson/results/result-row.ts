@@ -149,7 +149,7 @@ export function notesOf(row: ResultRow): string {
   return [
     mark && mark.steps === undefined && 'unknown lesson',
     earlierEdition && `edition ${earlierEdition} of the lesson; steps were added later`,
-    missing.length > 0 && `missing ${missing.join(', ')}`,
+    mark?.isGivenUp ? 'gave up' : missing.length > 0 && `missing ${missing.join(', ')}`,
     `${comparisonNote(row)} ${copyNote(row) ?? ''}`.trim(),
   ]
     .filter((note) => note)

@@ -98,6 +98,7 @@ export const messages = {
         : `${Math.floor(ms / 3_600_000)} h`,
   stuck: (time: string) => `Stuck for ${time}`,
   offline: (time: string) => `Offline for ${time}`,
+  gaveUp: 'Gave up',
   working: (time: string) => `Working for ${time}`,
   finished: 'Finished',
   noOpenGoal: 'No open goal',

@@ -26,6 +26,7 @@ export const messages = {
   waiting: 'Waiting',
   replaying: 'Replaying…',
   notMarked: 'Not marked',
+  gaveUp: 'Gave up',
   missing: (steps: string) => `Not solved: ${steps}`,
   earlierEdition: (edition: number) => `Edition ${edition} of the lesson; steps were added later`,
   unknownLesson: 'This page does not have the lesson. Add its pack to mark this file.',

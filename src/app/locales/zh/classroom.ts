@@ -94,6 +94,7 @@ export const messages: typeof english = {
         : `${Math.floor(ms / 3_600_000)} 小时`,
   stuck: (time) => `已卡住 ${time}`,
   offline: (time) => `已离线 ${time}`,
+  gaveUp: '已放弃',
   working: (time) => `已进行 ${time}`,
   finished: '已完成',
   noOpenGoal: '没有待完成的目标',

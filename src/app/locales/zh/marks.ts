@@ -24,6 +24,7 @@ export const messages: typeof english = {
   waiting: '等待中',
   replaying: '正在重放……',
   notMarked: '未评分',
+  gaveUp: '已放弃',
   missing: (steps) => `未完成：${steps}`,
   earlierEdition: (edition) => `学的是课程的第 ${edition} 版，此后课程新增了步骤`,
   unknownLesson: '本页面没有这一课。添加它的课程包后即可评分。',

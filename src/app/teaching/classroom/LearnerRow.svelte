@@ -36,6 +36,7 @@
     const waited = words.duration(learner.waitedMs);
     if (exam && !position && !isOffline) return words.inExam;
     if (isFinished) return words.finished;
+    if (position?.isGivenUp) return words.gaveUp;
     if (isStuck) return words.stuck(waited);
     if (position === undefined || isOffline) return '';
     return position.goal === undefined ? words.noOpenGoal : words.working(waited);
@@ -72,7 +73,7 @@
       {#if isOffline}<span class="silent">
           {words.offline(words.duration(learner.silentMs))}
         </span>{/if}
-      <span>{status}</span>
+      <span class:gave-up={position?.isGivenUp}>{status}</span>
     </span>
     <span class="details">
       {#if position?.goal !== undefined}
@@ -134,6 +135,7 @@
   .exam {
     display: block;
   }
+  .gave-up,
   .outdated {
     color: var(--warning);
   }

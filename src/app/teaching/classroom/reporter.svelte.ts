@@ -156,7 +156,7 @@ class Reporter {
     const { lesson, playback, transcript, model } = world;
     const inputs = model.ticks.filter(({ kind }) => kind === 'input' || kind === 'fault').length;
     const answers = [lesson?.prediction?.answer, lesson?.quiz, lesson?.questions];
-    const work = [lesson?.step, lesson?.steps, answers, playback.branch, inputs];
+    const work = [lesson?.step, lesson?.steps, lesson?.isGivenUp, answers, playback.branch, inputs];
     return JSON.stringify([work, this.#isLeader && transcript.length]);
   }
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { readReport } from '../../../lib/classroom.ts';
 import { noTracking, track } from './tracking.ts';
 
 const viewOf = (met, more = {}) => ({
@@ -27,4 +28,10 @@ it('keeps the answer that was given before the outcome, also outside the lesson'
   const guess = (answer, outcome?) => viewOf('', { prediction: { id: 'p', answer, outcome } });
   const { answers } = after(guess('x'), guess('y'), guess('y', 'z'), guess('z'), undefined);
   expect(answers).toEqual([{ lesson: 'pods', prediction: 'p', option: 'y', outcome: 'z' }]);
+});
+
+it('reports that the learner gave up, and no goal to be stuck at, also after a restart', () => {
+  const views = [viewOf('', { isGivenUp: true }), viewOf('')];
+  expect(readReport(after(...views)).position).toMatchObject({ isGivenUp: true, goal: undefined });
+  expect(after(...views, viewOf('', { id: 'other' })).position.isGivenUp).toBeUndefined();
 });

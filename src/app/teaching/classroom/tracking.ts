@@ -28,13 +28,16 @@ export function track(before: Tracking, view: LessonView | undefined, passedMs: 
   const best = Math.max(isSameStep ? before.best : 0, view.isShown ? 0 : done);
   const hasAdvanced = !isSameStep || best > before.best || isSolved;
   const shownGoal = view.isShown && isSameStep ? before.position.goal : undefined;
+  // After "Start again", the new session gets its give-up move only once it plays.
+  const isGivenUp = !isSolved && (view.isGivenUp ?? (isSameStep && before.position.isGivenUp));
   return {
     position: {
       lesson,
       step,
       solved: solved.length,
       steps: view.steps.length,
-      goal: isSolved ? undefined : (shownGoal ?? open[0]?.id),
+      ...(isGivenUp && { isGivenUp }),
+      goal: isSolved || isGivenUp ? undefined : (shownGoal ?? open[0]?.id),
       names: limitNames(Object.entries(view.names)),
     },
     waitedMs: hasAdvanced ? 0 : before.waitedMs + passedMs,

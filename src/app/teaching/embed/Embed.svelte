@@ -43,7 +43,9 @@
 
   const progress = $derived.by(() => {
     const shown = progressOf(world.lessonId === undefined ? undefined : world.lesson);
-    return lifecycle.isForeign ? { ...shown, solved: [], goals: [], isFinished: false } : shown;
+    return lifecycle.isForeign
+      ? { ...shown, solved: [], goals: [], isFinished: false, isGivenUp: undefined }
+      : shown;
   });
   const progressJson = $derived(JSON.stringify(progress));
   let isReady = $state(false);

@@ -105,6 +105,7 @@ export interface EmbedProgress {
   readonly steps: number;
   readonly goals: readonly string[];
   readonly isFinished: boolean;
+  readonly isGivenUp?: true;
 }
 
 /** Returns the learner's progress. A demonstrated step does not count. */
@@ -119,5 +120,6 @@ export function progressOf(view: LessonView | undefined): EmbedProgress {
     steps: steps.length,
     goals: goals.map(({ id }) => id),
     isFinished: steps.length > 0 && solved.length === steps.length,
+    ...(view?.isGivenUp && { isGivenUp: true }),
   };
 }

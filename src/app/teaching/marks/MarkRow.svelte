@@ -62,7 +62,8 @@
     {#if entry.explain}<p class="warning">{entry.explain()}</p>{/if}
     {#if comparison}<MarkNotes {comparison} />{/if}
     {#if copies}<p class="warning">{copies}</p>{/if}
-    {#if mark?.missing.length}<p>{words.missing(mark.missing.join(', '))}</p>{/if}
+    {#if mark?.isGivenUp}<p class="warning">{words.gaveUp}</p>
+    {:else if mark?.missing.length}<p>{words.missing(mark.missing.join(', '))}</p>{/if}
     {#if mark?.earlierEdition}<p>{words.earlierEdition(mark.earlierEdition)}</p>{/if}
     {#if exam}
       <p>{words.attempt(exam.isPractice, minutesUsed(exam), exam.seed)}</p>
