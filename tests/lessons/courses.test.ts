@@ -7,7 +7,7 @@ import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import { readCourse } from '../../src/lesson/read/index.ts';
 
 it('the courses are valid, and every translation lock is up to date', () => {
-  expect(checkFolder('lessons')).toEqual([]);
+  expect(checkFolder('lessons')).toEqual({ problems: [] });
 });
 
 it('the folders of a course with an order are named and numbered as its file says', () => {
@@ -38,7 +38,7 @@ it('an invalid course, an unknown lesson and an outdated lock are reported', () 
   writeFileSync(join(folder, '11-empty/course.yaml'), 'id: empty\n');
   writeFileSync(join(folder, 'articles.yaml'), "- {id: '0.1', subject: Pods, lessons: [gone]}\n");
   rmSync(join(folder, '01-basics/03-pods/lesson.lock.json'));
-  const problems = checkFolder(folder);
+  const { problems } = checkFolder(folder);
   expect(problems).toContainEqual(expect.objectContaining({ file: 'courses/empty.yaml' }));
   expect(problems).toContainEqual(expect.objectContaining({ cause: 'unknown lesson "gone"' }));
   expect(problems).toContainEqual(

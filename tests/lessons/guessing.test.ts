@@ -111,7 +111,7 @@ describe('the gate against guessing', () => {
     expect(problems.length === 0).toBe(passes);
   });
 
-  it('fails a folder in which the largest number is always right', () => {
+  it('warns about a folder in which the largest number is always right', () => {
     const root = mkdtempSync(join(tmpdir(), 'kubarium-guessing-'));
     onTestFinished(() => rmSync(root, { recursive: true }));
     const text = textAt(`${sample}/lesson.yaml`).replace('after: 10s', 'answer: three');
@@ -121,7 +121,7 @@ describe('the gate against guessing', () => {
       writeFileSync(join(root, id, 'lesson.yaml'), text.replace(`id: ${sample}`, `id: ${id}`));
     }
     const causes = checkFolder(root)
-      .map(({ cause }) => cause)
+      .warnings.map(({ cause }) => cause)
       .join('\n');
     for (const language of ['English', 'Chinese'])
       expect(causes).toContain(`the largest number scores 100.0% in 20 ${language} predictions`);

@@ -5,6 +5,7 @@ import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../comma
 import { builtPage } from '../built-page.ts';
 import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
+import type { CheckOutcome } from '../../lesson/check/findings.ts';
 import { checkFolder } from '../lesson/check-folder.ts';
 import type { TimedVerdict } from '../lesson/timed-check.ts';
 import { bundledLessons, type FolderContents, contentsOf, LessonFolder } from '../lesson/folder.ts';
@@ -191,12 +192,12 @@ async function check(
     usesCache: !isRestoreOnly,
   };
   await checkAll(folder, ids, options, onVerdict, numberFlag(args, 'threads', Infinity));
-  for (const problem of requested.length === 0 ? checkFolder(folder) : []) {
+  const outcome = requested.length === 0 ? checkFolder(folder) : { problems: [] };
+  for (const problem of findingsToPrint(outcome)) {
     printProblem(folder, problem);
     if (problem.gate !== undefined) console.log(`    ${problem.gate}`);
-    isPassing = false;
   }
-  return isPassing ? 0 : 1;
+  return isPassing && outcome.problems.length === 0 ? 0 : 1;
 }
 
 async function printMessages(
@@ -242,6 +243,11 @@ function requireStep(folder: string, id: string, step: string): void {
 const printProblem = (folder: string, problem: Problem): void =>
   console.log(new LessonFolder(folder).describe(problem));
 
+const findingsToPrint = ({ problems, warnings = [] }: CheckOutcome): CheckOutcome['problems'] => [
+  ...problems,
+  ...warnings.map((each) => ({ ...each, cause: `warning: ${each.cause}` })),
+];
+
 function printVerdict(
   folder: string,
   id: string,
@@ -249,10 +255,9 @@ function printVerdict(
   port: number,
   step: string | undefined,
 ): void {
-  const { problems, warnings = [], solutions, rejects, seconds } = verdict;
+  const { problems, solutions, rejects, seconds } = verdict;
   const beside = folder === 'lessons' ? '' : ` --folder ${folder}`;
-  const marked = warnings.map((each) => ({ ...each, cause: `warning: ${each.cause}` }));
-  for (const problem of [...problems, ...marked]) {
+  for (const problem of findingsToPrint(verdict)) {
     printProblem(folder, problem);
     const { gate = 'G1', way } = problem;
     const again =

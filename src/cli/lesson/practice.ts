@@ -38,7 +38,7 @@ export function playTask(
   const source = valueOf(read(readerOf(folder), { ...taskNameOf(id), seed }));
   const { task, solutions, wrong, undo } = source;
   const ways = new Map([...solutions, ...wrong].map(({ name, actions }) => [name, actions]));
-  ways.set('undo', [...(solutions[0]?.actions ?? []), ...undo.actions]).set('nothing', []);
+  ways.set('undo', [...(solutions[0]?.actions ?? []), ...(undo?.actions ?? [])]).set('nothing', []);
   if (!ways.has('relaxed')) ways.set('relaxed', solutions[0]?.actions ?? []);
   const available = habits.filter((habit) => !ways.has(habit));
   for (const habit of available) ways.set(habit, solutions[0]?.actions ?? []);

@@ -4,11 +4,15 @@ import { openText } from '../read/text.ts';
 import { parseYamlFile } from '../read/yaml-part.ts';
 
 /** @param courses ids of the folder's courses. `readCourse` reports what is wrong with their files. */
-export function builtInLessons(read: ReadFile, courses: readonly string[]): string[] {
+export function builtInLessons(
+  read: ReadFile,
+  courses: readonly string[],
+  lists: readonly string[] = ['lessons'],
+): string[] {
   return courses.flatMap((course) => {
     const [file, ignored] = [`courses/${course}.yaml`, new Problems()];
     const data = parseYamlFile(file, openText(read, file, ignored) ?? '', ignored).data();
-    const { builtIn, lessons } = (data ?? {}) as Readonly<Record<string, unknown>>;
-    return builtIn === true && Array.isArray(lessons) ? lessons.map(String) : [];
+    const fields = (data ?? {}) as Readonly<Record<string, unknown>>;
+    return fields['builtIn'] === true ? lists.flatMap((key) => fields[key] ?? []).map(String) : [];
   });
 }

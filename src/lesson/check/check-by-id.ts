@@ -5,7 +5,7 @@ import { isIncident } from '../incident/selection.ts';
 import type { ReadFile } from '../read/index.ts';
 import { builtInLessons } from './built-in.ts';
 import { checkLesson, type Verdict } from './check.ts';
-import { splitWarnings } from './gates/habits.ts';
+import { isOwnWork } from './house-rules.ts';
 import type { CheckOptions } from './play.ts';
 import { checkTerminalComments } from './terminal-comments.ts';
 
@@ -14,21 +14,17 @@ export function checkById(
   read: ReadFile,
   courses: readonly string[],
   id: string,
-  options: Omit<CheckOptions, 'isBuiltIn'>,
+  options: Omit<CheckOptions, 'isBuiltIn' | 'isOwn'>,
 ): Verdict {
   if (isIncident(id) && read(`${id}/lesson.yaml`) === undefined)
     return checkIncident(read, id, !options.hasMutants);
   const { seeds, hasMutants } = options;
   const builtIn = builtInLessons(read, courses);
+  const isOwn = isOwnWork(read, courses, id);
   const verdict = isPractice(id)
-    ? checkPractice(read, id, { seeds, isBrief: !hasMutants })
-    : checkLesson(read, id, { ...options, isBuiltIn: builtIn.includes(id) });
-  // Challenges and tasks are in no course. They are built in if their folder has a built-in one.
-  const isLesson = !isPractice(id) && read(`${id}/lesson.yaml`) !== undefined;
-  const isBuiltIn = isLesson ? builtIn.includes(id) : builtIn.length > 0;
-  const { problems, warnings = [] } = splitWarnings(verdict.problems, isBuiltIn);
-  const advice = [...warnings, ...checkTerminalComments(read, id)];
-  return isBuiltIn
-    ? { ...verdict, problems: [...problems, ...advice] }
-    : { ...verdict, problems, ...(advice.length > 0 && { warnings: advice }) };
+    ? checkPractice(read, id, { seeds, isOwn, isBrief: !hasMutants })
+    : checkLesson(read, id, { ...options, isOwn, isBuiltIn: builtIn.includes(id) });
+  const list = isOwn ? 'warnings' : 'problems';
+  const breaches = [...(verdict[list] ?? []), ...checkTerminalComments(read, id)];
+  return breaches.length > 0 ? { ...verdict, [list]: breaches } : verdict;
 }

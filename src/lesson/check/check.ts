@@ -2,8 +2,7 @@
 import type { LessonKind } from '../lesson.ts';
 import { type ReadFile, readLesson } from '../read/index.ts';
 import { checkExpressions } from './expressions.ts';
-import { type GateFinding, Findings } from './findings.ts';
-import { splitWarnings } from './gates/habits.ts';
+import { type CheckOutcome, Findings } from './findings.ts';
 import { checkIntroduced } from './gates/introduced.ts';
 import { checkOwnTask } from './gates/own-task.ts';
 import { checkPermissions } from './gates/permissions.ts';
@@ -12,10 +11,7 @@ import { checkTranslation } from './gates/translation.ts';
 import { type CheckOptions, playLesson } from './play.ts';
 import { checkWords } from './wording.ts';
 
-export interface Verdict {
-  readonly problems: readonly GateFinding[];
-  /** Findings that do not fail the check. */
-  readonly warnings?: readonly GateFinding[];
+export interface Verdict extends CheckOutcome {
   /** The numbers of solutions and wrong attempts that were played. */
   readonly solutions: number;
   readonly rejects: number;
@@ -33,7 +29,8 @@ const minimums = {
 export function checkLesson(read: ReadFile, id: string, options: CheckOptions): Verdict {
   const { value: source, problems: parseProblems } = readLesson(read, id);
   if (source === undefined) return { problems: parseProblems, solutions: 0, rejects: 0 };
-  const problems = new Findings(source.proofs.waivers);
+  const problems = new Findings(source.proofs.waivers, options.isOwn);
+  for (const breach of source.breaches ?? []) problems.addBreach(breach, breach.cause);
   const solutions = Object.keys(source.proofs.solutions).length;
   const rejects = Object.keys(source.proofs.rejects).length;
   const file = `${id}/lesson.yaml`;
@@ -46,7 +43,8 @@ export function checkLesson(read: ReadFile, id: string, options: CheckOptions): 
   const fewest = minimums[source.lesson.kind ?? 'lesson'];
   if (solutions < fewest.solutions) {
     const place = source.places.get('solutions') ?? { file, line: 1 };
-    problems.report(
+    // Without any solution, nothing shows that the lesson can be solved.
+    problems[solutions === 0 ? 'report' : 'reportBreach'](
       'G3',
       place,
       `a lesson needs ${fewest.solutions} solutions, this one has ${solutions}`,
@@ -54,7 +52,7 @@ export function checkLesson(read: ReadFile, id: string, options: CheckOptions): 
   }
   if (rejects < fewest.rejects) {
     const place = source.places.get('rejects') ?? { file, line: 1 };
-    problems.report(
+    problems.reportBreach(
       'G5',
       place,
       `a lesson needs ${fewest.rejects} rejects, this one has ${rejects}`,
@@ -79,7 +77,7 @@ export function checkLesson(read: ReadFile, id: string, options: CheckOptions): 
   if (problems.found.length === 0) {
     playLesson(source, problems, options);
     const isComplete = options.hasMutants && options.step === undefined;
-    if (isComplete && splitWarnings(problems.all).problems.length === 0) problems.checkWaivers();
+    if (isComplete && problems.found.length === 0) problems.checkWaivers();
   }
-  return { problems: problems.all, solutions, rejects };
+  return { ...problems.outcome, solutions, rejects };
 }

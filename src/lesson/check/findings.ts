@@ -1,5 +1,6 @@
 /** Collects the findings of the gates, each with its location, gate, and how to reproduce it. */
 import { type SourceLocation, type Problem, formatProblem, Problems } from '../read/index.ts';
+import { houseGates } from './house-rules.ts';
 
 export type Gate =
   `G${1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12 | 13 | 14 | 15 | 16 | 17 | 18}`;
@@ -9,6 +10,12 @@ export interface GateFinding extends Problem {
   readonly gate?: Gate;
   /** The argument of `lesson play` that reproduces it: `solutions/by-label`. */
   readonly way?: string;
+}
+
+export interface CheckOutcome {
+  readonly problems: readonly GateFinding[];
+  /** Findings that do not fail the check. */
+  readonly warnings?: readonly GateFinding[];
 }
 
 /** The reasons for skipping a gate, by gate and subject (`G4 let-it-go/one-more`). */
@@ -25,9 +32,14 @@ export class Findings extends Problems {
   private readonly notes = new Map<string, Note>();
   private readonly waivers: Waivers;
   private readonly waived = new Set<string>();
+  private readonly warnings = new Problems();
+  /** The list that gets the breaches of house rules. */
+  private readonly breachList: Problems;
 
-  constructor(waivers: Waivers = {}) {
+  /** @param isOwn whether house rules give only warnings, which are not in `found`. */
+  constructor(waivers: Waivers = {}, isOwn = false) {
     super();
+    this.breachList = isOwn ? this.warnings : this;
     this.waivers = waivers;
   }
 
@@ -44,7 +56,17 @@ export class Findings extends Problems {
     const message = subject === undefined ? cause : `${cause} (or waive: {${waiver}: why})`;
     const key = formatProblem({ ...place, cause: message });
     if (!this.notes.has(key)) this.notes.set(key, { gate, ...(way === undefined ? {} : { way }) });
-    this.add(place, message);
+    (houseGates.includes(gate) ? this.breachList : this).add(place, message);
+  }
+
+  override addBreach(place: SourceLocation, cause: string): void {
+    this.breachList.add(place, cause);
+  }
+
+  /** Reports the breach of a house rule that belongs to a gate. */
+  reportBreach(gate: Gate, place: SourceLocation, cause: string): void {
+    this.notes.set(formatProblem({ ...place, cause }), { gate });
+    this.addBreach(place, cause);
   }
 
   /** Returns a reporter that attributes all findings to `gate`. */
@@ -56,11 +78,20 @@ export class Findings extends Problems {
   checkWaivers(): void {
     for (const [waiver, { place }] of Object.entries(this.waivers)) {
       if (this.waived.has(waiver)) continue;
-      this.add(place, `the waiver "${waiver}" is unused: remove it`);
+      this.addBreach(place, `the waiver "${waiver}" is unused: remove it`);
     }
   }
 
   get all(): readonly GateFinding[] {
-    return this.found.map((problem) => ({ ...problem, ...this.notes.get(formatProblem(problem)) }));
+    return this.withNotes(this);
+  }
+
+  get outcome(): CheckOutcome {
+    const warnings = this.withNotes(this.warnings);
+    return { problems: this.all, ...(warnings.length > 0 && { warnings }) };
+  }
+
+  private withNotes({ found }: Problems): GateFinding[] {
+    return found.map((problem) => ({ ...problem, ...this.notes.get(formatProblem(problem)) }));
   }
 }

@@ -1,7 +1,7 @@
 /** Plays a lesson, and reports where the results differ from what it declares. */
 import type { LessonSource } from '../read/index.ts';
 import type { Findings } from './findings.ts';
-import { checkHabits, splitWarnings } from './gates/habits.ts';
+import { checkHabits } from './gates/habits.ts';
 import { attemptOfMutant, checkMutants } from './gates/mutants.ts';
 import { checkClicking, clickOnlyAttempts } from './gates/own-task.ts';
 import { checkPace } from './gates/pace.ts';
@@ -31,6 +31,8 @@ export interface CheckOptions {
   readonly cache?: PlayCache;
   /** Whether the lesson is in a built-in course. */
   readonly isBuiltIn?: boolean;
+  /** Whether house rules give only warnings. */
+  readonly isOwn?: boolean;
   /** Runs gate G17, which needs the director's code. */
   readonly checkRestore: (source: LessonSource, findings: Findings) => void;
   /** Whether G17 is the only gate that plays. */
@@ -63,7 +65,7 @@ export function playLesson(
   if (options.isBuiltIn === true) checkClicking(source, plays, findings);
   if (hasMutants && lastTask && isPlayed(lastTask.id) && findings.found.length === 0)
     checkHabits((habits) => missedWithHabits(source, lastTask, habits, cache), findings);
-  if (hasMutants && only === undefined && splitWarnings(findings.all).problems.length === 0)
+  if (hasMutants && only === undefined && findings.found.length === 0)
     checkDeadEnds(source, findings, options, cache);
   cache.save();
 }

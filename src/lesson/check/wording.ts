@@ -29,7 +29,8 @@ export function checkWords(source: LessonSource, findings: Findings): void {
     const [en, zh] = [words.en.steps[id], words.zh.steps[id]];
     if (en !== undefined && zh !== undefined) {
       for (const [key, actions] of actionsOf(en)) {
-        const place = files.zh.places.get(key === 'task' ? id : `${id}/${key}`) as SourceLocation;
+        const place = (files.zh.places.get(`${id}/${key}`) ??
+          files.zh.places.get(id)) as SourceLocation;
         compare(actions, actionsOf(zh).get(key) ?? [], place, findings);
       }
     }
@@ -37,7 +38,7 @@ export function checkWords(source: LessonSource, findings: Findings): void {
   compare(
     actionsIn(words.en.end),
     actionsIn(words.zh.end),
-    files.zh.places.get('end') as SourceLocation,
+    (files.zh.places.get('end') ?? files.en.places.get('end')) as SourceLocation,
     findings,
   );
   const [enRecap, zhRecap] = [words.en.recap?.commands.length, words.zh.recap?.commands.length];

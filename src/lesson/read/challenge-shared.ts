@@ -15,7 +15,9 @@ export class SharedTemplates {
   private readonly parts: Readonly<Record<'objects' | 'goals', ReadonlyMap<string, YamlPart>>>;
 
   constructor(read: ReadFile, problems: Problems) {
-    const text = openText(read, file, problems) ?? '{objects: {}, goals: {}, advice: {}}';
+    // An author's own challenges may use no templates.
+    const text =
+      (read(file) && openText(read, file, problems)) ?? '{objects: {}, goals: {}, advice: {}}';
     const whole = parseYamlFile(file, text, problems).fields(['objects', 'goals', 'advice']);
     this.parts = {
       objects: new Map(whole.objects.entries()),

@@ -31,6 +31,7 @@ import { readSetupVisitors } from './visitors-part.ts';
 const step = 'mend';
 /** The hints, from the vaguest to the most specific. */
 const hintIds = ['nudge', 'where-to-look', 'nearly-there'] as const;
+const hintIdAt = (index: number): string => hintIds[index] ?? `hint-${index + 1}`;
 const defaultWaitMs = 60_000;
 
 /** Returns the path of a challenge's file. */
@@ -61,10 +62,12 @@ class ChallengeParser {
 
   read(id: string, whole: YamlPart): LessonSource {
     const fields = whole.fields(
-      ['minutes', 'title', 'complaint', 'symptom', 'goals', 'hints', 'mended', 'repairs', 'wrong'],
+      ['minutes', 'title', 'complaint', 'symptom', 'goals', 'mended', 'repairs'],
       [
         ...syllabusKeys,
         ...versionKeys,
+        'hints',
+        'wrong',
         'apply',
         'run',
         'visitors',
@@ -79,7 +82,7 @@ class ChallengeParser {
     for (const key of ['id', 'world', step]) at(key, whole);
     at('until', fields.symptom);
     at('solutions', fields.repairs);
-    at('rejects', fields.wrong);
+    at('rejects', fields.wrong ?? whole);
     at(`${step}/done`, fields.mended);
     at('end', fields.mended);
     const goalParts = fields.goals.items();
@@ -90,14 +93,14 @@ class ChallengeParser {
     const earlierGoals = earlier.map((edition) => edition.map(({ goal }) => goal));
     // An id that several editions have gets its newest text.
     const everyGoal = [...earlier.flat(), ...goals];
-    const hints = fields.hints.items();
+    const hints = fields.hints?.items() ?? [];
     if (hints.length !== hintIds.length)
-      fields.hints.report(`a challenge needs ${hintIds.length} hints`);
+      (fields.hints ?? whole).reportBreach(`a challenge needs ${hintIds.length} hints`);
     const said = hints.map((part, i) => {
-      at(`${step}/hint/${hintIds[i] ?? i}`, part);
+      at(`${step}/hint/${hintIdAt(i)}`, part);
       return readHint(part, this.problems, onlyLanguage);
     });
-    const wrong = fields.wrong.entries().map((entry) => {
+    const wrong = (fields.wrong?.entries() ?? []).map((entry) => {
       const ids = goals.map(({ goal }) => goal.id);
       const repair = readWrongRepair(entry, ids, this.shared, onlyLanguage);
       this.places.set(`rejects/${repair.name}`, repair.place);
@@ -127,7 +130,7 @@ class ChallengeParser {
           goals: goals.map(({ goal }) => goal),
           ...(earlierGoals.length > 0 && { earlierGoals }),
           hints: [
-            ...hintIds.map((hint) => ({ id: hint })),
+            ...hints.map((_, i) => ({ id: hintIdAt(i) })),
             ...wrong.map(({ name, when }) => ({ id: name, when })),
           ],
         },
@@ -143,7 +146,7 @@ class ChallengeParser {
         task: complaint[language],
         goals: Object.fromEntries(everyGoal.map(({ goal, said: all }) => [goal.id, all[language]])),
         hints: Object.fromEntries([
-          ...said.map((all, i) => [hintIds[i], all[language]] as const),
+          ...said.map((all, i) => [hintIdAt(i), all[language]] as const),
           ...wrong.map(({ name, why }) => [name, why[language]] as const),
         ]),
         done: doneText[language],
@@ -178,6 +181,7 @@ class ChallengeParser {
     return {
       lesson,
       words: both,
+      breaches: this.problems.breaches,
       ...(onlyLanguage && { onlyLanguage }),
       par: parOf({ solutions }),
       places,

@@ -76,6 +76,9 @@ const needsFeedback = ({ type }: Quiz): boolean => type === 'single' || type ===
 const choicesOf = ({ type, options, answer }: Quiz): readonly string[] =>
   type === 'match' ? [...new Set([...options, ...answer])] : options;
 
+/** Matches the texts without which a lesson can still be played. */
+const explanationKey = /^end$|^[^/]+\/(done$|notes\/|feedback\/)/;
+
 export function checkTextsComplete(
   { lesson }: LessonFile,
   file: string,
@@ -89,7 +92,9 @@ export function checkTextsComplete(
     const [step = ''] = key.split('/');
     // Report a missing step once, not each of its parts.
     if (key !== step && !places.has(step)) continue;
-    problems.add(nearestPlace(key, places) ?? { file, line: 1 }, `"${heading}" is missing`);
+    const place = nearestPlace(key, places) ?? { file, line: 1 };
+    if (explanationKey.test(key)) problems.addBreach(place, `"${heading}" is missing`);
+    else problems.add(place, `"${heading}" is missing`);
   }
   for (const [key, place] of places) {
     if (all.has(key) || others.has(key) || /\/(predict|quiz)$/.test(key)) continue;

@@ -24,7 +24,7 @@ export interface LessonFile {
   readonly goalParts?: ReadonlyMap<string, readonly (readonly YamlPart[])[]> | undefined;
 }
 
-/** The keys that a lesson needs and a sandbox must not have. */
+/** The keys that a sandbox must not have. */
 const tasks = ['steps', 'solutions', 'rejects'] as const;
 
 export function readLessonFile(
@@ -43,10 +43,9 @@ export function readLessonFile(
   if (fields.format.count() !== 1) fields.format.report('format must be 1');
   const kind = fields.kind && readKind(fields.kind);
   for (const key of tasks) {
-    // Only the presenter plays a demo, so it needs no rejects.
-    const isNeeded = key !== 'rejects' || kind !== 'demo';
     if (kind === 'sandbox') fields[key]?.report(`a sandbox cannot have "${key}"`);
-    else if (isNeeded && fields[key] === undefined) whole.report(`the file needs "${key}"`);
+    else if (key !== 'rejects' && fields[key] === undefined)
+      whole.report(`the file needs "${key}"`);
   }
   const steps = fields.steps?.items().map((part) => readStep(part, places, readBeside)) ?? [];
   if (steps.length === 0) fields.steps?.report('a lesson needs at least one step');

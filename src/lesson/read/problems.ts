@@ -16,6 +16,12 @@ export interface Problem extends SourceLocation {
 /** Collects problems during parsing. Parsing continues, so that all are reported at once. */
 export class Problems {
   readonly found: Problem[] = [];
+  /** Breaches of house rules, which do not stop the parsing. The checker decides what they mean. */
+  readonly breaches: Problem[] = [];
+
+  addBreach({ file, line }: SourceLocation, cause: string): void {
+    this.breaches.push({ file, line, cause });
+  }
 
   add({ file, line }: SourceLocation, cause: string): void {
     if (

@@ -33,6 +33,8 @@ export interface LessonSource extends LessonModule, LessonFile {
   readonly onlyLanguage?: LessonLanguage | undefined;
   /** Set if it differs from its frozen releases. */
   readonly unfrozen?: Unfrozen | undefined;
+  /** The breaches of house rules that the parser found. */
+  readonly breaches?: readonly Problem[];
 }
 
 /** The build, the courses and the checker all read the same lessons. */
@@ -97,7 +99,10 @@ function readGuided(read: ReadFile, id: string): ParseResult<LessonSource> {
   const lesson = orderOptions(source.lesson, en.words);
   const words = { en: orderTexts(lesson, en.words), zh: orderTexts(lesson, zh.words) };
   const value = { ...source, lesson, words, par: parOf(source.proofs), files: { en, zh } };
-  return { value: { ...value, ...(onlyLanguage && { onlyLanguage }) }, problems: [] };
+  return {
+    value: { ...value, breaches: problems.breaches, ...(onlyLanguage && { onlyLanguage }) },
+    problems: [],
+  };
 }
 
 const failureNames = { actual: '', want: '' };

@@ -86,6 +86,11 @@ export class YamlPart {
     if (!this.isReported) this.source.problems.add(this.place, cause);
   }
 
+  /** Reports the breach of a house rule, such as a quota. */
+  reportBreach(cause: string): void {
+    this.source.problems.addBreach(this.place, cause);
+  }
+
   /** Returns a scalar as it is written: `true` and `1.30` are strings too. */
   text(): string {
     if (isScalar(this.node) && this.node.value !== null) {

@@ -1,7 +1,7 @@
 /** Gates G15 and G16: a solution also works with leftover objects, and at a person's pace. */
 import type { Ms } from '../../../kernel/index.ts';
 import type { SourceLocation } from '../../read/index.ts';
-import type { GateFinding, Findings } from '../findings.ts';
+import type { Findings } from '../findings.ts';
 
 /** The ways in which people differ from a script, by their names in `lesson play`. */
 export const habits = ['leftovers', 'slowly'] as const;
@@ -49,14 +49,4 @@ export function checkHabits(
       findings.report(gate, place, cause, `goal ${id}`, habit);
     }
   }
-}
-
-/** Separates the findings of these gates as warnings, unless the lesson or task is built in. */
-export function splitWarnings(
-  all: readonly GateFinding[],
-  isBuiltIn = false,
-): { readonly problems: readonly GateFinding[]; readonly warnings?: readonly GateFinding[] } {
-  const warnings = all.filter(({ gate }) => habits.some((habit) => gates[habit].gate === gate));
-  if (isBuiltIn || warnings.length === 0) return { problems: all };
-  return { problems: all.filter((finding) => !warnings.includes(finding)), warnings };
 }

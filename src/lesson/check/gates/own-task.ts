@@ -32,7 +32,7 @@ export function checkOwnTask(source: LessonSource, findings: Findings): void {
   }
 }
 
-function checkRecap({ files }: LessonSource, findings: Findings): void {
+function checkRecap({ files, places: own }: LessonSource, findings: Findings): void {
   for (const { words, places } of [files.en, files.zh]) {
     const { blocks = [], commands = [] } = words.recap ?? {};
     const hasLink = sentencesIn(blocks)
@@ -40,7 +40,8 @@ function checkRecap({ files }: LessonSource, findings: Findings): void {
       .some((span) => typeof span === 'object' && 'link' in span);
     if (blocks.some((block) => 'list' in block) && commands.length > 0 && hasLink) continue;
     const cause = 'the lesson needs a `## recap` with a list, a block of commands and a link';
-    findings.report('G13', (places.get('recap') ?? places.get('end')) as SourceLocation, cause);
+    const place = places.get('recap') ?? places.get('end') ?? own.get('id');
+    findings.report('G13', place as SourceLocation, cause);
   }
 }
 

@@ -12,15 +12,15 @@ import { readTask, taskFile } from '../read/read-task.ts';
 import { domainOf, scoreExam } from '../score.ts';
 import { forbiddenLinks } from './doc-links.ts';
 
-export function checkExam(read: ReadFile, id: string): Verdict {
+export function checkExam(read: ReadFile, id: string, isOwn = false): Verdict {
   const { value: exam, problems } = readExam(read, id, 1);
   if (exam === undefined) return { problems, solutions: 0, rejects: 0 };
-  const findings = new Findings();
+  const findings = new Findings({}, isOwn);
   if (exam.questionCount > 0) checkBank(read, exam, findings);
   else checkWeights(exam, findings);
   if (exam.hasConditions) checkDocs(exam, findings);
   checkReleased(read, id, findings);
-  return { problems: findings.all, solutions: 0, rejects: 0 };
+  return { ...findings.outcome, solutions: 0, rejects: 0 };
 }
 
 function checkWeights(exam: Exam, findings: Findings): void {
@@ -31,17 +31,18 @@ function checkWeights(exam: Exam, findings: Findings): void {
   }
   for (const [i, { id, maxPoints }] of scoreExam(exam, {}, {}).domains.entries()) {
     const weight = exams[exam.exam][i]?.weight;
-    if (maxPoints !== weight) findings.add(place, `${id} has ${maxPoints} points, not ${weight}`);
+    if (maxPoints !== weight)
+      findings.addBreach(place, `${id} has ${maxPoints} points, not ${weight}`);
   }
   const minutes = exam.tasks.reduce((sum, { module }) => sum + module.lesson.minutes, 0);
-  if (minutes > exam.minutes) findings.add(place, `its tasks need ${minutes} minutes`);
+  if (minutes > exam.minutes) findings.addBreach(place, `its tasks need ${minutes} minutes`);
 }
 
 function checkDocs(exam: Exam, findings: Findings): void {
   for (const task of exam.tasks) {
     const place = { file: taskFile({ set: exam.id, id: task.id }), line: 1 };
     if (task.docs.length === 0) findings.add(place, 'a task under exam conditions needs "docs"');
-    for (const cause of forbiddenLinks(task, exam.exam)) findings.add(place, cause);
+    for (const cause of forbiddenLinks(task, exam.exam)) findings.addBreach(place, cause);
   }
 }
 
@@ -50,7 +51,7 @@ function checkBank(read: ReadFile, exam: Exam, findings: Findings): void {
     findings.add({ file: examFile(exam.id), line: 1 }, 'a domain has too few questions');
   const bank = readQuestions(read, exam.exam, findings);
   for (const { cause, ...place } of bankSets(bank).flatMap(checkGuessing))
-    findings.report('G6', place, cause);
+    findings.reportBreach('G6', place, cause);
   for (const { id, bullet, lessonId } of bank) {
     if (read(`${lessonId}/lesson.yaml`) !== undefined) continue;
     const place = { file: questionsFile(bullet), line: 1 };

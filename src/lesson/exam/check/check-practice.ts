@@ -18,5 +18,7 @@ export function taskNameOf(path: string): Pick<TaskName, 'set' | 'id'> {
 
 export function checkPractice(read: ReadFile, id: string, options: TaskCheckOptions): Verdict {
   const name = taskNameOf(id);
-  return name.set === 'exams' ? checkExam(read, name.id) : checkTask(read, name, options);
+  return name.set === 'exams'
+    ? checkExam(read, name.id, options.isOwn)
+    : checkTask(read, name, options);
 }

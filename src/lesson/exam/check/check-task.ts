@@ -16,6 +16,8 @@ export interface TaskCheckOptions {
   readonly seeds: number;
   /** Plays one cluster only: doing nothing, the first solution, and undoing it. */
   readonly isBrief: boolean;
+  /** Whether house rules give only warnings. */
+  readonly isOwn?: boolean;
 }
 
 /** The files are read with this many seeds, which is quick, so that every value is tried. */
@@ -24,7 +26,7 @@ const readSeeds = 8;
 export function checkTask(
   read: ReadFile,
   name: Pick<TaskName, 'set' | 'id'>,
-  { seeds, isBrief }: TaskCheckOptions,
+  { seeds, isBrief, isOwn }: TaskCheckOptions,
 ): Verdict {
   const sources: TaskSource[] = [];
   for (let seed = 1; seed <= Math.max(isBrief ? 1 : readSeeds, seeds + 2); seed++) {
@@ -33,7 +35,8 @@ export function checkTask(
     sources.push(value);
   }
   const first = sources[0] as TaskSource;
-  const findings = new Findings(first.waivers);
+  const findings = new Findings(first.waivers, isOwn);
+  for (const breach of first.breaches) findings.addBreach(breach, breach.cause);
   checkTaskTexts(read, first, findings);
   checkCounts(first, name.set === drillSet ? 1 : 2, findings);
   for (let round = 0; round <= seeds && findings.found.length === 0; round++) {
@@ -49,7 +52,7 @@ export function checkTask(
     checkHabits((habits) => missedWithHabits(first, habits), findings);
     findings.checkWaivers();
   }
-  return { problems: findings.all, solutions: first.solutions.length, rejects: first.wrong.length };
+  return { ...findings.outcome, solutions: first.solutions.length, rejects: first.wrong.length };
 }
 
 /** Returns the goals that the first solution misses with these habits. */
@@ -70,10 +73,11 @@ function missedWithHabits(source: TaskSource, habits: readonly Habit[]): MissedG
 function checkCounts(source: TaskSource, minWrong: number, findings: Findings): void {
   const { task, solutions, wrong, places } = source;
   const at = (key: string): SourceLocation => places.get(key) as SourceLocation;
-  if (new Set(solutions.map(({ actions }) => JSON.stringify(actions))).size < 2)
-    findings.report('G3', at('solutions'), 'a task needs two different solutions');
+  if (solutions.length === 0) findings.report('G3', at('solutions'), 'a task needs a solution');
+  else if (new Set(solutions.map(({ actions }) => JSON.stringify(actions))).size < 2)
+    findings.reportBreach('G3', at('solutions'), 'a task needs two different solutions');
   if (wrong.length < minWrong)
-    findings.report('G5', at('wrong'), `this task needs ${minWrong} wrong attempts`);
+    findings.reportBreach('G5', at('wrong'), `this task needs ${minWrong} wrong attempts`);
   for (const { name, place, points } of wrong) {
     if (points >= task.points) findings.report('G5', place, `"${name}" must lose points`);
   }
@@ -95,7 +99,7 @@ class TaskProver {
     const place = source.places.get('goals') as SourceLocation;
     const idle = { name: 'nothing', place, actions: [], points: 0 };
     if (!this.play('G2', candidate, idle, seed)) return;
-    if (this.play('G3', candidate, source.solutions[0] as TaskAttempt, seed))
+    if (this.play('G3', candidate, source.solutions[0] as TaskAttempt, seed) && source.undo)
       this.play('G4', candidate, source.undo, seed);
   }
 

@@ -18,7 +18,7 @@ export function checkTaskTexts(read: ReadFile, source: TaskSource, findings: Fin
     if (read(`${id}/lesson.yaml`) === undefined)
       findings.add(at('lesson'), `"${id}" is not the id of a lesson`);
   }
-  for (const cause of forbiddenLinks(task)) findings.add(at('docs'), cause);
+  for (const cause of forbiddenLinks(task)) findings.addBreach(at('docs'), cause);
   const [en, zh] = [task.module.words.en, task.module.words.zh].map(({ steps }) =>
     sentencesIn(steps[taskStep]?.task ?? []).flat(),
   ) as [Span[], Span[]];

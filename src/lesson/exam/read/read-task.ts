@@ -45,7 +45,9 @@ export interface TaskSource {
   readonly solutions: readonly TaskAttempt[];
   readonly wrong: readonly TaskAttempt[];
   /** Follows the first solution. */
-  readonly undo: TaskAttempt;
+  readonly undo: TaskAttempt | undefined;
+  /** The breaches of house rules that the parser found. */
+  readonly breaches: Problems['breaches'];
   readonly waivers: Proofs['waivers'];
   readonly places: ReadonlyMap<string, SourceLocation>;
   /** Set if it differs from its frozen releases. */
@@ -62,7 +64,8 @@ export function readTask(read: ReadFile, name: TaskName): ParseResult<TaskSource
   const file = taskFile(name);
   const draw = drawerOf(file, name.seed);
   const template = parseTemplate(file, openText(read, file, problems) ?? '{}', draw, problems);
-  for (const [placeholder, part] of template.unused) part.report(`${placeholder} is not used`);
+  for (const [placeholder, part] of template.unused)
+    part.reportBreach(`${placeholder} is not used`);
   if (problems.found.length > 0) return { problems: problems.found };
   const value = parseTask(template, name, problems, (lessonId) =>
     frozenTaskEditions(read, entryOf(name), draw, lessonId, problems),
@@ -85,13 +88,13 @@ function parseTask(
 ): TaskSource {
   const whole = template.filled;
   const fields = whole.fields(
-    [
-      ...(['minutes', 'lesson', 'vary', 'title', 'text', 'goals', 'explanation'] as const),
-      ...(['solutions', 'wrong', 'undo'] as const),
-    ],
+    [...(['minutes', 'lesson', 'title', 'text', 'goals', 'explanation'] as const), 'solutions'],
     [
       ...setupKeys,
       ...versionKeys,
+      'vary',
+      'wrong',
+      'undo',
       'bullets',
       'world',
       'host',
@@ -104,7 +107,9 @@ function parseTask(
   );
   const places = new Map<string, SourceLocation>([['world', whole.place]]);
   for (const [key, part] of whole.entries()) places.set(key, part.place);
-  for (const key of ['setup', 'until']) places.set(key, places.get(key) ?? whole.place);
+  for (const key of ['setup', 'until', 'wrong']) places.set(key, places.get(key) ?? whole.place);
+  for (const key of ['vary', 'undo'] as const)
+    if (fields[key] === undefined) whole.reportBreach(`the file needs "${key}"`);
   if (name.set === drillSet) fields.docs?.report('a drill shows no docs');
   if (fields.repair?.data() !== true) fields.repair?.report('repair can only be true');
   const lessonId = fields.lesson.id();
@@ -164,7 +169,7 @@ function parseTask(
     module: { lesson, words: { en: wordsIn('en', goals), zh: wordsIn('zh', goals) }, par: {} },
   });
   const solutions = fields.solutions.entries().map(([key, part]) => attempt(key, part, points));
-  const wrong = fields.wrong.entries().map(([key, part]) => {
+  const wrong = (fields.wrong?.entries() ?? []).map(([key, part]) => {
     const own = part.fields(['run', 'points']);
     return attempt(key, own.run, own.points.count());
   });
@@ -185,7 +190,8 @@ function parseTask(
     solutions,
     wrong,
     waivers,
-    undo: attempt('undo', fields.undo, 0),
+    undo: fields.undo && attempt('undo', fields.undo, 0),
+    breaches: problems.breaches,
     places,
     unfrozen,
   };

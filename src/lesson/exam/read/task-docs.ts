@@ -10,7 +10,7 @@ export function readTaskDocs(part: YamlPart | undefined): DocLink[] {
   if (part === undefined) return [];
   const items = part.items();
   if (items.length === 0 || items.length > maxLinks)
-    part.report(`docs needs 1 to ${maxLinks} links`);
+    part.reportBreach(`docs needs 1 to ${maxLinks} links`);
   return items.map((item) => {
     const fields = item.fields(['url', 'en', 'zh']);
     const url = fields.url.text();

@@ -64,7 +64,7 @@ function choose(name: string, part: YamlPart, draw: number): [string, string][] 
     return [[name, `${from.count() + (draw % count)}`]];
   }
   const items = part.items();
-  if (items.length < 2) part.report(`${name} needs at least two values`);
+  if (items.length < 2) part.reportBreach(`${name} needs at least two values`);
   const item = items[draw % items.length];
   if (item === undefined) return [];
   if (item.isText()) return [[name, item.text()]];
