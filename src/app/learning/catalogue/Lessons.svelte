@@ -22,6 +22,7 @@
   import Filters from './Filters.svelte';
   import { parseQuery } from './match.ts';
   import Results from './Results.svelte';
+  import { searchFeatures, searchStartingPoints } from './search-features.ts';
   import SearchField from './SearchField.svelte';
   import { clearFilters, filters } from './state.svelte.ts';
 
@@ -46,6 +47,9 @@
         (filters.difficulty ?? entry.difficulty) === entry.difficulty,
     ),
   );
+  const features = $derived(searchFeatures(query));
+  const starts = $derived(searchStartingPoints(query));
+  const count = $derived(results.length + features.length + starts.length);
 
   async function jump(id: string): Promise<void> {
     clearFilters();
@@ -124,11 +128,20 @@
       </div>
     </div>
   </div>
-  <p class="unseen" role="status">{isFiltered ? messages.current.results(results.length) : ''}</p>
+  <p class="unseen" role="status">{isFiltered ? messages.current.results(count) : ''}</p>
   <div class="columns listing">
     <Contents current={isFiltered ? undefined : current} onjump={(id) => void jump(id)} />
     <div class="sections">
-      {#if isFiltered}<Results {results} unfiltered={found.length} {query} />{:else}<Browse />{/if}
+      {#if isFiltered}
+        <Results
+          {results}
+          {features}
+          {starts}
+          unfiltered={found.length}
+          {query}
+          onjump={(id) => void jump(id)}
+        />
+      {:else}<Browse />{/if}
     </div>
   </div>
 </main>

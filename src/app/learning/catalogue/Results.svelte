@@ -1,10 +1,10 @@
 <script lang="ts">
   /** The entries that match the search and the filters, grouped by kind. */
   import type { LessonKind } from '../../../worker/protocol.ts';
-  import { messages as onCall } from '../on-call/messages.ts';
-  import OnCall from '../on-call/OnCall.svelte';
   import Button from '../../ui/Button.svelte';
   import Entry from './Entry.svelte';
+  import FeatureResults from './FeatureResults.svelte';
+  import type { FeatureResult } from './search-features.ts';
   import type { QueryWord } from './match.ts';
   import type { Result } from './search.ts';
   import Section from './Section.svelte';
@@ -16,9 +16,12 @@
     /** How many results the query has without the filters. */
     unfiltered: number;
     query: readonly QueryWord[];
+    features: readonly FeatureResult[];
+    starts: readonly FeatureResult[];
+    onjump: (section: string) => void;
   }
 
-  let { results, unfiltered, query }: Props = $props();
+  let { results, unfiltered, query, features, starts, onjump }: Props = $props();
 
   const GROUPS = [
     ['lesson', 'lessons'],
@@ -27,12 +30,16 @@
     ['sandbox', 'sandboxes'],
   ] as const satisfies readonly (readonly [LessonKind, string])[];
 
-  const typed = $derived(filters.query.trim().toLowerCase());
-  const findsOnCall = $derived(
-    typed.length > 1 && ` ${onCall.current.keywords}`.includes(` ${typed}`),
-  );
-  const isEmpty = $derived(results.length === 0 && !findsOnCall);
+  const isEmpty = $derived(results.length + features.length + starts.length === 0);
 </script>
+
+<FeatureResults
+  id="features"
+  title={messages.current.featuresTitle}
+  found={features}
+  {query}
+  {onjump}
+/>
 
 {#each GROUPS as [kind, name] (kind)}
   {@const found = results.filter(({ entry }) => entry.kind === kind)}
@@ -46,7 +53,7 @@
   {/if}
 {/each}
 
-{#if findsOnCall}<OnCall />{/if}
+<FeatureResults id="starts" title={messages.current.startsTitle} found={starts} {query} {onjump} />
 
 <div class={isEmpty ? 'empty' : 'more'}>
   {#if isEmpty}

@@ -48,6 +48,62 @@ export const messages = {
   noResultsHelp: 'Try fewer words, or a Kubernetes term such as “Service” or “kubectl get”.',
   hiddenByFilters: (number: number) => `Show ${count(number, 'result')} without the filters`,
   showAll: 'Show everything',
+  featuresTitle: 'Features',
+  startsTitle: 'Starting points',
+  startKeywords: 'sandbox playground free play',
+  features: {
+    whatIf: {
+      title: 'What if?',
+      about:
+        'Go back, change one thing, and compare the results. The button is beside the Visitors chart. Try it in the first step of this lesson.',
+      keywords: 'whatif compare comparison branches replay rewind experiment',
+    },
+    onCall: {
+      title: 'On call',
+      about: 'Find and repair the cause of a random incident in a running shop.',
+      keywords: 'oncall random incidents outages postmortem SRE',
+    },
+    exams: {
+      title: 'Mock exams',
+      about: 'Practise for the KCNA, CKAD and CKA, with a clock and a review.',
+      keywords: 'practice test certification KCNA CKAD CKA',
+    },
+    review: {
+      title: 'Daily review',
+      about: 'Short drills that repeat what you have learned.',
+      keywords: 'drills practice practise spaced repetition',
+    },
+    cheatSheet: {
+      title: 'Cheat sheet',
+      about: 'The terms and commands of the lessons that you have finished.',
+      keywords: 'cheatsheet glossary reference',
+    },
+    marks: {
+      title: 'Marks',
+      about: 'For teachers: check the files that learners handed in.',
+      keywords: 'grades grading marking results teacher homework assignment CSV',
+    },
+    challenges: {
+      title: 'Challenges',
+      about: 'Clusters with one fault each, and the challenge of the day.',
+      keywords: 'day puzzle',
+    },
+    demos: {
+      title: 'Demos',
+      about: 'For teachers: presentations with speaker notes, and printable lessons.',
+      keywords: 'presentation projector lecture speaker notes teacher handouts printable',
+    },
+    sandboxes: {
+      title: 'Sandboxes',
+      about: 'Your own cluster, and other clusters without tasks.',
+      keywords: 'playground free play',
+    },
+    progress: {
+      title: 'Your progress',
+      about: 'Export, import or reset what this browser stores.',
+      keywords: 'export import',
+    },
+  },
   matchedIn: { title: 'Title', about: 'Summary', topic: 'Topic', term: 'Term', command: 'Command' },
   // The path
   contents: 'Contents',

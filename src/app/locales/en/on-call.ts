@@ -27,7 +27,6 @@ export const messages = {
   linkCopied: 'Link copied. It starts the same incident, without your commands.',
   asAssignment: 'An incident is already an assignment. Give its link to your class.',
   /** A search in the catalogue for these words finds the section. */
-  keywords: 'on call on-call oncall incidents outages',
   preparing: 'Starting the shop…',
   clock:
     'The clock runs in real time. You can pause it to think, or choose a higher speed to wait.',

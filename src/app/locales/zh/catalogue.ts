@@ -38,6 +38,57 @@ export const messages: typeof english = {
   noResultsHelp: '试试减少关键词，或者搜索 Kubernetes 术语，例如“Service”或“kubectl get”。',
   hiddenByFilters: (number) => `取消筛选，查看 ${number} 个结果`,
   showAll: '显示全部',
+  featuresTitle: '功能',
+  startsTitle: '沙盒起点',
+  startKeywords: '沙箱 自由练习 示例应用',
+  features: {
+    whatIf: {
+      title: '如果……会怎样？',
+      about: '回到过去，改动一处，再比较结果。按钮在访客图表旁，可以在这一课的第一步试一试。',
+      keywords: '如果会怎么样 假如 假设 比较 对比 分支 重放',
+    },
+    onCall: {
+      title: '值班',
+      about: '在线商店随机出现故障，由你找出原因并修复。',
+      keywords: '值守 待命 随机故障 事故 演练 应急 复盘',
+    },
+    exams: {
+      title: '模拟考试',
+      about: 'KCNA、CKAD 和 CKA 的计时练习，考后可以回顾。',
+      keywords: '模考 模拟题 认证考试 试卷',
+    },
+    review: {
+      title: '每日复习',
+      about: '用简短的练习巩固学过的内容。',
+      keywords: '每天 练习 间隔重复',
+    },
+    cheatSheet: { title: '速查表', about: '已完成课程中的术语和命令。', keywords: '术语表 备忘' },
+    marks: {
+      title: '成绩',
+      about: '供老师使用：检查学生交来的文件。',
+      keywords: '评分 批改 作业 老师 教师',
+    },
+    challenges: {
+      title: '挑战',
+      about: '每个集群都有一处故障，还有每日挑战。',
+      keywords: '每日挑战 今日挑战',
+    },
+    demos: {
+      title: '课堂演示',
+      about: '供老师使用：带讲稿的演示，以及可打印的课程。',
+      keywords: '投影 讲稿 讲义 打印 老师 教师',
+    },
+    sandboxes: {
+      title: '沙盒',
+      about: '你自己的集群，以及其他没有任务的集群。',
+      keywords: '沙箱 自由练习',
+    },
+    progress: {
+      title: '学习进度',
+      about: '导出、导入或重置这个浏览器保存的内容。',
+      keywords: '导出 导入 重置',
+    },
+  },
   matchedIn: { title: '标题', about: '简介', topic: '主题', term: '术语', command: '命令' },
   contents: '目录',
   path: '推荐学习路径',

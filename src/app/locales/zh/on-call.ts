@@ -24,7 +24,6 @@ export const messages: typeof english = {
   copyLink: '复制链接',
   linkCopied: '链接已复制。打开后是同一次故障，不含你的命令。',
   asAssignment: '故障本身就可以当作业：把链接发给学生即可。',
-  keywords: '值班 故障 事故 复盘 on call oncall incidents',
   preparing: '正在启动商店…',
   clock: '时钟按真实速度运行。思考时可以暂停，等待时可以调快。',
   giveUp: '放弃',
