@@ -85,6 +85,7 @@ test('a sandboxed figure of another origin runs only in view, and stores nothing
   await expect(ready).toHaveCount(3);
   await click('Power off worker-1');
   await expect(figure.locator('[data-tree="machine/worker-1"]')).toContainText('powered off');
+  await expect(figure.getByRole('status')).toContainText(' · ');
 
   expect(page.workers()).toHaveLength(1);
   expect(requested.filter((url) => /monaco|xterm|Console|sw\.js/.test(url))).toEqual([]);

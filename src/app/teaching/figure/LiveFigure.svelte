@@ -9,6 +9,7 @@
   import { stall } from '../../state/stall-recovery.ts';
   import { world } from '../../state/world.svelte.ts';
   import Button from '../../ui/Button.svelte';
+  import { formatClock } from '../../ui/format-time.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { currentNotice } from '../../ui/notices.svelte.ts';
   import { ButtonError } from './button-error.ts';
@@ -101,17 +102,19 @@
       </Button>
     {/each}
   </div>
-  <p class="result" role="status" title={player.line}>
+  <p class="result" class:long={player.isAfterFault} role="status" title={player.line}>
     {#if player.isPaused}{words.paused}
-    {:else if figure.pace === 'explain'}
+    {:else if figure.pace === 'explain' || player.isAfterFault}
       <Lazy
         load={() => import('./FigureSentence.svelte')}
         since={player.pressedAt}
         line={player.line}
+        hasReason={player.isAfterFault}
       />
     {:else}<code>{player.line}</code>{/if}
   </p>
   <div class="controls">
+    <span class="clock">{formatClock(world.now)}</span>
     <Button
       icon={player.isPaused ? 'play' : 'pause'}
       label={pauseText}
@@ -135,7 +138,8 @@
   .figure {
     display: grid;
     grid-template:
-      'view view' minmax(0, 1fr) 'actions controls' auto 'result result' 20px / minmax(0, 1fr)
+      'view view' minmax(0, 1fr) 'actions controls' auto 'result result' minmax(20px, auto)
+      / minmax(0, 1fr)
       auto;
   }
   p {
@@ -206,17 +210,26 @@
     font-size: 12px;
     line-height: 1.25;
   }
+  .result.long {
+    --lines: 4;
+  }
   .controls {
     display: flex;
     grid-area: controls;
     align-items: center;
     padding-right: var(--s1);
   }
+  .clock {
+    padding-inline: var(--s1);
+    color: var(--quiet);
+    font-size: 12px;
+    font-variant-numeric: tabular-nums;
+  }
   @media (--upright-phone) {
     .figure {
       grid-template:
         'view view' minmax(0, 1fr)
-        'actions actions' auto 'result controls' 36px / minmax(0, 1fr) auto;
+        'actions actions' auto 'result controls' minmax(36px, auto) / minmax(0, 1fr) auto;
     }
     .actions > :global(.button) {
       flex: 1;

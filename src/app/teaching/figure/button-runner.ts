@@ -45,10 +45,10 @@ export class ButtonRunner {
    * Resolves when an action has ended, or rejects with a `ButtonError`.
    * @param show receives the action without lookups, and then the latest line of output.
    */
-  async run(action: string, show: (line: string) => void): Promise<void> {
+  async run(action: string, show: (line: string, isFault?: boolean) => void): Promise<void> {
     const line = resolveLookups(action, this.#model, [...this.#running.values()]);
     const fault = faultIn(line, this.#model);
-    show(fault ? line : `$ ${line}`);
+    show(fault ? line : `$ ${line}`, fault !== undefined);
     if (fault) return this.#act({ type: 'fault', fault });
     const terminal = TERMINALS.find(
       (name) => !this.#running.has(name) && this.#states.get(name)?.isAtPrompt !== false,

@@ -21,6 +21,8 @@ export class FigurePlayer {
   isPaused = $state(false);
   /** The last action, or its latest line of output. */
   line = $state('');
+  /** Whether the last action was a fault, which has no output. */
+  isAfterFault = $state(false);
   /** The simulated time of the last press, or of the start. */
   pressedAt = $state(0);
   failure = $state.raw<{ readonly title: string; readonly detail?: string }>();
@@ -64,6 +66,7 @@ export class FigurePlayer {
     this.#runner.reset();
     this.isPaused = false;
     this.line = '';
+    this.isAfterFault = false;
     this.failure = this.#lastPress = undefined;
     this.fragment = toFragment(session);
     this.pressedAt = session.until;
@@ -78,8 +81,8 @@ export class FigurePlayer {
     this.failure = undefined;
     this.isPaused = false;
     this.pressedAt = world.now;
-    const ended = this.#runner.run(button.action, (line) => {
-      if (press === this.#lastPress) this.line = line;
+    const ended = this.#runner.run(button.action, (line, isFault = false) => {
+      if (press === this.#lastPress) [this.line, this.isAfterFault] = [line, isFault];
     });
     void this.#updateFragment();
     try {
