@@ -78,6 +78,8 @@ const COSTS = {
   hiddenPending: 240,
   /** The control plane has no room for its components. */
   unnamed: 14,
+  /** A few Pods are only dots, because their machine's box is small. */
+  dots: 300,
   /** The overlay's own layout or its figures give way. */
   overlay: 45,
   /** The last choice is kept unless another is cheaper by more than this. */
@@ -278,6 +280,13 @@ class Planner {
       waiting.length > MAX_PENDING ? pending.shown.length === 0 : pending.hidden > 0;
     const isOverlayLost =
       (this.#hasFigures || this.#hasOwnLayout) && !overlay?.isOnlyLayout && choice.machinery > 0;
+    const hasDots =
+      !this.#contents.isCrowd &&
+      !this.#hasOwnLayout &&
+      machineBoxes.some(
+        ({ machine, detail }) =>
+          detail !== 'full' && this.#contents.shownOn(machine.name).length > 0,
+      );
     const bottom = Math.max(below.y, ...machineBoxes.map(({ trunkY }) => trunkY));
     const cost =
       choice.cost +
@@ -285,6 +294,7 @@ class Planner {
       (hasLane ? COSTS.lane : 0) +
       (isPendingLost ? (waiting.length > MAX_PENDING ? COSTS.change : COSTS.hiddenPending) : 0) +
       (machineBoxes.some(lacksComponents) ? COSTS.unnamed : 0) +
+      (hasDots ? COSTS.dots : 0) +
       (isOverlayLost ? COSTS.overlay : 0) +
       // A scene that is taller than the view is scaled down, and all its text with it.
       10 * Math.max(0, bottom - below.y - below.height, area.height - below.height);

@@ -242,12 +242,13 @@ function placeMany(
     width: area.width - aside - GAP,
     height: area.height - 12,
   };
-  const machineBoxes = [...grid(controlPlanes, upper, 1), ...grid(workers, field)];
-  const trunkY = area.y + area.height - TRUNK + 18;
+  const planes = grid(controlPlanes, upper, 1);
+  const machineBoxes = [...planes, ...grid(workers, field)];
+  // In a low area, the control planes exceed their share.
+  const y = Math.max(area.y + upper.height, ...planes.map(({ trunkY }) => trunkY + 8));
   for (const machine of laptops) {
-    const height = laptopHeight - TRUNK;
-    const box = { x: area.x, y: area.y + area.height - TRUNK - height, width: aside, height };
-    machineBoxes.push(machineBoxOf(machine, box, trunkY));
+    const box = { x: area.x, y, width: aside, height: laptopHeight - TRUNK };
+    machineBoxes.push(machineBoxOf(machine, box, y + box.height + 18));
   }
   return machineBoxes;
 }

@@ -11,14 +11,15 @@ import type {
 } from './frame.ts';
 import { machineKey } from './frame.ts';
 import type { Box } from './geometry.ts';
-import { isRevealed, type SceneModel } from './model.ts';
+import type { SceneModel } from './model.ts';
 import { daemonsOf, PILL_HEIGHT, placeDaemons, placeControlPlane } from './components.ts';
 import { familiesOf, isTooMany, packDots, type PackedPods, packPods, smallWidth } from './pack.ts';
 import { CONTROL_PLANE_WIDTH, type MachineBox, machineBoxOf, plateWidth } from './machine-boxes.ts';
 import { nodeFacts } from './node-facts.ts';
 import type { FaceOf, PodForm } from './pod-face.ts';
 import { gridWidth, MAX_PODS, placeGrid } from './pod-grid.ts';
-import { isSystem, sansWidth } from './text.ts';
+import { sansWidth } from './text.ts';
+import { foldCheckOf } from './workloads.ts';
 
 /** The space above the highest fill level. */
 const RIM = 20;
@@ -64,7 +65,8 @@ export function occupancyOf(model: SceneModel, { expanded }: ViewState, faceOf: 
   const workers = [...model.machines.values()].filter(({ role }) => role === 'worker').length;
   const isGrouped = (family: readonly PodView[]): boolean =>
     isTooMany(family, model.owners, workers);
-  const isOwn = (pod: PodView): boolean => !isSystem(pod.namespace) || isRevealed(model, pod);
+  const isFolded = foldCheckOf(model);
+  const isOwn = (pod: PodView): boolean => !isFolded(pod);
   const shown = new Map<string, PodView[]>();
   let [isCrowd, count] = [false, 0];
   for (const [name, pods] of all) {

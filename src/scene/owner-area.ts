@@ -34,7 +34,7 @@ const GROWTH = 48;
 /** Columns do not grow into this width, so that an unscheduled Pod does not move them. */
 const KEPT_FREE = 190;
 
-/** The kinds of objects that are hidden for lack of room, from the first to the last. */
+/** The kinds of objects that are hidden for lack of room, from the first to the last. Hiding a folded add-on loses nothing. */
 const LOSSES = ['nothing', 'add-ons', 'cards', 'workloads'] as const;
 export type Loss = (typeof LOSSES)[number];
 
@@ -69,9 +69,12 @@ function cut(cells: Stack['cells'], rows: number, loss: Loss): Stack[] {
 function stacksOf(
   { top, children, services, cards }: Workload,
   { rows, folded }: OwnerStyle,
+  isFolded: Workloads['isFolded'],
 ): Stack[] {
   const isOwn = !isAddOn((top ?? services[0]?.service ?? cards[0]?.[0])?.namespace ?? '');
-  const loss = isOwn ? 'workloads' : 'add-ons';
+  // An add-on's namespace may hold the user's cards, such as a GitRepository.
+  const program = top ?? services[0]?.service;
+  const loss = isOwn ? 'workloads' : program && isFolded(program) ? 'nothing' : 'add-ons';
   const served = services.map(({ service, routes }): Tile[] => [...routes, service]);
   const [first, ...others] = children;
   let owners: Stack['cells'][] = [];
@@ -117,11 +120,11 @@ function columnsOf(
 
 /** Arranges the objects in columns, and hides the least important until the rest fit a width. */
 export function planOwnerArea(
-  { workloads }: Workloads,
+  { workloads, isFolded }: Workloads,
   style: OwnerStyle,
   room: number,
 ): OwnerTable {
-  const stacks = workloads.flatMap((workload) => stacksOf(workload, style));
+  const stacks = workloads.flatMap((workload) => stacksOf(workload, style, isFolded));
   const widths = new Map(
     stacks.flatMap(({ cells }) =>
       cells.map((tile) => [tile, tile ? tileWidth(tile, style.isCompact) : 0] as const),
@@ -141,9 +144,10 @@ export function planOwnerArea(
     const width = Math.max(0, span) + (hidden > 0 ? MORE : 0);
     return { style, columns, width, hidden, loss: ranked[count]?.loss ?? 'nothing' };
   };
-  const whole = tableOf(stacks.length);
+  const unfolded = stacks.filter(({ loss }) => loss !== 'nothing').length;
+  const whole = tableOf(unfolded);
   if (whole.width <= room) return whole;
-  let [fitting, tooMany] = [0, stacks.length];
+  let [fitting, tooMany] = [0, unfolded];
   while (tooMany - fitting > 1) {
     const count = (fitting + tooMany) >> 1;
     if (tableOf(count).width <= room) fitting = count;
@@ -155,7 +159,11 @@ export function planOwnerArea(
 /** Returns the table with the fewest rows that shows every object, or else with all of them in a column. */
 export function planExpanded(items: Workloads, room: number): OwnerTable {
   for (let rows = 2; ; rows += Math.ceil(rows / 4)) {
-    const table = planOwnerArea(items, { rows, isCompact: true, folded: 0 }, Infinity);
+    const table = planOwnerArea(
+      { ...items, isFolded: () => false },
+      { rows, isCompact: true, folded: 0 },
+      Infinity,
+    );
     const width = table.width + MORE;
     if (width <= room || table.columns.length < 2) return { ...table, width };
   }

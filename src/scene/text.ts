@@ -146,7 +146,7 @@ export const isSystem = isSystemNamespace;
 
 /** Whether a namespace is an add-on's. Its objects give way to the user's own. */
 export const isAddOn = (namespace: string): boolean =>
-  /^(ingress-nginx|kubernetes-dashboard|envoy-gateway)/.test(namespace);
+  /^(ingress-nginx|kubernetes-dashboard|envoy-gateway|nginx-gateway$|flux-system$)/.test(namespace);
 
 /**
  * Breaks a command into at most `rows` lines of `columns` characters. Lines break between words; a

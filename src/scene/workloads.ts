@@ -1,8 +1,8 @@
 /** Groups the user's owners, Services and cards by the workload that they belong to. */
 import type { CardView, OwnerView, PodView, ServiceView } from '../worker/protocol.ts';
 import type { CardChain, PodVersion } from './frame.ts';
-import type { SceneModel } from './model.ts';
-import { hueOf, isSystem, LABEL_HUES, matchesSelector } from './text.ts';
+import { isRevealed, type SceneModel } from './model.ts';
+import { hueOf, isAddOn, isSystem, LABEL_HUES, matchesSelector } from './text.ts';
 
 /** Objects that stand together. Services and cards that belong to no owner have no `top`. */
 export interface Workload {
@@ -22,6 +22,19 @@ export interface Workloads {
   readonly services: readonly ServiceView[];
   /** The number of revisions that are scaled to zero, by their Deployment's uid. */
   readonly oldRevisions: ReadonlyMap<string, number>;
+  readonly isFolded: FoldCheck;
+}
+
+type FoldCheck = (object: Pick<PodView, 'namespace' | 'name'>) => boolean;
+
+/** Returns a check for the objects that are folded: the system's, and add-ons' beside the user's workloads. */
+export function foldCheckOf(model: SceneModel): FoldCheck {
+  const hasOwn = [...model.owners.values()].some(
+    ({ namespace }) => !isSystem(namespace) && !isAddOn(namespace),
+  );
+  return (object) =>
+    (isSystem(object.namespace) || (hasOwn && isAddOn(object.namespace))) &&
+    !isRevealed(model, object);
 }
 
 /** Groups the objects in the order of their creation, so that they stay put when Pods change. */
@@ -67,7 +80,7 @@ export function workloadsOf(
     workloads.push({ children: [], services: [each], cards: [] });
   for (const chain of chains)
     if (left.has(chain)) workloads.push({ children: [], services: [], cards: [chain.cards] });
-  return { workloads, services, oldRevisions };
+  return { workloads, services, oldRevisions, isFolded: foldCheckOf(model) };
 }
 
 /** Returns each ReplicaSet's version by uid, for Deployments that run several versions. */

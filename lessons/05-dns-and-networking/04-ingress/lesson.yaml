@@ -24,6 +24,7 @@ names:
   blog: 'allIngresses.filter(i, i.metadata.name == "blog")'
 steps:
   - id: install-a-controller
+    reveal: [ingress-nginx-controller]
     goals:
       - id: controller-is-ready
         cel: 'allDeployments.exists(d, d.metadata.name == "ingress-nginx-controller" && d.status.readyReplicas > 0)'
@@ -33,6 +34,7 @@ steps:
       - {cue: controller-starts, when: 'entry != null', view: all, speed: 5}
     wait: 45s
   - id: first-rule
+    reveal: [ingress-nginx-controller]
     diagram: {show: request-path}
     predict:
       id: what-comes-back

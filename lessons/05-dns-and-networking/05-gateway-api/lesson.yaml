@@ -20,6 +20,7 @@ setup:
 pane: application
 steps:
   - id: install
+    reveal: [nginx-gateway]
     pane: nodes
     goals:
       - id: class-is-accepted
