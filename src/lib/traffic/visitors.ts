@@ -40,6 +40,8 @@ export interface VisitorStream {
   readonly machine: string;
   /** Requests a second; 0 once it has stopped. */
   readonly rate: number;
+  /** In views: the Services that each Service's Pods have called so far, all as `namespace/name`. */
+  readonly calls?: Readonly<Record<string, readonly string[]>>;
 }
 
 /** The reason why a request got no HTTP response. */

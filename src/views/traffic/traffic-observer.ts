@@ -9,6 +9,7 @@ import {
   type VisitorStream,
 } from '../../lib/traffic/visitors.ts';
 import { BucketSeries } from './bucket-series.ts';
+import { ServiceCalls } from './service-calls.ts';
 
 export class LatestRequests {
   readonly list: VisitorRequest[] = [];
@@ -41,6 +42,7 @@ export class TrafficObserver {
   private readonly series = new BucketSeries();
   readonly ended = new LatestRequests(maxListedRequests);
   readonly failed = new LatestRequests(maxListedFailures);
+  private readonly calls = new ServiceCalls();
   private sentStreams: readonly VisitorStream[] = [];
 
   /** @param streams a map that its owner keeps up to date. */
@@ -61,6 +63,7 @@ export class TrafficObserver {
   add(request: VisitorRequest): void {
     this.series.add(request, sourceOf(this.streams.get(request.stream)));
     this.ended.add(request);
+    if (this.calls.add(request)) this.sentStreams = [];
     this.onRequest?.(request);
     if (!request.isServed) this.failed.add(request);
   }
@@ -75,6 +78,13 @@ export class TrafficObserver {
     if (isSame && buckets.length === 0) return {};
     this.sentStreams = streams;
     const [requests, failures] = [this.ended.update(reset), this.failed.update(reset)];
-    return { traffic: { ...(!isSame && { streams }), buckets, requests, failures } };
+    return {
+      traffic: {
+        ...(!isSame && { streams: this.calls.addTo(streams) }),
+        buckets,
+        requests,
+        failures,
+      },
+    };
   }
 }
