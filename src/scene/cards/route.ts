@@ -71,7 +71,7 @@ const costOf = (points: readonly Point[]): number =>
   piecesOf(points).reduce((sum, { width, height }) => sum + width + height + TURN, 0);
 
 /** Whether a route enters a box. It may end on a box's edge. */
-const crosses = (points: readonly Point[], boxes: readonly Box[]): boolean =>
+export const crosses = (points: readonly Point[], boxes: readonly Box[]): boolean =>
   piecesOf(points).some((piece) =>
     boxes.some(({ x, y, width, height }) =>
       overlaps(piece, { x: x + 0.1, y: y + 0.1, width: width - 0.2, height: height - 0.2 }),

@@ -88,7 +88,7 @@ export interface Flows {
 }
 
 export function flowsOf(requests: Iterable<VisitorRequest>, context: FlowContext): Flows {
-  const { model, picture } = context;
+  const { model, picture, targets } = context;
   const lines = new Map<string, Hop>();
   const counts = new Map<string, BoxCounts>();
   const services = new Set<string>();
@@ -97,18 +97,25 @@ export function flowsOf(requests: Iterable<VisitorRequest>, context: FlowContext
     counts.set(key, found);
     return found;
   }
+  const entrances = new Set(targets.values());
+  const arrivals: { key: string; isOwn: boolean }[] = [];
   for (const request of requests) {
     const { hops, reached, failedAt } = trailOf(request, context);
     for (const hop of hops) {
       const key = `${hop.from}>${hop.to}`;
       if (hop.isFailed || !lines.has(key)) lines.set(key, hop);
       services.add(hop.from);
+      if (entrances.has(hop.from) && !hop.isFailed)
+        arrivals.push({ key: hop.from, isOwn: targets.get(request.stream) === hop.from });
     }
     for (const key of reached) countsAt(key).reached += 1;
     if (failedAt === undefined) continue;
     countsAt(failedAt).failures.push(request);
     services.add(failedAt);
   }
+  // An entrance's button shows only its own visitors. With other clients, it also gets the total.
+  const shared = new Set(arrivals.flatMap(({ key, isOwn }) => (isOwn ? [] : key)));
+  for (const { key } of arrivals) if (shared.has(key)) countsAt(key).reached += 1;
   for (const { selector, namespace, cluster } of [...services].flatMap(
     (key) => model.services.get(key) ?? [],
   ))

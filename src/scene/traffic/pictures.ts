@@ -1,19 +1,19 @@
 /** Describes both views in one form, so that the same code draws visitors on them. */
 import type { PodView } from '../../worker/protocol.ts';
 import type { ApplicationLayout } from '../application/layout.ts';
-import { routeBetween } from '../cards/route.ts';
+import { crosses, routeBetween } from '../cards/route.ts';
 import type { Frame } from '../frame.ts';
-import { type Box, overlaps, type Point } from '../geometry.ts';
+import { type Box, centreOf, type Point } from '../geometry.ts';
 import type { SceneModel } from '../model.ts';
-import { isCompactTile } from '../tile-text.ts';
 
 export interface FlowPicture {
   readonly boxes: ReadonlyMap<string, Box>;
+  readonly bounds: Box;
   /** Returns the key of the box that shows a Pod's counts. */
   placeOf(pod: PodView): string | undefined;
   /** Whether the lines of all calls between services can be told apart. */
   readonly hasRoomForUpstreams: boolean;
-  /** Returns the point at which a box's counts end, clear of its texts and its button. */
+  /** Returns the point at which a box's counts end, unless a label is there. */
   countsAt(key: string, box: Box): Point;
   /** Returns the key of the box at which lines to a Pod end. */
   entryOf(pod: PodView): string | undefined;
@@ -66,6 +66,7 @@ export function nodePicture(frame: Frame, model: SceneModel): FlowPicture {
     [`group/${node}/${owner}`, uid, `group/${node}/others`].find((key) => boxes.has(key));
   return {
     boxes,
+    bounds: frame.bounds,
     placeOf,
     hasRoomForUpstreams: false,
     countsAt: (key, { x, y, width, height }) => ({
@@ -75,24 +76,20 @@ export function nodePicture(frame: Frame, model: SceneModel): FlowPicture {
     entryOf: placeOf,
     exitOf: (pod) => ancestryOf(pod, model).find((key) => boxes.has(key)),
     lineBetween(from, to) {
-      const points =
-        frame.lines.find(({ key }) => key === `${from}>${to}`)?.points ?? route(from, to);
-      const box = model.services.has(from) ? boxes.get(from) : undefined;
-      if (box === undefined || isCompactTile(box)) return points;
-      // A Service's address lies on its bottom edge.
-      return points?.map(({ x, y }) => ({ x, y: y === box.y + box.height ? y + 5 : y }));
+      return frame.lines.find(({ key }) => key === `${from}>${to}`)?.points ?? route(from, to);
     },
   };
 }
 
 export function applicationPicture(
-  { glyphs, edges }: ApplicationLayout,
+  { glyphs, edges, ...size }: ApplicationLayout,
   model: SceneModel,
 ): FlowPicture {
   const boxes = new Map(glyphs.map((glyph) => [glyph.key, glyph]));
   const obstacles = glyphs.filter(({ shape }) => shape !== 'slot' && shape !== 'bar');
   // A call must not start or end where a reference does.
   const ports = edges
+    .filter(({ isRemote }) => !isRemote)
     .flatMap(({ tail, tip }) => [tail, tip])
     .map(({ x, y }) => ({ x: x - 2, y: y - 2, width: 4, height: 4 }));
   const route = router(boxes, [...obstacles, ...ports]);
@@ -100,6 +97,7 @@ export function applicationPicture(
     ancestryOf(pod, model).find((key) => boxes.has(key));
   return {
     boxes,
+    bounds: { x: 0, y: 0, width: size.width, height: size.height },
     placeOf: (pod) =>
       (boxes.get(pod.uid)?.width ?? 0) >= MIN_POD_WIDTH ? pod.uid : workloadOf(pod),
     hasRoomForUpstreams: true,
@@ -113,25 +111,40 @@ export function applicationPicture(
       const edge = edges.find(({ key, isRemote }) => key === `${from}>${to}` && !isRemote);
       if (edge) return pointsOnCurve(edge.path, edge.tip);
       const [start, end] = [boxes.get(from), boxes.get(to)];
-      return (start && end && lineBack(start, end, obstacles)) ?? route(from, to);
+      return (start && end && callLine(start, end, obstacles)) ?? route(from, to);
     },
   };
 }
 
-/** Returns a straight line from a workload to a Service in the column on its left, if nothing is between them. */
-function lineBack(from: Box, to: Box, obstacles: readonly Box[]): Point[] | undefined {
-  const share = to.y > from.y ? 0.75 : 0.25;
-  const start = { x: from.x, y: from.y + share * from.height };
-  const end = { x: to.x + to.width, y: to.y + (1 - share) * to.height };
-  const between = {
-    x: end.x + 1,
-    y: Math.min(start.y, end.y),
-    width: start.x - end.x - 2,
-    height: Math.abs(end.y - start.y),
-  };
-  return between.width > 0 && !obstacles.some((box) => overlaps(box, between))
-    ? [start, end]
-    : undefined;
+/** Half of the least gap between rows and between columns, and a call's distances from the Services. */
+const CALL = { row: 2.5, column: 9, lanes: [11, 15, 19] };
+
+/**
+ * Returns the line from a workload to a Service in a later row. Like a branch of a tree, it passes
+ * below the caller's row and enters the Service from the left, as every other request does.
+ */
+function callLine(from: Box, to: Box, obstacles: readonly Box[]): Point[] | undefined {
+  const bottom = from.y + from.height;
+  if (to.x + to.width > from.x || to.y < centreOf(from).y) return undefined;
+  const above = obstacles.filter(({ x, y }) => x === to.x && y < to.y);
+  const gaps = above
+    .map(({ y, height }) => y + height + CALL.row)
+    .filter((y) => y > centreOf(from).y)
+    .sort((a, b) => a - b);
+  const lane = to.x - (CALL.lanes.at(-1 - ((above.length - gaps.length) % CALL.lanes.length)) ?? 0);
+  const end = { x: to.x, y: centreOf(to).y };
+  const [exit, turn] = [bottom - 7, from.x - CALL.column];
+  return [exit, ...gaps]
+    .filter((y) => y >= (gaps[0] ?? 0))
+    .map((y) => [
+      { x: from.x, y: Math.min(y, exit) },
+      { x: turn, y: Math.min(y, exit) },
+      { x: turn, y },
+      { x: lane, y },
+      { x: lane, y: end.y },
+      end,
+    ])
+    .find((points) => !crosses(points, obstacles));
 }
 
 /** Returns points along an SVG path of one cubic curve, and the tip of its arrow. */

@@ -2,7 +2,13 @@
   /** The recent requests on a picture: their lines, each Pod's rate, and where they failed. */
   import { onDestroy, untrack } from 'svelte';
   import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
-  import { type Point, round } from '../../../scene/geometry.ts';
+  import { type Box, type Point, round } from '../../../scene/geometry.ts';
+  import {
+    badgeWidth,
+    boxAround,
+    clearArrow,
+    placeBadges,
+  } from '../../../scene/traffic/clearance.ts';
   import {
     type FlowContext,
     flowsOf,
@@ -20,7 +26,7 @@
   import { sendDots } from './dots.ts';
   import { messages } from './messages.ts';
 
-  let { scene }: { scene: FlowContext } = $props();
+  let { scene, labels }: { scene: FlowContext; labels: readonly Box[] } = $props();
 
   const hidesUpstreams = $derived(guide.current.hidesUpstreams === true);
   const context = $derived({ ...scene, hidesUpstreams });
@@ -32,6 +38,7 @@
   const FAILURE_MS = 1_500;
   const MAX_LINES = 24;
   const MAX_COUNTS = 48;
+  const BADGE_HEIGHT = 12;
 
   let dots: HTMLElement;
   let recent = $state.raw(recentRequests([], 0));
@@ -62,7 +69,7 @@
     const request = fresh.at(-1);
     if (!request || real < nextDotAt || settings.isMotionReduced) return;
     nextDotAt = real + DOT_MS;
-    sendDots(dots, trailOf(request, context).hops.filter(isDrawn), context.picture);
+    sendDots(dots, trailOf(request, context).hops.filter(isDrawn), context.picture, labels);
   }
 
   const isPlaying = $derived(world.playback.isPlaying);
@@ -104,6 +111,39 @@
       .slice(0, MAX_COUNTS)
       .sort(([a], [b]) => (a < b ? -1 : 1)),
   );
+  // Failures choose their places first.
+  const badges = $derived.by(() => {
+    const { failedAt, rate, receives } = messages.current;
+    const all = [
+      ...counts
+        .filter(([, { failures }]) => failures.length > 0)
+        .map(([key, { failures }]) => ({
+          key,
+          text: `× ${failures.length}`,
+          label: failedAt(nameAt(key), failures.length),
+          failure: failures.at(-1),
+          isUnused: false,
+        })),
+      ...counts
+        .filter(([, { reached, failures }]) => !single && (reached > 0 || failures.length === 0))
+        .map(([key, { reached }]) => ({
+          key,
+          text: rate(rateOf(reached)),
+          label: receives(nameAt(key), rateOf(reached)),
+          failure: undefined,
+          isUnused: reached === 0,
+        })),
+    ];
+    const { picture } = context;
+    const wanted = all.map((badge) => {
+      const { x, y } = picture.countsAt(badge.key, picture.boxes.get(badge.key) as Box);
+      const width = badgeWidth(badge.text);
+      const box = { x: x - width, y: y - BADGE_HEIGHT / 2, width, height: BADGE_HEIGHT };
+      return { ...badge, box, isOptional: !badge.failure };
+    });
+    const heads = lines.flatMap(({ head }) => (head.length > 0 ? boxAround(head) : []));
+    return placeBadges(wanted, [...labels, ...heads], picture);
+  });
 
   /** Where lines would tangle, a call between services is drawn only if it fails or is pointed at. */
   function isDrawn({ from, to, isUpstream, isFailed }: Hop): boolean {
@@ -114,17 +154,15 @@
   }
 
   /** Returns a line and its arrowhead as SVG paths. */
-  function pathsOf(points: readonly Point[]): { path: string; arrow: string } {
-    const { x, y } = points.at(-1) as Point;
-    const before = points.findLast((point) => point.x !== x || point.y !== y) ?? { x, y };
-    const angle = Math.atan2(y - before.y, x - before.x);
-    const corners = [angle - 0.55, angle + 0.55].map((each) => ({
-      x: x - 7.5 * Math.cos(each),
-      y: y - 7.5 * Math.sin(each),
-    }));
+  function pathsOf(points: readonly Point[]): { path: string; arrow: string; head: Point[] } {
+    const { pieces, head } = clearArrow(points, labels);
     const join = (all: readonly Point[]): string =>
       `M${all.map((at) => `${round(at.x)} ${round(at.y)}`).join('L')}`;
-    return { path: join(points), arrow: `${join([{ x, y }, ...corners])}Z` };
+    return {
+      head,
+      path: pieces.map(join).join(''),
+      arrow: head.length > 0 ? `${join(head)}Z` : '',
+    };
   }
 
   function rateOf(reached: number): number {
@@ -148,23 +186,11 @@
   {/each}
 </svg>
 <div class="flow-dots" bind:this={dots}></div>
-{#each counts as [key, { reached, failures }] (key)}
-  {@const box = context.picture.boxes.get(key)}
-  {@const at = box && context.picture.countsAt(key, box)}
-  {@const failure = failures.at(-1)}
-  <div class="flow-counts" style:left="{at?.x}px" style:top="{at?.y}px">
-    {#if !single && (reached > 0 || !failure)}
-      <span
-        class="flow-rate"
-        class:unused={reached === 0}
-        role="img"
-        aria-label={messages.current.receives(nameAt(key), rateOf(reached))}
-      >
-        {messages.current.rate(rateOf(reached))}
-      </span>
-    {/if}
-    {#if failure}
-      {@const label = messages.current.failedAt(nameAt(key), failures.length)}
+{#each badges as { key, box, text, label, failure, isUnused } (`${key} ${!failure}`)}
+  <div class="flow-counts" style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px">
+    {#if !failure}
+      <span class="flow-rate" class:unused={isUnused} role="img" aria-label={label}>{text}</span>
+    {:else}
       <button
         class="flow-failures"
         title={label}
@@ -175,7 +201,7 @@
           void workspaceParts.current.showFailedRequest?.(failure);
         }}
       >
-        × {failures.length}
+        {text}
       </button>
     {/if}
   </div>
@@ -223,13 +249,12 @@
   }
   .flow-counts {
     position: absolute;
-    display: flex;
-    gap: 2px;
-    translate: -100% -50%;
+    display: grid;
+    text-align: center;
   }
   .flow-rate,
   .flow-failures {
-    padding: 0 4px;
+    padding: 0;
     border: 0;
     border-radius: 6px;
     box-shadow: 0 0 0 1px var(--paper);

@@ -5,7 +5,9 @@
   import type { ApplicationLayout } from '../../../scene/application/layout.ts';
   import type { Camera } from '../../../scene/canvas.ts';
   import type { Frame } from '../../../scene/frame.ts';
+  import type { Box } from '../../../scene/geometry.ts';
   import { isAddOn } from '../../../scene/text.ts';
+  import { badgeWidth, placeBadges } from '../../../scene/traffic/clearance.ts';
   import { applicationPicture, nodePicture } from '../../../scene/traffic/pictures.ts';
   import { world } from '../../state/world.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
@@ -18,8 +20,11 @@
     toggleVisitors,
   } from '../traffic/actions.ts';
   import { messages } from './messages.ts';
+  import { watchLabels } from './watch-labels.ts';
 
   let { drawn, camera }: { drawn: Frame | ApplicationLayout; camera: Camera } = $props();
+
+  const BUTTON = { icon: 16, height: 14, overhang: 6 };
 
   const { model } = world;
   const picture = $derived(
@@ -42,37 +47,59 @@
   const canToggle = (target: VisitorTarget, rate: number): boolean =>
     canSendVisitors() &&
     (rate > 0 ? !isTaskTarget(target) : !hasTaskVisitors() && !isAddOn(target.namespace));
+
+  let element: HTMLElement;
+  let texts = $state.raw<readonly Box[]>([]);
+  const hasMarks = $derived(hasVisitors || entrances.length > 0);
+  $effect(() => {
+    // Both views draw into the first group of an SVG that precedes this overlay.
+    const root = hasMarks && element.parentElement?.querySelector('svg > g');
+    return root ? watchLabels(root, (boxes) => (texts = boxes)) : undefined;
+  });
+
+  const buttons = $derived.by(() => {
+    const wanted = entrances.flatMap(({ key, box: { x, y, width: across }, target, stream }) => {
+      const rate = stream?.rate ?? 0;
+      const isOffered = canToggle(target, rate);
+      const { icon, overhang } = BUTTON;
+      const [width, height] =
+        rate > 0
+          ? [icon - 2 + badgeWidth(messages.current.rate(rate)), BUTTON.height]
+          : [icon, icon];
+      const box = { x: x + across + overhang - width, y: Math.max(0, y - 10), width, height };
+      return rate > 0 || isOffered ? { key, box, target, rate, isOffered } : [];
+    });
+    return placeBadges(wanted, texts, picture);
+  });
+  const labels = $derived([...texts, ...buttons.map(({ box }) => box)]);
 </script>
 
 <div
   class="visitor-overlay"
+  bind:this={element}
   style:transform="translate({camera.x}px,{camera.y}px) scale({camera.k})"
 >
   {#if hasVisitors}
-    <Lazy load={() => import('./Flows.svelte')} {scene} />
+    <Lazy load={() => import('./Flows.svelte')} {scene} {labels} />
   {/if}
-  {#each entrances as { key, box, target, stream } (key)}
-    {@const rate = stream?.rate ?? 0}
+  {#each buttons as { key, box, target, rate, isOffered } (key)}
     {@const label = messages.current.visitorsOf(`${target.kind} ${target.name}`)}
-    {@const isOffered = canToggle(target, rate)}
-    {#if rate > 0 || isOffered}
-      <button
-        role="switch"
-        aria-checked={rate > 0}
-        aria-label={label}
-        title={isOffered ? messages.current[rate > 0 ? 'stop' : 'start'] : label}
-        disabled={!isOffered}
-        style:left="{box.x + box.width}px"
-        style:top="{Math.max(7, box.y - 1)}px"
-        onclick={(event) => {
-          event.stopPropagation();
-          // A double click would stop what it has just started.
-          if (event.detail <= 1) toggleVisitors(target);
-        }}
-      >
-        <span>{rate > 0 ? messages.current.rate(rate) : ''}</span>
-      </button>
-    {/if}
+    <button
+      role="switch"
+      aria-checked={rate > 0}
+      aria-label={label}
+      title={isOffered ? messages.current[rate > 0 ? 'stop' : 'start'] : label}
+      disabled={!isOffered}
+      style:left="{box.x}px"
+      style:top="{box.y}px"
+      onclick={(event) => {
+        event.stopPropagation();
+        // A double click would stop what it has just started.
+        if (event.detail <= 1) toggleVisitors(target);
+      }}
+    >
+      <span style:width="{box.width}px">{rate > 0 ? messages.current.rate(rate) : ''}</span>
+    </button>
   {/each}
 </div>
 
@@ -95,7 +122,7 @@
     border-radius: 12px;
     background: none;
     font: inherit;
-    translate: calc(10px - 100%) -12px;
+    translate: -4px -4px;
     pointer-events: auto;
   }
   /* It still shows the rate. */
@@ -107,6 +134,7 @@
   }
   span {
     display: flex;
+    box-sizing: border-box;
     align-items: center;
     padding: 1px;
     border: 1px solid var(--accent);
@@ -129,6 +157,6 @@
     color: var(--on-accent);
   }
   [aria-checked='true'] span {
-    padding: 0 4px 0 1px;
+    padding: 0 1px;
   }
 </style>
