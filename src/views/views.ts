@@ -68,6 +68,8 @@ export interface PodView extends InCluster {
   readonly grace?: Wait;
   /** The words for its shortage of CPU. The page adds them from a query, since usage is not in the trace. */
   readonly cpuSign?: string;
+  /** The CSS colour of its image in the visitors' chart. The page adds it. */
+  readonly versionColour?: string;
   /** The ConfigMaps, Secrets, claims and ServiceAccount that it uses, as in `ConfigMap/web`. */
   readonly uses?: readonly string[];
   readonly createdAt: number;

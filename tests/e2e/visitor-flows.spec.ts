@@ -1,5 +1,6 @@
 /** Visitors in both views, and the way to a failed request and back. */
 import { expect, test } from '@playwright/test';
+import { coveredTexts } from './covered-texts.ts';
 import { advance, collectErrors, openHeld, run } from './page.ts';
 
 test("a Service's button starts visitors, and a failure leads to its cause", async ({ page }) => {
@@ -30,4 +31,26 @@ test("a Service's button starts visitors, and a failure leads to its cause", asy
   await expect(button).not.toBeChecked();
   await expect(page.locator('.flow-counts')).toHaveCount(0);
   expect(errors).toEqual([]);
+});
+
+test('traffic covers no text in either view, and Pods have their version’s colour', async ({
+  page,
+}) => {
+  await openHeld(page);
+  await run(
+    page,
+    'kubectl create deployment web --image=nginx --replicas=4; kubectl expose deployment web --port=80; sleep 15',
+  );
+  await page.getByRole('switch', { name: 'Visitors to Service web' }).press('Space');
+  await advance(page, 2_000);
+  await run(page, 'ssh worker-2 sudo poweroff; sleep 5');
+  for (const name of ['Nodes', 'Application']) {
+    await page.getByRole('tab', { name }).click();
+    await expect(page.locator('.tint:visible')).toHaveCount(4);
+    for (const width of [1366, 600, 390]) {
+      await page.setViewportSize({ width, height: 650 });
+      await expect(page.locator('.flow-failures').first()).toBeVisible();
+      await expect.poll(() => coveredTexts(page)).toEqual([]);
+    }
+  }
 });

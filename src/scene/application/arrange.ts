@@ -2,7 +2,7 @@
 import { type Box, overlaps, type Point } from '../geometry.ts';
 import type { Component } from './components.ts';
 import { moved, type Size } from './glyph.ts';
-import { COLUMN, type GraphNode, groupBy } from './graph.ts';
+import { COLUMN, type GraphNode, groupBy, isEntry } from './graph.ts';
 
 export interface Arrangement {
   /** Whether references point down instead of to the right. */
@@ -31,6 +31,8 @@ type SizeOf = (node: GraphNode) => Size;
 
 export const SECTION_PADDING = 8;
 const TITLE_HEIGHT = 22;
+/** The room for the lines of calls, left of the Services. An entry's column also gives it. */
+const CALL_GUTTER = 16;
 
 const transposed = <Item extends Size>(item: Item): Item => ({
   ...item,
@@ -103,7 +105,9 @@ function table(
     y += rows.height;
   }
   const boxes: KeyedBox[] = [];
-  let x = 0;
+  const hasGutter =
+    components.some(({ hasCaller }) => hasCaller) && ![...tops.keys()].some(isEntry);
+  let x = hasGutter ? CALL_GUTTER : 0;
   for (const [, nodes] of [...groupBy(tops.keys(), ({ column }) => column)].sort(
     ([a], [b]) => a - b,
   )) {
@@ -152,11 +156,15 @@ function pack(blocks: readonly Block[], width: number, gap: Point): Block {
   return { boxes, width: Math.max(0, right - gap.x), height: Math.max(0, bottom - gap.y) };
 }
 
-/** Whether a component is a row of a table. Single Pods and cards fill the room that is left. */
+/** Whether a component is a row of a table. Single Pods, Jobs and cards fill the room that is left. */
 export const isRow = ({ nodes }: Component): boolean =>
   nodes.some(
-    ({ owner, service, column }) =>
-      owner ?? service ?? (nodes.length > 1 && column <= COLUMN.workload),
+    (node) =>
+      node.service ??
+      (isEntry(node) ||
+        (nodes.length > 1
+          ? node.column <= COLUMN.workload
+          : node.owner && !node.kind.endsWith('Job'))),
   );
 
 function arrangeSection(

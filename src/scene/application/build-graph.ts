@@ -1,12 +1,15 @@
 /** Builds the application's graph from the page's model. */
+import type { VisitorStream } from '../../lib/traffic/visitors.ts';
 import { type CardView, type Diagnosis, isInfrastructureNamespace } from '../../worker/protocol.ts';
 import { isRevealed, type SceneModel } from '../model.ts';
+import { callOrderOf } from './call-order.ts';
 import {
   type ApplicationGraph,
   byName,
   COLUMN,
   createNode,
   groupBy,
+  isEntry,
   type Scope,
   type Section,
   sectionKey,
@@ -20,6 +23,8 @@ export interface GraphOptions {
   readonly allowsExtras: boolean;
   /** The system's and add-ons' namespaces that are open. */
   readonly opened: ReadonlySet<string>;
+  /** The visitors, whose calls order the workloads. */
+  readonly streams?: readonly VisitorStream[];
 }
 
 const COLUMN_OF_KIND: ReadonlyMap<string, number> = new Map([
@@ -39,7 +44,7 @@ function columnOf({ kind, backends, selector, leadsTo }: CardView): number {
 
 export function buildGraph(
   model: SceneModel,
-  { diagnoses, allowsExtras, opened }: GraphOptions,
+  { diagnoses, allowsExtras, opened, streams = [] }: GraphOptions,
 ): ApplicationGraph {
   const shown = <View extends Scope & { readonly name: string }>(
     views: ReadonlyMap<string, View>,
@@ -74,11 +79,22 @@ export function buildGraph(
   );
   for (const node of drawn) if (node.section === sectionKey(node)) addSection(node);
   for (const node of drawn.sort(byName)) sections.get(node.section)?.nodes.push(node);
+  const order = callOrderOf(drawn, edges, streams);
+  const placeOf = (section: Section): number =>
+    section.nodes.reduce(
+      (least, node) =>
+        Math.min(
+          least,
+          isEntry(node) ? node.column - COLUMN.service : (order.ranks.get(node) ?? least),
+        ),
+      drawn.length,
+    );
   return {
     edges,
+    order,
     allowsExtras,
     sections: [...sections.values()].sort(
-      (a, b) => rankOf(a) - rankOf(b) || (a.key < b.key ? -1 : 1),
+      (a, b) => rankOf(a) - rankOf(b) || placeOf(a) - placeOf(b) || (a.key < b.key ? -1 : 1),
     ),
   };
 }

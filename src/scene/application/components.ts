@@ -1,21 +1,34 @@
 /** Splits a namespace into connected components, and orders their columns so that few lines cross. */
 import { Graph, layout } from '@dagrejs/dagre';
-import { COLUMN, type GraphEdge, type GraphNode, groupBy, type Section } from './graph.ts';
+import {
+  type CallOrder,
+  COLUMN,
+  type GraphEdge,
+  type GraphNode,
+  groupBy,
+  type Section,
+} from './graph.ts';
 
 export interface Component {
   /** The nodes of each column that has any, from top to bottom. */
   readonly columns: ReadonlyMap<number, readonly GraphNode[]>;
   readonly nodes: readonly GraphNode[];
   readonly neighbours: ReadonlyMap<GraphNode, readonly GraphNode[]>;
+  /** Whether one of its workloads calls a Service. */
+  readonly hasCaller: boolean;
 }
 
 /** A component with more edges keeps the order of its names, because dagre would block the page. */
 const MAX_EDGES = 120;
 const MAX_CACHED = 200;
 
-export function componentsOf(section: Section, edges: readonly GraphEdge[]): Component[] {
+export function componentsOf(
+  section: Section,
+  edges: readonly GraphEdge[],
+  { ranks, callers, namesakes }: CallOrder,
+): Component[] {
   const neighbours = new Map(section.nodes.map((node): [GraphNode, GraphNode[]] => [node, []]));
-  for (const { from, to } of edges) {
+  for (const { from, to } of [...edges, ...namesakes]) {
     if (!neighbours.has(from) || !neighbours.has(to)) continue;
     neighbours.get(from)?.push(to);
     neighbours.get(to)?.push(from);
@@ -23,7 +36,8 @@ export function componentsOf(section: Section, edges: readonly GraphEdge[]): Com
   // Workloads decide the order, so that adding a Service or a ConfigMap moves no row.
   const rankOf = ({ owner, column }: GraphNode): number =>
     owner ? 0 : column === COLUMN.workload ? 1 : 2 + column;
-  const sorted = section.nodes.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const placeOf = (node: GraphNode): number => ranks.get(node) ?? ranks.size + rankOf(node);
+  const sorted = section.nodes.toSorted((a, b) => placeOf(a) - placeOf(b));
   const roots = new Map<GraphNode, GraphNode>();
   for (const root of sorted) {
     if (roots.has(root)) continue;
@@ -33,10 +47,35 @@ export function componentsOf(section: Section, edges: readonly GraphEdge[]): Com
       for (const next of neighbours.get(member) ?? []) members.add(next);
     }
   }
-  return [...groupBy(sorted, (node) => roots.get(node)).values()].map((members) => {
-    const nodes = untangle(members, neighbours).sort((a, b) => a.column - b.column);
-    return { nodes, neighbours, columns: groupBy(nodes, ({ column }) => column) };
-  });
+  // An entry goes with its workloads. If it leads to none, it comes first.
+  const leaderOf = (members: readonly GraphNode[]): GraphNode =>
+    members.find(({ column }) => column === COLUMN.workload) ?? (members[0] as GraphNode);
+  return [...groupBy(sorted, (node) => roots.get(node)).values()]
+    .sort((a, b) => placeOf(leaderOf(a)) - placeOf(leaderOf(b)))
+    .map((members) => {
+      const order =
+        placeOf(leaderOf(members)) >= 0 && ranks.has(leaderOf(members))
+          ? followWorkloads
+          : untangle;
+      const nodes = order(members, neighbours).sort((a, b) => a.column - b.column);
+      const hasCaller = nodes.some((node) => callers.has(node));
+      return { nodes, neighbours, hasCaller, columns: groupBy(nodes, ({ column }) => column) };
+    });
+}
+
+/** Keeps the workloads' order, and puts every other node at the mean position of its inner neighbours. */
+function followWorkloads(nodes: GraphNode[], neighbours: Component['neighbours']): GraphNode[] {
+  const distanceOf = ({ column }: GraphNode): number => Math.abs(column - COLUMN.workload);
+  const positions = new Map<GraphNode, number>();
+  for (const node of nodes.toSorted((a, b) => distanceOf(a) - distanceOf(b))) {
+    const inner = (neighbours.get(node) ?? []).flatMap((each) => positions.get(each) ?? []);
+    const mean = inner.reduce((a, b) => a + b, 0) / inner.length;
+    positions.set(node, inner.length > 0 ? mean : positions.size);
+  }
+  return nodes.toSorted(
+    (a, b) =>
+      (positions.get(a) ?? 0) - (positions.get(b) ?? 0) || Number(!a.service) - Number(!b.service),
+  );
 }
 
 /** An edge between two node indexes, and the number of columns that it advances. */

@@ -11,7 +11,7 @@ export interface EdgeGlyph {
   /** The curve and its arrowhead, as SVG paths. */
   readonly path: string;
   readonly arrow: string;
-  /** Whether it leads to another namespace. It may cross other boxes, so it is drawn only as a highlight. */
+  /** Whether it leads to another namespace or a detached card. It may cross other boxes, so it is drawn only as a highlight. */
   readonly isRemote: boolean;
   readonly middle: Point;
   readonly tail: Point;
@@ -25,6 +25,7 @@ export function drawEdge(
   a: Box,
   b: Box,
   prefersVertical: boolean,
+  isDetached: boolean,
 ): EdgeGlyph {
   const [start, end] = [centreOf(a), centreOf(b)];
   const isBeside = Math.abs(end.x - start.x) > (a.width + b.width) / 2;
@@ -45,7 +46,7 @@ export function drawEdge(
     key: `${from.key}>${to.key}`,
     from: from.key,
     to: to.key,
-    isRemote: from.section !== to.section,
+    isRemote: isDetached || from.section !== to.section,
     type: isBroken ? 'broken' : isTraffic ? 'traffic' : 'uses',
     path: (isVertical ? linkVertical() : linkHorizontal())({ source, target: [x, y] }) ?? '',
     arrow: `M${x + dy * 3.5},${y + dx * 3.5}L${x + dx * ARROW},${y + dy * ARROW}L${x - dy * 3.5},${y - dx * 3.5}Z`,

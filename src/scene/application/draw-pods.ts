@@ -88,6 +88,7 @@ function drawPod(pod: PodView, box: Box, rows: readonly (readonly Span[])[]): Gl
     shape: 'pod',
     look: pod.look,
     hasCpuSign: pod.cpuSign !== undefined,
+    versionColour: pod.versionColour,
     ...box,
     spans: spans.map((each) => ({ ...each, y: each.y + top })),
   };

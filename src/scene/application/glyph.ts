@@ -40,6 +40,7 @@ export interface Glyph extends Box {
   readonly look?: DisplayState | undefined;
   readonly isBroken?: boolean;
   readonly hasCpuSign?: boolean;
+  readonly versionColour?: string | undefined;
 }
 
 /** A node's glyphs, relative to its top left corner. */

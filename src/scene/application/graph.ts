@@ -71,7 +71,17 @@ export interface Section extends Scope {
   readonly nodes: GraphNode[];
 }
 
+export interface CallOrder {
+  /** The places of entries and workloads, in the namespaces that have an entry or a caller. */
+  readonly ranks: ReadonlyMap<GraphNode, number>;
+  /** The workloads that have made a call for a visitor. */
+  readonly callers: ReadonlySet<GraphNode>;
+  /** Pairs that share a row without a line, so that a wrong selector moves nothing. */
+  readonly namesakes: readonly GraphEdge[];
+}
+
 export interface ApplicationGraph {
+  readonly order: CallOrder;
   readonly sections: readonly Section[];
   readonly edges: readonly GraphEdge[];
   /** False where the extras could give away the cause that the learner has to find. */
@@ -98,6 +108,17 @@ export function createNode(
     ...fields,
   };
 }
+
+/** Whether requests enter here: it is a Gateway, an Ingress or a route. */
+export const isEntry = ({ column, kind }: GraphNode): boolean =>
+  column <= COLUMN.route && kind !== 'Secret';
+
+/** Whether an edge only joins a workload to its settings or to a policy. */
+export const isSideEdge = ({ from, to, isBroken }: GraphEdge): boolean =>
+  !isBroken &&
+  !from.service &&
+  to.kind !== 'PersistentVolumeClaim' &&
+  (from.column === COLUMN.workload || to.column === COLUMN.workload);
 
 export const podsOf = ({ groups }: GraphNode): PodView[] => groups.flatMap(({ pods }) => pods);
 

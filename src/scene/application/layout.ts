@@ -1,6 +1,6 @@
 /** Lays the application's graph out in a pane. */
 import type { Box } from '../geometry.ts';
-import { SECTION_PADDING } from './arrange.ts';
+import { SECTION_PADDING, type SectionContent } from './arrange.ts';
 import { componentsOf } from './components.ts';
 import { DETAILS, type DrawingContext, type DrawingStyle } from './detail.ts';
 import { drawEdge, type EdgeGlyph } from './draw-edge.ts';
@@ -15,9 +15,15 @@ import {
   span,
   type TextBlock,
 } from './glyph.ts';
-import type { ApplicationGraph, GraphNode, Section } from './graph.ts';
+import {
+  type ApplicationGraph,
+  type GraphEdge,
+  type GraphNode,
+  isSideEdge,
+  type Section,
+} from './graph.ts';
 import type { ApplicationMessages } from './messages.ts';
-import { choosePlan, type Plan } from './plan.ts';
+import { chooseDetachedPlan, choosePlan, type Plan } from './plan.ts';
 import { assignSlots } from './slots.ts';
 
 export interface LayoutOptions extends Size {
@@ -48,6 +54,8 @@ const MARGIN = 4;
 const MAX_FONT_SIZE = 17;
 /** Above this number of Pods in all, every group of several is drawn as a summary. */
 const MAX_DRAWN_PODS = 300;
+/** Fewer lines to settings and policies are always drawn. */
+const MANY_SIDE_EDGES = 4;
 
 function titleOf({ namespace, cluster }: Section, messages: ApplicationMessages): TextBlock {
   const row = [
@@ -64,7 +72,7 @@ export function layOut(
   options: LayoutOptions,
   previous?: ApplicationLayout,
 ): ApplicationLayout {
-  const { allowsExtras } = graph;
+  const { allowsExtras, order } = graph;
   const { messages, isDetailed, fontSize } = options;
   const nodes = graph.sections.flatMap((section) => section.nodes);
   const slots = new Map(
@@ -91,23 +99,34 @@ export function layOut(
   const inputs = [
     [room.width, room.height, unit, isDetailed, allowsExtras],
     titled.map(({ section, title }) => section.key + title.right),
-    graph.edges.map(({ from, to }) => from.key + to.key),
+    graph.edges.map(({ from, to, isBroken }) => from.key + to.key + isBroken),
+    [...order.ranks.keys(), ...order.callers].map(({ key }) => key),
     sizesOf(measure({ ...DETAILS[0], hasExtras: allowsExtras, podsPerRow: 1 })),
   ].join();
   let plan = previous?.plan;
   let drawings = plan && measure(plan.style);
   if (!plan || !drawings || inputs + sizesOf(drawings) !== previous?.signature) {
-    const sections = titled.map(({ section, title }) => ({
-      key: section.key,
-      titleWidth: title.right,
-      components: componentsOf(section, graph.edges),
-    }));
+    const sectionsWith = (edges: readonly GraphEdge[]): SectionContent[] =>
+      titled.map(({ section, title }) => ({
+        key: section.key,
+        titleWidth: title.right,
+        components: componentsOf(section, edges, order),
+      }));
     const maxScale = Math.max(1.25, MAX_FONT_SIZE / fontSize);
-    plan = choosePlan({ sections, room, maxScale, isDetailed, allowsExtras, slotCount, measure });
+    const sections = sectionsWith(graph.edges);
+    const path = graph.edges.filter((edge) => !isSideEdge(edge));
+    const canDetach =
+      !isDetailed && order.ranks.size > 0 && graph.edges.length - path.length >= MANY_SIDE_EDGES;
+    const request = { sections, room, maxScale, isDetailed, allowsExtras, slotCount, measure };
+    // Policies stand between the Services, where several of them tangle the path.
+    const policies = graph.edges.filter(({ from }) => from.kind === 'NetworkPolicy');
+    plan = canDetach
+      ? chooseDetachedPlan(request, sectionsWith(path), policies.length > 1)
+      : choosePlan(request);
     drawings = measure(plan.style);
   }
 
-  const { block, isVertical } = plan;
+  const { block, isVertical, isDetached } = plan;
   const boxes = new Map(moved(block.boxes, { x: MARGIN, y: MARGIN }).map((box) => [box.key, box]));
   const boxOf = ({ key }: GraphNode | Section): Box => boxes.get(key) as Box;
   const glyphs = [...drawings].flatMap(([node, drawing]) => {
@@ -136,7 +155,9 @@ export function layOut(
       shape: 'namespace',
       spans: title.spans,
     })),
-    edges: graph.edges.map((edge) => drawEdge(edge, boxOf(edge.from), boxOf(edge.to), isVertical)),
+    edges: graph.edges.map((edge) =>
+      drawEdge(edge, boxOf(edge.from), boxOf(edge.to), isVertical, isDetached && isSideEdge(edge)),
+    ),
     // Pods keep their order in the document, because moving an element would end its transition.
     glyphs: [
       ...glyphs.filter(({ shape }) => shape !== 'pod'),

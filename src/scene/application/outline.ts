@@ -41,7 +41,7 @@ const join = (parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' · ');
 
 export function outlineOf(
-  { sections, edges, allowsExtras }: ApplicationGraph,
+  { sections, edges, order, allowsExtras }: ApplicationGraph,
   messages: ApplicationMessages,
 ): ApplicationRow[] {
   const outgoing = groupBy(edges, ({ from }) => from);
@@ -134,7 +134,9 @@ export function outlineOf(
   return sections.flatMap((section) => {
     const { key, uid, namespace, cluster } = section;
     const title = namespace === '' ? messages.clusterWide : `Namespace ${namespace}`;
-    const rows = componentsOf(section, edges).flatMap(({ nodes }) => nodes.flatMap(nodeRows));
+    const rows = componentsOf(section, edges, order).flatMap(({ nodes }) =>
+      nodes.flatMap(nodeRows),
+    );
     return [
       { key: uid ?? key, depth: 0, title, facts: cluster ? messages.inCluster(cluster) : '' },
       ...rows,

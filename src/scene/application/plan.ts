@@ -9,10 +9,13 @@ export interface Plan {
   readonly isVertical: boolean;
   readonly block: Block;
   readonly scale: number;
+  /** Whether settings and policies stand apart from their workloads, without lasting lines. */
+  readonly isDetached: boolean;
 }
 
 export interface PlanRequest {
   readonly sections: readonly SectionContent[];
+  readonly isDetached?: boolean;
   readonly room: Size;
   readonly maxScale: number;
   /** Whether to use the most detail even if the picture must then scroll. */
@@ -23,7 +26,7 @@ export interface PlanRequest {
 }
 
 /** Up to this number of Pods keep their names even if the picture must then scroll. */
-const ALWAYS_NAMED = 6;
+const ALWAYS_NAMED = { attached: 6, detached: 16 };
 /** Above this number of nodes, fewer variants are tried. */
 const MANY_NODES = 60;
 /** Nodes that cover more than this share of the pane leave no room for gaps. */
@@ -39,11 +42,14 @@ interface Candidate {
 
 function candidatesOf(
   detail: Detail,
-  { sections, room, measure, isDetailed }: PlanRequest,
+  { sections, room, measure, isDetailed, isDetached }: PlanRequest,
   isLarge: boolean,
 ): Candidate[] {
   const rows = Math.max(1, ...sections.map(({ components }) => components.filter(isRow).length));
-  const tableCounts = new Set([1, 2, 3, rows].filter((count) => count <= rows));
+  // Calls run down one table.
+  const isOneTable =
+    isDetached || sections.some(({ components }) => components.some(({ hasCaller }) => hasCaller));
+  const tableCounts = new Set(isOneTable ? [1] : [1, 2, 3, rows].filter((count) => count <= rows));
   const candidates: Candidate[] = [];
   // Only the compact levels are worth trying for a picture that must scroll.
   const isOptional = detail.pods === 'name' && !isDetailed;
@@ -61,7 +67,7 @@ function candidatesOf(
     const sizeOf = (node: GraphNode): Size => sizes.get(node) as Size;
     // Wrapping earlier lets a small picture grow.
     const shares = area < (room.width * room.height) / 3 ? [1, 0.8, 0.62] : [1];
-    for (const isVertical of [false, true])
+    for (const isVertical of isOneTable ? [false] : [false, true])
       for (const tables of tableCounts)
         for (const share of shares) {
           if (share < 1 && (candidates.at(-1) as Candidate).block.width < room.width * share)
@@ -94,16 +100,37 @@ const clarityOf = ({ arrangement: { isVertical, tables }, style }: Candidate): n
   (isVertical ? 0.7 : 1) * (tables > 1 ? 0.8 : 1) * (style.podsPerRow < 3 ? 0.85 : 1);
 
 function detailsFor(
-  { isDetailed, allowsExtras, slotCount }: PlanRequest,
+  { isDetailed, isDetached, allowsExtras, slotCount }: PlanRequest,
   isLarge: boolean,
 ): readonly Detail[] {
   if (isDetailed) return [{ ...DETAILS[0], hasExtras: allowsExtras }];
   if (isLarge) return DETAILS.filter(({ labels, isInline }) => labels === 'none' && isInline);
-  return DETAILS.filter(({ pods }) => pods !== 'dot' || slotCount > ALWAYS_NAMED);
+  return DETAILS.filter(
+    ({ pods }) => pods !== 'dot' || slotCount > ALWAYS_NAMED[isDetached ? 'detached' : 'attached'],
+  );
+}
+
+/**
+ * Returns a plan for the detached `sections`, which give the room to the path of a request. Keeps
+ * all lines instead if they are not tangled, and detaching gains no names and saves no scrolling.
+ */
+export function chooseDetachedPlan(
+  request: PlanRequest,
+  sections: readonly SectionContent[],
+  isTangled: boolean,
+): Plan {
+  const { room } = request;
+  const fits = ({ block }: Plan): boolean =>
+    block.width <= room.width && block.height <= room.height;
+  const isReadable = (plan: Plan): boolean => fits(plan) && plan.style.pods !== 'dot';
+  const whole = isTangled ? undefined : choosePlan(request);
+  if (whole && isReadable(whole)) return whole;
+  const plan = choosePlan({ ...request, sections, isDetached: true });
+  return whole && fits(whole) && !isReadable(plan) ? whole : plan;
 }
 
 export function choosePlan(request: PlanRequest): Plan {
-  const { sections, room, maxScale } = request;
+  const { sections, room, maxScale, isDetached = false } = request;
   const isLarge =
     sections.flatMap(({ components }) => components.flatMap(({ nodes }) => nodes)).length >
     MANY_NODES;
@@ -119,7 +146,13 @@ export function choosePlan(request: PlanRequest): Plan {
       const wider = arrange(sections, sizeOf, { ...arrangement, ...gaps });
       if (accepts(wider)) [arrangement, block] = [{ ...arrangement, ...gaps }, wider];
     }
-    return { style, block, isVertical: arrangement.isVertical, scale: Math.max(1, scaleOf(block)) };
+    return {
+      style,
+      block,
+      isDetached,
+      isVertical: arrangement.isVertical,
+      scale: Math.max(1, scaleOf(block)),
+    };
   }
 
   /** Adds the extras if they fit in an arrangement that is about as clear. */
@@ -159,7 +192,7 @@ export function choosePlan(request: PlanRequest): Plan {
   const scrollingOf = ({ width, height }: Size): number =>
     Math.max(1, height / room.height) * (width > room.width ? 3 * (width / room.width) ** 2 : 1);
   const worthOf = ({ pods, labels }: Detail): number =>
-    pods === 'dot' ? 0.7 : labels === 'none' ? 1 : 1.3;
+    pods === 'dot' ? 0.7 : labels === 'none' || isDetached ? 1 : 1.3;
   const chosen = best(
     tooLarge,
     (each) => (clarityOf(each) * worthOf(each.style)) / scrollingOf(each.block),

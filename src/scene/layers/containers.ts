@@ -30,6 +30,7 @@ function drawInner(g: SVGGElement, glyph: PodGlyph): void {
     transform: `translate(${round(box.x)},${round(box.y)})`,
     'data-size': size,
     'data-look': pod.look,
+    'data-versioned': pod.versionColour && '',
   });
   const { x: left, y } = partOf(glyph, 'containers') as PodPart;
   const anchor = childOf(g, 'path', 'anchor');

@@ -1,6 +1,6 @@
 /** Draws a Pod as a capsule. Its state is shown by shape and text as well as by colour. */
 import { partOf, type PodGlyph, type PodPart } from '../frame.ts';
-import { round } from '../geometry.ts';
+import { type Box, round } from '../geometry.ts';
 import type { Layer } from '../layer.ts';
 import { joinGlyphs, childOf, setText, setAttrs } from '../layer.ts';
 import { KIND_WIDTH, LARGE_TEXT, nameWidth, splitName, statusTexts } from '../pod-face.ts';
@@ -14,22 +14,41 @@ export const pods: Layer = {
 
 function drawPod(g: SVGGElement, glyph: PodGlyph): void {
   const { box, size, pod } = glyph;
-  if (g.getAttribute('data-size') !== size) g.replaceChildren();
+  if (
+    g.getAttribute('data-size') !== size ||
+    g.hasAttribute('data-versioned') !== !!pod.versionColour
+  )
+    g.replaceChildren();
   setAttrs(g, {
     transform: `translate(${round(box.x)},${round(box.y)})`,
     'data-size': size,
     'data-look': pod.look,
+    'data-versioned': pod.versionColour && '',
   });
   const radius = round(
     Math.min(box.height / 2, size === 'large' ? 18 : (partOf(glyph, 'name')?.x ?? 16) + 3),
   );
   const shape = { width: round(box.width), height: round(box.height), rx: radius };
   setAttrs(childOf(g, 'rect', 'body'), shape);
+  if (pod.versionColour) {
+    const tint = childOf(g, 'rect', 'tint');
+    setAttrs(tint, tintOf(box, radius));
+    tint.style.color = pod.versionColour;
+  }
   setAttrs(childOf(g, 'rect', 'rim'), shape);
   if (size === 'quiet') return;
   drawStateShape(g, glyph, radius);
   drawTexts(g, glyph);
 }
+
+/** Returns the attributes of the rectangle inside a Pod's rim that has its version's colour. */
+export const tintOf = ({ width, height }: Box, radius: number): Record<string, number> => ({
+  x: 2,
+  y: 2,
+  width: round(Math.max(0, width - 4)),
+  height: round(Math.max(0, height - 4)),
+  rx: round(Math.max(0, radius - 2)),
+});
 
 /** Draws the shape that marks a state: a crack for a failure, a double outline for success. */
 function drawStateShape(g: SVGGElement, { box, pod }: PodGlyph, radius: number): void {

@@ -15,6 +15,7 @@
   import { outlineOf } from '../../../scene/application/outline.ts';
   import type { Camera } from '../../../scene/canvas.ts';
   import { labelKey } from '../../../scene/highlight.ts';
+  import { withVersionColours } from '../../../scene/traffic/version-colours.ts';
   import { can } from '../../route/capabilities.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { settings } from '../../state/settings.svelte.ts';
@@ -23,6 +24,7 @@
   import { withCpuSigns } from '../cluster-view/cpu-signs.svelte.ts';
   import { cued } from '../cluster-view/cued.svelte.ts';
   import { awaitLongPress } from '../cluster-view/long-press.ts';
+  import { versionColours } from '../cluster-view/version-colours.svelte.ts';
   import { drawLater, isSlow } from '../../state/render-loop.ts';
   import { guide } from '../guide.ts';
   import VisitorOverlay from '../visitor-flows/VisitorOverlay.svelte';
@@ -76,6 +78,7 @@
   });
 
   const allowsExtras = $derived(!guide.current.hidesExtras);
+  const streams = $derived(world.traffic.streams);
 
   function objectOf(
     key: string | undefined = '',
@@ -86,13 +89,18 @@
 
   const { graph, folded, canAnimate } = $derived.by(() => {
     void [version, world.resets];
-    const model = withCpuSigns(world.model);
+    const model = withVersionColours(withCpuSigns(world.model), versionColours());
     const shown = new Set([
       ...opened,
       ...cued.keys.flatMap((key) => objectOf(key)?.namespace ?? []),
     ]);
     return {
-      graph: buildGraph(model, { diagnoses: guide.current.causes, allowsExtras, opened: shown }),
+      graph: buildGraph(model, {
+        diagnoses: guide.current.causes,
+        allowsExtras,
+        opened: shown,
+        streams,
+      }),
       folded: foldedNamespaces(model),
       canAnimate: model.pods.size <= MANY_PODS && !isSlow(),
     };

@@ -4,6 +4,7 @@
   import type { ApplicationLayout } from '../../../scene/application/layout.ts';
   import { highlightedPods } from '../../../scene/highlight.ts';
   import { HOURGLASS } from '../../../scene/layers/cpu-signs.ts';
+  import { tintOf } from '../../../scene/layers/pods.ts';
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { cued } from '../cluster-view/cued.svelte.ts';
@@ -52,12 +53,16 @@
     data-shape={shape}
     data-look={look}
     data-broken={glyph.isBroken ? '' : undefined}
+    data-versioned={glyph.versionColour && ''}
     transform="translate({glyph.x},{glyph.y})"
   >
     {#if shape === 'card'}
       <path class="shape" d="M{width - 8} 0H0V{height}H{width}V8ZV8h8" />
     {:else if shape !== 'summary'}
       <rect class="shape" {width} {height} rx={radiusOf(glyph)} />
+    {/if}
+    {#if glyph.versionColour}
+      <rect class="tint" {...tintOf(glyph, radiusOf(glyph))} style:color={glyph.versionColour} />
     {/if}
     {#if shape === 'pod' && width === height && (look === 'backoff' || look === 'failed')}
       <path class="cross" d="M4 4l6 6m0-6l-6 6" />

@@ -9,6 +9,7 @@
   import { isChanging } from '../../../scene/model.ts';
   import { OPEN_SCALE } from '../../../scene/pack.ts';
   import { createRenderer, type SceneRenderer } from '../../../scene/renderer.ts';
+  import { withVersionColours } from '../../../scene/traffic/version-colours.ts';
   import { BASE_FONT_SIZE, unitOf } from '../../../scene/unit.ts';
   import Button from '../../ui/Button.svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -27,6 +28,7 @@
   import { setupOverlay } from './lazy-overlay.svelte.ts';
   import { awaitLongPress } from './long-press.ts';
   import { sceneMessages } from './scene-messages.ts';
+  import { versionColours } from './version-colours.svelte.ts';
   import { shows } from '../layout/controls.ts';
   import { withoutComponents } from '../../../scene/without-components.ts';
 
@@ -91,6 +93,7 @@
       ...cued.keys,
       annotated.version,
       ...cpuSigns(),
+      JSON.stringify(versionColours()),
     ].join();
     return `${i18n.language}|${version}|${resets}|${width}x${height}|${lens}|${looks}|${shows('components')}`;
   }
@@ -126,7 +129,10 @@
     lastContext = context;
     const target = JSON.stringify(looked && boxesOf(looked[0]));
     frame = (special?.compose ?? compose)(
-      withCpuSigns(shows('components') ? world.model : withoutComponents(world.model)),
+      withVersionColours(
+        withCpuSigns(shows('components') ? world.model : withoutComponents(world.model)),
+        versionColours(),
+      ),
       { ...room, scale: k / unit, view },
       { ...viewState, kept, messages: sceneMessages(), annotation: annotated.annotation },
     );
