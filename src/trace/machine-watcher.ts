@@ -42,6 +42,8 @@ export class MachineWatcher {
   private readonly trees = new Map<Files, () => void>();
   /** The last report, to skip reports without changes. A file such as etcd's is too large for JSON. */
   private reported: { readonly files: WatchedFiles; readonly json: string } | undefined;
+  /** The version of the network stack at the last scan. */
+  private networkVersion = 0;
 
   /** Reports the current state at once, and then every change. */
   constructor(machine: Machine, watch: Watch, sink: TraceSink) {
@@ -54,7 +56,7 @@ export class MachineWatcher {
       stackOf({ machine }).path.socketTap = this.onPacket;
       stackOf({ machine }).closeTap = this.onClose;
     }
-    if (watch.hasContainers || watch.paths.length > 0) this.scan();
+    if (watch.hasContainers || watch.hasOverlay || watch.paths.length > 0) this.scan();
   }
 
   stop(): void {
@@ -65,10 +67,12 @@ export class MachineWatcher {
     this.watchTrees(new Set());
   }
 
-  /** Rescans after a trace entry with which containers may have started or stopped. */
+  /** Rescans after a trace entry with which containers may have started or stopped, or rules have changed. */
   handleEntry({ record: { type } }: TraceEntry): void {
     const isRelevant = type === 'container' || type === 'standalone-container' || type === 'power';
-    if (this.watch.hasContainers && isRelevant) this.scan();
+    const { machine, watch } = this;
+    const hasNewRules = watch.hasOverlay && stackOf({ machine }).version !== this.networkVersion;
+    if ((watch.hasContainers && isRelevant) || hasNewRules) this.scan();
   }
 
   private readonly scan = (): void => {
@@ -91,7 +95,10 @@ export class MachineWatcher {
     const trees = [machine.files, ...running.map(({ files }) => files), ...volumes];
     this.watchTrees(new Set(watch.paths.length === 0 ? [] : trees));
     const files = this.read(machine.files, homeOf(machine.description.role));
-    const json = JSON.stringify([containers, dockerContainers]);
+    const stack = watch.hasOverlay ? stackOf({ machine }) : undefined;
+    this.networkVersion = stack?.version ?? 0;
+    const dropsOverlayFrom = stack?.path.blockedTunnelPeers();
+    const json = JSON.stringify([containers, dockerContainers, dropsOverlayFrom]);
     const last = this.reported;
     if (last?.json === json && watch.paths.every((path) => files[path] === last.files[path]))
       return;
@@ -102,6 +109,7 @@ export class MachineWatcher {
       files,
       containers,
       dockerContainers,
+      ...(dropsOverlayFrom && { dropsOverlayFrom }),
     });
   };
 

@@ -7,6 +7,8 @@ export interface Watch {
   readonly hasContainers: boolean;
   readonly hasHttp: boolean;
   readonly hasSsh: boolean;
+  /** Whether machines report `dropsOverlayFrom`. */
+  readonly hasOverlay?: boolean;
   /** Whether root's ssh logins from now on report what an ordinary user would need sudo for. */
   readonly hasRootUse?: boolean;
 }
@@ -40,6 +42,8 @@ export interface WatchedMachine {
   /** The running containers. */
   readonly containers: readonly WatchedContainer[];
   readonly dockerContainers: readonly WatchedDockerContainer[];
+  /** The machines whose VXLAN datagrams its iptables refuse. */
+  readonly dropsOverlayFrom?: readonly string[];
 }
 
 export interface WatchedRequest {

@@ -177,6 +177,14 @@ export class Netfilter {
     return this.filter(hook, packet, hookState, outDevice) === 'ACCEPT';
   }
 
+  /** Whether the INPUT chain would accept a new flow. Changes nothing, so it skips stateful rules. */
+  wouldAcceptInput(packet: Packet): boolean {
+    const devices = { in: this.addresses.deviceFor(packet.src), out: undefined };
+    const walk = startWalk('filter', 'INPUT', packet, devices, 'NEW');
+    this.runChain('INPUT', { ...packet }, walk, true);
+    return (walk.rule?.target.type ?? this.tables.chain('filter', 'INPUT')?.policy) === 'ACCEPT';
+  }
+
   /** Runs the last hook, which may translate the source, and records a new flow. */
   leave(packet: Packet, hookState: HookState, outDevice: string): void {
     if (hookState.state !== 'NEW' || hookState.flow !== undefined) return;
@@ -222,22 +230,7 @@ export class Netfilter {
     state: ConnectionState,
   ): Decision {
     const { decisions, addresses } = this;
-    const { src, protocol, dport, mark } = packet;
-    const walk: Walk = {
-      table,
-      hook,
-      src,
-      protocol,
-      dport,
-      mark,
-      devices,
-      state,
-      rule: undefined,
-      chains: [],
-      finalMark: mark,
-      readsPort: false,
-      isRepeatable: true,
-    };
+    const walk = startWalk(table, hook, packet, devices, state);
     const known = decisions.find(packet.dst, walk, addresses.version);
     if (known !== undefined) {
       packet.mark = known.finalMark;
@@ -250,16 +243,16 @@ export class Netfilter {
   }
 
   /** Runs a chain. Returns true if a rule reached a final decision. */
-  private runChain(name: string, packet: Packet, walk: Walk): boolean {
+  private runChain(name: string, packet: Packet, walk: Walk, isDryRun = false): boolean {
     for (const rule of this.tables.chain(walk.table, name)?.rules ?? []) {
-      if (!this.matches(rule, packet, walk)) continue;
+      if ((isDryRun && isStateful(rule)) || !this.matches(rule, packet, walk)) continue;
       const { target } = rule;
       if (target.type === 'RETURN') return false;
       if (target.type === 'MARK') {
         packet.mark = (packet.mark & ~target.mask) ^ target.bits;
       } else if (target.type === 'jump') {
         const depth = walk.chains.push(target.chain);
-        if (this.runChain(target.chain, packet, walk)) return true;
+        if (this.runChain(target.chain, packet, walk, isDryRun)) return true;
         walk.chains.length = depth - 1;
       } else if (target.type !== 'none') {
         walk.rule = rule;
@@ -309,6 +302,32 @@ export class Netfilter {
     return at !== undefined && this.site.now - at <= seconds * 1000;
   }
 }
+
+const startWalk = (
+  table: TableName,
+  hook: string,
+  { src, protocol, dport, mark }: Packet,
+  devices: Devices,
+  state: ConnectionState,
+): Walk => ({
+  table,
+  hook,
+  src,
+  protocol,
+  dport,
+  mark,
+  devices,
+  state,
+  rule: undefined,
+  chains: [],
+  finalMark: mark,
+  readsPort: false,
+  isRepeatable: true,
+});
+
+/** Whether matching a rule draws a random number, or uses the list of recent addresses. */
+const isStateful = ({ probability, recent, compiled }: IptablesRule): boolean =>
+  (probability ?? recent) !== undefined || /-m (statistic|recent)\b/.test(compiled?.text ?? '');
 
 /** Returns the state of a packet that belongs to no flow yet. */
 const untracked = (

@@ -81,6 +81,14 @@ export class PacketPath {
     this.input(packet, device.name);
   }
 
+  /** Returns the names of the machines whose VXLAN datagrams this machine's iptables would refuse. */
+  blockedTunnelPeers(): string[] {
+    const { filter, fabric, self } = this.stack;
+    return fabric.machines
+      .filter(({ ip }) => ip !== self.ip && !filter.wouldAcceptInput(datagram(ip, self.ip)))
+      .map(({ name }) => name);
+  }
+
   /** Whether this machine's filter accepts the outer VXLAN datagram, like any other packet. */
   admitsTunnel(hook: 'INPUT' | 'OUTPUT', other: FabricMachine): boolean {
     const { filter, self } = this.stack;

@@ -73,13 +73,19 @@ export function compileLesson(lesson: Lesson): CompiledLesson {
   for (const goal of allGoals) for (const kind of goal.kinds) kinds.add(kind);
   const watch = {
     paths: [...scope.paths].toSorted(),
+    ...(scope.readsOverlay && { hasOverlay: true }),
     hasContainers: kinds.has(containerKind),
     hasHttp: kinds.has(callKind),
     hasSsh:
       (kinds.has(lineKind) && kinds.has(machineKind)) ||
       allGoals.some(({ test }) => test.type === 'history'),
   };
-  const isWatched = watch.paths.length > 0 || watch.hasContainers || watch.hasHttp || watch.hasSsh;
+  const isWatched =
+    scope.readsOverlay ||
+    watch.paths.length > 0 ||
+    watch.hasContainers ||
+    watch.hasHttp ||
+    watch.hasSsh;
   const world = worldByName(lesson.world.name);
   const result = {
     clusters: world === undefined ? [] : clusterNamesOf(world),

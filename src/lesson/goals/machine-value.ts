@@ -2,18 +2,18 @@
 import type { MachineState } from '../../trace/cluster-state.ts';
 import type { MachineFacts } from '../../trace/machine-facts.ts';
 import type { InventoryRecord } from '../../trace/setup-records.ts';
-import type { WatchedFiles } from '../../trace/watch-records.ts';
+import type { WatchedMachine } from '../../trace/watch-records.ts';
 
 /** The value of `machines["worker-1"]`; lessons/FORMAT.md describes each field. */
 export function machineValue(
   { isOn, isCableCut }: MachineState,
   facts: MachineFacts = {},
-  files: WatchedFiles = {},
+  { files = {}, dropsOverlayFrom = [] }: Partial<WatchedMachine> = {},
 ) {
   const { boots = 0, inventory, atBoot, units = {}, daemons = {}, kubeadm, raft } = facts;
   const { hostname = '', hasCri = false, packages = [] } = inventory ?? {};
   return {
-    ...{ isOn, isCableCut, hostname, hasCri, units, files },
+    ...{ isOn, isCableCut, hostname, hasCri, units, files, dropsOverlayFrom },
     ...kernelOf(inventory),
     boots: BigInt(boots),
     atBoot: kernelOf(atBoot),

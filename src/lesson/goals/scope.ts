@@ -63,6 +63,7 @@ export class LessonScope {
   readonly kinds = new Set<string>();
   readonly paths = new Set<string>();
   readonly customKinds = new Set<string>();
+  readsOverlay = false;
   private readonly cel: CelScope;
   /** The `LookUp` of the expression being evaluated. CEL functions cannot read variables. */
   private lookUp: LookUp | undefined;
@@ -113,6 +114,7 @@ export class LessonScope {
     }
     for (const kind of kinds) this.kinds.add(kind);
     for (const path of pathsIn(expression)) this.paths.add(path);
+    this.readsOverlay ||= expression.includes('dropsOverlayFrom');
     return {
       expression,
       type: program.type,

@@ -156,7 +156,7 @@ export class Variables {
     return Object.fromEntries(
       [...this.cluster.hardware].map(([name, hardware]) => [
         name,
-        machineValue(hardware, this.cluster.facts.get(name), this.watched.get(name)?.files),
+        machineValue(hardware, this.cluster.facts.get(name), this.watched.get(name)),
       ]),
     );
   }
