@@ -124,10 +124,10 @@ healthy: 20s
 alert: 'visitors.recent.failed > 0'
 wait: 3m
 places:
-  web: {path: /, peer: payments}
-  catalog: {path: /products, node: worker-1, pool: storage, typo: catalogue}
-  cart: {path: /cart, typo: carts}
-  payments: {path: /checkout, node: worker-2, pool: secure, typo: payment, peer: web}
+  web: {path: /, peer: payments, replicas: '2'}
+  catalog: {path: /products, node: worker-1, pool: storage, typo: catalogue, replicas: '1'}
+  cart: {path: /cart, typo: carts, replicas: '1'}
+  payments: {path: /checkout, node: worker-2, pool: secure, typo: payment, peer: web, replicas: '1'}
 goals:
   - id: served
     cel: 'visitors.secondsWithoutFailure >= 20 && visitors.recent.versions.all(v, v.contains("kubarium/shop"))'
@@ -145,6 +145,19 @@ goals:
     request: {to: ingress/shop, host: shop.example.com, path: /checkout, body: uses payments}
     en: Then `/checkout` answers `uses payments`
     zh: 且 `/checkout` 的响应包含 `uses payments`
+causeGoal:
+  en: The cause is fixed
+  zh: 故障原因已消除
+# Each is a list: the original object, or its possible replacements once it has been deleted.
+expressions:
+  deployment: >-
+    deployments.filter(x, "__place__" in deploy ? x.metadata.name == "__place__" : "NAME" in envOf(x) && envOf(x)["NAME"] == "__place__")
+  web: >-
+    deployments.filter(x, "web" in deploy ? x.metadata.name == "web" : "NAME" in envOf(x) && envOf(x)["NAME"] == "web")
+  payments: >-
+    deployments.filter(x, "payments" in deploy ? x.metadata.name == "payments" : "NAME" in envOf(x) && envOf(x)["NAME"] == "payments")
+  service: >-
+    services.filter(x, !("__place__" in svc) || x.metadata.name == "__place__")
 title:
   en: Incident
   zh: 故障

@@ -107,6 +107,8 @@ export interface Step extends Permissions {
   readonly goals: readonly Goal[];
   /** The goals of its earlier editions, the first edition first. */
   readonly earlierGoals?: readonly (readonly Goal[])[];
+  /** In an incident, the setups of those editions: a result must have exactly its edition's setup. */
+  readonly earlierSetups?: readonly Setup[];
   /** Makes it a question-only step, which is solved when all of them are answered correctly. */
   readonly questions?: readonly Quiz[];
   readonly hints: readonly Hint[];

@@ -87,7 +87,11 @@ describe('a seed', () => {
         about,
         { ...steps.repair, hints: null },
       ]);
-      return JSON.stringify([lesson.setup, { ...lesson.steps[0], setup: null }, texts]);
+      return JSON.stringify([
+        lesson.setup,
+        { ...lesson.steps[0], setup: null, earlierSetups: null, goals: null },
+        texts,
+      ]);
     });
     expect(new Set(seen).size).toBe(1);
   });
@@ -99,7 +103,7 @@ it('new incidents use the last edition', () => {
 
 // Stored results depend on these files. Add an edition instead of updating one.
 it.each(editions.map((_, i) => i + 1))(
-  'edition %i gives the incidents that it always gave',
+  'bank edition %i gives the incidents that it always gave',
   async (edition) => {
     const digest = (value) => hexIdFrom(JSON.stringify(value)).slice(0, 16);
     const seeds = numbers(2_000);
@@ -112,7 +116,12 @@ it.each(editions.map((_, i) => i + 1))(
     const setups = editions[edition - 1].map((variant) => {
       const seed = seeds.find((each) => draw(each, 1, edition)[0] === variant);
       const { lesson } = valueOf(readIncident(read, incidentIdOf({ seed, level: 1, edition })));
-      const [{ setup, goals }] = lesson.steps;
+      const [
+        {
+          earlierSetups: [setup],
+          earlierGoals: [goals],
+        },
+      ] = lesson.steps;
       const played = [lesson.world.seed, setupInputs(lesson, 0), stepSetupInputs(setup, 0), goals];
       return `${seed} ${idOfVariants([variant])} ${digest(played)}`;
     });

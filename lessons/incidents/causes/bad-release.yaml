@@ -5,8 +5,18 @@ lesson: a-new-coat-of-paint
 break:
   - kubectl set image deployment/__place__ __place__=kubarium/shop:2.1
   - kubectl rollout status deployment __place__
+release: {of: deployment/__place__, note: release 2.1}
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && podSpecOf(d).containers.all(c, !c.image.contains("shop:2.1")))
 repair:
   - kubectl set image deployment/__place__ __place__=kubarium/shop:1.2
+repairs:
+  first-revision:
+    - kubectl rollout undo deployment __place__ --to-revision=1
+wrong:
+  edited-pod:
+    - kubectl set image pods -l app=__place__ __place__=kubarium/shop:1.2
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?
@@ -17,9 +27,9 @@ hints:
     zh: >-
       `500` 是程序自己返回的。`__place__` 最近有变更吗？对比一下创建时间和镜像。
     look: kubectl get replicasets -o wide
-  - en: Version 2.1 of `__place__` fails on every third page. Go back to `1.2`, with `kubectl set image` or `kubectl rollout undo`.
+  - en: Version 2.1 of `__place__` fails on every third page. Go back to `1.2`, with `kubectl set image` or `kubectl rollout undo --to-revision`.
     zh: >-
-      `__place__` 的 2.1 版每三次请求就有一次失败。请用 `kubectl set image` 或 `kubectl rollout undo` 回到 `1.2`。
+      `__place__` 的 2.1 版每三次请求就有一次失败。请用 `kubectl set image` 或 `kubectl rollout undo --to-revision` 回到 `1.2`。
     look: kubectl logs deployment/__place__ --tail=5
 explanation:
   en: |-

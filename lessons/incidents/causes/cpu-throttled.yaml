@@ -5,8 +5,20 @@ lesson: requests-and-limits
 break:
   - kubectl set resources deployment __place__ --requests=cpu=10m --limits=cpu=10m
   - kubectl rollout status deployment __place__
+# metrics-server needs two samples of the new Pod.
+release: {of: deployment/__place__, note: reduce costs, wait: 15s}
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && (!("cpu" in containerOf(d).resources.limits) || quantity(containerOf(d).resources.limits["cpu"]).isGreaterThan(quantity("15m"))))
 repair:
   - kubectl set resources deployment __place__ --requests=cpu=100m --limits=cpu=1
+repairs:
+  first-revision:
+    - kubectl rollout undo deployment __place__ --to-revision=1
+wrong:
+  more-replicas:
+    - kubectl scale deployment __place__ --replicas=8
+    - kubectl set env deployment/web UPSTREAM_TIMEOUT_MS=3000
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?
@@ -18,8 +30,8 @@ hints:
     zh: >-
       `__place__` 已就绪，但响应太慢。它可以使用多少资源？
     look: kubectl describe deployment __place__
-  - en: A CPU limit of `10m` is a hundredth of a core. Raise it with `kubectl set resources`, or roll back.
-    zh: CPU 限制 `10m` 只是一个核的百分之一。请用 `kubectl set resources` 调高，或者回滚。
+  - en: A CPU limit of `10m` is a hundredth of a core. Raise it with `kubectl set resources`, or roll back to a revision before that change.
+    zh: CPU 限制 `10m` 只是一个核的百分之一。请用 `kubectl set resources` 调高，或者回滚到这次变更之前的修订版本。
 explanation:
   en: |-
     To save costs, `__place__` got a **CPU limit** of `10m`. A page that needs 15 ms of CPU then took 1.5 seconds, and `web` waits only one. A container at its CPU limit is throttled, not killed, so there was no warning.

@@ -6,8 +6,14 @@ challenge: what-was-the-name
 break:
   - kubectl scale deployment coredns -n kube-system --replicas=0
   - {wait: 5s}
+fixed: >-
+  podsSelectedBy(allServices.byName("kube-system", "kube-dns")).exists(p, isReady(p) && size(p.metadata.ownerReferences) > 0)
 repair:
   - kubectl scale deployment coredns -n kube-system --replicas=2
+wrong:
+  addresses:
+    - ip_of() { kubectl get service $1 -o jsonpath='{.spec.clusterIP}'; }
+    - kubectl set env deployment/web UPSTREAMS=/products=http://$(ip_of catalog),/cart=http://$(ip_of cart),/checkout=http://$(ip_of payments)
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

@@ -6,6 +6,9 @@ challenge: no-morning-person
 break:
   - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"__place__","image":"kubarium/shop:2.0","env":[{"name":"START_SECONDS","value":"15"}],"livenessProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":2}}]}}}}'
   - {wait: 5s}
+release: {of: deployment/__place__, note: release 2.0}
+fixed: >-
+  __deployment__.exists(d, isReady(d))
 repair:
   - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"__place__","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":2,"failureThreshold":30}}]}}}}'
 hints:
@@ -16,8 +19,8 @@ hints:
     zh: >-
       `__place__` 的容器不断重启，日志里却没有错误。是谁停掉了它？
     look: kubectl describe pods -l app=__place__
-  - en: The program needs 15 seconds to start, and the liveness probe allows about 6. Add a startup probe or a delay, or roll back.
-    zh: 程序启动需要 15 秒，存活探针却只等 6 秒左右。请添加启动探针或初始延迟，或者回滚。
+  - en: The program needs 15 seconds to start, and the liveness probe allows about 6. Add a startup probe or a delay, or roll back to a revision before that change.
+    zh: 程序启动需要 15 秒，存活探针却只等 6 秒左右。请添加启动探针或初始延迟，或者回滚到这次变更之前的修订版本。
 explanation:
   en: |-
     The new release of `__place__` needed 15 seconds to start. Its **liveness probe** failed three times before that, so the kubelet restarted the container each time. A startup probe delays the other probes until it succeeds.

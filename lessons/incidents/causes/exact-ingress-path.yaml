@@ -4,8 +4,17 @@ title:
 lesson: ingress
 break:
   - kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/pathType","value":"Exact"}]'
+fixed: >-
+  missingRoutes("ingressclass/nginx", ["shop.example.com/products", "shop.example.com/cart", "shop.example.com/checkout"]) == []
 repair:
   - kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/pathType","value":"Prefix"}]'
+repairs:
+  regular-expression:
+    - kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/pathType","value":"ImplementationSpecific"}]'
+    - kubectl annotate ingress shop nginx.ingress.kubernetes.io/use-regex=true
+    - kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/path","value":"/.*"}]'
+  default-backend:
+    - kubectl patch ingress shop -p '{"spec":{"defaultBackend":{"service":{"name":"web","port":{"number":80}}}}}'
 hints:
   - en: Request a failing page yourself. Who answers, and with which error?
     zh: 自己请求一次出错的页面。是谁在响应？报的是什么错？

@@ -6,9 +6,17 @@ break:
   - kubectl patch secret __place__ -p '{"stringData":{"token":"green-turtle-77"}}'
   - kubectl rollout restart deployment __place__
   - kubectl rollout status deployment __place__
+fixed: >-
+  __payments__.exists(p, envOf(p)["TOKEN"] != "" && __web__.exists(w, envOf(w)["UPSTREAM_TOKEN"] == envOf(p)["TOKEN"]))
 repair:
   - kubectl patch secret __peer__ -p '{"stringData":{"token":"green-turtle-77"}}'
   - kubectl rollout restart deployment __peer__
+repairs:
+  one-secret:
+    - kubectl set env deployment/payments --from=secret/web
+wrong:
+  no-token:
+    - kubectl set env deployment/payments TOKEN-
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

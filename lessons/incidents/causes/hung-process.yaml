@@ -5,8 +5,13 @@ lesson: probes
 break:
   - kubectl exec deployment/__place__ -- wget -qO- 127.0.0.1:8080/debug/hang
   - {wait: 10s}
+fixed: >-
+  __deployment__.exists(d, isReady(d))
 repair:
   - kubectl delete pods -l app=__place__
+wrong:
+  second-pod:
+    - kubectl scale deployment __place__ --replicas=2
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？
@@ -20,7 +25,7 @@ hints:
 explanation:
   en: |-
     The process of `__place__` stopped answering, but did not exit. A readiness probe only takes a Pod out of its Service. With a **liveness probe**, the kubelet would have restarted the container. Deleting the Pod ends this outage; add the probe for the next one.
-    There was no rollout and no restart, the log was silent, and the Pod's events showed that the probe timed out.
+    No rollout or restart of `__place__` came with the errors, the log was silent, and the Pod's events showed that the probe timed out.
   zh: |-
     `__place__` 的进程不再响应，但也没有退出。就绪探针只会把 Pod 从 Service 里摘除。如果有**存活探针**，kubelet 就会重启容器。删除 Pod 能解决这次故障；要想下次自动恢复，请加上存活探针。
-    没有更新，没有重启，日志也没有新内容，而 Pod 的事件显示探针超时。
+    错误出现时 `__place__` 没有更新，也没有重启，日志也没有新内容，而 Pod 的事件显示探针超时。

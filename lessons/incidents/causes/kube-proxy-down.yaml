@@ -7,8 +7,20 @@ break:
   - kubectl get daemonset kube-proxy -n kube-system -o yaml | sed s,/config.conf,/config.yaml, | kubectl replace -f -
   - kubectl delete pods -n kube-system -l k8s-app=kube-proxy
   - kubectl delete pods -l app=__place__
+release: {of: daemonset/kube-proxy -n kube-system, note: tidy up file names}
+fixed: >-
+  allDaemonsets.exists(d, containerOf(d).image.contains("kube-proxy") && isReady(d, size(nodes)))
 repair:
-  - kubectl rollout undo daemonset kube-proxy -n kube-system
+  - kubectl get daemonset kube-proxy -n kube-system -o yaml | sed s,/config.yaml,/config.conf, | kubectl replace -f -
+repairs:
+  first-revision:
+    - kubectl rollout undo daemonset kube-proxy -n kube-system --to-revision=1
+wrong:
+  headless-service:
+    - kubectl delete service __place__
+    - kubectl expose deployment __place__ --port=8080 --cluster-ip=None
+    - kubectl get configmap settings -o yaml | sed s,//__place__,//__place__:8080, | kubectl replace -f -
+    - kubectl rollout restart deployment web
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?
@@ -19,8 +31,8 @@ hints:
     zh: >-
       `__place__` 的新 Pod 用自己的地址能访问，用 Service 的地址却不行。是哪个组件把两者连起来的？
     look: kubectl get pods -n kube-system
-  - en: kube-proxy crashes, because its DaemonSet names a file that does not exist. Roll the DaemonSet back.
-    zh: kube-proxy 不断崩溃，因为它的 DaemonSet 指定了一个不存在的文件。请回滚这个 DaemonSet。
+  - en: kube-proxy crashes, because its DaemonSet names a file that does not exist. The file in its ConfigMap is `config.conf`. Correct the path in the DaemonSet.
+    zh: kube-proxy 不断崩溃，因为它的 DaemonSet 指定了一个不存在的文件。它的 ConfigMap 里的文件叫 `config.conf`，请在 DaemonSet 里改正路径。
     look: kubectl logs -n kube-system daemonset/kube-proxy
 explanation:
   en: |-

@@ -6,6 +6,8 @@ challenge: a-ghost
 break:
   - ssh __node__ sudo systemctl stop kubelet
   - {wait: 55s}
+fixed: >-
+  isReady(no["__node__"])
 repair:
   - ssh __node__ sudo systemctl start kubelet
 hints:

@@ -5,8 +5,15 @@ lesson: exec-and-debug
 challenge: works-only-with-port-forward
 break:
   - kubectl set env deployment/__place__ BIND=127.0.0.1
+release: {of: deployment/__place__, note: use the settings from development}
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && !("BIND" in envOf(d) && envOf(d)["BIND"].matches("^(127[.]|localhost)")))
 repair:
   - kubectl set env deployment/__place__ BIND-
+repairs:
+  all-addresses:
+    - kubectl set env deployment/__place__ BIND=0.0.0.0
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？

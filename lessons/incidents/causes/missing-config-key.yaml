@@ -6,8 +6,14 @@ challenge: out-of-the-blue
 break:
   - kubectl get configmap settings -o yaml | sed s/__place__-cache-mb/__place__-cache-size/ | kubectl replace -f -
   - kubectl delete pods -l app=__place__
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && containerOf(d).env.all(e, e.name != "MEMORY_MB" || envOf(d)["MEMORY_MB"] != ""))
 repair:
   - kubectl get configmap settings -o yaml | sed s/__place__-cache-size/__place__-cache-mb/ | kubectl replace -f -
+repairs:
+  new-key:
+    - kubectl get deployment __place__ -o yaml | sed s/-cache-mb/-cache-size/ | kubectl replace -f -
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？

@@ -5,8 +5,18 @@ lesson: a-new-coat-of-paint
 challenge: never-heard-of-it
 break:
   - kubectl set image deployment/__place__ __place__=kubarium/shop:v2.0
+release: {of: deployment/__place__, note: release 2.0}
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && podsOf(d).all(p, containerOf(p).image == containerOf(d).image))
 repair:
   - kubectl set image deployment/__place__ __place__=kubarium/shop:1.2
+repairs:
+  intended-tag:
+    - kubectl set image deployment/__place__ __place__=kubarium/shop:2.0
+wrong:
+  edited-pod:
+    - kubectl set image pods -l app=__place__ __place__=kubarium/shop:1.2
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？
@@ -15,8 +25,8 @@ hints:
     zh: >-
       `__place__` 的容器没有启动。Pod 的事件里有原因。
     look: kubectl describe pods -l app=__place__
-  - en: The registry has no tag `v2.0`. Go back to `1.2`, with `kubectl set image` or `kubectl rollout undo`.
-    zh: 镜像仓库里没有 `v2.0` 这个标签。请用 `kubectl set image` 或 `kubectl rollout undo` 回到 `1.2`。
+  - en: The registry has no tag `v2.0`. Go back to `1.2`, with `kubectl set image` or `kubectl rollout undo --to-revision`.
+    zh: 镜像仓库里没有 `v2.0` 这个标签。请用 `kubectl set image` 或 `kubectl rollout undo --to-revision` 回到 `1.2`。
     look: kubectl get replicasets -l app=__place__ -o wide
 explanation:
   en: |-

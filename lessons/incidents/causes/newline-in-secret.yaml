@@ -7,6 +7,8 @@ break:
   - kubectl patch secret __place__ -p "{\"data\":{\"token\":\"$(echo blue-whale-42 | base64)\"}}"
   - kubectl rollout restart deployment __place__
   - kubectl rollout status deployment __place__
+fixed: >-
+  __payments__.exists(p, envOf(p)["TOKEN"] != "" && __web__.exists(w, envOf(w)["UPSTREAM_TOKEN"] == envOf(p)["TOKEN"]))
 repair:
   - kubectl patch secret __place__ -p '{"stringData":{"token":"blue-whale-42"}}'
   - kubectl rollout restart deployment __place__

@@ -5,8 +5,13 @@ lesson: affinity-and-taints
 challenge: the-morning-after
 break:
   - kubectl drain __node__ --ignore-daemonsets --delete-emptydir-data --force
+fixed: >-
+  !no["__node__"].spec.unschedulable
 repair:
   - kubectl uncordon __node__
+wrong:
+  other-node:
+    - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？

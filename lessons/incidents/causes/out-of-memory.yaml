@@ -6,8 +6,16 @@ challenge: in-mid-sentence
 break:
   - kubectl patch configmap settings -p '{"data":{"__place__-cache-mb":"200"}}'
   - kubectl rollout restart deployment __place__
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && (!("memory" in containerOf(d).resources.limits) || !("MEMORY_MB" in envOf(d))
+  || quantity(containerOf(d).resources.limits["memory"]).isGreaterThan(quantity("0" + envOf(d)["MEMORY_MB"].trim() + "Mi"))))
 repair:
   - kubectl set resources deployment __place__ --limits=memory=256Mi
+repairs:
+  smaller-cache:
+    - kubectl patch configmap settings -p '{"data":{"__place__-cache-mb":"64"}}'
+    - kubectl delete pods -l app=__place__
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？

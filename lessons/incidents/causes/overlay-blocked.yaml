@@ -4,12 +4,22 @@ title:
 lesson: cut-off
 break:
   - ssh __place__ sudo iptables -I INPUT -p udp --dport 8472 -j DROP
+fixed: >-
+  !machines["__place__"].dropsOverlayFrom.exists(name, name in no)
+  || allConfigmaps.byName("kube-flannel", "kube-flannel-cfg").data["net-conf.json"].matches("host-gw|DirectRouting[^a-z]*true")
 repair:
   - ssh __place__ sudo iptables -D INPUT -p udp --dport 8472 -j DROP
+repairs:
+  only-nodes:
+    - ssh __place__ sudo iptables -I INPUT -s 192.168.56.0/24 -p udp --dport 8472 -j ACCEPT
+wrong:
+  drained:
+    - kubectl patch deployment catalog payments -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
+    - kubectl drain __place__ --ignore-daemonsets --delete-emptydir-data --force
 hints:
   - en: Requests to ready Pods time out. Run `ping` with their addresses on `control-plane`. On which node are those that do not answer?
     zh: 发往就绪 Pod 的请求超时了。请在 `control-plane` 上 `ping` 它们的地址。没有响应的 Pod 在哪个节点上？
-    look: kubectl get pods -o wide
+    look: kubectl get pods -o wide -l 'app in (web,catalog,cart,payments)'
   - en: Other nodes reach `__place__`, but not its Pods. flannel sends the Pods' packets to UDP port 8472. Does the node's firewall accept them?
     zh: 其他节点能访问 `__place__`，却访问不了它上面的 Pod。flannel 把 Pod 的数据包发往 UDP 8472 端口。该节点的防火墙放行这些数据包了吗？
     look: ssh __place__ sudo iptables -L INPUT -n --line-numbers

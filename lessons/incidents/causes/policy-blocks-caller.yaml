@@ -13,8 +13,14 @@ break:
       ingress:
         - from: [{podSelector: {matchLabels: {app: frontend}}}]
     EOF
+fixed: >-
+  __deployment__.exists(d, __web__.exists(w, ["deployment/" + w.metadata.name + " in default", "10.244.0.0/16"].exists(peer,
+  missingTraffic("deployment/" + d.metadata.name + " in default", "from", [peer + " on 8080"]) == [])))
 repair:
   - kubectl patch networkpolicy backend -p '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}]}]}}'
+repairs:
+  one-port:
+    - kubectl patch networkpolicy backend -p '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}],"ports":[{"port":8080}]}]}}'
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

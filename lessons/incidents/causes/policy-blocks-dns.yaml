@@ -16,8 +16,18 @@ break:
         - to: [{podSelector: {}}]
         - ports: [{port: 53}]
     EOF
+fixed: >-
+  __web__.exists(w, ["deployment/coredns in kube-system", "10.244.0.0/16"].exists(peer,
+  missingTraffic("deployment/" + w.metadata.name + " in default", "to", [peer + " on 53/UDP"]) == []))
 repair:
   - kubectl patch networkpolicy baseline --type=json -p '[{"op":"add","path":"/spec/egress/1/ports/-","value":{"port":53,"protocol":"UDP"}}]'
+repairs:
+  only-coredns:
+    - kubectl patch networkpolicy baseline --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{},"podSelector":{"matchLabels":{"k8s-app":"kube-dns"}}}]}}]'
+wrong:
+  addresses:
+    - ip_of() { kubectl get service $1 -o jsonpath='{.spec.clusterIP}'; }
+    - kubectl set env deployment/web UPSTREAMS=/products=http://$(ip_of catalog),/cart=http://$(ip_of cart),/checkout=http://$(ip_of payments)
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

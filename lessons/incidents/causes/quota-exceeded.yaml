@@ -8,6 +8,9 @@ break:
   - kubectl create quota budget --hard=pods=2
   - {wait: 2s}
   - kubectl delete pods -l app=__place__
+fixed: >-
+  __deployment__.exists(d, isReady(d))
+  && resourcequotas.all(q, !("pods" in q.spec.hard) || !quantity(q.spec.hard["pods"]).isLessThan(quantity(q.status.used["pods"])))
 repair:
   - kubectl patch quota budget -p '{"spec":{"hard":{"pods":"20"}}}'
   - kubectl rollout restart deployment

@@ -5,8 +5,16 @@ lesson: security-contexts
 break:
   - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"__place__","securityContext":{"readOnlyRootFilesystem":true}}]}}}}'
   - kubectl rollout status deployment __place__
+release: {of: deployment/__place__, note: follow the security review}
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && !(securityContextOf(d).readOnlyRootFilesystem && mountAt(d, "/tmp").name == ""
+  && "DATA_DIR" in envOf(d) && cleanPath(envOf(d)["DATA_DIR"]) == "/tmp"))
 repair:
   - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}}],"containers":[{"name":"__place__","volumeMounts":[{"name":"tmp","mountPath":"/tmp"}]}]}}}}'
+repairs:
+  first-revision:
+    - kubectl rollout undo deployment __place__ --to-revision=1
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?
@@ -18,8 +26,8 @@ hints:
     zh: >-
       `__place__` 返回了 `500`。原因在它自己的日志里。
     look: kubectl logs deployment/__place__ --tail=5
-  - en: The container has `readOnlyRootFilesystem`, but writes to `/tmp`. Mount an `emptyDir` volume there, or roll back.
-    zh: 容器设置了 `readOnlyRootFilesystem`，却要写入 `/tmp`。请在那里挂载一个 `emptyDir` 卷，或者回滚。
+  - en: The container has `readOnlyRootFilesystem`, but writes to `/tmp`. Mount an `emptyDir` volume there, or roll back to a revision before that change.
+    zh: 容器设置了 `readOnlyRootFilesystem`，却要写入 `/tmp`。请在那里挂载一个 `emptyDir` 卷，或者回滚到这次变更之前的修订版本。
 explanation:
   en: |-
     After a security review, the **security context** of `__place__` made its root filesystem read-only. Each page writes to `/tmp`. The health check does not, so the Pod was ready. An `emptyDir` volume makes only that directory writable.

@@ -5,8 +5,14 @@ lesson: ingress
 challenge: site-answers-503
 break:
   - kubectl patch service web -p '{"spec":{"ports":[{"port":80,"name":"http-web"}]}}'
+fixed: >-
+  ing["shop"].spec.rules.all(r, r.http.paths.map(p, p.backend.service).all(b, b.name != "web"
+  || svc["web"].spec.ports.exists(p, b.port.name == "" ? p.port == b.port.number : p.name == b.port.name)))
 repair:
   - kubectl patch service web -p '{"spec":{"ports":[{"port":80,"name":"http"}]}}'
+repairs:
+  by-number:
+    - kubectl patch ingress shop --type=json -p '[{"op":"replace","path":"/spec/rules/0/http/paths/0/backend/service/port","value":{"number":80}}]'
 hints:
   - en: Request a failing page yourself. Who answers, and with which error?
     zh: 自己请求一次出错的页面。是谁在响应？报的是什么错？

@@ -5,6 +5,10 @@ lesson: requests-and-limits
 challenge: the-third-man
 break:
   - kubectl set resources deployment __place__ --requests=cpu=200
+release: {of: deployment/__place__, note: prepare for the sale}
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && podSpecOf(d).containers.all(c, !("cpu" in c.resources.requests) || quantity(c.resources.requests["cpu"]).isLessThan(quantity("200"))))
 repair:
   - kubectl set resources deployment __place__ --requests=cpu=200m
 hints:

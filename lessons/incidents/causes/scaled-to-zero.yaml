@@ -4,8 +4,17 @@ title:
 lesson: one-too-many
 break:
   - kubectl scale deployment __place__ --replicas=0
+fixed: >-
+  __deployment__.exists(d, isReady(d))
 repair:
-  - kubectl scale deployment __place__ --replicas=1
+  - kubectl scale deployment __place__ --replicas=__replicas__
+repairs:
+  replacement:
+    - kubectl get deployment __place__ -o yaml | yq '.metadata.name = "second" | .spec.replicas = 1' | kubectl create -f -
+    - kubectl delete deployment __place__
+wrong:
+  second-deployment:
+    - kubectl get deployment __place__ -o yaml | yq '.metadata.name = "second" | .spec.replicas = 1' | kubectl create -f -
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？

@@ -7,8 +7,13 @@ break:
   - ssh control-plane sudo mv /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/
   - kubectl wait --for=delete pod/kube-scheduler-control-plane -n kube-system --timeout=60s
   - kubectl delete pods -l app=__place__
+fixed: >-
+  allPods.exists(p, containerOf(p).image.contains("kube-scheduler") && isReady(p))
 repair:
   - ssh control-plane sudo mv /etc/kubernetes/kube-scheduler.yaml /etc/kubernetes/manifests/
+wrong:
+  node-name:
+    - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"nodeName":"worker-1","nodeSelector":null}}}}'
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？

@@ -5,8 +5,14 @@ lesson: canary-and-blue-green
 challenge: sometimes-the-wrong-page
 break:
   - kubectl run preview --image=kubarium/shop:2.0 --labels=app=__place__,track=test --env=NAME=__place__ --env=UPSTREAMS=http://test-db
+fixed: >-
+  __deployment__.exists(d, __service__.exists(s, selects(s.spec.selector, d.spec.template)
+  && podsSelectedBy(s).all(p, p.metadata.name != "preview")))
 repair:
   - kubectl label pod preview app-
+repairs:
+  deleted:
+    - kubectl delete pod preview
 hints:
   - en: Only some requests for `__path__` fail. That often means that the Pods behind one Service differ.
     zh: >-

@@ -7,8 +7,12 @@ break:
   - kubectl create namespace staging
   - kubectl delete service __place__
   - kubectl create service clusterip __place__ -n staging --tcp=80:8080
+fixed: >-
+  allDeployments.exists(d, "NAME" in envOf(d) && envOf(d)["NAME"] == "__place__"
+  && allServices.exists(s, s.metadata.namespace == d.metadata.namespace && selects(s.spec.selector, d.spec.template)))
 repair:
   - kubectl expose deployment __place__ --port=80 --target-port=8080
+  - kubectl delete service __place__ -n staging
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

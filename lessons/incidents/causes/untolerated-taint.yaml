@@ -6,8 +6,17 @@ challenge: two-empty-machines
 break:
   - kubectl taint node __node__ dedicated=__place__:NoSchedule
   - kubectl delete pods -l app=__place__
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && no["__node__"].spec.taints.all(t, t.key != "dedicated" || t.effect == "PreferNoSchedule" || tolerates(d, t.key + "=" + t.value + ":" + t.effect)))
 repair:
   - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"__place__","effect":"NoSchedule"}]}}}}'
+repairs:
+  no-taint:
+    - kubectl taint node __node__ dedicated-
+wrong:
+  other-node:
+    - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"nodeSelector":null}}}}'
 hints:
   - en: Start with the Pods. Does each of the four Deployments have a ready one?
     zh: 先看 Pod。四个 Deployment 是不是都有就绪的 Pod？
@@ -20,7 +29,7 @@ hints:
       `__place__` must run on `__node__`, which has a taint. Add a toleration to the Deployment, or remove the taint.
     zh: >-
       `__place__` 必须运行在 `__node__` 上，而这个节点有污点。请给 Deployment 添加容忍度，或者去掉污点。
-    look: kubectl describe node __node__ | grep Taints
+    look: kubectl describe node __node__ | grep -A1 Taints
 explanation:
   en: |-
     An administrator reserved `__node__` for `__place__` with a **taint**, but gave `__place__` no toleration, and its `nodeSelector` allows no other node. `NoSchedule` does not affect running Pods, so nothing failed until the Pod was replaced.

@@ -6,8 +6,19 @@ challenge: one-app-cannot-connect
 break:
   - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"dnsPolicy":"Default"}}}}'
   - kubectl rollout status deployment web
+release: {of: deployment/__place__, note: write out the defaults}
+fixed: >-
+  __deployment__.exists(d, isReady(d)
+  && (podSpecOf(d).dnsPolicy.startsWith("ClusterFirst") || "10.96.0.10" in podSpecOf(d).dnsConfig.nameservers))
 repair:
   - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirst"}}}}'
+repairs:
+  own-settings:
+    - kubectl patch deployment web -p '{"spec":{"template":{"spec":{"dnsPolicy":"None","dnsConfig":{"nameservers":["10.96.0.10"],"searches":["default.svc.cluster.local"]}}}}}'
+wrong:
+  addresses:
+    - ip_of() { kubectl get service $1 -o jsonpath='{.spec.clusterIP}'; }
+    - kubectl set env deployment/web UPSTREAMS=/products=http://$(ip_of catalog),/cart=http://$(ip_of cart),/checkout=http://$(ip_of payments)
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

@@ -7,9 +7,18 @@ break:
   - kubectl rollout restart deployment coredns -n kube-system
   - kubectl rollout status deployment coredns -n kube-system
   - {wait: 5s}
+fixed: >-
+  allConfigmaps.exists(c, c.metadata.namespace == "kube-system" && "Corefile" in c.data
+  && lines(c.data["Corefile"]).exists(l, l.matches("^[^#]*cluster.{1,3}local"))
+  && allDeployments.exists(d, ("ConfigMap/" + c.metadata.name) in mountAt(d, "/etc/coredns/Corefile").sources))
+  || ["worker-1", "worker-2"].all(n, machines[n].files["/var/lib/kubelet/config.yaml"].contains("shop.internal"))
 repair:
   - kubectl get configmap coredns -n kube-system -o yaml | sed 's/kubernetes shop.internal/kubernetes cluster.local/' | kubectl replace -f -
   - kubectl rollout restart deployment coredns -n kube-system
+repairs:
+  both-domains:
+    - kubectl get configmap coredns -n kube-system -o yaml | sed 's/shop.internal/shop.internal cluster.local/' | kubectl replace -f -
+    - kubectl rollout restart deployment coredns -n kube-system
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

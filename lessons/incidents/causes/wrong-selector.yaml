@@ -5,8 +5,16 @@ lesson: nobody-lives-here
 challenge: an-empty-house
 break:
   - kubectl set selector service __place__ app=__place__,track=stable
+fixed: >-
+  __deployment__.exists(d, __service__.exists(s, selects(s.spec.selector, d.spec.template)))
 repair:
   - kubectl set selector service __place__ app=__place__
+repairs:
+  labelled-template:
+    - kubectl patch deployment __place__ -p '{"spec":{"template":{"metadata":{"labels":{"track":"stable"}}}}}'
+wrong:
+  labelled-pods:
+    - kubectl label pods -l app=__place__ track=stable
 hints:
   - en: Request a failing page yourself. Who answers, and with which error?
     zh: 自己请求一次出错的页面。是谁在响应？报的是什么错？

@@ -5,8 +5,14 @@ lesson: nobody-lives-here
 challenge: nobody-opens
 break:
   - kubectl patch service __place__ -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'
+fixed: >-
+  __deployment__.exists(d, __service__.exists(s, selects(s.spec.selector, d.spec.template)
+  && s.spec.ports.all(p, p.port != 80 || string(portOf(d, p.targetPort)) == ("PORT" in envOf(d) ? envOf(d)["PORT"] : "8080"))))
 repair:
   - kubectl patch service __place__ -p '{"spec":{"ports":[{"port":80,"targetPort":8080}]}}'
+repairs:
+  other-port:
+    - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"__place__","env":[{"name":"PORT","value":"80"}],"readinessProbe":{"httpGet":{"port":80}}}]}}}}'
 hints:
   - en: Request a failing page yourself. Who answers, and with which error?
     zh: 自己请求一次出错的页面。是谁在响应？报的是什么错？

@@ -6,9 +6,19 @@ break:
   - kubectl get configmap settings -o yaml | sed s,//__place__,//__typo__, | kubectl replace -f -
   - kubectl rollout restart deployment web
   - kubectl rollout status deployment web
+fixed: >-
+  __deployment__.exists(d, __service__.exists(s, selects(s.spec.selector, d.spec.template)
+  && __web__.exists(w, words(envOf(w)["UPSTREAMS"]).exists(u, u.matches("//" + s.metadata.name + "([.:/]|$)")))))
 repair:
   - kubectl get configmap settings -o yaml | sed s,//__typo__,//__place__, | kubectl replace -f -
   - kubectl rollout restart deployment web
+repairs:
+  renamed-service:
+    - kubectl expose deployment __place__ --name=__typo__ --port=80 --target-port=8080
+    - kubectl delete service __place__
+wrong:
+  alias:
+    - kubectl expose deployment __place__ --name=__typo__ --port=80 --target-port=8080
 hints:
   - en: >-
       `web` logs why a page failed. Which call fails, and with which error?

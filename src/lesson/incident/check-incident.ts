@@ -11,8 +11,8 @@ import { visitorsInput } from '../visitors-action.ts';
 import { sentencesIn } from '../plain-text.ts';
 import { challengeFile } from '../read/challenge.ts';
 import type { ReadFile, SourceLocation } from '../read/index.ts';
-import { incidentStep } from './incident.ts';
-import type { CauseSource } from './read-cause.ts';
+import { causeGoal, incidentStep } from './incident.ts';
+import type { CauseSource, NamedAttempt } from './read-cause.ts';
 import { type IncidentSource, readIncident } from './read-incident.ts';
 import { Rehearsal } from './rehearsal.ts';
 
@@ -23,7 +23,7 @@ const recentMs: Ms = 20_000;
 /** How long no request may fail after the goals are met. */
 const stableMs: Ms = 10_000;
 
-/** @param isBrief pauses the visitors for most of the unattended time, which halves the work. */
+/** @param isBrief pauses the visitors for most of the unattended time, and skips the named attempts. */
 export function checkIncident(read: ReadFile, id: string, isBrief = false): Verdict {
   const { value: source, problems } = readIncident(read, id);
   if (source === undefined) return { problems, solutions: 0, rejects: 0 };
@@ -35,7 +35,28 @@ export function checkIncident(read: ReadFile, id: string, isBrief = false): Verd
     findings.all.length > 0
       ? findings.all
       : source.causes.flatMap((cause) => proveCause(source, cause, isBrief) ?? []);
-  return { problems: found, solutions: 1, rejects: 0 };
+  const [cause, second] = source.causes;
+  if (isBrief || found.length > 0 || cause === undefined || second !== undefined)
+    return { problems: found, solutions: 1, rejects: 0 };
+  return checkAttempts(source, cause);
+}
+
+/** Plays a cause's other repairs and wrong attempts, each on a new cluster. */
+export function checkAttempts(
+  source: IncidentSource,
+  { otherRepairs, wrong }: Pick<CauseSource, 'otherRepairs' | 'wrong'>,
+): Verdict {
+  const begin = (): Rehearsal => {
+    const rehearsal = new Rehearsal(source.lesson);
+    rehearsal.learner.setUp();
+    rehearsal.learner.begin(incidentStep);
+    return rehearsal;
+  };
+  const problems = [
+    ...otherRepairs.flatMap((attempt) => proveRepair(source, attempt, begin()) ?? []),
+    ...wrong.flatMap((attempt) => proveWorkaround(source, attempt, begin()) ?? []),
+  ];
+  return { problems, solutions: 1 + otherRepairs.length, rejects: wrong.length };
 }
 
 function checkReport(read: ReadFile, { report, locations }: CauseSource, findings: Findings): void {
@@ -59,20 +80,24 @@ function proveCause(
     proveBreak(source, cause, rehearsal) ??
     proveLasting(source, cause, rehearsal, isBrief) ??
     proveHints(cause, rehearsal.learner) ??
-    proveRepair(source, cause, rehearsal)
+    proveRepair(
+      source,
+      { name: 'repair', run: cause.repair, location: cause.locations.repair },
+      rehearsal,
+    )
   );
 }
 
 function proveBreak(
-  { places, shop }: IncidentSource,
+  { places, surroundings }: IncidentSource,
   { locations }: CauseSource,
   rehearsal: Rehearsal,
 ): GateFinding | undefined {
   const { learner, requests } = rehearsal;
   const setup = places.get('setup') as SourceLocation;
   if (!learner.setUp()) return { ...setup, cause: 'the shop does not start' };
-  const brokenAt = learner.now + shop.healthyMs;
   learner.begin(incidentStep);
+  const brokenAt = (requests[0]?.sentAt ?? 0) + surroundings.healthyMs;
   const before = requests.filter(({ sentAt }) => sentAt < brokenAt - visitorTimeoutMs);
   const failed = before.filter(({ isServed }) => !isServed).length;
   if (before.length === 0 || failed > 0)
@@ -100,8 +125,12 @@ function proveLasting(
     learner.enter(visitorsInput({ ...shop.visitors, rate: 0 }), unattendedMs - recentMs);
     learner.enter(visitorsInput(shop.visitors), 0);
   }
-  const isSolved = learner.until(() => learner.isSolved, end - learner.now);
-  if (!isSolved && rehearsal.hasFailureSince(learner.now - recentMs)) return undefined;
+  const seemsFixed = learner.until(() => rehearsal.isMet(causeGoal), end - learner.now);
+  learner.wait(end - learner.now);
+  if (!learner.isSolved && rehearsal.hasFailureSince(learner.now - recentMs))
+    return seemsFixed
+      ? { ...cause.locations.fixed, gate: 'G2', cause: 'this is true before the repair' }
+      : undefined;
   const how =
     others.length === 0
       ? 'by itself'
@@ -120,16 +149,34 @@ function proveHints({ hints }: CauseSource, learner: Learner): GateFinding | und
 
 function proveRepair(
   { proofs }: IncidentSource,
-  { repair, locations }: CauseSource,
+  { name, run, location }: NamedAttempt,
   rehearsal: Rehearsal,
 ): GateFinding | undefined {
   const { learner } = rehearsal;
-  const finding = { ...locations.repair, gate: 'G3', way: 'solutions/repair' } as const;
-  if (learner.act(repair)) learner.until(() => learner.isSolved, proofs.waits[incidentStep] ?? 0);
+  const finding = { ...location, gate: 'G3', way: `solutions/${name}` } as const;
+  if (learner.act(run)) learner.until(() => learner.isSolved, proofs.waits[incidentStep] ?? 0);
   const { isSolved, missed, cause, at } = learner.checkpoint('repaired');
   if (!isSolved) return { ...finding, cause: cause ?? `the repair misses the goal "${missed[0]}"` };
   learner.wait(stableMs);
   return rehearsal.hasFailureSince(at)
     ? { ...finding, cause: 'requests fail again after the repair' }
+    : undefined;
+}
+
+function proveWorkaround(
+  { shop }: IncidentSource,
+  { name, run, location }: NamedAttempt,
+  rehearsal: Rehearsal,
+): GateFinding | undefined {
+  const { learner } = rehearsal;
+  const finding = { ...location, gate: 'G5', way: `rejects/${name}` } as const;
+  const isServing = (): boolean => !rehearsal.hasFailureSince(learner.now - recentMs);
+  if (!learner.act(run) || !learner.until(isServing, shop.waitMs))
+    return {
+      ...finding,
+      cause: learner.checkpoint('tried').cause ?? `requests still fail after "${name}"`,
+    };
+  return learner.until(() => rehearsal.isMet(causeGoal), stableMs)
+    ? { ...finding, cause: `"${name}" counts as a fix of the cause` }
     : undefined;
 }

@@ -1,4 +1,4 @@
-/** Reads the causes and places of each edition, and draws an incident from them. */
+/** Reads the causes and places of each edition of the bank, and draws an incident from them. */
 import type { IncidentName } from '../../lib/incident-name.ts';
 import { drawNumber } from '../exam/shuffle.ts';
 import type { Problems } from '../read/problems.ts';
@@ -18,9 +18,9 @@ export interface Variant {
 }
 
 /** All variants, in the order in which two of them strike. */
-export type Edition = readonly Variant[];
+export type BankEdition = readonly Variant[];
 
-export function readEditions(read: ReadFile, problems: Problems): Edition[] {
+export function readEditions(read: ReadFile, problems: Problems): BankEdition[] {
   const text = openText(read, editionsFile, problems) ?? '[]';
   return parseYamlFile(editionsFile, text, problems)
     .items()
@@ -49,7 +49,7 @@ export const areCompatible = (a: Variant, b: Variant): boolean =>
   !a.touches.some((each) => b.touches.includes(each));
 
 /** Returns an incident's variants; none if the edition has too few. Stored results depend on every draw. */
-export function drawVariants(edition: Edition, { seed, level }: IncidentName): Variant[] {
+export function drawVariants(edition: BankEdition, { seed, level }: IncidentName): Variant[] {
   const pick = <Item>(items: readonly Item[], purpose: string): Item | undefined =>
     items[drawNumber(level, `${seed}/${purpose}`) % items.length];
   // The cause is drawn first, so that one with many places is not more likely.

@@ -5,6 +5,8 @@ import type { Block } from '../words.ts';
 
 /** The id of the only step. */
 export const incidentStep = 'repair';
+/** The id of the goal that every cause is gone. Its condition names them, so help must not use it. */
+export const causeGoal = 'cause';
 
 /** A cause at the place where it struck. */
 export interface IncidentCause {

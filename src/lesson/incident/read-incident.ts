@@ -5,22 +5,23 @@ import type { Lesson } from '../lesson.ts';
 import { plainText, sentencesIn } from '../plain-text.ts';
 import { parOf } from '../read/par.ts';
 import { Problems } from '../read/problems.ts';
+import type { PlacedAction, Proofs, Reject } from '../read/proofs.ts';
 import type { LessonSource, ParseResult } from '../read/read-lesson.ts';
 import type { ReadFile } from '../read/text.ts';
 import type { Block, LessonWords, StepWords } from '../words.ts';
 import { editionsFile, readEditions } from './editions.ts';
-import { incidentStep } from './incident.ts';
+import { causeGoal, incidentStep } from './incident.ts';
 import { type CauseSource, readCause } from './read-cause.ts';
 import { readShop, type Shop } from './read-shop.ts';
+import { readSurroundings, type Surroundings } from './read-surroundings.ts';
 import { selectVariants } from './selection.ts';
-
-/** The time between the break and the earliest alert, so that the chart shows the symptom. */
-const alertDelayMs = 10_000;
+import { buildStepEditions } from './step-editions.ts';
 
 export interface IncidentSource extends LessonSource {
   /** In the order of their repair. The one that struck last comes first, because it may hide the other. */
   readonly causes: readonly CauseSource[];
   readonly shop: Shop;
+  readonly surroundings: Surroundings;
 }
 
 /** @param id see `selectVariants`. */
@@ -28,44 +29,72 @@ export function readIncident(read: ReadFile, id: string): ParseResult<IncidentSo
   const problems = new Problems();
   const variants = selectVariants(readEditions(read, problems), id);
   const shop = readShop(read, problems);
-  if (shop === undefined || problems.found.length > 0) return { problems: problems.found };
+  const surroundings = readSurroundings(read, id, problems);
+  if (shop === undefined || surroundings === undefined || problems.found.length > 0)
+    return { problems: problems.found };
   if (typeof variants === 'string')
     return { problems: [{ file: editionsFile, line: 1, cause: variants }] };
   const causes = variants
     .toReversed()
-    .flatMap((each) => readCause(read, each, shop.variables.get(each.place), problems) ?? []);
+    .flatMap((each) => readCause(read, each, shop, problems) ?? []);
   if (problems.found.length > 0) return { problems: problems.found };
   const words = { en: wordsOf(id, shop, causes, 'en'), zh: wordsOf(id, shop, causes, 'zh') };
   const places = new Map(shop.locations);
   for (const [i, { location }] of causes.flatMap(({ hints }) => hints).entries())
     places.set(`${incidentStep}/hint/${hintId(i)}`, location);
+  for (const { locations } of causes)
+    places.set(`${incidentStep}/goal/${causeGoal}`, locations.fixed);
+  const others = otherAttemptsOf(causes);
   const solutions = { repair: { [incidentStep]: causes.flatMap(({ repair }) => repair) } };
   const value: IncidentSource = {
-    lesson: lessonOf(id, shop, causes),
+    lesson: lessonOf(id, shop, surroundings, causes),
     words,
     par: parOf({ solutions }),
     places,
     files: { en: { words: words.en, places }, zh: { words: words.zh, places } },
-    proofs: { waits: { [incidentStep]: shop.waitMs }, waivers: {}, solutions, rejects: {} },
+    proofs: {
+      waits: { [incidentStep]: shop.waitMs },
+      waivers: {},
+      solutions: { ...solutions, ...others.solutions },
+      rejects: others.rejects,
+    },
     causes,
     shop,
+    surroundings,
   };
   return { value, problems: [] };
 }
 
+/** Returns the causes' named attempts. In a pair, a name starts with its cause, and the other cause is repaired. */
+function otherAttemptsOf(causes: readonly CauseSource[]): Pick<Proofs, 'solutions' | 'rejects'> {
+  const solutions: Record<string, Proofs['solutions'][string]> = {};
+  const rejects: Record<string, Reject> = {};
+  for (const cause of causes) {
+    const prefix = causes.length > 1 ? `${cause.report.id}-` : '';
+    const complete = (run: readonly PlacedAction[]): PlacedAction[] =>
+      causes.flatMap((each) => (each === cause ? run : each.repair));
+    for (const { name, run } of cause.otherRepairs)
+      solutions[prefix + name] = { [incidentStep]: complete(run) };
+    for (const { name, run, location: place } of cause.wrong)
+      rejects[prefix + name] = {
+        place,
+        step: incidentStep,
+        run: complete(run),
+        fails: [causeGoal],
+        hint: undefined,
+      };
+  }
+  return { solutions, rejects };
+}
+
 const hintId = (index: number): string => `hint-${index + 1}`;
 
-function lessonOf(id: string, shop: Shop, causes: readonly CauseSource[]): Lesson {
-  const run = [
-    { visitors: shop.visitors },
-    // With its id, a session cannot count for another incident that has the same cause.
-    { command: `: ${id}` },
-    // The checker finds a failed command by the script's exit code.
-    { command: 'set -e' },
-    { waitMs: shop.healthyMs },
-    ...causes.toReversed().flatMap(({ breaks }) => breaks),
-    { waitMs: alertDelayMs },
-  ];
+function lessonOf(
+  id: string,
+  shop: Shop,
+  surroundings: Surroundings,
+  causes: readonly CauseSource[],
+): Lesson {
   return {
     id,
     kind: 'challenge',
@@ -77,8 +106,7 @@ function lessonOf(id: string, shop: Shop, causes: readonly CauseSource[]): Lesso
       {
         id: incidentStep,
         pane: 'application',
-        setup: { apply: [], run, until: shop.alert },
-        goals: shop.goals.map(({ goal }) => goal),
+        ...buildStepEditions(id, shop, surroundings, causes.toReversed()),
         hints: causes.flatMap(({ hints }) => hints).map((_, i) => ({ id: hintId(i) })),
       },
     ],
@@ -87,7 +115,7 @@ function lessonOf(id: string, shop: Shop, causes: readonly CauseSource[]): Lesso
 
 function wordsOf(
   id: string,
-  { texts, goals }: Shop,
+  { texts, goals, causeGoalText }: Shop,
   causes: readonly CauseSource[],
   language: LessonLanguage,
 ): LessonWords {
@@ -99,11 +127,15 @@ function wordsOf(
       ...hint[language],
     ]),
   );
+  const goalTexts = {
+    ...Object.fromEntries(goals.map((each) => [each.goal.id, each[language]])),
+    [causeGoal]: causeGoalText[language],
+  };
   const step: StepWords = {
     task: [...text('task'), ...(causes.length > 1 ? text('twoCauses') : [])],
-    goals: Object.fromEntries(goals.map((each) => [each.goal.id, each[language]])),
+    goals: goalTexts,
     // An empty text replaces the reason, which could give away the cause.
-    fails: Object.fromEntries(goals.map(({ goal }) => [goal.id, []])),
+    fails: Object.fromEntries(Object.keys(goalTexts).map((goal) => [goal, []])),
     hints: Object.fromEntries(hints.map((blocks, i) => [hintId(i), blocks])),
     done: text('done'),
     cues: {},

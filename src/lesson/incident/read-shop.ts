@@ -3,6 +3,7 @@ import type { Bilingual } from '../course.ts';
 import type { LessonWorld } from '../lesson-world.ts';
 import type { Goal, Setup, Visitors } from '../lesson.ts';
 import { expandManifest } from '../read/challenge-manifest.ts';
+import { earlierGoalKey } from '../read/earlier-goals.ts';
 import { readGoal } from '../read/goal-part.ts';
 import type { Problems, SourceLocation } from '../read/problems.ts';
 import { readSetup } from '../read/setup-part.ts';
@@ -22,12 +23,16 @@ export interface Shop {
   readonly setup: Setup;
   readonly visitors: Visitors;
   readonly minutesPerCause: number;
+  /** How long visitors are served before the break, in the step's first edition. */
   readonly healthyMs: number;
   /** True when the learner is called. */
   readonly alert: string;
   /** How long the goals may take after the repair. */
   readonly waitMs: number;
   readonly goals: readonly (Bilingual<readonly Span[]> & { readonly goal: Goal })[];
+  readonly causeGoalText: Bilingual<readonly Span[]>;
+  /** Parts of expressions that the causes share, by name. They may contain `__place__`. */
+  readonly expressions: ReadonlyMap<string, string>;
   /** The variables of each place. */
   readonly variables: ReadonlyMap<string, ReadonlyMap<string, string>>;
   readonly texts: Readonly<Record<(typeof textKeys)[number], Bilingual<readonly Block[]>>>;
@@ -48,6 +53,8 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
       'alert',
       'wait',
       'goals',
+      'causeGoal',
+      'expressions',
       'places',
       ...textKeys,
     ],
@@ -70,8 +77,10 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
     const goal = readGoal(part.withData(condition));
     const said = part.withData({ en, zh }).fields(['en', 'zh']);
     locations.set(`${incidentStep}/goal/${goal.id}`, part.place);
+    locations.set(earlierGoalKey(incidentStep, 1, goal.id), part.place);
     return { goal, en: readSentence(said.en, problems), zh: readSentence(said.zh, problems) };
   });
+  const cause = fields.causeGoal.fields(['en', 'zh']);
   return {
     world: readWorld('three-nodes', 1, fields),
     setup: { ...setup, run: [{ command: createCommand(fields.objects) }, ...(setup.run ?? [])] },
@@ -81,6 +90,8 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
     alert: fields.alert.text(),
     waitMs: fields.wait.duration(),
     goals,
+    causeGoalText: { en: readSentence(cause.en, problems), zh: readSentence(cause.zh, problems) },
+    expressions: new Map(fields.expressions.entries().map(([name, part]) => [name, part.text()])),
     variables: new Map(
       fields.places
         .entries()
@@ -97,7 +108,7 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
 }
 
 /** Creates the objects without a file or a last-applied annotation, which the learner could just apply again. */
-function createCommand(objects: YamlPart): string {
+export function createCommand(objects: YamlPart): string {
   const manifests = objects.items().map((part) => expandManifest(part.data()));
   return `kubectl create -f - <<'EOF'\n${manifests.join('---\n')}EOF`;
 }

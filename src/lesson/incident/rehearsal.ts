@@ -20,6 +20,10 @@ export class Rehearsal {
     this.log = new VisitorLog(this.learner.state);
   }
 
+  isMet(goal: string): boolean {
+    return this.learner.view.goals.some(({ id, isMet }) => id === goal && isMet);
+  }
+
   hasFailureSince(at: Ms): boolean {
     return this.requests.some(({ isServed, endedAt }) => !isServed && endedAt >= at);
   }

@@ -1,7 +1,13 @@
 /** The ids that select causes: an incident's own, or an author's `incidents/CAUSE@PLACE+CAUSE@PLACE`. */
 import { parseIncidentId } from '../../lib/incident-name.ts';
 import { suggestName } from '../read/problems.ts';
-import { areCompatible, causesOf, drawVariants, type Edition, type Variant } from './editions.ts';
+import {
+  areCompatible,
+  causesOf,
+  drawVariants,
+  type BankEdition,
+  type Variant,
+} from './editions.ts';
 
 const prefix = 'incidents/';
 
@@ -12,7 +18,7 @@ export const idOfVariants = (variants: readonly Variant[]): string =>
   prefix + variants.map(({ cause, place }) => `${cause}@${place}`).join('+');
 
 /** Returns the variants that an id selects, or an error message. */
-export function selectVariants(editions: readonly Edition[], id: string): Variant[] | string {
+export function selectVariants(editions: readonly BankEdition[], id: string): Variant[] | string {
   const name = parseIncidentId(id);
   if (name === undefined) return namedVariants(editions.at(-1) ?? [], id);
   const edition = editions[name.edition - 1];
@@ -21,7 +27,7 @@ export function selectVariants(editions: readonly Edition[], id: string): Varian
   return drawn.length > 0 ? drawn : `there are too few causes for level ${name.level}`;
 }
 
-function namedVariants(edition: Edition, id: string): Variant[] | string {
+function namedVariants(edition: BankEdition, id: string): Variant[] | string {
   const found: Variant[] = [];
   for (const item of id.slice(prefix.length).split('+')) {
     const [cause = '', place] = item.split('@');
@@ -43,7 +49,7 @@ const unknownName = (what: string, name: string, known: readonly string[]): stri
   `unknown ${what} "${name}"${suggestName(name, known) || `; available: ${known.join(', ')}`}`;
 
 /** Returns each cause at one place. With `isComplete`, returns every place, and every pair of causes once. */
-export function variantsToCheck(edition: Edition, isComplete: boolean): Variant[][] {
+export function variantsToCheck(edition: BankEdition, isComplete: boolean): Variant[][] {
   const groups = causesOf(edition).map((cause) => edition.filter((each) => each.cause === cause));
   if (!isComplete) return groups.map((group, i) => inTurn(group, i));
   const pairs = groups.flatMap((first, i) =>

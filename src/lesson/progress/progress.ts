@@ -15,6 +15,7 @@ import type { Finding, GoalFindings } from '../goals/finding/finding.ts';
 import { Surroundings } from '../goals/finding/surroundings.ts';
 import { EffortMeter } from './effort-meter.ts';
 import type { Lesson, LessonMove, LessonView, Permissions } from '../lesson.ts';
+import { causeGoal } from '../incident/incident.ts';
 import { namesIn } from '../read/names.ts';
 import { RequestLog } from '../goals/requests.ts';
 import { objectsIn } from '../goals/resources.ts';
@@ -338,7 +339,12 @@ export class Progress {
 
   /** Returns the fact because of which a goal of the current step is missed. */
   findingOf(goal: string): Finding | undefined {
-    return this.steps.at(-1)?.findingOf(goal);
+    return this.isSecret(goal) ? undefined : this.steps.at(-1)?.findingOf(goal);
+  }
+
+  /** Whether a goal's condition would give away the cause of an incident. */
+  isSecret(goal: string): boolean {
+    return this.isIncident && goal === causeGoal;
   }
 
   /**

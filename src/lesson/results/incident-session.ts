@@ -9,20 +9,21 @@ import { setupInputs, stepSetupInputs } from '../setup-inputs.ts';
 const toleranceMs = 1;
 
 /**
- * Whether a session has exactly the incident's setup, begins after it, and leaves its visitors alone.
+ * Whether a session has exactly the setup of its step edition, begins after it, and leaves its visitors alone.
  * Otherwise a shop that never broke would meet the goals.
  */
 export function isIncidentIntact(session: SessionFile, lesson: Lesson): boolean {
   const [step] = lesson.steps;
   const [prepare, begin, ...moves] = session.lesson?.moves ?? [];
   if (!step?.setup || prepare?.move.do !== 'setup' || begin?.move.do !== 'begin') return false;
+  const setup = step.earlierSetups?.[(begin.move.edition ?? 1) - 1] ?? step.setup;
   const inputs = session.inputs.filter(({ input }) => input.type !== 'resize');
   const expected = [
     ...setupInputs(lesson, inputs[0]?.at ?? 0),
-    ...stepSetupInputs(step.setup, prepare.at),
+    ...stepSetupInputs(setup, prepare.at),
     ...inputsAtBegin(lesson, step.id).map((input) => ({ at: begin.at, input })),
   ];
-  const waits = (step.setup.run ?? []).map((action) => ('waitMs' in action ? action.waitMs : 0));
+  const waits = (setup.run ?? []).map((action) => ('waitMs' in action ? action.waitMs : 0));
   return (
     begin.at >= waits.reduce((sum, ms) => sum + ms, prepare.at) &&
     expected.every(

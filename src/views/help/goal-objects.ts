@@ -29,7 +29,7 @@ export function objectsOfGoal(
   cluster: ClusterState,
   written: readonly string[],
 ): readonly ApiObject[] {
-  if (goal.test.type === 'history') return [];
+  if (goal.test.type === 'history' || progress.isSecret(goal.id)) return [];
   const all = [...cluster.objects.values()].filter((object) => !isHeartbeat(object));
   const subject = finding && finding.is !== 'answer' && 'subject' in finding ? finding.subject : {};
   const found = all

@@ -1,4 +1,5 @@
 /** Runs the setup of a lesson or step. Setup consists of ordinary inputs, so sessions replay it. */
+import { isDeepEqual } from '../../api/equal.ts';
 import { type Ms, minute } from '../../kernel/index.ts';
 import type { Engine } from '../engine.ts';
 import { type AdvanceOptions, advanceInSlices } from './advance-in-slices.ts';
@@ -49,10 +50,21 @@ export async function playMove(
   options: AdvanceOptions,
 ): Promise<void> {
   if (move.do === 'begin' && !(await setUpStep(engine, timeline, move.step, options))) return;
-  const recorded = move.do === 'begin' ? beginMove(timeline.lesson, move.step) : move;
+  const recorded = move.do === 'begin' ? beginMoveAfterSetup(timeline, move.step) : move;
   const moved = recordMove(timeline, engine.reached, recorded);
   engine.setInputs(timeline.current.inputs);
   await advanceInSlices(engine, moved, options);
+}
+
+/** Returns a step's `begin` move. A session that was saved during an earlier edition's setup keeps that edition. */
+function beginMoveAfterSetup({ lesson, current }: Timeline, step: string): LessonMove {
+  const { earlierSetups = [] } = lesson?.steps.find(({ id }) => id === step) ?? {};
+  const index = earlierSetups.findIndex((setup) =>
+    stepSetupInputs(setup, 0).every(({ input }) =>
+      current.inputs.some((entry) => !isMove(entry) && isDeepEqual(entry.input, input)),
+    ),
+  );
+  return index < 0 ? beginMove(lesson, step) : { do: 'begin', step, edition: index + 1 };
 }
 
 /** Records a move, after the visitors that start with it. Returns its time. */
