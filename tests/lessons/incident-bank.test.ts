@@ -97,7 +97,14 @@ describe('a seed', () => {
   });
 });
 
-it('new incidents use the last edition', () => {
+it('the surroundings vary with the seed', () => {
+  const surroundings = numbers(5).map((seed) =>
+    JSON.stringify(valueOf(readIncident(read, `incident-1-1-${seed}`)).surroundings),
+  );
+  expect(new Set(surroundings).size).toBe(5);
+});
+
+it('new incidents use the last bank edition', () => {
   expect(newestIncidentEdition).toBe(editions.length);
 });
 

@@ -4,7 +4,7 @@ import { parse, stringify } from 'yaml';
 import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { Learner } from '../../src/lesson/check/learner.ts';
 import { valueOf } from '../../src/lesson/exam/read/read-exam.ts';
-import { checkIncident } from '../../src/lesson/incident/check-incident.ts';
+import { checkAttempts, checkIncident } from '../../src/lesson/incident/check-incident.ts';
 import { incidentStep } from '../../src/lesson/incident/incident.ts';
 import { readIncident } from '../../src/lesson/incident/read-incident.ts';
 
@@ -17,7 +17,8 @@ const changed =
   (path) => {
     const fields = {
       'incidents/causes/scaled-to-zero.yaml': cause,
-      'incidents/shop.yaml': { healthy: '5s', alert: 'true', wait: '40s', ...shop },
+      'incidents/shop.yaml': { alert: 'true', wait: '40s', ...shop },
+      'incidents/surroundings.yaml': { healthy: '5s', before: [], after: [] },
     }[path];
     return fields
       ? Buffer.from(stringify({ ...parse(read(path).toString()), ...fields }))
@@ -38,6 +39,7 @@ it.each([
   ],
   ['does not hurt visitors', { break: ['kubectl set image deployment/web web=missing'] }, {}],
   ['heals by itself', { break: ['kubectl delete pods -l app=cart'] }, {}],
+  ['true before the repair', { fixed: 'true' }, {}],
   ['the repair misses the goal "served"', { repair: ['kubectl rollout restart deployment'] }, {}],
 ])('reports "%s"', (message, cause, shop) => {
   expect(checkIncident(changed(cause, shop), id, true).problems).toMatchObject([
@@ -60,7 +62,28 @@ it('reports a pair that needs only one repair', () => {
   ]);
 });
 
-it('rejects pages that avoid the broken service, and accepts a new Deployment of it', () => {
+it('tells a firewall that admits the nodes from Pods that were moved away', () => {
+  const source = valueOf(
+    readIncident(changed({}, { wait: '2m' }), 'incidents/overlay-blocked@worker-1'),
+  );
+  expect(checkAttempts(source, source.causes[0])).toEqual({
+    problems: [],
+    solutions: 2,
+    rejects: 1,
+  });
+});
+
+it('has metrics at the start, and a bad release that one rollback does not undo', () => {
+  const learner = new Learner(valueOf(readIncident(read, 'incidents/cpu-throttled@cart')).lesson);
+  learner.setUp();
+  learner.begin(incidentStep);
+  learner.click('kubectl top pods');
+  expect(learner.printed).toMatch(/^cart-\S+ +1?\dm/m);
+  learner.click('kubectl rollout undo deployment cart && kubectl get deployment cart -o yaml');
+  expect(learner.printed).toContain('cpu: 10m');
+});
+
+it('rejects pages that avoid the broken service, and accepts a Deployment that replaces it', () => {
   const learner = new Learner(valueOf(readIncident(changed({}), id)).lesson);
   learner.setUp();
   learner.begin(incidentStep);
@@ -71,6 +94,8 @@ it('rejects pages that avoid the broken service, and accepts a new Deployment of
   };
   const target = (name) => `kubectl set selector service cart app=${name}`;
 
+  expect(learner.progress.explainGoals()).toMatchObject({ cause: undefined });
+  learner.click('kubectl scale deployment cart --replicas=1');
   expect(missedAfter(target('catalog'))).toEqual(['uses-cart']);
   expect(
     missedAfter(
@@ -85,6 +110,7 @@ it('rejects pages that avoid the broken service, and accepts a new Deployment of
   ]);
   expect(
     missedAfter(
+      'kubectl delete deployment cart',
       'kubectl rollout undo deployment web',
       'kubectl create deployment new --image=kubarium/shop:2.0',
       'kubectl set env deployment/new NAME=cart',

@@ -5,6 +5,8 @@ import { readerOf } from '../../src/cli/lesson/folder.ts';
 import { valueOf } from '../../src/lesson/exam/read/read-exam.ts';
 import type { Lesson } from '../../src/lesson/lesson.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
+import { goalEditionsOf } from '../../src/lesson/results/editions.ts';
+import { isIncidentIntact } from '../../src/lesson/results/incident-session.ts';
 import { parseSession, type SessionFile } from '../../src/session/session-file.ts';
 import { verifySolvedSteps } from '../../src/worker/sessions/verify-result.ts';
 import { DirectorHarness } from '../../src/worker/testing.ts';
@@ -39,6 +41,9 @@ test('an incident hides its setup and its report, and runs in real time', async 
     await director.act({ type: 'line', terminal: 'console', text });
     await page.pass(2_000);
   }
+  const session = (await director.export()) as SessionFile;
+  expect(goalEditionsOf(session)).toEqual({ repair: 2 });
+  expect(isIncidentIntact(session, lessonOf(id))).toBe(true);
   await director.move({ do: 'give-up' });
   const report = await director.incidentReport();
   expect(report).toMatchObject({ isGivenUp: true, recoveredAt: undefined, actions: commands });
@@ -55,7 +60,7 @@ test('an incident hides its setup and its report, and runs in real time', async 
 });
 
 describe('a recorded result', () => {
-  // This file is never recorded again: a change that fails here needs a new edition of the bank.
+  // This file is never recorded again: a change that fails here needs a new edition of the step.
   const saved = parseSession(
     readFileSync('tests/fixtures/incident-result.json', 'utf8'),
   ) as SessionFile;
@@ -73,8 +78,25 @@ describe('a recorded result', () => {
     expect(solvedBy(saved)).toEqual(['repair']);
   });
 
+  test.each([
+    ['begun', moves, begunAt],
+    ['saved during its setup', moves.slice(0, 1), begunAt - 1_000],
+  ])('keeps the first step edition when it was %s', async (_name, kept, until) => {
+    const { director } = new DirectorHarness();
+    const session = { ...saved, until, inputs: setup, lesson: { id, moves: kept } };
+    await director.open({ lesson: lessonOf(id), session });
+    await director.restartStep();
+    expect(goalEditionsOf((await director.export()) as SessionFile)).toEqual({ repair: 1 });
+  });
+
   test.each<[string, Partial<SessionFile>]>([
     ['another seed', { lesson: { id: 'incident-1-1-43', moves } }],
+    [
+      'the setup of another step edition',
+      {
+        lesson: { id, moves: moves.map(({ at, move }) => ({ at, move: { ...move, edition: 2 } })) },
+      },
+    ],
     ['no repair', { inputs: inputs.filter(({ input }) => input.type !== 'line') }],
     [
       'no break',

@@ -9,7 +9,7 @@ break:
   - {wait: 5s}
 fixed: >-
   allConfigmaps.exists(c, c.metadata.namespace == "kube-system" && "Corefile" in c.data
-  && lines(c.data["Corefile"]).exists(l, l.matches("^[^#]*cluster.{1,3}local"))
+  && lines(c.data["Corefile"]).exists(l, l.matches("^(kubernetes|rewrite|name)[^#]*cluster.{1,3}local"))
   && allDeployments.exists(d, ("ConfigMap/" + c.metadata.name) in mountAt(d, "/etc/coredns/Corefile").sources))
   || ["worker-1", "worker-2"].all(n, machines[n].files["/var/lib/kubelet/config.yaml"].contains("shop.internal"))
 repair:
