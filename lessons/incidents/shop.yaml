@@ -151,11 +151,11 @@ causeGoal:
 # Each is a list: the original object, or its possible replacements once it has been deleted.
 expressions:
   deployment: >-
-    deployments.filter(x, "__place__" in deploy ? x.metadata.name == "__place__" : "NAME" in envOf(x) && envOf(x)["NAME"] == "__place__")
+    deployments.filter(x, x.metadata.name == "__place__" || !("__place__" in deploy) && "NAME" in envOf(x) && envOf(x)["NAME"] == "__place__")
   web: >-
-    deployments.filter(x, "web" in deploy ? x.metadata.name == "web" : "NAME" in envOf(x) && envOf(x)["NAME"] == "web")
+    deployments.filter(x, x.metadata.name == "web" || !("web" in deploy) && "NAME" in envOf(x) && envOf(x)["NAME"] == "web")
   payments: >-
-    deployments.filter(x, "payments" in deploy ? x.metadata.name == "payments" : "NAME" in envOf(x) && envOf(x)["NAME"] == "payments")
+    deployments.filter(x, x.metadata.name == "payments" || !("payments" in deploy) && "NAME" in envOf(x) && envOf(x)["NAME"] == "payments")
   service: >-
     services.filter(x, !("__place__" in svc) || x.metadata.name == "__place__")
 title:
