@@ -84,7 +84,8 @@ it('has metrics at the start, and a bad release that one rollback does not undo'
 });
 
 it('rejects pages that avoid the broken service, and accepts a Deployment that replaces it', () => {
-  const learner = new Learner(valueOf(readIncident(changed({}), id)).lesson);
+  // This code has the same cause. Findings are hidden from learners, but not under an author's id.
+  const learner = new Learner(valueOf(readIncident(changed({}), 'incident-1-1-217')).lesson);
   learner.setUp();
   learner.begin(incidentStep);
   const missedAfter = (...commands) => {
