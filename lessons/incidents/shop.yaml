@@ -148,6 +148,9 @@ goals:
 causeGoal:
   en: The cause is fixed
   zh: 故障原因已消除
+safeguardGoal:
+  en: The shop keeps its safeguards
+  zh: 商店原有的防护措施都还在
 # Each is a list: the original object, or its possible replacements once it has been deleted.
 expressions:
   deployment: >-

@@ -9,6 +9,7 @@ break:
 release: {of: deployment/__place__, note: release 2.0}
 fixed: >-
   __deployment__.exists(d, isReady(d))
+allow: [probe Deployment/__place__ livenessProbe]
 repair:
   - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"__place__","startupProbe":{"httpGet":{"path":"/healthz","port":8080},"periodSeconds":2,"failureThreshold":30}}]}}}}'
 hints:

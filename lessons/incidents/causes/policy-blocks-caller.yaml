@@ -16,6 +16,7 @@ break:
 fixed: >-
   __deployment__.exists(d, __web__.exists(w, ["deployment/" + w.metadata.name + " in default", "10.244.0.0/16"].exists(peer,
   missingTraffic("deployment/" + d.metadata.name + " in default", "from", [peer + " on 8080"]) == [])))
+allow: ['network-policy Deployment/__place__ ingress:']
 repair:
   - kubectl patch networkpolicy backend -p '{"spec":{"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"web"}}}]}]}}'
 repairs:

@@ -19,6 +19,7 @@ break:
 fixed: >-
   __web__.exists(w, ["deployment/coredns in kube-system", "10.244.0.0/16"].exists(peer,
   missingTraffic("deployment/" + w.metadata.name + " in default", "to", [peer + " on 53/UDP"]) == []))
+allow: ['network-policy Deployment/web egress:']
 repair:
   - kubectl patch networkpolicy baseline --type=json -p '[{"op":"add","path":"/spec/egress/1/ports/-","value":{"port":53,"protocol":"UDP"}}]'
 repairs:

@@ -11,6 +11,7 @@ break:
 fixed: >-
   __deployment__.exists(d, isReady(d))
   && resourcequotas.all(q, !("pods" in q.spec.hard) || !quantity(q.spec.hard["pods"]).isLessThan(quantity(q.status.used["pods"])))
+allow: [quota Namespace/default pods]
 repair:
   - kubectl patch quota budget -p '{"spec":{"hard":{"pods":"20"}}}'
   - kubectl rollout restart deployment

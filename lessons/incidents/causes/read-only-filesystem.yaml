@@ -10,6 +10,7 @@ fixed: >-
   __deployment__.exists(d, isReady(d)
   && !(securityContextOf(d).readOnlyRootFilesystem && mountAt(d, "/tmp").name == ""
   && "DATA_DIR" in envOf(d) && cleanPath(envOf(d)["DATA_DIR"]) == "/tmp"))
+allow: [security-context Deployment/__place__ readOnlyRootFilesystem]
 repair:
   - kubectl patch deployment __place__ -p '{"spec":{"template":{"spec":{"volumes":[{"name":"tmp","emptyDir":{}}],"containers":[{"name":"__place__","volumeMounts":[{"name":"tmp","mountPath":"/tmp"}]}]}}}}'
 repairs:

@@ -8,6 +8,7 @@ break:
 fixed: >-
   __deployment__.exists(d, __service__.exists(s, selects(s.spec.selector, d.spec.template)
   && podsSelectedBy(s).all(p, p.metadata.name != "preview")))
+allow: [network-policy Pod/preview]
 repair:
   - kubectl label pod preview app-
 repairs:

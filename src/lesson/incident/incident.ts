@@ -7,6 +7,7 @@ import type { Block } from '../words.ts';
 export const incidentStep = 'repair';
 /** The id of the goal that every cause is gone. Its condition names them, so help must not use it. */
 export const causeGoal = 'cause';
+export const safeguardGoal = 'safeguards';
 
 /** A cause at the place where it struck. */
 export interface IncidentCause {

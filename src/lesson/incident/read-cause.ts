@@ -12,6 +12,7 @@ import type { Block } from '../words.ts';
 import type { Variant } from './editions.ts';
 import type { IncidentCause } from './incident.ts';
 import type { Shop } from './read-shop.ts';
+import { readException } from '../read/review-part.ts';
 
 const hintCount = 3;
 
@@ -38,6 +39,8 @@ export interface CauseSource {
   readonly release: Release | undefined;
   /** True once the cause itself is gone. */
   readonly fixed: Expression;
+  /** The side effects of undoing the break, which a repair may have. */
+  readonly allowed: readonly string[];
   readonly repair: readonly PlacedAction[];
   readonly otherRepairs: readonly NamedAttempt[];
   /** Workarounds, after which visitors are served and the cause remains. */
@@ -63,7 +66,7 @@ export function readCause(
   const text = fillVariables(file, template, values, `places.${place}`, problems);
   const fields = parseYamlFile(file, text, problems).fields(
     ['title', 'lesson', 'break', 'fixed', 'repair', 'hints', 'explanation'],
-    ['challenge', 'release', 'repairs', 'wrong'],
+    ['challenge', 'release', 'allow', 'repairs', 'wrong'],
   );
   const hints = fields.hints.items();
   if (hints.length !== hintCount) fields.hints.report(`a cause needs ${hintCount} hints`);
@@ -87,6 +90,7 @@ export function readCause(
       waitMs: release.wait?.duration() ?? 0,
     },
     fixed: fields.fixed.text(),
+    allowed: fields.allow?.items().map((part) => readException(part)) ?? [],
     repair,
     otherRepairs: readAttempts(fields.repairs),
     wrong: readAttempts(fields.wrong),

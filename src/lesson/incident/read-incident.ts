@@ -10,7 +10,7 @@ import type { LessonSource, ParseResult } from '../read/read-lesson.ts';
 import type { ReadFile } from '../read/text.ts';
 import type { Block, LessonWords, StepWords } from '../words.ts';
 import { editionsFile, readEditions } from './editions.ts';
-import { causeGoal, incidentStep } from './incident.ts';
+import { causeGoal, incidentStep, safeguardGoal } from './incident.ts';
 import { type CauseSource, readCause } from './read-cause.ts';
 import { readShop, type Shop } from './read-shop.ts';
 import { readSurroundings, type Surroundings } from './read-surroundings.ts';
@@ -115,7 +115,7 @@ function lessonOf(
 
 function wordsOf(
   id: string,
-  { texts, goals, causeGoalText }: Shop,
+  { texts, goals, causeGoalText, safeguardGoalText }: Shop,
   causes: readonly CauseSource[],
   language: LessonLanguage,
 ): LessonWords {
@@ -130,6 +130,7 @@ function wordsOf(
   const goalTexts = {
     ...Object.fromEntries(goals.map((each) => [each.goal.id, each[language]])),
     [causeGoal]: causeGoalText[language],
+    [safeguardGoal]: safeguardGoalText[language],
   };
   const step: StepWords = {
     task: [...text('task'), ...(causes.length > 1 ? text('twoCauses') : [])],

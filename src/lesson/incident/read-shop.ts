@@ -31,6 +31,7 @@ export interface Shop {
   readonly waitMs: number;
   readonly goals: readonly (Bilingual<readonly Span[]> & { readonly goal: Goal })[];
   readonly causeGoalText: Bilingual<readonly Span[]>;
+  readonly safeguardGoalText: Bilingual<readonly Span[]>;
   /** Parts of expressions that the causes share, by name. They may contain `__place__`. */
   readonly expressions: ReadonlyMap<string, string>;
   /** The variables of each place. */
@@ -54,6 +55,7 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
       'wait',
       'goals',
       'causeGoal',
+      'safeguardGoal',
       'expressions',
       'places',
       ...textKeys,
@@ -70,17 +72,19 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
     locations,
     (path, from) => openText(read, `incidents/${path}`, problems, from) ?? '',
   );
+  const goalText = (part: YamlPart): Bilingual<readonly Span[]> => {
+    const { en, zh } = part.fields(['en', 'zh']);
+    return { en: readSentence(en, problems), zh: readSentence(zh, problems) };
+  };
   const goals = fields.goals.items().map((part) => {
     const { en, zh, ...condition } = Object.fromEntries(
       part.entries().map(([key, value]) => [key, value.data()]),
     );
     const goal = readGoal(part.withData(condition));
-    const said = part.withData({ en, zh }).fields(['en', 'zh']);
     locations.set(`${incidentStep}/goal/${goal.id}`, part.place);
     locations.set(earlierGoalKey(incidentStep, 1, goal.id), part.place);
-    return { goal, en: readSentence(said.en, problems), zh: readSentence(said.zh, problems) };
+    return { goal, ...goalText(part.withData({ en, zh })) };
   });
-  const cause = fields.causeGoal.fields(['en', 'zh']);
   return {
     world: readWorld('three-nodes', 1, fields),
     setup: { ...setup, run: [{ command: createCommand(fields.objects) }, ...(setup.run ?? [])] },
@@ -90,7 +94,8 @@ export function readShop(read: ReadFile, problems: Problems): Shop | undefined {
     alert: fields.alert.text(),
     waitMs: fields.wait.duration(),
     goals,
-    causeGoalText: { en: readSentence(cause.en, problems), zh: readSentence(cause.zh, problems) },
+    causeGoalText: goalText(fields.causeGoal),
+    safeguardGoalText: goalText(fields.safeguardGoal),
     expressions: new Map(fields.expressions.entries().map(([name, part]) => [name, part.text()])),
     variables: new Map(
       fields.places

@@ -3,10 +3,11 @@
  * names its step edition. The bank edition in an incident's code only chooses the causes.
  */
 import type { Goal, Setup, SetupAction, Step } from '../lesson.ts';
-import { causeGoal } from './incident.ts';
+import { causeGoal, safeguardGoal } from './incident.ts';
 import type { CauseSource } from './read-cause.ts';
 import type { Shop } from './read-shop.ts';
 import type { Surroundings } from './read-surroundings.ts';
+import { safeguardRules } from '../review/review.ts';
 
 /** The time between the break and the earliest alert, so that the chart shows the symptom. */
 const alertDelayMs = 10_000;
@@ -48,7 +49,7 @@ export function buildStepEditions(
       ...causes.flatMap((cause) => [...cause.breaks, ...releaseAfter(cause, surroundings)]),
       ...surroundings.after,
     ]),
-    goals: [...symptomGoals, goalOfCauses(causes)],
+    goals: [...symptomGoals, goalOfCauses(causes), goalOfSafeguards(causes)],
   };
 }
 
@@ -64,6 +65,13 @@ function releaseAfter({ release }: CauseSource, { nextRelease }: Surroundings): 
 
 const goalOfCauses = (causes: readonly CauseSource[]): Goal => ({
   id: causeGoal,
+  about: 'cause',
   cel: causes.map(({ fixed }) => `(${fixed})`).join(' && '),
   holdForMs: fixedForMs,
+});
+
+const goalOfSafeguards = (causes: readonly CauseSource[]): Goal => ({
+  id: safeguardGoal,
+  about: 'side-effects',
+  forbid: { rules: safeguardRules, except: causes.flatMap(({ allowed }) => allowed) },
 });
