@@ -15,6 +15,8 @@ import {
   rootIdentity,
   writeBit,
 } from './identity.ts';
+import { currentCommand } from './command-tracer.ts';
+import { beforeFileWrite, type TreeUse } from './file-changes.ts';
 
 export { normalizePath, parentOf };
 
@@ -84,6 +86,7 @@ export class Files {
   readonly checksPaths: boolean = false;
   /** Called after a write or a removal in a mounted tmpfs, with its used bytes before and after. */
   onTmpfsChange: ((mount: MemoryMount, before: number, after: number) => void) | undefined;
+  use: TreeUse;
   /** The user whose permissions this view checks. Undefined means root. */
   private readonly user: Identity | undefined = undefined;
   private frozen: FileError | undefined = undefined;
@@ -97,10 +100,11 @@ export class Files {
   /** Whether any link exists. It is an object so that all views of the tree share it. */
   private readonly has = { links: false };
 
-  /** @param clock returns the current time in ms since 1970, for modification times. */
-  constructor(lower: FileTable = noFiles, clock: () => number = () => shippedAt) {
+  /** @param clock returns the current time in ms since 1970, for modification times. A scratch tree has none. */
+  constructor(lower: FileTable = noFiles, clock?: () => number) {
     const { files, directories } = indexTable(lower);
-    this.clock = clock;
+    this.clock = clock ?? (() => shippedAt);
+    this.use = clock ? 'container' : 'scratch';
     this.upper.set('/', directory);
     this.lower = files;
     this.lowerDirectories = directories;
@@ -310,6 +314,7 @@ export class Files {
     const error = this.writeError(old ?? parent);
     if (error !== undefined) return error;
     const made = { type: 'file', text, mode: mode ?? (old?.mode || 0o644) } as const;
+    this.beforeWrite(at);
     this.upper.set(at, { ...made, ...(old === undefined ? this.ownership(parent) : ownerOf(old)) });
     this.changed(at);
     return undefined;
@@ -362,6 +367,7 @@ export class Files {
       return this.stat(at)?.type === 'link' ? 'ELOOP' : this.setAttributes(this.follow(at), to);
     if (!mayChange(this.user ?? rootIdentity, entry.owner ?? 0, 'mode' in to)) return 'EPERM';
     if (this.frozen !== undefined) return this.frozen;
+    this.beforeWrite(at);
     this.upper.set(at, { ...entry, ...to });
     this.changed(at);
     return undefined;
@@ -379,6 +385,7 @@ export class Files {
       return mount.isReadOnly ? 'EROFS' : mount.files.as(this.user).link(inside(mount, at), target);
     const refused = this.writeError(this.stat(parentOf(at)) ?? directory);
     if (refused !== undefined) return refused;
+    this.beforeWrite(at);
     this.has.links = true;
     this.upper.set(at, { type: 'link', target });
     this.changed(at);
@@ -405,6 +412,7 @@ export class Files {
     const owned = this.ownership(parent);
     const sticks = parent.type === 'directory' ? parent.mode & setGidBit : 0;
     const made = { type: 'directory', mode: 0o755 | sticks, ...owned } as const;
+    this.beforeWrite(at);
     this.upper.set(at, owned !== noOwner ? made : at === '/tmp' ? stickyDirectory : directory);
     this.changed(at);
     return undefined;
@@ -462,6 +470,7 @@ export class Files {
       for (const name of this.list(at) ?? []) refused = this.remove(`${at}/${name}`) ?? refused;
     if (refused !== undefined) return refused;
     if (mount !== undefined) return 'EBUSY';
+    this.beforeWrite(at);
     if (this.lower.has(at) || this.lowerDirectories.has(at)) this.upper.set(at, 'removed');
     else this.upper.delete(at);
     this.changed(at);
@@ -477,6 +486,12 @@ export class Files {
   watch(changed: (path: string) => void): () => void {
     this.watchers.add(changed);
     return () => this.watchers.delete(changed);
+  }
+
+  private beforeWrite(path: string): void {
+    // A view's own `entry` may check permissions.
+    if (currentCommand() !== 0)
+      beforeFileWrite(this.upper, this.use, path, () => Files.prototype.entry.call(this, path));
   }
 
   protected changed(path: string): void {

@@ -4,6 +4,7 @@
  */
 import { type Fleet, hollowNodesOf } from './fleet.ts';
 import type { Site } from '../kernel/index.ts';
+import { currentCommand, reportChange } from './command-tracer.ts';
 
 /** A fault that needs a machine or a process, with its target. */
 export type OtherFault = { readonly do: string } & (
@@ -45,6 +46,7 @@ export class HollowPower {
   set(target: string, isOn: boolean): void {
     const nodes = this.nodesOf(target).filter((node) => this.off.has(node) === isOn);
     if (nodes.length === 0) return;
+    reportChange();
     this.site.trace({ type: 'hollow-power', target, nodes, isOn });
     for (const node of nodes) {
       if (isOn) this.off.delete(node);
@@ -60,7 +62,11 @@ export class HollowPower {
   command(target: string, verb: string): { isDone: boolean; isOn: boolean } {
     const isDone = verb === 'status' || verb === 'on' || verb === 'off' || this.isOn(target);
     if (isDone && verb !== 'status') {
-      this.site.trace({ type: 'fault', what: `power ${verb === 'soft' ? 'off' : verb} ${target}` });
+      this.site.trace({
+        type: 'fault',
+        what: `power ${verb === 'soft' ? 'off' : verb} ${target}`,
+        by: { command: currentCommand() },
+      });
       if (verb !== 'on') this.set(target, false);
       if (verb !== 'off' && verb !== 'soft') this.set(target, true);
     }

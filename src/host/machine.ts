@@ -10,6 +10,7 @@ import { MachineFiles } from './machine-files.ts';
 import { CallTracer } from './net/call-tracer.ts';
 import { Downloads } from './downloads.ts';
 import { currentRevision } from '../lib/corrections.ts';
+import { CommandTracer, reportChange } from './command-tracer.ts';
 
 /** A machine's name, addresses and hardware. */
 export interface MachineDescription {
@@ -50,6 +51,7 @@ export class Machine {
   description: MachineDescription;
   readonly files: MachineFiles;
   readonly calls: CallTracer;
+  readonly commands: CommandTracer;
   readonly processes = new Map<number, Process>();
   /** The programs that executable files can name (see executable.ts). The world sets this. */
   programs: ReadonlyMap<string, Program> = new Map();
@@ -91,8 +93,10 @@ export class Machine {
     this.site = site;
     this.hardware = description;
     this.calls = new CallTracer(site, description.cluster);
+    this.commands = new CommandTracer(site);
     this.description = description;
     this.files = new MachineFiles(description.disk, () => site.clock);
+    this.files.use = description.role === 'workstation' ? 'laptop' : 'machine';
     for (const path of ['/tmp', '/run', '/root', '/etc', '/mnt', '/var/log', '/proc']) {
       this.files.makeDirectory(path);
     }
@@ -100,6 +104,9 @@ export class Machine {
 
   /** Callbacks for each process that exits. */
   readonly reapListeners = new Set<(process: Process) => void>();
+
+  /** Called when a process of a typed command starts a program. */
+  programListener: ((process: Process) => void) | undefined;
 
   /** If set, root's logins are audited: it is called for what an ordinary user would need sudo for. */
   rootUseListener: ((process: Process, path?: string) => void) | undefined;
@@ -129,6 +136,7 @@ export class Machine {
    */
   powerUp(pauseMs = 0): void {
     if (this.hasPower) return;
+    reportChange();
     const { site } = this;
     const ms = pauseMs + site.random.between(minBootMs, maxBootMs);
     site.trace({ type: 'power', machine: this.name, isOn: true, dueAt: site.now + ms });
@@ -154,6 +162,7 @@ export class Machine {
 
   /** Cuts the power. Processes get no chance to shut down, and no packets are sent. */
   switchOff(): void {
+    if (this.hasPower) reportChange();
     if (this.bootTimer !== undefined) {
       this.site.cancel(this.bootTimer);
       this.bootTimer = undefined;

@@ -31,6 +31,7 @@ import { auditedFiles, isAuditedView, strictFiles } from './checked-files.ts';
 import { FileRefusedError } from './file-refusals.ts';
 import { minPauseMs, OutputMeter } from './output-meter.ts';
 import { type LimitNote, noteLimit } from './limit-notes.ts';
+import { currentCommand, isServingCommand, reportChange } from './command-tracer.ts';
 
 /** A destination for a process's output: a pipe, a terminal or a log. */
 export interface OutputSink {
@@ -83,6 +84,8 @@ export interface SpawnOptions {
   readonly setUpMs?: number;
   /** The visitor's call that it helps to answer. Defaults to the one being received, or the parent's. */
   readonly call?: number | undefined;
+  /** The typed command that it belongs to. Defaults to the parent's. */
+  readonly command?: number;
 }
 
 /** The program that replaces a process's own, and the settings that change with it. */
@@ -128,6 +131,8 @@ export class Process {
   readonly startedAt: number;
   /** The visitor's call that it helps to answer, or 0. */
   readonly call: number;
+  /** The typed command that it belongs to, or 0. An interactive shell has its latest. */
+  command: number;
   /** Yields the exit code once the process has exited. */
   readonly exit = new Inbox<number>();
   exitCode: number | undefined;
@@ -187,6 +192,7 @@ export class Process {
     this.tty = spawn.tty ?? (spawn.stdout === undefined ? spawn.parent?.tty : undefined);
     this.startedAt = this.site.now;
     this.call = spawn.call ?? (machine.calls.current || (spawn.parent?.call ?? 0));
+    this.command = spawn.command ?? spawn.parent?.command ?? 0;
     this.address = this.site.register(this);
   }
 
@@ -326,16 +332,27 @@ export class Process {
       return;
     }
     // A server that shuts down gracefully first gets the requests that it has accepted.
-    if (this.cgroup !== undefined && this.program.onSigterm === 'handler')
+    if (this.cgroup !== undefined && this.program.onSigterm === 'handler') {
+      this.reportSignal();
       this.cgroup.requests.afterCurrent(() => this.handleSignal(signal));
-    else this.handleSignal(signal);
+    } else this.handleSignal(signal);
+  }
+
+  /** Reports a change if another command ends or signals it, unless it is a job on the laptop. */
+  private reportSignal(): void {
+    const sender = currentCommand();
+    if (sender === 0 || sender === this.command) return;
+    const isOnLaptop = this.machine.description.role === 'workstation' && !this.container;
+    // Ctrl-C and a hang-up arrive as messages of the command that has opened the session.
+    if (this.command === 0 || !(isOnLaptop || isServingCommand())) reportChange();
   }
 
   private handleSignal(signal: Signal): void {
     if (!this.isRunning) return;
     const isIgnored = this.ignoredSignals.includes(signal);
     if (!isIgnored) this.interruptOutput();
-    if ((!isIgnored && this.trap?.(signal)) || this.daemon?.signal?.(signal)) return;
+    if ((!isIgnored && this.trap?.(signal)) || this.daemon?.signal?.(signal))
+      return this.reportSignal();
     // A server installs its handler for SIGTERM even if it starts with that signal ignored.
     if (isIgnored && signal !== 'SIGTERM') return;
     const code = exitCodeOnSignal(signal, {
@@ -353,6 +370,7 @@ export class Process {
   /** Ends the process. If it is an init, the other processes of its container end too. */
   end(code: number, signal?: Signal): void {
     if (!this.isRunning) return;
+    this.reportSignal();
     this.exitCode = code;
     this.endedBy = signal;
     for (const timer of this.timers.values()) this.site.cancel(timer);
@@ -365,6 +383,7 @@ export class Process {
     this.daemon?.ended?.();
     if (this.daemon !== undefined) this.traceDaemon(false);
     for (const sink of this.ownSinks) sink.end();
+    if (this.command !== 0) this.machine.commands.settle(this);
     this.machine.reap(this);
     for (const listener of this.exitListeners) listener(this);
     this.exit.push(code);
@@ -374,13 +393,18 @@ export class Process {
   /** Called by the kernel only. */
   receive(event: ProcessEvent): void {
     try {
-      this.handleEvent(event);
+      if (this.command === 0 && this.tty === undefined) this.handleEvent(event);
+      else this.handleForCommand(event);
     } catch (problem) {
       // Exceeding a limit of Kubarium or of the engine is treated as running out of memory.
       if (problem instanceof LimitError) printPanic(this, problem);
       else if (!isOverflow(problem) || this.runner === undefined) throw problem;
       this.end(137, 'SIGKILL');
     }
+  }
+
+  private handleForCommand(event: ProcessEvent): void {
+    this.machine.commands.run(this.command, { process: this }, () => this.handleEvent(event));
   }
 
   private handleEvent(event: ProcessEvent): void {
@@ -407,6 +431,7 @@ export class Process {
 
   private run(): void {
     const { program } = this;
+    if (this.command !== 0) this.machine.programListener?.(this);
     if (program.start !== undefined) {
       this.traceDaemon(true);
       this.daemon = program.start(this);

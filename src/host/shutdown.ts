@@ -8,6 +8,7 @@ import { programWithOptions } from './options.ts';
 import { forceShutdown } from './sysrq.ts';
 import { claimRootIfStrict } from './privileges.ts';
 import { refuseUnauthorized } from './polkit.ts';
+import { reportChange } from './command-tracer.ts';
 
 function shutDown(process: Process, mode: ShutdownMode): number {
   const systemd = systemdOf(process.machine);
@@ -57,6 +58,7 @@ const shutdown = programWithOptions(
     const what = mode === 'off' ? 'Shutdown' : 'Reboot';
     const at = statusTime(process.site.clock + minutes * 60_000);
     process.printError(`${what} scheduled for ${at}, use 'shutdown -c' to cancel.\n`);
+    reportChange();
     process.machine.spawn({
       program: delayedShutdown(minutes, mode),
       args: [`/lib/systemd/${logindName}`],

@@ -20,6 +20,8 @@ export interface Connection {
   readonly isOpen: boolean;
   /** The visitor's call that it carries at present, or 0 (see `net/call-tracer.ts`). */
   call?: number;
+  /** The typed command whose messages it sends, or 0 (see `host/command-tracer.ts`). */
+  command?: number;
   /** @param note the packet's label in the cluster view, such as `GET /api/v1/pods`. */
   send(payload: unknown, note?: string): void;
   close(): void;

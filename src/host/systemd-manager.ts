@@ -12,6 +12,7 @@ import { type ActiveState, type JournalLine, Service } from './service.ts';
 import { installSysrq } from './sysrq.ts';
 import { loadUnit, type StartCommand, resolveStartCommand, type Unit } from './unit.ts';
 import { findUnit, setUnitEnabled, enabledUnits } from './unit-file.ts';
+import { reportChange } from './command-tracer.ts';
 
 const keptLines = 1_000;
 /** Upstream's DefaultTimeoutStopSec. */
@@ -85,6 +86,7 @@ export class Systemd {
     for (const [name, service] of this.services) {
       if (service.unit.source === undefined) continue;
       const unit = loadUnit(this.machine.files, name);
+      if (JSON.stringify(unit) !== JSON.stringify(service.unit)) reportChange();
       if (unit !== undefined) service.unit = unit;
       else if (service.process?.isRunning !== true) this.services.delete(name);
     }
@@ -180,6 +182,7 @@ export class Systemd {
   shutDown(mode: ShutdownMode): void {
     if (this.shutdown !== undefined) return;
     const { machine } = this;
+    reportChange();
     this.shutdown = { mode, killAt: machine.site.now + stopTimeoutMs };
     for (const service of this.services.values()) this.stop(service, () => undefined);
     for (const process of this.inContainers()) process.kill('SIGTERM');
@@ -342,6 +345,7 @@ export class Systemd {
 
   private enter(service: Service, state: ActiveState): void {
     if (service.state === state) return;
+    reportChange();
     service.state = state;
     service.changedAt = this.machine.site.clock;
     this.machine.site.trace({

@@ -326,8 +326,6 @@ export type FaultAction =
 export interface StepCost {
   /** The number of commands and faults that changed something. */
   readonly actions: number;
-  /** Set if a command may have made changes that cannot be counted. */
-  readonly isEstimate?: true;
   /** The number of objects written. One `apply` can write many. */
   readonly objects: number;
   /** Simulated seconds from the first action until it was solved. */

@@ -66,6 +66,10 @@ export const corrections = {
   newerDefaultRoles: '1.1.0',
   /** A task's goals must outlast the probes' thresholds, and in a repair the replacement of the Pods. */
   lastingRepairs: '1.1.0',
+  /** Goals read what a command ran and changed, instead of its text. */
+  commandEffects: '1.1.0',
+  /** Goals compare the paths of probes and hooks, and more quantities, by meaning. */
+  moreSpellings: '1.1.0',
 } as const satisfies Record<string, keyof typeof revisions>;
 
 export type Correction = keyof typeof corrections;

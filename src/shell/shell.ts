@@ -101,6 +101,7 @@ function* eachCommand(shell: Interpreter): Coroutine<number> {
 function* interact(process: Process, state: ShellState): Coroutine<number> {
   const shell = new Interpreter(process, state, process, true);
   const { tty } = process;
+  const { commands } = process.machine;
   const isRemote = !(tty instanceof Terminal);
   process.hasJobControl = true;
   state.isInteractive = true;
@@ -157,11 +158,14 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
     pending = pending === '' ? line : `${pending}\n${line}`;
     const script = tryParse(shell, pending);
     if (script === 'incomplete') continue;
-    if (pending.trim() !== '') state.history.push(pending);
+    const isCommand = pending.trim() !== '';
+    if (isCommand) {
+      state.history.push(pending);
+      process.command = commands.begin(pending);
+    }
     pending = '';
-    if (script === undefined) continue;
     try {
-      yield* shell.run(script);
+      if (script !== undefined) yield* shell.run(script);
     } catch (jump) {
       if (!(jump instanceof Jump)) throw jump;
       if (jump.kind === 'interrupt') state.status = jump.count;
@@ -169,6 +173,9 @@ function* interact(process: Process, state: ShellState): Coroutine<number> {
         if (shell.isBash && process.parent !== undefined) process.print(`${exitMessage}\n`);
         return jump.count;
       }
+    } finally {
+      commands.settle(process);
+      if (isCommand) commands.end(process.command, state.status);
     }
     wasInterrupted = false;
   }

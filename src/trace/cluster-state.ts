@@ -8,6 +8,7 @@ import type { Ms, TraceEntry } from '../kernel/index.ts';
 import { factsAfter, type MachineFacts } from './machine-facts.ts';
 import { recordOf } from './records.ts';
 import { isResetDone, type KubeadmRecord } from './setup-records.ts';
+import { currentRevision } from '../lib/corrections.ts';
 
 /** The state of a machine's hardware, which the API does not know. */
 export interface MachineState {
@@ -21,6 +22,8 @@ const initialState: MachineState = { isOn: false, isCableCut: false };
 export class ClusterState {
   /** The time of the last applied entry. */
   now: Ms = 0;
+  /** The revision of the history: see `hasCorrection`. Set it before the first entry. */
+  revision: number;
   /** All objects, by uid. */
   readonly objects = new Map<string, ApiObject>();
   /** The hardware of each machine that has appeared in the trace, by name. */
@@ -40,6 +43,7 @@ export class ClusterState {
   /** @param whole the state of all clusters, whose machines this one shares. */
   constructor(whole?: ClusterState) {
     this.now = whole?.now ?? 0;
+    this.revision = whole?.revision ?? currentRevision;
     this.hardware = whole?.hardware ?? new Map();
     this.facts = whole?.facts ?? new Map();
   }

@@ -51,6 +51,7 @@ export class MachineWatcher {
     this.watch = watch;
     this.sink = sink;
     if (watch.hasSsh) machine.reapListeners.add(this.onReaped);
+    if (watch.hasPrograms) machine.programListener = this.onProgram;
     if (watch.hasRootUse) machine.rootUseListener = this.onRootUse;
     if (watch.hasHttp) {
       stackOf({ machine }).path.socketTap = this.onPacket;
@@ -60,6 +61,7 @@ export class MachineWatcher {
   }
 
   stop(): void {
+    this.machine.programListener = undefined;
     this.machine.rootUseListener = undefined;
     this.machine.reapListeners.delete(this.onReaped);
     stackOf({ machine: this.machine }).path.socketTap = undefined;
@@ -134,7 +136,12 @@ export class MachineWatcher {
     return found;
   }
 
+  private readonly onProgram = ({ command, args, exitCode: code }: Process): void =>
+    this.report({ type: 'watched-program', command, args, code });
+
   private readonly onReaped = (process: Process): void => {
+    if (this.watch.hasPrograms && process.command !== 0 && process.container !== undefined)
+      this.onProgram(process);
     let ancestor = process.parent;
     while (ancestor !== undefined && ancestor.program.name !== 'sshd') ancestor = ancestor.parent;
     if (ancestor === undefined) return;

@@ -7,8 +7,13 @@ import type { Reason } from '../k8s/client/reason.ts';
 import type { TraceEntry } from '../kernel/index.ts';
 import type { SetupRecord } from './setup-records.ts';
 
+/** Names the typed command that caused a record. It is nested, so that it is not hashed. */
+export interface ByCommand {
+  readonly by?: { readonly command: number } | undefined;
+}
+
 /** A change of an object, as the API server stored it. */
-export interface WriteRecord extends InCluster {
+export interface WriteRecord extends InCluster, ByCommand {
   readonly type: 'write';
   readonly key: string;
   /** `create`, `update` or `delete`. After `delete` the object no longer exists. */
@@ -78,7 +83,7 @@ export interface EndedProgram {
 }
 
 /** A fault that was injected into a machine: `power off worker-1`. */
-export interface FaultRecord {
+export interface FaultRecord extends ByCommand {
   readonly type: 'fault';
   readonly what: string;
 }

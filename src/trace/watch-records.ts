@@ -9,6 +9,8 @@ export interface Watch {
   readonly hasSsh: boolean;
   /** Whether machines report `dropsOverlayFrom`. */
   readonly hasOverlay?: boolean;
+  /** Whether the programs of typed commands are reported. */
+  readonly hasPrograms?: boolean;
   /** Whether root's ssh logins from now on report what an ordinary user would need sudo for. */
   readonly hasRootUse?: boolean;
 }
@@ -64,6 +66,13 @@ export type WatchRecord =
   | ({ readonly type: 'watched-machine' } & WatchedMachine)
   /** A program that was started through ssh has ended. */
   | { readonly type: 'watched-ssh'; readonly args: readonly string[]; readonly code: number }
+  /** A typed command has started a program. With `code`, that has ended in a container. */
+  | {
+      readonly type: 'watched-program';
+      readonly command: number;
+      readonly args: readonly string[];
+      readonly code?: number | undefined;
+    }
   /** A root login has used root's rights without sudo. For a redirection, `args` are the shell's. */
   | {
       readonly type: 'watched-root-use';

@@ -267,7 +267,8 @@ export class SessionDirector extends DirectorQueries implements Director {
 
   async whatIfInputs(): Promise<WhatIfInputs> {
     await this.runner.seeking.whenIdle();
-    return whatIfInputs(this.runner.timeline);
+    const { timeline, host } = this.runner;
+    return whatIfInputs(timeline, host.engine?.observer.actions.commands);
   }
 
   async startWhatIf(before: number): Promise<void> {

@@ -25,6 +25,7 @@ import { bookKey, type KeptViews } from './kept-views/kept-views.ts';
 import { ViewRecorder } from './kept-views/view-recorder.ts';
 import { isNoteShown } from './shown-notes.ts';
 import type { ConsoleNoteRecord } from '../host/note-record.ts';
+import { revisionOf } from '../lib/corrections.ts';
 
 /** Conditions that stop an advance early. */
 export interface AdvanceLimits {
@@ -91,8 +92,9 @@ export class HistoryRecorder {
   viewRecorder: ViewRecorder | undefined;
   private lessonKind: LessonKind = 'sandbox';
 
-  constructor({ definition, epoch, lesson }: EngineOptions) {
+  constructor({ definition, epoch, lesson, book }: EngineOptions) {
     this.observer = new Observer(definition, epoch);
+    this.observer.cluster.revision = revisionOf(book);
     this.setLesson(lesson);
   }
 

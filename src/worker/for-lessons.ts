@@ -57,7 +57,7 @@ export type { Incident, IncidentCause } from '../lesson/incident/incident.ts';
 export { exams } from '../lesson/exams-data.ts';
 export type { PackContents, PackedLesson } from '../lesson/pack.ts';
 export { plainText, textOfSpan } from '../lesson/plain-text.ts';
-export { isReadOnlyCommand } from '../lesson/goals/read-only-commands.ts';
+export { isReadOnlyLine } from '../lesson/goals/read-only-commands.ts';
 export { resultOf, resultVersions, solvedStepsOf } from '../lesson/results/result.ts';
 export {
   copyNote,

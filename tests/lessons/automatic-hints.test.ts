@@ -1,7 +1,7 @@
 /** Tests, on a simulated cluster, when automatic hints appear and disappear. */
 import { describe, expect, it } from 'vitest';
 import { Learner } from '../../src/lesson/check/learner.ts';
-import { isLooking } from '../../src/lesson/progress/hints/action-log.ts';
+import { isLooking } from '../../src/lesson/goals/read-only-commands.ts';
 import { mainTerminal } from '../../src/world/index.ts';
 
 /** Starts a step with these hints. `type` and `wait` return the hints that are shown afterwards. */

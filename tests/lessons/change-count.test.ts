@@ -4,10 +4,10 @@ import { Learner } from '../../src/lesson/check/learner.ts';
 import { mainTerminal } from '../../src/world/index.ts';
 
 it.each([
-  ['kubectl get pods', 1, undefined],
-  ['ipmitool -H worker-1 power off', 3, true],
-  ['ssh worker-1 touch /root/notes', 1, true],
-])('`%s` and one write count as %i (estimate: %s)', (line, actions, isEstimate) => {
+  ['kubectl get pods', 1],
+  ['ipmitool -H worker-1 power off', 2],
+  ['ssh worker-1 touch /root/notes', 2],
+])('`%s` and one write count as %i', (line, actions) => {
   const learner = new Learner({
     id: 'count',
     minutes: 1,
@@ -23,5 +23,5 @@ it.each([
     learner.wait(3_000);
   }
   const { effort } = learner.view.steps[0];
-  expect([effort?.actions, effort?.isEstimate]).toEqual([actions, isEstimate]);
+  expect(effort?.actions).toBe(actions);
 });

@@ -8,11 +8,11 @@ import { UsedCommands } from '../../src/lesson/goals/used-commands.ts';
 import { EffortMeter } from '../../src/lesson/progress/effort-meter.ts';
 import { terminalName } from '../../src/lib/terminal/terminal-name.ts';
 import { CommandOutcomes } from '../../src/session/migration/command-outcomes.ts';
-import { recordOf } from '../../src/trace/records.ts';
 import { lastCommandOf } from '../../src/views/command-help/last-command.ts';
 import { observedPlayer } from '../../src/views/diagnosis/testing.ts';
 import { completeAt } from '../../src/views/queries/console-queries.ts';
 import type { Input } from '../../src/world/index.ts';
+import { CommandHistory } from '../../src/trace/command-history.ts';
 
 const { player, world } = observedPlayer();
 const { terminals } = world.observer;
@@ -132,12 +132,19 @@ it('a failure and a change belong to their own command, not to one typed meanwhi
   type(2, 'true', 'kubectl get pods -w');
   player.advance(5000);
   expect([...outcomes.failed]).toEqual([at]);
-  expect(effort.actions).toBe(1);
+  expect(effort.judgedActions).toBe(1);
 });
 
 it('a watch counts as tried while it runs, and as used when its terminal closes', () => {
   const used = new UsedCommands();
-  onEntry = (entry) => recordOf(entry) && used.handleRecord(recordOf(entry)!);
+  onEntry = (entry) => used.handleEntry(entry);
+  player.world.watch({
+    paths: [],
+    hasContainers: false,
+    hasHttp: false,
+    hasSsh: true,
+    hasPrograms: true,
+  });
   const watch = normalizeCommand(['kubectl', 'get', 'pods', '-w']) as CommandMeaning;
   type(2, 'kubectl get pods -w');
   type(1, 'true');
@@ -147,9 +154,11 @@ it('a watch counts as tried while it runs, and as used when its terminal closes'
 });
 
 it("a here-document does not take another terminal's line", () => {
+  const commands = new CommandHistory();
+  onEntry = (entry) => commands.handleEntry(entry);
   type(2, 'cat <<END');
   type(1, 'kubectl create cm c');
-  expect(lastChange(player.inputs, Infinity)?.text).toBe('kubectl create cm c');
+  expect(lastChange(commands, Infinity)?.text).toBe('kubectl create cm c');
 });
 
 it('a replay prints each terminal under a heading', () => {

@@ -8,6 +8,7 @@ import type { FabricMachine } from './fabric.ts';
 import type { NetEvent, PowerResponse, PowerVerb } from './net-event.ts';
 import { Flight } from './nic.ts';
 import type { LinkLayer } from './link-layer.ts';
+import { currentCommand } from '../command-tracer.ts';
 
 /** The machine that a BMC controls, and its network access. */
 export interface BmcHost extends LinkLayer {
@@ -43,12 +44,17 @@ export class Bmc {
       from: site.index,
       id: this.lastRequestId,
       verb,
+      command: currentCommand(),
       ...options,
     });
   }
 
   /** Called by the network stack for an incoming command. */
-  receive({ from, id, verb, isRoutine, target, size }: PowerCommand): void {
+  receive(message: PowerCommand): void {
+    this.station.machine.commands.run(message.command, { message }, () => this.answer(message));
+  }
+
+  private answer({ from, id, verb, isRoutine, target, size }: PowerCommand): void {
     const sender = this.station.machineOf(from);
     if (sender === undefined || !this.station.nic.accepts(sender, 0, this.isUnplugged)) return;
     const { machine } = this.station;
@@ -86,7 +92,12 @@ export class Bmc {
     const { machine, site } = this.station;
     if (verb === 'status') return true;
     if (!machine.hasPower && verb !== 'on' && verb !== 'off') return false;
-    if (!isRoutine) site.trace({ type: 'fault', what: `power ${verb} ${machine.name}` });
+    if (!isRoutine)
+      site.trace({
+        type: 'fault',
+        what: `power ${verb} ${machine.name}`,
+        by: { command: currentCommand() },
+      });
     if (verb === 'soft') systemdOf(machine)?.shutDown('off');
     else {
       if (verb !== 'on') machine.switchOff();

@@ -1,6 +1,7 @@
 import { cidrText, parseCidr } from './address.ts';
 import type { Device, FdbEntry, Neighbour, Route } from './device.ts';
 import { RouteTable } from './route-table.ts';
+import { beforeChange } from '../command-tracer.ts';
 
 /** A namespace's devices, addresses, routes and neighbours, as `ip` and `bridge` show them. */
 export class Links {
@@ -42,6 +43,14 @@ export class Links {
     return this.lastDevice + 1;
   }
 
+  snapshot(): string {
+    return JSON.stringify([
+      [...this.devices.values()],
+      this.routes,
+      [...this.neighbours.values(), ...this.fdb.values()].filter(({ isPermanent }) => isPermanent),
+    ]);
+  }
+
   /** Removes everything except the loopback device. */
   protected clearLinks(): void {
     for (const name of [...this.devices.keys()]) if (name !== 'lo') this.removeDevice(name);
@@ -51,6 +60,7 @@ export class Links {
   }
 
   addDevice(device: Omit<Device, 'index' | 'isUp' | 'addresses'>): Device {
+    beforeChange(this);
     this.lastDevice += 1;
     const added: Device = { ...device, index: this.lastDevice, isUp: true, addresses: [] };
     this.devices.set(added.name, added);
@@ -58,6 +68,7 @@ export class Links {
   }
 
   removeDevice(name: string): void {
+    beforeChange(this);
     const device = this.devices.get(name);
     if (device === undefined) return;
     this.devices.delete(name);
@@ -75,6 +86,7 @@ export class Links {
 
   /** Sets a device up or down. Of its routes, only those to its own subnets come back. */
   setDeviceUp(device: Device, isUp: boolean): void {
+    beforeChange(this);
     if (device.isUp === isUp) return;
     device.isUp = isUp;
     this.table.remove((route) => route.device === device.name && route.protocol !== 'kernel');
@@ -83,6 +95,7 @@ export class Links {
 
   /** Adds an address and the route to its subnet. */
   addAddress(name: string, ip: string, prefixLength: number): void {
+    beforeChange(this);
     const device = this.devices.get(name);
     if (device === undefined || this.local.has(ip)) return;
     device.addresses.push({ ip, prefixLength });
@@ -99,6 +112,7 @@ export class Links {
   }
 
   removeAddress(name: string, ip: string): void {
+    beforeChange(this);
     const device = this.devices.get(name);
     const at = device?.addresses.findIndex((address) => address.ip === ip) ?? -1;
     if (device === undefined || at < 0) return;
@@ -109,12 +123,14 @@ export class Links {
   }
 
   addRoute(route: Route): void {
+    beforeChange(this);
     this.table.add(route);
     this.changed();
   }
 
   /** Removes the routes to a destination, or only the one through `device`. */
   removeRoute(destination: string, device?: string): void {
+    beforeChange(this);
     this.table.remove(
       (route) => route.destination === destination && route.device === (device ?? route.device),
     );
@@ -127,6 +143,7 @@ export class Links {
 
   /** `ip neigh replace … lladdr … nud permanent`. */
   setNeighbour(neighbour: Neighbour): void {
+    beforeChange(this);
     this.neighbours.set(`${neighbour.device} ${neighbour.ip}`, neighbour);
     this.changed();
   }
@@ -139,6 +156,7 @@ export class Links {
   }
 
   unlearn(ip: string, device: string): void {
+    beforeChange(this);
     if (this.neighbours.delete(`${device} ${ip}`)) this.changed();
   }
 
@@ -147,11 +165,13 @@ export class Links {
   }
 
   setFdb(entry: FdbEntry): void {
+    beforeChange(this);
     this.fdb.set(`${entry.device} ${entry.mac}`, entry);
     this.changed();
   }
 
   removeFdb(mac: string, device: string): void {
+    beforeChange(this);
     if (this.fdb.delete(`${device} ${mac}`)) this.changed();
   }
 

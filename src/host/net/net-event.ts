@@ -16,7 +16,10 @@ export interface PowerResponse {
 }
 
 /** The fields of a packet that a TCP connection reads. */
-export type Segment = Pick<Packet, 'kind' | 'seq' | 'ack' | 'payload' | 'from' | 'site' | 'call'>;
+export type Segment = Pick<
+  Packet,
+  'kind' | 'seq' | 'ack' | 'payload' | 'from' | 'site' | 'call' | 'command'
+>;
 
 /** A segment of a brief connection. It goes directly to the peer connection, without hops. */
 export interface BriefSegment extends Segment {
@@ -59,6 +62,8 @@ export type NetEvent =
       readonly from: number;
       readonly id: number;
       readonly verb: PowerVerb;
+      /** The typed command that has sent it, or 0. */
+      readonly command: number;
       /** Whether it is a step of a program such as minikube, and so not a fault. */
       readonly isRoutine?: true;
       /** The hollow node or the zone to switch instead of the machine that hosts it. */

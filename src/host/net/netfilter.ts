@@ -12,6 +12,7 @@ import {
 } from './rule.ts';
 import type { ServiceConnection } from './service-connections.ts';
 import type { Tuple } from './tuple-map.ts';
+import { reportChange } from '../command-tracer.ts';
 
 /** The state of a packet as it passes one namespace's netfilter hooks. */
 export interface HookState {
@@ -155,6 +156,7 @@ export class Netfilter {
 
   /** Installs a firewall, or removes it. */
   setFirewall(firewall: Firewall | undefined): void {
+    if (this.firewall !== firewall) reportChange();
     this.firewall = firewall;
     this.isStrict ||= firewall !== undefined;
   }

@@ -1,6 +1,7 @@
 import { type Site, wordOf } from '../../kernel/index.ts';
 import { reportDrop } from './call-tracer.ts';
 import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
+import { reportChange } from '../command-tracer.ts';
 
 /** The description of packets in transit, for the trace. A connection uses one for all its packets. */
 export class Flight {
@@ -83,6 +84,7 @@ export class Nic {
 
   /** Unplugs the cable, or plugs it back in. */
   cut(isCut: boolean): void {
+    if (this.isCut !== isCut) reportChange();
     this.isCut = isCut;
     this.isSetDown = false;
     this.site.trace({ type: 'cable', machine: this.name, isCut });

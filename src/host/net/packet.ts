@@ -50,6 +50,8 @@ export interface Packet {
   readonly isBrief: boolean;
   /** The visitor's call that it belongs to, or 0. */
   readonly call: number;
+  /** The typed command that has sent it, or 0. */
+  readonly command: number;
   /** The program that sent the packet, if known. Used only by observers. */
   readonly sender?: string;
   /** Hops traced so far. */
@@ -99,6 +101,7 @@ export const blankPacket = (id: number, site: number): Packet => ({
   site,
   isBrief: false,
   call: 0,
+  command: 0,
   hops: 0,
   mark: 0,
 });

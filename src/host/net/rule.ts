@@ -1,5 +1,6 @@
 import { ruleText } from './iptables-save.ts';
 import type { Packet, Protocol } from './packet.ts';
+import { beforeChange } from '../command-tracer.ts';
 
 export type TableName = 'filter' | 'nat' | 'mangle' | 'raw';
 
@@ -93,6 +94,18 @@ export class Iptables {
     this.changed();
   }
 
+  snapshot(): string {
+    return JSON.stringify(
+      [...this.tables.values()].map((chains) =>
+        [...chains].map(([name, { policy, rules }]) => [
+          name,
+          policy,
+          rules.map((rule) => ruleText(rule)),
+        ]),
+      ),
+    );
+  }
+
   table(name: TableName): ReadonlyMap<string, Chain> {
     return this.tables.get(name) as Map<string, Chain>;
   }
@@ -103,6 +116,7 @@ export class Iptables {
 
   /** Creates a chain or replaces its rules, like `iptables-restore --noflush`. */
   setChain(table: TableName, name: string, rules: readonly IptablesRule[]): void {
+    beforeChange(this);
     const chains = this.tables.get(table) as Map<string, Chain>;
     chains.set(name, { ...chains.get(name), rules });
     this.changed();
@@ -110,16 +124,19 @@ export class Iptables {
 
   /** Replaces all chains of a table at once. */
   setTable(name: TableName, chains: ReadonlyMap<string, Chain>): void {
+    beforeChange(this);
     this.tables.set(name, new Map(chains));
     this.changed();
   }
 
   removeChain(table: TableName, name: string): void {
+    beforeChange(this);
     this.tables.get(table)?.delete(name);
     this.changed();
   }
 
   setPolicy(table: TableName, name: string, policy: 'ACCEPT' | 'DROP'): void {
+    beforeChange(this);
     this.tables.get(table)?.set(name, { policy, rules: this.chain(table, name)?.rules ?? [] });
     this.changed();
   }

@@ -249,6 +249,7 @@ export class NetStack {
       site: this.site.index,
       isBrief,
       call: connection.call,
+      command: connection.command,
       sender: connection.owner.program.name,
       hops: 0,
       mark: 0,
@@ -286,6 +287,7 @@ export class NetStack {
       site: index,
       to: connection.peer,
       call,
+      command: connection.command,
     };
     const packet: PacketInFlight = { id, what: note, flight: path.flight, call };
     const { netem } = namespace;
@@ -347,6 +349,7 @@ export class NetStack {
       site: this.site.index,
       to: event.from,
       call: event.call,
+      command: 0,
     };
     const flight = new Flight('tcp', { src: this.self.ip, dst: from?.ip ?? '' });
     this.deliverBrief(

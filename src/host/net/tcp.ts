@@ -17,6 +17,7 @@ import type { Flight } from './nic.ts';
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet, PacketKind } from './packet.ts';
 import { type TcpStatus, type TcpEffect, type TcpEvent, tcpChart } from './tcp-chart.ts';
+import { relayedCommand } from '../command-tracer.ts';
 
 /** The network namespace that a connection belongs to. */
 export interface ConnectionNamespace extends RoutedNamespace {
@@ -81,6 +82,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   readonly remote: Endpoint;
   readonly isBrief: boolean;
   call: number;
+  command = 0;
   /** Whether it reports that its call has arrived, or has yet to report the call's end. */
   private callRole: 'server' | 'caller' | undefined;
   /** The peer's connection id and site. They are 0 and -1 until its first packet arrives. */
@@ -208,6 +210,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   }
 
   send(payload: unknown, note = 'data'): void {
+    this.command ||= this.owner.command || relayedCommand(payload);
     const { value } = this.live;
     if (value === 'synSent' || value === 'synReceived') {
       this.waiting.push({ seq: 0, kind: 'DATA', payload, note });
@@ -291,17 +294,22 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
       this.server?.requests.flush(this);
       return this.step({ type: 'fin' });
     }
-    const { payload, call } = packet;
+    const { payload, call, command } = packet;
     this.namespace.stack.dataTap?.(this, payload);
     const isFromVisitor = this.callRole === 'server';
     if (this.callRole === 'caller') this.endCall(outcomeOf(payload));
     else if (isFromVisitor) this.owner.machine.calls.arrive(call, this.owner.pid);
     const workMs = this.server?.cpu.takeRequestMs(isFromVisitor) ?? 0;
-    if (workMs === 0) this.deliver(payload, call);
-    else this.server?.requests.add(this, workMs, () => this.deliver(payload, call));
+    if (workMs === 0) this.deliver(payload, call, command);
+    else this.server?.requests.add(this, workMs, () => this.deliver(payload, call, command));
   }
 
-  private deliver(payload: unknown, call: number): void {
+  private deliverForCommand(message: unknown, call: number, command: number): void {
+    this.owner.machine.commands.run(command, { message }, () => this.deliver(message, call, 0));
+  }
+
+  private deliver(payload: unknown, call: number, command: number): void {
+    if (command) return this.deliverForCommand(payload, call, command);
     if (this.handler === undefined) return;
     const { calls } = this.owner.machine;
     if (this.callRole === 'server') this.call = calls.current = call;

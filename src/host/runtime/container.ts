@@ -29,6 +29,7 @@ import { SharedCpu } from './resources/shared-cpu.ts';
 import type { Note } from '../../lib/notes/format.ts';
 import { RequestQueue } from '../request-queue.ts';
 import { noteResourceLimits } from './resources/start-notes.ts';
+import { reportChange } from '../command-tracer.ts';
 
 /** CRI's states. */
 export type ContainerState = 'created' | 'running' | 'exited';
@@ -368,6 +369,7 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
   private trace(): void {
     const { machine } = this.port;
     const { namespace, name, uid } = this.sandbox.config;
+    reportChange();
     machine.site.trace({
       type: this.port.standalone === undefined ? 'container' : 'standalone-container',
       machine: machine.name,

@@ -8,6 +8,7 @@ import type { Container, ContainerSandbox } from './container.ts';
 import { defaultPath } from '../login.ts';
 import { findExecutable } from './executables.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
+import { currentCommand } from '../command-tracer.ts';
 
 /** A command to run in a running container. */
 export interface ExecOptions {
@@ -63,6 +64,7 @@ export function startExec<S extends ContainerSandbox>(
     machine.spawn({
       ...found,
       setUpMs: runcExecMs,
+      command: currentCommand(),
       env: tty === undefined ? env : withTerminal(env),
       cwd,
       user: overrides?.user ?? config.user ?? (image.user === '' ? 'root' : image.user),

@@ -1,4 +1,5 @@
 import { type Image, imageIdOf, referenceOf } from './image.ts';
+import { reportChange } from '../command-tracer.ts';
 
 /** The images of one containerd namespace. An image can have several names. */
 export class ImageStore {
@@ -11,6 +12,7 @@ export class ImageStore {
 
   /** Adds an image as the CRI plugin does: under its tag, its digest and its id. */
   add(image: Image): void {
+    if (this.byName.get(referenceOf(image))?.digest !== image.digest) reportChange();
     for (const name of [referenceOf(image), imageIdOf(image), image.digest])
       this.byName.set(name, image);
   }
@@ -27,6 +29,7 @@ export class ImageStore {
 
   /** Removes an image with all its names. */
   remove(image: Image): void {
+    reportChange();
     for (const name of this.namesOf(image)) this.byName.delete(name);
   }
 }

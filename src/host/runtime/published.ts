@@ -5,6 +5,7 @@
  */
 import type { Machine } from '../machine.ts';
 import type { ImageRegistry } from './registry.ts';
+import { reportChange } from '../command-tracer.ts';
 
 /** A change to one key. If two machines change a key, the later change wins everywhere. */
 export interface PublishedEvent {
@@ -51,6 +52,7 @@ export class Published {
   publish(key: string, value: unknown): void {
     const { site } = this.machine;
     const event: PublishedEvent = { type: 'published', key, value, at: site.now, site: site.index };
+    reportChange();
     site.broadcast(this.address, event);
     this.receive(event);
   }

@@ -14,6 +14,7 @@ import { pullChart } from './pull-chart.ts';
 import { type ImageReference, fullNameOf, parseReference } from './reference.ts';
 import type { ImageRegistry } from './registry.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
+import { currentCommand } from '../command-tracer.ts';
 
 /** The result of a successful pull. */
 export interface PullResult {
@@ -120,8 +121,10 @@ export function startPull(
       dueAt: startedAt + resolveMs + downloadMs,
       sizeBytes: size,
     });
+  const command = currentCommand();
   const ended = (outcome: RuntimeResult<PullResult>): void => {
     trace(outcome.ok ? 'done' : 'failed');
+    if (outcome.ok && size > 0) machine.commands.reportChange(command);
     actor.stop();
     done(outcome);
   };

@@ -27,6 +27,7 @@ import { type PullResult, startPull } from './pull.ts';
 import { Sandbox } from './sandbox.ts';
 import { dropRemovedStandIns } from './stand-ins.ts';
 import { profileProblem } from './profiles.ts';
+import { reportChange } from '../command-tracer.ts';
 
 export interface RuntimeOptions {
   readonly registry: ImageRegistry;
@@ -347,6 +348,7 @@ export class ContainerRuntime {
     container.remove();
     this.logFiles.drop(logPath(container));
     this.machine.files.remove(logLink(container));
+    reportChange();
     this.containers.delete(id);
     const { uid } = container.sandbox.config;
     const { sandboxes, containers } = this.recordsOf(uid);

@@ -8,6 +8,7 @@ import type { PodNetworks, SandboxConfig } from './config.ts';
 import { pause } from './pause.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import { type SandboxEffect, type sandboxMachine, sandboxChart } from './sandbox-chart.ts';
+import { reportChange } from '../command-tracer.ts';
 
 /** The part of the runtime that a sandbox uses. */
 export interface SandboxPort {
@@ -154,6 +155,7 @@ export class Sandbox {
 
   private trace(state: string): void {
     const { machine } = this.port;
+    reportChange();
     machine.site.trace({
       type: 'sandbox',
       machine: machine.name,

@@ -21,6 +21,7 @@ import {
 import { RedisPersistence } from './redis-persistence.ts';
 import { redisDirectives } from './redis-settings.ts';
 import { formatArrayReply, isWrite, notSimulatedReply, RedisStore } from './redis-store.ts';
+import { reportChange } from '../../host/command-tracer.ts';
 
 /** A client's command with its arguments. */
 interface RedisCommand {
@@ -144,6 +145,7 @@ export class RedisServer {
   }
 
   private recordChange(): void {
+    reportChange();
     this.persistence.recordChange();
     this.scheduleSave();
   }

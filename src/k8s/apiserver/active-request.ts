@@ -26,6 +26,7 @@ import {
 } from './request-context.ts';
 import { routeOf } from './paths.ts';
 import { type RequestReport, userAccounts, userAgents } from './request-report.ts';
+import { currentCommand } from '../../host/command-tracer.ts';
 
 export type ApiReport = RequestReport<User, AccessAttributes>;
 
@@ -85,6 +86,7 @@ export class ActiveRequest implements StreamPort {
     this.context = {
       server,
       id,
+      command: currentCommand(),
       request,
       route,
       stream: this,

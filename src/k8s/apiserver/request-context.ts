@@ -105,6 +105,8 @@ export interface RequestStages {
 export interface RequestContext {
   readonly server: Server;
   readonly id: number;
+  /** The typed command that has sent the request, or 0. */
+  readonly command?: number;
   readonly request: ApiRequest;
   readonly route: Route;
   readonly stream: StreamPort;

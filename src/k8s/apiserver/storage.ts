@@ -119,6 +119,7 @@ export interface WriteNote {
   readonly user: string;
   readonly because: Reason | undefined;
   readonly request: number;
+  readonly by?: { readonly command: number } | undefined;
   readonly object: ApiObject;
 }
 
@@ -132,18 +133,19 @@ function beginWrite(
   const { stages } = context;
   if (stages.value === 'handling')
     assert(stages.send({ type: 'write' }), 'a request must reach storage');
-  const { server, user, request, id } = context;
+  const { server, user, request, id, command } = context;
+  const by = command ? { command } : undefined;
   const { because } = request;
-  return { site: server.site.index, key, verb, user: user.name, because, request: id, object };
+  return { site: server.site.index, key, verb, user: user.name, because, request: id, by, object };
 }
 
 /** Returns the trace record of a write, which the cluster view and "why?" use. */
 export function writeRecord(note: WriteNote, revision: number): TraceRecord {
-  const { key, verb, user, because, request } = note;
+  const { key, verb, user, because, request, by } = note;
   const object = verb === 'delete' ? note.object : atRevision(note.object, revision);
   // Only scalar fields are hashed, so the reason is also there as text.
   const text = formatReason(because);
-  return { type: 'write', key, verb, revision, user, text, because, request, object };
+  return { type: 'write', key, verb, revision, user, text, because, request, by, object };
 }
 
 /** Describes a write for the managedFields computation. */

@@ -28,6 +28,7 @@ import {
 } from './pending-requests.ts';
 import { type EtcdFlags, timingOf } from './start-up.ts';
 import { Transport } from './transport.ts';
+import { currentCommand } from '../../host/command-tracer.ts';
 
 /** The server that applies the log. */
 export interface StateMachine {
@@ -113,7 +114,11 @@ export class Replica {
   propose(command: RaftCommand, respond: AnswerCallback): void {
     const why = this.checkPromotion(command);
     if (why !== undefined) return respond(errorAnswer(why));
-    this.requests.propose(command, respond);
+    const typed = currentCommand();
+    this.requests.propose(command, (answer) => {
+      if (answer.type !== 'error') this.process.machine.commands.reportChange(typed);
+      respond(answer);
+    });
     this.processReady();
   }
 

@@ -11,7 +11,7 @@ import { recordOf } from '../../trace/records.ts';
 import { describeInput, type Fault, type Input } from '../../world/inputs/input.ts';
 import { faultForms } from '../../world/inputs/parse-fault.ts';
 import { isHeartbeat } from '../check/settled.ts';
-import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
+import { isReadOnlyLine } from '../goals/read-only-commands.ts';
 import { quote, withInput, writeCommand } from './shell-text.ts';
 
 export type Repetition =
@@ -59,9 +59,6 @@ interface Running {
 
 /** How long a command that is still running at the end of the session may take. */
 const lastCommandMs = 60_000;
-const otherReadOnly =
-  /^(clear|pwd|history|help|man|echo|exit|logout|grep|head|tail|less|ping|kubectl (version|api-resources|cluster-info|diff|auth can-i|config view)|helm (list|status|history)|docker (ps|images))\b/;
-const mayWrite = /[>;&]|\b(tee|xargs|sh|bash)\b|^curl\b.* (-\w*[XdoOT]|--(data|output|request))/;
 
 const componentUser = /^system:(kube-|node:|apiserver|serviceaccount:kube-)/;
 
@@ -225,8 +222,9 @@ class ActionRecorder {
 const interactive =
   /^((minikube )?ssh( -\w+)*( \S+)?|bash|sh|cat\s*>.*)$|\s(-it|-ti|-i|--stdin)\b.*\b(ba|a)?sh$|\bkubeadm (reset|upgrade)\b/;
 
-const onlyReads = (command: string): boolean =>
-  (isReadOnlyCommand(command) || otherReadOnly.test(command)) && !mayWrite.test(command);
+/** A later command may need the effect of `cd` or `helm repo update`. */
+const onlyReads = (line: string): boolean =>
+  /^ping [^>;&|]*$/.test(line) || (isReadOnlyLine(line) && !/\b(cd|repo update)\b/.test(line));
 
 function isConcurrent(running: Running, terminal: string): boolean {
   const { edits, continued, isOverlapped = false, isUnfinished = false } = running;

@@ -1,7 +1,7 @@
 /** An attempt at a step: a reject, a mutant, or clicking the step's buttons. */
 import { actionText } from '../course.ts';
 import type { PlacedAction, LessonSource, Reject } from '../read/index.ts';
-import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
+import { isReadOnlyLine } from '../goals/read-only-commands.ts';
 import type { Click } from './click.ts';
 import type { StepSnapshot } from './lesson-evaluator.ts';
 import { writtenVisitors } from '../visitors-action.ts';
@@ -63,7 +63,7 @@ export function isFirstSolution(
   { step, clicks, isReading }: Attempt,
 ): boolean {
   const doing = (all: readonly string[]): string =>
-    all.filter((one) => !isReadOnlyCommand(one)).join('\n');
+    all.filter((one) => !isReadOnlyLine(one)).join('\n');
   const solution = (firstSolution(source)[step] ?? []).map(formatAction);
   return isReading === true && doing(clicks.map(({ words }) => words)) === doing(solution);
 }

@@ -1,6 +1,6 @@
 /** Makes a beginner's mistakes from a seed, by altering a lesson's solutions. */
 import { fnv1a } from '../../kernel/fnv.ts';
-import { isLooking } from '../progress/hints/action-log.ts';
+import { isLooking } from '../goals/read-only-commands.ts';
 import type { LessonSource, PlacedAction } from '../read/index.ts';
 import { firstSolution } from './attempts.ts';
 

@@ -84,8 +84,8 @@ export function explainCommandRule(
   const { used, max } = rule;
   const forbidden = forbiddenAmong(commands, rule);
   if (forbidden !== undefined) return { is: 'used', actual: forbidden, want: noValue };
-  if (effort.actions > max) {
-    return { is: 'too-many', actual: String(effort.actions), want: `<= ${max}` };
+  if (effort.judgedActions > max) {
+    return { is: 'too-many', actual: String(effort.judgedActions), want: `<= ${max}` };
   }
   const missing = used.find(({ meaning }) => !commands.hasWorked(meaning));
   return missing && { is: 'unused', actual: noValue, want: missing.text };

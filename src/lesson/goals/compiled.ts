@@ -71,14 +71,14 @@ export function compileLesson(lesson: Lesson): CompiledLesson {
   const kinds = new Set(scope.kinds);
   const allGoals = steps.flatMap(({ goals, earlierGoals }) => goals.concat(...earlierGoals));
   for (const goal of allGoals) for (const kind of goal.kinds) kinds.add(kind);
+  const hasPrograms = allGoals.some(({ test }) => test.type === 'history');
   const watch = {
     paths: [...scope.paths].toSorted(),
     ...(scope.readsOverlay && { hasOverlay: true }),
     hasContainers: kinds.has(containerKind),
     hasHttp: kinds.has(callKind),
-    hasSsh:
-      (kinds.has(lineKind) && kinds.has(machineKind)) ||
-      allGoals.some(({ test }) => test.type === 'history'),
+    hasSsh: (kinds.has(lineKind) && kinds.has(machineKind)) || hasPrograms,
+    hasPrograms,
   };
   const isWatched =
     scope.readsOverlay ||

@@ -6,79 +6,55 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { isLearnerUser } from '../../lib/learner-user.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
-import type { InputRecord, WriteRecord } from '../../trace/records.ts';
-import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
+import { recordOf } from '../../trace/records.ts';
 import type { StepCost } from '../lesson.ts';
-
-/** Matches commands that act on another machine or inside a container. */
-const remoteCommand =
-  /\b(ssh|exec|attach|debug|ipmitool|cell (restart|power)|minikube (start|stop|delete))\b/;
-/** Matches commands whose count is inexact: an edit over ssh is not traced, and ipmitool also counts as a fault. */
-const inexactCommand = /\b(ssh|scp|exec|attach|debug|kubectl cp|git push|ipmitool)\b/;
-/** The types of trace records that count as a change made by such a command. */
-const remoteChangeTypes: ReadonlySet<string> = new Set([
-  'power',
-  'cable',
-  'unit',
-  'daemon',
-  'container',
-  'inventory',
-]);
-
-interface RunningCommand {
-  readonly at: Ms;
-  readonly terminal: string;
-  readonly isInside: boolean;
-  readonly onlyReads: boolean;
-  isCounted: boolean;
-}
+import { changeOf, CommandHistory } from '../../trace/command-history.ts';
+import { EarlierActionCount } from '../goals/earlier-command-rules.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 export class EffortMeter {
-  /** The number of actions that changed something, including the running command. */
-  actions = 0;
-  private isEstimate = false;
+  /** The number of actions that changed the cluster or a machine, including the running command. */
+  private actions = 0;
+  private readonly earlier: EarlierActionCount | undefined;
   private readonly touched = new Set<string>();
   private firstAt: Ms | undefined;
-  /** The running command of each terminal, oldest first. */
-  private commands: RunningCommand[] = [];
+  private readonly commands = new CommandHistory();
+  private readonly counted = new Set<number>();
   private readonly unready = new Set<string>();
   private unreadySince: Ms;
   private unreadyMs = 0;
 
   constructor(begunAt: Ms, cluster: ClusterState) {
     this.unreadySince = begunAt;
+    if (!hasCorrection(cluster.revision, 'commandEffects')) this.earlier = new EarlierActionCount();
     for (const kind of Object.keys(readiness)) {
       for (const object of cluster.of(kind).values()) this.updateReadiness(object, false);
     }
   }
 
-  handleEntry({ at, record }: TraceEntry): void {
-    const { type } = record;
-    if (type === 'write') {
-      const { user, object, verb } = record as unknown as WriteRecord;
-      this.advanceTo(at);
-      this.updateReadiness(object, verb === 'delete');
-      if (!isLearnerUser(user)) return;
-      this.touched.add(object.metadata.uid);
-      this.count(at);
-    } else if (type === 'input') {
-      const { what: line, on } = record as unknown as InputRecord;
-      this.isEstimate ||= inexactCommand.test(line);
-      const onlyReads = isReadOnlyCommand(line.replace(/^k /, 'kubectl '));
-      this.commands.push({
-        at,
-        ...on,
-        isInside: remoteCommand.test(line),
-        onlyReads,
-        isCounted: false,
-      });
-    } else if (type === 'prompt') {
-      if (record['isAtPrompt'] === true)
-        this.commands = this.commands.filter(({ terminal }) => terminal !== record['terminal']);
-    } else if (type === 'fault') {
-      this.actions += 1;
-      this.firstAt ??= at;
-    } else if (remoteChangeTypes.has(type) && this.running?.isInside === true) this.count(at);
+  /** The number of actions that `history.max` limits. */
+  get judgedActions(): number {
+    return this.earlier?.actions ?? this.actions;
+  }
+
+  handleEntry(entry: TraceEntry): void {
+    const { at } = entry;
+    this.earlier?.handleEntry(entry);
+    this.commands.handleEntry(entry);
+    const change = changeOf(entry);
+    if (change?.scope === 'system' && !this.counted.has(change.command)) {
+      this.counted.add(change.command);
+      this.count(this.commands.get(change.command)?.at ?? at);
+    }
+    const record = recordOf(entry);
+    if (record?.type === 'fault' && !record.by?.command) this.count(at);
+    if (record?.type !== 'write') return;
+    this.advanceTo(at);
+    this.updateReadiness(record.object, record.verb === 'delete');
+    if (change === undefined && !isLearnerUser(record.user)) return;
+    this.touched.add(record.object.metadata.uid);
+    // A real kubectl or a dashboard writes without a typed command.
+    if (change === undefined) this.count(at);
   }
 
   /** Returns the cost up to `now`. */
@@ -86,25 +62,15 @@ export class EffortMeter {
     const unready = this.unreadyMs + (this.unready.size > 0 ? now - this.unreadySince : 0);
     return {
       actions: this.actions,
-      ...(this.isEstimate && { isEstimate: true }),
       objects: this.touched.size,
       seconds: seconds(now - (this.firstAt ?? now)),
       unreadySeconds: seconds(unready),
     };
   }
 
-  /** The command that a change is attributed to: the newest one that does more than watch. */
-  private get running(): RunningCommand | undefined {
-    return this.commands.findLast(({ onlyReads }) => !onlyReads) ?? this.commands.at(-1);
-  }
-
-  /** Counts an action. A command counts once, however much it changes. */
   private count(at: Ms): void {
-    const { running } = this;
-    if (running?.isCounted === true) return;
-    if (running !== undefined) running.isCounted = true;
     this.actions += 1;
-    this.firstAt ??= running?.at ?? at;
+    this.firstAt ??= at;
   }
 
   private advanceTo(now: Ms): void {

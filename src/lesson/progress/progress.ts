@@ -41,6 +41,7 @@ import { faultInput } from '../action-inputs.ts';
 import { actionText } from '../course.ts';
 import { VisitorTracker } from '../goals/visitors/visitor-tracker.ts';
 import { allowsVisitors, lockedTargets, scriptedVisitors } from '../lesson-visitors.ts';
+import { changeOf } from '../../trace/command-history.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
 export const setupRun = 0;
@@ -168,6 +169,9 @@ export class Progress {
       this.variables.endRemoteProgram(watched.args);
       return this.change(entry.at, lineKind);
     }
+    const isOfCommand =
+      watched?.type === 'watched-program' || (entry.record.type === 'command' && changeOf(entry));
+    if (isOfCommand && this.watch?.hasPrograms) return this.change(entry.at, lineKind);
     if (watched?.type === 'watched-machine') {
       this.variables.updateMachine(watched);
       for (const kind of [machineKind, containerKind]) this.change(entry.at, kind);
@@ -302,7 +306,7 @@ export class Progress {
       parts: this.compiled.parts,
       isLegacy: edition === undefined,
       effort: new EffortMeter(at, cluster),
-      commands: new UsedCommands(),
+      commands: new UsedCommands(cluster.revision),
       calls: this.compiled.kinds.has(callKind) ? new RequestLog(cluster) : undefined,
     };
     this.stepLookUp = context.lookUp;

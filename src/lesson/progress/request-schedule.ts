@@ -2,7 +2,9 @@
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { isLearnerUser } from '../../lib/learner-user.ts';
 import { recordOf } from '../../trace/records.ts';
-import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
+import { outdatesRequests } from '../goals/earlier-command-rules.ts';
+import { changeOf, commandReportOf } from '../../trace/command-history.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 /** The time that a change gets to take effect before the requests are sent. */
 export const requestDelayMs: Ms = 1_000;
@@ -13,7 +15,7 @@ const maxRoundsAfterChanges = 15;
 
 const routingKinds: ReadonlySet<string> = new Set(['Pod', 'EndpointSlice', 'Service', 'Ingress']);
 
-/** Whether an entry shows a prompt. Inside `ssh` or `kubectl exec`, that is the only sign of a command. */
+/** Whether an entry shows a prompt, also inside `ssh` or `kubectl exec`. */
 export const showsPrompt = ({ record }: TraceEntry): boolean =>
   record.type === 'terminal' && /[$#] $/.test(String(record['text']).slice(-2));
 
@@ -25,6 +27,13 @@ export class RequestSchedule {
   private roundsAfterChanges = 0;
   /** The command that is running in each terminal. */
   private readonly commands = new Map<string, string>();
+  /** The running commands that have changed something. */
+  private readonly changing = new Set<number>();
+  private readonly readsEffects: boolean;
+
+  constructor(revision: number) {
+    this.readsEffects = hasCorrection(revision, 'commandEffects');
+  }
 
   /** When the next round is due; Infinity if only a change can cause one. */
   get dueAt(): Ms {
@@ -53,7 +62,16 @@ export class RequestSchedule {
   /** Processes an entry. Returns whether the learner may have changed the application with it. */
   handleEntry(entry: TraceEntry): boolean {
     const { at } = entry;
+    const report = commandReportOf(entry);
     if (showsPrompt(entry) || entry.record.type === 'visit') this.restart(at);
+    const change = changeOf(entry);
+    if (change !== undefined) this.changing.add(change.command);
+    // Only the first change on a machine is reported, so the end stands for the later ones.
+    const endsChange = report?.step === 'end' && this.changing.delete(report.command);
+    if (this.readsEffects && (change !== undefined || endsChange)) {
+      this.postpone(at);
+      return true;
+    }
     const record = recordOf(entry);
     switch (record?.type) {
       case 'input':
@@ -73,13 +91,13 @@ export class RequestSchedule {
     }
   }
 
-  /** Schedules a round after a command. Returns whether that may have changed something. */
+  /** Schedules a round after a command. Returns whether its text outdates the outcomes. */
   private endCommand(at: Ms, terminal: string): boolean {
     const command = this.commands.get(terminal);
     if (command === undefined) return false;
     this.commands.delete(terminal);
     this.restart(at);
-    return /[>|;&]/.test(command) || !isReadOnlyCommand(command.replace(/^k /, 'kubectl '));
+    return !this.readsEffects && outdatesRequests(command);
   }
 
   private restart(at: Ms): void {

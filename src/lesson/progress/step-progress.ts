@@ -1,7 +1,5 @@
 /** Tracks one step of a lesson, from the time when the learner started it. */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import { recordOf } from '../../trace/records.ts';
-import { watchRecordOf } from '../../trace/watch-records.ts';
 import type { CompiledStep } from '../goals/compiled.ts';
 import type { GoalView, StepCost, PredictionView, QuizView } from '../lesson.ts';
 import { QuizProgress } from './quiz-progress.ts';
@@ -89,12 +87,9 @@ export class StepProgress {
     const { effort, commands, calls } = this.context;
     // A prediction may still depend on requests after the goals are met.
     if (this.solvedAt !== undefined) return this.isPredicting && calls?.handleEntry(entry) === true;
-    const watched = watchRecordOf(entry);
-    if (watched?.type === 'watched-ssh') commands.end(watched);
     effort.handleEntry(entry);
     this.automaticHints.handleEntry(entry);
-    const record = recordOf(entry);
-    if (record !== undefined) commands.handleRecord(record);
+    commands.handleEntry(entry);
     return calls?.handleEntry(entry) === true;
   }
 

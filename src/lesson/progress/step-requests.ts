@@ -17,7 +17,7 @@ export class StepRequests {
   private readonly state: ClusterState;
   /** The goals that must be met first: all others, except those that need a `request` goal. */
   private readonly prerequisites: GoalProgress[] = [];
-  private readonly schedule = new RequestSchedule();
+  private readonly schedule: RequestSchedule;
   /** The round that still lacks an outcome. */
   private round: RequestRound | undefined;
   private sentAt: Ms | undefined;
@@ -31,6 +31,7 @@ export class StepRequests {
   ) {
     this.active = active;
     this.state = state;
+    this.schedule = new RequestSchedule(state.revision);
     const later = new Set<string>();
     for (const progress of all) {
       const { id, needs, about } = progress.goal;

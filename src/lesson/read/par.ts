@@ -1,8 +1,8 @@
 /**
- * Derives the par of each step from the solutions: the fewest actions that solve it. `lesson check`
- * compares it with the changes that the solutions really make.
+ * Derives the par of each step from the solutions: the fewest actions that solve it. The solutions
+ * have not run, so a line counts unless its text shows that it leaves the cluster as it is.
  */
-import { isReadOnlyCommand } from '../goals/read-only-commands.ts';
+import { isReadOnlyLine, splitCommands } from '../goals/read-only-commands.ts';
 import type { PlacedAction, Proofs } from './proofs.ts';
 
 /** The par of each step, by id. */
@@ -19,15 +19,15 @@ export function parOf({ solutions }: Pick<Proofs, 'solutions'>): Par {
   return par;
 }
 
-/** Whether an action changes the cluster. Editing files in the home directory does not. */
-const isChanging = (action: PlacedAction): boolean => {
-  if ('fault' in action) return true;
-  if (!('command' in action)) return false;
-  if (/\bhelm (install|upgrade|rollback|uninstall)\b|\bgit push\b/.test(action.command))
-    return true;
-  return (
-    /\b(kubectl|ssh|ipmitool|cell (restart|power)|minikube (start|stop|delete|tunnel|addons (en|dis)able))\b/.test(
-      action.command,
-    ) && !isReadOnlyCommand(action.command)
+/** Matches the commands that change only the laptop's files or its shell. */
+const localCommand =
+  /^(sed|yq|tee|printf|cp|mv|rm|mkdir|touch|chmod|tar|openssl|export|alias|git(?!.* push)|helm (repo|create|pull)|kubectl config)\b|^\w+=\S*$| --dry-run(?!=none)/;
+const hereDocument = /<<-? *['"]?(\w+)['"]?(.*)\n[^]*?\n\1$/gm;
+
+function isChanging(action: PlacedAction): boolean {
+  if (!('command' in action)) return 'fault' in action;
+  return splitCommands(action.command.replace(hereDocument, '$2')).some(
+    (command) =>
+      !localCommand.test(command) && !isReadOnlyLine(command.replace(/>>? *[^\s"']+ *$/, '')),
   );
-};
+}

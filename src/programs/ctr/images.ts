@@ -15,6 +15,7 @@ import {
 import type { Coroutine } from '../../kernel/index.ts';
 import { type CtrCall, CtrError, formatRows } from './call.ts';
 import { standInLabels } from '../../host/runtime/stand-ins.ts';
+import { reportChange } from '../../host/command-tracer.ts';
 
 /** Returns the media type and the digest of the blob that an image's names point to. */
 export const targetOf = ({ digest, manifestDigest }: Image): readonly [string, string] =>
@@ -38,6 +39,7 @@ export function storeImage(call: CtrCall, name: string, image: Image): void {
     typeof parsed === 'string' || name === image.digest
       ? image
       : renameImage(image, parsed.repository, parsed.tag ?? image.tag);
+  reportChange();
   store.byName.set(name, named);
   // The CRI plugin adds the id as a name to every image in its namespace.
   if (store === call.runtime.images) store.byName.set(image.digest, named);
@@ -172,8 +174,10 @@ export function tagImage(call: CtrCall): string {
 /** Removes only the given names. An image stays for as long as it has another one. */
 export function removeImages(call: CtrCall): string {
   for (const name of call.words.operands) {
-    if (storeOf(call).byName.delete(name)) call.process.print(`${name}\n`);
-    else call.process.printError(`WARN[0000] ${name}: image not found\n`);
+    if (storeOf(call).byName.delete(name)) {
+      reportChange();
+      call.process.print(`${name}\n`);
+    } else call.process.printError(`WARN[0000] ${name}: image not found\n`);
   }
   return '';
 }

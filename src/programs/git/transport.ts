@@ -5,6 +5,7 @@ import { type HttpResponse, httpRequest, isHttpResponse } from '../../host/net/h
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type Commit, parseJson } from './objects.ts';
+import { reportChange } from '../../host/command-tracer.ts';
 
 export const gitServerHost = 'git.example.com';
 export const sampleRepositoryUrl = 'https://git.example.com/team/shop.git';
@@ -77,6 +78,7 @@ export class RemoteRepository {
 
   *push(request: PushRequest): Coroutine {
     yield* this.call('git-receive-pack', request);
+    reportChange();
   }
 
   private *call(path: string, body?: object): Coroutine<unknown> {

@@ -48,6 +48,7 @@ export class HeyClient {
     this.process = process;
     this.options = options;
     const rate = options.workers * options.ratePerWorker || maxVisitorRate;
+    process.machine.commands.reportChange(process.command, 'workspace');
     this.stream = openVisitorStream(process, options.url, rate);
   }
 

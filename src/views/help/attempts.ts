@@ -1,12 +1,10 @@
 /** Tells attempts at a task from looking around. */
-import { isLooking } from '../../lesson/progress/hints/action-log.ts';
+import { isLooking } from '../../lesson/goals/read-only-commands.ts';
 import type { UserAction } from '../observer/user-actions.ts';
 
-export const isAttempt = ({ type, text, written }: UserAction): boolean =>
-  type !== 'line' || written.length > 0 || !isLooking(text);
+export const isChange = ({ type, hasChanged }: UserAction): boolean =>
+  type === 'line' ? hasChanged === true : type !== 'visit';
 
-/** Whether an attempt may have changed something. A request only tests. */
-export const isChange = (action: UserAction): boolean =>
-  isAttempt(action) &&
-  action.type !== 'visit' &&
-  !/\b(curl|wget|nslookup|ping)\b/.test(action.text);
+/** A line that failed or had no effect is an attempt too, unless it was meant to look. */
+export const isAttempt = (action: UserAction): boolean =>
+  action.type !== 'line' || isChange(action) || !isLooking(action.text);

@@ -1,7 +1,7 @@
 /** The messages that compare the learner's last command with those that the task prints. */
 import { mayMean } from '../../lib/near-miss.ts';
 import { parseTerminalComment } from '../../lib/terminal/terminal-name.ts';
-import { isLooking } from '../../lesson/progress/hints/action-log.ts';
+import { isLooking } from '../../lesson/goals/read-only-commands.ts';
 import { namesIn, withNames } from '../../lesson/read/names.ts';
 import type { Block } from '../../lesson/words.ts';
 import { isAttempt } from './attempts.ts';

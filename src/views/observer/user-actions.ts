@@ -3,6 +3,7 @@ import type { ScreenRecord } from '../../host/screen-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import { visitOf } from '../../programs/browser/record.ts';
 import { recordOf } from '../../trace/records.ts';
+import { changeOf, CommandHistory, commandReportOf } from '../../trace/command-history.ts';
 
 export interface UserAction {
   readonly at: Ms;
@@ -12,15 +13,20 @@ export interface UserAction {
   readonly terminal?: string;
   /** The exit status of a line in an inner shell is not recorded, so such a line is always `done`. */
   state: 'running' | 'done' | 'failed';
-  /** The uids of the objects that the user wrote while this was the latest action. */
+  /** The uids of the objects that it wrote. A write without a command belongs to the latest action. */
   readonly written: string[];
+  /** Set once a line has changed an object, a machine or a file. */
+  hasChanged?: true;
 }
 
 const maxActions = 200;
 const maxWritten = 100;
 
 export class UserActions {
+  readonly commands = new CommandHistory();
   private actions: UserAction[] = [];
+  /** The line of each typed command. Pasted commands share one. */
+  private readonly lines = new Map<number, UserAction | undefined>();
 
   since(start: Ms): readonly UserAction[] {
     return this.actions.filter(({ at }) => at >= start);
@@ -30,8 +36,18 @@ export class UserActions {
     const { at } = entry;
     const record = recordOf(entry);
     const visit = visitOf(entry);
+    this.commands.handleEntry(entry);
+    const report = commandReportOf(entry);
+    if (report?.step === 'begin')
+      this.lines.set(
+        report.command,
+        this.actions.findLast(({ type }) => type === 'line'),
+      );
+    const change = changeOf(entry);
+    const line = change && this.lines.get(change.command);
+    if (line !== undefined) line.hasChanged = true;
     if (record?.type === 'write') {
-      const written = this.actions.at(-1)?.written;
+      const written = (line ?? this.actions.at(-1))?.written;
       if (written && written.length < maxWritten && !record.user.startsWith('system:'))
         written.push(record.object.metadata.uid);
     } else if (record?.type === 'input') this.startLine(at, record.what, record.on.terminal);

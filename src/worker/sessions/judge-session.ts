@@ -13,6 +13,8 @@ import { migrateSession } from './migrate-session.ts';
 import { isInLessonWorld } from '../../lesson/lesson-world.ts';
 import { withEarlierValues } from '../../lesson/earlier-values.ts';
 import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
+import { CommandHistory } from '../../trace/command-history.ts';
+import { revisionOf } from '../../lib/corrections.ts';
 
 /** A session of another task earns nothing, and neither does one in which a solution was shown. */
 export function judgeSession(
@@ -35,6 +37,8 @@ export function judgeSession(
   } = migrateSession(session, (history) => {
     const judge = new TaskJudge(task, edition);
     const tracker = new HabitTracker(taskInEdition(task, edition), session.inputs);
+    judge.cluster.revision = revisionOf(history.book);
+    const commands = new CommandHistory();
     const missing: Condition[] = [];
     let hasBegun = false;
     const opened: HeadlessEngine = new HeadlessEngine({
@@ -47,11 +51,12 @@ export function judgeSession(
         }
         judge.handleEntry(entry);
         tracker.handleEntry(entry);
+        if (hasBegun) commands.handleEntry(entry);
       },
     });
     const { watch } = judge.progress;
     opened.world.watch(watch && { ...watch, hasRootUse: true });
-    return Object.assign(opened, { judge, tracker, missing });
+    return Object.assign(opened, { judge, tracker, missing, commands });
   });
   engine.advance(Math.max(session.until, begunAt, played.inputs.at(-1)?.at ?? 0, engine.now));
   engine.tracker.handIn();
@@ -59,7 +64,7 @@ export function judgeSession(
   const habits = engine.tracker.habits({ points, goals }, engine.world);
   return {
     points,
-    goals: goals.map((goal) => withLine(goal, played)),
+    goals: goals.map((goal) => withLine(goal, engine.commands)),
     ...(edition && { edition }),
     ...(isHistorySame !== undefined && { isHistorySame }),
     ...(engine.missing.length > 0 && { missingConditions: engine.missing }),
@@ -68,9 +73,9 @@ export function judgeSession(
 }
 
 /** Adds the last command before a goal was lost or changed that can have caused it. */
-function withLine(goal: GoalScore, { inputs }: SessionFile): GoalScore {
+function withLine(goal: GoalScore, commands: CommandHistory): GoalScore {
   const { moment } = goal;
   if (moment === undefined || moment.is === 'end') return goal;
-  const line = lastChange(inputs, moment.at);
+  const line = lastChange(commands, moment.at);
   return line === undefined ? goal : { ...goal, moment: { ...moment, line } };
 }

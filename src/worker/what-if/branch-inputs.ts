@@ -5,13 +5,12 @@ import { isMove, scriptedTimes, type TimelineEntry } from '../../session/timelin
 import { describeInput, type Input } from '../../world/inputs/input.ts';
 import { type BranchHistory, firstDifference } from '../playback/branches.ts';
 import type { ListedInput } from './comparison.ts';
+import { isReadOnlyLine } from '../../lesson/goals/read-only-commands.ts';
+import { type CommandHistory, hasChanged } from '../../trace/command-history.ts';
 
 export interface BranchInput extends ListedInput {
   readonly input: Input;
 }
-
-const readOnlyCommand =
-  /^(?:k(?:ubectl)? (?:get|describe|logs|top|explain|events|rollout (?:status|history))|ls|cat|clear|pwd)(?: [^|;&>\n]*)?$/;
 
 /** Whether an entry ends the learner's own work on a step of a lesson. */
 export const isStepBoundary = (entry: TimelineEntry): boolean =>
@@ -35,7 +34,8 @@ export function inputsFrom({ inputs: entries }: BranchHistory, first: number): B
     const { at, input } = entry;
     const isScripted = scripted.has(at);
     const what = isScripted ? '' : labelOf(input);
-    return { index, at, input, what, isScripted, isReadOnly: readOnlyCommand.test(what) };
+    const isReadOnly = input.type === 'line' && what !== '' && isReadOnlyLine(input.text);
+    return { index, at, input, what, isScripted, isReadOnly };
   });
 }
 
@@ -51,6 +51,15 @@ export function laterInputs(
     inputs: inputsFrom(original, first).filter(({ at }) => at < (boundary ?? Infinity)),
     until: boundary ?? original.until,
   };
+}
+
+/** Replaces the guess from a line's text by what it did, if it has succeeded or changed something. */
+export function withEffect(listed: BranchInput, commands: CommandHistory | undefined): BranchInput {
+  const { at, input } = listed;
+  const command = input.type === 'line' ? commands?.findTyped(at, input.text) : undefined;
+  if (command === undefined) return listed;
+  if (hasChanged(command)) return { ...listed, isReadOnly: false };
+  return command.status === 0 ? { ...listed, isReadOnly: true } : listed;
 }
 
 export const isListed = ({ what, isScripted }: BranchInput): boolean => what !== '' || isScripted;

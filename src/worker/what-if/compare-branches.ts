@@ -5,7 +5,7 @@ import type { Input } from '../../world/inputs/input.ts';
 import type { BranchState } from '../playback/timeline.ts';
 import type { Sliced } from '../restore/solution-player.ts';
 import { type Alignment, alignBranches, type BranchSpan } from './align-branches.ts';
-import type { BranchInput } from './branch-inputs.ts';
+import { type BranchInput, withEffect } from './branch-inputs.ts';
 import { BranchRun, type RunContext, withProgress } from './branch-run.ts';
 import { lastMessageOf, type LoggedCommand } from './command-log.ts';
 import type { ComparedInput, BranchComparison, FieldDifference, InputNote } from './comparison.ts';
@@ -64,6 +64,9 @@ export function* compareBranches(
 const objectsOf = ({ engine }: BranchRun): ObjectSnapshot =>
   snapshotObjects(engine.observer.cluster);
 
+const onlyRead = (input: BranchInput | undefined, { engine }: BranchRun): boolean =>
+  input === undefined || withEffect(input, engine.observer.actions.commands).isReadOnly;
+
 /**
  * Plays both runs to the ends of their spans, and stops before each input of the first. Returns a
  * function that describes the inputs, since a command may still end in an extended span.
@@ -98,7 +101,8 @@ function* compareInputs({ spans, pairs }: Alignment, runs: Runs): Sliced<() => C
   yield* target.advanceTo(spans[1].until);
   return () =>
     pairs.map((pair) => {
-      const { what, isScripted, isReadOnly } = (pair[1] ?? pair[0]) as BranchInput;
+      const { what, isScripted } = (pair[1] ?? pair[0]) as BranchInput;
+      const isReadOnly = onlyRead(pair[0], source) && onlyRead(pair[1], target);
       const early = notes.get(pair) ?? [];
       const isExplained = early.some(({ is }) => is === 'target-gone');
       const late = isShared(pair) && !isExplained ? commandNotes(pair, runs, change ?? []) : [];
@@ -134,7 +138,7 @@ function commandNotes(
   const before = source.commands.byTime.get(original.at);
   const after = target.commands.byTime.get(repeated.at);
   if (repeated.input.type !== 'line' || before === undefined || after === undefined) return [];
-  const written = repeated.isReadOnly ? [] : (after.end?.changes ?? []);
+  const written = onlyRead(repeated, target) ? [] : (after.end?.changes ?? []);
   return [
     ...outcomeNotes(before, after, target.engine.now),
     ...written

@@ -4,10 +4,17 @@ import { endsInDemonstration } from '../../session/timeline-entry.ts';
 import { runInSlices } from '../playback/advance-in-slices.ts';
 import { firstDifference } from '../playback/branches.ts';
 import type { BranchState, Timeline } from '../playback/timeline.ts';
-import { inputsFrom, isStepBoundary, laterInputs, listInputs } from './branch-inputs.ts';
+import {
+  inputsFrom,
+  isStepBoundary,
+  laterInputs,
+  listInputs,
+  withEffect,
+} from './branch-inputs.ts';
 import { type RunContext, playableBranch } from './branch-run.ts';
 import type { RepeatOutcome, WhatIfInputs } from './comparison.ts';
 import { repeatInputs } from './repeat-inputs.ts';
+import type { CommandHistory } from '../../trace/command-history.ts';
 
 /** An exam has no branches, and a demonstration's inputs must not become the learner's. */
 const isAllowed = ({ lesson, current }: Timeline): boolean =>
@@ -16,13 +23,14 @@ const isAllowed = ({ lesson, current }: Timeline): boolean =>
 const originalOf = ({ branches, current }: Timeline): BranchState | undefined =>
   current.whatIf && branches.get(current.whatIf.original);
 
-export function whatIfInputs(timeline: Timeline): WhatIfInputs {
+/** @param commands those that have run on the current branch. */
+export function whatIfInputs(timeline: Timeline, commands?: CommandHistory): WhatIfInputs {
   const { current } = timeline;
   const stepStart = current.inputs.findLastIndex(isStepBoundary);
   const original = originalOf(timeline);
   return {
     earliest: current.inputs[stepStart]?.at ?? timeline.playbackAt(0).openAt,
-    own: listInputs(inputsFrom(current, stepStart)),
+    own: listInputs(inputsFrom(current, stepStart).map((each) => withEffect(each, commands))),
     later: original ? listInputs(laterInputs(original, current).inputs) : [],
   };
 }

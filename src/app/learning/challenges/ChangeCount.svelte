@@ -14,7 +14,7 @@
   const hints = $derived(lesson.hints.length + help.revealedCount);
 </script>
 
-{#if lesson.par > 0 && actions > 0 && !isGuided && !lesson.cost?.isEstimate}
+{#if lesson.par > 0 && actions > 0 && !isGuided}
   <p>
     {#if actions > lesson.par}{messages.current.cost(actions, lesson.par)}
     {:else}{messages.current.costLeast(actions)}{/if}

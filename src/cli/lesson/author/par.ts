@@ -5,7 +5,7 @@ import { noCache } from '../../../lesson/check/play-cache.ts';
 import { checkpointName } from '../../../lesson/check/play-solution.ts';
 import { playAll } from '../../../lesson/check/play-all.ts';
 
-type Measure = Exclude<keyof StepCost, 'isEstimate'>;
+type Measure = keyof StepCost;
 
 const measures: readonly (readonly [string, Measure])[] = [
   ['ACTIONS', 'actions'],

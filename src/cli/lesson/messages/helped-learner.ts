@@ -7,7 +7,7 @@ import { Learner } from '../../../lesson/check/learner.ts';
 import { commandsInStep } from '../../../lesson/course.ts';
 import { missingObjects } from '../../../lesson/missing-objects.ts';
 import { moduleOf, solutionsOf } from '../../../lesson/page-parts.ts';
-import { isLooking } from '../../../lesson/progress/hints/action-log.ts';
+import { isLooking } from '../../../lesson/goals/read-only-commands.ts';
 import { type LessonSource, type SourceLocation, withNames } from '../../../lesson/read/index.ts';
 import type { Block, StepWords } from '../../../lesson/words.ts';
 import { allMessages } from '../../../views/help/choose-message.ts';

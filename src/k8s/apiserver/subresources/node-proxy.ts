@@ -152,6 +152,7 @@ export function forwardTo(context: RequestContext, nodeName: string, request: Ap
     { ip, port },
     {
       opened: (opened) => {
+        opened.command = context.command ?? 0;
         const problem = kubeletClientProblem(context.server);
         if (problem === undefined)
           return opened.send(

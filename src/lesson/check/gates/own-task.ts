@@ -1,5 +1,5 @@
 /** Gate G13: a lesson ends with a task that clicking cannot solve, and with a recap. */
-import { isReadOnlyCommand } from '../../goals/read-only-commands.ts';
+import { isReadOnlyLine } from '../../goals/read-only-commands.ts';
 import { sentencesIn } from '../../plain-text.ts';
 import type { LessonSource, SourceLocation } from '../../read/index.ts';
 import { type Click, clicksIn } from '../click.ts';
@@ -25,8 +25,7 @@ export function checkOwnTask(source: LessonSource, findings: Findings): void {
     findings.report('G13', places.get(last.id) as SourceLocation, cause);
   }
   for (const { type, words, place } of buttonsOfLastStep(source)) {
-    if (type === 'visit' || isReadOnlyCommand(words) || / --help$|^grep [^>|;&]*$/.test(words))
-      continue;
+    if (type === 'visit' || isReadOnlyLine(words)) continue;
     const cause = `\`${words}\` is a button in the last step: only read-only commands may be buttons there`;
     findings.report('G13', place, cause);
   }

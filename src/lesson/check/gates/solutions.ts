@@ -18,7 +18,6 @@ import type { StepResult } from '../recording.ts';
 export function checkSolutions(source: LessonSource, plays: PlayResults, findings: Findings): void {
   /** The outcome of each step's prediction in the first solution. */
   const outcomes = new Map<string, string>();
-  const fewest = new Map<string, number>();
   checkDeterminism(source, plays, findings);
   for (const [played, results] of plays.solutions) {
     const own = played.includes(seedSeparator) ? findings.as('G10') : findings;
@@ -31,8 +30,6 @@ export function checkSolutions(source: LessonSource, plays: PlayResults, finding
     }
     for (const step of source.lesson.steps) {
       if (!checkStepSolved(source, step, played, results, own)) break;
-      const changes = results.get(checkpointName(step.id, 'acted'))?.cost?.actions ?? Infinity;
-      fewest.set(step.id, Math.min(fewest.get(step.id) ?? Infinity, changes));
       if (!checkPrediction(source, step, played, results, outcomes, own)) break;
       for (const [number, { words, place }] of clicksAfter(source, step.id).entries()) {
         const cause = results.get(clickCheckpoint(step.id, number))?.cause;
@@ -41,7 +38,6 @@ export function checkSolutions(source: LessonSource, plays: PlayResults, finding
       }
     }
   }
-  if (findings.found.length === 0) comparePar(source, fewest, findings);
 }
 
 /** Returns the name of a played solution in `lesson play`. */
@@ -59,19 +55,6 @@ function checkDeterminism(
     const place = places.get(`solutions/${name}`) ?? (places.get('solutions') as SourceLocation);
     const cause = `solution "${solution}" is not deterministic: two runs gave different histories`;
     findings.report('G10', place, cause, undefined, playName(solution));
-  }
-}
-
-/** Checks that the par, which is counted from the text of the solutions, can really be reached. */
-function comparePar(
-  { par, places }: LessonSource,
-  fewest: ReadonlyMap<string, number>,
-  findings: Findings,
-): void {
-  for (const [step, changes] of fewest) {
-    if (changes <= (par[step] ?? 0)) continue;
-    const cause = `the solutions of "${step}" make at least ${changes} changes, but the page would show a par of ${par[step]}`;
-    findings.report('G3', places.get(step) as SourceLocation, cause);
   }
 }
 

@@ -1,26 +1,10 @@
 /** Numbers the learner's actions in a step, and knows which action added what to the step's history. */
 import type { GoalContext } from '../../goals/goal-context.ts';
-import { isReadOnlyCommand } from '../../goals/read-only-commands.ts';
+import { isLooking } from '../../goals/read-only-commands.ts';
 import type { LookUp } from '../../goals/scope.ts';
 
 /** The lists of objects that only grow. `typed` does too, but holds strings. */
 const growingLists = ['requests', 'pages', 'writes', 'builds', 'events', 'allEvents'];
-
-/** Matches the commands for looking that `isReadOnlyCommand` does not know. */
-const lookingCommand =
-  /^(cd|pwd|clear|exit|help|history|less|head|tail|tree|man|grep|sort|uniq|cut|tr|column|base64|diff|wc|jq|journalctl|systemctl status|(docker|crictl) (ps|images|logs|inspect)|kubeadm (version|token list|upgrade plan|config (print|images list))|helm (list|ls|template|version|repo (list|update)|status|history|get|show|search)|kubectl (auth (can-i|whoami)|config (view|current-context)|api-(resources|versions)|cluster-info|version|diff|kustomize))\b| (--help|-h)$|^$/;
-
-/** Whether a line only looks at something. `curl` does not: it tries whether something works. */
-export const isLooking = (line: string): boolean =>
-  !line.includes('>') &&
-  line.split(/[;|&\n]/).every((part) => {
-    const command = part
-      .trim()
-      .replace(/^(ssh( -\w+)* \S+ ?["']?)?(sudo )?/, '')
-      .replace(/^(k|kubectl) +((-n|--namespace)[= ]\S+ )?/, 'kubectl ');
-    if (command.startsWith('curl')) return false;
-    return isReadOnlyCommand(command) || lookingCommand.test(command);
-  });
 
 /** An action is a typed line or a visit in the browser. Number 0 is the start of the step. */
 export class ActionLog {

@@ -11,6 +11,7 @@ import { systemUser } from '../../goals/step-history.ts';
 import { ActionLog } from './action-log.ts';
 import { type RetryLoop, RetryLoops } from './retry-loops.ts';
 import { asksAboutDeletion, TerminatingObjects } from './terminating.ts';
+import { changeOf } from '../../../trace/command-history.ts';
 
 /** A hint appears once it has applied for this long. */
 const delayMs: Ms = 2_000;
@@ -105,7 +106,8 @@ export class AutomaticHints {
       this.handleAction(entry.at);
     }
     const isOwnWrite = record?.type === 'write' && !systemUser.test(record.user);
-    if (!isOwnWrite && !changeRecords.has(entry.record.type)) return;
+    const isChange = changeOf(entry) !== undefined;
+    if (!isOwnWrite && !isChange && !changeRecords.has(entry.record.type)) return;
     for (const hint of this.hints) {
       // Until the hint appears, such a change may still be part of the mistake.
       if (hint.shownAt !== undefined) hint.hasReaction = true;

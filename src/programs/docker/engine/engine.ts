@@ -33,6 +33,7 @@ import type { ContainerSpec, MountSpec } from './spec.ts';
 import { networkFiles, prepareRun, startError } from './start.ts';
 import { Volumes } from './volumes.ts';
 import { freeMemory } from '../../../host/runtime/resources/oom-killer.ts';
+import { reportChange, withoutCommand } from '../../../host/command-tracer.ts';
 
 const defaultStopTimeoutMs = 10_000;
 /** The delay before a restart doubles up to its limit, and starts over after a long run. */
@@ -64,7 +65,7 @@ export function engineOf(machine: Machine, flavor: Flavor, user = 'root'): Engin
   const known = findEngine(machine, flavor, user);
   if (known !== undefined) return known;
   const all = engines.get(machine) ?? new Map<string, Engine>();
-  const engine = new Engine(machine, flavor, user);
+  const engine = withoutCommand(() => new Engine(machine, flavor, user));
   engines.set(machine, all.set(flavor === 'docker' ? flavor : `${flavor} ${user}`, engine));
   return engine;
 }
@@ -176,6 +177,7 @@ export class Engine {
     const name = spec.name ?? newName(site, (drawn) => !this.isNameUsed(drawn));
     const container = this.define(image, spec, root, name);
     root.write(this.flavor === 'docker' ? '/.dockerenv' : '/run/.containerenv', '');
+    reportChange();
     this.containers.set(container.id, container);
     return container;
   }
@@ -248,6 +250,7 @@ export class Engine {
   /** Kills a container if it runs, and deletes it. */
   remove(container: EngineContainer, removesVolumes: boolean): void {
     this.kill(container, 'SIGKILL');
+    reportChange();
     this.containers.delete(container.id);
     container.isRemoved = true;
     for (const { type, source } of removesVolumes ? container.mounts : []) {

@@ -2,6 +2,7 @@
 import { type Image, renameImage } from '../../../host/runtime/image.ts';
 import { familiarName, fullNameOf, parseReference } from '../../../host/runtime/reference.ts';
 import { EngineError, type Flavor } from './errors.ts';
+import { beforeChange } from '../../../host/command-tracer.ts';
 
 /** An image with its names. One without a name is dangling. */
 export interface StoredImage {
@@ -28,6 +29,10 @@ export class EngineImageStore {
     this.flavor = flavor;
   }
 
+  snapshot(): string {
+    return JSON.stringify(this.all.map(({ id, names }) => [id, [...names].sort()]));
+  }
+
   get all(): readonly StoredImage[] {
     return [...this.byId.values()];
   }
@@ -52,6 +57,7 @@ export class EngineImageStore {
   add(image: Image, names: readonly string[] = []): StoredImage {
     const id = image.digest;
     const stored = this.byId.get(id) ?? { id, image, names: new Set(), repoDigests: new Set() };
+    beforeChange(this);
     this.byId.set(id, stored);
     for (const name of names) {
       this.untag(name);
@@ -62,6 +68,7 @@ export class EngineImageStore {
 
   /** Removes a full reference. The image stays. */
   untag(name: string): void {
+    beforeChange(this);
     for (const { names, repoDigests } of this.byId.values()) {
       names.delete(name);
       repoDigests.delete(name);
@@ -69,6 +76,7 @@ export class EngineImageStore {
   }
 
   remove({ id }: StoredImage): void {
+    beforeChange(this);
     this.byId.delete(id);
   }
 

@@ -15,6 +15,7 @@ import { bytesOf } from '../../../kernel/bytes.ts';
 import { hexDigest } from '../../../lib/hashes/sha256.ts';
 import { EngineError, type Flavor } from './errors.ts';
 import { newId, shortId } from './ids.ts';
+import { reportChange } from '../../../host/command-tracer.ts';
 
 export interface Network {
   readonly id: string;
@@ -99,6 +100,7 @@ export class Networks {
 
   remove({ name, bridge, subnet }: Network): void {
     const { host, filter } = this.stack;
+    reportChange();
     this.byName.delete(name);
     host.removeDevice(bridge);
     filter.tables.removeRules('nat', 'POSTROUTING', ({ source }) => source === subnet);
@@ -163,6 +165,7 @@ export class Networks {
       createdAt: site.clock,
       ...own,
     };
+    reportChange();
     this.byName.set(name, network);
     return network;
   }

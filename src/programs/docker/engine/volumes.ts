@@ -3,6 +3,7 @@ import type { Files, Machine } from '../../../host/index.ts';
 import { EngineError } from './errors.ts';
 import { listTree, writeTree } from '../../../host/file-tree.ts';
 import { newId, validName } from './ids.ts';
+import { reportChange } from '../../../host/command-tracer.ts';
 
 export interface Volume {
   readonly name: string;
@@ -50,6 +51,7 @@ export class Volumes {
     const path = `${this.directory}/${name}/_data`;
     const volume = { name, path, isAnonymous, labels, createdAt: site.clock };
     files.makeDirectory(path);
+    reportChange();
     this.byName.set(name, volume);
     return volume;
   }
@@ -66,6 +68,7 @@ export class Volumes {
     const { files } = this.machine;
     const bytes = files.writtenBytes(path);
     files.remove(`${this.directory}/${name}`);
+    reportChange();
     this.byName.delete(name);
     return bytes;
   }

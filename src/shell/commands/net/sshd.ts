@@ -20,6 +20,7 @@ import { hangUp } from '../../hang-up.ts';
 import { type ChannelMessage, RemoteChannels } from './ssh-forwarding.ts';
 import { startParameters } from '../../../host/kernel-facts/index.ts';
 import { showNote } from '../../../host/not-simulated.ts';
+import { currentCommand, withoutCommand } from '../../../host/command-tracer.ts';
 
 /** A message between client and server. `code` is an exit code. */
 export type SshMessage =
@@ -117,7 +118,7 @@ class Session {
     this.channels = new RemoteChannels(server, (message) => this.send(message));
     if (runsNothing) return;
     if (columns !== undefined) this.tty = { columns, screen, foreground: [], isAtPrompt: false };
-    startParameters(server.machine.files);
+    withoutCommand(() => startParameters(server.machine.files));
     if (server.machine.files.read('/etc/environment')) showNote(server, 'etcEnvironment');
     this.shell = server.machine.spawn({
       program,
@@ -127,6 +128,7 @@ class Session {
       user,
       identity: isAudited ? { ...identity, checks: 'audited' } : identity,
       parent: server,
+      command: currentCommand(),
       env: loginEnvironment(user, home),
       stdin: this.stdin,
       stdout: this.sink('stdout'),

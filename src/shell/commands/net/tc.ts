@@ -11,6 +11,7 @@ import { Netem, type NetemSettings } from '../../../host/net/netem.ts';
 import { netemOf, qdiscOf } from './link-state.ts';
 import { notSimulatedError } from '../../command.ts';
 import { NetCommandError, isNetAdmin, netCommand } from './net-command.ts';
+import { beforeChange } from '../../../host/command-tracer.ts';
 
 export const tc: Program = netCommand('tc', function* (process, net) {
   const [object = '', verb = 'show', ...rest] = process.args.slice(1);
@@ -50,6 +51,7 @@ function changeQdisc(process: Process, net: Namespace, device: Device, words: st
   if (verb === 'add' && exists) throw refusal('Exclusivity flag on, cannot modify.');
   if (verb === 'change' && !exists)
     throw refusal('Qdisc not found. To create specify NLM_F_CREATE flag.');
+  beforeChange({ snapshot: () => formatQdisc(process, device, false) });
   if (!net.isHost) net.netem ??= new Netem(process.site, net.name);
   Object.assign(netemOf(process) as NetemSettings, settings);
 }

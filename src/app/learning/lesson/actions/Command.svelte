@@ -1,7 +1,7 @@
 <script lang="ts">
   /** A button that types its command into the console. Typing it by hand also counts. */
   import { parseTerminalComment } from '../../../../lib/terminal/terminal-name.ts';
-  import { isReadOnlyCommand } from '../../../../worker/for-lessons.ts';
+  import { isReadOnlyLine } from '../../../../worker/for-lessons.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
   import type { Action } from '../../../workspace/actions/actions.ts';
   import { shell } from '../../../workspace/console/console.svelte.ts';
@@ -19,7 +19,7 @@
 
   const { text: filled, terminal } = $derived(parseTerminalComment(lesson.fillNames(command)));
   /** A read-only command can still be run after the step is solved. */
-  const isOver = $derived(look === 'over' && !isReadOnlyCommand(command));
+  const isOver = $derived(look === 'over' && !isReadOnlyLine(command));
   const needsGuess = $derived(look === 'waiting' && lesson.canGuess);
   const isOff = $derived(
     look === 'waiting' || isOver || lifecycle.isInPast || lesson.isMissing(command),
