@@ -4,7 +4,7 @@
  */
 import type { PlacedAction, LessonSource, SourceLocation } from '../read/index.ts';
 import { compileLesson } from '../goals/compiled.ts';
-import { isReadOnlyLine } from '../goals/read-only-commands.ts';
+import { startsReadOnly } from '../goals/earlier-command-rules.ts';
 import { machineKind } from '../goals/pseudo-kinds.ts';
 import { formatAction, type Attempt } from './attempts.ts';
 
@@ -62,7 +62,7 @@ export function mutantsOf({ lesson, proofs, places }: LessonSource): Mutant[] {
           const changed = actions.with(number, { ...action, answer });
           add(step, changed, action.place, { id: 'wrong-answer', what });
         }
-        if (!('command' in action) || isReadOnlyLine(action.command)) continue;
+        if (!('command' in action) || startsReadOnly(action.command)) continue;
         const others = actions.filter((other) => other !== action && isDoing(other));
         if (others.length > 0) {
           const rest = actions.filter((other) => other !== action);
@@ -106,7 +106,7 @@ const renamed = (
   );
 
 const isDoing = (action: PlacedAction): boolean =>
-  'command' in action ? !isReadOnlyLine(action.command) : !('waitMs' in action);
+  'command' in action ? !startsReadOnly(action.command) : !('waitMs' in action);
 
 function* changesOf(command: string): Generator<Change> {
   const change = (id: string, text: string, value?: string): Change => ({

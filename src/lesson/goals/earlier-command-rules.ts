@@ -10,6 +10,7 @@ const readOnlyCommand =
 const readOnlySshCommand =
   /^ssh \S+ (ls|cat|grep|free|lsmod|hostname$|journalctl|systemctl status|crictl (ps|logs)|kubeadm token list)\b[^>|;&]*$/;
 
+/** Also selects the lines that `lesson check` mutates, so that a lesson that passed still does. */
 export const startsReadOnly = (command: string): boolean =>
   readOnlyCommand.test(command) || readOnlySshCommand.test(command);
 

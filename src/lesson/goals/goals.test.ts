@@ -119,10 +119,12 @@ describe('goals', () => {
       few: begin(it({ history: { used: [], notUsed: [], max: 1 } }), open),
       only: begin(it({ history: { used: [], notUsed: [], only: ['kubectl scale'] } }), open),
     };
+    watched.player.world.watch(rules.only.watch);
     expect(goal(rules.used).why).toMatchObject({ is: 'unused', want: 'kubectl scale deployment' });
     // Read-only commands are free, and a failed command does not count as used.
     watched.run('kubectl get pods; kubectl scale deploy nowhere --replicas=3');
     watched.run('echo kubectl scale deployments');
+    watched.run('kubectl scale deployment --help; kubectl delete pod missing');
     expect(goal(rules.used).isMet).toBe(false);
     watched.run('alias k=kubectl; k scale --replicas 1 deploy/web | cat');
     expect([goal(rules.used).isMet, goal(rules.few).isMet]).toEqual([true, true]);
