@@ -24,6 +24,8 @@ export class ClusterState {
   now: Ms = 0;
   /** The revision of the history: see `hasCorrection`. Set it before the first entry. */
   revision: number;
+  /** The version of an object that the last write replaced. */
+  replaced: ApiObject | undefined;
   /** All objects, by uid. */
   readonly objects = new Map<string, ApiObject>();
   /** The hardware of each machine that has appeared in the trace, by name. */
@@ -126,7 +128,8 @@ export class ClusterState {
     }
     switch (record?.type) {
       case 'write':
-        return this.writeIn(own, record.object, record.verb === 'delete');
+        this.replaced = this.writeIn(own, record.object, record.verb === 'delete');
+        return this.replaced;
       case 'power':
         this.change(record.machine, { isOn: record.isOn });
         if (record.isErased) this.erase(own);

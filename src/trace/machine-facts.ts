@@ -31,6 +31,8 @@ export interface KubeadmFacts {
   readonly waitsFor?: string;
   /** The phases completed since the last reset, by any run. */
   readonly done?: readonly string[];
+  /** Whether `join` trusted the cluster's CA without a hash or a discovery file. */
+  readonly isUnverified?: boolean;
 }
 
 /** Applies a record. Returns the same object if nothing changes. */
@@ -73,17 +75,25 @@ function afterRaft(facts: MachineFacts, { role, term }: RaftRecord): MachineFact
 function afterKubeadm(facts: MachineFacts, record: KubeadmRecord): MachineFacts {
   const { command } = record;
   if (!/^(init|join|reset|upgrade)/.test(command)) return facts;
-  const { done = [] } = facts.kubeadm ?? {};
-  const run = (more: KubeadmFacts) => ({ ...facts, kubeadm: { command, done, ...more } });
+  const { done = [], isUnverified = false } = facts.kubeadm ?? {};
+  const run = (more: KubeadmFacts) => ({
+    ...facts,
+    kubeadm: { command, done, isUnverified, ...more },
+  });
   switch (record.event) {
     case 'done':
       return run(command === 'reset' ? {} : { done: [...new Set([...done, record.phase])] });
+    case 'trust':
+      // A later discovery does not replace the CA that the kubelet already has.
+      return run({
+        isUnverified: !record.isPinned || (isUnverified && done.includes('kubelet-start')),
+      });
     case 'wait':
       return run({ waitsFor: record.for });
     case 'end': {
       const { outcome, problem = '' } = record;
       const isUndone = command === 'reset' && outcome === 'done';
-      return run({ outcome, problem, ...(isUndone && { done: [] }) });
+      return run({ outcome, problem, ...(isUndone && { done: [], isUnverified: false }) });
     }
     default:
       return run({});

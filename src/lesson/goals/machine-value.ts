@@ -20,7 +20,15 @@ export function machineValue(
     packages: packages.map(({ name }) => name),
     held: packages.filter(({ isHeld }) => isHeld).map(({ name }) => name),
     daemons: Object.values(daemons),
-    kubeadm: { command: '', outcome: '', problem: '', waitsFor: '', done: [], ...kubeadm },
+    kubeadm: {
+      command: '',
+      outcome: '',
+      problem: '',
+      waitsFor: '',
+      done: [],
+      isUnverified: false,
+      ...kubeadm,
+    },
     raft: { role: raft?.role ?? '', term: BigInt(raft?.term ?? 0) },
   };
 }

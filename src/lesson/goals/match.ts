@@ -4,7 +4,7 @@ import { type Json, type JsonObject, isObject } from '../../lib/json.ts';
 import type { PartialObject } from '../lesson.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { requiresVariables, withResolvedVariables } from './container-variables.ts';
-import { isSameImageOrQuantity, isSameMeaning, type TextComparison } from './meaning.ts';
+import { isSameImageOrQuantity, meaningAt, type TextComparison } from './meaning.ts';
 import { namespace } from './resources.ts';
 
 /** A field with an unexpected value. */
@@ -53,7 +53,7 @@ export function differencesOf(
 }
 
 const comparisonFor = (cluster: ClusterState | undefined): TextComparison =>
-  cluster ? isSameMeaning : isSameImageOrQuantity;
+  cluster ? meaningAt(cluster.revision) : isSameImageOrQuantity;
 
 /** Returns an object as it is written and, if that matters, with its variables resolved. */
 const readingsOf = (part: PartialObject, object: ApiObject, cluster?: ClusterState): Json[] => [

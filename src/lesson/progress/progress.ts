@@ -224,7 +224,7 @@ export class Progress {
   }
 
   private addToHistory(entry: TraceEntry): void {
-    if (!this.variables.history.handleEntry(entry)) return;
+    if (!this.variables.history.handleEntry(entry, this.cluster.replaced)) return;
     // An expression that reads `writes` must also see the written object.
     const record = recordOf(entry);
     if (record?.type === 'write') this.variables.change(record.object.kind);

@@ -37,7 +37,7 @@ const partsOfObjects: Readonly<Record<string, string>> = {
 
 /** The functions whose result still stands for their first argument. */
 const conversions =
-  /^(dyn|int|double|string|quantity|cron|cleanPath|lines|words|sorted|fromBase64|trim|lowerAscii|upperAscii|join|split|replace|orValue|value|distinct|flatten)$/;
+  /^(dyn|int|double|string|quantity|cron|cleanPath|urlPath|lines|words|sorted|fromBase64|trim|lowerAscii|upperAscii|join|split|replace|orValue|value|distinct|flatten)$/;
 
 export function subjectOf(source: Source): Subject {
   const {

@@ -1,7 +1,8 @@
 /** Lists the fields in which two versions of an object differ, apart from those that the cluster sets. */
 import type { ApiObject } from '../../../api/object.ts';
 import { isList, isObject, type Json, type JsonObject } from '../../../lib/json.ts';
-import { cleanPath, isSameMeaning } from '../meaning.ts';
+import { cleanPath, meaningAt } from '../meaning.ts';
+import { currentRevision } from '../../../lib/corrections.ts';
 
 /** The fields that the cluster and its tools maintain, as `KIND PATH`. */
 const maintained: readonly RegExp[] = [
@@ -28,7 +29,12 @@ export interface FieldChange {
   readonly to: Json | undefined;
 }
 
-export function fieldChanges(before: ApiObject, after: ApiObject): FieldChange[] {
+export function fieldChanges(
+  before: ApiObject,
+  after: ApiObject,
+  revision: number = currentRevision,
+): FieldChange[] {
+  const isSameMeaning = meaningAt(revision);
   const compare = (
     a: Json | undefined,
     b: Json | undefined,
@@ -67,8 +73,8 @@ export function fieldChanges(before: ApiObject, after: ApiObject): FieldChange[]
   return compare(before as unknown as Json, after as unknown as Json, '', '', '');
 }
 
-export const changedFields = (before: ApiObject, after: ApiObject): string[] =>
-  fieldChanges(before, after).map(({ path }) => path);
+export const changedFields = (before: ApiObject, after: ApiObject, revision?: number): string[] =>
+  fieldChanges(before, after, revision).map(({ path }) => path);
 
 function appendKey(path: string, key: string): string {
   if (/[./]/.test(key)) return `${path}[${key}]`;

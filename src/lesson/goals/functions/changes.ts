@@ -23,7 +23,9 @@ export const changeFunctions: readonly LessonFunction[] = [
         .flatMap((object) => {
           const name = clusterOf(object);
           const before = versionIn(start(name), object);
-          return before ? changesOf(before, versionIn(cluster(name), object), except) : [];
+          return before
+            ? changesOf(before, versionIn(cluster(name), object), except, cluster(name).revision)
+            : [];
         }),
   },
   {
@@ -54,7 +56,9 @@ export const changeFunctions: readonly LessonFunction[] = [
           before.kind === 'Pod' &&
           after?.metadata.uid === before.metadata.uid &&
           after.metadata.deletionTimestamp === undefined;
-        return isOwned && !isSamePod ? [] : changesOf(before, after, except);
+        return isOwned && !isSamePod
+          ? []
+          : changesOf(before, after, except, cluster(name).revision);
       });
     },
   },
@@ -68,11 +72,12 @@ function changesOf(
   before: ApiObject,
   after: ApiObject | undefined,
   except: readonly string[],
+  revision: number,
 ): string[] {
   if (before === after || before.metadata.deletionTimestamp !== undefined) return [];
   const object = `${before.kind}/${before.metadata.name}`;
   const isDeleted = after === undefined || after.metadata.deletionTimestamp !== undefined;
-  return (isDeleted ? [''] : changedFields(before, after))
+  return (isDeleted ? [''] : changedFields(before, after, revision))
     .filter((path) => !except.some((exception) => covers(exception, object, path)))
     .map((path) => `${object} ${path}`.trim());
 }

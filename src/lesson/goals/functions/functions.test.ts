@@ -114,6 +114,7 @@ test.each([
   [`["app", "init"].map(c, securityContextOf(${web}, c).runAsUser)`, [3n, 1n]],
   [`["http", 81, "none"].map(p, portOf(${web}, p))`, [80n, 81n, 0n]],
   [`["gpu=a:NoSchedule", "gpu:NoExecute"].map(t, tolerates(${web}, t))`, [true, false]],
+  ['["ready", "/ready", "ready/"].map(p, urlPath(p))', ['/ready', '/ready', '/ready/']],
   ['["/a//b/./", "./a/", "/"].map(p, cleanPath(p))', ['/a/b', 'a', '/']],
   ['cron("*/30 02 ? * MON-FRI")', '0,30 2 * * 1,2,3,4,5'],
   ['cron("@hourly") == cron("0 0-23 * * *")', true],

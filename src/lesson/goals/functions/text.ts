@@ -2,7 +2,7 @@
 import { decodeBase64, encodeBase64 } from '../../../lib/formats/base64.ts';
 import { toCel } from '../../../api/cel/index.ts';
 import { shortenImages } from '../image-names.ts';
-import { cleanPath, normalizeCron } from '../meaning.ts';
+import { cleanPath, normalizeCron, urlPath } from '../meaning.ts';
 import type { LessonFunction } from './lesson-function.ts';
 import type { Json } from '../../../lib/json.ts';
 import { keyPairProblem } from '../../../lib/x509/keys.ts';
@@ -24,6 +24,11 @@ export const textFunctions: readonly LessonFunction[] = [
     name: 'cleanPath',
     signatures: ['(string): string'],
     call: (_, path: string) => cleanPath(path),
+  },
+  {
+    name: 'urlPath',
+    signatures: ['(string): string'],
+    call: (_, path: string) => urlPath(path),
   },
   {
     name: 'cron',
