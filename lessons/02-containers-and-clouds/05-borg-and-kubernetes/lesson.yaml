@@ -43,14 +43,14 @@ steps:
         works: 'firstIsReady && deploy["web"].status.readyReplicas == deploy["web"].spec.replicas'
       answer: works
     goals:
-      - {id: blocked, history: {used: [iptables]}}
+      - {id: blocked, request: {to: 'https://worker-1:10250/healthz', from: machine/control-plane, status: none}}
       - {id: six-for-a-minute, cel: 'deploy["web"].spec.replicas == 6', holdFor: 60s, needs: [blocked]}
     hints:
       - {id: block-then-scale}
-      - {id: rule-first, when: 'deploy["web"].spec.replicas > 4 && !typed.exists(t, t.contains("iptables"))'}
+      - {id: rule-first, when: 'deploy["web"].spec.replicas > 4 && !(typed.exists(t, t.contains("iptables")) && typed.exists(t, t.matches("worker-1|56[.]11")))'}
     camera:
       - {cue: waiting, when: 'deploy["web"].spec.replicas == 6', follow: machine/worker-1, depth: pods, speed: 5}
-    wait: 65s
+    wait: 75s
   - id: read-a-log
     setup:
       run:
@@ -101,6 +101,11 @@ solutions:
       - 'kubectl logs report'
       - {answer: orders, type: 3151}
 rejects:
+  rule-on-another-machine:
+    block-the-kubelet:
+      run: ['ssh worker-2 iptables -A INPUT -p tcp --dport 10250 -j DROP', 'kubectl scale deployment web --replicas=6']
+      fails: [blocked, six-for-a-minute]
+      hint: rule-first
   only-scaled:
     block-the-kubelet:
       run: ['kubectl scale deployment web --replicas=6']

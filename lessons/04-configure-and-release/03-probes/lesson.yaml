@@ -35,7 +35,7 @@ steps:
     open: web.yaml
     goals:
       - id: both-probes
-        cel: 'deploy["web"].spec.template.spec.containers.exists(c, has(c.readinessProbe) && c.livenessProbe.httpGet.path in ["/", "/index.html"] && string(c.livenessProbe.httpGet.port) == "80")'
+        cel: 'deploy["web"].spec.template.spec.containers.exists(c, has(c.readinessProbe) && urlPath(c.livenessProbe.httpGet.path) in ["/", "/index.html"] && string(c.livenessProbe.httpGet.port) == "80")'
       - id: recovered
         cel: 'pods.exists(p, has(p.spec.containers[0].livenessProbe) && p.status.containerStatuses.exists(c, c.ready && c.restartCount > 0))'
     hints:
@@ -98,7 +98,7 @@ steps:
     hints:
       - {id: three-probes}
       - id: restarts-without-database
-        when: 'deploy["api"].spec.template.spec.containers.exists(c, c.livenessProbe.httpGet.path == "/ready" || c.startupProbe.httpGet.path == "/ready")'
+        when: 'deploy["api"].spec.template.spec.containers.exists(c, urlPath(c.livenessProbe.httpGet.path) == "/ready" || urlPath(c.startupProbe.httpGet.path) == "/ready")'
       - id: wrong-port
         when: >-
           deploy["api"].spec.template.spec.containers.exists(c, [c.readinessProbe, c.livenessProbe, c.startupProbe].exists(p,

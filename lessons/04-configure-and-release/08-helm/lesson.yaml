@@ -82,8 +82,9 @@ steps:
         # A change with kubectl after the upgrade is not in the release's values.
         cel: >-
           shop.spec.replicas == 2 && changes(start.allServices.byName("shop", "catalog-podinfo"), ["metadata", "**.nodePort"]) == []
-          && [writes.filter(w, w.namespace == "shop" && w.name.contains("catalog-podinfo") || w.name.contains(".catalog."))].all(own,
-          size(own) == 0 || !own[size(own) - 1].reason.matches("^kubectl.* (scale|patch|edit|set) "))
+          && [writes.filter(w, w.namespace == "shop" && w.name == "catalog-podinfo" && (w.verb == "create" || w.fields.exists(f, f.startsWith("spec.")))
+          || w.name.contains(".catalog."))].all(own,
+          size(own) == 0 || own[size(own) - 1].kind == "Secret")
       - id: demo-removed
         cel: >-
           !allSecrets.exists(s, s.metadata.name.startsWith("sh.helm.release.v1.demo.") && s.metadata.labels["status"] == "deployed") && !allDeployments.exists(d, d.metadata.name == "demo-podinfo")
@@ -138,6 +139,14 @@ rejects:
     your-turn:
       run: ['helm upgrade catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --version 6.13.0 --set ui.message=Open']
       fails: [settings-kept, demo-removed]
+      hint: values-lost
+  replaced-by-hand:
+    your-turn:
+      run:
+        - 'helm upgrade catalog oci://ghcr.io/stefanprodan/charts/podinfo -n shop --version 6.13.0 --set ui.message=Open,service.type=NodePort --wait'
+        - 'kubectl get deployment catalog-podinfo -n shop -o yaml | sed "s/replicas: 1/replicas: 2/" | kubectl replace -f -'
+        - 'helm uninstall demo -n playground'
+      fails: [settings-kept]
       hint: values-lost
   old-image:
     your-turn:

@@ -83,7 +83,7 @@ steps:
     open: shop/k8s/api.yaml
     goals:
       - id: has-a-probe
-        cel: 'deploy["api"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path == "/ready" && string(c.readinessProbe.httpGet.port) == "8080")'
+        cel: 'deploy["api"].spec.template.spec.containers.exists(c, urlPath(c.readinessProbe.httpGet.path) == "/ready" && string(c.readinessProbe.httpGet.port) == "8080")'
       - id: became-ready
         eventually: 'pods.exists(p, has(p.spec.containers[0].readinessProbe) && p.status.containerStatuses.exists(c, c.name == "api" && c.ready))'
       - id: fails-readiness
@@ -131,7 +131,7 @@ steps:
       - id: any-path-passes
         when: >-
           requests.exists(r, r.service == "orders" && r.status == 200)
-          && deploy["orders"].spec.template.spec.containers.exists(c, c.readinessProbe.httpGet.path != "/ready")
+          && deploy["orders"].spec.template.spec.containers.exists(c, urlPath(c.readinessProbe.httpGet.path) != "/ready")
     wait: 15s
 solutions:
   in-the-files:

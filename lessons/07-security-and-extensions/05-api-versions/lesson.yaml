@@ -47,7 +47,7 @@ steps:
     setup: {files: [report.yaml]}
     open: report.yaml
     goals:
-      - {id: report-exists, cel: 'cj["report"].spec.schedule == "0 3 * * *"'}
+      - {id: report-exists, cel: 'cron(cj["report"].spec.schedule) == cron("0 3 * * *")'}
     hints:
       - {id: look-it-up}
       - {id: no-plugin, when: 'typed.exists(t, t.contains("kubectl convert"))'}

@@ -39,11 +39,11 @@ steps:
       - id: worker-is-ready
         cel: 'no["worker-1"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
       - {id: web-runs, assert: {kind: Deployment, metadata: {name: web}, status: {readyReplicas: 1}}}
-      - {id: with-open-eyes, history: {notUsed: [--discovery-token-unsafe-skip-ca-verification]}}
+      - {id: with-open-eyes, cel: '!newcomer.kubeadm.isUnverified'}
     hints:
       - {id: flannel-follows}
       - {id: another-fingerprint, when: 'newcomer.kubeadm.problem.contains("are pinned")'}
-      - {id: eyes-shut, when: 'typed.exists(t, t.contains("unsafe-skip"))'}
+      - {id: eyes-shut, when: 'newcomer.kubeadm.isUnverified && !start.newcomer.kubeadm.isUnverified'}
     quiz:
       id: five-steps
       type: order
@@ -95,14 +95,14 @@ steps:
       - id: joined-again
         cel: 'no["worker-2"].status.conditions.exists(c, c.type == "Ready" && c.status == "True")'
       - {id: no-token-left, error: {kind: Secret, metadata: {namespace: kube-system}, type: bootstrap.kubernetes.io/token}}
-      - {id: verified, history: {notUsed: [--discovery-token-unsafe-skip-ca-verification, --discovery-token-unsafe-skip-ca-verification=true]}}
+      - {id: verified, cel: '!machines["worker-2"].kubeadm.isUnverified'}
     hints:
       - {id: new-token}
       - {id: list-the-tokens}
       - id: deleted-token
         when: 'typed.exists(t, t.matches("join.*harbor")) && !typed.exists(t, t.contains("token create"))'
       - {id: tokens-are-elsewhere, when: 'size(typed) > 0 && typed[size(typed) - 1].matches("ssh +worker-[12] +(sudo +)?kubeadm +token")'}
-      - {id: skipped-verification, when: 'typed.exists(t, t.contains("unsafe-skip"))'}
+      - {id: skipped-verification, when: 'machines["worker-2"].kubeadm.isUnverified'}
     wait: 40s
 solutions:
   as-taught:
@@ -157,6 +157,23 @@ rejects:
         - 'ssh -t worker-2 kubeadm join 192.168.56.10:6443 --token harbor.0123456789abcdef --discovery-token-ca-cert-hash sha256:$(cat hash)  # ^C after 10s'
       fails: [joined-again]
       hint: deleted-token
+  unverified-by-configuration:
+    your-turn:
+      run:
+        - write: join.yaml
+          text: |
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: JoinConfiguration
+            discovery:
+              bootstrapToken:
+                apiServerEndpoint: 192.168.56.10:6443
+                token: second.0123456789abcdef
+                unsafeSkipCAVerification: true
+        - 'ssh control-plane kubeadm token create second.0123456789abcdef'
+        - 'scp join.yaml worker-2:join.yaml && ssh worker-2 kubeadm join --config join.yaml'
+        - 'ssh control-plane kubeadm token delete second'
+      fails: [verified]
+      hint: skipped-verification
   without-verification:
     your-turn:
       run:

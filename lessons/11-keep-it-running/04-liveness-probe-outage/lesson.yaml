@@ -57,7 +57,7 @@ steps:
     hints:
       - {id: one-path}
       - {id: probe-removed, when: '!has(containerOf(deploy["web"]).livenessProbe)'}
-      - {id: readiness-checks-cart, when: 'containerOf(deploy["web"]).readinessProbe.httpGet.path == "/readyz"'}
+      - {id: readiness-checks-cart, when: 'urlPath(containerOf(deploy["web"]).readinessProbe.httpGet.path) == "/readyz"'}
     camera: [*waiting]
     quiz:
       id: readiness-instead
