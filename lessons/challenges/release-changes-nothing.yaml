@@ -24,7 +24,7 @@ goals:
       && fromYaml(files["production/kustomization.yaml"]) != fromYaml(start.files["production/kustomization.yaml"])
       && fromYaml(files["production/kustomization.yaml"]).exists(k, k.exists(key, key.matches("^(patches|replacements|components|transformers)"))
       || k.images.exists(i, i.name.contains("nginx") && string(i.newTag) == "1.31"))
-      && deploy["shop"].metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"].contains("nginx:1.31")
+      && deploy["shop"].metadata.annotations.all(k, !k.endsWith("/last-applied-configuration") || deploy["shop"].metadata.annotations[k].contains("nginx:1.31"))
     en: The new version comes from the directory `production`, and `base` keeps the old one
     zh: 新版本来自 `production` 目录，`base` 仍保留旧版本
 repairs:

@@ -48,7 +48,7 @@ goals:
     needs: [few-rights]
     cel: >-
       isReady(allDeployments.byName("kube-system", "coredns"), 2)
-      && podsOf(allDeployments.byName("kube-system", "coredns")).all(p, containerOf(p).readinessProbe.httpGet.path == "/ready"
+      && podsOf(allDeployments.byName("kube-system", "coredns")).all(p, urlPath(containerOf(p).readinessProbe.httpGet.path) == "/ready"
       && missingPermissions("system:serviceaccount:kube-system:" + p.spec.serviceAccountName, ["list,watch services,namespaces,endpointslices"]) == [])
     en: Both replicas of `coredns` pass their readiness probe, and may list and watch Services, Namespaces and EndpointSlices
     zh: '`coredns` 的两个副本都通过了就绪探针，且有权列举和监视 Service、Namespace 和 EndpointSlice'

@@ -53,7 +53,7 @@ goals:
   - id: probe
     points: 1
     cel: >-
-      containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.path == "/healthz" &&
+      urlPath(containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.path) == "/healthz" &&
       portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.port) == 8080 &&
       containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.periodSeconds == 5
     en: A startup probe requests `/healthz` on the port `8080` every 5 seconds

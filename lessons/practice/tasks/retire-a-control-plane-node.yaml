@@ -69,7 +69,7 @@ goals:
     # The Node may be deleted after the drain. A Pod without an owner can only be a test Pod.
     cel: >-
       ("__node.old__" in no ? no["__node.old__"].spec.unschedulable
-      : writes.exists(w, w.kind == "Node" && w.name == "__node.old__" && w.verb == "update"))
+      : writes.exists(w, w.kind == "Node" && w.name == "__node.old__" && "spec.unschedulable" in w.fields))
       && allPods.filter(p, p.spec.nodeName == "__node.old__" && p.metadata.ownerReferences.exists(o, !(o.kind in ["DaemonSet", "Node"])))
       .map(p, p.metadata.name) == []
     en: '`__node.old__` is cordoned, and runs no workloads except DaemonSets and static Pods'

@@ -79,7 +79,7 @@ goals:
       : machines["control-plane"].files["/var/lib/dpkg/status"].matches("Package: kubelet\n(.+\n)*Version: 1.37.4")
       && (allPods.exists(p, p.spec.nodeName == "control-plane" && p.status.phase == "Running" && p.metadata.ownerReferences.exists(o, o.kind == "ReplicaSet"))
       || !no["control-plane"].spec.unschedulable
-      && !writes.exists(w, w.kind == "Node" && w.name == "control-plane" && w.reason.matches("drain|cordon|unschedulable")))
+      && !writes.exists(w, w.kind == "Node" && w.name == "control-plane" && "spec.unschedulable" in w.fields))
     en: The node was cordoned and drained when its kubelet was upgraded
     zh: 升级 kubelet 时，节点已被封锁并腾空
   - id: back-in-service
