@@ -13,6 +13,7 @@ export interface CommandMeaning {
   readonly words: readonly string[];
   /** The given flags, by their long names. */
   readonly flags: Readonly<Record<string, string>>;
+  readonly asksForHelp: boolean;
 }
 
 /** Maps every name of a resource to its plural. */
@@ -24,14 +25,19 @@ for (const { plural, kind, shortNames } of kinds.toReversed()) {
 /** Normalizes a command. Returns an error message if kubectl would reject it. */
 export function normalizeCommand(args: readonly string[]): CommandMeaning | string {
   const [program = '', ...rest] = args;
-  if (program !== 'kubectl') return { words: args, flags: {} };
+  if (program !== 'kubectl')
+    return { words: args, flags: {}, asksForHelp: rest.includes('--help') };
   try {
     const found = findCommand(rest);
     const table = { ...globalFlags, ...found.command?.help.flags };
     const parsed = parseFlags(found.rest, table, found.path);
     const flags = [...parsed.flags.changed].map((name) => [name, String(parsed.flags[name])]);
     const words = [...found.path.split(' '), ...parsed.args.flatMap(expandArgument)];
-    return { words, flags: Object.fromEntries(flags) as Record<string, string> };
+    return {
+      words,
+      flags: Object.fromEntries(flags) as Record<string, string>,
+      asksForHelp: parsed.wantsHelp,
+    };
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     return (error.message.split('\n')[0] ?? '').replace(/^error: /, '');

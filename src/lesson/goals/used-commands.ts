@@ -11,9 +11,6 @@ import type { TraceEntry } from '../../kernel/index.ts';
 /** Exit code 130 counts as success: Ctrl-C is the normal end of commands such as `watch`. */
 const isSuccess = (code: number): boolean => code === 0 || code === 130;
 
-const asksForHelp = ({ words, flags }: CommandMeaning): boolean =>
-  words.includes('--help') || 'help' in flags;
-
 /** Returns the arguments with `kubectl` in place of `/usr/bin/kubectl`. */
 const withoutPath = ([path = '', ...rest]: readonly string[]): readonly string[] => [
   path.replace(/^(\/usr(\/local)?)?\/s?bin\//, ''),
@@ -54,7 +51,7 @@ export class UsedCommands {
 
   /** Whether a program did what `wanted` says. Its help counts only if that is wanted. */
   private matches(meaning: CommandMeaning, wanted: CommandMeaning): boolean {
-    if (this.readsEffects && asksForHelp(meaning) && !asksForHelp(wanted)) return false;
+    if (this.readsEffects && meaning.asksForHelp && !wanted.asksForHelp) return false;
     return matchesCommand(meaning, wanted);
   }
 
