@@ -83,6 +83,22 @@ it('has metrics at the start, and a bad release that one rollback does not undo'
   expect(learner.printed).toContain('cpu: 10m');
 });
 
+it('is not resolved by an alias for a wrong name, or by deleting every NetworkPolicy', () => {
+  const learner = new Learner(valueOf(readIncident(read, 'incident-1-2-lantern')).lesson);
+  learner.setUp();
+  learner.begin(incidentStep);
+  const missedAfter = (command) => {
+    learner.click(command);
+    learner.wait(45_000);
+    return learner.view.goals.flatMap(({ id, isMet }) => (isMet ? [] : id));
+  };
+  learner.click('kubectl delete networkpolicy backend');
+  expect(
+    missedAfter('kubectl expose deploy cart --name carts --port 80 --target-port 8080'),
+  ).toEqual(['cause']);
+  expect(missedAfter('kubectl delete networkpolicy --all')).toContain('safeguards');
+});
+
 it('rejects pages that avoid the broken service, and accepts a Deployment that replaces it', () => {
   // This code has the same cause. Findings are hidden from learners, but not under an author's id.
   const learner = new Learner(valueOf(readIncident(changed({}), 'incident-1-1-217')).lesson);

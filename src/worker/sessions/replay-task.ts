@@ -7,6 +7,7 @@ import { HeadlessEngine } from '../../session/headless-engine.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { World } from '../../world/index.ts';
 import { type MigratedSession, migrateSession } from './migrate-session.ts';
+import { revisionOf } from '../../lib/corrections.ts';
 
 export interface Beginning {
   readonly at: number;
@@ -32,6 +33,7 @@ export function replayTask<Listener extends ReplayListener>(
   const { at: begunAt = 0, edition } = beginningOf(session) ?? {};
   const replayed = migrateSession(session, (history) => {
     const judge = new TaskJudge(task, edition);
+    judge.cluster.revision = revisionOf(history.book);
     const listener = listen();
     let hasBegun = false;
     const opened: HeadlessEngine = new HeadlessEngine({
