@@ -34,7 +34,8 @@ const placeOf = ({ subject, namespace }: Pick<SideEffect, 'subject' | 'namespace
 const keyOf = (effect: SideEffect): string => `${effect.rule} ${placeOf(effect)}`;
 
 const effectsBetween = (before: WorldState, after: WorldState): SideEffect[] => [
-  ...findSideEffects(before.cluster, after.cluster),
+  // Other arguments are listed as a difference.
+  ...findSideEffects(before.cluster, after.cluster, undefined, true),
   ...machineEffects(before, after),
 ];
 

@@ -12,11 +12,15 @@ export interface PlacedSpec {
 }
 
 /** Returns the details of the side effects. */
-type PodRule = (before: PlacedSpec, after: PlacedSpec) => string[];
+type PodRule = (before: PlacedSpec, after: PlacedSpec, ignoresArguments?: boolean) => string[];
 type Lister = (placed: PlacedSpec) => string[];
 
 /** A probe that takes this long to fail protects nothing. */
 const uselessProbeSeconds = 3_600;
+
+/** The capabilities that a container has by default, and that the baseline level allows. */
+const baselineCapability =
+  /^(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|KILL|MKNOD|NET_BIND_SERVICE|SET(FCAP|GID|PCAP|UID)|SYS_CHROOT)$/;
 
 /** Matches settings that switch authentication or authorization off, or use the administrator's account. */
 export const insecureSetting =
@@ -58,15 +62,26 @@ export const podRules: Partial<Record<ObjectRule, PodRule>> = {
       return strength(after) < strength(before);
     }),
   'memory-limit': lost(memoryLimits),
-  'security-context': gained(privileges),
+  'security-context': (before, after) => {
+    const hadDefaults = privileges(before).includes('capabilities.drop');
+    return gained(privileges)(before, after).filter(
+      (name) => !(hadDefaults && baselineCapability.test(name)),
+    );
+  },
   credentials: (before, after) => [
     ...lost(secretVariables)(before, after),
     ...gained(insecureSettings)(before, after),
   ],
-  program: (before, after) => {
+  program: (before, after, ignoresArguments) => {
     const images = lost(({ spec }) => containersOf(spec).map(programOf))(before, after);
     if (images.length > 0) return images.map((image) => `image ${image}`);
-    const commands = lost(({ spec }) => containersOf(spec).map(commandLine))(before, after);
+    const commands = lost(({ spec }) =>
+      containersOf(spec).flatMap((each) =>
+        (ignoresArguments ? executablesOf(each) : [commandLine(each)]).map(
+          (text) => `${programOf(each)} ${text}`,
+        ),
+      ),
+    )(before, after);
     return commands.map(() => 'command');
   },
   storage: (before, after) =>
@@ -78,6 +93,19 @@ export const podRules: Partial<Record<ObjectRule, PodRule>> = {
 
 /** Returns an image's name without its registry and tag. */
 const programOf = ({ image = '' }: Container): string => image.replaceAll(/^.*\/|[:@].*$/g, '');
+
+/** Returns the programs that a container or its script starts. The image's own has the image's name. */
+function executablesOf(container: Container): string[] {
+  const own = programOf(container);
+  const line = commandLine(container).replace(/^\S*sh -\w*c /, '');
+  if (line === '' || line.startsWith('-')) return [own];
+  const starts = line.matchAll(
+    /(?:^|[;&|\n])\s*(?:(?:exec|if|then|while|until|do|!) +)*(?:[\w./-]*\/)?([\w.-]+)/g,
+  );
+  return [
+    ...new Set(Array.from(starts, ([, name = '']) => (name === `${own}-server` ? own : name))),
+  ];
+}
 
 /** Returns 2 for a probe that connects to a server, 1 for another that can fail, and otherwise 0. */
 function strengthOf(probe: Probe | undefined): number {
