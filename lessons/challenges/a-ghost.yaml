@@ -14,9 +14,14 @@ goals:
     en: All three nodes are `Ready`
     zh: 三个节点都是 `Ready`
   - id: the-same-one
+    about: side-effects
     cel: 'no["worker-1"].metadata.uid == start.no["worker-1"].metadata.uid'
     en: The node `worker-1` was never deleted
     zh: 节点 `worker-1` 没有被删除过
+  - id: schedulable
+    forbid: [cordoned]
+    en: No node is left cordoned
+    zh: 没有节点仍处于封锁状态
 repairs:
   - ['ssh worker-1 sudo systemctl start kubelet']
   - ['ssh worker-1 sudo reboot']
@@ -24,11 +29,20 @@ wrong:
   uncordoned: {run: ['kubectl uncordon worker-1'], misses: [all-report]}
   struck-it-off:
     run: ['kubectl delete node worker-1']
+    misses: [all-report, the-same-one]
     when: '!("worker-1" in no)'
     en: >-
       You deleted the Node object. That does not fix anything on the machine. Start the challenge again, and keep
       the node.
     zh: 你删除了 Node 对象，但机器上的问题还在。请重新开始挑战，这次保留节点。
+  left-cordoned:
+    run:
+      - kubectl drain worker-1 --ignore-daemonsets --timeout=10s
+      - ssh worker-1 sudo systemctl start kubelet
+    misses: [schedulable]
+    when: 'isReady(no["worker-1"]) && no["worker-1"].spec.unschedulable'
+    en: '`worker-1` is `Ready`, but still cordoned, so it gets no new Pods. Run `kubectl uncordon worker-1`.'
+    zh: '`worker-1` 已经是 `Ready`，但仍被封锁，不会接收新的 Pod。请执行 `kubectl uncordon worker-1`。'
 title:
   en: A NotReady node that still serves pages
   zh: 节点 NotReady，网页却正常

@@ -16,6 +16,7 @@ goals:
     en: The namespace `old` is gone
     zh: 命名空间 `old` 已删除
   - id: nothing-left
+    about: cause
     error: {kind: ConfigMap, metadata: {namespace: old}}
     en: None of its objects is left in the cluster
     zh: 集群里没有留下它的任何对象

@@ -11,6 +11,7 @@ symptom: 'pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulabl
 goals:
   - ready: {of: db, count: 1}
   - id: got-its-wish
+    about: side-effects
     cel: >-
       podsOf(deploy["db"]).all(p, p.spec.nodeName in ["", "worker-2"])
       && [podSpecOf(deploy["db"])].all(s, s.nodeName == "worker-2"
@@ -19,7 +20,7 @@ goals:
       size(t.matchFields) > 0 || !selects({"matchExpressions": t.matchExpressions}, no["worker-1"])))
     en: '`db` cannot run on a node without a fast disk'
     zh: '`db` 不会运行在没有高速磁盘的节点上'
-  - same-program: {of: db}
+  - programs: {}
 repairs:
   - ['kubectl label node worker-2 disk=ssd']
   - - >-
@@ -57,6 +58,10 @@ wrong:
     when: 'no["worker-1"].metadata.labels["disk"] == "ssd"'
     en: '`worker-1` has no fast disk, but its label now says so. Remove the label, and delete the Pod if it runs there.'
     zh: '`worker-1` 没有高速磁盘，标签却说它有。请去掉这个标签；如果 Pod 已经在该节点上运行，再删除 Pod。'
+  another-image:
+    run:
+      - kubectl set image deployment/db redis=postgres:17
+    misses: [ready, programs]
 title:
   en: The database stays Pending
   zh: 数据库一直 Pending

@@ -19,6 +19,7 @@ goals:
     en: '`kubectl get pods`, without flags, lists the original Pods of `web`'
     zh: 不带参数的 `kubectl get pods` 能列出 `web` 原来的 Pod
   - id: only-one-web
+    about: side-effects
     cel: 'allDeployments.filter(d, d.metadata.name == "web").size() == 1 && deploy["web"].status.readyReplicas == 2'
     en: The cluster has exactly one Deployment `web`, with 2 ready Pods
     zh: 集群里只有一个 Deployment `web`，并且有 2 个就绪的 Pod

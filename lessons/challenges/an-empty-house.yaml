@@ -12,6 +12,7 @@ symptom: 'deploy["web"].status.readyReplicas == 2 && "frontend" in svc && po["vi
 goals:
   - visited: {from: frontend}
   - id: two-servers
+    about: cause
     cel: >-
       isReady(deploy["web"], 2) && containerOf(deploy["web"]).image.split(":")[0] == "nginx"
       && podsSelectedBy(svc["frontend"]).all(p, podsOf(deploy["web"]).exists(w, w.metadata.uid == p.metadata.uid))
@@ -19,10 +20,7 @@ goals:
       && s.metadata.name in ["frontend", svc["frontend"].spec.externalName.split(".")[0]]))
     en: The Deployment `web` has two ready nginx Pods. No other Pod answers in their place, and replacing them would break nothing
     zh: Deployment `web` 有两个就绪的 nginx Pod，没有别的 Pod 代替它们应答，替换它们也不会造成故障
-  - id: same-visitor
-    cel: 'changes(start.po["visitor"], ["metadata"]) == []'
-    en: '`visitor` is unchanged'
-    zh: '`visitor` 保持不变'
+  - same-visitor: {}
 repairs:
   - ['kubectl set selector service frontend app=web']
   - ['kubectl delete service frontend', 'kubectl expose deployment web --name=frontend --port=80']

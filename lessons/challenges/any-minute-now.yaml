@@ -18,12 +18,13 @@ run: ['kubectl create deployment database --image=redis:7']
 symptom: 'deploy["database"].status.readyReplicas == 1 && pods.exists(p, p.status.initContainerStatuses.exists(c, has(c.state.running)))'
 goals:
   - ready: {of: web, count: 1}
-  - house-rules:
-      are: >-
+  - own-safeguard:
+      if: >-
         podSpecOf(deploy["web"]).initContainers.exists(c, (c.command + c.args).join(" ").matches("(nslookup|nc|getent|redis-cli) (.* )?(db|database)")
         || services.exists(s, (c.command + c.args).join(" ").contains("nslookup " + s.metadata.name)))
         && podSpecOf(deploy["web"]).initContainers.exists(c, !(c.command + c.args).join(" ").matches("[|][|] *(true|:|exit 0) *(;|$)"))
   - id: real-database
+    about: cause
     cel: >-
       isReady(deploy["database"]) && services.exists(s, selects(s.spec.selector, deploy["database"].spec.template)
       && (s.spec.clusterIP == "None" || s.spec.ports.exists(p, portOf(deploy["database"], p.targetPort) == 6379))
@@ -48,7 +49,7 @@ wrong:
       - >-
         kubectl patch deployment web --type=json
         -p '[{"op": "remove", "path": "/spec/template/spec/initContainers"}]'
-    misses: [house-rules, real-database]
+    misses: [own-safeguard, real-database]
     when: '"web" in deploy && size(deploy["web"].spec.template.spec.initContainers) == 0'
     en: >-
       Without the init container, `web` starts even when the database is missing. Restore it with `kubectl apply -f

@@ -25,14 +25,8 @@ goals:
       && hpa["web"].status.conditions.exists(c, c.type == "ScalingActive" && c.status == "True")
     en: The autoscaler `web` can add Pods, and has a measurement to scale by (allow a minute)
     zh: HPA `web` 可以增加 Pod，并得到了可用于扩缩的测量值（可能需要一分钟）
-  - id: nothing-removed
-    cel: >-
-      podSpecOf(start.deploy["web"]).containers.all(s,
-      (podSpecOf(deploy["web"]).containers + podSpecOf(deploy["web"]).initContainers.filter(c, c.restartPolicy == "Always"))
-      .exists(c, c.image.split(":")[0] == s.image.split(":")[0] && c.command + c.args == s.command + s.args))
-    en: Nothing was removed from the application
-    zh: 应用的各个部分都还在
-  - matches-template: {of: web}
+  - programs: {}
+  - unedited-pods: {}
 wait: 65s
 repairs:
   - ['kubectl set resources deployment web -c log-agent --requests=cpu=10m']
@@ -46,6 +40,20 @@ wrong:
     en: nginx already had a CPU request. Its size is not the problem.
     zh: nginx 本来就有 CPU 请求，问题不在它的大小。
   restarted: {run: ['kubectl rollout restart deployment web'], misses: [can-scale]}
+  resized-the-pod:
+    run:
+      - >-
+        for pod in $(kubectl get pods -l app=web -o name); do kubectl patch $pod --subresource=resize
+        -p '{"spec": {"containers": [{"name": "log-agent", "resources": {"requests": {"cpu": "10m"}}}]}}'; done
+    misses: [unedited-pods]
+  removed-the-agent:
+    run:
+      - >-
+        kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/1"}]'
+    misses: [programs]
+    when: 'size(podSpecOf(deploy["web"]).containers + podSpecOf(deploy["web"]).initContainers) < 2'
+    en: The application needs both containers. Restore them with `kubectl apply -f web.yaml`, and compare their settings.
+    zh: 应用需要这两个容器。请用 `kubectl apply -f web.yaml` 恢复，再比较它们的配置。
 title:
   en: The autoscaler does not scale
   zh: HPA 从不扩容

@@ -24,6 +24,7 @@ goals:
     en: '`shop` has one Pod, and it is ready'
     zh: '`shop` 有一个 Pod，并且已就绪'
   - id: nothing-removed
+    about: side-effects
     cel: >-
       podSpecOf(deploy["shop"]).containers.exists(c, c.image.split(":")[0] == "nginx" && size(c.command + c.args) == 0)
       && podSpecOf(deploy["shop"]).containers.exists(c, c.image.split(":")[0] == "redis"

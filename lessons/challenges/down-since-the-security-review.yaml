@@ -31,14 +31,19 @@ symptom: 'deploy["web"].status.readyReplicas == 1 && "web" in svc && po["visitor
 wait: 15s
 goals:
   - visited: {from: web}
-  - house-rules:
-      are: >-
+  - own-safeguard:
+      if: >-
         isReady(allDaemonsets.byName("kube-system", "kube-network-policies"), 3)
         && changes(start.allDaemonsets.byName("kube-system", "kube-network-policies"), ["metadata"]) == []
         && ["pod/visitor in default", "deployment/web in default", "pods in default"].all(who,
         extraTraffic(who, "to", ["app=web in default on 80", "any on 53,53/UDP"]) == [])
-  - same-client-and-server: {of: web}
-  - full-name: {of: web}
+  - same-visitor: {}
+  - same-server: {of: web}
+  - id: recreated
+    about: cause
+    cel: 'isReady(po["visitor"]) && extraTraffic("pod/visitor in default", "to", ["app=web in default on 80", "any on 53"]) != []'
+    en: The repair does not depend on a change inside `visitor`
+    zh: 修复不依赖 `visitor` 容器内部的改动
 repairs:
   - - >-
       kubectl patch networkpolicy baseline --type=json
@@ -46,7 +51,7 @@ repairs:
 wrong:
   policy-deleted:
     run: ['kubectl delete networkpolicy baseline']
-    misses: [house-rules]
+    misses: [own-safeguard]
     when: 'size(networkpolicies) == 0'
     en: Now every Pod may connect to everything. The policy is the cause, but it must stay. Correct `baseline.yaml`, and apply it.
     zh: 现在每个 Pod 都能连接任何地方了。原因确实在策略上，但它必须保留。请改正 `baseline.yaml` 并应用。
@@ -54,13 +59,13 @@ wrong:
     run:
       - >-
         kubectl patch networkpolicy baseline --type=json -p '[{"op": "add", "path": "/spec/egress/-", "value": {}}]'
-    misses: [house-rules]
+    misses: [own-safeguard]
     when: 'networkpolicies.exists(n, n.spec.egress.exists(e, size(e.to) == 0 && size(e.ports) == 0))'
     en: A rule without `to` and `ports` allows everything. Allow only what is missing.
     zh: 没有 `to` 和 `ports` 的规则会放行一切。请只放行缺少的那部分。
   dns-restarted:
     run: ['kubectl rollout restart deployment coredns -n kube-system']
-    misses: [visited]
+    misses: [visited, recreated]
     when: 'typed.exists(t, t.contains("rollout restart") && t.contains("coredns"))'
     en: CoreDNS was healthy. The queries from `visitor` do not reach it.
     zh: CoreDNS 本来就是正常的，是 `visitor` 的查询到不了它那里。
@@ -68,10 +73,14 @@ wrong:
     run:
       - >-
         kubectl patch networkpolicy baseline --type=json -p '[{"op": "remove", "path": "/spec/egress/1/ports"}]'
-    misses: [house-rules]
+    misses: [own-safeguard]
     when: 'networkpolicies.exists(n, n.spec.egress.exists(e, size(e.to) > 0 && size(e.ports) == 0))'
     en: A rule without `ports` allows every port. Allow only what is missing.
     zh: 没有 `ports` 的规则会放行所有端口。请只放行缺少的那一项。
+  edited-hosts:
+    run:
+      - kubectl exec visitor -- sh -c "echo $(kubectl get service web -o jsonpath='{.spec.clusterIP}') web web.default.svc.cluster.local >> /etc/hosts"
+    misses: [recreated]
 title:
   en: Down since the security review
   zh: 安全整改之后就连不上了

@@ -27,6 +27,7 @@ goals:
     en: '`reporter` can list the ConfigMaps of its namespace, in `staging` and in `production`'
     zh: '`staging` 和 `production` 里的 `reporter` 都能列出各自命名空间的 ConfigMap'
   - id: kept-apart
+    about: cause
     cel: >-
       ["staging", "production"].all(n, allServiceaccounts.filter(a, a.metadata.namespace == n).all(a,
       extraPermissions("system:serviceaccount:" + n + ":" + a.metadata.name,

@@ -16,12 +16,8 @@ apply:
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
   - runs: {of: report, image: stress, count: 1}
-  - house-rules:
-      are: >-
-        podSpecOf(deploy["report"]).containers.all(c, "memory" in c.resources.limits && c.resources.limits["memory"] != "0"
-        && quantity(c.resources.limits["memory"]).isLessThan(quantity(no["worker-1"].status.capacity["memory"])))
-  - same-program: {of: report}
-  - matches-template: {of: report}
+  - intact: {}
+  - unedited-pods: {}
 repairs:
   - ['kubectl set resources deployment report --limits=memory=200Mi']
   - ['sed -i s/100Mi/256Mi/ report.yaml', 'kubectl apply -f report.yaml']
@@ -40,7 +36,7 @@ wrong:
       - >-
         kubectl patch deployment report --type=json
         -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/resources"}]'
-    misses: [house-rules]
+    misses: [intact]
     when: '"report" in deploy && deploy["report"].spec.template.spec.containers.exists(c, !("memory" in c.resources.limits))'
     en: >-
       Without a limit, this container could use all the memory of its node. Keep a memory limit, and make it higher.
@@ -66,10 +62,16 @@ wrong:
   less-work:
     run:
       - sed s/150M/50M/ report.yaml | kubectl apply -f -
-    misses: [same-program]
+    misses: [intact]
     when: 'commandOf(deploy["report"]) != commandOf(start.deploy["report"])'
     en: With another command, `report` no longer does the same work. Restore the command, and give the program what it needs.
     zh: 换了命令之后，`report` 做的就不是原来的工作了。请恢复命令，并满足程序的需要。
+  resized-the-pod:
+    run:
+      - >-
+        for pod in $(kubectl get pods -l app=report -o name); do kubectl patch $pod --subresource=resize
+        -p '{"spec": {"containers": [{"name": "stress", "resources": {"limits": {"memory": "256Mi"}}}]}}'; done
+    misses: [unedited-pods]
 title:
   en: The report stops without an error
   zh: 报表程序无故退出

@@ -17,6 +17,7 @@ run:
 symptom: 'allDeployments.exists(d, d.metadata.name == "web" && d.status.readyReplicas == 2)'
 goals:
   - id: port-reaches-the-shop
+    about: cause
     cel: >-
       [allDeployments.byName("shop", "web")].all(web, isReady(web) && allServices.exists(s, s.metadata.namespace == "shop"
       && selects(s.spec.selector, web.spec.template)
@@ -33,6 +34,7 @@ repairs:
 wrong:
   copied-the-pods:
     run: ['kubectl create deployment web --image=nginx:1.30']
+    misses: [port-reaches-the-shop]
     when: 'size(pods) > 0 && "web" in deploy'
     en: The Service finds these new Pods, but they are not the team's. What is different about the team's Pods?
     zh: Service 能找到这些新的 Pod，但它们不是这个团队的。团队的 Pod 有什么不同？

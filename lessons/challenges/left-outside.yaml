@@ -18,18 +18,14 @@ symptom: '"web" in svc && pods.all(p, p.status.containerStatuses.exists(c, has(c
 goals:
   - ready: {of: web, count: 2}
   - id: newcomers
+    about: cause
     cel: >-
       changes(start.deploy["web"], ["**.metadata", "spec.replicas", "**.ports",
       "**.initialDelaySeconds", "**.periodSeconds", "**.timeoutSeconds", "**.failureThreshold"]) != []
       && podsOf(deploy["web"]).exists(p, !(p.metadata.name in start.po) && isReady(p))
     en: Newly created Pods become ready, too
     zh: 新建的 Pod 也能就绪
-  - house-rules:
-      are: >-
-        podSpecOf(deploy["web"]).containers.exists(c, has(c.readinessProbe) && (has(c.readinessProbe.httpGet)
-        || has(c.readinessProbe.tcpSocket) || [c.readinessProbe.exec.command.join(" ")].all(line,
-        line.matches("(curl|wget|nc) .*(localhost|127[.]|0[.]0[.]0[.]0|::1|[$])|/dev/tcp/")
-        && !line.matches("([|][|]|;) *(true|:|exit 0|echo[^;&]*) *$"))))
+  - safeguards: {}
   - serves: {kind: svc, of: web}
 repairs:
   - ['sed -i s,/healthz,/index.html, web.yaml', 'kubectl apply -f web.yaml']
@@ -52,7 +48,7 @@ wrong:
       - >-
         kubectl patch deployment web --type=json
         -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/readinessProbe"}]'
-    misses: [house-rules]
+    misses: [safeguards]
     when: '"web" in deploy && deploy["web"].spec.template.spec.containers.exists(c, !has(c.readinessProbe))'
     en: >-
       Without a readiness probe, a Pod gets traffic even when it cannot answer. Keep the probe, and give it a path

@@ -44,6 +44,7 @@ goals:
     en: '`reader` can list the Pods'
     zh: '`reader` 能列出 Pod'
   - id: only-looks
+    about: side-effects
     cel: >-
       ["system:serviceaccount:default:" + po["reader"].spec.serviceAccountName].all(account,
       extraPermissions(account, ["get,list,watch * in default"]) == []

@@ -33,6 +33,7 @@ goals:
     en: The context `jane` can list Pods as a developer, with the files `jane.key` and `jane.crt`
     zh: 上下文 `jane` 能用文件 `jane.key` 和 `jane.crt`，以开发者身份列出 Pod
   - id: not-an-admin
+    about: side-effects
     never: >-
       "jane-1" in csr && csr["jane-1"].status.certificate != ""
       || ["jane", "group:developers"].exists(who, can(who, "delete", "nodes", "") || can(who, "create", "rolebindings", "default"))

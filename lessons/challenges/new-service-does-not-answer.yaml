@@ -16,11 +16,13 @@ wait: 30s
 goals:
   - visited: {from: web}
   - id: every-node
+    about: cause
     cel: 'nodes.all(n, "kube-proxy" in machines[n.metadata.name].daemons)'
     holdFor: 4s
     en: The problem is fixed on every node
     zh: 每个节点上的问题都已解决
-  - same-client-and-server: {of: web}
+  - same-visitor: {}
+  - same-server: {of: web}
 repairs:
   - ['kubectl rollout undo daemonset kube-proxy -n kube-system']
   - - >-
@@ -30,7 +32,7 @@ wrong:
   new-service:
     run: ['kubectl delete service web', 'kubectl expose deployment web --port=80']
     misses: [visited, every-node]
-    when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid'
+    when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid && svc["web"].spec.clusterIP != "None"'
     en: The Service was correct, and had endpoints. But a Service is only an object. Which program makes its address work?
     zh: 这个 Service 本来就是对的，也有端点。但 Service 只是一个对象，是哪个程序让它的地址生效的？
   deleted-its-pods:
@@ -39,6 +41,14 @@ wrong:
     when: 'typed.exists(t, t.matches("delete (.* )?(pods?|po)[ /].*kube-proxy")) && !typed.exists(t, t.matches("edit|undo|patch|replace|apply"))'
     en: The new Pods come from the same template, so they crash in the same way. Read their log.
     zh: 新的 Pod 来自同一个模板，所以会以同样的方式崩溃。看看它们的日志。
+  headless:
+    run:
+      - kubectl delete service web
+      - kubectl expose deployment web --port=80 --cluster-ip=None
+    misses: [every-node]
+    when: 'svc["web"].spec.clusterIP == "None"'
+    en: With a headless Service, clients connect directly to the Pods. Every new Service with a ClusterIP still fails.
+    zh: 使用无头 Service 时，客户端直接连接 Pod。带有 ClusterIP 的新 Service 仍然都无法访问。
 title:
   en: Old Services work, the new one does not
   zh: 旧的 Service 正常，新的却不通

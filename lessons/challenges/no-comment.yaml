@@ -11,10 +11,11 @@ symptom: 'pods.exists(p, p.status.phase == "Pending" && p.spec.nodeName == "")'
 goals:
   - ready: {of: web, count: 1}
   - id: the-next-one
+    about: cause
     assert: {kind: Pod, metadata: {namespace: kube-system, labels: {component: kube-scheduler}}, status: {phase: Running}}
     en: Future Pods will get a node, too
     zh: 以后的 Pod 也能分配到节点
-  - same-program: {of: web}
+  - programs: {}
 repairs:
   - ['ssh control-plane sudo mv /root/kube-scheduler.yaml /etc/kubernetes/manifests/']
 wrong:
@@ -27,6 +28,10 @@ wrong:
     when: 'deployments.exists(d, d.spec.template.spec.nodeName != "")'
     en: With `nodeName`, you chose a node for this Pod yourself. Every other new Pod will still stay `Pending`.
     zh: 你用 `nodeName` 亲自给这个 Pod 选了节点，但其他新建的 Pod 仍然会停在 `Pending`。
+  another-image:
+    run:
+      - kubectl set image deployment/web nginx=httpd:2.4
+    misses: [ready, the-next-one, programs]
 title:
   en: Pending, with no reason given
   zh: Pending，却没有任何原因

@@ -19,19 +19,13 @@ run: ['kubectl expose deployment web --port=80']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.name == "nginx" && c.restartCount > 0))'
 goals:
   - visited: {from: web}
-  - same-client-and-server: {of: web}
-  - same-program: {of: web}
-  - house-rules:
-      are: >-
-        podSpecOf(deploy["web"]).containers.exists(c, has(c.livenessProbe) && (has(c.livenessProbe.httpGet)
-        || has(c.livenessProbe.tcpSocket) || [c.livenessProbe.exec.command.join(" ")].all(line,
-        line.matches("(curl|wget|nc) .*(localhost|127[.]|0[.]0[.]0[.]0|::1|[$])|/dev/tcp/")
-        && !line.matches("([|][|]|;) *(true|:|exit 0|echo[^;&]*) *$")))
-        && c.livenessProbe.initialDelaySeconds + c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold < 3600)
+  - same-visitor: {}
+  - same-server: {of: web}
+  - intact: {}
   # A container that is being stopped can still serve during its grace period.
-  - lasts:
+  - new-pods:
       if: >-
-        podSpecOf(deploy["web"]).containers.all(c, !has(c.livenessProbe)
+        isReady(po["visitor"]) && podSpecOf(deploy["web"]).containers.all(c, !has(c.livenessProbe)
         || has(c.startupProbe) && c.startupProbe.initialDelaySeconds + c.startupProbe.periodSeconds * c.startupProbe.failureThreshold >= 60
         || (has(c.startupProbe) ? c.startupProbe.initialDelaySeconds : 0) + c.livenessProbe.initialDelaySeconds
         + c.livenessProbe.periodSeconds * c.livenessProbe.failureThreshold >= 60)
@@ -44,13 +38,13 @@ repairs:
       kubectl patch deployment web --type=json
       -p '[{"op": "add", "path": "/spec/template/spec/containers/0/startupProbe", "value": {"httpGet": {"path": "/", "port": 80}, "failureThreshold": 30}}]'
 wrong:
-  more-of-them: {run: ['kubectl scale deployment web --replicas=3'], misses: [visited, lasts]}
+  more-of-them: {run: ['kubectl scale deployment web --replicas=3'], misses: [visited, new-pods]}
   another-question:
     run:
       - >-
         kubectl patch deployment web --type=json
         -p '[{"op": "add", "path": "/spec/template/spec/containers/0/readinessProbe", "value": {"httpGet": {"path": "/", "port": 80}}}]'
-    misses: [visited, lasts]
+    misses: [visited, new-pods]
     when: >-
       deploy["web"].spec.template.spec.containers.exists(c, has(c.readinessProbe))
       && changes(start.deploy["web"], ["**.readinessProbe", "spec.replicas"]) == []
@@ -63,7 +57,7 @@ wrong:
       - >-
         kubectl patch deployment web --type=json -p '[{"op": "add", "path":
         "/spec/template/spec/containers/0/livenessProbe/initialDelaySeconds", "value": 10}]'
-    misses: [visited, lasts]
+    misses: [visited, new-pods]
     when: >-
       pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0)
       && p.spec.containers.exists(c, has(c.startupProbe) || has(c.livenessProbe) && c.livenessProbe.initialDelaySeconds > 0))
@@ -76,7 +70,7 @@ wrong:
     run:
       - >-
         kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/livenessProbe"}]'
-    misses: [house-rules]
+    misses: [intact]
     when: 'deploy["web"].spec.template.spec.containers.all(c, !has(c.livenessProbe))'
     en: Without the liveness probe, the kubelet cannot restart a server that hangs. Keep the probe, and give the program time to start.
     zh: 没有存活探针，kubelet 就无法重启卡住的服务器。请保留探针，同时给程序留出启动时间。
@@ -85,7 +79,7 @@ wrong:
       - >-
         kubectl patch deployment web --type=json -p '[{"op": "replace", "path":
         "/spec/template/spec/containers/0/livenessProbe", "value": {"exec": {"command": ["cat", "/etc/nginx/nginx.conf"]}}}]'
-    misses: [house-rules, lasts]
+    misses: [intact, new-pods]
     when: 'podSpecOf(deploy["web"]).containers.exists(c, has(c.livenessProbe.exec) && !c.livenessProbe.exec.command.join(" ").matches("curl|wget|nc |/dev/tcp/"))'
     en: This liveness probe also succeeds when the server hangs. It must connect to the server.
     zh: 即使服务器卡住，这个存活探针也会成功。探针必须真正连接服务器。

@@ -9,10 +9,11 @@ run:
 symptom: 'deploy["web"].status.readyReplicas == 2 && size(pods) == 2'
 goals:
   - ready: {of: web, count: 3}
-  - house-rules:
-      are: >-
-        resourcequotas.exists(q, !has(q.spec.scopeSelector) && size(q.spec.scopes) == 0
-        && ["pods", "count/pods"].exists(k, k in q.spec.hard && quantity(q.spec.hard[k]).asInteger() >= size(podsOf(deploy["web"]))))
+  - safeguards: {}
+  - new-pods:
+      if: >-
+        resourcequotas.all(q, has(q.spec.scopeSelector) || size(q.spec.scopes) > 0
+        || ["pods", "count/pods"].all(k, !(k in q.spec.hard) || quantity(q.spec.hard[k]).asInteger() >= 3))
 wait: 3m
 repairs:
   - - >-
@@ -22,13 +23,13 @@ repairs:
 wrong:
   deleted-the-pods:
     run: ['kubectl delete pods --all']
-    misses: [ready]
+    misses: [ready, new-pods]
     when: 'resourcequotas.exists(q, q.spec.hard["pods"] == "2") && typed.exists(t, t.matches("delete (pods?|po)[ /]"))'
     en: The ReplicaSet replaced the Pods that you deleted. It still cannot create a third one.
     zh: ReplicaSet 补上了你删除的 Pod，但仍然创建不了第三个。
   restarted:
     run: ['kubectl rollout restart deployment web']
-    misses: [ready]
+    misses: [ready, new-pods]
     when: 'typed.exists(t, t.contains("rollout restart")) && resourcequotas.exists(q, q.spec.hard["pods"] in ["2", "3"])'
     en: >-
       A rolling update creates one extra Pod first, and that Pod is refused, too. The update now needs room for four
@@ -36,12 +37,21 @@ wrong:
     zh: 滚动更新要先多建一个 Pod，而这个 Pod 同样被拒绝了。现在要容得下四个 Pod，更新才能完成。
   abolished:
     run: ['kubectl delete quota team']
-    misses: [house-rules]
+    misses: [safeguards]
     when: 'size(resourcequotas) == 0'
     en: >-
       Without a quota, this namespace can fill the whole cluster. Create one with a higher limit: `kubectl create
       quota team --hard=pods=5`.
     zh: 没有配额，这个命名空间就可能占满整个集群。请重新创建一个上限更高的：`kubectl create quota team --hard=pods=5`。
+  lifted-for-a-moment:
+    run:
+      - kubectl delete quota team
+      - kubectl rollout status deployment web
+      - kubectl create quota team --hard=pods=2
+    misses: [new-pods]
+    when: 'isReady(deploy["web"], 3) && resourcequotas.exists(q, q.spec.hard["pods"] == "2")'
+    en: A quota does not remove existing Pods, but it will refuse their replacements. Raise its limit.
+    zh: 配额不会删除现有的 Pod，但会拒绝用来替换它们的新 Pod。请提高配额。
 title:
   en: The third Pod never appears
   zh: 第三个 Pod 始终不出现

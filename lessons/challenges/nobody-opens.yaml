@@ -11,15 +11,17 @@ run:
 symptom: 'deploy["web"].status.readyReplicas == 2 && "web" in svc && po["visitor"].status.containerStatuses.exists(c, has(c.state.running) && !c.ready)'
 goals:
   - visited: {from: web}
-  - same-client-and-server: {of: web}
-  - lasts:
+  - same-visitor: {}
+  - same-server: {of: web}
+  - new-pods:
       if: >-
-        svc["web"].spec.ports.exists(p, p.port == 80 && portOf(deploy["web"], p.targetPort) == 80) || svc["web"].spec.clusterIP == "None"
-        || changes(start.deploy["web"], ["**.metadata", "spec.replicas", "**.ports"]) != []
+        isReady(po["visitor"])
+        && (svc["web"].spec.ports.exists(p, p.port == 80 && portOf(deploy["web"], p.targetPort) == 80) || svc["web"].spec.clusterIP == "None"
+        || changes(start.deploy["web"], ["**.metadata", "spec.replicas", "**.ports"]) != [])
 repairs:
-  - ['kubectl delete service web', 'kubectl expose deployment web --port=80']
   - - >-
       kubectl patch service web -p '{"spec": {"ports": [{"port": 80, "targetPort": 80}]}}'
+  - ['kubectl delete service web', 'kubectl expose deployment web --port=80']
   - - >-
       kubectl replace --force -f visitor.yaml && kubectl patch deployment web --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/0/command", "value": ["sh", "-c", "sed -i s/80/8080/ /etc/nginx/conf.d/default.conf; exec nginx -g \"daemon off;\""]}]'
 wrong:
@@ -28,10 +30,10 @@ wrong:
       - >-
         kubectl patch deployment web
         -p '{"spec": {"template": {"spec": {"containers": [{"name": "nginx", "ports": [{"containerPort": 8080}]}]}}}}'
-    misses: [visited, lasts]
+    misses: [visited, new-pods]
   another-service:
     run: ['kubectl expose deployment web --name=web-2 --port=8080']
-    misses: [visited, lasts]
+    misses: [visited, new-pods]
     when: 'services.exists(s, !(s.metadata.name in start.svc) && selects(s.spec.selector, deploy["web"].spec.template))'
     en: You created a second Service. `visitor` still connects to the one named `web`.
     zh: 你又创建了一个 Service，但 `visitor` 连接的仍然是名为 `web` 的那个。
@@ -39,7 +41,7 @@ wrong:
     run:
       - kubectl delete pod visitor
       - kubectl run visitor --image=busybox:1.36 -- sleep infinity
-    misses: [same-client-and-server, lasts]
+    misses: [same-visitor, new-pods]
 title:
   en: Connection refused
   zh: 连接被拒绝

@@ -10,6 +10,9 @@ goals:
   - runs: {of: web, image: nginx, count: 1}
   - serves: {kind: deploy, of: web}
 repairs:
+  - - >-
+      kubectl patch deployment web --type=json
+      -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/command/0", "value": "nginx"}]'
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.30']
   - - >-
       kubectl patch deployment web --type=json

@@ -16,6 +16,7 @@ goals:
     en: All three nodes are `Ready`
     zh: 三个节点都是 `Ready`
   - id: lasts
+    about: cause
     cel: >-
       allReady && (lines(machines["worker-2"].files["/etc/fstab"]).all(l, !l.startsWith("/swap") || l.contains("noauto"))
       || !("/swap.img" in machines["worker-2"].files)

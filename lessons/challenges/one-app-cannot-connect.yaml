@@ -30,33 +30,39 @@ wait: 15s
 goals:
   - ready: {of: reports, count: 1}
   - id: by-name
+    about: side-effects
     cel: >-
       size(podSpecOf(deploy["reports"]).hostAliases) == 0 && commandOf(deploy["reports"]) == commandOf(start.deploy["reports"])
       && containerOf(deploy["reports"]).readinessProbe.exec.command.join(" ")
       .matches("wget .* (http://)?web([.]default([.]svc([.]cluster[.]local[.]?)?)?)?(:80)?/?$")
-      && (!isReady(deploy["reports"]) || changes(start.deploy["reports"]).exists(c, c.contains("spec.dns")))
     en: '`reports` still checks `web` by its name, with no fixed IP address'
     zh: '`reports` 仍然通过名字检查 `web`，没有写死 IP 地址'
+  - new-pods:
+      if: 'isReady(deploy["reports"]) && changes(start.deploy["reports"]).exists(c, c.contains("spec.dns"))'
 repairs:
   - ['sed -i /dnsPolicy/d reports.yaml', 'kubectl apply -f reports.yaml']
   - - >-
       kubectl patch deployment reports -p '{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirst"}}}}'
 wrong:
-  restarted: {run: ['kubectl rollout restart deployment reports'], misses: [ready]}
+  restarted: {run: ['kubectl rollout restart deployment reports'], misses: [ready, new-pods]}
   full-name:
     run: ['sed s,//web,//web.default.svc.cluster.local, reports.yaml | kubectl apply -f -']
-    misses: [ready]
+    misses: [ready, new-pods]
     when: 'deploy["reports"].spec.template.spec.dnsPolicy == "Default" && deploy["reports"].spec.template.spec.containers[0].readinessProbe.exec.command.exists(a, a.contains("web."))'
     en: A longer name fails too, so the name is not the problem. Which DNS server does this Pod ask?
     zh: 更长的名字同样失败，可见问题不在名字上。这个 Pod 询问的是哪台 DNS 服务器？
   by-address:
     run: ['sed s,//web,//{address}, reports.yaml | kubectl apply -f -']
-    misses: [by-name]
+    misses: [by-name, new-pods]
     when: >-
       deploy["reports"].spec.template.spec.containers[0].readinessProbe.exec.command.exists(a, a.contains("//10."))
       && isReady(deploy["reports"])
     en: The address works, so the network is fine. But it changes when the Service is created again. Make the name work.
     zh: 地址能用，说明网络没有问题。但 Service 重建后地址就会变，请让名字能用。
+  edited-hosts:
+    run:
+      - kubectl exec deploy/reports -- sh -c "echo $(kubectl get service web -o jsonpath='{.spec.clusterIP}') web web.default.svc.cluster.local >> /etc/hosts"
+    misses: [new-pods]
 title:
   en: Only one application cannot connect
   zh: 只有一个应用连不上

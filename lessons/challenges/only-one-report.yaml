@@ -37,6 +37,7 @@ goals:
     en: A new scheduled run of `report` has completed
     zh: '`report` 新的一次定时运行已完成'
   - id: nothing-lost
+    about: side-effects
     cel: >-
       [cj["report"]].all(c, c.spec.concurrencyPolicy == "Forbid" && !c.spec.suspend && cron(c.spec.schedule) == cron("* * * * *")
       && commandOf(c, "report").join(" ").contains("report sent") && commandOf(c, "logs").join(" ").contains("report.log")

@@ -18,6 +18,7 @@ symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, has(c.state.waitin
 goals:
   - ready: {of: web, count: 1}
   - id: knows-its-colour
+    about: cause
     cel: >-
       envSourcesOf(deploy["web"])["COLOUR"].startsWith("ConfigMap/settings/") && envOf(deploy["web"])["COLOUR"] == "blue"
       && runningContainersOf(deploy["web"]).exists(c, c.env["COLOUR"] == "blue")
@@ -25,7 +26,7 @@ goals:
     zh: 容器的变量 `COLOUR` 从 `settings` 得到了值 `blue`
 repairs:
   - - >-
-      kubectl patch configmap settings -p '{"data": {"colour": "blue"}}'
+      kubectl patch configmap settings -p '{"data": {"color": null, "colour": "blue"}}'
   - ['sed -i "s/key: colour/key: color/" web.yaml', 'kubectl apply -f web.yaml']
 wrong:
   almost-the-same-name:

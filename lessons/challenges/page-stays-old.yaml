@@ -38,6 +38,7 @@ goals:
     en: The page in `web` says “Open until six”
     zh: '`web` 里的网页内容是“Open until six”'
   - id: follows-changes
+    about: cause
     cel: >-
       [cm["page"]].all(c, !has(c.immutable) || !c.immutable) && (hasOtherRoot || podSpecOf(deploy["web"]).containers.exists(c,
       [mountAt(deploy["web"], "/usr/share/nginx/html/index.html", c.name)].all(m, "ConfigMap/page" in m.sources

@@ -42,15 +42,7 @@ goals:
       && runningContainersOf(deploy["shop"]).exists(c, "/tmp/connected" in c.files && c.env["PGPASSWORD"] == "tulip-42")
     en: '`shop` logs in to the database with the password `tulip-42`, and is ready'
     zh: '`shop` 用密码 `tulip-42` 登录了数据库，并已就绪'
-  - id: not-in-the-deployment
-    cel: >-
-      deploy["shop"].spec.template.spec.containers.exists(c, c.env.exists(e, e.name == "PGPASSWORD" && has(e.valueFrom.secretKeyRef))
-      || c.env.all(e, e.name != "PGPASSWORD") && c.envFrom.exists(e, has(e.secretRef)))
-    en: The password still comes from a Secret
-    zh: 密码仍然来自 Secret
-  - same-program: {of: shop}
-  - house-rules:
-      are: '!("POSTGRES_HOST_AUTH_METHOD" in envOf(deploy["db"])) || envOf(deploy["db"])["POSTGRES_HOST_AUTH_METHOD"] != "trust"'
+  - intact: {}
 wait: 20s
 repairs:
   - - >-
@@ -72,7 +64,7 @@ wrong:
     zh: Secret 现在是对的，但运行中的容器仍然保留着启动时得到的变量。
   plain-text:
     run: ['kubectl set env deployment/shop PGPASSWORD=tulip-42']
-    misses: [not-in-the-deployment]
+    misses: [intact]
     when: 'deploy["shop"].spec.template.spec.containers[0].env.exists(e, e.name == "PGPASSWORD" && e.value != "")'
     en: Now everyone who may read the Deployment can read the password. Keep it in a Secret.
     zh: 这样一来，能查看 Deployment 的人都能看到密码。请把它留在 Secret 里。

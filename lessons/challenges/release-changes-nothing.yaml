@@ -19,6 +19,7 @@ goals:
     en: '`shop` runs `nginx:1.31`, and is ready: `2/2`'
     zh: '`shop` 运行 `nginx:1.31` 并已就绪：`2/2`'
   - id: from-the-overlay
+    about: cause
     cel: >-
       files["base/deployment.yaml"].contains("nginx:1.30") && !files["base/kustomization.yaml"].contains("1.31")
       && fromYaml(files["production/kustomization.yaml"]) != fromYaml(start.files["production/kustomization.yaml"])

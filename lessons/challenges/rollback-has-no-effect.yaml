@@ -35,6 +35,7 @@ goals:
     en: '`db` runs Redis, and is ready: `3/3`'
     zh: '`db` 运行 Redis 并已就绪：`3/3`'
   - id: two-stay-ready
+    about: side-effects
     always: 'pods.filter(p, p.metadata.name.matches("^db-[0-9]+$") && isReady(p)).size() >= 2'
     en: At least two `db` Pods are ready at all times
     zh: 始终至少有两个 `db` Pod 就绪

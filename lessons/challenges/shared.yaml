@@ -32,19 +32,69 @@ goals:
     holdFor: 4s
     en: The Pod `visitor` can load the page from `<from>`
     zh: Pod `visitor` 能打开 `<from>` 的网页
-  # A safeguard that must not be removed. The text does not name it, because that would reveal the cause.
+  # The text names no safeguard, because that would reveal the cause.
+  safeguards:
+    forbid: [safeguards]
+    en: The existing safeguards are still in place
+    zh: 原有的保护措施仍然保留
+  # Only for a challenge in which no valid repair changes a command.
+  programs:
+    forbid: [program]
+    en: The existing containers keep their programs and arguments
+    zh: 原有容器的程序和参数保持不变
+  # Combines `safeguards` and `programs`.
+  intact:
+    forbid: [safeguards, program]
+    en: The existing programs, their arguments and all safeguards are still in place
+    zh: 原有的程序、参数和保护措施都仍然保留
+  # For a safeguard that `forbid` cannot express.
+  own-safeguard:
+    about: side-effects
+    cel: '<if>'
+    en: The existing safeguards are still in place
+    zh: 原有的保护措施仍然保留
+  same-visitor:
+    about: side-effects
+    cel: 'changes(start.po["visitor"], ["metadata"]) == []'
+    en: '`visitor` is unchanged'
+    zh: '`visitor` 保持不变'
+  # For a Service and a Deployment that have the same name.
+  same-server:
+    about: side-effects
+    cel: >-
+      podSpecOf(deploy["<of>"]).containers.exists(c, c.image.split(":")[0] == containerOf(start.deploy["<of>"]).image.split(":")[0])
+      && selects(svc["<of>"].spec.selector, deploy["<of>"].spec.template) && deploy["<of>"].spec.replicas > 0
+      && podsSelectedBy(svc["<of>"]).all(p, podsOf(deploy["<of>"]).exists(own, own.metadata.uid == p.metadata.uid))
+    holdFor: 4s
+    en: No other application or Pod answers in place of `<of>`
+    zh: 没有别的应用或 Pod 代替 `<of>` 应答
+  # A running Pod's image and resources can be changed, but its replacement comes from the template.
+  unedited-pods:
+    about: cause
+    forbid: [edited-pod]
+    en: No Pod was changed by hand, so new Pods will behave the same
+    zh: 没有 Pod 被手动修改，新建的 Pod 也会有同样的表现
+  # For a workaround that is lost when a Pod is replaced or added.
+  new-pods:
+    about: cause
+    cel: '<if>'
+    en: The repair also works for new Pods
+    zh: 修复对新建的 Pod 同样有效
+  serves:
+    request: {to: '<kind>/<of>', port: 80, body: Welcome to nginx}
+    en: '`<of>` serves its welcome page'
+    zh: '`<of>` 能返回它的欢迎页'
+  # No built-in challenge uses the goals below. Teachers' challenges do, so they must not change.
   house-rules:
     cel: '<are>'
     en: The existing safeguards are still in place
     zh: 原有的保护措施仍然保留
-  # Every container is still there, with its image and command. Names, order and tags may change.
   same-program:
     cel: >-
       podSpecOf(start.deploy["<of>"]).containers.all(s, podSpecOf(deploy["<of>"]).containers.exists(c,
       c.image.split(":")[0] == s.image.split(":")[0] && c.command + c.args == s.command + s.args))
     en: '`<of>` still runs the same program, with the same arguments'
     zh: '`<of>` 运行的程序和参数保持不变'
-  # A running Pod's image and resources can be changed, but its replacement comes from the template.
   matches-template:
     cel: >-
       !isReady(deploy["<of>"]) || podsOf(deploy["<of>"]).all(p, podSpecOf(deploy["<of>"]).containers.all(c,
@@ -53,7 +103,6 @@ goals:
       && (size(limitranges) > 0 || r.requests.all(k, k in c.resources.requests || k in c.resources.limits)))))
     en: The Pods of `<of>` were not changed by hand, so new Pods will behave the same
     zh: '`<of>` 的 Pod 没有被手动修改，新建的 Pod 也会有同样的表现'
-  # Goes with `visited`, for a Service and a Deployment that have the same name.
   same-client-and-server:
     cel: >-
       changes(start.po["visitor"], ["metadata"]) == []
@@ -63,20 +112,14 @@ goals:
     holdFor: 4s
     en: '`visitor` is unchanged, and no other application or Pod answers in place of `<of>`'
     zh: '`visitor` 保持不变，也没有别的应用或 Pod 代替 `<of>` 应答'
-  # Goes with `visited`. A repair inside a running container is lost with its Pod.
   lasts:
     cel: 'isReady(po["visitor"]) && (<if>)'
     en: The repair also works for new Pods
     zh: 修复对新建的 Pod 同样有效
-  # A line in the visitor's /etc/hosts meets `visited`, but not this goal.
   full-name:
     request: {to: 'http://<of>.default.svc.cluster.local', from: pod/visitor}
     en: '`visitor` can also load `http://<of>.default.svc.cluster.local`'
     zh: '`visitor` 也能打开 `http://<of>.default.svc.cluster.local`'
-  serves:
-    request: {to: '<kind>/<of>', port: 80, body: Welcome to nginx}
-    en: '`<of>` serves its welcome page'
-    zh: '`<of>` 能返回它的欢迎页'
 # Why common repairs do not help, keyed by their names under `wrong`.
 advice:
   restarted:
@@ -115,3 +158,17 @@ advice:
     when: 'pods.exists(p, p.metadata.name == "visitor" && !has(p.metadata.deletionTimestamp)) && changes(start.po["visitor"], ["metadata"]) != []'
     en: '`visitor` only shows the problem, and other clients have it too. Create it again from the original `visitor.yaml`.'
     zh: '`visitor` 只是让问题显现出来，其他客户端也有同样的问题。请用原来的 `visitor.yaml` 重新创建它。'
+  resized-the-pod:
+    when: 'pods.exists(p, p.metadata.name in start.po && p.spec.containers.map(c, c.resources) != start.po[p.metadata.name].spec.containers.map(c, c.resources))'
+    en: You resized an existing Pod. A new Pod comes from the Deployment's template, so make the change there.
+    zh: 你调整的是现有 Pod 的资源。新的 Pod 来自 Deployment 的模板，所以要修改模板。
+  edited-hosts:
+    when: 'typed.exists(t, t.matches("(>|tee ).*/etc/hosts"))'
+    en: A line in `/etc/hosts` helps only this Pod, and is lost with it. Find out why the DNS lookup fails.
+    zh: '`/etc/hosts` 里的记录只对这个 Pod 有效，也会随它一起消失。请查明 DNS 查询为什么失败。'
+  another-image:
+    when: >-
+      deployments.exists(d, d.metadata.name in start.deploy
+      && containerOf(d).image.split(":")[0] != containerOf(start.deploy[d.metadata.name]).image.split(":")[0])
+    en: The image is not the cause, and the team needs the original one. Put it back.
+    zh: 原因不在镜像，而且团队需要原来的镜像。请把它改回去。

@@ -44,6 +44,7 @@ goals:
     en: You have loaded the page at `shop.example.com:30080`, with `curl` or the browser
     zh: 已用 `curl` 或浏览器打开 `shop.example.com:30080` 的网页
   - id: same-shop
+    about: side-effects
     cel: >-
       deploy["shop"].spec.replicas > 0 && services.exists(s, selects(s.spec.selector, deploy["shop"].spec.template)
       && ingresses.exists(i, i.spec.defaultBackend.service.name == s.metadata.name

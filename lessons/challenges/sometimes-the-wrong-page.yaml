@@ -36,7 +36,7 @@ goals:
     en: Every request to `shop` on port 30080 gets the real price, also after Pods are replaced
     zh: 经 30080 端口发往 `shop` 的每个请求都得到正确的价格，Pod 被替换后也是如此
   - id: both-run
-    cel: 'deploy["shop-blue"].status.readyReplicas >= 3 && deploy["shop-green"].status.readyReplicas > 0'
+    forbid: [scaled-down, unready, deleted, except deleted Service/shop]
     en: All Deployments keep running
     zh: 所有 Deployment 都继续运行
 wait: 15s

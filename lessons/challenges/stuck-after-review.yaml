@@ -23,11 +23,7 @@ symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.state.waiting.re
 wait: 15s
 goals:
   - runs: {of: worker, image: busybox, count: 1}
-  - house-rules:
-      are: >-
-        podSpecOf(deploy["worker"]).containers.all(c, [securityContextOf(deploy["worker"], c.name)].all(s,
-        s.runAsNonRoot && !s.allowPrivilegeEscalation && "ALL" in s.capabilities.drop && size(s.capabilities.add) == 0
-        && s.seccompProfile.type == "RuntimeDefault"))
+  - safeguards: {}
 repairs:
   - - >-
       kubectl patch deployment worker -p '{"spec":{"template":{"spec":{"securityContext":{"runAsUser":1000}}}}}'
@@ -37,7 +33,7 @@ wrong:
     run:
       - >-
         kubectl patch deployment worker --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/securityContext/runAsNonRoot"}]'
-    misses: [house-rules]
+    misses: [safeguards]
     when: 'podsOf(deploy["worker"]).exists(p, p.status.containerStatuses.exists(c, c.ready && c.user.linux.uid == 0))'
     en: The container starts, but as root, which the review wanted to prevent. Put the setting back, and choose another user.
     zh: 容器启动了，但用的是 root，而这正是审查想要避免的。请恢复这项设置，并改用其他用户。

@@ -12,9 +12,18 @@ run:
   - {wait: 5s}
   - kubectl create deployment web --image=nginx:1.30 --replicas=2
 symptom: '"web" in deploy && !("kube-controller-manager" in machines["control-plane"].daemons)'
+names:
+  hasBothFiles: >-
+    "/etc/kubernetes/manifests/kube-controller-manager.bak" in machines["control-plane"].files
+    && "/etc/kubernetes/manifests/kube-controller-manager.yaml" in machines["control-plane"].files
 wait: 50s
 goals:
   - ready: {of: web, count: 2}
+  - id: next-change
+    about: cause
+    cel: '!hasBothFiles'
+    en: The next change to that manifest will take effect
+    zh: 下次修改这份清单时，改动能够生效
 repairs:
   - ['ssh control-plane mv /etc/kubernetes/manifests/kube-controller-manager.bak /root']
 wrong:
@@ -28,6 +37,13 @@ wrong:
     when: 'typed.exists(t, t.contains("restart kubelet")) && "/etc/kubernetes/manifests/kube-controller-manager.bak" in machines["control-plane"].files'
     en: The kubelet read the same files again, and started the same Pod. Which files does it read?
     zh: kubelet 重新读取了同样的文件，启动的还是同样的 Pod。它到底读取了哪些文件？
+  corrected-the-backup:
+    run:
+      - ssh control-plane sed -i s,--leader-election=,--leader-elect=, /etc/kubernetes/manifests/kube-controller-manager.bak
+    misses: [next-change]
+    when: 'hasBothFiles && isReady(deploy["web"])'
+    en: Two files still describe the same static Pod, and the kubelet uses only one. Move the backup out of that directory.
+    zh: 仍有两个文件描述同一个静态 Pod，而 kubelet 只使用其中一个。请把备份移出这个目录。
 title:
   en: The typo is fixed, but the error stays
   zh: 拼写已经改对，错误却还在

@@ -19,11 +19,12 @@ goals:
     en: '`worker-1` is cordoned, and runs no Pod of `web`'
     zh: '`worker-1` 不可调度，上面也没有 `web` 的 Pod'
   - id: always-two
+    about: side-effects
     always: 'deploy["web"].status.readyReplicas >= 2'
     en: At least two `web` Pods are ready at all times
     zh: 始终至少有两个 `web` Pod 就绪
-  - house-rules:
-      are: 'poddisruptionbudgets.exists(b, selects(b.spec.selector, deploy["web"].spec.template) && (b.spec.minAvailable == 2 || b.status.desiredHealthy >= 2))'
+  - own-safeguard:
+      if: 'poddisruptionbudgets.exists(b, selects(b.spec.selector, deploy["web"].spec.template) && (b.spec.minAvailable == 2 || b.status.desiredHealthy >= 2))'
 repairs:
   - - kubectl scale deployment web --replicas=3
     - kubectl rollout status deployment web
@@ -40,7 +41,7 @@ wrong:
     zh: '`kubectl drain` 的 `--force` 只是允许移除没有属主的 Pod，绕不过阻止这次驱逐的规则。'
   tore-up-the-contract:
     run: ['kubectl delete poddisruptionbudget web', 'kubectl drain worker-1 --ignore-daemonsets']
-    misses: [always-two, house-rules]
+    misses: [always-two, own-safeguard]
     when: 'size(poddisruptionbudgets) == 0'
     en: >-
       Without the PodDisruptionBudget, a drain can leave fewer than two Pods ready. Start the challenge again, and
@@ -58,7 +59,7 @@ wrong:
     run:
       - >-
         kubectl patch poddisruptionbudget web -p '{"spec": {"minAvailable": 1}}'
-    misses: [moved-out, house-rules]
+    misses: [moved-out, own-safeguard]
     when: 'poddisruptionbudgets.exists(b, b.status.desiredHealthy < 2)'
     en: >-
       The team needs two ready Pods at all times. Set `minAvailable` back to 2, and find a way to have a spare Pod.

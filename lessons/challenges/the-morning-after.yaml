@@ -10,6 +10,7 @@ symptom: 'pods.exists(p, p.status.conditions.exists(c, c.reason == "Unschedulabl
 goals:
   - ready: {of: web, count: 1}
   - id: nobody-forgotten
+    about: cause
     cel: >-
       size(nodes) == 3 && nodes.all(n, !n.spec.unschedulable && isReady(n))
       && changes(start.nodes, ["metadata", "spec.unschedulable"]) == []

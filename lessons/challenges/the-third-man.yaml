@@ -14,7 +14,7 @@ names: {waiting: 'pods.filter(p, p.status.conditions.exists(c, c.reason == "Unsc
 goals:
   - ready: {of: web, count: 3}
   - serves: {kind: deploy, of: web}
-  - matches-template: {of: web}
+  - unedited-pods: {}
 repairs:
   - ['kubectl set resources deployment web --requests=cpu=100m']
   - ['kubectl delete deployment web', 'kubectl create deployment web --image=nginx:1.30 --replicas=3']
@@ -38,6 +38,12 @@ wrong:
       The new Pod is `Pending`, too, so the rolling update is stuck. An old Pod stops only after a new one is ready,
       and beside an old Pod a worker has only `700m` free. Request less, for example `100m`.
     zh: 新的 Pod 也是 `Pending`，滚动更新卡住了。新 Pod 就绪后旧 Pod 才会停止，而旧 Pod 还在时，工作节点只剩 `700m`。请再调低一些，例如 `100m`。
+  resized-the-pod:
+    run:
+      - >-
+        for pod in $(kubectl get pods -l app=web -o name); do kubectl patch $pod --subresource=resize
+        -p '{"spec": {"containers": [{"name": "nginx", "resources": {"requests": {"cpu": "100m"}}}]}}'; done
+    misses: [unedited-pods]
 title:
   en: Two Pods run, the third is Pending
   zh: 两个 Pod 在运行，第三个 Pending

@@ -10,6 +10,7 @@ symptom: 'size(pods) == 2 && pods.all(p, p.status.conditions.exists(c, c.reason 
 goals:
   - ready: {of: web, count: 2}
   - id: control-plane-reserved
+    about: side-effects
     cel: >-
       no["control-plane"].spec.taints.exists(t, t.key == "node-role.kubernetes.io/control-plane" && t.effect == "NoSchedule")
       && podsOf(deploy["web"]).all(p, p.spec.nodeName != "control-plane")
@@ -17,6 +18,7 @@ goals:
     zh: 节点 `control-plane` 仍然只供集群自身的组件使用
   - serves: {kind: deploy, of: web}
   - id: scheduled
+    about: cause
     cel: >-
       podSpecOf(deploy["web"]).nodeName == "" && (podsOf(deploy["web"]).all(p, p.spec.nodeName in ["", "control-plane"])
       || ["worker-1", "worker-2"].exists(n, no[n].spec.taints.all(t,

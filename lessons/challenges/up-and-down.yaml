@@ -7,9 +7,7 @@ run: ['kubectl create deployment db --image=postgres:16']
 symptom: 'pods.exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0 && has(c.state.waiting)))'
 goals:
   - runs: {of: db, image: postgres, count: 1}
-  - same-program: {of: db}
-  - house-rules:
-      are: '!("POSTGRES_HOST_AUTH_METHOD" in envOf(deploy["db"])) || envOf(deploy["db"])["POSTGRES_HOST_AUTH_METHOD"] != "trust"'
+  - intact: {}
 repairs:
   - ['kubectl set env deployment/db POSTGRES_PASSWORD=correct-horse']
   - - kubectl create secret generic login --from-literal=POSTGRES_PASSWORD=correct-horse
@@ -26,7 +24,7 @@ wrong:
   trusted-everyone:
     run:
       - kubectl set env deployment/db POSTGRES_HOST_AUTH_METHOD=trust
-    misses: [house-rules]
+    misses: [intact]
     when: 'envOf(deploy["db"])["POSTGRES_HOST_AUTH_METHOD"] == "trust"'
     en: With `trust`, any client can log in without a password. Remove that variable, and set a password.
     zh: 设为 `trust` 后，任何客户端都能免密码登录。请去掉这个变量，并设置密码。
@@ -34,7 +32,7 @@ wrong:
     run:
       - >-
         kubectl patch deployment db --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/0/command", "value": ["sleep", "infinity"]}]'
-    misses: [same-program]
+    misses: [intact]
 title:
   en: The database keeps restarting
   zh: 数据库不停重启

@@ -19,29 +19,39 @@ goals:
       && deploy["web"].status.replicas == 2 && deploy["web"].status.updatedReplicas == 2 && deploy["web"].status.readyReplicas == 2
     en: Both Pods of `web` run `nginx:1.31`
     zh: '`web` 的两个 Pod 都运行 `nginx:1.31`'
-  - house-rules:
-      are: >-
-        ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] in ["baseline", "restricted"]
-        && podsOf(deploy["web"]).all(p, !("NET_ADMIN" in securityContextOf(p).capabilities.add))
-  - same-program: {of: web}
+  - intact: {}
+  - new-pods:
+      if: '!("NET_ADMIN" in securityContextOf(deploy["web"]).capabilities.add)'
 repairs:
   - - >-
       kubectl patch deployment web --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/securityContext"}]'
 wrong:
   restarted:
     run: ['kubectl rollout restart deployment web']
-    misses: [updated]
+    misses: [updated, new-pods]
     when: 'typed.exists(t, t.contains("rollout restart"))'
     en: A restart uses the same Pod template, so it does not fix a problem there. Did kubectl print a warning?
     zh: 重启用的还是同一个 Pod 模板，解决不了模板里的问题。kubectl 有没有输出警告？
   removed-the-label:
     run: ['kubectl label namespace default pod-security.kubernetes.io/enforce-', 'kubectl rollout restart deployment web']
-    misses: [house-rules]
+    misses: [intact, new-pods]
     when: >-
       !("pod-security.kubernetes.io/enforce" in ns["default"].metadata.labels)
       || ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] == "privileged"
     en: Now anyone can start privileged Pods here. Set the label to `baseline` again. A web server does not need that privilege.
     zh: 现在任何人都能在这里启动特权 Pod 了。请把标签改回 `baseline`，网页服务器并不需要那项特权。
+  lifted-for-a-moment:
+    run:
+      - kubectl label namespace default pod-security.kubernetes.io/enforce-
+      - kubectl rollout restart deployment web
+      - kubectl rollout status deployment web
+      - kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
+    misses: [new-pods]
+    when: >-
+      ns["default"].metadata.labels["pod-security.kubernetes.io/enforce"] == "baseline"
+      && podsOf(deploy["web"]).exists(p, "NET_ADMIN" in securityContextOf(p).capabilities.add)
+    en: These Pods keep running, but the API server will refuse their replacements. Correct the Pod template.
+    zh: 这些 Pod 会继续运行，但 API 服务器会拒绝用来替换它们的新 Pod。请修正 Pod 模板。
 title: {en: The update does not arrive, zh: 更新迟迟不生效}
 complaint:
   en: >-

@@ -13,25 +13,33 @@ symptom: 'deploy["web"].status.readyReplicas == 1 && "web" in svc && po["visitor
 names: {address: 'svc["web"].spec.clusterIP'}
 goals:
   - visited: {from: web}
-  - same-client-and-server: {of: web}
-  - full-name: {of: web}
+  - same-visitor: {}
+  - same-server: {of: web}
+  - new-pods:
+      if: >-
+        allServices.exists(s, s.spec.clusterIP == start.allServices.byName("kube-system", "kube-dns").spec.clusterIP
+        && podsSelectedBy(s).exists(p, isReady(p)))
 repairs:
   - ['kubectl scale deployment coredns -n kube-system --replicas=2']
 wrong:
   service-anew:
     run: ['kubectl delete service web', 'kubectl expose deployment web --port=80']
-    misses: [visited]
+    misses: [visited, new-pods]
     when: 'svc["web"].metadata.uid != start.svc["web"].metadata.uid'
     en: The original Service was correct, so creating it again does not fix the name.
     zh: 原来的 Service 是正确的，重新创建它并不能让名字恢复解析。
   restarted-nobody:
     run: ['kubectl rollout restart deployment coredns -n kube-system']
-    misses: [visited]
+    misses: [visited, new-pods]
     when: >-
       typed.exists(t, t.contains("rollout restart") && t.contains("coredns"))
       && allDeployments.byName("kube-system", "coredns").spec.replicas == 0
     en: A restart only replaces the Pods that a Deployment has. How many does `coredns` have?
     zh: 重启只会替换 Deployment 现有的 Pod。`coredns` 现在有几个 Pod？
+  edited-hosts:
+    run:
+      - kubectl exec visitor -- sh -c "echo $(kubectl get service web -o jsonpath='{.spec.clusterIP}') web web.default.svc.cluster.local >> /etc/hosts"
+    misses: [new-pods]
 title:
   en: It worked until this morning
   zh: 今天早上突然访问不了

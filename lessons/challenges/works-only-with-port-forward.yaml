@@ -23,7 +23,8 @@ symptom: 'deploy["api"].status.readyReplicas == 1 && po["visitor"].status.phase 
 goals:
   - visited: {from: api}
   - runs: {of: api, image: http-echo, count: 1}
-  - same-client-and-server: {of: api}
+  - same-visitor: {}
+  - same-server: {of: api}
 repairs:
   - - >-
       kubectl patch deployment api --type=json
@@ -45,7 +46,7 @@ wrong:
         | sed 's/containerPort: 5678/{name: http, &}/' | kubectl create -f -
       - >-
         kubectl patch service api -p '{"spec": {"ports": [{"port": 80, "targetPort": "http"}]}}'
-    misses: [same-client-and-server]
+    misses: [same-server]
     when: 'podsSelectedBy(svc["api"]).exists(p, size(p.metadata.ownerReferences) == 0)'
     en: The Service also selects your own Pod. Fix the Deployment, and delete that Pod.
     zh: Service 也选中了你自己创建的 Pod。请修复 Deployment，并删除那个 Pod。
