@@ -3,6 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { workloadKinds } from '../goals/functions/access/peers.ts';
 import { addedPermissions } from '../goals/functions/access/permission-sets.ts';
+import { allPorts, includes, parsePort, type Ranges } from '../goals/functions/access/ranges.ts';
 import { TrafficComparison } from '../goals/functions/access/traffic-sets.ts';
 import type { SideEffect } from './review.ts';
 
@@ -11,6 +12,11 @@ export interface Version {
   readonly object: ApiObject;
   readonly state: ClusterState;
 }
+
+const portList = / on ([\dA-Z/,-]+)$/;
+const peerOf = (line: string): string => line.replace(portList, '');
+const portsOf = (line: string): Ranges =>
+  portList.exec(line)?.[1]?.split(',').map(parsePort) ?? allPorts;
 
 /** Returns lines such as `ingress: any` for a workload that was isolated. */
 export function newTraffic(before: Version, after: Version): string[] {
@@ -29,11 +35,10 @@ export function newTraffic(before: Version, after: Version): string[] {
       ).extra(),
     );
     if (earlier.includes('any')) return [];
-    // A line with ports is within an earlier one for the same peer, or for any peer.
-    const isNew = (line: string): boolean =>
-      [line, line.replace(/ on .*/, ''), line.replace(/.* on /, 'any on ')].every(
-        (each) => !earlier.includes(each),
-      );
+    const isNew = (line: string): boolean => {
+      const covering = earlier.filter((each) => ['any', peerOf(line)].includes(peerOf(each)));
+      return !includes(covering.flatMap(portsOf), portsOf(line));
+    };
     return now.filter(isNew).map((line) => `${side.toLowerCase()}: ${line}`);
   });
 }
