@@ -269,9 +269,10 @@ undo: []`,
     ['prints: 1.30', 'prints: 1.3'],
     ["'__n__'", '__n__'],
     ['wait: 6s', 'wait: 9s'],
+    ['wait: 6s', 'wait: 6s\nrepair: true'],
     ['en: Is', 'en: Has'],
   ])('keeps its frozen edition for every seed when %s becomes %s', (old, by) => {
-    const judged = ({ goals, settleMs, module }) => [goals, settleMs, module.words];
+    const judged = (task) => [task.goals, task.settleMs, task.isRepair, task.module.words];
     const before = [1, 2, 3].map(taskOf);
     freeze('spring');
     edit(file, old, by);
@@ -287,6 +288,13 @@ undo: []`,
     freeze('spring');
     edit(file, old, by);
     expect(() => taskOf()).toThrow(cause);
+  });
+
+  test('stays a repair in its frozen edition', () => {
+    edit(file, 'wait: 6s', 'repair: true');
+    freeze('spring');
+    edit(file, 'repair: true', '');
+    expect([1, 2].map((each) => taskInEdition(taskOf(), each).isRepair)).toEqual([true, false]);
   });
 
   test('is not frozen if its values would be read differently', () => {

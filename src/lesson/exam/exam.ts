@@ -76,7 +76,7 @@ export interface Task {
   /** The edition of those goals. */
   readonly edition: number;
   /** The goals of its earlier editions, the first edition first, and the modules with their texts. */
-  readonly earlierEditions: readonly Pick<Task, 'goals' | 'module' | 'settleMs'>[];
+  readonly earlierEditions: readonly Pick<Task, 'goals' | 'module' | 'settleMs' | 'isRepair'>[];
   /** The simulated ms for which the cluster runs on before it is judged. */
   readonly settleMs: number;
   /**

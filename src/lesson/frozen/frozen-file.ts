@@ -27,6 +27,8 @@ export interface WrittenEdition {
   readonly vary?: Readonly<Record<string, string>>;
   /** The `wait` of a task. */
   readonly wait?: string;
+  /** The `repair` of a task. */
+  readonly repair?: true;
 }
 
 /** The part of an entry that the next freeze writes. */
@@ -70,7 +72,7 @@ export function openFrozenFiles(
 export function parseFrozenFile(whole: YamlPart): FrozenFile {
   const { world, editions, ...rest } = whole.fields(
     ['world'],
-    ['names', 'vary', 'wait', 'editions'],
+    ['names', 'vary', 'wait', 'repair', 'editions'],
   );
   let above: readonly YamlPart[] = [];
   const parsed = editions?.entries().map(([key, part]) => {
@@ -103,13 +105,14 @@ export function formatFrozenFile({ world, editions }: Unfrozen): string {
       return `- ${isRepeated ? flowText(id) : yaml}`;
     }),
   ]);
-  const wait = editions[0]?.wait;
+  const { wait, repair } = editions[0] ?? {};
   return [
     '# Written by `kubarium lesson freeze`. Do not edit.',
     `world: ${formatWorld(world)}`,
     ...definitions('names'),
     ...definitions('vary'),
     ...(wait === undefined ? [] : [`wait: ${wait}`]),
+    ...(repair ? ['repair: true'] : []),
     ...section('editions', goalLines),
     '',
   ].join('\n');

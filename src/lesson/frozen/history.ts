@@ -74,9 +74,9 @@ function joinEditions<Edition extends Written>(
   return [...(keyOf(newest) === keyOf(today) ? frozen.slice(0, -1) : frozen), today];
 }
 
-function keyOf({ written: { goals, names, vary, wait } }: Written): string {
+function keyOf({ written: { goals, names, vary, wait, repair } }: Written): string {
   const definitions = Object.entries({ ...names, ...vary }).map((entry) => entry.join(': '));
-  return JSON.stringify([goals, definitions.toSorted(), wait]);
+  return JSON.stringify([goals, definitions.toSorted(), wait, repair]);
 }
 
 function* breakingChanges(frozen: History<Written>, today: History<Written>): Generator<string> {

@@ -22,11 +22,12 @@ export function asTask(reviewed: Reviewed): Task {
   const editionOf = (own: readonly Goal[]): Task['earlierEditions'][number] => ({
     module,
     settleMs,
+    isRepair: true,
     // An answer says nothing about the cluster.
     goals: own.filter(({ answer }) => answer === undefined).map((goal) => taskGoalOf(goal, id)),
   });
   return {
-    ...{ id, lessonId: id, solutions, isRepair: true, points: goals.length },
+    ...{ id, lessonId: id, solutions, points: goals.length },
     ...{ bullets: [], conditions: [], docs: [], host: undefined },
     ...editionOf(goals),
     edition: earlierGoals.length + 1,

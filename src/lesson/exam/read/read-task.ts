@@ -163,7 +163,12 @@ function parseTask(
     };
     return { title: title.text(), about: '', steps: { [taskStep]: step }, end: [] };
   };
-  const editionWith = ({ goals, settleMs }: TaskEdition): Task['earlierEditions'][number] => ({
+  const editionWith = ({
+    goals,
+    settleMs,
+    written,
+  }: TaskEdition): Task['earlierEditions'][number] => ({
+    isRepair: written.repair === true,
     settleMs,
     goals: goals.map(({ goal }) => goal),
     module: { lesson, words: { en: wordsIn('en', goals), zh: wordsIn('zh', goals) }, par: {} },
@@ -176,7 +181,6 @@ function parseTask(
   checkAttemptNames([...solutions, ...wrong], problems);
   const task: Task = {
     ...{ id: name.id, lessonId, host, conditions, points },
-    isRepair: fields.repair !== undefined,
     docs: readTaskDocs(fields.docs),
     ...editionWith(today),
     edition: earlier.length + 1,

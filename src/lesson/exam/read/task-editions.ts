@@ -77,12 +77,18 @@ function editionOf(
 ): TaskEdition {
   const goals = written.map((part) => ({ id: goalIdOf(part), yaml: part.toFlow() }));
   const wait = fieldOf(template.written, 'wait')?.toFlow();
+  const isRepair = fieldOf(template.written, 'repair') !== undefined;
   const text = [wait, ...goals.map(({ yaml }) => yaml)].join();
   const vary = (fieldOf(template.written, 'vary')?.entries() ?? [])
     .filter(([name]) => text.includes(`__${name}__`) || text.includes(`__${name}.`))
     .map(([name, part]) => [name, part.toFlow()] as const);
   return {
-    written: { goals, vary: Object.fromEntries(vary), ...(wait !== undefined && { wait }) },
+    written: {
+      goals,
+      vary: Object.fromEntries(vary),
+      ...(wait !== undefined && { wait }),
+      ...(isRepair && { repair: true }),
+    },
     goals: readTaskGoals(filled, lessonId),
     settleMs: fieldOf(template.filled, 'wait')?.duration() ?? defaultSettleMs,
   };
