@@ -144,7 +144,11 @@ export class TaskJudge {
         ? [this.metSince(world.now - stableMs)]
         : this.runOn(world, handedInAt);
     const score = this.bestScore(world, handedInAt, moments, onSettled);
-    return mustLast && hasWorked && this.task.isRepair && score.points > 0
+    // A remaining fault has already cost its points. With new Pods, it could break the repaired parts too.
+    const isRepaired = this.task.goals.every(
+      (goal, i) => score.goals[i]?.isMet === true || !mustOutlastPods(goal),
+    );
+    return mustLast && hasWorked && this.task.isRepair && (isRepaired || isChallenge)
       ? this.scoreWithNewPods(world, handedInAt, score)
       : score;
   }

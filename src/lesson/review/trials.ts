@@ -1,6 +1,6 @@
 /** Tests whether a repair lasts. The tests change the world, so they run only in a replay. */
 import type { ApiObject } from '../../api/object.ts';
-import type { Container, Event, Pod } from '../../api/types.gen.ts';
+import type { Event, Pod, Probe } from '../../api/types.gen.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import type { World } from '../../world/index.ts';
@@ -17,23 +17,28 @@ const replacementLimitMs: Ms = 4 * 60_000;
 const propagationMs: Ms = 35_000;
 const pollMs: Ms = 1_000;
 
-/** Returns how long the probes of the containers that started after a time need to fail; 0 if there are none. */
+/** Returns how long the probes need to fail, except in containers that have run since before a time. */
 export function probeThresholdMs({ plan }: World, cluster: ClusterState, since: Ms): Ms {
-  const containers = [...cluster.of<Pod>('Pod').values()].flatMap(({ spec, status }) =>
-    spec.containers.filter(({ name }) => {
+  const thresholds = [...cluster.of<Pod>('Pod').values()].flatMap(({ spec, status }) =>
+    spec.containers.flatMap(({ name, livenessProbe, readinessProbe }) => {
       const { state } = status?.containerStatuses?.find((each) => each.name === name) ?? {};
-      return Date.parse(state?.running?.startedAt ?? '') - plan.epoch >= since - pollMs;
+      if (Date.parse(state?.running?.startedAt ?? '') - plan.epoch < since - pollMs) return [];
+      // A container that ignores SIGTERM stays ready until it is killed.
+      return [
+        thresholdOf(livenessProbe, spec.terminationGracePeriodSeconds),
+        thresholdOf(readinessProbe),
+      ];
     }),
   );
-  return Math.min(longestProbeMs, Math.max(0, ...containers.flatMap(thresholdsOf)));
+  return Math.min(longestProbeMs, Math.max(0, ...thresholds));
 }
 
-const thresholdsOf = ({ livenessProbe, readinessProbe }: Container): Ms[] =>
-  [livenessProbe, readinessProbe].flatMap((probe) => {
-    if (probe === undefined) return [];
-    const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
-    return 1_000 * (initialDelaySeconds + periodSeconds * failureThreshold) + probeMarginMs;
-  });
+function thresholdOf(probe: Probe | undefined, graceSeconds = 0): Ms {
+  if (probe === undefined) return 0;
+  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe;
+  const seconds = initialDelaySeconds + periodSeconds * failureThreshold + graceSeconds;
+  return 1_000 * seconds + probeMarginMs;
+}
 
 /** Returns the workloads in whose present Pods a probe has restarted a container since a time. */
 export function probeRestarts({ plan }: World, cluster: ClusterState, since: Ms): Relapse[] {
