@@ -27,6 +27,8 @@ const faults: readonly SideEffect['rule'][] = [
   'disabled',
   'unreachable',
 ];
+/** The fields that the cluster generates, and the names that a path already has. */
+const unlistedFields = /\]\.name$|Ref\.(uid|resourceVersion)$/;
 const maxValueLength = 160;
 
 const placeOf = ({ subject, namespace }: Pick<SideEffect, 'subject' | 'namespace'>): string =>
@@ -45,16 +47,39 @@ export function compareStates(states: ComparedStates, isRepair: boolean): Compar
   const own = new Set(effectsBetween(start, end).map(keyOf));
   // Where the solution changes a program too, another spelling is no other program.
   const needed = new Set(findSideEffects(start.cluster, healthy.cluster, ['program']).map(keyOf));
-  const worse = effectsBetween(healthy, end).filter((effect) => !needed.has(keyOf(effect)));
   const components = [...healthy.cluster.of('Pod').values()].filter(isStaticPod).map(subjectOf);
+  const drained = findSideEffects(start.cluster, healthy.cluster, ['cordoned']).map(
+    ({ subject }) => subject,
+  );
+  const all = effectsBetween(healthy, end);
+  const retired = isRepair ? [] : all.filter(({ subject }) => drained.includes(subject));
+  const worse = all
+    .filter((effect) => !needed.has(keyOf(effect)))
+    // A component's flags are its configuration, and are compared in its file.
+    .filter(({ subject, detail }) => !(components.includes(subject) && detail === 'command'))
+    .filter((effect) => !retired.some((node) => followsFrom(effect, node)));
+  const removed = retired.flatMap(({ rule, subject }): Difference[] =>
+    rule === 'deleted' ? [{ is: 'removed', subject }] : [],
+  );
   const isFault = ({ rule, subject }: SideEffect): boolean =>
     faults.includes(rule) || (rule === 'deleted' && components.includes(subject));
-  const files = fileDifferences(states);
+  const files = fileDifferences(states).filter(
+    (file) => !removed.some(({ subject }) => subject === `Node/${file.subject}`),
+  );
   return {
     leftBroken: isRepair ? worse.filter((each) => !own.has(keyOf(each)) && isFault(each)) : [],
     sideEffects: [...worse.filter((each) => own.has(keyOf(each))), ...insecureFiles(files)],
-    differences: [...objectDifferences(states, isRepair), ...files].map(shorten),
+    differences: [...removed, ...objectDifferences(states, isRepair), ...files].map(shorten),
   };
+}
+
+/** Whether an effect comes from deleting or stopping a Node. That does no harm if the solution drains it. */
+function followsFrom({ rule, subject }: SideEffect, ofNode: SideEffect): boolean {
+  if (ofNode.rule !== 'deleted' && ofNode.rule !== 'unready') return false;
+  if (subject.startsWith('DaemonSet/'))
+    return rule === (ofNode.rule === 'deleted' ? 'scaled-down' : 'unready');
+  const name = ofNode.subject.replace('Node/', '');
+  return subject === ofNode.subject || subject === name || subject.endsWith(`-${name}`);
 }
 
 function objectDifferences(
@@ -102,7 +127,7 @@ function fieldDifferences(
         : JSON.stringify(value);
   return fieldChanges(healthy, actual)
     .filter(({ path }) => own.has(path) && !judged.includes(withoutKeys(path)))
-    .filter(({ path }) => !/\]\.name$/.test(path))
+    .filter(({ path }) => !unlistedFields.test(path))
     .map(({ path, from, to }) => ({ path, ...differingLines(show(to), show(from)) }))
     .filter((field) => field.actual !== undefined || field.healthy !== undefined);
 }
@@ -126,6 +151,8 @@ function fileDifferences({ start, end, healthy }: ComparedStates): Difference[] 
   });
 }
 
+const sortItems = (list: string): string => list.split(',').toSorted().join(',');
+
 /** Reduces texts of several lines to those that the other lacks, without comments. */
 function differingLines(
   actual: string | undefined,
@@ -135,7 +162,8 @@ function differingLines(
   const [own = [], other = []] = [actual, healthy].map((text = '') =>
     text
       .split('\n')
-      .map((line) => line.trim())
+      // kubeadm lists etcd's members in the order of their random IDs.
+      .map((line) => line.trim().replace(/(?<=--initial-cluster=)\S+/, sortItems))
       .filter((line) => line !== '' && !line.startsWith('#')),
   );
   return {

@@ -65,7 +65,7 @@ function ownFirewallRules(machine: Machine): string {
   const { tables } = stackOf({ machine }).filter;
   return (['filter', 'nat'] as const)
     .flatMap((table) => saveTable(tables, table).split('\n'))
-    .filter((line) => /^-A| DROP /.test(line) && !/KUBE-|FLANNEL|CNI-|DOCKER|cali/i.test(line))
+    .filter((line) => /^-A| DROP /.test(line) && !/KUBE-|KNP-|FLANNEL|CNI-|DOCKER|cali/i.test(line))
     .join('\n');
 }
 

@@ -50,12 +50,14 @@ export function reviewSession(
   const missedAbout = (about: TaskGoal['about']): string[] =>
     goals.flatMap((goal) => (goal.about === about && missed.includes(goal.id) ? goal.id : []));
   const isSymptomGone = missedAbout(undefined).length === 0;
-  const hasCauseGoal = goals.some(({ about }) => about === 'cause');
+  // An exam's task may have several faults, and only some have a goal about their cause.
+  const coversCause = !('goals' in reviewed) && goals.some(({ about }) => about === 'cause');
   const answers = {
     ...{ edition, isRepair, isSymptomGone, werePodsReplaced },
     hasVisitors: session.inputs.some(({ input }) => input.type === 'visitors'),
     isCauseGone:
-      (hasCauseGoal ? missedAbout('cause').length === 0 : isSymptomGone) &&
+      (coversCause || isSymptomGone) &&
+      missedAbout('cause').length === 0 &&
       comparison.leftBroken.length === 0,
     relapses: [...own.values()],
     violatedGoals: missedAbout('side-effects'),
