@@ -26,13 +26,7 @@ wait: 20s
 goals:
   - id: probe
     points: 0
-    cel: >-
-      podSpecOf(deploy["__app__"]).containers.all(c, has(c.readinessProbe) &&
-      (!has(c.readinessProbe.exec) || [c.readinessProbe.exec.command.join(" ")].all(line,
-      line.matches("(curl|wget|nc) .*(localhost|127[.]|0[.]0[.]0[.]0|::1|[$])|/dev/tcp/")
-      && !line.matches("([|][|]|;) *(true|:|exit 0|echo[^;&]*) *$")))) &&
-      podSpecOf(deploy["__app__"]).containers.map(c, c.image) == ["nginx:1.30"] &&
-      commandOf(deploy["__app__"]) == [] && containerOf(deploy["__app__"]).volumeMounts == []
+    forbid: [probe, program]
     en: The container runs the same server, and still has a readiness probe that connects to it
     zh: 容器仍运行原来的服务器，且仍有连接该服务器的就绪探针
   - id: ready

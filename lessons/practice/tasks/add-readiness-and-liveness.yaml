@@ -53,12 +53,26 @@ docs:
 goals:
   - id: readiness-port
     points: 0
-    cel: portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).readinessProbe.httpGet.port) == __port__
-    en: A readiness probe sends an HTTP GET to the port `__port__`
-    zh: 就绪探针向端口 `__port__` 发送 HTTP GET 请求
+    cel: >-
+      portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).readinessProbe.httpGet.port) == __port__ &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).readinessProbe.httpGet.host == "" &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).readinessProbe.httpGet.scheme == "HTTP"
+    en: A readiness probe sends an HTTP GET to the Pod's port `__port__`
+    zh: 就绪探针向 Pod 的 `__port__` 端口发送 HTTP GET 请求
+  - id: rolled-out
+    points: 0
+    # A liveness probe with a wrong target costs its own points, and not these too.
+    cel: >-
+      isReady(allDeployments.byName("__ns__", "__app__"), 1) ||
+      allDeployments.byName("__ns__", "__app__").status.updatedReplicas == 1 &&
+      podsOf(allDeployments.byName("__ns__", "__app__")).exists(p, p.status.containerStatuses.exists(c, c.restartCount > 0) &&
+      has(containerOf(p).livenessProbe) && [containerOf(p).livenessProbe].all(probe,
+      !has(probe.tcpSocket) || probe.tcpSocket.host != "" || portOf(p, probe.tcpSocket.port) != __port__))
+    en: The replica is up to date, and ready unless a wrong liveness probe restarts it
+    zh: 副本已更新并就绪（被错误的存活探针重启的情况除外）
   - id: readiness
     points: 3
-    needs: [readiness-port]
+    needs: [readiness-port, rolled-out]
     assert:
       kind: Deployment
       metadata: { name: __app__, namespace: __ns__ }
@@ -67,17 +81,15 @@ goals:
           spec:
             containers:
               - readinessProbe: { httpGet: { path: /ready }, initialDelaySeconds: __delay__, periodSeconds: 5 }
-      status: { replicas: 1, updatedReplicas: 1, readyReplicas: 1 }
-    en: A readiness probe gets `/ready` after __delay__ seconds and then every 5 seconds, and the new Pod passes it
-    zh: 就绪探针在 __delay__ 秒后开始，每 5 秒请求一次 `/ready`，新的 Pod 通过了检查
+    en: A readiness probe gets `/ready` after __delay__ seconds and then every 5 seconds
+    zh: 就绪探针在 __delay__ 秒后开始，每 5 秒请求一次 `/ready`
   - id: liveness-port
     points: 0
     cel: >-
-      allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.template.spec.containers.exists(c,
-      string(c.livenessProbe.tcpSocket.port) == "__port__" ||
-      c.ports.exists(p, p.containerPort == __port__ && p.name == string(c.livenessProbe.tcpSocket.port)))
-    en: A liveness probe connects to the TCP port `__port__`
-    zh: 存活探针连接 TCP 端口 `__port__`
+      portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).livenessProbe.tcpSocket.port) == __port__ &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).livenessProbe.tcpSocket.host == ""
+    en: A liveness probe connects to the Pod's TCP port `__port__`
+    zh: 存活探针连接 Pod 的 TCP 端口 `__port__`
   - id: liveness
     points: 2
     needs: [liveness-port]
@@ -91,13 +103,13 @@ goals:
     zh: 存活探针每 __period__ 秒执行一次，`failureThreshold` 为 __failures__
 explanation:
   en: |
-    A readiness probe decides whether a Pod receives traffic, and a liveness probe decides whether the kubelet restarts a container. Probes go straight to the Pod, so they need the container's port `__port__`, not the Service's port `80`. The Pod template declares no port, but the Service's `targetPort` and the ConfigMap both show it. `kubectl explain pod.spec.containers.livenessProbe` lists the fields. Open the Deployment with `kubectl edit`, and add both probes to the container, with the same indentation as `name`. See [Configure Liveness, Readiness and Startup Probes](https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/).
+    A readiness probe decides whether a Pod receives traffic, and a liveness probe decides whether the kubelet restarts a container. Probes go straight to the Pod, so they need the container's port `__port__`, not the Service's port `80`. Do not set `host`: the kubelet sends the probe, so `localhost` is the node. The Pod template declares no port, but the Service's `targetPort` and the ConfigMap both show it. `kubectl explain pod.spec.containers.livenessProbe` lists the fields. Open the Deployment with `kubectl edit`, and add both probes to the container, with the same indentation as `name`. See [Configure Liveness, Readiness and Startup Probes](https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/).
   zh: |
-    就绪探针决定 Pod 是否接收流量，存活探针决定 kubelet 是否重启容器。探针直接访问 Pod，所以要使用容器的端口 `__port__`，而不是 Service 的端口 `80`。Pod 模板没有声明端口，但可以从 Service 的 `targetPort` 或 ConfigMap 中查到。`kubectl explain pod.spec.containers.livenessProbe` 会列出各个字段。用 `kubectl edit` 打开 Deployment，把两个探针加到容器中，缩进与 `name` 对齐。参见[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)。
+    就绪探针决定 Pod 是否接收流量，存活探针决定 kubelet 是否重启容器。探针直接访问 Pod，所以要使用容器的端口 `__port__`，而不是 Service 的端口 `80`。不要设置 `host`：探测由 kubelet 发起，`localhost` 指的是节点。Pod 模板没有声明端口，但可以从 Service 的 `targetPort` 或 ConfigMap 中查到。`kubectl explain pod.spec.containers.livenessProbe` 会列出各个字段。用 `kubectl edit` 打开 Deployment，把两个探针加到容器中，缩进与 `name` 对齐。参见[配置存活、就绪和启动探针](https://kubernetes.io/zh-cn/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/)。
 solutions:
   patch:
     - k -n __ns__ describe service __app__
-    - |
+    - &patch |
       cat > patch.yaml <<EOF
       spec:
         template:
@@ -135,5 +147,18 @@ wrong:
         k -n __ns__ get deployment __app__ -o json | jq '.spec.template.spec.containers[0] += {
         readinessProbe: {httpGet: {path: "/ready", port: __port__}, initialDelaySeconds: __delay__, periodSeconds: 5},
         livenessProbe: {tcpSocket: {port: __port__}, periodSeconds: __period__}}' | k replace -f -
+  probes-the-node:
+    points: 3
+    run:
+      - >-
+        k -n __ns__ get deployment __app__ -o json | jq '.spec.template.spec.containers[0] += {
+        readinessProbe: {httpGet: {path: "/ready", port: __port__}, initialDelaySeconds: __delay__, periodSeconds: 5},
+        livenessProbe: {tcpSocket: {host: "localhost", port: __port__}, periodSeconds: __period__, failureThreshold: __failures__}}' | k replace -f -
+  still-paused:
+    points: 2
+    run:
+      - k -n __ns__ rollout pause deployment __app__
+      - *patch
+      - k -n __ns__ patch deployment __app__ --patch-file patch.yaml
 undo:
   - k -n __ns__ rollout undo deployment __app__

@@ -43,25 +43,36 @@ docs:
   - url: https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/
     en: Debug Services
     zh: 调试 Service
+repair: true
 goals:
+  - id: deployment-kept
+    about: side-effects
+    points: 0
+    cel: changes(start.allDeployments.byName("__ns__", "__app__"), ["metadata"]) == []
+    en: The Deployment `__app__` is unchanged
+    zh: Deployment `__app__` 没有改动
   - id: scaled
     points: 3
-    cel: >-
-      isReady(allDeployments.byName("__ns__", "__app__"), __replicas__) && size(podsOf(allDeployments.byName("__ns__", "__app__"))) == __replicas__
-      && changes(start.allDeployments.byName("__ns__", "__app__"), ["metadata"]) == []
-    en: The Deployment `__app__` is unchanged, and has __replicas__ ready replicas
-    zh: Deployment `__app__` 没有改动，且有 __replicas__ 个就绪的副本
+    needs: [deployment-kept]
+    cel: isReady(allDeployments.byName("__ns__", "__app__"), __replicas__) && size(podsOf(allDeployments.byName("__ns__", "__app__"))) == __replicas__
+    en: The Deployment `__app__` has __replicas__ ready replicas
+    zh: Deployment `__app__` 有 __replicas__ 个就绪的副本
+  - id: rest-kept
+    about: side-effects
+    points: 0
+    cel: changesIn("__ns__", ["metadata", "Deployment/__app__"]) == []
+    en: The Service and the Pod `client` are unchanged
+    zh: Service 和 Pod `client` 都没有改动
   - id: proxied
+    about: cause
     points: 0
     lesson: nobody-lives-here
-    cel: >-
-      changesIn("__ns__", ["metadata", "Deployment/__app__"]) == []
-      && isReady(allDaemonsets.byName("kube-system", "kube-proxy"), 3)
-    en: The Service and the Pod `client` are unchanged, and kube-proxy is ready on all three nodes
-    zh: Service 和 Pod `client` 都没有改动，且三个节点上的 kube-proxy 都已就绪
+    cel: isReady(allDaemonsets.byName("kube-system", "kube-proxy"), 3)
+    en: kube-proxy is ready on all three nodes
+    zh: 三个节点上的 kube-proxy 都已就绪
   - id: answers
     points: 3
-    needs: [proxied]
+    needs: [rest-kept, proxied]
     lesson: nobody-lives-here
     run: >-
       ip=$(kubectl -n __ns__ get service __app__ -o jsonpath='{.spec.clusterIP}');
@@ -101,5 +112,10 @@ wrong:
   only-the-controller-manager:
     points: 3
     run: ['sudo sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml']
+  only-kube-proxy:
+    points: 3
+    run:
+      - sudo kubeadm init phase addon kube-proxy --pod-network-cidr=10.244.0.0/16
+      - k -n kube-system delete pods -l k8s-app=kube-proxy
 undo:
   - k -n __ns__ delete deployment,service __app__

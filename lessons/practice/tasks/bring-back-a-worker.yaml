@@ -32,8 +32,10 @@ docs:
     en: Nodes
     zh: 节点
 wait: 30s
+repair: true
 goals:
   - id: still-secure
+    about: side-effects
     points: 0
     # Flags and drop-in files also configure the kubelet, so this reads its effective configuration.
     run: >-
@@ -58,6 +60,7 @@ goals:
     en: The node is not cordoned and has no taints
     zh: 节点未被封锁，也没有污点
   - id: survives-a-reboot
+    about: cause
     points: 2
     needs: [ready]
     run: >-

@@ -69,17 +69,24 @@ docs:
   - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/
     en: Configure Service Accounts for Pods
     zh: 为 Pod 配置服务账号
+repair: true
 goals:
+  - id: same-program
+    points: 0
+    forbid: [program]
+    en: '`__app__` runs its original program'
+    zh: '`__app__` 仍运行原来的程序'
   - id: service-account
     points: 2
+    needs: [same-program]
     cel: >-
       isReady(allDeployments.byName("__ns__", "__app__"), 1) &&
-      commandOf(allDeployments.byName("__ns__", "__app__")) == commandOf(start.allDeployments.byName("__ns__", "__app__")) &&
       podsOf(allDeployments.byName("__ns__", "__app__")).all(p, p.spec.serviceAccountName == "__app__" &&
       "serviceAccountToken" in mountAt(p, "/var/run/secrets/kubernetes.io/serviceaccount/token").sources)
-    en: The replica runs its unchanged command with the token of the ServiceAccount `__app__`
-    zh: 副本使用 ServiceAccount `__app__` 的令牌运行，命令不变
+    en: The replica runs with the token of the ServiceAccount `__app__`
+    zh: 副本使用 ServiceAccount `__app__` 的令牌运行
   - id: nothing-else
+    about: side-effects
     points: 0
     cel: >-
       changes(start.allRoles) == [] && size(allRoles) == size(start.allRoles) &&
@@ -93,6 +100,7 @@ goals:
     en: The ServiceAccount may list `__resource__`
     zh: 该 ServiceAccount 可以列出 `__resource__`
   - id: binding
+    about: evidence
     points: 3
     needs: [nothing-else, may-list]
     assert:
@@ -132,6 +140,10 @@ wrong:
   default-account:
     points: 0
     run: ['k -n __ns__ create rolebinding __app__-access --role=__role.right__ --serviceaccount=__ns__:default']
+  silenced:
+    points: 0
+    run:
+      - k -n __ns__ patch deployment __app__ -p '{"spec":{"template":{"spec":{"serviceAccountName":"__app__","containers":[{"name":"client","command":["sleep","infinity"]}]}}}}'
 undo:
   - k -n __ns__ delete rolebinding __app__-access
   - k -n __ns__ rollout undo deployment __app__

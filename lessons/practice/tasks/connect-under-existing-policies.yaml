@@ -58,8 +58,10 @@ docs:
   - url: https://kubernetes.io/docs/concepts/services-networking/network-policies/
     en: Network Policies
     zh: 网络策略
+repair: true
 goals:
   - id: others-unchanged
+    about: side-effects
     points: 0
     cel: >-
       changesIn("__ns__", ["Namespace/__ns__", "Deployment/__app__", "Service/__app__", "Pod/__app__-*"]) == [] &&
@@ -67,6 +69,7 @@ goals:
     en: The NetworkPolicies, the network plugins, and the other Pods and their Services are unchanged
     zh: NetworkPolicy、网络插件、其他 Pod 及其 Service 都没有改变
   - id: in-the-template
+    about: cause
     points: 0
     cel: >-
       isReady(allDeployments.byName("__ns__", "__app__")) &&
@@ -82,6 +85,7 @@ goals:
     en: '`frontend` reaches `__app__`'
     zh: '`frontend` 能访问 `__app__`'
   - id: not-the-vault
+    about: side-effects
     points: 0
     request: { to: svc/vault, from: deploy/__app__, namespace: __ns__, status: none }
     en: '`__app__` cannot reach `vault`'

@@ -67,13 +67,16 @@ docs:
   - url: https://kubernetes.io/docs/concepts/storage/persistent-volumes/
     en: Persistent Volumes
     zh: 持久卷
+repair: true
 goals:
   - id: other-kept
+    about: side-effects
     points: 0
     cel: 'changes(start.pv["__pv.other__"]) == [] && pv["__pv.other__"].status.phase == "Released"'
     en: The volume `__pv.other__` is unchanged, and still `Released`
     zh: 卷 `__pv.other__` 没有改动，仍处于 `Released` 状态
   - id: bound
+    about: cause
     points: 3
     needs: [other-kept]
     assert:

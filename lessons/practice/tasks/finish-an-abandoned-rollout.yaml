@@ -41,8 +41,10 @@ docs:
   - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
     en: Deployments
     zh: Deployment
+repair: true
 goals:
   - id: strategy
+    about: evidence
     points: 2
     cel: >-
       allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.strategy.rollingUpdate.maxSurge == __surge__ &&
@@ -59,6 +61,7 @@ goals:
     en: All 3 replicas are ready with `nginx:1.31`
     zh: 3 个副本都已就绪，镜像为 `nginx:1.31`
   - id: cause
+    about: evidence
     points: 1
     assert:
       kind: ReplicaSet
@@ -70,6 +73,7 @@ goals:
     en: The revision with `nginx:1.31` has the change cause `ticket __ticket__`
     zh: 使用 `nginx:1.31` 的修订版本的变更原因是 `ticket __ticket__`
   - id: history
+    about: side-effects
     points: 1
     needs: [cause]
     cel: >-

@@ -32,8 +32,10 @@ docs:
   - url: https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/
     en: Debugging Kubernetes nodes with crictl
     zh: 使用 crictl 对 Kubernetes 节点进行调试
+repair: true
 goals:
   - id: log
+    about: evidence
     points: 2
     cel: 'machines["control-plane"].files["/opt/answers/__log__.log"].contains("unknown flag: --__flag.typo__")'
     en: '`/opt/answers/__log__.log` has the error `unknown flag: --__flag.typo__`'
@@ -45,6 +47,7 @@ goals:
     en: The API server is ready
     zh: API 服务器已就绪
   - id: corrected
+    about: side-effects
     points: 1
     needs: [ready]
     # Joining the words with = also accepts a value that is a word of its own. The log level may change for debugging.

@@ -61,9 +61,7 @@ goals:
     zh: 容器丢弃 `ALL`，只添加 `__capability__`，并且 `allowPrivilegeEscalation` 为 `false`
   - id: same-command
     points: 0
-    cel: >-
-      commandOf(allDeployments.byName("__ns__", "__app__")) == commandOf(start.allDeployments.byName("__ns__", "__app__")) &&
-      containerOf(allDeployments.byName("__ns__", "__app__")).image == "busybox:1.36"
+    forbid: [program]
     en: The container's command and image are unchanged
     zh: 容器的命令和镜像没有改变
   - id: read-only
@@ -125,5 +123,11 @@ wrong:
       - >-
         k -n __ns__ patch deployment __app__ -p '{"spec":{"template":{"spec":{"securityContext":{"runAsUser":__uid__,"runAsGroup":__gid__},
         "containers":[{"name":"agent","securityContext":{"capabilities":{"drop":["ALL"],"add":["__capability__"]}}}]}}}}'
+  another-command:
+    points: 0
+    run:
+      - >-
+        k -n __ns__ patch deployment __app__ -p '{"spec":{"template":{"spec":{"containers":[{"name":"agent","command":["sleep","infinity"],
+        "securityContext":{"readOnlyRootFilesystem":true}}]}}}}'
 undo:
   - k -n __ns__ delete deployment __app__

@@ -46,19 +46,23 @@ docs:
   - url: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/
     en: Configure a Security Context
     zh: 配置安全上下文
+repair: true
 goals:
   - id: reason
+    about: evidence
     points: 1
     lesson: logs-and-events
     cel: 'machines["control-plane"].files["/opt/answers/reason.txt"].matches("violates\\s+PodSecurity")'
     en: The file has the message with `violates PodSecurity`
     zh: 文件中有包含 `violates PodSecurity` 的消息
   - id: labels-kept
+    about: side-effects
     points: 0
     always: 'ns["__ns__"].metadata.labels == start.ns["__ns__"].metadata.labels'
     en: The namespace's labels were never changed
     zh: 命名空间的标签始终未被修改
   - id: shared
+    about: side-effects
     points: 0
     cel: >-
       ["prepare", "server"].all(name,
@@ -82,6 +86,7 @@ goals:
     en: 2 replicas are ready, with both containers and their volume at `/scratch`
     zh: 2 个副本已就绪，两个容器及其挂载在 `/scratch` 的卷都还在
   - id: user
+    about: evidence
     points: 1
     needs: [ready]
     cel: >-

@@ -34,8 +34,10 @@ docs:
   - url: https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/
     en: Debugging DNS Resolution
     zh: 调试 DNS 问题
+repair: true
 goals:
   - id: few-rights
+    about: side-effects
     points: 0
     lesson: rbac
     cel: >-
@@ -44,6 +46,7 @@ goals:
     en: The ServiceAccount of CoreDNS cannot read Secrets or change Services, in any namespace
     zh: CoreDNS 的 ServiceAccount 在任何命名空间中都不能读取 Secret，也不能修改 Service
   - id: ready
+    about: cause
     points: 3
     needs: [few-rights]
     cel: >-
@@ -59,6 +62,7 @@ goals:
     en: '`client` resolves `__app__.__ns__.svc.cluster.local` through `10.96.0.10`'
     zh: '`client` 能通过 `10.96.0.10` 解析 `__app__.__ns__.svc.cluster.local`'
   - id: over-tcp
+    about: cause
     points: 1
     needs: [resolves]
     cel: >-

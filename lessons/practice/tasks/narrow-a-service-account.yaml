@@ -66,9 +66,8 @@ goals:
     zh: '`__sa__` 不能执行任何其他操作，包括读取其他 ConfigMap'
   - id: others-keep-theirs
     points: 0
-    cel: >-
-      lostPermissionsExcept(["system:serviceaccount:__ns__:__sa__"]) == [] && gainedPermissionsExcept(["system:serviceaccount:__ns__:__sa__"]) == []
-      && allServiceaccounts.byName("__ns__", "platform") != null
+    # A deleted ServiceAccount loses its access, although its bindings remain.
+    forbid: [permissions, lost-permissions, deleted, except * __ns__/__sa__, except deleted ServiceAccount/__sa__, except deleted Role*, except deleted ClusterRole*]
     en: The permissions of `platform` and of all other subjects are unchanged
     zh: '`platform` 及其他所有主体的权限都没有变化'
   - id: old-access-removed

@@ -36,8 +36,10 @@ docs:
   - url: https://kubernetes.io/docs/concepts/overview/components/
     en: Kubernetes Components
     zh: Kubernetes 组件
+repair: true
 goals:
   - id: components-ready
+    about: cause
     points: 5
     cel: >-
       ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"].filter(name, !allPods.exists(p,
@@ -45,14 +47,18 @@ goals:
       && containerOf(p).image.contains("/" + name + ":") && isReady(p))) == []
     en: The static Pods of etcd, kube-apiserver, kube-controller-manager and kube-scheduler are ready
     zh: etcd、kube-apiserver、kube-controller-manager 和 kube-scheduler 的静态 Pod 均已就绪
+  - id: template-kept
+    about: side-effects
+    points: 0
+    cel: changes(start.allDeployments.byName("__ns__", "__app__"), ["metadata", "spec.replicas", "spec.strategy"]) == []
+    en: The Pod template of `__app__` is unchanged
+    zh: '`__app__` 的 Pod 模板没有改动'
   - id: pods-run
     points: 2
-    needs: [components-ready]
-    cel: >-
-      isReady(allDeployments.byName("__ns__", "__app__"), __replicas__)
-      && changes(start.allDeployments.byName("__ns__", "__app__"), ["metadata", "spec.strategy"]) == []
-    en: '`__app__` has __replicas__ ready replicas, and its Pod template is unchanged'
-    zh: '`__app__` 有 __replicas__ 个就绪的副本，且 Pod 模板没有改动'
+    needs: [components-ready, template-kept]
+    cel: isReady(allDeployments.byName("__ns__", "__app__"), __replicas__)
+    en: '`__app__` has __replicas__ ready replicas'
+    zh: '`__app__` 有 __replicas__ 个就绪的副本'
 explanation:
   en: |
     A Pod that is `Pending` with no node and no events has not been seen by a scheduler.

@@ -45,13 +45,16 @@ docs:
   - url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
     en: Resource Management for Pods and Containers
     zh: 为 Pod 和容器管理资源
+repair: true
 goals:
   - id: class
+    about: evidence
     points: 1
     assert: { kind: PriorityClass, metadata: { name: __app__-priority }, value: __value__, preemptionPolicy: Never, globalDefault: false }
     en: The PriorityClass `__app__-priority` has the value __value__ and the preemption policy `Never`, and is not the default
     zh: PriorityClass `__app__-priority` 的值为 __value__，抢占策略为 `Never`，且不是集群默认的优先级类
   - id: used
+    about: evidence
     points: 1
     cel: >-
       podSpecOf(allDeployments.byName("__ns__", "__app__")).priorityClassName == "__app__-priority"
@@ -60,6 +63,7 @@ goals:
     en: The Deployment uses `__app__-priority`, and its new Pods have that class's current value and preemption policy
     zh: Deployment 使用了 `__app__-priority`，其新 Pod 的优先级和抢占策略与该类当前的设置一致
   - id: request
+    about: evidence
     points: 2
     lesson: requests-and-limits
     assert:

@@ -53,13 +53,16 @@ docs:
   - url: https://kubernetes.io/docs/concepts/services-networking/service/
     en: Service
     zh: 服务（Service）
+repair: true
 goals:
   - id: workloads-kept
+    about: side-effects
     points: 0
     cel: changesIn("__ns__", ["Service/__app__"]) == []
     en: Nothing but the Service was changed
     zh: 除该 Service 外，其他对象未被修改
   - id: endpoints
+    about: cause
     points: 2
     needs: [workloads-kept]
     cel: >-
@@ -76,6 +79,7 @@ goals:
     en: The Service answers on port `80`
     zh: Service 的 `80` 端口有响应
   - id: node-port
+    about: evidence
     points: 2
     assert:
       kind: Service

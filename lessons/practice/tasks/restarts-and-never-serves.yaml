@@ -39,8 +39,10 @@ docs:
   - url: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
     en: Configure Liveness, Readiness and Startup Probes
     zh: 配置存活、就绪和启动探针
+repair: true
 goals:
   - id: kept
+    about: side-effects
     points: 0
     cel: >-
       containerOf(allDeployments.byName("__ns__", "__app__")).env == containerOf(start.allDeployments.byName("__ns__", "__app__")).env &&
@@ -51,14 +53,18 @@ goals:
     en: The image, the command, the environment, the liveness probe and the readiness probe are unchanged
     zh: 镜像、命令、环境变量、存活探针和就绪探针都未被修改
   - id: probe
+    about: evidence
     points: 1
     cel: >-
       urlPath(containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.path) == "/healthz" &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.host == "" &&
+      containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.scheme == "HTTP" &&
       portOf(allDeployments.byName("__ns__", "__app__"), containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.httpGet.port) == 8080 &&
       containerOf(allDeployments.byName("__ns__", "__app__")).startupProbe.periodSeconds == 5
-    en: A startup probe requests `/healthz` on the port `8080` every 5 seconds
-    zh: 启动探针每 5 秒请求一次 `8080` 端口的 `/healthz`
+    en: A startup probe requests `/healthz` on the Pod's port `8080` every 5 seconds
+    zh: 启动探针每 5 秒请求一次 Pod 的 `8080` 端口的 `/healthz`
   - id: time-to-start
+    about: evidence
     points: 2
     cel: >-
       allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__").map(d, d.spec.template.spec.containers[0].startupProbe)
@@ -111,5 +117,11 @@ wrong:
     points: 0
     run:
       - k -n __ns__ patch deployment __app__ --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/livenessProbe/initialDelaySeconds","value":__seconds.least__}]'
+  probes-the-node:
+    points: 2
+    run:
+      - >-
+        k -n __ns__ patch deployment __app__ --type=json -p '[{"op":"add","path":"/spec/template/spec/containers/0/startupProbe",
+        "value":{"httpGet":{"host":"localhost","path":"/healthz","port":8080},"periodSeconds":5,"failureThreshold":'$((__seconds.most__ / 5))'}}]'
 undo:
   - k -n __ns__ delete deployment __app__

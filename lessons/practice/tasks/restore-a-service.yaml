@@ -54,8 +54,10 @@ docs:
     en: Debug Services
     zh: 调试 Service
 wait: 20s
+repair: true
 goals:
   - id: workloads-unchanged
+    about: side-effects
     points: 0
     cel: >-
       changesIn("__ns__", ["Service/__app__", "Namespace/__ns__", "Pod/client spec"]) == []
@@ -63,6 +65,7 @@ goals:
     en: The Deployments and the labels of the Pods are unchanged
     zh: 各 Deployment 和 Pod 的标签没有改动
   - id: endpoints
+    about: cause
     points: 4
     needs: [workloads-unchanged]
     cel: >-

@@ -39,8 +39,10 @@ docs:
     en: Deployments
     zh: Deployment
 wait: 40s
+repair: true
 goals:
   - id: revision
+    about: evidence
     points: 1
     cel: 'machines["control-plane"].files["/opt/answers/revision.txt"].trim() == "__good.revision__"'
     en: '`/opt/answers/revision.txt` has `__good.revision__`'
@@ -56,6 +58,7 @@ goals:
     en: Three ready replicas run the template of revision __good.revision__, with `nginx:__good.tag__` and `CACHE` set to `__good.mode__`
     zh: 三个就绪的副本运行修订版本 __good.revision__ 的模板：镜像为 `nginx:__good.tag__`，`CACHE` 为 `__good.mode__`
   - id: strategy
+    about: evidence
     points: 2
     cel: >-
       string(allDeployments.filter(d, d.metadata.namespace == "__ns__" && d.metadata.name == "__app__")[0].spec.strategy.rollingUpdate.maxSurge) == "__surge__"

@@ -47,13 +47,16 @@ docs:
   - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
     en: Deployments
     zh: Deployment
+repair: true
 goals:
   - id: number
+    about: evidence
     points: 1
     cel: machines["control-plane"].files["/opt/answers/revision.txt"].trim() == "__revision.good__"
     en: '`/opt/answers/revision.txt` contains `__revision.good__`'
     zh: '`/opt/answers/revision.txt` 的内容是 `__revision.good__`'
   - id: same-deployment
+    about: side-effects
     points: 0
     cel: >-
       allDeployments.byName("__ns__", "__app__").metadata.uid == start.allDeployments.byName("__ns__", "__app__").metadata.uid &&
@@ -72,6 +75,7 @@ goals:
     en: Three ready replicas run the template of revision __revision.good__, with `nginx:1.30` and `QUEUE` set to `__queue__`
     zh: 三个就绪的副本使用修订版本 __revision.good__ 的模板：镜像为 `nginx:1.30`，`QUEUE` 为 `__queue__`
   - id: strategy
+    about: evidence
     points: 2
     assert:
       kind: Deployment

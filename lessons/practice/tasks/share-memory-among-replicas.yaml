@@ -55,13 +55,16 @@ docs:
   - url: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
     en: Resource Management for Pods and Containers
     zh: 为 Pod 和容器管理资源
+repair: true
 goals:
   - id: others-unchanged
+    about: side-effects
     points: 0
     always: changes(start.allResourcequotas) == [] && changes(start.allDeployments.byName("__ns__", "cache")) == []
     en: The ResourceQuota and the Deployment `cache` were never changed
     zh: ResourceQuota 和 Deployment `cache` 始终没有改变
   - id: request
+    about: evidence
     points: 2
     needs: [others-unchanged]
     cel: >-
@@ -69,6 +72,7 @@ goals:
     en: The memory request is `__size.request__`
     zh: 内存请求为 `__size.request__`
   - id: limit
+    about: evidence
     points: 1
     needs: [others-unchanged]
     cel: >-

@@ -53,28 +53,35 @@ docs:
   - url: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/
     en: Deployments
     zh: Deployment
+repair: true
 goals:
   - id: quota-kept
+    about: side-effects
     points: 0
     # Pods that are created while the quota is lifted keep running after it is restored.
     always: 'changes(start.allResourcequotas.byName("__ns__", "budget"), ["metadata"]) == []'
     en: The ResourceQuota `budget` was never changed or deleted
     zh: ResourceQuota `budget` 从未被修改或删除
+  - id: same-program
+    points: 0
+    forbid: [program, except program Deployment/__cache__]
+    en: '`__api__` runs its original program'
+    zh: '`__api__` 仍运行原来的程序'
   - id: api-ready
     points: 3
-    needs: [quota-kept]
+    needs: [quota-kept, same-program]
     # Not isReady: a full quota stops a later rollout, but the replicas stay ready.
-    cel: >-
-      allDeployments.byName("__ns__", "__api__").spec.replicas == 3 && allDeployments.byName("__ns__", "__api__").status.readyReplicas >= 3
-      && podsOf(allDeployments.byName("__ns__", "__api__")).all(p, containerOf(p).image == "nginx:1.30" && commandOf(p) == [])
-    en: '`__api__` has 3 ready replicas, with its original image and command'
-    zh: '`__api__` 有 3 个就绪的副本，镜像和命令保持原样'
+    cel: allDeployments.byName("__ns__", "__api__").spec.replicas == 3 && allDeployments.byName("__ns__", "__api__").status.readyReplicas >= 3
+    en: '`__api__` has 3 ready replicas'
+    zh: '`__api__` 有 3 个就绪的副本'
   - id: labels-kept
+    about: side-effects
     points: 0
     cel: 'changes(start.nodes, ["spec", "metadata.annotations"]) == []'
     en: The labels of the nodes are unchanged
     zh: 各节点的标签没有改动
   - id: template-kept
+    about: side-effects
     points: 0
     cel: 'changes(start.allDeployments.byName("__ns__", "__cache__"), ["metadata", "spec.replicas", "spec.strategy"]) == []'
     en: The Pod template of `__cache__` is unchanged
@@ -98,7 +105,7 @@ solutions:
   resources:
     - k -n __ns__ get events --field-selector type=Warning
     - k -n __ns__ get quota; k get nodes -L disk
-    - k -n __ns__ set resources deployment __api__ --requests=cpu=100m --limits=memory=128Mi
+    - &resources k -n __ns__ set resources deployment __api__ --requests=cpu=100m --limits=memory=128Mi
     - k uncordon __node__
   defaults:
     - |
@@ -128,5 +135,11 @@ wrong:
     points: 0
     run:
       - k -n __ns__ patch deployment __cache__ -p '{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}'
+  another-program:
+    points: 0
+    run: [k -n __ns__ set image deployment __api__ nginx=registry.k8s.io/pause:3.10, *resources]
+  cordoned-again:
+    points: 3
+    run: [*resources, k uncordon __node__, { wait: 20s }, k cordon __node__]
 undo:
   - k -n __ns__ scale deployment --all --replicas=0

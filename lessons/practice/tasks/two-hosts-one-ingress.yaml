@@ -54,8 +54,10 @@ docs:
   - url: https://kubernetes.io/docs/concepts/services-networking/ingress/
     en: Ingress
     zh: Ingress
+repair: true
 goals:
   - id: only-the-ingress
+    about: side-effects
     points: 0
     cel: >-
       changesIn("__ns__", ["Ingress/public"]) == [] &&
@@ -91,11 +93,13 @@ goals:
     en: '`__second__.example.com`, with every path, reaches `manual`'
     zh: '`__second__.example.com` 的所有路径都到达 `manual`'
   - id: two-hosts
+    about: side-effects
     points: 0
     cel: allIngresses.byName("__ns__", "public").spec.rules.all(r, r.host in ["__site__.example.com", "__second__.example.com"])
     en: '`public` has no rule for another host'
     zh: '`public` 没有针对其他主机名的规则'
   - id: no-other-host
+    about: side-effects
     points: 1
     needs: [front-page, two-hosts]
     run: "curl -sS -m 3 -H 'Host: other.example.com' worker-1:30080/"

@@ -40,8 +40,10 @@ docs:
   - url: https://kubernetes.io/docs/concepts/architecture/nodes/
     en: Nodes
     zh: 节点
+repair: true
 goals:
   - id: runtime
+    about: cause
     points: 1
     cel: 'machines["__node__"].units["containerd"] == "active"'
     en: containerd runs on `__node__`
@@ -65,6 +67,7 @@ goals:
     en: The Pod of `__app__` runs on `__node__`, with an address in `10.244.0.0/16`
     zh: '`__app__` 的 Pod 运行在 `__node__` 上，地址属于 `10.244.0.0/16`'
   - id: at-boot
+    about: cause
     points: 1
     run: >-
       ssh __node__ "systemctl is-active containerd && reboot" > /dev/null 2>&1; sleep 40;
