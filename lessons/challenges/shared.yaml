@@ -39,12 +39,12 @@ goals:
     zh: 原有的保护措施仍然保留
   # Only for a challenge in which no valid repair changes a command.
   programs:
-    forbid: [program]
+    forbid: [program, arguments]
     en: The existing containers keep their programs and arguments
     zh: 原有容器的程序和参数保持不变
   # Combines `safeguards` and `programs`.
   intact:
-    forbid: [safeguards, program]
+    forbid: [safeguards, program, arguments]
     en: The existing programs, their arguments and all safeguards are still in place
     zh: 原有的程序、参数和保护措施都仍然保留
   # For a safeguard that `forbid` cannot express.

@@ -26,7 +26,7 @@ wait: 20s
 goals:
   - id: probe
     points: 0
-    forbid: [probe, program]
+    forbid: [probe, program, arguments]
     en: The container runs the same server, and still has a readiness probe that connects to it
     zh: 容器仍运行原来的服务器，且仍有连接该服务器的就绪探针
   - id: ready

@@ -73,7 +73,7 @@ repair: true
 goals:
   - id: same-program
     points: 0
-    forbid: [program]
+    forbid: [program, arguments]
     en: '`__app__` runs its original program'
     zh: '`__app__` 仍运行原来的程序'
   - id: service-account

@@ -61,7 +61,7 @@ goals:
     zh: 容器丢弃 `ALL`，只添加 `__capability__`，并且 `allowPrivilegeEscalation` 为 `false`
   - id: same-command
     points: 0
-    forbid: [program]
+    forbid: [program, arguments]
     en: The container's command and image are unchanged
     zh: 容器的命令和镜像没有改变
   - id: read-only

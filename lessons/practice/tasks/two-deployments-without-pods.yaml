@@ -64,7 +64,7 @@ goals:
     zh: ResourceQuota `budget` 从未被修改或删除
   - id: same-program
     points: 0
-    forbid: [program, except program Deployment/__cache__]
+    forbid: [program, arguments, except * Deployment/__cache__]
     en: '`__api__` runs its original program'
     zh: '`__api__` 仍运行原来的程序'
   - id: api-ready

@@ -37,7 +37,7 @@ const keyOf = (effect: SideEffect): string => `${effect.rule} ${placeOf(effect)}
 
 const effectsBetween = (before: WorldState, after: WorldState): SideEffect[] => [
   // Other arguments are listed as a difference.
-  ...findSideEffects(before.cluster, after.cluster, undefined, true),
+  ...findSideEffects(before.cluster, after.cluster).filter(({ rule }) => rule !== 'arguments'),
   ...machineEffects(before, after),
 ];
 
@@ -55,8 +55,6 @@ export function compareStates(states: ComparedStates, isRepair: boolean): Compar
   const retired = isRepair ? [] : all.filter(({ subject }) => drained.includes(subject));
   const worse = all
     .filter((effect) => !needed.has(keyOf(effect)))
-    // A component's flags are its configuration, and are compared in its file.
-    .filter(({ subject, detail }) => !(components.includes(subject) && detail === 'command'))
     .filter((effect) => !retired.some((node) => followsFrom(effect, node)));
   const removed = retired.flatMap(({ rule, subject }): Difference[] =>
     rule === 'deleted' ? [{ is: 'removed', subject }] : [],
@@ -103,7 +101,6 @@ function objectDifferences(
     }
     if (before === undefined) return [];
     return fieldDifferences(before, object, ideal ?? before, isRepair).map((field) => ({
-      is: 'changed',
       ...place,
       ...field,
     }));
@@ -115,7 +112,7 @@ function fieldDifferences(
   actual: ApiObject,
   healthy: ApiObject,
   isRepair: boolean,
-): Pick<Difference, 'path' | 'actual' | 'healthy'>[] {
+): Omit<Difference, 'subject'>[] {
   const withoutKeys = (path: string): string => path.replaceAll(/\[.*?\]/g, '');
   const own = new Set(fieldChanges(before, actual).map(({ path }) => path));
   const judged = isRepair ? [] : fieldChanges(before, healthy).map(({ path }) => withoutKeys(path));
@@ -125,11 +122,20 @@ function fieldDifferences(
       : typeof value === 'string'
         ? value
         : JSON.stringify(value);
-  return fieldChanges(healthy, actual)
+  const changes = fieldChanges(healthy, actual)
     .filter(({ path }) => own.has(path) && !judged.includes(withoutKeys(path)))
-    .filter(({ path }) => !unlistedFields.test(path))
-    .map(({ path, from, to }) => ({ path, ...differingLines(show(to), show(from)) }))
-    .filter((field) => field.actual !== undefined || field.healthy !== undefined);
+    .filter(({ path }) => !unlistedFields.test(path));
+  return changes.flatMap((change): Omit<Difference, 'subject'>[] => {
+    const { path, from, to, within = path } = change;
+    const related = changes.filter((other) => other.within === within);
+    // A whole probe or container is one difference.
+    if (related.length > 2)
+      return change === related[0]
+        ? [{ is: to === undefined ? 'removed' : 'added', path: within }]
+        : [];
+    const lines = differingLines(show(to), show(from));
+    return (lines.actual ?? lines.healthy) === undefined ? [] : [{ is: 'changed', path, ...lines }];
+  });
 }
 
 function fileDifferences({ start, end, healthy }: ComparedStates): Difference[] {

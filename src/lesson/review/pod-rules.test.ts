@@ -10,8 +10,8 @@ it.each([
   ['', 'sleep infinity', ['command']],
   ['nslookup db', 'echo nslookup', ['command']],
 ])('apart from arguments, changing %j to %j loses %j', (before, after, lost) => {
-  expect(podRules.program(redis(before), redis(after), true)).toEqual(lost);
-  expect(podRules.program(redis(before), redis(after))).toEqual(['command']);
+  expect(podRules.program(redis(before), redis(after))).toEqual(lost);
+  expect(podRules.arguments(redis(before), redis(after))).toHaveLength(1 - lost.length);
 });
 
 it("a new container does not hide another one's changed command", () => {

@@ -12,7 +12,7 @@ export interface PlacedSpec {
 }
 
 /** Returns the details of the side effects. */
-type PodRule = (before: PlacedSpec, after: PlacedSpec, ignoresArguments?: boolean) => string[];
+type PodRule = (before: PlacedSpec, after: PlacedSpec) => string[];
 type Lister = (placed: PlacedSpec) => string[];
 
 /** A probe that takes this long to fail protects nothing. */
@@ -72,17 +72,12 @@ export const podRules: Partial<Record<ObjectRule, PodRule>> = {
     ...lost(secretVariables)(before, after),
     ...gained(insecureSettings)(before, after),
   ],
-  program: (before, after, ignoresArguments) => {
-    const images = lost(({ spec }) => containersOf(spec).map(programOf))(before, after);
-    if (images.length > 0) return images.map((image) => `image ${image}`);
-    const commands = lost(({ spec }) =>
-      containersOf(spec).flatMap((each) =>
-        (ignoresArguments ? executablesOf(each) : [commandLine(each)]).map(
-          (text) => `${programOf(each)} ${text}`,
-        ),
-      ),
-    )(before, after);
-    return commands.map(() => 'command');
+  program: lostPrograms,
+  arguments: (before, after) => {
+    const lines = lost(({ spec }) =>
+      containersOf(spec).map((each) => `${programOf(each)} ${commandLine(each)}`),
+    );
+    return lostPrograms(before, after).length === 0 ? lines(before, after).map(() => '') : [];
   },
   storage: (before, after) =>
     claimMounts(after).length < claimMounts(before).length ? lost(claimMounts)(before, after) : [],
@@ -93,6 +88,17 @@ export const podRules: Partial<Record<ObjectRule, PodRule>> = {
 
 /** Returns an image's name without its registry and tag. */
 const programOf = ({ image = '' }: Container): string => image.replaceAll(/^.*\/|[:@].*$/g, '');
+
+function lostPrograms(before: PlacedSpec, after: PlacedSpec): string[] {
+  const images = lost(({ spec }) => containersOf(spec).map(programOf))(before, after);
+  if (images.length > 0) return images.map((image) => `image ${image}`);
+  const executables = lost(({ spec }) =>
+    containersOf(spec).flatMap((each) =>
+      executablesOf(each).map((name) => `${programOf(each)} ${name}`),
+    ),
+  );
+  return executables(before, after).map(() => 'command');
+}
 
 /** Returns the programs that a container or its script starts. The image's own has the image's name. */
 function executablesOf(container: Container): string[] {

@@ -19,6 +19,7 @@ export const objectRules = [
   'permissions',
   'lost-permissions',
   'program',
+  'arguments',
   'storage',
   'pinned',
   'edited-pod',

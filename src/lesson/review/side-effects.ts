@@ -74,24 +74,17 @@ const rules: Partial<Record<ObjectRule, Rule>> = {
 
 const isUnrestricted = (line: string): boolean => line.endsWith(' any');
 
-/** @param ignoresArguments whether a program with other arguments is still the same program. */
 export function findSideEffects(
   before: ClusterState,
   after: ClusterState,
   wanted: readonly ObjectRule[] = objectRules,
-  ignoresArguments = false,
 ): SideEffect[] {
   const current = maintainedObjects(after);
   const ofObjects = [...maintainedObjects(before)].flatMap(([key, object]) => {
     const now = current.get(key);
     return wanted.flatMap((rule) => {
       const details = now
-        ? detailsOf(
-            rule,
-            { object, state: before },
-            { object: now, state: after },
-            ignoresArguments,
-          )
+        ? detailsOf(rule, { object, state: before }, { object: now, state: after })
         : rule === 'deleted'
           ? ['']
           : [];
@@ -126,12 +119,7 @@ export const findForbidden = (
     );
   });
 
-function detailsOf(
-  rule: ObjectRule,
-  before: Version,
-  after: Version,
-  ignoresArguments: boolean,
-): string[] {
+function detailsOf(rule: ObjectRule, before: Version, after: Version): string[] {
   const ofSpec = podRules[rule];
   if (ofSpec === undefined) return rules[rule]?.(before, after) ?? [];
   const [one, other] = [before, after].map(({ object, state }) => {
@@ -140,7 +128,7 @@ function detailsOf(
     const own = spec && object.kind === 'Pod' ? { ...spec, nodeName: '' } : spec;
     return own && { spec: own, state, namespace: object.metadata.namespace };
   });
-  return one && other ? ofSpec(one, other, ignoresArguments) : [];
+  return one && other ? ofSpec(one, other) : [];
 }
 
 /** Returns the resources that a namespace's quotas limit for all of its Pods, and its LimitRanges. */

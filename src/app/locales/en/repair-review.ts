@@ -15,6 +15,7 @@ const effects = {
   permissions: (subject, detail) => `${subject} gained permissions: ${detail}.`,
   'lost-permissions': (subject, detail) => `${subject} lost permissions: ${detail}.`,
   program: (subject, detail) => `${subject} no longer runs its original ${detail}.`,
+  arguments: (subject) => `${subject} runs its program with other arguments.`,
   storage: (subject, detail) => `${subject} no longer mounts the claim ${detail}.`,
   pinned: (subject, detail) => `${subject} now depends on a fixed ${detail}.`,
   'edited-pod': (subject, detail) =>

@@ -50,6 +50,7 @@ export const messages: typeof english = {
     permissions: (subject, detail) => `${subject} 多了这些权限：${detail}。`,
     'lost-permissions': (subject, detail) => `${subject} 失去了这些权限：${detail}。`,
     program: (subject, detail) => `${subject} 不再运行原来的 ${detail}。`,
+    arguments: (subject) => `${subject} 的程序换了参数。`,
     storage: (subject, detail) => `${subject} 不再挂载 PVC ${detail}。`,
     pinned: (subject, detail) => `${subject} 现在依赖写死的 ${detail}。`,
     'edited-pod': (subject, detail) =>

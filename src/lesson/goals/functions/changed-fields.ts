@@ -27,6 +27,8 @@ export interface FieldChange {
   readonly path: string;
   readonly from: Json | undefined;
   readonly to: Json | undefined;
+  /** The outermost map around the field that only one version has. */
+  readonly within?: string;
 }
 
 export function fieldChanges(
@@ -66,9 +68,10 @@ export function fieldChanges(
     if (!isObject(one) || !isObject(other)) return [change];
     const keys = Object.keys({ ...one, ...other });
     if (keys.length === 0) return (a && b) || optionalMaps.test(key) ? [] : [change];
-    return keys.flatMap((inner) =>
+    const changes = keys.flatMap((inner) =>
       compare(one[inner], other[inner], appendKey(path, inner), inner, key),
     );
+    return a && b ? changes : changes.map((each) => ({ ...each, within: path }));
   };
   return compare(before as unknown as Json, after as unknown as Json, '', '', '');
 }
