@@ -1,5 +1,6 @@
 /** The visitors that a lesson sends itself. Goals count only these. */
-import type { VisitorsInput, VisitorTarget } from '../lib/traffic/visitors.ts';
+import { parseIncidentId } from '../lib/incident-name.ts';
+import type { CountPeriod, VisitorsInput, VisitorTarget } from '../lib/traffic/visitors.ts';
 import type { Lesson, ScriptedFault, Setup, SetupAction, Visitors } from './lesson.ts';
 import { worldByName } from '../world/definition.ts';
 import { visitorsInput } from './visitors-action.ts';
@@ -18,6 +19,17 @@ export const scriptedVisitors = ({ setup, steps }: Lesson, step?: string): Visit
     .slice(0, steps.findIndex(({ id }) => id === step) + 1)
     .flatMap((each) => [...visitorsOfSetup(each.setup), ...visitorsIn(each.faults)]),
 ];
+
+/** Returns the period that starts with a step or with its setup. */
+export const countPeriodOf = (
+  lesson: Lesson,
+  step: string | undefined,
+  since: number,
+): CountPeriod => ({
+  scope: step === undefined ? 'session' : parseIncidentId(lesson.id) ? 'incident' : 'step',
+  since,
+  targets: scriptedVisitors(lesson, step).map(({ to }) => visitorStreamId(to)),
+});
 
 /** Returns the targets that the learner cannot change in a step. Demos and sandboxes have none. */
 export function lockedTargets(lesson: Lesson, step: string | undefined): VisitorTarget[] {

@@ -149,6 +149,7 @@ export class HistoryRecorder {
     this.advanceTo(at);
     const { lesson } = this;
     lesson?.move(at, move);
+    if (lesson) this.observer.countRequestsIn(lesson.countPeriod);
     if (move.do === 'begin' && lesson?.isIncident)
       this.observer.beginIncident(at, () => lesson.solvedAt);
   }

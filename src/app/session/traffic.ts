@@ -2,13 +2,20 @@
 import {
   maxListedFailures,
   maxListedRequests,
+  noCount,
   type TrafficUpdate,
 } from '../../lib/traffic/visitors.ts';
 import type { Playback, ViewUpdate } from '../../worker/protocol.ts';
 
 export type Traffic = Required<TrafficUpdate>;
 
-export const noTraffic: Traffic = { streams: [], buckets: [], requests: [], failures: [] };
+export const noTraffic: Traffic = {
+  streams: [],
+  count: noCount,
+  buckets: [],
+  requests: [],
+  failures: [],
+};
 
 /** Returns the traffic after an update. It is the same object if nothing has changed. */
 export function updatedTraffic(
@@ -17,9 +24,10 @@ export function updatedTraffic(
 ): Traffic {
   const known = reset || (isJump && traffic) ? noTraffic : before;
   if (traffic === undefined) return known;
-  const { streams = known.streams, buckets, requests, failures } = traffic;
+  const { streams = known.streams, count = known.count, buckets, requests, failures } = traffic;
   return {
     streams,
+    count,
     buckets: known.buckets
       .filter(({ from }) => !buckets.some((each) => each.from <= from && from < each.until))
       .concat(buckets)

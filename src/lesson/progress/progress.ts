@@ -2,6 +2,8 @@
  * Computes a learner's progress as a fold over the trace entries and the learner's moves. It never
  * changes the world, so a lesson can be rewound, forked and replayed like any session.
  */
+import { wholeSession } from '../../lib/traffic/count-period.ts';
+import type { CountPeriod } from '../../lib/traffic/visitors.ts';
 import { parseIncidentId } from '../../lib/incident-name.ts';
 import type { ImageBuildReport } from '../../host/runtime/build-report.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
@@ -40,7 +42,7 @@ import type { Input } from '../../world/inputs/input.ts';
 import { faultInput } from '../action-inputs.ts';
 import { actionText } from '../course.ts';
 import { VisitorTracker } from '../goals/visitors/visitor-tracker.ts';
-import { allowsVisitors, lockedTargets, scriptedVisitors } from '../lesson-visitors.ts';
+import { allowsVisitors, lockedTargets, countPeriodOf } from '../lesson-visitors.ts';
 import { changeOf } from '../../trace/command-history.ts';
 
 /** The run number of a setup script. Scripts from the command line never use it. */
@@ -59,6 +61,8 @@ export class Progress {
   private readonly cluster: ClusterState;
   /** Set only if an expression reads `visitors`. */
   private readonly visitorTracker: VisitorTracker | undefined;
+  /** The period of every count of requests: in goals, the chart, the narration and the report. */
+  countPeriod: CountPeriod = wholeSession;
   private readonly openAt: Ms;
   /** The steps that have started, in order. */
   private steps: StepProgress[] = [];
@@ -206,8 +210,9 @@ export class Progress {
   }
 
   private restartVisitorCounts(at: Ms, step?: string): void {
+    this.countPeriod = countPeriodOf(this.compiled.lesson, step, at);
     if (this.visitorTracker === undefined) return;
-    this.visitorTracker.restart(at, scriptedVisitors(this.compiled.lesson, step));
+    this.visitorTracker.restart(this.countPeriod);
     this.variables.visitors = this.visitorTracker.update(at);
     this.variables.change(visitorKind);
   }

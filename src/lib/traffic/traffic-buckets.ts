@@ -11,11 +11,19 @@ export const heySource = 'hey';
 export const sourceOf = (stream: VisitorStream | undefined): string =>
   stream?.to === undefined ? heySource : stream.id;
 
-/** Returns a bucket with one request. */
-export function bucketOf(request: VisitorRequest): TrafficBucket {
+/**
+ * Returns a bucket with one request.
+ * @param rate the rate that its visitors are set to; 0 if there is none.
+ * @param since the start of the period that counts it, if any.
+ */
+export function bucketOf(
+  request: VisitorRequest,
+  rate: number,
+  since: number | undefined,
+): TrafficBucket {
   const { isServed, sentAt, endedAt, version } = request;
   const from = Math.floor(endedAt / bucketMs) * bucketMs;
-  const latency = isServed ? endedAt - sentAt : 0;
+  const latency = endedAt - sentAt;
   return {
     from,
     until: from + bucketMs,
@@ -23,14 +31,18 @@ export function bucketOf(request: VisitorRequest): TrafficBucket {
     failed: isServed ? 0 : 1,
     totalMs: latency,
     slowestMs: latency,
+    paced: rate > 0 ? 1 : 0,
+    rateSum: rate,
     versions: isServed && version !== undefined ? { [version]: 1 } : {},
     ...(!isServed && { failure: request }),
+    ...(!isServed && since !== undefined && { failedSince: { [since]: 1 } }),
   };
 }
 
 /** Returns the sum of buckets that are ordered by time, without their sources. */
 export function sumBuckets(buckets: readonly TrafficBucket[]): TrafficBucket {
-  let [served, failed, totalMs, slowestMs] = [0, 0, 0, 0];
+  let [served, failed, totalMs, slowestMs, paced, rateSum] = [0, 0, 0, 0, 0, 0];
+  const failedSince: Record<string, number> = {};
   let failure: VisitorRequest | undefined;
   const versions = new Map<string, number>();
   for (const bucket of buckets) {
@@ -38,7 +50,11 @@ export function sumBuckets(buckets: readonly TrafficBucket[]): TrafficBucket {
     failed += bucket.failed;
     totalMs += bucket.totalMs;
     slowestMs = Math.max(slowestMs, bucket.slowestMs);
+    paced += bucket.paced;
+    rateSum += bucket.rateSum;
     failure ??= bucket.failure;
+    for (const since in bucket.failedSince)
+      failedSince[since] = (failedSince[since] ?? 0) + (bucket.failedSince[since] ?? 0);
     for (const name in bucket.versions)
       versions.set(name, (versions.get(name) ?? 0) + (bucket.versions[name] ?? 0));
   }
@@ -49,11 +65,14 @@ export function sumBuckets(buckets: readonly TrafficBucket[]): TrafficBucket {
     failed,
     totalMs,
     slowestMs,
+    paced,
+    rateSum,
     versions: Object.fromEntries(versions),
     ...(failure && { failure }),
+    ...(failed > 0 && { failedSince }),
   };
 }
 
-/** Returns the mean latency of the served requests, or 0 if there are none. */
-export const meanMsOf = ({ served, totalMs }: TrafficBucket): number =>
-  served === 0 ? 0 : totalMs / served;
+/** Returns the mean latency, or 0 without requests. */
+export const meanMsOf = ({ served, failed, totalMs }: TrafficBucket): number =>
+  totalMs / (served + failed || 1);

@@ -115,9 +115,14 @@ export interface TrafficBucket {
   readonly until: number;
   readonly served: number;
   readonly failed: number;
-  /** The summed and the longest latency of the served requests. */
+  /** The summed and the longest latency of all requests, also the failed ones. */
   readonly totalMs: number;
   readonly slowestMs: number;
+  /** The number of requests that were sent at a set rate, and the sum of those rates. */
+  readonly paced: number;
+  readonly rateSum: number;
+  /** The failed requests that count, by the start of their `CountPeriod`. */
+  readonly failedSince?: Readonly<Record<string, number>>;
   /** The served requests by version. */
   readonly versions: Readonly<Record<string, number>>;
   /** The first failed request. */
@@ -126,12 +131,29 @@ export interface TrafficBucket {
   readonly sources?: Readonly<Record<string, TrafficBucket>>;
 }
 
+/** A period in which requests are counted together. A request belongs to the one in which it was sent. */
+export interface CountPeriod {
+  readonly scope: 'session' | 'step' | 'incident';
+  readonly since: number;
+  /** The stream ids of a lesson's own visitors. If there are any, only they count. */
+  readonly targets: readonly string[];
+}
+
+export interface TrafficCount extends Omit<CountPeriod, 'targets'> {
+  readonly served: number;
+  readonly failed: number;
+}
+
+export const noCount: TrafficCount = { scope: 'session', since: 0, served: 0, failed: 0 };
+
 /** The observer and the page keep this many of the latest requests, and of the latest failed ones. */
 export const maxListedRequests = 300;
 export const maxListedFailures = 200;
 
 /** The changes to the traffic since the last update. Each list is ordered by time. */
 export interface TrafficUpdate {
+  /** The requests of the current period. */
+  readonly count?: TrafficCount;
   /** All streams. Absent when unchanged. */
   readonly streams?: readonly VisitorStream[];
   /** Each replaces the known buckets of its interval. */

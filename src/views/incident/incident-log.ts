@@ -1,8 +1,7 @@
 /** Records an incident from the moment when the learner takes over until it is solved. */
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
-import { sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
-import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
-import { BucketSeries } from '../traffic/bucket-series.ts';
+import type { TrafficCount, VisitorRequest } from '../../lib/traffic/visitors.ts';
+import type { TrafficObserver } from '../traffic/traffic-observer.ts';
 import { ActionLog } from './action-log.ts';
 import type { FailureGroup, IncidentReport } from './report.ts';
 
@@ -10,11 +9,15 @@ export class IncidentLog {
   private readonly begunAt: Ms;
   private readonly solvedAt: () => Ms | undefined;
   private readonly actionLog = new ActionLog();
-  private readonly series = new BucketSeries();
+  private readonly traffic: TrafficObserver;
+  /** The count until the incident was solved. */
+  private count: TrafficCount;
   private readonly failures = new Map<string, FailureGroup>();
   private lastFailureAt: Ms;
 
-  constructor(begunAt: Ms, solvedAt: () => Ms | undefined) {
+  constructor(begunAt: Ms, solvedAt: () => Ms | undefined, traffic: TrafficObserver) {
+    this.traffic = traffic;
+    this.count = traffic.count;
     this.begunAt = this.lastFailureAt = begunAt;
     this.solvedAt = solvedAt;
   }
@@ -24,8 +27,8 @@ export class IncidentLog {
   }
 
   addRequest(request: VisitorRequest): void {
-    if (request.sentAt < this.begunAt || this.solvedAt() !== undefined) return;
-    this.series.add(request, request.stream);
+    if (!this.traffic.isCounted(request) || this.solvedAt() !== undefined) return;
+    this.count = this.traffic.count;
     if (request.isServed) return;
     this.lastFailureAt = request.endedAt;
     const key = `${request.status ?? request.problem} ${request.path}`;
@@ -37,8 +40,8 @@ export class IncidentLog {
   report(now: Ms, isGivenUp: boolean): IncidentReport | undefined {
     const solvedAt = this.solvedAt();
     if (solvedAt === undefined && !isGivenUp) return undefined;
-    const buckets = [...this.series.buckets];
-    const { served, failed } = sumBuckets(buckets);
+    const buckets = this.traffic.buckets.filter(({ from }) => from <= (solvedAt ?? now));
+    const { served, failed } = this.count;
     return {
       begunAt: this.begunAt,
       endedAt: solvedAt ?? now,

@@ -25,5 +25,6 @@ export interface IncidentReport {
   /** The largest group comes first. */
   readonly failures: readonly FailureGroup[];
   readonly actions: readonly IncidentAction[];
+  /** Includes the time before the learner took over. */
   readonly buckets: readonly TrafficBucket[];
 }

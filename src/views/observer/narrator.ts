@@ -5,6 +5,7 @@
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
 import type { VisitorRequest } from '../../lib/traffic/visitors.ts';
 import { recordOf } from '../../trace/records.ts';
+import type { TrafficObserver } from '../traffic/traffic-observer.ts';
 import type { Activity, NarratedObject } from '../views.ts';
 import { type ActivityDraft, learner } from './activity/draft.ts';
 import { ActivityReader } from './activity/activity-reader.ts';
@@ -42,10 +43,14 @@ export class Narrator {
   private count = 0;
 
   /** @param more the arguments for `ActivityReader`. */
-  constructor(openAt: Ms, ...more: ConstructorParameters<typeof ActivityReader>) {
+  constructor(
+    openAt: Ms,
+    traffic: TrafficObserver,
+    ...more: ConstructorParameters<typeof ActivityReader>
+  ) {
     this.openAt = openAt;
     this.sources = more;
-    this.visitors = new VisitorActivities(more[0]);
+    this.visitors = new VisitorActivities(more[0], traffic);
   }
 
   get all(): readonly Activity[] {

@@ -9,6 +9,7 @@ import { type ApiObject, keyOf } from '../../api/object.ts';
 import type { Node, Pod } from '../../api/types.gen.ts';
 import type { DecisionTable } from '../../k8s/scheduler/index.ts';
 import type { Ms, TraceEntry } from '../../kernel/index.ts';
+import type { CountPeriod } from '../../lib/traffic/visitors.ts';
 import { ClusterState } from '../../trace/cluster-state.ts';
 import type { HistoryRecord } from '../../trace/records.ts';
 import type { WorldDefinition } from '../../world/definition.ts';
@@ -116,6 +117,7 @@ export class Observer {
     );
     this.narrator = new Narrator(
       definition.openAt,
+      this.traffic,
       this.cluster,
       this.machines,
       () => this.browser?.requestHops ?? [],
@@ -158,9 +160,15 @@ export class Observer {
     return this.decisions.get(keyIn(this.state.clusterOf(pod), keyOf(pod)));
   }
 
+  countRequestsIn(period: CountPeriod): void {
+    if (!this.traffic.startPeriod(period)) return;
+    this.narrator.visitors.restartCounts();
+    this.changes?.addPart('traffic');
+  }
+
   /** Starts an incident's log, and forgets how its setup broke the cluster. */
   beginIncident(at: Ms, solvedAt: () => Ms | undefined): void {
-    this.incident = new IncidentLog(at, solvedAt);
+    this.incident = new IncidentLog(at, solvedAt, this.traffic);
     this.ticks.conceal();
     this.causes.conceal();
   }
@@ -178,8 +186,7 @@ export class Observer {
     const request = this.visitorLog.take(entry);
     if (request !== undefined) this.traffic.add(request);
     if (fields['type'] === 'visitor') this.changes?.addPart('traffic');
-    // Requests from `hey` are the learner's own.
-    if (request && this.traffic.streams.get(request.stream)?.to) this.incident?.addRequest(request);
+    if (request) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);
     if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
     this.narrator.take(entry);

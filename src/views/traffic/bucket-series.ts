@@ -1,6 +1,6 @@
 /** The buckets of a whole history. Old ones are merged, and the totals stay exact. */
-import { bucketMs, bucketOf, sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
-import type { TrafficBucket, VisitorRequest } from '../../lib/traffic/visitors.ts';
+import { bucketMs, sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
+import type { TrafficBucket } from '../../lib/traffic/visitors.ts';
 
 /** Each doubling of the age doubles the buckets' length, and has at most this many of them. */
 const bucketsPerLength = 150;
@@ -17,10 +17,8 @@ export class BucketSeries {
     return this.list;
   }
 
-  add(request: VisitorRequest, source: string): void {
+  add(added: TrafficBucket): void {
     const { list } = this;
-    const single = bucketOf(request);
-    const added = { sources: { [source]: single }, ...single };
     const last = list.at(-1);
     if (last === undefined || last.until <= added.from) list.push(added);
     else list[list.length - 1] = merge(last, added);

@@ -2,7 +2,9 @@
 import {
   maxListedFailures,
   maxListedRequests,
+  noCount,
   type TrafficBucket,
+  type TrafficCount,
   type VisitorRequest,
   type VisitorStream,
 } from '../../lib/traffic/visitors.ts';
@@ -27,6 +29,7 @@ export interface CellValues {
   text: { readonly terminal: string; readonly text: string };
   pane: Pick<ViewUpdate, 'openFiles' | 'notSimulated' | 'browser'>;
   streams: readonly VisitorStream[];
+  count: TrafficCount;
   bucket: TrafficBucket;
   requests: readonly VisitorRequest[];
   failures: readonly VisitorRequest[];
@@ -87,6 +90,7 @@ export function viewsOf(cells: Cells, now: number): ViewUpdate {
   const [streams = []] = all('streams');
   const traffic = {
     streams,
+    count: all('count')[0] ?? noCount,
     buckets: all('bucket'),
     requests: all('requests').flat().slice(-maxListedRequests),
     failures: all('failures').flat().slice(-maxListedFailures),

@@ -66,8 +66,9 @@ export class ViewCapture {
   }
 
   private readTraffic(): void {
-    const { streams, buckets, ended, failed } = this.observer.traffic;
+    const { streams, count, buckets, ended, failed } = this.observer.traffic;
     this.writer.set('streams', '', [...streams.values()]);
+    if (streams.size > 0) this.writer.set('count', '', count);
     this.writer.setAll('bucket', buckets, ({ from }) => from);
     this.readRequests('requests', ended);
     this.readRequests('failures', failed);

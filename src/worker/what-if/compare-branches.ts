@@ -28,7 +28,7 @@ export function* compareBranches(
     const run = new BranchRun(span.branch, Math.min(span.fork - leadMs, span.from), context);
     const traffic = new SpanTraffic(span);
     run.expectedEnd = span.until;
-    run.engine.observer.traffic.onRequest = (request) => traffic.add(request);
+    run.engine.observer.traffic.onRequest = (request, rate) => traffic.add(request, rate);
     return [run, traffic];
   };
   const [source, sourceTraffic] = start(alignment.spans[0]);

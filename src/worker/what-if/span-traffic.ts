@@ -17,12 +17,12 @@ export class SpanTraffic {
     this.bucketLength = bucketMs * Math.ceil((span.until - span.from) / bucketMs / maxBuckets);
   }
 
-  add(request: VisitorRequest): void {
+  add(request: VisitorRequest, rate: number): void {
     const { fork, from, until, branch } = this.span;
     const { endedAt, isServed } = request;
     if (!isServed && endedAt >= fork && endedAt < from) this.failedEarlier += 1;
     if (endedAt < from || endedAt >= until) return;
-    const { failure, ...counts } = bucketOf(request);
+    const { failure, ...counts } = bucketOf(request, rate, from);
     // The page cannot go to a failure beyond the branch's end.
     const added = failure && endedAt <= branch.until ? { ...counts, failure } : counts;
     const index = Math.floor((endedAt - from) / this.bucketLength);

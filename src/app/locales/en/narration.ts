@@ -521,10 +521,19 @@ export const messages: NarrationSentences = {
   'requests-failing': (activity) => ({
     what: say`Requests to ${what(activity)} started to fail`,
   }),
-  'requests-recovered': (activity) => ({
-    what: say`Requests to ${what(activity)} succeed again`,
-    why: say`${Number(activity.facts['failures'])} failed, and none in the last ${time(activity.facts['seconds'])}`,
-  }),
+  'requests-recovered': (activity) => {
+    const { failures, total = failures, scope, seconds } = activity.facts;
+    const period =
+      scope === 'step' ? ' in this step' : scope === 'incident' ? ' since you took over' : '';
+    const count = `${Number(failures)} failed${total === failures ? period : ` (${Number(total)}${period || ' in total'})`}`;
+    return {
+      what: say`Requests to ${what(activity)} succeed again`,
+      why:
+        failures === 0
+          ? say`none failed in the last ${time(seconds)}`
+          : say`${count}, and none in the last ${time(seconds)}`,
+    };
+  },
   visited: (activity) => {
     const sentence = say`${who(activity)} opened ${code(activity.facts['url'])} in the browser`;
     if (activity.facts['problem'] !== undefined)

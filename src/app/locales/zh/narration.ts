@@ -452,10 +452,16 @@ export const messages: NarrationSentences = {
   'requests-failing': (activity) => ({
     what: say`发往 ${what(activity)} 的请求开始出现失败`,
   }),
-  'requests-recovered': (activity) => ({
-    what: say`发往 ${what(activity)} 的请求恢复正常`,
-    why: say`共失败 ${Number(activity.facts['failures'])} 个，最近 ${Number(activity.facts['seconds'])} 秒没有失败`,
-  }),
+  'requests-recovered': (activity) => {
+    const { failures, total = failures, scope, seconds } = activity.facts;
+    const period = scope === 'step' ? '本步骤' : scope === 'incident' ? '接手后' : '';
+    const own = total === failures ? '' : `这次失败 ${Number(failures)} 个，`;
+    const count = failures === 0 ? '' : `${own}${period}共失败 ${Number(total)} 个，`;
+    return {
+      what: say`发往 ${what(activity)} 的请求恢复正常`,
+      why: say`${count}最近 ${Number(seconds)} 秒没有失败`,
+    };
+  },
   visited: (activity) => {
     const sentence = say`${who(activity)}在浏览器里打开了 ${code(activity.facts['url'])}`;
     if (activity.facts['problem'] !== undefined) return { what: sentence, why: ['网页加载失败'] };

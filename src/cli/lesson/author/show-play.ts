@@ -11,7 +11,7 @@ import {
   type VisitorsValue,
 } from '../../../lesson/goals/visitors/visitor-count.ts';
 import { VisitorTracker } from '../../../lesson/goals/visitors/visitor-tracker.ts';
-import { scriptedVisitors } from '../../../lesson/lesson-visitors.ts';
+import { countPeriodOf } from '../../../lesson/lesson-visitors.ts';
 import type { Lesson } from '../../../lesson/lesson.ts';
 import { ClusterState } from '../../../trace/cluster-state.ts';
 import { moduleOf, solutionsOf } from '../../../lesson/page-parts.ts';
@@ -73,7 +73,7 @@ class VerboseLearner extends Learner {
     if (this.view.step !== undefined) this.printSummary();
     console.log(`--- ${step}`);
     super.begin(step);
-    this.tracker.restart(this.now, scriptedVisitors(this.lesson, step));
+    this.tracker.restart(countPeriodOf(this.lesson, step, this.now));
   }
 
   override do(action: PlacedAction): void {

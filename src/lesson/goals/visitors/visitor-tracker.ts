@@ -3,7 +3,9 @@
  * first failure in it, so the cost of goals does not grow with the rate.
  */
 import { type Ms, second, type TraceEntry } from '../../../kernel/index.ts';
+import { countsTarget, wholeSession } from '../../../lib/traffic/count-period.ts';
 import type {
+  CountPeriod,
   VisitorRequest,
   VisitorStream,
   VisitorTarget,
@@ -11,10 +13,8 @@ import type {
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import { recordOf } from '../../../trace/records.ts';
 import { VisitorLog } from '../../../trace/visitor-log.ts';
-import type { Visitors } from '../../lesson.ts';
 import { RolloutDetector } from './rollout-detector.ts';
 import { type Period, VisitorCount, type VisitorsValue } from './visitor-count.ts';
-import { visitorStreamId } from '../../../lib/traffic/visitor-input.ts';
 
 /** The length of the period `visitors.recent`. */
 export const recentMs: Ms = 10 * second;
@@ -30,7 +30,7 @@ export class VisitorTracker {
   dueAt: Ms = Infinity;
   private readonly log: VisitorLog;
   private readonly rollouts: RolloutDetector;
-  private targets: ReadonlySet<string> = new Set();
+  private period: CountPeriod = wholeSession;
   private counts = countsFrom(0);
   private rate = 0;
   private recent: VisitorRequest[] = [];
@@ -42,14 +42,11 @@ export class VisitorTracker {
     this.rollouts = new RolloutDetector(cluster, () => this.streams.flatMap(({ to }) => to ?? []));
   }
 
-  /**
-   * Starts all counts again, except the recent one.
-   * @param scripted the lesson's own visitors. If it has none, those of the learner count.
-   */
-  restart(at: Ms, scripted: readonly Visitors[]): void {
-    this.targets = new Set(scripted.map(({ to }) => visitorStreamId(to)));
-    this.counts = countsFrom(at);
-    this.updateRate(at);
+  /** Starts all counts again, except the recent one. */
+  restart(period: CountPeriod): void {
+    this.period = period;
+    this.counts = countsFrom(period.since);
+    this.updateRate(period.since);
   }
 
   /** Returns whether the counts must be updated at once. */
@@ -105,7 +102,7 @@ export class VisitorTracker {
   }
 
   private isCounted(to: VisitorTarget | undefined): boolean {
-    return to !== undefined && (this.targets.size === 0 || this.targets.has(visitorStreamId(to)));
+    return to !== undefined && countsTarget(this.period, to);
   }
 }
 

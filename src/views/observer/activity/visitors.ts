@@ -3,6 +3,7 @@ import type { VisitorRecord } from '../../../host/net/call-tracer.ts';
 import type { Ms, TraceEntry } from '../../../kernel/index.ts';
 import type { VisitorRequest, VisitorStream } from '../../../lib/traffic/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
+import type { TrafficObserver } from '../../traffic/traffic-observer.ts';
 import type { Activity, ActivityType } from '../../views.ts';
 import { type ActivityDraft, draft } from './draft.ts';
 
@@ -24,12 +25,14 @@ interface Announcement {
 
 export class VisitorActivities {
   private readonly cluster: ClusterState;
+  private readonly traffic: TrafficObserver;
   /** The running streams that have a target. `hey` prints its own summary. */
   private readonly states = new Map<string, StreamState>();
   /** Waits for the visitors' next record, so that playback can hold it back like any sentence. */
   private pending: Announcement | undefined;
 
-  constructor(cluster: ClusterState) {
+  constructor(cluster: ClusterState, traffic: TrafficObserver) {
+    this.traffic = traffic;
     this.cluster = cluster;
   }
 
@@ -40,6 +43,11 @@ export class VisitorActivities {
   /** The start of the newest outage that is not over, or -Infinity. */
   get outageSince(): Ms {
     return Math.max(...[...this.states.values()].map(({ outage }) => outage?.since ?? -Infinity));
+  }
+
+  /** Forgets the failures of the previous period, also in an outage that goes on. */
+  restartCounts(): void {
+    for (const { outage } of this.states.values()) if (outage) outage.failures = 0;
   }
 
   /** Returns the draft for a `visitor` record, if any. */
@@ -79,7 +87,8 @@ export class VisitorActivities {
     return rate === before ? undefined : { did: 'visitor-rate', stream, facts: { rate, before } };
   }
 
-  private count({ stream: id, isServed, endedAt }: VisitorRequest): Announcement | undefined {
+  private count(request: VisitorRequest): Announcement | undefined {
+    const { stream: id, isServed, endedAt } = request;
     const state = this.states.get(id);
     if (state === undefined) return undefined;
     const { stream, outage } = state;
@@ -87,16 +96,18 @@ export class VisitorActivities {
     if (isServed) {
       if (outage === undefined || calm < state.calmMs) return undefined;
       state.outage = undefined;
-      const facts = { failures: outage.failures, seconds: Math.floor(calm / 1000) };
+      const { scope, failed: total } = this.traffic.count;
+      const facts = { failures: outage.failures, total, scope, seconds: Math.floor(calm / 1000) };
       return { did: 'requests-recovered', stream, facts };
     }
     state.lastFailureAt = endedAt;
+    const failures = this.traffic.isCounted(request) ? 1 : 0;
     if (outage !== undefined) {
-      outage.failures += 1;
+      outage.failures += failures;
       return undefined;
     }
     state.calmMs = calm < calmMs.most ? Math.min(calmMs.most, 2 * state.calmMs) : calmMs.least;
-    state.outage = { since: endedAt, failures: 1 };
+    state.outage = { since: endedAt, failures };
     return { did: 'requests-failing', stream, facts: {} };
   }
 }
