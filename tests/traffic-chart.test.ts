@@ -8,9 +8,11 @@ import {
   updatedTraffic,
 } from '../src/app/session/traffic.ts';
 import { fromSource, withFuture } from '../src/app/workspace/traffic/branch-traffic.ts';
-import { columnsOf, failureMarks, linearScale } from '../src/app/workspace/traffic/chart-layout.ts';
+import { columnsOf, failureMarks, rateIn } from '../src/app/workspace/traffic/chart-layout.ts';
+import { chartScale, quietPeriods, roundTimes } from '../src/app/workspace/traffic/time-axis.ts';
 import { parseRate, rateProblem } from '../src/app/workspace/traffic/rates.ts';
 import { SeededRandom } from '../src/kernel/random.ts';
+import { visitorStreamId } from '../src/lib/traffic/visitor-input.ts';
 import { heySource, sumBuckets } from '../src/lib/traffic/traffic-buckets.ts';
 import {
   maxListedFailures,
@@ -56,7 +58,7 @@ function totalsOf(requests: readonly VisitorRequest[]): object {
   return {
     served: served.length,
     failed: requests.length - served.length,
-    totalMs: served.reduce((sum, { sentAt, endedAt }) => sum + endedAt - sentAt, 0),
+    totalMs: requests.reduce((sum, { sentAt, endedAt }) => sum + endedAt - sentAt, 0),
     versions: { constructor: served.filter(({ version }) => version === 'constructor').length },
     failure: requests.find(({ isServed }) => !isServed),
   };
@@ -122,15 +124,64 @@ describe('the chart', () => {
     expect(furthest.take(noTraffic, 0, playback)).toBe(whole);
   });
 
+  it.each([0.3, 2.5, 4])('draws %d requests a second level, also when they time out', (rate) => {
+    const observer = new TrafficObserver(new Map([['web', { ...streams.get('web')!, rate }]]));
+    for (let number = 0; number < 40; number += 1) {
+      const sentAt = ((number + ((number * 0.618) % 1)) * 1_000) / rate;
+      const isServed = number < 20;
+      observer.add({
+        ...requests[0]!,
+        stream: 'web',
+        sentAt,
+        endedAt: sentAt + (isServed ? 2 : 3_000),
+        isServed,
+      });
+    }
+    const span = sumBuckets(observer.buckets);
+    const columns = columnsOf(observer.buckets, span, chartScale(span, 900));
+    for (const [index, { left, bucket }] of columns.entries()) {
+      expect(rateIn(bucket, bucket.served + bucket.failed)).toBe(rate);
+      expect(left).toBe(columns[index - 1]?.right ?? 0);
+    }
+    expect(span.slowestMs).toBeCloseTo(3_000);
+  });
+
+  it("counts a step's own requests alike in the headline and the marks, after buckets merge", () => {
+    const since = requests.find(
+      (each) => !each.isServed && each.stream === 'web' && each.number > 500,
+    )!.endedAt;
+    const observer = new TrafficObserver(streams);
+    observer.startPeriod({
+      scope: 'step',
+      since,
+      targets: [visitorStreamId(streams.get('web')!.to!)],
+    });
+    for (const request of requests) observer.add(request);
+    const { length } = requests.filter(
+      (each) => !each.isServed && each.stream === 'web' && each.sentAt >= since,
+    );
+    expect(observer.count.failed).toBe(length);
+    expect(
+      failureMarks(observer.buckets, chartScale({ from: 0, until: hourMs }, 360), 50),
+    ).toMatchObject([{ since: 0 }, { since, count: length }]);
+  });
+
+  it('keeps a rollout wide after an idle hour, and labels no time in the break', () => {
+    const all = { from: 0, until: hourMs + 20_000 };
+    const span = { ...all, breaks: quietPeriods(all, [hourMs], []) };
+    expect(chartScale(span, 600).toX(hourMs)).toBeCloseTo(480);
+    expect(roundTimes(span, 600, 150)).toEqual([0, 30_000, hourMs]);
+  });
+
   it("marks one failure among thousands of requests at its time, at a phone's width", () => {
     const { buckets, failures } = replayed(
       requests.map((each) => ({ ...each, isServed: each.number !== 600 })),
     );
     const span = { from: 0, until: hourMs };
-    const scale = linearScale(span, 360);
+    const scale = chartScale(span, 360);
     const x = Math.round(scale.toX(failures[0]!.endedAt));
-    expect(failureMarks(columnsOf(buckets, span, scale), scale)).toEqual([
-      { left: x, right: x, count: 1, first: failures[0] },
+    expect(failureMarks(buckets, scale, 50)).toEqual([
+      { left: x, right: x, count: 1, since: 0, first: failures[0] },
     ]);
   });
 });

@@ -85,10 +85,13 @@ test('a waiting command moves to a new terminal, which the audience sees', async
   await page.keyboard.type('vim a.txt\n');
   await advanceUntil(page, page.locator('.monaco-editor:focus-within'));
   await page.keyboard.type('iunsaved');
-  await expect(rows(projector, 2, 'unsaved')).toBeVisible();
+  await expect(projector.locator('.mirrored .view-line', { hasText: 'unsaved' })).toBeVisible();
   await page.keyboard.press('Alt+Shift+Q');
   await advance(page, 100);
   await expect(terminal(projector, 2)).toHaveCount(0);
+  await expect(projector.locator('.mirrored')).toHaveCount(0);
+  await page.locator('#tab-events').click();
+  await expect(projector.locator('.mirrored')).toContainText('sleep 900');
 });
 
 test('another terminal works while an editor waits, and closing a terminal ends its editor', async ({

@@ -25,7 +25,10 @@ test('the chart shows the visitors that the inspector starts, and leads to their
 
   await run(page, 'kubectl delete service web');
   await advance(page, 6_000);
+  const small = (await chart.boundingBox())!;
   await chart.getByRole('button', { name: 'Details' }).click();
+  await expect.poll(async () => (await chart.boundingBox())?.height).toBeGreaterThan(small.height);
+  expect((await chart.boundingBox())?.y).toBe(small.y);
   await chart.getByRole('button', { name: 'Stop visitors' }).click();
   await advanceUntil(page, chart.getByText('stopped'));
   await expect(chart.getByRole('listitem').first()).toContainText('GET /');

@@ -59,6 +59,23 @@ test('an incident hides its setup and its report, and runs in real time', async 
   });
 });
 
+test('the chart, the narration and the report count one outage alike', async () => {
+  const page = new DirectorHarness();
+  const { director } = page;
+  const saved = parseSession(
+    readFileSync('tests/fixtures/incident-result.json', 'utf8'),
+  ) as SessionFile;
+  await director.open({ session: saved, lesson: lessonOf(id) });
+  const { traffic, story = [] } = await page.snapshot();
+  const { failed, begunAt, buckets } = (await director.incidentReport())!;
+  expect(traffic?.count).toMatchObject({ scope: 'incident', since: begunAt, failed });
+  expect(story.findLast(({ did }) => did === 'requests-recovered')?.facts).toMatchObject({
+    failures: failed,
+    total: failed,
+  });
+  expect(buckets[0]?.from).toBeLessThan(begunAt);
+});
+
 describe('a recorded result', () => {
   // This file is never recorded again: a change that fails here needs a new edition of the step.
   const saved = parseSession(

@@ -17,6 +17,8 @@
     /** In a dialog with several screens, a change of this value sets the focus again. */
     screen?: string | undefined;
     class?: ClassValue;
+    /** An audience window shows a copy `over` its page, or draws its `own`. Other dialogs are private. */
+    mirror?: 'over' | 'own';
     onclose?: () => void;
     /** Replaces the heading. */
     heading?: Snippet;
@@ -75,6 +77,7 @@
   class={[props.class, { full: width === 'full' }]}
   style:--dialog-width={width === 'full' ? '100vw' : `${width}px`}
   aria-label={title}
+  data-mirror={props.mirror}
   bind:this={dialog}
   bind:offsetWidth={null, closeIfHidden}
   onclose={() => (closedBy === 'none' ? dialog.showModal() : props.onclose?.())}

@@ -78,6 +78,7 @@ export const actions: Readonly<Record<string, Action>> = {
   'what-if': { weight: 2, run: time.startWhatIf },
   compare: { weight: 1, run: time.compareWhatIf },
   visitors: { weight: 1, run: time.toggleVisitors },
+  chart: { weight: 1, run: time.resizeChart },
   catalogue: { weight: 1, run: navigation.openCatalogue },
   dialog: { weight: 2, variants: ['help', 'stored-work'], run: navigation.visitDialog },
   lesson: {

@@ -126,6 +126,16 @@ export async function toggleVisitors(user: User): Promise<void> {
   await page.keyboard.press('Escape');
 }
 
+/** Opens the chart's details, and then folds it. */
+export async function resizeChart(user: User): Promise<void> {
+  const chart = user.page.getByRole('region', { name: names.traffic((m) => m.visitors) });
+  if (!(await isShown(chart))) return;
+  const details = chart.getByRole('button', { name: names.traffic((m) => m.details) });
+  await user.click(details);
+  await user.see('the chart opens', chart.getByRole('group'));
+  await user.click(chart.getByRole('button').first());
+}
+
 export async function startWhatIf(user: User): Promise<void> {
   if (await isInWhatIf(user)) return;
   const button = user.choice(names.whatIf((m) => m.whatIf));

@@ -70,6 +70,7 @@
 {#if request}
   <div
     class="failed-request"
+    data-mirror="bottom"
     class:narrow={isNarrow()}
     class:low={area === 'main'}
     role="dialog"

@@ -1,9 +1,12 @@
 <script lang="ts">
   /** The learner's numbered commands, on the visitors' chart and as a list. */
+  import { sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
   import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import type { IncidentReport } from '../../../worker/protocol.ts';
   import { formatClock } from '../../ui/format-time.ts';
-  import { linearScale } from '../../workspace/traffic/chart-layout.ts';
+  import { versionsOf } from '../../workspace/traffic/chart-layout.ts';
+  import { chartScale } from '../../workspace/traffic/time-axis.ts';
+  import TrafficLegend from '../../workspace/traffic/TrafficLegend.svelte';
   import TrafficChart from '../../workspace/traffic/TrafficChart.svelte';
   import { markerLabel, placeMarkers } from './action-markers.ts';
   import { messages } from './messages.ts';
@@ -20,9 +23,11 @@
   let selected = $state.raw<readonly number[]>([]);
 
   const words = $derived(messages.current);
-  const from = $derived(report.begunAt);
-  const until = $derived(Math.max(report.endedAt, from + MIN_PERIOD_MS));
-  const scale = $derived(linearScale({ from, until }, Math.max(1, width)));
+  const { buckets, begunAt } = $derived(report);
+  const versions = $derived(versionsOf(buckets));
+  const from = $derived(Math.min(begunAt, buckets[0]?.from ?? begunAt));
+  const until = $derived(Math.max(report.endedAt, begunAt + MIN_PERIOD_MS));
+  const scale = $derived(chartScale({ from, until }, Math.max(1, width)));
   const actions = $derived(
     report.actions.map((action, index) => ({
       ...action,
@@ -43,33 +48,45 @@
   <span><i class="badge"></i>{words.looked}</span>
   <span><i class="badge change"></i>{words.changed}</span>
 </div>
-<div class="plot" bind:clientWidth={width}>
-  {#each [false, true] as isChange (isChange)}
-    {@const own = actions.filter((action) => action.isChange === isChange)}
-    <div class="lane" class:changes={isChange} hidden={own.length === 0}>
-      {#each own as { x, number } (number)}
-        <i class="line" class:selected={selected.includes(number)} style:left="{x}px"></i>
-      {/each}
-      {#each placeMarkers(own, width) as marker (marker.numbers[0])}
-        <button
-          class="badge"
-          class:change={isChange}
-          style:left="{marker.x}px"
-          title={marker.numbers
-            .map((number) => `${number}. ${actions[number - 1]?.text}`)
-            .join('\n')}
-          aria-label={words.commandNumbers(
-            markerLabel(marker),
-            isChange ? words.changed : words.looked,
-          )}
-          onclick={() => select(marker.numbers)}
-        >
-          {markerLabel(marker)}
-        </button>
-      {/each}
-    </div>
-  {/each}
-  <TrafficChart buckets={report.buckets} {from} {until} height={136} {onFailure} />
+<div class="plot">
+  <div class="lanes" bind:clientWidth={width}>
+    {#each [false, true] as isChange (isChange)}
+      {@const own = actions.filter((action) => action.isChange === isChange)}
+      <div class="lane" hidden={own.length === 0}>
+        {#each own as { x, number } (number)}
+          <i class="line" class:selected={selected.includes(number)} style:left="{x}px"></i>
+        {/each}
+        {#each placeMarkers(own, width) as marker (marker.numbers[0])}
+          <button
+            class="badge"
+            class:change={isChange}
+            style:left="{marker.x}px"
+            title={marker.numbers
+              .map((number) => `${number}. ${actions[number - 1]?.text}`)
+              .join('\n')}
+            aria-label={words.commandNumbers(
+              markerLabel(marker),
+              isChange ? words.changed : words.looked,
+            )}
+            onclick={() => select(marker.numbers)}
+          >
+            {markerLabel(marker)}
+          </button>
+        {/each}
+      </div>
+    {/each}
+  </div>
+  <TrafficChart
+    {buckets}
+    {versions}
+    {from}
+    {until}
+    markers={actions.filter(({ isChange }) => isChange)}
+    period={{ scope: 'incident', since: begunAt }}
+    height={190}
+    {onFailure}
+  />
+  <div class="legend"><TrafficLegend total={sumBuckets(buckets)} {versions} /></div>
 </div>
 {#if actions.length === 0}<p>{words.noCommands}</p>
 {:else}
@@ -131,6 +148,20 @@
     color: var(--on-accent);
     font-weight: 650;
   }
+  .plot {
+    --axis-width: 58px;
+  }
+  .lanes,
+  .legend {
+    margin-left: var(--axis-width);
+  }
+  .legend {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 1em;
+    margin-bottom: var(--s1);
+    font-size: var(--type-small);
+  }
   .lane {
     position: relative;
     height: 27px;
@@ -147,20 +178,11 @@
     border-left: 1px solid var(--quiet);
     pointer-events: none;
   }
-  /* A change's line continues through the bars. */
-  .changes .line::after {
-    content: '';
-    position: absolute;
-    top: 23px;
-    left: -1px;
-    height: 60px;
-    border-left: 1px dashed var(--ink);
-  }
   .line.selected {
     border-left: 2px solid var(--accent);
   }
   ol {
-    max-height: max(120px, 100dvh - 520px);
+    max-height: max(120px, 100dvh - 590px);
     margin: 0;
     padding: 2px;
     border: 1px solid var(--hairline);

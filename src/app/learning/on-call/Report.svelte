@@ -52,6 +52,7 @@
 <Dialog
   title={words.report(incidentCodeOf(incident.name))}
   width={1200}
+  mirror="over"
   bind:this={dialog}
   {onclose}
 >

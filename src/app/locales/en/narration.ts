@@ -525,7 +525,12 @@ export const messages: NarrationSentences = {
     const { failures, total = failures, scope, seconds } = activity.facts;
     const period =
       scope === 'step' ? ' in this step' : scope === 'incident' ? ' since you took over' : '';
-    const count = `${Number(failures)} failed${total === failures ? period : ` (${Number(total)}${period || ' in total'})`}`;
+    // The sentence can stay in view in the next step, so it names the step only where it must.
+    const own = `${Number(failures)} failed`;
+    const count =
+      total === failures
+        ? own + (scope === 'incident' ? period : '')
+        : `${own} (${Number(total)}${period || ' in total'})`;
     return {
       what: say`Requests to ${what(activity)} succeed again`,
       why:

@@ -11,10 +11,18 @@ export const messages = {
   stopped: 'stopped',
   meanLatency: (mean: string) => `mean latency ${mean}`,
   latencies: (mean: string, slowest: string) => `Latency: mean ${mean}, slowest ${slowest}`,
-  latencyAxis: 'Latency: mean, and slowest (dotted)',
+  latency: 'Latency',
+  mean: 'mean',
+  slowest: 'slowest',
+  time: 'Time',
+  rateAxis: 'Requests/s',
+  legend: { served: 'served', failed: 'failed' },
+  scopes: { step: 'In this step:', incident: 'Since you took over:' },
+  starts: { step: 'Step started', incident: 'You took over' },
+  shortened: 'The time axis is shortened here.',
   rate: 'Requests a second',
-  summary: (from: string, until: string, served: number, failed: number) =>
-    `Requests from ${from} to ${until}: ${count(served)} served, ${count(failed)} failed`,
+  summary: (from: string, until: string, slowest: string) =>
+    `Requests from ${from} to ${until}. The slowest took ${slowest}.`,
   failuresAt: (value: number, time: string) =>
     value === 1 ? `1 failed request at ${time}` : `${count(value)} failed requests from ${time}`,
   clickFailure: 'Click to see why it failed.',
@@ -31,7 +39,7 @@ export const messages = {
   allTargets: 'All targets',
   failedRequests: 'Failed requests',
   noFailures: 'No request failed in this period.',
-  listed: (shown: number, all: number) => `${shown} of ${count(all)} listed`,
+  listed: (shown: number) => `the latest ${shown}`,
   problems: {
     'no-address': 'no address',
     unresolved: 'name not found',

@@ -454,7 +454,8 @@ export const messages: NarrationSentences = {
   }),
   'requests-recovered': (activity) => {
     const { failures, total = failures, scope, seconds } = activity.facts;
-    const period = scope === 'step' ? '本步骤' : scope === 'incident' ? '接手后' : '';
+    const period =
+      scope === 'step' && total !== failures ? '本步骤' : scope === 'incident' ? '接手后' : '';
     const own = total === failures ? '' : `这次失败 ${Number(failures)} 个，`;
     const count = failures === 0 ? '' : `${own}${period}共失败 ${Number(total)} 个，`;
     return {

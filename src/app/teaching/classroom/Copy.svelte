@@ -9,6 +9,8 @@
   import { applySettings } from '../../state/settings.svelte.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { chartState, hasChart } from '../../workspace/traffic/chart-state.svelte.ts';
+  import TrafficPane from '../../workspace/traffic/TrafficPane.svelte';
   import Timeline from '../../workspace/timeline/Timeline.svelte';
   import Notice from '../../ui/Notice.svelte';
   import { goalTextOf, stepNumberOf, titleOf, workTitleOf } from './lesson-texts.svelte.ts';
@@ -94,7 +96,14 @@
       <MainPane bind:this={mainPane} view="nodes" onmenu={refuseChange} />
       {#if !problem}<LoadingProgress />{/if}
     </div>
-    <Timeline />
+    <div>
+      <Timeline />
+      {#if hasChart()}<div
+          style:height={chartState.hasDetails ? '220px' : chartState.isFolded ? undefined : '112px'}
+        >
+          <TrafficPane />
+        </div>{/if}
+    </div>
     <div id="pane-console" bind:this={output}>
       {#each terminals as { number, text } (number)}
         <section>

@@ -1,8 +1,8 @@
 <script lang="ts">
   /**
-   * The audience window for a projector, in large text: the caption, the cluster view and the last
-   * lines of the console. It has no controls; a remote's keys are forwarded to the presenter's
-   * window.
+   * The audience window for a projector, in large text: the caption, the cluster view, the chart, the
+   * last lines of the console, and what the presenter opens. It has no controls; a remote's keys are
+   * forwarded to the presenter's window.
    */
   import { onMount } from 'svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
@@ -19,9 +19,13 @@
   import MainPane from '../../workspace/layout/MainPane.svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
-  import AudienceTraffic from './AudienceTraffic.svelte';
+  import { shownRequest } from '../../learning/failed-request/shown-request.svelte.ts';
+  import { chartState, hasChart } from '../../workspace/traffic/chart-state.svelte.ts';
+  import TrafficPane from '../../workspace/traffic/TrafficPane.svelte';
+  import type { MirroredPart, MirrorPlace } from './mirror.ts';
+  import Mirrored from './Mirrored.svelte';
   import Caption from './Caption.svelte';
-  import { consoleRowsFor } from './console-rows.ts';
+  import { consoleRowsFor } from '../../workspace/console/console-rows.ts';
   import { help } from '../../learning/diagnosis/help.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import { followPresenter, onPresenterState, forwardPress } from './follow-presenter.ts';
@@ -29,8 +33,10 @@
   import { remoteCommandOf } from './remote.ts';
   import { messages } from './messages.ts';
 
-  /** The most rows that a pager or an editor takes from the cluster view. */
+  /** The most rows that a pager takes from the cluster view. */
   const PAGE_ROWS_MAX = 12;
+  /** The most of the window's width that the panes beside the cluster take together. */
+  const SIDES_SHARE = 0.56;
 
   let mainPane: MainPane;
   let isFull = $state(false);
@@ -39,7 +45,13 @@
   onPresenterState((now) => {
     presenter = now;
     help.relayed = now.causes;
+    shownRequest.current = now.request;
+    Object.assign(chartState, now.chart);
   });
+
+  const partsAt = (...places: MirrorPlace[]): MirroredPart[] =>
+    presenter?.parts.filter(({ place }) => places.includes(place)) ?? [];
+  const sideShare = $derived(SIDES_SHARE / partsAt('left', 'right').length);
 
   $effect.pre(() => applySettings());
   $effect(() => {
@@ -116,16 +128,34 @@
 <svelte:window onkeydowncapture={onKey} />
 <svelte:document onfullscreenchange={() => (isFull = document.fullscreenElement !== null)} />
 
+{#snippet mirrored(place: MirrorPlace, share: number)}
+  {#each partsAt(place) as part, index (index)}<Mirrored {part} {share} />{/each}
+{/snippet}
+
 <div class="class" style:--rows={rows}>
   {#if id !== undefined && lesson.words}<Caption onact={act} />{:else}<span></span>{/if}
-  <MainPane
-    bind:this={mainPane}
-    view={presenter?.view ?? 'nodes'}
-    diagram={presenter?.diagram}
-    isReadOnly
-  />
-  <AudienceTraffic />
-  <div class="typed" id="pane-console">
+  <div class="panes">
+    {@render mirrored('left', sideShare)}
+    <div class="middle">
+      <MainPane
+        bind:this={mainPane}
+        view={presenter?.view ?? 'nodes'}
+        diagram={presenter?.diagram}
+        isReadOnly
+      />
+      {@render mirrored('main', 1)}
+    </div>
+    {@render mirrored('right', sideShare)}
+  </div>
+  <div
+    class="chart"
+    class:open={hasChart() && !chartState.isFolded}
+    class:large={hasChart() && chartState.hasDetails}
+  >
+    {#if hasChart()}<TrafficPane isPresenting isReadOnly />{/if}
+  </div>
+  {@render mirrored('bottom', 1)}
+  <div class="typed" id="pane-console" hidden={partsAt('bottom').length > 0}>
     <TerminalGrid>
       {#snippet children(terminal)}
         <TerminalConsole {terminal} onleave={() => undefined} onopen={() => undefined} />
@@ -133,6 +163,7 @@
     </TerminalGrid>
   </div>
 </div>
+{#if partsAt('over').length > 0}<div class="over">{@render mirrored('over', 0.97)}</div>{/if}
 {#if !lifecycle.hasStarted}<p class="waiting" role="status">{messages.current.waiting}</p>{/if}
 {#if !isFull && document.fullscreenEnabled}
   <Button class="full" onclick={toggleFullScreen}>
@@ -145,7 +176,7 @@
   .class {
     --letter: max(12px, min(1.25vw, 2.2223vh));
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr) auto calc(var(--rows) * 1.4 * var(--letter) + 14px);
+    grid-template: auto minmax(0, 1fr) auto auto / minmax(0, 1fr);
     height: 100dvh;
     font-size: var(--letter);
   }
@@ -159,8 +190,31 @@
   .class :global(.lens) {
     display: none;
   }
+  .panes {
+    display: flex;
+  }
+  .middle {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+  }
+  .chart.open {
+    height: 8.5em;
+  }
+  .chart.large {
+    height: 14em;
+  }
+  .over {
+    position: fixed;
+    inset: 0;
+    z-index: 50;
+    display: grid;
+    place-items: center;
+    background: var(--shade);
+  }
   .typed {
     position: relative;
+    height: calc(var(--rows) * 1.4 * var(--letter) + 14px);
     background: var(--screen);
     border-top: 1px solid var(--hairline);
   }

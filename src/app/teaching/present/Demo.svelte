@@ -118,7 +118,11 @@
 {/if}
 <div class="windows">
   {#if audience.windows.size > 0}
-    <p role="status"><strong>{messages.current.isOpen}</strong> {messages.current.openAbout}</p>
+    <p role="status">
+      <strong>{messages.current.isOpen}</strong>
+      {messages.current.openAbout}
+      {messages.current.staysHere}
+    </p>
     <Button onclick={() => audience.open()}>{messages.current.another}</Button>
   {:else}
     {#if audience.isBlocked}

@@ -23,6 +23,15 @@
     --letter: max(12px, min(1.25vw, 2.2223vh));
     --presented-console: calc(4 * 1.4 * var(--letter) + 14px);
   }
+  :global(.page.presenting.charted) {
+    --presented-chart: auto;
+  }
+  :global(.page.presenting.chart-open) {
+    --presented-chart: calc(8.5 * var(--letter));
+  }
+  :global(.page.presenting.chart-details) {
+    --presented-chart: calc(14 * var(--letter));
+  }
   /* The tabs are for the presenter, so they stay small and at the end of the prompt's line. */
   :global(.page.presenting .top .only-tabs) {
     position: fixed;

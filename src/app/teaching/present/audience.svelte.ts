@@ -15,7 +15,13 @@ import { settings } from '../../state/settings.svelte.ts';
 import { i18n } from '../../locales/i18n.svelte.ts';
 import { world } from '../../state/world.svelte.ts';
 import { demo } from './demo.svelte.ts';
-import { editorRows } from './editor-rows.ts';
+import { shownRequest } from '../../learning/failed-request/shown-request.svelte.ts';
+import { navigation } from '../../state/navigation.svelte.ts';
+import { notify } from '../../ui/notices.svelte.ts';
+import { chartState } from '../../workspace/traffic/chart-state.svelte.ts';
+import { messages } from './messages.ts';
+import { captureParts, captureStyles, type MirroredPart } from './mirror.ts';
+import './private-note.css';
 import {
   channelOf,
   newName,
@@ -29,6 +35,8 @@ import type { RemoteCommand } from './remote.ts';
 const KEY = 'kubarium.class';
 /** Real ms between two polls of the typed line, since the console has no change event. */
 const POLL_MS = 50;
+/** Real ms between two copies of the mirrored parts. */
+const MIRROR_MS = 120;
 
 class Audience {
   /** The ids of the connected audience windows. */
@@ -40,7 +48,9 @@ class Audience {
   #channel: BroadcastChannel | undefined;
   #name = '';
   #line = $state.raw<PresenterState['line']>({ text: '', cursor: 0 });
-  #editors = $state.raw<PresenterState['pagers']>([]);
+  #parts = $state.raw<readonly MirroredPart[]>([]);
+  #styles: readonly string[] = [];
+  #pointed: Element | undefined;
 
   /** The address of an audience window for this page. */
   get address(): string {
@@ -75,11 +85,19 @@ class Audience {
     setInterval(() => {
       const { text, cursor } = shell.editor.line;
       if (text !== this.#line.text || cursor !== this.#line.cursor) this.#line = { text, cursor };
-      const editors = shell.all.map(({ readEditor }) => readEditor && editorRows(readEditor()));
-      if (JSON.stringify(editors) !== JSON.stringify(this.#editors)) this.#editors = editors;
     }, POLL_MS);
+    setInterval(() => this.#mirror(), MIRROR_MS);
+    addEventListener(
+      'pointerover',
+      ({ target }) => {
+        if (target instanceof Element && target.closest('[data-mirror]')) this.#pointed = target;
+      },
+      true,
+    );
+    addEventListener('keydown', () => (this.#pointed = undefined), true);
     // A root effect, so that the audience is still updated when the presenter's panel is hidden.
     $effect.root(() => {
+      $effect(() => this.#markPrivateParts());
       $effect(() => this.#post({ seen: this.#state }));
       $effect(() => (this.windows.size > 0 ? keepPlaying('always') : undefined));
     });
@@ -87,11 +105,29 @@ class Audience {
     this.#post({ who: true });
   }
 
+  #mirror(): void {
+    if (this.windows.size === 0) return;
+    const parts = captureParts(this.#pointed);
+    const styles = parts.length > 0 ? captureStyles() : this.#styles;
+    if (styles.join() !== this.#styles.join()) this.#post({ styles });
+    this.#styles = styles;
+    if (JSON.stringify(parts) !== JSON.stringify(this.#parts)) this.#parts = parts;
+  }
+
+  /** Tells the presenter what the audience does not see. */
+  #markPrivateParts(): void {
+    const root = document.documentElement;
+    if (!root.toggleAttribute('data-has-audience', this.windows.size > 0)) return;
+    const words = messages.current;
+    root.style.setProperty('--private-note', JSON.stringify(words.notShown));
+    if (navigation.page !== undefined) notify(words.pageNotShown, 'good');
+  }
+
   get #state(): PresenterState {
     const { isBlack } = demo;
     const { isAtEnd } = lesson;
     const { hovered } = selection;
-    // The list of events needs the simulation, which an audience window lacks.
+    // The list of events is mirrored over the nodes.
     const view = panes.main === 'events' ? 'nodes' : panes.main;
     return {
       ...{ language: i18n.language, theme: settings.theme },
@@ -101,7 +137,10 @@ class Audience {
         hovered,
         causes: help.causes,
         line: this.#line,
-        pagers: shell.all.map(({ pagerRows }, index) => pagerRows ?? this.#editors[index]),
+        pagers: shell.all.map(({ pagerRows }) => pagerRows),
+        parts: this.#parts,
+        chart: { ...chartState },
+        request: shownRequest.current,
         terminalOrder: shell.order,
         isConsoleSplit: settings.isConsoleSplit,
         view: shownDiagram.enlarged ? 'diagram' : view,
@@ -125,6 +164,7 @@ class Audience {
     }
     this.windows = new Set([...windows, message.hello]);
     this.isBlocked = false;
+    this.#styles = [];
     this.#post({ report: fullUpdate(), to: message.hello });
     this.#post({ seen: this.#state });
   }

@@ -11,6 +11,9 @@ import type {
   UpdateMessage,
 } from '../../../worker/protocol.ts';
 import type { OpenDiagram } from '../../workspace/diagrams/shown.svelte.ts';
+import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
+import type { ChartState } from '../../workspace/traffic/chart-state.svelte.ts';
+import type { MirroredPart } from './mirror.ts';
 import type { Theme } from '../../state/settings.svelte.ts';
 import type { RemoteCommand } from './remote.ts';
 import type { Language } from '../../../lib/languages.ts';
@@ -27,10 +30,14 @@ export interface PresenterState {
   /** The key that the presenter's pointer is over. */
   readonly hovered: string | undefined;
   readonly view: LessonPane;
+  readonly chart: ChartState;
+  /** The failed request whose path the views draw. */
+  readonly request: VisitorRequest | undefined;
+  readonly parts: readonly MirroredPart[];
   readonly diagram: OpenDiagram | undefined;
   /** The causes that the application view marks. */
   readonly causes: readonly RootCause[];
-  /** The rows of each terminal's pager or editor. */
+  /** The rows of each terminal's pager. */
   readonly pagers: readonly (readonly string[] | undefined)[];
   /** The line being typed. */
   readonly line: { readonly text: string; readonly cursor: number };
@@ -43,6 +50,7 @@ export type ToAudience =
   /** An update. `to` addresses a full update to the one window that requested it. */
   | { readonly report: UpdateMessage; readonly to?: string }
   | { readonly seen: PresenterState }
+  | { readonly styles: readonly string[] }
   /**
    * The presenter's window has (re)started and asks the audience windows to announce themselves.
    */

@@ -10,6 +10,7 @@ import {
   type ToAudience,
   type ToPresenter,
 } from './channel.ts';
+import { adoptStyles } from './mirror.ts';
 import type { RemoteCommand } from './remote.ts';
 
 const windowId = newName();
@@ -46,7 +47,8 @@ function listen(line: BroadcastChannel, listener: UpdateListener): Promise<void>
       } else if ('seen' in message) {
         ({ seen } = message);
         stateListener(seen);
-      } else {
+      } else if ('styles' in message) adoptStyles(message.styles);
+      else {
         if (message.to !== undefined && message.to !== windowId) return;
         isWhole ||= message.to === windowId || message.report.update.reset;
         if (!isWhole) return;

@@ -50,14 +50,6 @@ export interface EditorInput {
   release(): void;
 }
 
-/** The text and status of an editor. The cursor's line and column start at 0. */
-export interface EditorView {
-  readonly lines: readonly string[];
-  readonly line: number;
-  readonly column: number;
-  readonly status: string;
-}
-
 /** A command that was clicked. */
 interface ClickedCommand extends RunOptions {
   readonly command: string;
@@ -83,8 +75,6 @@ export class ConsoleTerminal {
   readonly editor = new LineEditor(storedHistory.read());
   /** Set by editor/type-ahead.ts, which loads with the console's view. */
   editorInput: EditorInput | undefined;
-  /** Set while an editor shows this terminal's file. */
-  readEditor: (() => EditorView) | undefined;
   /**
    * Whether it has the focus only because nothing else needed it. Until something is
    * typed, keys other than characters still go to the page and the browser.

@@ -82,7 +82,12 @@
 
 <svelte:window onpagehide={() => awaited.draft.rescue()} />
 
-<section class="editor awaited" aria-label={i18n.current.editor} hidden={!isShown}>
+<section
+  class="editor awaited"
+  data-mirror="left"
+  aria-label={i18n.current.editor}
+  hidden={!isShown}
+>
   <div class="row">
     {#if isNaming}
       <FileNameField

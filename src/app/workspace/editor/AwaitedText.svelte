@@ -5,7 +5,6 @@
   import { world } from '../../state/world.svelte.ts';
   import { showNotice } from '../../ui/notices.svelte.ts';
   import { shell } from '../console/console.svelte.ts';
-  import type { EditorView } from '../console/terminal.svelte.ts';
   import { guide } from '../guide.ts';
   import type { AwaitedFile } from './awaited-file.svelte.ts';
   import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
@@ -110,19 +109,7 @@
       setInserting: oninserting,
     });
     editor = made;
-    const { terminal } = typeAhead;
-    const readEditor = (): EditorView => {
-      const { lineNumber = 1, column = 1 } = made.code.getPosition() ?? {};
-      return {
-        lines: made.code.getModel()?.getLinesContent() ?? [],
-        line: lineNumber - 1,
-        column: column - 1,
-        status: keys === 'vim' ? status.innerText : awaited.file.path,
-      };
-    };
-    terminal.readEditor = readEditor;
     return () => {
-      if (terminal.readEditor === readEditor) terminal.readEditor = undefined;
       mode?.dispose();
       made.dispose();
     };

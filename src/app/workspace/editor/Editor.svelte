@@ -317,7 +317,7 @@
 <svelte:window onpagehide={files.rescue} />
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<section class="editor" aria-label={i18n.current.editor} onkeydown={press}>
+<section class="editor" data-mirror="left" aria-label={i18n.current.editor} onkeydown={press}>
   <div class="row">
     {#if isNaming}
       <FileNameField onname={nameFile} oncancel={() => (isNaming = false)} />

@@ -122,7 +122,12 @@
   }
 </script>
 
-<aside class="inspector" class:scrolls={shown === 'chart'} aria-label={i18n.current.inspector}>
+<aside
+  class="inspector"
+  data-mirror="right"
+  class:scrolls={shown === 'chart'}
+  aria-label={i18n.current.inspector}
+>
   <div class="head">
     <div class="who">
       <div class="kind">

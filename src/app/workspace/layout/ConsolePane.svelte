@@ -1,6 +1,6 @@
 <script lang="ts">
   /** The console, as a terminal or as plain text. Its buttons are beside it, so they cost no row. */
-  import { type Snippet, tick } from 'svelte';
+  import { onMount, type Snippet, tick } from 'svelte';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import { heldInputs } from '../../state/sessions/held-inputs.svelte.ts';
@@ -12,6 +12,9 @@
   import TerminalGrid from '../console/TerminalGrid.svelte';
   import { isNarrow } from '../../ui/breakpoints.ts';
   import { takesText } from './shortcuts.ts';
+  import { consoleRowsFor } from '../console/console-rows.ts';
+  import { FEW_ROWS } from './pane-sizes.ts';
+  import { panes } from './panes.svelte.ts';
   import { shows } from './controls.ts';
 
   let {
@@ -41,6 +44,15 @@
     if (!here?.closest('#pane-console') || (isNarrow() && !takesText(here))) return;
     void tick().then(() => here.closest('#pane-console .active') ?? shell.active.focus());
   });
+
+  // Typing, scrolling and long output take the console's room back from the chart.
+  const claim = (): void => panes.claimConsole();
+  onMount(() => {
+    const { feed } = shell.terminal(1);
+    return feed.subscribe(({ text }, isWhole) => {
+      if (!isWhole && text.includes('\n') && consoleRowsFor(feed.transcript) > FEW_ROWS) claim();
+    });
+  });
 </script>
 
 <section class="console-pane" aria-label={i18n.current.console} bind:clientWidth={width}>
@@ -64,7 +76,14 @@
       onclick={() => (settings.isPlainConsole = !settings.isPlainConsole)}
     />
   </div>
-  <div id="pane-console" onfocusin={({ target }) => takesText(target as Element) && ontype?.()}>
+  <div
+    id="pane-console"
+    oninputcapture={claim}
+    onpastecapture={claim}
+    onwheelcapture={claim}
+    onkeyupcapture={({ key }) => key.length === 1 && claim()}
+    onfocusin={({ target }) => takesText(target as Element) && ontype?.()}
+  >
     {#if !settings.isPlainConsole}<p class="unseen" id="console-keys">
         {i18n.current.consoleKeys}
       </p>{/if}
@@ -98,6 +117,11 @@
     flex-direction: column;
     align-items: center;
     padding-top: 6px;
+  }
+  /* The chart moves the console's upper edge, so the buttons keep to the lower one. */
+  :global(.tall.charted [data-area='console']) .tools {
+    justify-content: end;
+    padding-block: 0 6px;
   }
   .tools > :global(.button) {
     padding: 0;

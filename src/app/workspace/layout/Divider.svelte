@@ -45,7 +45,7 @@
   class="divider"
   class:dragged={start}
   data-divider={pane}
-  style:grid-area={pane}
+  style:grid-area={isHorizontal ? 'chart' : pane}
   role="separator"
   tabindex="0"
   title={i18n.current.dividerHint}

@@ -1,9 +1,10 @@
 <script lang="ts">
   /** The page's grid. Panes only change their area, so they keep their state in every layout. */
-  import type { Snippet } from 'svelte';
+  import { type Snippet, untrack } from 'svelte';
   import { lifecycle } from '../../state/lifecycle.svelte.ts';
   import Lazy from '../../ui/Lazy.svelte';
   import { shell } from '../console/console.svelte.ts';
+  import { chartState } from '../traffic/chart-state.svelte.ts';
   import { guide } from '../guide.ts';
   import { isNarrow } from '../../ui/breakpoints.ts';
   import type { Pane } from './pane-areas.ts';
@@ -11,9 +12,12 @@
 
   let content: Readonly<Record<Pane | 'head' | 'overlay' | 'bar' | 'help', Snippet>> = $props();
 
-  const { areas, sizes } = $derived(panes.layout);
+  const { areas, sizes, isChartCramped } = $derived(panes.layout);
 
   let helpHeight = $state(0);
+  $effect(() => {
+    if (helpHeight > 0) untrack(() => panes.claimConsole());
+  });
 
   let clicked: Element | null = null;
   /** The second half of a double click must not press a button that the first half brought there. */
@@ -51,7 +55,11 @@
   style:--editor="{sizes.editor.size}px"
   style:--inspector="{sizes.inspector.size}px"
   style:--help="{helpHeight}px"
-  style:--console="{sizes.console.size}px"
+  class:charted={sizes.chart > 0}
+  class:chart-open={sizes.chart > 0 && !chartState.isFolded}
+  class:chart-details={sizes.chart > 0 && chartState.hasDetails}
+  style:--chart="{sizes.chart}px"
+  style:--console="{sizes.console.size - sizes.chart}px"
 >
   <div class="top">{@render content.head()}</div>
   <main>
@@ -60,6 +68,13 @@
     {@render place('main')}
     <div class="overlay">{@render content.overlay()}</div>
     <div class="playback">{@render content.bar()}</div>
+    {#if sizes.chart > 0}<div class="chart">
+        <Lazy
+          load={() => import('../traffic/TrafficPane.svelte')}
+          isPresenting={panes.isPresenting}
+          isCramped={isChartCramped}
+        />
+      </div>{/if}
     {@render place('console')}
     <div class="help" aria-live="polite" bind:offsetHeight={helpHeight}>
       {@render content.help()}
@@ -79,17 +94,21 @@
       'top top top top'
       'panel editor main inspector'
       'panel bar bar inspector'
+      'panel chart chart inspector'
       'panel console console inspector'
       'panel help help inspector';
     /* The help message takes its room from the console first, so that the picture stays put. */
     --below: var(--presented-console, var(--console));
     grid-template-rows:
-      auto minmax(0, 1fr) auto max(var(--below) * 0.6, var(--below) - var(--help))
+      auto minmax(0, 1fr) auto var(--presented-chart, var(--chart)) max(
+        var(--below) * 0.6,
+        var(--below) - var(--help)
+      )
       auto;
     grid-template-columns: var(--panel) var(--editor) minmax(0, 1fr) var(--inspector);
   }
   .maximised {
-    grid-template-rows: auto minmax(0, 1fr) auto 0 auto;
+    grid-template-rows: auto minmax(0, 1fr) auto var(--presented-chart, var(--chart)) 0 auto;
   }
   main {
     display: contents;
@@ -110,6 +129,12 @@
   .playback {
     grid-area: bar;
     min-width: 0;
+  }
+  .chart {
+    grid-area: chart;
+    min-width: 0;
+    min-height: 0;
+    background: var(--paper);
   }
   .help {
     grid-area: help;
@@ -138,7 +163,10 @@
   .page:not(.tall) {
     --second: 1.2fr;
     grid-template:
-      'top' auto 'main' minmax(0, 1fr) 'bar' auto 'panel' minmax(0, var(--second))
+      'top' auto 'main' minmax(0, 1fr) 'bar' auto 'chart' var(--chart) 'panel' minmax(
+        0,
+        var(--second)
+      )
       'help' auto 'tabs' minmax(41px, auto) / minmax(0, 1fr);
   }
   .page.welcoming:not(.tall) {
@@ -147,7 +175,17 @@
   .page.editing:not(.tall) {
     --second: 0.7fr;
   }
-  .page.maximised:not(.tall) {
+  .page.lesson.charted:not(.tall, .maximised) {
+    --second: 1.4fr;
+  }
+  /* The details take the lower pane's place, so that the cluster stays in view. */
+  .chart-details:not(.tall) .chart {
+    grid-row-end: panel;
+  }
+  .chart-details:not(.tall) [data-area='panel'] {
+    display: none;
+  }
+  .page.maximised:not(.tall, .chart-details) {
     --second: 0fr;
   }
   /* In landscape, they are side by side. */
@@ -155,8 +193,15 @@
     .page:not(.tall) {
       --second: 0.8fr;
       grid-template:
-        'top top' auto 'panel main' minmax(0, 1fr) 'panel help' auto 'tabs bar' auto
+        'top top' auto 'panel main' minmax(0, 1fr) 'panel chart' var(--chart)
+        'panel help' auto 'tabs bar' auto
         / minmax(0, var(--second)) minmax(0, 1fr);
+    }
+    .page.lesson.charted:not(.tall, .maximised) {
+      --second: 1fr;
+    }
+    .chart-details:not(.tall) .chart {
+      grid-area: panel;
     }
     .page.maximised:not(.tall) > :global(nav) {
       display: none;

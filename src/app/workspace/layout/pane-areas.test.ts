@@ -39,6 +39,20 @@ test.each([false, true])(
   },
 );
 
+test('the chart and the console trade room, and the main pane stays as it is', () => {
+  const isUsable = ({ sizes }, window) => {
+    const large = layoutFor(window, { ...lesson, chart: 'large' }).sizes;
+    const rows = rowsOf(sizes) - sizes.chart / CONSOLE_CELL.height;
+    return (
+      sizes.chart >= 112 &&
+      Math.round(rows) >= 8 &&
+      large.chart > 160 &&
+      large.main.height === sizes.main.height
+    );
+  };
+  expect(firstBreaking({ chart: 'shared' }, isUsable)).toBeUndefined();
+});
+
 test('a larger window has more rows', () => {
   const rows = [650, 730, 950].map((height) =>
     rowsOf(layoutFor({ width: 1536, height }, lesson).sizes),

@@ -1,5 +1,12 @@
 /** Decides which panes are shown, and in which area of the page's grid. */
-import { type PaneSizes, paneSizes, type Shares, type Size } from './pane-sizes.ts';
+import {
+  type ChartSize,
+  FOLDED_CHART,
+  type PaneSizes,
+  paneSizes,
+  type Shares,
+  type Size,
+} from './pane-sizes.ts';
 
 export const PANES = ['panel', 'editor', 'main', 'console', 'inspector'] as const;
 export type Pane = (typeof PANES)[number];
@@ -14,6 +21,7 @@ export interface Wishes {
   readonly hasTask: boolean;
   readonly isTerminalEditing?: boolean;
   readonly isDemo?: boolean;
+  readonly chart?: ChartSize | undefined;
   readonly maximised?: Pane | undefined;
   readonly shares?: Shares;
   /** Set on a phone. With `isOutputAbove`, the console replaces the main pane above the lesson. */
@@ -26,11 +34,15 @@ export type Areas = Readonly<Partial<Record<Pane, Pane | undefined>>>;
 export interface Layout {
   readonly areas: Areas;
   readonly sizes: PaneSizes;
+  /** Whether a phone has room only for the chart's headline: beside the editor or the keyboard, or in landscape. */
+  readonly isChartCramped: boolean;
 }
 
 /** The widths in pixels that two and three panes need side by side, next to the lesson panel. */
 const TWO_PANES = 700;
 const THREE_PANES = 1280;
+const PHONE_CHART = 96;
+const PHONE_HEIGHT_FOR_CHART = 660;
 
 export function layoutFor(window: Size, wishes: Wishes): Layout {
   const { hasPanel, shares = {}, phone } = wishes;
@@ -43,9 +55,13 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     hasInspector: areas.inspector !== undefined,
     isTerminalEditing: wishes.isTerminalEditing,
     isDemo: wishes.isDemo,
+    chart: wishes.chart,
     shares,
   });
-  return { areas, sizes };
+  if (!phone) return { areas, sizes, isChartCramped: false };
+  const isChartCramped = areas.main === 'editor' || window.height < PHONE_HEIGHT_FOR_CHART;
+  const chart = Math.min(sizes.chart, isChartCramped ? FOLDED_CHART : PHONE_CHART);
+  return { areas, sizes: { ...sizes, chart }, isChartCramped };
 }
 
 /** A lesson's task stays beside a maximised pane, and so do the details of a clicked object. */

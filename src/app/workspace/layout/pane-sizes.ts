@@ -4,6 +4,7 @@
  *     top bar, with the main pane's tabs
  *     lesson panel | editor | main pane | inspector
  *                  | playback bar       |
+ *                  | visitors' chart    |
  *                  | console            |
  */
 
@@ -18,7 +19,11 @@ export type SizedPane = 'panel' | 'editor' | 'console' | 'inspector';
 /** The sizes that the user has chosen, as shares of the window's width or height. */
 export type Shares = Readonly<Partial<Record<SizedPane, number | undefined>>>;
 
+/** The visitors' chart is only a headline, shares with a console in use, or takes an idle console's room. */
+export type ChartSize = 'folded' | 'shared' | 'large';
+
 export interface Arrangement {
+  readonly chart?: ChartSize | undefined;
   readonly hasPanel: boolean;
   readonly hasEditor: boolean;
   readonly hasInspector?: boolean;
@@ -38,6 +43,8 @@ export interface Extent {
 
 export interface PaneSizes extends Readonly<Record<SizedPane, Extent>> {
   readonly main: Size;
+  /** The chart's part of `console.size`. Nothing above the two moves when it changes. */
+  readonly chart: number;
 }
 
 export const TOP_BAR_HEIGHT = 40;
@@ -55,7 +62,11 @@ const SMALLEST = {
   barWidth: 380,
   consoleRows: 3,
 };
-const FEW_ROWS = 5;
+export const FEW_ROWS = 5;
+export const FOLDED_CHART = 25;
+/** The least height of a chart with readable axes, and the part of it that the console gives. */
+const SMALL_CHART = 112;
+const CHART_FROM_CONSOLE = 3 * CONSOLE_CELL.height;
 const CLOSED: Extent = { size: 0, min: 0, max: 0 };
 
 const clamp = (value: number, min: number, max: number): number =>
@@ -74,6 +85,7 @@ export function paneSizes(
     hasInspector = false,
     isTerminalEditing,
     isDemo,
+    chart,
     shares = {},
   }: Arrangement,
 ): PaneSizes {
@@ -101,12 +113,28 @@ export function paneSizes(
       )
     : CLOSED;
   const belowBars = height - TOP_BAR_HEIGHT - PLAYBACK_BAR_HEIGHT;
+  const forChart = chart ? SMALL_CHART : 0;
+  const usual = consoleHeight(isTerminalEditing || isDemo ? FEW_ROWS : consoleRows(height));
   const console = extent(
     'console',
-    consoleHeight(isTerminalEditing || isDemo ? FEW_ROWS : consoleRows(height)),
-    consoleHeight(SMALLEST.consoleRows),
+    chart ? forChart + Math.max(usual - CHART_FROM_CONSOLE, consoleHeight(FEW_ROWS)) : usual,
+    forChart + consoleHeight(SMALLEST.consoleRows),
     belowBars - SMALLEST.mainHeight,
   );
   const main = { width: rest - editor.size, height: belowBars - console.size };
-  return { panel, editor, console, inspector, main };
+  return {
+    panel,
+    editor,
+    console,
+    inspector,
+    main,
+    chart: chart ? chartHeight(chart, console.size) : 0,
+  };
+}
+
+function chartHeight(size: ChartSize, room: number): number {
+  if (size === 'folded') return FOLDED_CHART;
+  return size === 'large'
+    ? clamp(room - consoleHeight(FEW_ROWS), SMALL_CHART, 320)
+    : clamp(room - consoleHeight(12), SMALL_CHART, 180);
 }

@@ -14,6 +14,8 @@ import { claimFocus } from '../../ui/focus.ts';
 import type { EditorRequest } from '../editor/request.ts';
 import { guide } from '../guide.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
+import { chartState, hasChart } from '../traffic/chart-state.svelte.ts';
+import type { ChartSize } from './pane-sizes.ts';
 import { layoutFor, type Pane, PANES, type PhoneTab } from './pane-areas.ts';
 
 export type MainView = LessonPane | 'events';
@@ -62,7 +64,21 @@ class Panes {
     return views.find((view) => view && (view !== 'diagram' || this.hasDiagram)) ?? 'nodes';
   });
 
+  readonly #chart = $derived.by(
+    holdWhileScrubbing((): ChartSize | undefined => {
+      if (!hasChart()) return undefined;
+      const { isFolded, hasDetails, consoleStep } = chartState;
+      if (isFolded && !hasDetails) return 'folded';
+      // A failed request's card lies on the console.
+      if (consoleStep === this.step || guide.current.shownRequest) return 'shared';
+      return hasDetails || (shell.terminals.length === 1 && !settings.maximisedPane)
+        ? 'large'
+        : 'shared';
+    }),
+  );
+
   readonly #wishes = $derived({
+    chart: this.#chart,
     hasPanel: this.hasPanel,
     hasEditor: this.isEditorOpen,
     hasInspector: selection.selected !== undefined,
@@ -118,6 +134,7 @@ class Panes {
       if (!this.isShown(pane)) selection.select(undefined);
     } else {
       this.#phoneTab = pane;
+      if (isNarrow()) chartState.hasDetails = false;
       if (pane === 'console') this.#isOutputAbove = false;
     }
   }
@@ -157,6 +174,11 @@ class Panes {
     this.closeEditor();
   }
 
+  /** Gives the console its room back from the chart, until the next step. */
+  claimConsole(): void {
+    chartState.consoleStep = this.step;
+  }
+
   focusConsole(): void {
     this.reveal('console');
     void tick().then(() => shell.view?.focus());
@@ -188,6 +210,7 @@ class Panes {
     this.#followed = { task: guide.current.task, hasBegun: this.#step?.hasBegun === true };
     if (before === undefined) return;
     if (before.task !== guide.current.task) {
+      chartState.hasDetails = false;
       settings.maximisedPane = undefined;
       this.closeEditor();
     } else if (!before.hasBegun) return;

@@ -8,6 +8,7 @@ import { keeper } from '../../state/sessions/saver.ts';
 import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
+import { type ChartState, chartState } from '../traffic/chart-state.svelte.ts';
 import { panes } from './panes.svelte.ts';
 import { read, write } from '../../session/session-keeper.ts';
 import { collectSnapshotParts } from '../../session/snapshot-parts.ts';
@@ -25,6 +26,7 @@ interface TabState {
   /** The line of each terminal, and the terminals' order. */
   readonly lines: readonly Line[];
   readonly order: readonly number[];
+  readonly chart?: ChartState;
   readonly editor: { readonly isVisible: boolean; readonly path?: string | undefined };
 }
 
@@ -39,6 +41,7 @@ export function saveTabState(): void {
     history: stored && inputs.length > 0 ? historyHash(stored.session) : undefined,
     lines: shell.all.map(({ editor }) => editor.line),
     order: shell.order,
+    chart: { ...chartState },
     editor: { isVisible: panes.isEditorOpen && world.openFiles.length === 0, path },
   };
   write('session', KEY, encodeChecked(state, FORMAT));
@@ -61,6 +64,7 @@ export function restoreTabState(key?: string, session?: SessionFile): void {
   if (inputs !== state.inputs)
     heldInputs.dropped = state.inputs.filter((each) => !session || !hasInput(session, each));
   shell.order = state.order;
+  Object.assign(chartState, state.chart);
   for (const [index, { text, cursor }] of state.lines.entries()) {
     const terminal = shell.terminal(index + 1);
     if (terminal.editor.line.text === '') terminal.editor.set(text, cursor);

@@ -47,7 +47,13 @@
   onclick={toggle}
 />
 {#if isOpen}
-  <div class="earlier" class:below={room < ROOM_MIN} style:--room="{room}px" bind:this={sheet}>
+  <div
+    class="earlier"
+    data-mirror="right"
+    class:below={room < ROOM_MIN}
+    style:--room="{room}px"
+    bind:this={sheet}
+  >
     <NarrationList />
   </div>
 {/if}

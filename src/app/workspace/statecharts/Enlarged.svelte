@@ -34,7 +34,7 @@
   });
 </script>
 
-<Dialog title="{i18n.current.chart}: {data.owner.name}" width="full" {onclose}>
+<Dialog title="{i18n.current.chart}: {data.owner.name}" width="full" mirror="own" {onclose}>
   {#snippet heading()}
     <h2>{data.owner.name}</h2>
     <Button icon={isPlaying ? 'pause' : 'play'} label={playLabel} onclick={world.toggle} />

@@ -20,7 +20,7 @@
   });
 </script>
 
-<div class="events">
+<div class="events" data-mirror="main">
   {#if ticks.length === 0}<p>{i18n.current.noEvents}</p>{/if}
   <ol>
     <!-- Keys count from the oldest tick, so that a new one does not replace every row. -->

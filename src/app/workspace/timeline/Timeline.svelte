@@ -12,7 +12,7 @@
   import { guide } from '../guide.ts';
   import { nameOfBranch } from './branch-lines.ts';
   import { listPaces } from './paces.ts';
-  import type { TimeAxis } from './scale.ts';
+  import { hasChart } from '../traffic/chart-state.svelte.ts';
   import { shows } from '../layout/controls.ts';
 
   let { isPresenting = false }: { isPresenting?: boolean } = $props();
@@ -30,14 +30,11 @@
 
   let width = $state(innerWidth);
   let isListOpen = $state(false);
-  let axis = $state.raw<TimeAxis | undefined>();
   const isSmall = $derived(width < SMALL && !isPresenting);
-  /** The welcome screen's demo says in its own words what the chart and the narration would. */
-  const hasChart = $derived(world.furthestTraffic.streams.length > 0 && !lifecycle.isDemo);
   const stateHit = $derived(world.playback.stateHit);
   const hasArmedStates = $derived(world.breakpoints.some((each) => typeof each === 'object'));
   const isBehind = $derived(world.playback.until - world.now > 50);
-  const hasTime = $derived(shows('time') || lifecycle.isInPast || hasChart);
+  const hasTime = $derived(shows('time') || lifecycle.isInPast || hasChart());
   // Others share a served world's present, so explain speed is offered only in its past.
   const paces = $derived(listPaces(world.playback.pace, !world.playback.isServed || isBehind));
 
@@ -69,11 +66,8 @@
   aria-label={i18n.current.timeline}
   bind:clientWidth={width}
 >
-  {#if world.playback.branches.length > 1 || hasChart}
+  {#if world.playback.branches.length > 1 || hasChart()}
     <Lazy load={() => import('../what-if/WhatIf.svelte')} />
-  {/if}
-  {#if axis && hasChart}
-    <Lazy load={() => import('../traffic/TrafficStrip.svelte')} {axis} {isPresenting} />
   {/if}
   <div class="playback">
     <div class="controls">
@@ -125,7 +119,7 @@
           {#if isPaced}<span class="factor">{paceText(world.playback.factor)}</span>{/if}
         </output>
       </div>
-      <Lazy load={() => import('./Track.svelte')} onredraw={(drawn) => (axis = drawn)} />
+      <Lazy load={() => import('./Track.svelte')} />
     {/if}
     <div class="narration">
       {#if !isPresenting && !lifecycle.isDemo && (lifecycle.hasStarted || lifecycle.snapshot || guide.current.step)}

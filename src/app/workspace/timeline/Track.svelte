@@ -13,13 +13,11 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { bucketsOf, shapesOf } from './buckets.ts';
-  import { marksOf, type TimeAxis, timeScale } from './scale.ts';
+  import { marksOf, timeScale } from './scale.ts';
   import { finishAnimations, muteLiveRegions } from './quiet-page.ts';
   import { Scrubber } from './scrubber.ts';
   import type BranchLines from './BranchLines.svelte';
   import { BEND, LANE, RULER, nameOfBranch, layOutBranches } from './branch-lines.ts';
-
-  let { onredraw }: { onredraw: (axis: TimeAxis) => void } = $props();
 
   let width = $state(600);
   let peekX = $state<number | undefined>();
@@ -73,13 +71,12 @@
   $effect(() => {
     // The scale stays as it is under a dragging pointer.
     if (isDragging) return;
-    void [world.now, world.traffic, width];
+    void [world.now, world.playback, width];
     timer ??= drawLater(REFRESH_MS + Math.min(400, world.model.ticks.length / 4), () => {
       timer = undefined;
       if (isDragging || isGone) return;
       ({ from, until } = ends());
       ticks = world.model.ticks.filter((tick) => tick.at >= from && tick.at <= until);
-      onredraw({ from, until, scale });
       // The scale changes under a resting pointer as the timeline grows.
       const moved = peekX === undefined ? 0 : scale.toTime(peekX) - (preview?.at ?? 0);
       if (Math.abs(moved) > 500) requestPreview(peekX);

@@ -20,11 +20,6 @@ export interface TimeSpan {
   readonly until: number;
 }
 
-/** The played part of a branch, and the scale on which it is drawn. */
-export interface TimeAxis extends TimeSpan {
-  readonly scale: TimeScale;
-}
-
 export function timeScale(times: readonly number[], span: TimeSpan, width: number): TimeScale {
   const { from, until } = span;
   const stops = [from];

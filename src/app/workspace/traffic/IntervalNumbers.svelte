@@ -3,6 +3,7 @@
   import { meanMsOf } from '../../../lib/traffic/traffic-buckets.ts';
   import type { TrafficBucket } from '../../../lib/traffic/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
+  import { versionColour } from './chart-layout.ts';
   import { formatLatency, versionLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';
   import Swatch from './Swatch.svelte';
@@ -17,8 +18,6 @@
   {words.served(bucket.served)} · {words.failed(bucket.failed)}
 </div>
 {#each Object.entries(bucket.versions) as [version, count] (version)}
-  <div><Swatch {versions} {version} />{versionLabel(version)} ({count})</div>
+  <div><Swatch colour={versionColour(versions, version)} />{versionLabel(version)} ({count})</div>
 {/each}
-{#if bucket.served > 0}
-  <div>{words.latencies(formatLatency(meanMsOf(bucket)), formatLatency(bucket.slowestMs))}</div>
-{/if}
+<div>{words.latencies(formatLatency(meanMsOf(bucket)), formatLatency(bucket.slowestMs))}</div>

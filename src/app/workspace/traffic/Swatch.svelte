@@ -1,11 +1,9 @@
 <script lang="ts">
-  /** A sample of a version's colour in the chart. */
-  import { versionColour } from './chart-layout.ts';
-
-  let { versions, version }: { versions: readonly string[]; version: string } = $props();
+  /** A sample of a colour of the chart. */
+  let { colour }: { colour: string } = $props();
 </script>
 
-<i style:background={versionColour(versions, version)}></i>
+<i style:background={colour}></i>
 
 <style>
   i {

@@ -1,60 +1,33 @@
 <script lang="ts">
-  /** The enlarged chart with axes, the controls of each target, and the list of failed requests. */
-  import { heySource, sourceOf, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
+  /** The chart's period and target, the controls of each target, and the list of failed requests. */
+  import { heySource, sourceOf } from '../../../lib/traffic/traffic-buckets.ts';
   import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import { formatClock } from '../../ui/format-time.ts';
   import type { TimeSpan } from '../timeline/scale.ts';
   import Button from '../../ui/Button.svelte';
   import { canSendVisitors } from './actions.ts';
-  import { type ChartTraffic, fromSource, requestKey } from './branch-traffic.ts';
-  import { bucketsIn } from './chart-layout.ts';
+  import { type ChartTraffic, requestKey } from './branch-traffic.ts';
+  import { chartState } from './chart-state.svelte.ts';
   import { outcomeLabel, targetLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';
-  import TrafficChart from './TrafficChart.svelte';
-  import TrafficLegend from './TrafficLegend.svelte';
   import VisitorControls from './VisitorControls.svelte';
-
-  interface Props {
-    traffic: ChartTraffic;
-    versions: readonly string[];
-    timeline: TimeSpan;
-    now: number;
-    /** The length of the period; 0 for the whole timeline. */
-    minutes: number;
-    /** Empty for all sources. */
-    source: string;
-    onFailure: (request: VisitorRequest) => void;
-  }
 
   let {
     traffic,
-    versions,
-    timeline,
-    now,
-    minutes = $bindable(),
-    source = $bindable(),
+    span,
     onFailure,
-  }: Props = $props();
+  }: { traffic: ChartTraffic; span: TimeSpan; onFailure: (request: VisitorRequest) => void } =
+    $props();
 
   const PERIODS = [1, 5, 15];
   const MAX_ROWS = 50;
 
   const words = $derived(trafficMessages.current);
   const sources = $derived(new Map(traffic.streams.map((each) => [sourceOf(each), each.to])));
-  $effect.pre(() => {
-    if (!sources.has(source)) source = '';
-  });
-  const chosen = $derived(sources.has(source) ? fromSource(traffic, source) : traffic);
-  const span = $derived.by(() => {
-    if (minutes === 0) return timeline;
-    // In the past, the period has the playhead in its middle.
-    const until = Math.min(timeline.until, now + minutes * 30_000);
-    return { from: Math.max(timeline.from, until - minutes * 60_000), until };
-  });
-  const total = $derived(sumBuckets(bucketsIn(chosen.buckets, span)));
+  const source = $derived(sources.has(chartState.source) ? chartState.source : '');
   const latest = $derived(
-    chosen.failures
-      .filter(({ endedAt }) => endedAt >= total.from && endedAt < total.until)
+    traffic.failures
+      .filter(({ endedAt }) => endedAt >= span.from && endedAt <= span.until)
       .slice(-MAX_ROWS)
       .reverse(),
   );
@@ -63,36 +36,23 @@
   const rows = $derived(held ?? latest);
 </script>
 
-<div class="plot">
+<div class="side">
   <div class="choices">
-    <select aria-label={words.period} bind:value={minutes}>
+    <select aria-label={words.period} bind:value={chartState.minutes}>
       {#each PERIODS as period (period)}<option value={period}>
           {words.lastMinutes(period)}
         </option>{/each}
       <option value={0}>{words.wholeTimeline}</option>
     </select>
     {#if sources.size > 1}
-      <select aria-label={words.target} bind:value={source}>
+      <select aria-label={words.target} bind:value={() => source, (id) => (chartState.source = id)}>
         <option value="">{words.allTargets}</option>
         {#each sources as [id, to] (id)}<option value={id}>
             {to ? targetLabel(to) : heySource}
           </option>{/each}
       </select>
     {/if}
-    <span>{words.served(total.served)} · {words.failed(total.failed)}</span>
   </div>
-  <TrafficChart
-    buckets={chosen.buckets}
-    from={span.from}
-    until={span.until}
-    height={170}
-    {versions}
-    {now}
-    {onFailure}
-  />
-  <div class="choices"><TrafficLegend {total} {versions} hasCounts /></div>
-</div>
-<div class="side">
   {#each canSendVisitors() ? sources : [] as [id, to] (id)}
     {#if to && (source === '' || source === id)}
       <h2>{targetLabel(to)}</h2>
@@ -101,7 +61,7 @@
   {/each}
   <h2>
     {words.failedRequests}
-    {#if rows.length < total.failed}<small>{words.listed(rows.length, total.failed)}</small>{/if}
+    {#if rows.length === MAX_ROWS}<small>{words.listed(MAX_ROWS)}</small>{/if}
   </h2>
   {#if rows.length === 0}<small>{words.noFailures}</small>{/if}
   <ul
@@ -126,13 +86,6 @@
 </div>
 
 <style>
-  .plot {
-    display: grid;
-    flex: 100 1 320px;
-    gap: var(--s1);
-    align-content: start;
-    min-width: 0;
-  }
   .choices {
     display: flex;
     flex-wrap: wrap;
@@ -140,16 +93,15 @@
     gap: 2px var(--s3);
   }
   select {
-    max-width: 180px;
-    height: 26px;
+    max-width: 15em;
+    height: 2.1em;
     border: 1px solid var(--rim);
     border-radius: 7px;
     background: var(--raised);
   }
   .side {
-    flex: 1 1 290px;
     min-width: 0;
-    max-height: 224px;
+
     padding: 0 var(--s1);
     overflow: hidden auto;
   }
@@ -157,9 +109,6 @@
     margin: var(--s2) 0 2px;
     font-size: inherit;
     overflow-wrap: anywhere;
-  }
-  h2:first-child {
-    margin-top: 0;
   }
   small {
     color: var(--quiet);
@@ -174,10 +123,10 @@
   li > :global(.button) {
     display: flex;
     width: 100%;
-    height: 24px;
+    height: 2em;
     padding: 0 var(--s1);
     font-size: inherit;
-    line-height: 24px;
+    line-height: 2;
   }
   code {
     flex: 1;

@@ -1,24 +1,26 @@
 <script lang="ts">
-  /** Names the chart's line and colours, with the mean latency and each version's requests. */
-  import { meanMsOf } from '../../../lib/traffic/traffic-buckets.ts';
+  /** Names the chart's colours. */
   import type { TrafficBucket } from '../../../lib/traffic/visitors.ts';
-  import { formatLatency, versionLabel } from './labels.ts';
+  import { versionColour } from './chart-layout.ts';
+  import { versionLabel } from './labels.ts';
   import { trafficMessages } from './messages.ts';
   import Swatch from './Swatch.svelte';
 
-  let {
-    total,
-    versions,
-    hasCounts = false,
-  }: { total: TrafficBucket; versions: readonly string[]; hasCounts?: boolean } = $props();
+  let { total, versions }: { total: TrafficBucket; versions: readonly string[] } = $props();
+
+  const words = $derived(trafficMessages.current);
+  const withVersion = $derived(
+    Object.values(total.versions).reduce((sum, count) => sum + count, 0),
+  );
 </script>
 
-{#if total.served > 0}
-  <span class="latency">{trafficMessages.current.meanLatency(formatLatency(meanMsOf(total)))}</span>
-{/if}
-{#each Object.entries(total.versions) as [version, count] (version)}
+{#if total.failed > 0}<span><Swatch colour="var(--failed)" />{words.legend.failed}</span>{/if}
+{#if total.served > withVersion}<span>
+    <Swatch colour={versionColour(versions, '')} />{words.legend.served}
+  </span>{/if}
+{#each Object.keys(total.versions) as version (version)}
   <span title={version}>
-    <Swatch {versions} {version} />{versionLabel(version)}{hasCounts ? ` (${count})` : ''}
+    <Swatch colour={versionColour(versions, version)} />{versionLabel(version)}
   </span>
 {/each}
 
@@ -26,13 +28,5 @@
   span {
     color: var(--quiet);
     white-space: nowrap;
-  }
-  .latency::before {
-    content: '';
-    display: inline-block;
-    width: 1em;
-    margin-right: var(--s1);
-    border-top: 1px solid var(--ink);
-    vertical-align: middle;
   }
 </style>

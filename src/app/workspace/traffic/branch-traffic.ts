@@ -3,7 +3,7 @@ import { sourceOf } from '../../../lib/traffic/traffic-buckets.ts';
 import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { Traffic } from '../../session/traffic.ts';
 
-export type ChartTraffic = Omit<Traffic, 'requests'>;
+export type ChartTraffic = Omit<Traffic, 'requests' | 'count'>;
 
 export const requestKey = ({ stream, number, sentAt }: VisitorRequest): string =>
   `${stream} ${number} ${sentAt}`;
@@ -25,6 +25,16 @@ export function withFuture(shown: Traffic, furthest: Traffic, now: number): Char
     failures: failures.sort((a, b) => a.endedAt - b.endedAt),
   };
 }
+
+/** Removes the versions and the single requests before a time, which could give away an incident's cause. */
+export const concealBefore = (
+  { streams, buckets, failures }: ChartTraffic,
+  since: number,
+): ChartTraffic => ({
+  streams,
+  buckets: buckets.map((bucket) => (bucket.until <= since ? { ...bucket, versions: {} } : bucket)),
+  failures: failures.filter(({ sentAt }) => sentAt >= since),
+});
 
 /** Returns the part of the traffic that one source sent. */
 export function fromSource(

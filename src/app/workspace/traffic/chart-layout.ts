@@ -1,12 +1,11 @@
 /** Turns buckets into the shapes of the visitors' chart. */
-import { sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
+import { bucketMs, sumBuckets } from '../../../lib/traffic/traffic-buckets.ts';
 import type { TrafficBucket, VisitorRequest } from '../../../lib/traffic/visitors.ts';
-import type { TimeScale, TimeSpan } from '../timeline/scale.ts';
+import type { TimeSpan } from '../timeline/scale.ts';
+import type { ChartScale } from './time-axis.ts';
 
 /** Narrower buckets are drawn together. */
-const MIN_COLUMN_PX = 4;
-/** Failures that are closer share one mark, so that marks do not cover each other. */
-const MARK_PX = 52;
+const MIN_COLUMN_PX = 8;
 /** Neighbours also differ in lightness, for readers who cannot tell the hues apart. */
 const VERSION_COLOURS = [
   'var(--ready) 28%',
@@ -16,9 +15,6 @@ const VERSION_COLOURS = [
   'var(--packet) 26%',
   'var(--hue-4) 48%',
 ];
-const TIME_STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800].map((each) => each * 1_000);
-const HOUR_MS = 3_600_000;
-const TIME_LABEL_PX = 56;
 
 export interface Extent {
   readonly left: number;
@@ -32,15 +28,9 @@ export interface ChartColumn extends Extent {
 /** Failed requests that are close together. */
 export interface FailureMark extends Extent {
   readonly count: number;
+  /** The start of the period that counts them. */
+  readonly since: number;
   readonly first: VisitorRequest;
-}
-
-export function linearScale({ from, until }: TimeSpan, width: number): TimeScale {
-  const length = Math.max(1, until - from);
-  return {
-    toX: (at) => Math.min(1, Math.max(0, (at - from) / length)) * width,
-    toTime: (x) => from + (x / width) * length,
-  };
 }
 
 export const bucketsIn = (
@@ -48,14 +38,23 @@ export const bucketsIn = (
   { from, until }: TimeSpan,
 ): TrafficBucket[] => buckets.filter((bucket) => bucket.until > from && bucket.from <= until);
 
+/** Whether visitors kept sending between two buckets, at a low rate or without getting an answer. */
+const isContinuous = (
+  earlier: TrafficBucket,
+  { from, paced, rateSum, slowestMs }: TrafficBucket,
+): boolean => paced > 0 && from - earlier.until <= slowestMs + (2 * bucketMs * paced) / rateSum;
+
 export function columnsOf(
   buckets: readonly TrafficBucket[],
   span: TimeSpan,
-  scale: TimeScale,
+  scale: ChartScale,
 ): ChartColumn[] {
   const groups: { left: number; right: number; parts: TrafficBucket[] }[] = [];
   for (const bucket of bucketsIn(buckets, span)) {
-    const left = Math.round(scale.toX(bucket.from));
+    const previous = groups.at(-1)?.parts.at(-1);
+    const left = Math.round(
+      scale.toX(previous && isContinuous(previous, bucket) ? previous.until : bucket.from),
+    );
     const right = Math.round(scale.toX(Math.min(span.until, bucket.until)));
     const last = groups.at(-1);
     if (last !== undefined && right - last.left <= MIN_COLUMN_PX) {
@@ -70,9 +69,18 @@ export function columnsOf(
   }));
 }
 
-/** Converts a count of a bucket to requests a second. */
-export const rateIn = ({ from, until }: TrafficBucket, count: number): number =>
-  (count * 1_000) / (until - from);
+/**
+ * Converts a count of a bucket to requests a second. Visitors are drawn at the rate at which they
+ * send: the number of requests that end in a given second varies even when nothing happens.
+ */
+export function rateIn(
+  { from, until, served, failed, paced, rateSum }: TrafficBucket,
+  count: number,
+): number {
+  const total = served + failed;
+  const rate = rateSum / (paced || 1) + ((total - paced) * 1_000) / (until - from);
+  return Math.round((1_000 * rate * count) / total) / 1_000;
+}
 
 export const peakRateOf = (buckets: readonly TrafficBucket[]): number =>
   Math.max(1, ...buckets.map((bucket) => rateIn(bucket, bucket.served + bucket.failed)));
@@ -83,15 +91,6 @@ export const versionsOf = (buckets: readonly TrafficBucket[]): string[] =>
 
 export const versionColour = (versions: readonly string[], version: string): string =>
   `color-mix(in srgb, ${VERSION_COLOURS[versions.indexOf(version) % VERSION_COLOURS.length] ?? 'var(--leaving) 35%'}, transparent)`;
-
-/** Returns evenly spaced times to label on a linear axis. */
-export function roundTimes({ from, until }: TimeSpan, width: number): number[] {
-  const least = ((until - from) * TIME_LABEL_PX) / Math.max(1, width);
-  const step = TIME_STEPS.find((each) => each >= least) ?? Math.ceil(least / HOUR_MS) * HOUR_MS;
-  const times: number[] = [];
-  for (let at = Math.ceil(from / step) * step; at < until - 0.7 * least; at += step) times.push(at);
-  return times;
-}
 
 /** Returns a round number for the end of an axis that reaches `value`. */
 export function roundUp(value: number): number {
@@ -129,7 +128,7 @@ export function stackedPaths(
   });
 }
 
-/** Returns a stepped line, with gaps where no request was served. */
+/** Returns a stepped line, with gaps where there was no request. */
 export function latencyPath(
   columns: readonly ChartColumn[],
   toY: (bucket: TrafficBucket) => number,
@@ -137,7 +136,6 @@ export function latencyPath(
   const parts: string[] = [];
   let [x, y] = [-1, 0];
   for (const { left, right, bucket } of columns) {
-    if (bucket.served === 0) continue;
     const next = Math.round(toY(bucket)) - 0.5;
     if (left > x) parts.push(`M${left} ${next}`);
     else if (next === y) parts.pop();
@@ -148,24 +146,52 @@ export function latencyPath(
   return parts.join('');
 }
 
-export function failureMarks(columns: readonly ChartColumn[], scale: TimeScale): FailureMark[] {
+/** Returns the marks from left to right. Failures of one period share a mark if less than `gap` pixels apart. */
+export function failureMarks(
+  buckets: readonly TrafficBucket[],
+  scale: ChartScale,
+  gap: number,
+): FailureMark[] {
   const marks: FailureMark[] = [];
-  for (const column of columns) {
-    const { failure: first, failed: count } = column.bucket;
+  for (const { failure: first, failedSince = {}, until } of buckets) {
     if (first === undefined) continue;
-    const left = Math.round(scale.toX(first.endedAt));
-    const right = count === 1 ? left : column.right;
-    const last = marks.at(-1);
-    if (last === undefined || left - last.right >= MARK_PX)
-      marks.push({ left, right, count, first });
-    else marks[marks.length - 1] = { ...last, right, count: last.count + count };
+    for (const [key, count] of Object.entries(failedSince)) {
+      const since = Number(key);
+      const left = Math.round(scale.toX(first.endedAt));
+      const right = count === 1 ? left : Math.round(scale.toX(until));
+      const index = marks.findLastIndex((mark) => mark.since === since);
+      const last = marks[index];
+      if (last === undefined || left - last.right >= gap)
+        marks.push({ left, right, count, since, first });
+      else marks[index] = { ...last, right, count: last.count + count };
+    }
   }
   return marks;
 }
 
-/** Returns the stretches in which one version served most requests. They get its name. */
+/** Centres each mark's label over it, or as near as the later labels allow. Drops those without room. */
+export function placeMarks(
+  marks: readonly FailureMark[],
+  width: number,
+  em: number,
+): (FailureMark & { readonly x: number })[] {
+  let free = width;
+  return marks
+    .toReversed()
+    .flatMap((mark) => {
+      const half = (1.2 + 0.35 * String(mark.count).length) * em;
+      const x = Math.min(free - half, Math.max(half, (mark.left + mark.right) / 2));
+      if (x < half || x < mark.left - 2 * half) return [];
+      free = x - half;
+      return { ...mark, x };
+    })
+    .reverse();
+}
+
+/** Returns the stretches in which one version served most requests, split at the vertical `lines`. */
 export function versionStretches(
   columns: readonly ChartColumn[],
+  lines: readonly number[],
 ): (Extent & { readonly version: string })[] {
   const stretches: { left: number; right: number; version: string }[] = [];
   for (const { left, right, bucket } of columns) {
@@ -174,7 +200,7 @@ export function versionStretches(
       (each) => (versions[each] ?? 0) >= 0.9 * (served + failed),
     );
     const last = stretches.at(-1);
-    if (version === undefined) continue;
+    if (version === undefined || failed > 0 || lines.some((x) => x >= left && x <= right)) continue;
     if (last?.version === version && last.right >= left) last.right = right;
     else stretches.push({ left, right, version });
   }

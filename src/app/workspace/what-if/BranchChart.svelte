@@ -1,11 +1,13 @@
 <script lang="ts">
   /** One branch of a comparison: its name, its totals and its chart. */
+  import { meanMsOf } from '../../../lib/traffic/traffic-buckets.ts';
   import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
   import type { BranchComparison } from '../../../worker/protocol.ts';
   import { world } from '../../state/world.svelte.ts';
   import { workspaceParts } from '../parts.ts';
   import { peakRateOf, versionsOf } from '../traffic/chart-layout.ts';
   import { formatLatency } from '../traffic/labels.ts';
+  import { trafficMessages } from '../traffic/messages.ts';
   import TrafficChart from '../traffic/TrafficChart.svelte';
   import TrafficLegend from '../traffic/TrafficLegend.svelte';
   import Button from '../../ui/Button.svelte';
@@ -55,7 +57,8 @@
   {#if requests > 0}
     <div class="totals number">
       <b class:failed={total.failed > 0}>{words.failed(total.failed, requests, percent)}</b>
-      {#if total.served > 0}<small>{words.slowest(formatLatency(total.slowestMs))}</small>{/if}
+      <small>{trafficMessages.current.meanLatency(formatLatency(meanMsOf(total)))}</small>
+      <small>{words.slowest(formatLatency(total.slowestMs))}</small>
       <TrafficLegend {total} {versions} />
     </div>
     <TrafficChart
@@ -65,6 +68,7 @@
       {markers}
       {versions}
       {maxMs}
+      height={172}
       maxRate={peakRateOf(bothBuckets)}
       onFailure={(request) => void showFailure(request)}
     />

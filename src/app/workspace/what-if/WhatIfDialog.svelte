@@ -34,6 +34,7 @@
 </script>
 
 <Dialog
+  mirror="over"
   {title}
   width={whatIf.screen === 'comparison' ? 1200 : 600}
   screen={whatIf.screen}

@@ -1,4 +1,4 @@
-/** The height of the console in the window for the class. */
+/** Measures the rows that a console needs, beside the chart or in the window for the class. */
 
 const minRows = 3;
 /** More would leave too little room for the cluster view. */
