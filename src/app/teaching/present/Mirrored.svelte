@@ -79,4 +79,8 @@
   .mirrored :global(:is(.overflow-guard, .monaco-scrollable-element, .lines-content)) {
     overflow: clip !important;
   }
+  /* Monaco hides a cursor that is just out of view, and the copy could not scroll to it. */
+  .mirrored :global(.cursor[data-followed]) {
+    display: block !important;
+  }
 </style>

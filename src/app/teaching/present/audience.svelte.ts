@@ -88,7 +88,7 @@ class Audience {
     }, POLL_MS);
     setInterval(() => this.#mirror(), MIRROR_MS);
     addEventListener(
-      'pointerover',
+      'pointermove',
       ({ target }) => {
         if (target instanceof Element && target.closest('[data-mirror]')) this.#pointed = target;
       },
