@@ -11,6 +11,10 @@ export const heySource = 'hey';
 export const sourceOf = (stream: VisitorStream | undefined): string =>
   stream?.to === undefined ? heySource : stream.id;
 
+/** Returns a bucket's counts for each source. */
+export const sourcesIn = (bucket: TrafficBucket): Readonly<Record<string, TrafficBucket>> =>
+  typeof bucket.sources === 'string' ? { [bucket.sources]: bucket } : (bucket.sources ?? {});
+
 /**
  * Returns a bucket with one request.
  * @param rate the rate that its visitors are set to; 0 if there is none.

@@ -127,8 +127,8 @@ export interface TrafficBucket {
   readonly versions: Readonly<Record<string, number>>;
   /** The first failed request. */
   readonly failure?: VisitorRequest;
-  /** The same counts for each target, by `sourceOf`. */
-  readonly sources?: Readonly<Record<string, TrafficBucket>>;
+  /** The same counts for each target, by `sourceOf`; or only the key, if they equal these. */
+  readonly sources?: string | Readonly<Record<string, TrafficBucket>>;
 }
 
 /** A period in which requests are counted together. A request belongs to the one in which it was sent. */

@@ -1,5 +1,5 @@
 /** The buckets of a whole history. Old ones are merged, and the totals stay exact. */
-import { bucketMs, sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
+import { bucketMs, sourcesIn, sumBuckets } from '../../lib/traffic/traffic-buckets.ts';
 import type { TrafficBucket } from '../../lib/traffic/visitors.ts';
 
 /** Each doubling of the age doubles the buckets' length, and has at most this many of them. */
@@ -57,10 +57,13 @@ function lengthAtAge(age: number): number {
 }
 
 function merge(earlier: TrafficBucket, later: TrafficBucket): TrafficBucket {
-  const sources = { ...earlier.sources };
-  for (const [source, part] of Object.entries(later.sources ?? {})) {
+  const sum = sumBuckets([earlier, later]);
+  if (typeof later.sources === 'string' && later.sources === earlier.sources)
+    return Object.assign(sum, { sources: later.sources });
+  const sources = { ...sourcesIn(earlier) };
+  for (const [source, part] of Object.entries(sourcesIn(later))) {
     const known = sources[source];
     sources[source] = known === undefined ? part : sumBuckets([known, part]);
   }
-  return Object.assign(sumBuckets([earlier, later]), { sources });
+  return Object.assign(sum, { sources });
 }

@@ -91,7 +91,8 @@ export class TrafficObserver {
     const since = this.periodOf(request)?.since;
     const ownRate = stream?.to ? stream.rate : 0;
     const rate = ownRate > 0 ? totalRate([...this.streams.values()]) : 0;
-    const sources = { [sourceOf(stream)]: bucketOf(request, ownRate, since) };
+    const source = sourceOf(stream);
+    const sources = rate === ownRate ? source : { [source]: bucketOf(request, ownRate, since) };
     this.series.add({ sources, ...bucketOf(request, rate, since) });
     const outcome = request.isServed ? 'served' : 'failed';
     if (this.isCounted(request)) this.count = { ...this.count, [outcome]: this.count[outcome] + 1 };

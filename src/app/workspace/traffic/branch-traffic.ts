@@ -1,5 +1,5 @@
 /** Combines the traffic up to the shown time with what the branch is known to have after it. */
-import { sourceOf } from '../../../lib/traffic/traffic-buckets.ts';
+import { sourceOf, sourcesIn } from '../../../lib/traffic/traffic-buckets.ts';
 import type { VisitorRequest } from '../../../lib/traffic/visitors.ts';
 import type { Traffic } from '../../session/traffic.ts';
 
@@ -14,8 +14,8 @@ export function withFuture(shown: Traffic, furthest: Traffic, now: number): Char
   const later = furthest.buckets.filter(({ until }) => until > now);
   const start = later[0]?.from ?? Infinity;
   const buckets = [...shown.buckets.filter(({ until }) => until <= start), ...later];
-  const firsts = buckets.flatMap(({ failure, sources = {} }) =>
-    failure ? Object.values(sources).flatMap((part) => part.failure ?? []) : [],
+  const firsts = buckets.flatMap((bucket) =>
+    bucket.failure ? Object.values(sourcesIn(bucket)).flatMap((part) => part.failure ?? []) : [],
   );
   const all = [...shown.failures, ...(furthest === shown ? [] : furthest.failures), ...firsts];
   const failures = [...new Map(all.map((request) => [requestKey(request), request])).values()];
@@ -44,7 +44,7 @@ export function fromSource(
   const byId = new Map(streams.map((stream) => [stream.id, stream]));
   return {
     streams,
-    buckets: buckets.flatMap(({ sources }) => sources?.[source] ?? []),
+    buckets: buckets.flatMap((bucket) => sourcesIn(bucket)[source] ?? []),
     failures: failures.filter(({ stream }) => sourceOf(byId.get(stream)) === source),
   };
 }
