@@ -14,17 +14,15 @@ goals:
     about: side-effects
     cel: >-
       podsOf(deploy["db"]).all(p, p.spec.nodeName in ["", "worker-2"])
-      && [podSpecOf(deploy["db"])].all(s, s.nodeName == "worker-2"
-      || size(s.nodeSelector) > 0 && !selects(s.nodeSelector, no["worker-1"])
-      || s.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms.exists(t,
-      size(t.matchFields) > 0 || !selects({"matchExpressions": t.matchExpressions}, no["worker-1"])))
+      && !allowsNode(deploy["db"], no["worker-1"])
     en: '`db` cannot run on a node without a fast disk'
     zh: '`db` 不会运行在没有高速磁盘的节点上'
   - programs: {}
 repairs:
   - ['kubectl label node worker-2 disk=ssd']
-  - - >-
-      kubectl patch deployment db -p '{"spec": {"template": {"spec": {"nodeSelector": null, "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["worker-2"]}]}]}}}}}}}'
+  - - kubectl label node worker-2 iops=90000
+    - >-
+      kubectl patch deployment db -p '{"spec": {"template": {"spec": {"nodeSelector": null, "affinity": {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "iops", "operator": "Gt", "values": ["50000"]}]}]}}}}}}}'
 wrong:
   labelled-the-database:
     run: ['kubectl label deployment db disk=ssd']

@@ -71,9 +71,9 @@ it.each([
     [
       fixNode,
       fixService,
-      'ssh worker-1 "systemctl disable kubelet; echo 1.2.3.4 db >> /etc/hosts; iptables -A INPUT -p tcp --dport 99 -j DROP"',
+      'ssh worker-1 "systemctl disable kubelet; sed -i d /etc/fstab; echo 1.2.3.4 db >> /etc/hosts; iptables -A INPUT -p tcp --dport 99 -j DROP"',
     ],
-    /kubelet.*will not start.*1\.2\.3\.4 db.*--dport 99/,
+    /kubelet.*will not start.*lost a setting: `.etc.fstab.*1\.2\.3\.4 db.*--dport 99/,
   ],
 ])('the verdict is %s after %j', (verdict, commands, text) => {
   const review = reviewSession(play(commands).session, task, () => undefined, solution);

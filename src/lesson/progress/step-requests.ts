@@ -36,8 +36,8 @@ export class StepRequests {
     for (const progress of all) {
       const { id, needs, about } = progress.goal;
       if (progress.target !== undefined || needs.some((need) => later.has(need))) later.add(id);
-      // A workaround is told from no repair by its responses.
-      else if (about !== 'cause') this.prerequisites.push(progress);
+      // The responses show whether the symptom is gone, whatever else remains.
+      else if (about === undefined) this.prerequisites.push(progress);
     }
   }
 

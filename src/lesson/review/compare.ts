@@ -6,16 +6,10 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
 import { fieldChanges } from '../goals/functions/changed-fields.ts';
 import { isStaticPod, maintainedObjects, subjectOf } from './objects.ts';
-import { insecureSetting, without } from './pod-rules.ts';
 import type { Difference, RepairReview, SideEffect } from './review.ts';
 import { findSideEffects } from './side-effects.ts';
-import { machineEffects, type WorldState } from './world-state.ts';
-
-export interface ComparedStates {
-  readonly start: WorldState;
-  readonly end: WorldState;
-  readonly healthy: WorldState;
-}
+import { type ComparedStates, machineEffects, type WorldState } from './world-state.ts';
+import { differingLines, fileDifferences, fileEffects } from './compare-files.ts';
 
 type Comparison = Pick<RepairReview, 'leftBroken' | 'sideEffects' | 'differences'>;
 
@@ -66,7 +60,7 @@ export function compareStates(states: ComparedStates, isRepair: boolean): Compar
   );
   return {
     leftBroken: isRepair ? worse.filter((each) => !own.has(keyOf(each)) && isFault(each)) : [],
-    sideEffects: [...worse.filter((each) => own.has(keyOf(each))), ...insecureFiles(files)],
+    sideEffects: [...worse.filter((each) => own.has(keyOf(each))), ...fileEffects(files, states)],
     differences: [...removed, ...objectDifferences(states, isRepair), ...files].map(shorten),
   };
 }
@@ -99,13 +93,24 @@ function objectDifferences(
       if (!expectedKinds.includes(object.kind)) return [{ is: 'added', ...place }];
       expectedKinds.splice(expectedKinds.indexOf(object.kind), 1);
     }
-    if (before === undefined) return [];
-    return fieldDifferences(before, object, ideal ?? before, isRepair).map((field) => ({
+    const fields = before
+      ? fieldDifferences(before, object, ideal ?? before, isRepair)
+      : extraSettings(object, ideal ?? object);
+    return fields.map((field) => ({
       ...place,
       ...field,
     }));
   });
 }
+
+/** Returns the top-level settings of a new object that the solution's lacks. The goals judge the others. */
+const extraSettings = (actual: ApiObject, healthy: ApiObject): Omit<Difference, 'subject'>[] =>
+  fieldDifferences(healthy, actual, healthy, true).filter(
+    (field) =>
+      field.is !== 'removed' &&
+      field.healthy === undefined &&
+      /^spec(\.template\.spec)?\.\w+$/.test(field.path ?? ''),
+  );
 
 function fieldDifferences(
   before: ApiObject,
@@ -137,53 +142,6 @@ function fieldDifferences(
     return (lines.actual ?? lines.healthy) === undefined ? [] : [{ is: 'changed', path, ...lines }];
   });
 }
-
-function fileDifferences({ start, end, healthy }: ComparedStates): Difference[] {
-  return [...end.machines].flatMap(([subject, { files, isReachable }]) => {
-    const earlier = start.machines.get(subject)?.files ?? files;
-    const wanted = healthy.machines.get(subject)?.files ?? earlier;
-    const paths = isReachable ? new Set([...earlier.keys(), ...files.keys()]) : [];
-    return [...paths].flatMap((path): Difference[] => {
-      const [before, text, ideal] = [earlier, files, wanted].map((each) => each.get(path));
-      if (text === before || text === ideal) return [];
-      if (text === undefined) return [{ is: 'removed', subject, path }];
-      if (ideal === undefined && before === undefined) return [{ is: 'added', subject, path }];
-      // New keys and certificates are random, so those that the solution also creates are not compared.
-      if (/-----BEGIN |-data: /.test(text))
-        return ideal === before ? [{ is: 'changed', subject, path }] : [];
-      const lines = differingLines(`${text}\n`, ideal ?? before);
-      return (lines.actual ?? lines.healthy) ? [{ is: 'changed', subject, path, ...lines }] : [];
-    });
-  });
-}
-
-const sortItems = (list: string): string => list.split(',').toSorted().join(',');
-
-/** Reduces texts of several lines to those that the other lacks, without comments. */
-function differingLines(
-  actual: string | undefined,
-  healthy: string | undefined,
-): Pick<Difference, 'actual' | 'healthy'> {
-  if (!`${actual}${healthy}`.includes('\n')) return { actual, healthy };
-  const [own = [], other = []] = [actual, healthy].map((text = '') =>
-    text
-      .split('\n')
-      // kubeadm lists etcd's members in the order of their random IDs.
-      .map((line) => line.trim().replace(/(?<=--initial-cluster=)\S+/, sortItems))
-      .filter((line) => line !== '' && !line.startsWith('#')),
-  );
-  return {
-    actual: without(own, other).join('; ') || undefined,
-    healthy: without(other, own).join('; ') || undefined,
-  };
-}
-
-/** A static Pod's manifest is left out, since the rules for Pods cover it. */
-const insecureFiles = (files: readonly Difference[]): SideEffect[] =>
-  files.flatMap(({ subject, path = '', actual = '' }) => {
-    const [detail] = path.includes('/manifests/') ? [] : (insecureSetting.exec(actual) ?? []);
-    return detail === undefined ? [] : { rule: 'credentials', subject, detail };
-  });
 
 function shorten(difference: Difference): Difference {
   const [actual, healthy] = [difference.actual, difference.healthy].map((text) =>

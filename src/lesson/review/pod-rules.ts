@@ -81,6 +81,11 @@ export const podRules: Partial<Record<ObjectRule, PodRule>> = {
   },
   storage: (before, after) =>
     claimMounts(after).length < claimMounts(before).length ? lost(claimMounts)(before, after) : [],
+  'temporary-path': gained(({ spec }) =>
+    (spec.volumes ?? []).flatMap(
+      ({ hostPath }) => hostPath?.path.match(/^\/(?:tmp|dev\/shm)(?:\/.*|$)/) ?? [],
+    ),
+  ),
   pinned: gained(({ spec }) =>
     namesOfTrue({ nodeName: spec.nodeName, hostAliases: spec.hostAliases?.length }),
   ),

@@ -21,6 +21,8 @@ export const objectRules = [
   'program',
   'arguments',
   'storage',
+  'temporary-path',
+  'unready-endpoints',
   'pinned',
   'edited-pod',
   'scaled-down',
@@ -35,7 +37,7 @@ export type ObjectRule = (typeof objectRules)[number];
 
 /** A way in which an object or a machine is worse than it was. */
 export interface SideEffect {
-  readonly rule: ObjectRule | 'stopped' | 'disabled' | 'unreachable';
+  readonly rule: ObjectRule | 'stopped' | 'disabled' | 'unreachable' | 'lost-setting';
   /** `Deployment/web`, a subject of RBAC, or a machine's name. */
   readonly subject: string;
   readonly namespace?: string | undefined;

@@ -8,6 +8,8 @@ import type {
   Node,
   PodDisruptionBudget,
   ResourceQuota,
+  Service,
+  StatefulSet,
 } from '../../api/types.gen.ts';
 import type { ClusterState } from '../../trace/cluster-state.ts';
 import { matchesWildcard } from '../goals/functions/changes.ts';
@@ -60,9 +62,8 @@ const rules: Partial<Record<ObjectRule, Rule>> = {
       (object as DaemonSet).status?.desiredNumberScheduled ??
       0,
   ),
-  paused: became(
-    (object) => (object as Deployment).spec?.paused ?? (object as CronJob).spec?.suspend,
-  ),
+  paused: became(isPaused),
+  'unready-endpoints': became((object) => (object as Service).spec?.publishNotReadyAddresses),
   cordoned: became((object) => (object as Node).spec?.unschedulable),
   taint: lost(({ object }) =>
     (object.kind === 'Node' ? ((object as Node).spec?.taints ?? []) : [])
@@ -71,6 +72,12 @@ const rules: Partial<Record<ObjectRule, Rule>> = {
   ),
   unready: became((object) => !isHealthy(object)),
 };
+
+function isPaused(object: ApiObject): boolean {
+  const { type, rollingUpdate } = (object as StatefulSet).spec?.updateStrategy ?? {};
+  const isHeld = (object as Deployment).spec?.paused ?? (object as CronJob).spec?.suspend;
+  return isHeld ?? (type === 'OnDelete' || (rollingUpdate?.partition ?? 0) > 0);
+}
 
 const isUnrestricted = (line: string): boolean => line.endsWith(' any');
 

@@ -19,6 +19,12 @@ export interface WorldState {
   readonly machines: ReadonlyMap<string, MachineSetup>;
 }
 
+export interface ComparedStates {
+  readonly start: WorldState;
+  readonly end: WorldState;
+  readonly healthy: WorldState;
+}
+
 const configurationPaths = [
   '/etc',
   '/usr/lib/systemd/system',

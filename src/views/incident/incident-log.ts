@@ -5,6 +5,9 @@ import type { TrafficObserver } from '../traffic/traffic-observer.ts';
 import { ActionLog } from './action-log.ts';
 import type { FailureGroup, IncidentReport } from './report.ts';
 
+/** After this time without a failure, a workaround counts as a recovery too. */
+const recoveredAfterMs: Ms = 20_000;
+
 export class IncidentLog {
   private readonly begunAt: Ms;
   private readonly solvedAt: () => Ms | undefined;
@@ -42,10 +45,11 @@ export class IncidentLog {
     if (solvedAt === undefined && !isGivenUp) return undefined;
     const buckets = this.traffic.buckets.filter(({ from }) => from <= (solvedAt ?? now));
     const { served, failed } = this.count;
+    const isRecovered = solvedAt !== undefined || now - this.lastFailureAt >= recoveredAfterMs;
     return {
       begunAt: this.begunAt,
       endedAt: solvedAt ?? now,
-      recoveredAt: solvedAt === undefined ? undefined : this.lastFailureAt,
+      recoveredAt: isRecovered ? this.lastFailureAt : undefined,
       isGivenUp,
       served,
       failed,

@@ -1,7 +1,7 @@
 /** Functions that read a Pod, or a workload's Pod template, by meaning. */
-import type { Container, EnvVar, PodSpec, Taint, Volume } from '../../../api/types.gen.ts';
+import type { Container, EnvVar, Node, PodSpec, Taint, Volume } from '../../../api/types.gen.ts';
 import { normalizePath } from '../../../host/file-paths.ts';
-import { tolerates } from '../../../k8s/client/placement.ts';
+import { matchesRequiredAffinity, tolerates } from '../../../k8s/client/placement.ts';
 import { expandVariables } from '../../../k8s/kubelet/expansion.ts';
 import { resolveVariables, variableKinds } from '../container-variables.ts';
 import { cleanPath } from '../meaning.ts';
@@ -88,6 +88,18 @@ export const podSpecFunctions: readonly LessonFunction[] = [
       if (typeof port !== 'string') return port;
       const ports = containersOf(of).flatMap((container) => container.ports ?? []);
       return ports.find(({ name }) => name === port)?.containerPort ?? 0n;
+    },
+  },
+  {
+    name: 'allowsNode',
+    signatures: ['(dyn, dyn): bool'],
+    call: (_, of: unknown, value: unknown) => {
+      const spec = podSpecOf(toApiObject(of) as unknown as Workload);
+      const node = toApiObject(value) as Node;
+      return (
+        (!spec.nodeName || spec.nodeName === node.metadata.name) &&
+        matchesRequiredAffinity(spec, node)
+      );
     },
   },
   {
