@@ -138,6 +138,15 @@ it.each(editions.map((_, i) => i + 1))(
   },
 );
 
+// Once this step edition is released, stored results depend on it too.
+it('step edition 2 has the setups and goals that it always had', async () => {
+  const lines = causesOf(editions[0]).map((cause) => {
+    const [{ setup, goals }] = valueOf(readIncident(read, `incidents/${cause}`)).lesson.steps;
+    return `${cause} ${hexIdFrom(JSON.stringify([stepSetupInputs(setup, 0), goals])).slice(0, 16)}\n`;
+  });
+  await expect(lines.join('')).toMatchFileSnapshot('incident-step-edition-2.txt');
+});
+
 it.each([
   ['incidents/bad-relase', 'did you mean "bad-release"'],
   ['incidents/bad-release@dns', 'unknown place "dns"'],
