@@ -61,10 +61,11 @@ function editionsOfTask(kind, id) {
   const sources = [1, 2, 3].map((seed) => valueOf(readTask(read, { set, id, seed })));
   const bySeed = sources.map(({ task }) => [...task.earlierEditions, task]);
   return onEachRelease(bySeed, sources[0].task.module.lesson.world, (own) =>
-    own[0].flatMap(({ settleMs }, i) => {
+    own[0].flatMap(({ settleMs, isRepair }, i) => {
       if (!isFrozen(sources[0], taskStep, i + 1)) return [];
       const goals = own.flatMap((editions) => editions[i].goals);
       const judged = goals.map((goal) => [goal.id, goal.points, goal.needs, goal.test]);
+      if (isRepair) judged.push(goals.map(({ about }) => about));
       return `${kind}/${id} ${i + 1} ${digest(judged, settleMs)}`;
     }),
   );

@@ -153,6 +153,14 @@ export class TaskJudge {
       : score;
   }
 
+  /** Sends the goals' requests now, and returns the ids of the goals that are met. */
+  answeredRequests(world: World): string[] {
+    const goals = this.task.goals.filter(({ test }) => 'request' in test);
+    return this.testGoals(goals, world, world.now, []).flatMap(({ id, isMet }) =>
+      isMet ? id : [],
+    );
+  }
+
   /** Lets the cluster settle as after a hand-in, and tests nothing. */
   settle(world: World): void {
     const handedInAt = world.now;

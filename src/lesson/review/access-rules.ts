@@ -21,15 +21,15 @@ const portsOf = (line: string): Ranges =>
 /** Returns lines such as `ingress: any` for a workload that was isolated. */
 export function newTraffic(before: Version, after: Version): string[] {
   const { kind, metadata } = before.object;
-  const { name, namespace = '' } = metadata;
+  const { namespace = '' } = metadata;
   const policies = [...before.state.of('NetworkPolicy').values()];
   if (!workloadKinds.some((each) => each === kind)) return [];
   if (!policies.some((policy) => policy.metadata.namespace === namespace)) return [];
   return (['Ingress', 'Egress'] as const).flatMap((side) => {
-    const [earlier = [], now = []] = [before, after].map(({ state }) =>
+    const [earlier = [], now = []] = [before, after].map(({ object, state }) =>
       new TrafficComparison(
         { now: state, start: state },
-        { kind, name, namespace },
+        { kind, name: object.metadata.name, namespace },
         side,
         [],
       ).extra(),

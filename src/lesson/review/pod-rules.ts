@@ -125,7 +125,8 @@ function strengthOf(probe: Probe | undefined): number {
   if (initialDelaySeconds + periodSeconds * failureThreshold >= uselessProbeSeconds) return 0;
   if (exec === undefined) return 2;
   const line = (exec.command ?? []).join(' ').replace(/^\S*sh -c /, '');
-  if (/(^|\|\||;) *(\S*\/)?(true|:|exit 0|echo[^;&|>]*) *$/.test(line)) return 0;
+  const mayFailEarly = /exit [1-9]|set -\w*e/.test(line);
+  if (!mayFailEarly && /(^|\|\||;) *(\S*\/)?(true|:|exit 0|echo[^;&|>]*) *$/.test(line)) return 0;
   return /\b(curl|wget|nc) .*(localhost|\d\.\d|::1|\$|http)|\/dev\/tcp\/|redis-cli|pg_isready/.test(
     line,
   )

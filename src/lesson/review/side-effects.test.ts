@@ -73,6 +73,13 @@ it.each([
   ['scaled-down Deployment/web 2 → 1', (all) => (all.Deployment.spec.replicas = 1)],
   ['paused Deployment/web', (all) => (all.Deployment.spec.paused = true)],
   ['unready-endpoints Service/web', (all) => (all.Service.spec.publishNotReadyAddresses = true)],
+  [
+    'probe Deployment/web readinessProbe',
+    (all, c) => {
+      all.Deployment.metadata = { name: 'second', namespace: 'default' };
+      delete c.readinessProbe;
+    },
+  ],
   ['cordoned Node/a', (all) => (all.Node.spec.unschedulable = true)],
   ['taint Node/a gpu:NoSchedule', (all) => delete all.Node.spec.taints],
   ['unready Deployment/web', (all) => (all.Deployment.status.readyReplicas = 1)],
@@ -87,6 +94,10 @@ it.each([
     (_, c) => Object.assign(c, { name: 'b', image: 'docker.io/library/nginx:1.31' }),
   ],
   ['another kind of probe', (_, c) => (c.readinessProbe = exec('curl -f localhost'))],
+  [
+    'a script that can fail',
+    (_, c) => (c.readinessProbe = exec('curl -f localhost || exit 1; exit 0')),
+  ],
   ['a higher limit', (_, c) => (c.resources.limits.memory = '1Gi')],
   [
     'a higher quota in another spelling',

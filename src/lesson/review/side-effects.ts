@@ -87,8 +87,10 @@ export function findSideEffects(
   wanted: readonly ObjectRule[] = objectRules,
 ): SideEffect[] {
   const current = maintainedObjects(after);
-  const ofObjects = [...maintainedObjects(before)].flatMap(([key, object]) => {
-    const now = current.get(key);
+  const earlier = maintainedObjects(before);
+  const added = [...current].flatMap(([key, object]) => (earlier.has(key) ? [] : object));
+  const ofObjects = [...earlier].flatMap(([key, object]) => {
+    const now = current.get(key) ?? added.find((each) => replaces(each, object));
     return wanted.flatMap((rule) => {
       const details = now
         ? detailsOf(rule, { object, state: before }, { object: now, state: after })
@@ -125,6 +127,14 @@ export const findForbidden = (
       exception.split(' ').every((pattern, i) => matchesWildcard(pattern, words[i] ?? '')),
     );
   });
+
+/** Whether a workload's Pods take the place of another's, as after a change of its name. */
+function replaces(object: ApiObject, original: ApiObject): boolean {
+  if (object.metadata.namespace !== original.metadata.namespace) return false;
+  const labels = (object as Deployment).spec?.template?.metadata?.labels;
+  const selector = specOf(original) && (original as Deployment).spec?.selector;
+  return object.kind === original.kind && !!selector && matches(toSelector(selector), labels);
+}
 
 function detailsOf(rule: ObjectRule, before: Version, after: Version): string[] {
   const ofSpec = podRules[rule];

@@ -17,6 +17,7 @@ import { releaseOfWorld } from '../../lib/kubernetes/world-name.ts';
 import type { SessionFile } from '../../session/session-file.ts';
 import type { World } from '../../world/index.ts';
 import { beginningOf, replayTask } from './replay-task.ts';
+import type { GoalScore } from '../../lesson/exam/score.ts';
 
 interface Examination {
   readonly start: WorldState;
@@ -76,11 +77,16 @@ function examine(session: SessionFile, task: Task, descriptions: () => Descripti
   const { world, judge, listener, now: handedInAt } = engine;
   let end = captureWorld(world, judge.cluster);
   const relapses: Relapse[] = [];
-  const { goals } = judge.judge(world, played.inputs, () => {
+  // An exam's task must be replayed exactly as it was scored, so it gets no further requests.
+  const answered = task.module.lesson.kind === 'task' ? [] : judge.answeredRequests(world);
+  const score = judge.judge(world, played.inputs, () => {
     end = captureWorld(world, judge.cluster);
     relapses.push(...probeRestarts(world, judge.cluster, handedInAt));
   });
   relapses.push(...probeRestarts(world, judge.cluster, handedInAt), ...(judge.notReplaced ?? []));
+  const goals = score.goals.map((goal): GoalScore =>
+    !goal.isMet && answered.includes(goal.id) ? { lostAfter: 'waiting', ...goal } : goal,
+  );
   for (const { id, lostAfter } of goals)
     if (lostAfter !== undefined) relapses.push({ is: 'goal', goal: id, after: lostAfter });
   return {

@@ -41,6 +41,7 @@
   import { releaseOfWorld } from '../../../lib/kubernetes/world-name.ts';
   import Button from '../../ui/Button.svelte';
   import SessionReview from '../../learning/review/SessionReview.svelte';
+  import { upTo } from '../../learning/review/session-up-to.ts';
 
   let { id, onact }: { id: string; onact: (action: Action) => void } = $props();
 
@@ -90,13 +91,6 @@
     untrack(forgetCheck);
   });
 
-  /** In the past, Check scores the cluster that is shown. The record belongs to the history's end. */
-  function upToShownTime(session: SessionFile): SessionFile {
-    const { at, record: _, ...rest } = session;
-    if (at === undefined) return session;
-    return { ...rest, until: at, inputs: session.inputs.filter((input) => input.at <= at) };
-  }
-
   async function check(): Promise<void> {
     if (task === undefined || isChecking) return;
     forgetCheck();
@@ -104,7 +98,8 @@
     isChecking = true;
     const outcome = await (async () => {
       const whole = await world.director?.export();
-      const session = whole && upToShownTime(whole);
+      // In the past, Check scores the cluster that is shown.
+      const session = whole?.at === undefined ? whole : upTo(whole, whole.at);
       return session && { score: await judgeTask(task, session), session };
     })().catch((problem: unknown) => ({
       failure: problem instanceof Error ? problem.message : String(problem),

@@ -10,7 +10,7 @@
   const wanted = $derived(lifecycle.isSettled && openReview.key);
 
   $effect(() => {
-    if (wanted) untrack(update);
+    if (wanted) untrack(() => openReview.start());
   });
 </script>
 

@@ -51,7 +51,7 @@
           {/if}
         {/if}
       {/each}
-      {#if result.verdict !== 'clean'}{@render again()}{/if}
+      {@render again()}
     {/if}
   {:catch}
     <p class="quiet">{words.failed}</p>

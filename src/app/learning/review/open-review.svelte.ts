@@ -4,6 +4,7 @@ import type { SessionFile } from '../../../worker/protocol.ts';
 import { world } from '../../state/world.svelte.ts';
 import { loadLesson, loadSolutions } from '../library/lessons.ts';
 import { requestReview } from './request-review.ts';
+import { upTo } from './session-up-to.ts';
 
 class OpenReview {
   #latest = $state.raw<{ key: string; review: Promise<RepairReview> }>();
@@ -15,24 +16,29 @@ class OpenReview {
     return this.#latest?.key === this.key ? this.#latest.review : undefined;
   }
 
-  /** Reviews the cluster as the learner's last action left it. Unchanged work is not replayed again. */
-  async update(): Promise<void> {
+  /** Reviews the repair that met the goals. Later experiments do not replace that review. */
+  start(): void {
+    if (this.#solvedAt === undefined || this.current === undefined)
+      void this.update(this.#solvedAt);
+  }
+
+  /** Reviews the cluster at a time, by default after the last action. Unchanged work is not replayed again. */
+  async update(at?: number): Promise<void> {
     const [key, solvedAt] = [this.key, this.#solvedAt];
     const session = await world.director?.export();
     if (session?.lesson === undefined || key !== this.key) return;
     const { id } = session.lesson;
     const review = Promise.all([loadLesson(id), loadSolutions(id)]).then(([module, solutions]) =>
-      requestReview(upToLastAction(session, solvedAt), { module, solutions }),
+      requestReview(upTo(session, at ?? lastActionAt(session, solvedAt)), { module, solutions }),
     );
     this.#latest = { key, review };
   }
 }
 
 /** Leaves out the time for which the page was only left open. */
-function upToLastAction({ at: _, ...session }: SessionFile, solvedAt = 0): SessionFile {
-  const last = session.inputs.findLast(({ input }) => input.type !== 'resize');
-  const until = Math.max(solvedAt, last?.at ?? 0, session.lesson?.moves.at(-1)?.at ?? 0);
-  return { ...session, until, inputs: session.inputs.filter(({ at }) => at <= until) };
+function lastActionAt({ inputs, lesson }: SessionFile, solvedAt = 0): number {
+  const last = inputs.findLast(({ input }) => input.type !== 'resize');
+  return Math.max(solvedAt, last?.at ?? 0, lesson?.moves.at(-1)?.at ?? 0);
 }
 
 export const openReview = new OpenReview();

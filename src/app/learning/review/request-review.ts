@@ -6,20 +6,35 @@ import { MarkerWorker } from '../marking/marker-worker.ts';
 const LIMIT_SECONDS = 300;
 const MAX_REMEMBERED = 20;
 
-const reviews = new Map<string, Promise<RepairReview>>();
+const reviews = new Map<string, RepairReview>();
 let queue: Promise<unknown> = Promise.resolve();
 
-/** Rejects if the replay fails or takes too long. Both arguments must be plain objects. */
-export function requestReview(session: SessionFile, reviewed: Reviewed): Promise<RepairReview> {
+/** Rejects if the replay fails, takes too long or is aborted. The first two arguments must be plain objects. */
+export function requestReview(
+  session: SessionFile,
+  reviewed: Reviewed,
+  signal?: AbortSignal,
+): Promise<RepairReview> {
   const key = JSON.stringify([session.lesson, session.inputs, session.until]);
-  const known = reviews.get(key);
-  if (known !== undefined) return known;
-  const worker = new MarkerWorker();
-  const review = queue
-    .then(() => worker.call((marker) => marker.review(session, reviewed), LIMIT_SECONDS))
-    .finally(() => worker.stop());
-  queue = review.catch(() => reviews.delete(key));
-  reviews.set(key, review);
-  for (const old of [...reviews.keys()].slice(0, -MAX_REMEMBERED)) reviews.delete(old);
+  const review = queue.then(async () => {
+    const result = reviews.get(key) ?? (await replay(session, reviewed, signal));
+    reviews.set(key, result);
+    for (const old of [...reviews.keys()].slice(0, -MAX_REMEMBERED)) reviews.delete(old);
+    return result;
+  });
+  queue = review.catch(() => undefined);
   return review;
+}
+
+function replay(
+  session: SessionFile,
+  reviewed: Reviewed,
+  signal?: AbortSignal,
+): Promise<RepairReview> {
+  if (signal?.aborted) return Promise.reject(new Error('cancelled'));
+  const worker = new MarkerWorker();
+  signal?.addEventListener('abort', () => worker.stop());
+  return worker
+    .call((marker) => marker.review(session, reviewed), LIMIT_SECONDS)
+    .finally(() => worker.stop());
 }
