@@ -27,7 +27,14 @@ const maxValueLength = 160;
 
 const placeOf = ({ subject, namespace }: Pick<SideEffect, 'subject' | 'namespace'>): string =>
   `${subject} ${namespace}`;
-const keyOf = (effect: SideEffect): string => `${effect.rule} ${placeOf(effect)}`;
+/** A line of traffic has one spelling, so one that the start already had is not the learner's. */
+const keyOf = (effect: SideEffect): string =>
+  `${effect.rule} ${placeOf(effect)} ${effect.rule === 'traffic' ? effect.detail : ''}`;
+
+/** Whether a deleted object is of a kind whose effects have rules of their own. Another may have replaced it. */
+const isRemovedPolicy = ({ rule, subject }: SideEffect): boolean =>
+  rule === 'deleted' &&
+  /^(\w*Role\w*|NetworkPolicy|ResourceQuota|LimitRange|PodDisruptionBudget)\//.test(subject);
 
 const effectsBetween = (before: WorldState, after: WorldState): SideEffect[] => [
   // Other arguments are listed as a difference.
@@ -48,10 +55,11 @@ export function compareStates(states: ComparedStates, isRepair: boolean): Compar
   const all = effectsBetween(healthy, end);
   const retired = isRepair ? [] : all.filter(({ subject }) => drained.includes(subject));
   const worse = all
-    .filter((effect) => !needed.has(keyOf(effect)))
+    .filter((effect) => !needed.has(keyOf(effect)) && !isRemovedPolicy(effect))
     .filter((effect) => !retired.some((node) => followsFrom(effect, node)));
-  const removed = retired.flatMap(({ rule, subject }): Difference[] =>
-    rule === 'deleted' ? [{ is: 'removed', subject }] : [],
+  const policies = all.filter((effect) => isRemovedPolicy(effect) && own.has(keyOf(effect)));
+  const removed = [...retired, ...policies].flatMap(({ rule, subject, namespace }): Difference[] =>
+    rule === 'deleted' ? [{ is: 'removed', subject, namespace }] : [],
   );
   const isFault = ({ rule, subject }: SideEffect): boolean =>
     faults.includes(rule) || (rule === 'deleted' && components.includes(subject));
@@ -122,11 +130,7 @@ function fieldDifferences(
   const own = new Set(fieldChanges(before, actual).map(({ path }) => path));
   const judged = isRepair ? [] : fieldChanges(before, healthy).map(({ path }) => withoutKeys(path));
   const show = (value: Json | undefined): string | undefined =>
-    value !== undefined && actual.kind === 'Secret'
-      ? '…'
-      : typeof value === 'string'
-        ? value
-        : JSON.stringify(value);
+    typeof value === 'string' ? value : JSON.stringify(value);
   const changes = fieldChanges(healthy, actual)
     .filter(({ path }) => own.has(path) && !judged.includes(withoutKeys(path)))
     .filter(({ path }) => !unlistedFields.test(path));
@@ -138,6 +142,7 @@ function fieldDifferences(
       return change === related[0]
         ? [{ is: to === undefined ? 'removed' : 'added', path: within }]
         : [];
+    if (actual.kind === 'Secret') return [{ is: 'changed', path }];
     const lines = differingLines(show(to), show(from));
     return (lines.actual ?? lines.healthy) === undefined ? [] : [{ is: 'changed', path, ...lines }];
   });
