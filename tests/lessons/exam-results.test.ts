@@ -60,12 +60,14 @@ beforeAll(() => {
 describe('judgeSession', () => {
   it('finds the moment and the command at which a solution was undone', () => {
     const { points, goals } = judge(undone);
-    const [first, , last] = undone.inputs.slice(-4);
+    const last = undone.inputs.at(-2);
     expect(points).toBe(0);
     expect(goals[0]).toMatchObject({
       finding: { is: 'absent', subject: { kind: 'ConfigMap', name: 'app' } },
-      moment: { is: 'lost', line: { at: first.at, text: 'k delete -f - <<EOF …' } },
+      moment: { is: 'lost', line: { text: 'k delete -f - <<EOF …' } },
     });
+    // A command of several lines starts with its last one.
+    expect(goals[0].moment.line.at).toBeCloseTo(last.at, 0);
     expect(goals[0].moment.at).toBeGreaterThan(last.at);
     expect(goals[0].moment.at).toBeLessThan(last.at + 1_000);
     expect(goals[1]).toMatchObject({
