@@ -7,6 +7,7 @@ import { parseSystemSuffix } from './system-suffix.ts';
 import { localZonePath, zoneFiles } from '../host/local-time.ts';
 import { packageSourcesOf } from './package-sources.ts';
 import { type CpuCosts, defaultCpuCosts } from '../host/runtime/image.ts';
+import type { Correction } from '../lib/corrections.ts';
 
 /** The programs that all images share. The caller provides them; they are defined elsewhere. */
 export interface ImagePrograms {
@@ -61,6 +62,8 @@ export interface TagDefinition {
   readonly osRelease?: FileTable;
   /** The release of the userland's kubectl. The default is the world's. */
   readonly kubectlRelease?: string;
+  /** The correction that added it. An earlier history cannot pull it. */
+  readonly since?: Correction;
   readonly startMs?: number;
   readonly memoryBytes?: number;
   /** The costs that differ from `defaultCpuCosts`. See `cpuCosts`. */
@@ -219,6 +222,10 @@ class TaggedImage implements Image {
 
   get ports(): readonly number[] {
     return this.field('ports') ?? [];
+  }
+
+  get since(): Correction | undefined {
+    return this.field('since');
   }
 
   get startMs(): number {

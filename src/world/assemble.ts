@@ -88,7 +88,6 @@ import { Visitors } from './visitors/visitors.ts';
 import { originalUrl } from '../lib/web/mirror-urls.ts';
 import { revisionOf } from '../lib/corrections.ts';
 import { apacheBench } from '../images/apache/benchmark.ts';
-import { existsInRevision } from '../images/stress/images.ts';
 import { stressNg } from '../images/stress/stress-ng.ts';
 import { stress } from '../images/stress/stress.ts';
 
@@ -187,13 +186,12 @@ export function assemble(
   const components = controlPlaneImages([definition.release], servers, tools, imagePrograms);
   const registry = new ImageRegistry(
     () => [
-      ...workloadImages(imagePrograms, definition.release).filter((image) =>
-        existsInRevision(image, revisionOf(shard.plan.book)),
-      ),
+      ...workloadImages(imagePrograms, definition.release),
       ...addonImages,
       ...controlPlaneImages(releases, servers, tools, imagePrograms),
     ],
     (reference) => standInImage(reference, imagePrograms),
+    revisionOf(shard.plan.book),
   );
   const images = [...imagesOf(pause, imagePrograms), ...components];
   const programs = new Map([...byNameOnNodes, ...named(tools)]);

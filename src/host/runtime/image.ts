@@ -1,6 +1,7 @@
 import type { FileTable } from '../files.ts';
 import type { Program, Signal } from '../program.ts';
 import type { BuiltImage } from './image-data.ts';
+import type { Correction } from '../../lib/corrections.ts';
 
 /** The CPU that an image's server needs. Times are in ms on one CPU. */
 export interface CpuCosts {
@@ -58,6 +59,8 @@ export interface Image {
   /** The memory usage when idle. */
   readonly memoryBytes: number;
   readonly cpu: CpuCosts;
+  /** The correction that added it. An earlier history cannot pull it. */
+  readonly since?: Correction | undefined;
   /** For a stand-in, the full name of the image that it replaces. */
   readonly standInFor?: string | undefined;
   /** Returns the image for a real tag of this repository that is not among the `listed` ones. */

@@ -2,6 +2,7 @@
 import { type Image, referenceOf } from './image.ts';
 import { officialImages, originsOf, isKnownRegistry, isLikelyTag } from './known-images.ts';
 import type { ImageReference } from './reference.ts';
+import { currentRevision, hasCorrection } from '../../lib/corrections.ts';
 
 /**
  * Why a registry serves no image. `denied` is Docker Hub's answer for a repository that does not
@@ -13,16 +14,30 @@ export class ImageRegistry {
   /** Builds the stand-in image for a reference, whether or not the learner has asked for one. */
   readonly makeStandIn: ((reference: ImageReference) => Image) | undefined;
   private readonly listImages: () => readonly Image[];
+  private readonly revision: number;
   private index: ReadonlyMap<string, Image> | undefined;
 
   /** @param listImages called at the first pull, so that a cluster boots without loading them. */
-  constructor(listImages: () => readonly Image[], makeStandIn?: ImageRegistry['makeStandIn']) {
+  constructor(
+    listImages: () => readonly Image[],
+    makeStandIn?: ImageRegistry['makeStandIn'],
+    revision = currentRevision,
+  ) {
+    this.revision = revision;
     this.makeStandIn = makeStandIn;
     this.listImages = listImages;
   }
 
   private get byReference(): ReadonlyMap<string, Image> {
-    return (this.index ??= new Map(this.listImages().map((image) => [referenceOf(image), image])));
+    return (this.index ??= new Map(
+      this.listImages()
+        .filter((image) => this.has(image))
+        .map((image) => [referenceOf(image), image]),
+    ));
+  }
+
+  private has({ since }: Image): boolean {
+    return since === undefined || hasCorrection(this.revision, since);
   }
 
   /** All images, each once, in the order given. */
@@ -57,10 +72,9 @@ export class ImageRegistry {
           'lacking'
         );
       const tags = tagged.map((image) => image.tag);
-      return (
-        first.deriveTag?.(tag, tagged) ??
-        (isLikelyTag(first.repository, tag, tags) ? 'lacking' : 'not-found')
-      );
+      const derived = first.deriveTag?.(tag, tagged);
+      if (derived !== undefined && this.has(derived)) return derived;
+      return isLikelyTag(first.repository, tag, tags) ? 'lacking' : 'not-found';
     }
     // All official images are known, but any other repository may really exist.
     const [, official] = /^docker\.io\/(?:library\/)?([^/]+)$/.exec(origins[0] ?? '') ?? [];

@@ -1,6 +1,4 @@
 /** The images of the stress tools. */
-import type { Image } from '../../host/runtime/index.ts';
-import { hasCorrection } from '../../lib/corrections.ts';
 import { defineImage, type ImageDefinition } from '../define-image.ts';
 import { goStress } from './go-stress.ts';
 import { stressNg } from './stress-ng.ts';
@@ -26,6 +24,7 @@ export const stressImages: readonly ImageDefinition[] = [
   }),
   defineImage({
     repository: 'progrium/stress',
+    since: 'resourceModel',
     entrypoint: ['/usr/bin/stress', '--verbose'],
     sizeBytes: 90 * MB,
     userLand: 'debian-slim',
@@ -34,6 +33,7 @@ export const stressImages: readonly ImageDefinition[] = [
   }),
   defineImage({
     repository: 'polinux/stress-ng',
+    since: 'resourceModel',
     entrypoint: ['/usr/bin/stress-ng'],
     sizeBytes: 5 * MB,
     userLand: 'alpine',
@@ -42,13 +42,10 @@ export const stressImages: readonly ImageDefinition[] = [
   }),
   defineImage({
     repository: 'alexeiled/stress-ng',
+    since: 'resourceModel',
     entrypoint: ['/stress-ng'],
     sizeBytes: 3 * MB,
     programs: { '/stress-ng': stressNg },
     tags: { latest: {} },
   }),
 ];
-
-/** Whether a history can pull an image. Three of these came with the correction `resourceModel`. */
-export const existsInRevision = ({ repository }: Image, revision: number): boolean =>
-  hasCorrection(revision, 'resourceModel') || !/(progrium\/stress|\/stress-ng)$/.test(repository);
