@@ -27,6 +27,8 @@ export interface ImageDefinition extends TagDefinition {
   readonly laterTags?: () => Readonly<Record<string, TagDefinition>>;
   /** Defines a tag on demand, where the real ones are too many to list. */
   readonly unlistedTag?: (tag: string) => TagDefinition | undefined;
+  /** The tags that are known not to exist, where a course uses one on purpose. */
+  readonly missingTags?: readonly string[];
   /** Whether its project's manifests add the real digest to each tag. Any digest then fits a tag. */
   readonly isPinnedUpstream?: boolean;
 }
@@ -224,6 +226,10 @@ class TaggedImage implements Image {
     return this.field('ports') ?? [];
   }
 
+  get missingTags(): readonly string[] | undefined {
+    return this.definitions[1].missingTags;
+  }
+
   get since(): Correction | undefined {
     return this.field('since');
   }
@@ -261,7 +267,7 @@ function programsOf(
 }
 
 /** A digest that is the same in every world: FNV-1a, eight times over. */
-function digestOf(name: string): string {
+export function digestOf(name: string): string {
   let digest = 'sha256:';
   for (let round = 0; round < 8; round++) {
     let hash = fnv1a(name, fnvOffsetBasis ^ Math.imul(round, 0x9e3779b1));

@@ -66,11 +66,14 @@ import { wordpress } from './wordpress.ts';
 import { kicbaseEchoServer } from './kicbase-echo.ts';
 import { crioArtifact } from './artifact.ts';
 import { shop } from './shop/image.ts';
+import { courseImages } from './courses/index.ts';
+import { definitionOf } from './described/definition.ts';
+import { sampleImages } from './samples/index.ts';
 
 export { type Component, componentImage } from './component-image.ts';
 export { defineImage, type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
 
-/** Every image that is not part of Kubernetes itself. */
+/** The images that have programs of their own, except those of Kubernetes itself. */
 export const imageDefinitions: readonly ImageDefinition[] = [
   pause,
   cassandra,
@@ -151,13 +154,14 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   registryImage,
 ];
 
-/** The same images under k8s.gcr.io, the registry's name until 2022, which older tutorials use. */
-const underOldName: readonly ImageDefinition[] = imageDefinitions
-  .filter(({ repository }) => repository.startsWith('registry.k8s.io/'))
-  .map((definition) => ({
-    ...definition,
-    repository: definition.repository.replace('registry.k8s.io/', 'k8s.gcr.io/'),
-  }));
+/** Returns the same images under k8s.gcr.io, the registry's name until 2022, which older tutorials use. */
+const underOldName = (definitions: readonly ImageDefinition[]): readonly ImageDefinition[] =>
+  definitions
+    .filter(({ repository }) => repository.startsWith('registry.k8s.io/'))
+    .map((definition) => ({
+      ...definition,
+      repository: definition.repository.replace('registry.k8s.io/', 'k8s.gcr.io/'),
+    }));
 
 /**
  * Returns every tag of every image, for a registry. Of two images with one name, it serves the last.
@@ -174,7 +178,15 @@ export function workloadImages(shared: ImagePrograms, release = baseRelease): Im
 const cache = new WeakMap<ImagePrograms, Record<'first' | 'later', Image[]>>();
 
 function buildImages(shared: ImagePrograms): Record<'first' | 'later', Image[]> {
-  const definitions = [...imageDefinitions, ...underOldName];
+  const current: readonly ImageDefinition[] = [
+    ...imageDefinitions,
+    ...sampleImages.map((one) => definitionOf(one, imageDefinitions)),
+    ...courseImages.map((one) => ({
+      ...definitionOf(one, imageDefinitions),
+      since: 'courseImages' as const,
+    })),
+  ];
+  const definitions = [...current, ...underOldName(current)];
   const images = {
     first: definitions.flatMap((one) => imagesOf(one, shared)),
     later: definitions.flatMap((one) =>

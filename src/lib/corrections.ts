@@ -38,6 +38,8 @@ export const corrections = {
   sigtermActions: '1.1.0',
   /** `kubectl drain --disable-eviction --dry-run=server` deletes no Pod. */
   drainDryRun: '1.1.0',
+  /** The registries have the images of popular courses. */
+  courseImages: '1.1.0',
   /** `hey` runs more slowly if `-q` exceeds the limit, instead of refusing. */
   heySlowsDown: '1.1.0',
   /** The documentation's examples have the fields that a reader may uncomment. */

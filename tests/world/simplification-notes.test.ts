@@ -173,6 +173,10 @@ const simplifications: readonly Row[] = [
   ],
   ['portOnlyServer', 'echo stats | nc -w 1 localhost 11211'],
   [
+    'undescribedPath',
+    'docker run -d -p 8093:8080 luksa/kiada:0.2; sleep 2; curl -s localhost:8093/other',
+  ],
+  [
     'busyboxCgi',
     `docker run -d -p 81:80 busybox sh -c 'mkdir cgi-bin; touch cgi-bin/a; httpd -f'; sleep 2; curl -s localhost:81/cgi-bin/a`,
   ],

@@ -61,6 +61,8 @@ export interface Image {
   readonly cpu: CpuCosts;
   /** The correction that added it. An earlier history cannot pull it. */
   readonly since?: Correction | undefined;
+  /** The tags of its repository that are known not to exist. */
+  readonly missingTags?: readonly string[] | undefined;
   /** For a stand-in, the full name of the image that it replaces. */
   readonly standInFor?: string | undefined;
   /** Returns the image for a real tag of this repository that is not among the `listed` ones. */

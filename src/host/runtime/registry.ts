@@ -71,6 +71,7 @@ export class ImageRegistry {
           tagged.find((image) => image.tag === tag)?.withDigest?.(digest) ??
           'lacking'
         );
+      if (first.missingTags?.includes(tag)) return 'not-found';
       const tags = tagged.map((image) => image.tag);
       const derived = first.deriveTag?.(tag, tagged);
       if (derived !== undefined && this.has(derived)) return derived;

@@ -44,6 +44,8 @@ export const simplificationNotes = {
   etcdCopy:
     "a copy of etcd's data directory is no backup here: it also has the later writes, and works only on its own machine. Use etcdctl snapshot save.",
   tomcatApplications: 'Tomcat serves only static files here. It runs no WAR file, servlet or JSP.',
+  undescribedPath:
+    '{image} has only some of its pages here, and {path} is not one of them. The real image may have it.',
   busyboxCgi: "BusyBox's httpd runs no CGI scripts here. It sends them as ordinary files.",
   portOnlyServer:
     'the server {program} only accepts connections here, and answers no commands. To store data, use Redis, MySQL or PostgreSQL.',

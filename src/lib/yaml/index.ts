@@ -6,7 +6,7 @@ import { maxDepth } from '../depth.ts';
 import type { Json } from '../json.ts';
 import { decodeUri, splitTag } from './names.ts';
 import { yamlError } from './source.ts';
-import { expectedError, TreeBuilder } from './syntax-tree.ts';
+import { expectedError, type SyntaxNode, TreeBuilder } from './syntax-tree.ts';
 import { type Token, Tokens } from './tokens.ts';
 import { jsonOfTree, type YamlOptions } from './values.ts';
 
@@ -23,9 +23,15 @@ const defaultPrefixes: Readonly<Record<string, string>> = {
 
 /** Parses the first document. Returns null if there is none. Throws a `YamlError`. */
 export function readYaml(text: string, options: YamlOptions = {}): Json {
+  const tree = readYamlTree(text);
+  return tree === undefined ? null : jsonOfTree(tree, options);
+}
+
+/** Returns the syntax tree of the first document, if there is one. Throws a `YamlError`. */
+export function readYamlTree(text: string): SyntaxNode | undefined {
   if (controlCharacter.test(text)) throw yamlError('control characters are not allowed');
   const tokens = new Tokens(text.replace(/^\ufeff/, ''));
-  if (tokens.peek().kind === 'end') return null;
+  if (tokens.peek().kind === 'end') return undefined;
   const declared = readDirectives(tokens);
   const resolveTag = (tag: Token): string => {
     const [handle, suffix] = splitTag(tag.text);
@@ -34,7 +40,7 @@ export function readYaml(text: string, options: YamlOptions = {}): Json {
     return prefix + suffix;
   };
   const builder = new TreeBuilder(tokens, { grammar: 'kubectl', resolveTag, checkDepth });
-  return jsonOfTree(builder.readDocument(), options);
+  return builder.readDocument();
 }
 
 /** Reads the directives, and returns the prefix of each declared handle. `%YAML` has an entry too. */

@@ -15,7 +15,7 @@ import {
 } from '../../shell/commands/net/http-messages.ts';
 import type { FormRequest } from '../../lib/web/html-form.ts';
 import type { CookieStore } from '../../shell/commands/net/cookie-store.ts';
-import { parseUrl, type WebAddress } from '../../shell/commands/net/url.ts';
+import { parseUrl, type WebAddress } from '../../lib/web/url.ts';
 import type { PageProblem, PageResponse } from './record.ts';
 
 export interface BrowserRequest extends FormRequest {

@@ -18,7 +18,7 @@ import {
   requestTo,
   responseOf,
 } from '../../shell/commands/net/http-messages.ts';
-import { formatUrl, redirectTarget, type WebAddress } from '../../shell/commands/net/url.ts';
+import { formatUrl, redirectTarget, type WebAddress } from '../../lib/web/url.ts';
 import type { HeyOptions } from './options.ts';
 import type { Sample } from './report.ts';
 

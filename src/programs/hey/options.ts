@@ -6,7 +6,7 @@ import { parseGoDuration } from '../../lib/go/duration.ts';
 import { parseUrfaveFlags, type UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { maxVisitorRate } from '../../lib/traffic/visitors.ts';
 import type { ClientRequest } from '../../shell/commands/net/http-messages.ts';
-import { parseUrl, type WebAddress } from '../../shell/commands/net/url.ts';
+import { parseUrl, type WebAddress } from '../../lib/web/url.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 

@@ -1,6 +1,6 @@
 /** Finds why a request to an address fails, from its recorded packets and the present state. */
 import type { Pod } from '../../api/types.gen.ts';
-import { parseUrl } from '../../shell/commands/net/url.ts';
+import { parseUrl } from '../../lib/web/url.ts';
 import type { ObservedWorld } from '../observed-world.ts';
 import { examine } from './diagnose.ts';
 import type { AddressDiagnosis, RequestOrigin } from './diagnosis.ts';

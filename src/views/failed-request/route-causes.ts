@@ -1,7 +1,7 @@
 /** Finds why a request was sent to no application Pod. A diagnosis counts only if it fits what happened. */
 import type { Ingress } from '../../api/types.gen.ts';
 import type { VisitorStream, VisitorTarget } from '../../lib/traffic/visitors.ts';
-import { parseUrl } from '../../shell/commands/net/url.ts';
+import { parseUrl } from '../../lib/web/url.ts';
 import { diagnoseAddress } from '../diagnosis/diagnose-address.ts';
 import type { Diagnosis } from '../diagnosis/diagnosis.ts';
 import type { Examination } from '../diagnosis/examination.ts';

@@ -12,7 +12,7 @@ import {
   requestTo,
   responseOf,
 } from '../../shell/commands/net/http-messages.ts';
-import { parseUrl } from '../../shell/commands/net/url.ts';
+import { parseUrl } from '../../lib/web/url.ts';
 import {
   type GoalRequestInput,
   type GoalRequestRecord,

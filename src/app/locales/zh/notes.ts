@@ -40,6 +40,7 @@ export const messages: typeof english = {
     etcdCopy:
       '在这里，复制 etcd 的数据目录不能当作备份：副本会包含之后的写入，而且只能在原机器上使用。请使用 etcdctl snapshot save。',
     tomcatApplications: '这里的 Tomcat 只提供静态文件，不运行 WAR 包、Servlet 或 JSP。',
+    undescribedPath: '这里只模拟了 {image} 的部分页面，其中没有 {path}。真实的镜像可能有这个页面。',
     busyboxCgi: '这里 BusyBox 的 httpd 不运行 CGI 脚本，只把它们当作普通文件返回。',
     portOnlyServer:
       '这里的 {program} 只接受连接，不响应命令。要存储数据，请使用 Redis、MySQL 或 PostgreSQL。',

@@ -11,7 +11,7 @@ import {
   requestTo,
   responseOf,
 } from '../../../shell/commands/net/http-messages.ts';
-import { parseUrl } from '../../../shell/commands/net/url.ts';
+import { parseUrl } from '../../../lib/web/url.ts';
 import { resolveUrl } from '../../../lib/web/resolve-url.ts';
 import { userAgent } from '../build-info.ts';
 import type { HelmContext } from '../context.ts';

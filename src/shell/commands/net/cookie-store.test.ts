@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { httpResponse } from '../../../host/net/http.ts';
 import { CookieStore } from './cookie-store.ts';
-import { parseUrl, type WebAddress } from './url.ts';
+import { parseUrl, type WebAddress } from '../../../lib/web/url.ts';
 
 test.each([
   ['a=1', 'shop:81/app/cart', 0, 'a=1'],

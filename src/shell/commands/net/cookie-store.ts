@@ -2,7 +2,7 @@
 import type { HttpResponse } from '../../../host/net/http.ts';
 import { parseTime, twoDigits } from '../../../kernel/calendar.ts';
 import type { Site } from '../../../kernel/index.ts';
-import type { WebAddress } from './url.ts';
+import type { WebAddress } from '../../../lib/web/url.ts';
 
 interface Cookie {
   /** A leading dot includes the subdomains. */

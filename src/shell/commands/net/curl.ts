@@ -16,7 +16,7 @@ import { expandFileName, expandUrl } from './curl-glob.ts';
 import { type CurlOptions, parseCurlOptions, curlSpec } from './curl-options.ts';
 import { formatProgressMeter } from './curl-progress.ts';
 import { type CurlFailure, handshakeFailure, curlHandshake } from './curl-tls.ts';
-import { formatUrl, parseUrl, redirectTarget, type WebAddress } from './url.ts';
+import { formatUrl, parseUrl, redirectTarget, type WebAddress } from '../../../lib/web/url.ts';
 import { type Handshake, requestTo, responseOf } from './http-messages.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { fileSink } from '../../streams.ts';

@@ -7,7 +7,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import type { ParsedArgs } from '../../command.ts';
 import { formatDate } from '../date-format.ts';
 import { parseHeaderOptions } from './header-options.ts';
-import { parseUrl, redirectTarget, type WebAddress } from './url.ts';
+import { parseUrl, redirectTarget, type WebAddress } from '../../../lib/web/url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
 import { joinPath } from '../file-helpers.ts';

@@ -3,7 +3,7 @@ import { inServerFieldOrder } from '../../../api/field-order.ts';
 import { type HttpResponse, httpRequest, isHttpResponse } from '../../../host/net/http.ts';
 import { fromTls, overTls } from '../../../k8s/client/tls-port.ts';
 import type { ApiRequest } from '../../../k8s/client/wire.ts';
-import type { WebAddress } from './url.ts';
+import type { WebAddress } from '../../../lib/web/url.ts';
 
 export interface ClientRequest {
   readonly method: string;

@@ -2,7 +2,7 @@
 import { type Process, sleep } from '../../../host/index.ts';
 import { type HttpResponse, httpResponse } from '../../../host/net/http.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import type { WebAddress } from './url.ts';
+import type { WebAddress } from '../../../lib/web/url.ts';
 
 /** The response time of a remote server. */
 const latencyMs = 120;

@@ -12,7 +12,7 @@ import { command, failWith, type ParsedArgs } from '../../command.ts';
 import { isGnu } from '../gnu.ts';
 import { gnuWget, downloadPath } from './gnu-wget.ts';
 import { parseHeaderOptions } from './header-options.ts';
-import { parseUrl, type WebAddress } from './url.ts';
+import { parseUrl, type WebAddress } from '../../../lib/web/url.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import { isPlainResponseToTls, requestTo, responseOf } from './http-messages.ts';
 import { printDownloadNote } from '../../../host/missing-files.ts';

@@ -1,7 +1,7 @@
 /** The rule for a Pod that is not ready because its readiness probe cannot reach another server. */
 import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 import type { Pod } from '../../../api/types.gen.ts';
-import { parseUrl, type WebAddress } from '../../../shell/commands/net/url.ts';
+import { parseUrl, type WebAddress } from '../../../lib/web/url.ts';
 import type { Cause } from '../diagnosis.ts';
 import type { Examination, Findings } from '../examination.ts';
 import { followRequest } from './address/follow-request.ts';

@@ -1,6 +1,6 @@
 /** Asks the diagnosis what is behind the failure of a traced request. */
 import type { Service } from '../../../api/types.gen.ts';
-import { parseUrl } from '../../../shell/commands/net/url.ts';
+import { parseUrl } from '../../../lib/web/url.ts';
 import { diagnoseAddress } from '../../diagnosis/diagnose-address.ts';
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
 import { Examination } from '../../diagnosis/examination.ts';

@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Pod, Service } from '../../../../api/types.gen.ts';
 import type { HttpRequest } from '../../../../host/net/http.ts';
-import type { WebAddress } from '../../../../shell/commands/net/url.ts';
+import type { WebAddress } from '../../../../lib/web/url.ts';
 import type { AddressDiagnosis, Cause } from '../../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../../examination.ts';
 import { causeAt, causeOn, via } from '../../findings.ts';

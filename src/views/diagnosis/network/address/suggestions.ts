@@ -2,7 +2,7 @@
 import type { ApiObject } from '../../../../api/object.ts';
 import type { Ingress, Pod } from '../../../../api/types.gen.ts';
 import { findPort } from '../../../../k8s/controllers/endpoints/backends.ts';
-import { parseUrl } from '../../../../shell/commands/net/url.ts';
+import { parseUrl } from '../../../../lib/web/url.ts';
 import type { SuggestedAddress } from '../../diagnosis.ts';
 import type { Examination } from '../../examination.ts';
 import { allServices, hasImage, listAll, nameOf, selectedPods } from '../../objects.ts';

@@ -1,4 +1,4 @@
-import { resolveUrl } from '../../../lib/web/resolve-url.ts';
+import { resolveUrl } from './resolve-url.ts';
 
 /** A parsed URL. As in curl and wget, the scheme is optional in the input. */
 export interface WebAddress {

@@ -1,0 +1,3 @@
+import type { ImageDescription } from '../described/description.ts';
+
+export const kubernetesInAction: readonly ImageDescription[] = [];

@@ -1,0 +1,128 @@
+/** Turns a description into the definition of an image. */
+import { executable, normalizePath } from '../../host/index.ts';
+import { familiarName, parseReference } from '../../host/runtime/reference.ts';
+import type { ImageDefinition, TagDefinition } from '../define-image.ts';
+import { parseSystemSuffix } from '../system-suffix.ts';
+import { fieldsOf, type ImageDescription, type ImageFields, programLineOf } from './description.ts';
+import { describedProgram, isCodeFile } from './program.ts';
+import { parseBytes, parseDuration } from './rows.ts';
+import { fillPlaceholders } from './variables.ts';
+import { userLandContents } from '../user-lands.ts';
+
+/** The bases that are not images of the registries. */
+const bareBases = new Map<string, TagDefinition>([
+  ['scratch', { userLand: 'scratch' }],
+  ['distroless', { userLand: 'none' }],
+  ['buildpack-deps', { userLand: 'debian-ps' }],
+]);
+
+/** Returns the fields that an image gets from its base, or undefined if there is no such base. */
+export function findBaseDefinition(
+  name: string,
+  bases: readonly ImageDefinition[],
+): TagDefinition | undefined {
+  const reference = parseReference(name);
+  if (bareBases.has(name) || typeof reference === 'string') return bareBases.get(name);
+  const { repository, tag = 'latest' } = reference;
+  const shortName = familiarName(repository);
+  const common = bases.find((one) => one.repository === shortName);
+  if (common === undefined) return undefined;
+  const findTag = (wanted: string): TagDefinition | undefined =>
+    common.tags[wanted] ?? common.laterTags?.()[wanted] ?? common.unlistedTag?.(wanted);
+  const { plainTag, ...system } = parseSystemSuffix(repository, tag);
+  const own = findTag(tag) ?? findTag(plainTag);
+  const { digest: _digest, ...fields } = { ...common, ...own, ...system };
+  return own && fields;
+}
+
+/** @param bases the images that a description can build on. */
+export function definitionOf(
+  description: ImageDescription,
+  bases: readonly ImageDefinition[],
+): ImageDefinition {
+  const { image, tags, missingTags = [] } = description;
+  const define = (tag: string): TagDefinition => tagDefinitionOf(description, tag, bases);
+  const names = tags === undefined ? ['latest'] : Object.keys(tags);
+  return {
+    repository: image,
+    missingTags,
+    tags: Object.fromEntries(names.map((tag) => [tag, define(tag)])),
+    ...(tags === undefined && { unlistedTag: define }),
+  };
+}
+
+export function tagDefinitionOf(
+  description: ImageDescription,
+  tag: string,
+  bases: readonly ImageDefinition[],
+): TagDefinition {
+  const fields = fieldsOf(description, description.tags?.[tag]);
+  const base = findBaseDefinition(fields.base ?? 'alpine', bases) ?? {};
+  const {
+    workingDir = base.workingDir ?? '/',
+    user = base.user ?? '',
+    entrypoint,
+    command,
+  } = fields;
+  const files: Record<string, string> = { ...base.files };
+  const programs = { ...base.programs };
+  if (workingDir !== '/') files[`${normalizePath(workingDir)}/`] = '';
+  const hasMergedUsr = userLandContents(base.userLand ?? 'none').links?.['/bin'] !== undefined;
+  for (const name of fields.tools ?? [])
+    for (const directory of hasMergedUsr ? ['/usr/bin'] : ['/bin', '/usr/bin'])
+      files[`${directory}/${name}`] = executable(name);
+  const line = programLineOf(fields);
+  if (line !== undefined) {
+    const [name = '', ...words] = line;
+    const path = normalizePath(name, name.includes('/') ? workingDir : '/usr/local/bin');
+    const program = describedProgram(description.image, tag, fields, line);
+    programs[path] = program;
+    files[path] = executable(program.name);
+    for (const file of words.filter(isCodeFile))
+      files[normalizePath(file, workingDir)] = "Kubarium does not have this program's code.\n";
+  }
+  for (const [path, text] of Object.entries(fields.files ?? {}))
+    files[normalizePath(path, workingDir) + (path.endsWith('/') ? '/' : '')] = text;
+  return {
+    ...base,
+    ...costsOf(fields, line === undefined ? base : {}),
+    ...(line !== undefined && { ports: exposedPortsOf(fields), stopSignal: 'SIGTERM' }),
+    // As in a Dockerfile, a new entry point drops the base's command.
+    entrypoint: entrypoint ?? (line === undefined ? base.entrypoint : undefined) ?? [],
+    command: command ?? (entrypoint?.length ? [] : (line ?? base.command ?? [])),
+    env: { ...base.env, ...fields.env },
+    workingDir,
+    user,
+    files,
+    programs,
+  };
+}
+
+const defaultMemoryBytes = 4_000_000;
+
+/** @param inherited the base, if its program is the one that runs. */
+function costsOf(
+  { size, memory, startCpu, requestCpu }: ImageFields,
+  inherited: TagDefinition,
+): TagDefinition {
+  return {
+    ...(size !== undefined && { sizeBytes: parseBytes(size) ?? 0 }),
+    memoryBytes: parseBytes(memory ?? '') ?? inherited.memoryBytes ?? defaultMemoryBytes,
+    cpu: {
+      ...inherited.cpu,
+      ...(startCpu !== undefined && { startMs: parseDuration(startCpu) ?? 0 }),
+      ...(requestCpu !== undefined && { requestMs: parseDuration(requestCpu) ?? 0 }),
+    },
+  };
+}
+
+const exposedPortsOf = ({
+  ports = [],
+  httpsPorts = [],
+  env,
+  defaults,
+}: ImageFields): readonly number[] =>
+  [...ports, ...httpsPorts]
+    .map((port) => fillPlaceholders(String(port), (name) => env?.[name] ?? defaults?.[name]))
+    .map((address) => Number(address.split(':').at(-1)))
+    .filter((port) => port > 0);

@@ -1,0 +1,78 @@
+/** The program of a described image. It checks its command line, and then starts the rows. */
+import { normalizePath, type Process, type Program } from '../../host/index.ts';
+import { formatNote } from '../../lib/notes/format.ts';
+import { type ImageFields, sigtermActions } from './description.ts';
+import { DescribedServer } from './server.ts';
+
+const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
+/** Whether an argument names a program's code, such as `app.js` or `Web.dll`. */
+export const isCodeFile = (word: string): boolean =>
+  /^[^-].*\.(dll|jar|[cm]?js|php|py|rb|ts)$/.test(word);
+
+/** @param line the command line that starts it, such as `node app.js`. */
+export function describedProgram(
+  image: string,
+  tag: string,
+  fields: ImageFields,
+  line: readonly string[],
+): Program {
+  return {
+    name: baseNameOf(line[0] ?? ''),
+    onSigterm: fields.stop === undefined ? sigtermActions[fields.sigterm ?? 'exit'] : 'handler',
+    start(process) {
+      const problem = commandLineProblem(process, line);
+      if (problem !== undefined) {
+        process.printError(`${problem}\n`);
+        process.end(1);
+        return {};
+      }
+      const words = process.args.slice(line.length);
+      const given = { tag, args: words.join(' '), ...fields.defaults, ...process.env };
+      const shared = new Map([
+        ...Object.entries(given),
+        ...readFlags(process, image, fields, words),
+      ]);
+      return new DescribedServer(process, image, fields, shared);
+    },
+  };
+}
+
+/** A code file may be misspelt, or hidden by a volume. */
+function commandLineProblem(
+  { args, files, cwd, program }: Process,
+  line: readonly string[],
+): string | undefined {
+  for (const [index, wanted] of line.entries()) {
+    const given = args[index] ?? '';
+    const path = normalizePath(given, cwd);
+    if (index > 0 && isCodeFile(wanted) && /^[^-]/.test(given) && files.stat(path) === undefined)
+      return `${program.name}: cannot open ${path}: no such file or directory`;
+    if (index > 0 && baseNameOf(given) !== baseNameOf(wanted))
+      return `${formatNote('notSimulated', { what: `"${args.join(' ').slice(0, 100)}"` })}\nThis image runs "${line.join(' ')}".`;
+  }
+  return undefined;
+}
+
+/** Returns the variables that the arguments set. A flag without a value sets `true`. */
+function readFlags(
+  process: Process,
+  image: string,
+  { flags = {} }: ImageFields,
+  words: readonly string[],
+): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  const left = [...words];
+  let position = 0;
+  for (let word = left.shift(); word !== undefined; word = left.shift()) {
+    const isFlag = word.startsWith('-');
+    const [name = '', attached] = isFlag ? word.split(/=(.*)/s) : [String((position += 1)), word];
+    const value = attached ?? (left[0]?.startsWith('-') ? undefined : left.shift()) ?? 'true';
+    const variable = flags[name];
+    const setting = isFlag ? name : JSON.stringify(word);
+    if (variable !== undefined) values.set(variable, value);
+    else
+      process.printError(`${formatNote('noEffect', { kind: 'flag', setting, program: image })}\n`);
+  }
+  return values;
+}

@@ -1,0 +1,167 @@
+/**
+ * The process of a described image.
+ *
+ * Simplified (Container images; note undescribedPath): The image of a course has only the pages and settings that
+ * its exercises use. `standin --show IMAGE` prints them. Any other path gets status 404.
+ */
+import {
+  type Connection,
+  type Daemon,
+  type Process,
+  type Signal,
+  sleep,
+} from '../../host/index.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  httpResponse,
+  responseFor,
+} from '../../host/net/http.ts';
+import { showNote } from '../../host/not-simulated.ts';
+import { TaskGroup } from '../../host/task-group.ts';
+import { fromTlsRequest, rejectPlainHttp, toTlsResponse } from '../../k8s/client/tls-port.ts';
+import type { Coroutine } from '../../kernel/index.ts';
+import { formatNote } from '../../lib/notes/format.ts';
+import { httpConnection, listenOrExit, pathOf, sendResponse } from '../http-server.ts';
+import type { ImageFields, Row } from './description.ts';
+import { type RowsOutcome, runRows } from './rows.ts';
+import { requestVariables, Variables } from './variables.ts';
+
+/** The time of a round of the loop in which no row waits, and the least time of any other. */
+const idleRoundMs = 1_000;
+const minRoundMs = 100;
+const maxOpenRequests = 256;
+
+const textResponse = (status: number, text: string): HttpResponse =>
+  httpResponse(status, `${text}\n`, { 'Content-Type': 'text/plain; charset=utf-8' });
+
+export class DescribedServer implements Daemon {
+  private readonly process: Process;
+  private readonly image: string;
+  private readonly fields: ImageFields;
+  private readonly shared: Map<string, string>;
+  private readonly tasks: TaskGroup;
+  private openRequests = 0;
+  private isStopping = false;
+
+  constructor(process: Process, image: string, fields: ImageFields, shared: Map<string, string>) {
+    this.process = process;
+    this.image = image;
+    this.fields = fields;
+    this.shared = shared;
+    this.tasks = new TaskGroup(process);
+    this.tasks.start(this.main());
+  }
+
+  signal(signal: Signal): boolean {
+    if (this.fields.stop === undefined || (signal !== 'SIGTERM' && signal !== 'SIGINT'))
+      return false;
+    if (!this.isStopping) this.tasks.start(this.stop());
+    return true;
+  }
+
+  private *main(): Coroutine {
+    const { process } = this;
+    const { start, loop = [] } = this.fields;
+    if ((yield* this.run(start)).error !== undefined) process.end(1);
+    const isListening = process.isRunning && this.listen();
+    if (!isListening && loop.length === 0) process.end(0);
+    while (process.isRunning && !this.isStopping && loop.length > 0) {
+      const startedAt = process.site.now;
+      const { error } = yield* this.run(loop, true);
+      const tookMs = process.site.now - startedAt;
+      const leastMs = tookMs === 0 || error !== undefined ? idleRoundMs : minRoundMs;
+      if (process.isRunning && tookMs < leastMs) yield* sleep(leastMs - tookMs);
+    }
+  }
+
+  private *stop(): Coroutine {
+    this.isStopping = true;
+    this.process.end((yield* this.run(this.fields.stop)).error === undefined ? 0 : 1);
+  }
+
+  private *run(rows: readonly Row[] | undefined, stopsAtError = false): Coroutine<RowsOutcome> {
+    const { process } = this;
+    const variables = new Variables(process, this.shared);
+    const outcome = yield* runRows({ process, variables, stopsAtError }, rows);
+    this.finish(outcome);
+    return outcome;
+  }
+
+  private finish({ error, exitCode }: RowsOutcome): void {
+    if (error !== undefined) this.process.writeError(`error: ${error}\n`);
+    if (exitCode !== undefined) this.process.end(exitCode);
+  }
+
+  /** Returns whether it listens on any port. */
+  private listen(): boolean {
+    const { process } = this;
+    const { ports = [], httpsPorts = [] } = this.fields;
+    const variables = new Variables(process, this.shared);
+    const http = httpConnection((request, connection) => {
+      this.tasks.start(
+        this.serve(request, connection, (response) => sendResponse(connection, request, response)),
+      );
+      return undefined;
+    });
+    let isListening = false;
+    for (const [index, port] of [...ports, ...httpsPorts].entries()) {
+      const address = variables.fill(String(port));
+      if (address === '') continue;
+      const handler = index < ports.length ? http : { received: this.receiveHttps };
+      isListening = listenOrExit(
+        process,
+        address.includes(':') ? address : `:${address}`,
+        () => handler,
+      );
+      if (!isListening) break;
+    }
+    return isListening;
+  }
+
+  private readonly receiveHttps = (payload: unknown, connection: Connection): void => {
+    if (rejectPlainHttp(payload, connection)) return;
+    const tls = fromTlsRequest(payload);
+    if (tls === undefined) return connection.close();
+    const { id, request, trust } = tls;
+    const send = (response: HttpResponse): void =>
+      connection.send(
+        toTlsResponse(id, responseFor(request, response)),
+        `${response.status} ${response.reason}`,
+      );
+    if (trust === undefined) this.tasks.start(this.serve(request, connection, send));
+    else
+      send(
+        httpResponse(
+          0,
+          'tls: failed to verify certificate: the certificate of this image is not simulated',
+        ),
+      );
+  };
+
+  private *serve(
+    request: HttpRequest,
+    connection: Connection,
+    send: (response: HttpResponse) => void,
+  ): Coroutine {
+    const { process } = this;
+    if (this.openRequests >= maxOpenRequests)
+      return send(textResponse(503, `overloaded: ${maxOpenRequests} requests are open`));
+    this.openRequests += 1;
+    const variables = new Variables(process, this.shared, requestVariables(request, connection));
+    const outcome = yield* runRows({ process, variables, request }, this.fields.pages);
+    this.openRequests -= 1;
+    const { response, error, exitCode } = outcome;
+    if (!process.isRunning) return;
+    if (response !== undefined) send(response);
+    else if (error !== undefined) send(textResponse(500, error));
+    else if (exitCode === undefined) send(this.undescribed(pathOf(request)));
+    this.finish(outcome);
+  }
+
+  private undescribed(path: string): HttpResponse {
+    const values = { image: this.image, path: path.slice(0, 100).replaceAll(/\p{Cc}/gu, '') };
+    showNote(this.process, 'undescribedPath', values);
+    return textResponse(404, `404: ${formatNote('notSimulated', { what: values.path })}`);
+  }
+}
