@@ -92,7 +92,10 @@ it('names an image that Kubarium lacks once, and not one that does not exist', (
     ended: () => (hasEnded = true),
   });
   runScriptToEnd(engine.world, () => hasEnded);
-  expect(output.match(/standin [^"]+/g)).toEqual(['standin jane/shop:1']);
+  expect(output.match(/standin [^"]+/g)).toEqual([
+    'standin --all-tags jane/shop:1',
+    'standin --auto',
+  ]);
 });
 
 it('names missing downloads, and a host that only the simulated internet answers', () => {

@@ -1,12 +1,20 @@
 /** Stand-ins: images that the learner has asked to replace those that cannot be pulled. */
 import type { Machine } from '../machine.ts';
+import { showNote } from '../not-simulated.ts';
 import type { Process } from '../process.ts';
 import type { Daemon } from '../program.ts';
+import { classifyImage, localImagePrefix } from './classify-image.ts';
 import type { Executable } from './executables.ts';
 import type { Image } from './image.ts';
 import type { ImageStore } from './image-store.ts';
 import { publishedOf } from './published.ts';
-import { type ImageReference, fullNameOf, normalizeReference } from './reference.ts';
+import {
+  type ImageReference,
+  familiarName,
+  fullNameOf,
+  normalizeReference,
+  parseReference,
+} from './reference.ts';
 
 /** How the containers of a stand-in behave. Without any field, they are healthy. */
 export interface StandInOptions {
@@ -24,12 +32,69 @@ export interface StandInOptions {
   readonly downloads?: readonly string[];
 }
 
-/** The start of a stand-in's key among the published data. Its full image name follows. */
+/**
+ * The start of a stand-in's key among the published data. Its name follows: an image's full name,
+ * the result of `allTagsOf`, or `anyImage`.
+ */
 export const standInPrefix = 'stand-in/';
 
-/** Returns the options of the stand-in with this full name, or undefined if there is none. */
-export const standInOptionsOf = (machine: Machine, name: string): StandInOptions | undefined =>
+/** The name of the stand-in for every image that Kubarium lacks. */
+export const anyImage = '*';
+
+/** Returns the name of the stand-in for all missing tags and digests of a repository. */
+export const allTagsOf = ({ repository }: ImageReference): string => `${repository}:*`;
+
+export const maxStandIns = 500;
+
+/** Returns the options of the stand-in with exactly this name. */
+export const standInNamed = (machine: Machine, name: string): StandInOptions | undefined =>
   publishedOf(machine)?.get(standInPrefix + name) as StandInOptions | undefined;
+
+/** Returns the names of the stand-ins that may cover an image, the most specific first. */
+const candidatesFor = (reference: ImageReference): readonly string[] => [
+  fullNameOf(reference),
+  allTagsOf(reference),
+  anyImage,
+];
+
+/** Returns the name of the stand-in that covers an image. Only its own covers a mistake. */
+function coveringName(machine: Machine, reference: ImageReference): string | undefined {
+  const name = candidatesFor(reference).find((each) => standInNamed(machine, each) !== undefined);
+  if (name === undefined || name === fullNameOf(reference)) return name;
+  const found = classifyImage(machine, reference);
+  return found === 'lacking' || (found === 'private' && name !== anyImage) ? name : undefined;
+}
+
+/** Returns the options of the stand-in that covers an image, or undefined if there is none. */
+export function standInOptionsOf(machine: Machine, image: string): StandInOptions | undefined {
+  const reference = parseReference(image);
+  const name = typeof reference === 'string' ? undefined : coveringName(machine, reference);
+  return name === undefined ? undefined : standInNamed(machine, name);
+}
+
+/** Whether a published key is that of a stand-in that may cover an image. */
+export function isStandInKeyFor(key: string, image: string): boolean {
+  const reference = parseReference(image);
+  return (
+    typeof reference !== 'string' &&
+    candidatesFor(reference).some((name) => key === standInPrefix + name)
+  );
+}
+
+/** Calls back when an image's stand-in gets other options. Returns an unsubscribe function. */
+export function onStandInOptions(
+  machine: Machine,
+  image: string,
+  changed: (options: StandInOptions) => void,
+): (() => void) | undefined {
+  let last = standInOptionsOf(machine, image);
+  return publishedOf(machine)?.onChange((key) => {
+    const options = isStandInKeyFor(key, image) ? standInOptionsOf(machine, image) : undefined;
+    if (options === undefined || options === last) return;
+    last = options;
+    changed(options);
+  });
+}
 
 /** Whether an image is the stand-in of a controller from a downloaded manifest or chart. */
 export const isStandInController = (machine: Machine, image = ''): boolean =>
@@ -44,9 +109,12 @@ export function isInStandInDownload(machine: Machine, text: string): boolean {
   );
 }
 
-/** Returns the stand-in for a reference, if the learner has created one. */
+/** Returns the stand-in that a pull gets. A note says so if the learner has not named the image. */
 export function findStandIn(machine: Machine, reference: ImageReference): Image | undefined {
-  if (standInOptionsOf(machine, fullNameOf(reference)) === undefined) return undefined;
+  const name = coveringName(machine, reference);
+  if (name === undefined) return undefined;
+  if (name === anyImage)
+    showNote(machine, 'automaticStandIn', { image: familiarName(fullNameOf(reference)) });
   return publishedOf(machine)?.registry.makeStandIn?.(reference);
 }
 
@@ -106,12 +174,17 @@ export function standInExecutable(
   };
 }
 
-/** Deletes a stand-in's image from a store when the learner removes the stand-in. */
+/** Deletes a stand-in's image from a store when the learner removes it, or builds the real one. */
 export function dropRemovedStandIns(machine: Machine, store: ImageStore): void {
-  publishedOf(machine)?.onChange((key, value) => {
-    if (value !== undefined || !key.startsWith(standInPrefix)) return;
-    const image = store.byName.get(key.slice(standInPrefix.length));
-    if (image?.standInFor !== undefined && image.built === undefined) store.remove(image);
+  publishedOf(machine)?.onChange((key) => {
+    for (const [name, image] of [...store.byName]) {
+      if (image.standInFor === undefined || image.built !== undefined) continue;
+      const isAffected =
+        name === image.standInFor
+          ? isStandInKeyFor(key, name) || key === localImagePrefix + name
+          : key === standInPrefix + name;
+      if (isAffected && standInOptionsOf(machine, name) === undefined) store.remove(image);
+    }
   });
 }
 

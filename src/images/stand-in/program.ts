@@ -1,11 +1,10 @@
 /** The main process of a stand-in. It follows the options that `standin` publishes for its image. */
 import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';
-import { publishedOf } from '../../host/runtime/published.ts';
 import {
   type StandInOptions,
   type StandInRun,
+  onStandInOptions,
   standInOptionsOf,
-  standInPrefix,
   standInRuns,
 } from '../../host/runtime/stand-ins.ts';
 import type { TimerHandle } from '../../kernel/index.ts';
@@ -40,10 +39,7 @@ class StandIn implements Daemon {
     this.apply(options);
     // A container of a removed stand-in keeps its last options.
     if (process.isRunning)
-      this.unsubscribe = publishedOf(machine)?.onChange((key, value) => {
-        if (key === standInPrefix + image && value !== undefined)
-          this.apply(value as StandInOptions);
-      });
+      this.unsubscribe = onStandInOptions(machine, image, (changed) => this.apply(changed));
   }
 
   receive({ type }: StandInEvent): void {

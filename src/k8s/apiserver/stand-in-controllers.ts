@@ -16,6 +16,7 @@ import { fullNameOf, parseReference } from '../../host/runtime/reference.ts';
 import {
   isInStandInDownload,
   isStandInController,
+  standInNamed,
   standInOptionsOf,
   type StandInOptions,
   standInPrefix,
@@ -59,13 +60,16 @@ function addStandIn(machine: Machine, image: string): boolean {
   if (published === undefined || typeof reference === 'string') return false;
   const { repository } = reference;
   const name = fullNameOf(reference);
-  if (standInOptionsOf(machine, name) !== undefined) return false;
+  if (standInNamed(machine, name) !== undefined) return false;
   const found = findPublicImage({ machine, registry: published.registry }, repository, reference);
   if (found !== 'lacking') return false;
   // A chart builds the image's name from several values.
   const downloads = machine.downloads.containing(repository.replace(/.*\//, ''));
   if (downloads.length > 0)
-    published.publish(standInPrefix + name, { downloads } satisfies StandInOptions);
+    published.publish(standInPrefix + name, {
+      ...standInOptionsOf(machine, name),
+      downloads,
+    } satisfies StandInOptions);
   return downloads.length > 0;
 }
 

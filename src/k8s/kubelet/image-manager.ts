@@ -13,10 +13,11 @@ import {
   parseReference,
   rpcText,
 } from '../../host/runtime/index.ts';
+import { classifyImage } from '../../host/runtime/classify-image.ts';
 import { lackingImageNote } from '../../host/runtime/pull.ts';
 import { showNote } from '../../host/not-simulated.ts';
 import { fullNameOf } from '../../host/runtime/reference.ts';
-import { findStandIn, standInOptionsOf } from '../../host/runtime/stand-ins.ts';
+import { findStandIn, standInNamed, standInOptionsOf } from '../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 import { BackOff } from './back-off.ts';
@@ -97,7 +98,8 @@ export class ImageManager {
     const error = rpcText(result.error);
     this.backOff.record(key, { at: site.now, error }, site.now);
     recordEvent(events.pullFailed(image, error));
-    if (error.includes(lackingImageNote)) showNote({ site }, 'lackingImage', { image });
+    if (error.includes(lackingImageNote) && classifyImage(this.runtime.machine, pull) === 'lacking')
+      showNote({ site }, 'lackingImage', { image });
     return { reason: 'ErrImagePull', message: error };
   }
 
@@ -118,16 +120,17 @@ export class ImageManager {
   }
 
   /**
-   * Lets an image's stand-in start despite a back-off or the pull policy Never, since the learner
-   * has asked for it. Returns whether it replaces an image that a pull would find.
+   * Lets an image's stand-in start despite a back-off, and despite the pull policy Never if the
+   * learner has named this tag. Returns whether it replaces an image that a pull would find.
    */
   private prepareStandIn(key: string, reference: ImageReference, isNever: boolean): boolean {
     const { runtime } = this;
-    const standIn = findStandIn(runtime.machine, reference);
-    if (standIn === undefined) return false;
-    this.backOff.drop(key);
     const name = fullNameOf(reference);
-    const isReplaced = standInOptionsOf(runtime.machine, name)?.replacesImage === true;
+    if (standInOptionsOf(runtime.machine, name) !== undefined) this.backOff.drop(key);
+    const own = standInNamed(runtime.machine, name);
+    const standIn = own && findStandIn(runtime.machine, reference);
+    if (standIn === undefined) return false;
+    const isReplaced = own?.replacesImage === true;
     const local = runtime.findImage(name);
     if (isReplaced ? local?.standInFor !== name : isNever && local === undefined)
       runtime.loadImage(standIn);

@@ -10,8 +10,8 @@ import { publishedOf } from '../../host/runtime/published.ts';
 import {
   isInStandInDownload,
   isStandInController,
+  isStandInKeyFor,
   standInOptionsOf,
-  standInPrefix,
   standInRuns,
 } from '../../host/runtime/stand-ins.ts';
 import type { NodeContext } from './context.ts';
@@ -126,8 +126,7 @@ export function syncOnStandIn(
   const unsubscribe = publishedOf(machine)?.onChange((key) => {
     for (const worker of workers.values()) {
       const { containers, initContainers = [] } = worker.pod.spec;
-      const uses = ({ image = '' }: ContainerSpec) =>
-        key === `${standInPrefix}${normalizeReference(image)}`;
+      const uses = ({ image = '' }: ContainerSpec) => isStandInKeyFor(key, image);
       if (containers.some(uses) || initContainers.some(uses)) worker.update();
     }
   });

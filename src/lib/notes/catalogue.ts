@@ -106,7 +106,9 @@ const limitNotes = {
 const causeNotes = {
   noEffect: 'Kubarium does not simulate the {kind} {setting} of {program}. It has no effect here.',
   lackingImage:
-    'Kubarium does not have the image {image}, so its Pods cannot start. If the name is right, and you did not build it here, "standin {image}" starts them without the real program.',
+    'Kubarium does not have the image {image}, so its Pods cannot start. If the name is right, "standin --all-tags {image}" starts them without the real program. "standin --auto" does so for every such image.',
+  automaticStandIn:
+    'Kubarium does not have the image {image}, so a stand-in takes its place. The real program does not run.',
   missingMount: 'the mounted path {path} is missing. {reason}',
   dockerSocket:
     "{path} is mounted, but a container cannot use Docker's API here. Run docker outside the container.",

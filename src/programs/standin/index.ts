@@ -1,9 +1,23 @@
 /** `standin`: Kubarium's own command, which replaces images that cannot be pulled. */
 import type { Process, Program } from '../../host/index.ts';
+import { classifyImage } from '../../host/runtime/classify-image.ts';
 import { findPublicImage } from '../../host/runtime/distribution/hub.ts';
 import { type Published, publishedOf } from '../../host/runtime/published.ts';
-import { type ImageReference, fullNameOf, parseReference } from '../../host/runtime/reference.ts';
-import { type StandInOptions, standInPrefix } from '../../host/runtime/stand-ins.ts';
+import {
+  type ImageReference,
+  familiarName,
+  fullNameOf,
+  parseReference,
+} from '../../host/runtime/reference.ts';
+import {
+  type StandInOptions,
+  allTagsOf,
+  anyImage,
+  maxStandIns,
+  standInNamed,
+  standInOptionsOf,
+  standInPrefix,
+} from '../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type OptionProblem, parseOptions } from '../../lib/flags/getopt.ts';
 import { TabWriter, tableTabs } from '../../lib/go/tab-writer.ts';
@@ -19,8 +33,6 @@ import {
 } from './options.ts';
 import { listWaitingImages } from './waiting-images.ts';
 
-const maxStandIns = 500;
-
 /** Words that users type for an option. Without this table they would name an image. */
 const verbs: Readonly<Record<string, string>> = {
   list: '--list',
@@ -31,6 +43,12 @@ const verbs: Readonly<Record<string, string>> = {
   all: '--all',
   help: '--help',
 };
+
+/** A stand-in's name, and the image that was given for it. `--auto` has none. */
+interface Target {
+  readonly name: string;
+  readonly reference?: ImageReference;
+}
 
 export const standin: Program = {
   name: 'standin',
@@ -70,26 +88,59 @@ function* run(process: Process): Coroutine<number> {
       throw usageError('--list takes no other arguments');
     return list(process, published);
   }
-  if (has('all') === operands.length > 0) throw usageError('give either image names or --all');
-  const references = operands.map(readReference);
+  if (has('auto') && (has('all') || has('all-tags') || operands.length > 0))
+    throw usageError('--auto cannot be used with image names, --all or --all-tags');
+  if (!has('auto') && has('all') === operands.length > 0)
+    throw usageError('give either image names or --all');
+  const isAllTags = has('all-tags');
+  const targets = has('auto')
+    ? [{ name: anyImage }]
+    : operands.map((operand) => readTarget(operand, isAllTags));
   if (has('remove')) {
     const extra = behaviourOptions.find(has);
     if (extra !== undefined) throw usageError(`--remove cannot be used with --${extra}`);
-    const all = published.list(standInPrefix).map(([name]) => name);
-    return remove(process, published, has('all') ? all : references.map(fullNameOf));
+    if (!has('all')) return remove(process, published, targets);
+    const all = published.list(standInPrefix).map(([name]) => ({ name }));
+    return remove(
+      process,
+      published,
+      all.filter(({ name }) => !isAllTags || name.endsWith(':*')),
+    );
   }
   const options = readStandInOptions(words);
-  if (!has('all')) return create(process, published, references, options);
+  if (has('replace') && (isAllTags || targets.some(isWildcard)))
+    throw usageError('--replace cannot be used with --all-tags or --auto');
+  if (!has('all')) return create(process, published, targets, options);
   const missing = missingImages(process, published, yield* listWaitingImages(process));
   if (missing.length === 0) process.print('No Pod is waiting for an image that has no stand-in.\n');
-  return create(process, published, missing, options);
+  return create(
+    process,
+    published,
+    missing.map((one) => targetOf(one, isAllTags)),
+    options,
+  );
 }
 
-function readReference(name: string): ImageReference {
+const targetOf = (reference: ImageReference, isAllTags: boolean): Target => ({
+  name: isAllTags ? allTagsOf(reference) : fullNameOf(reference),
+  reference,
+});
+
+const isWildcard = ({ name }: Target): boolean => name.endsWith('*');
+
+const distinct = (targets: readonly Target[]): Iterable<Target> =>
+  new Map(targets.map((target) => [target.name, target])).values();
+
+const displayName = (name: string): string =>
+  name === anyImage ? 'every missing image (--auto)' : name;
+
+/** Reads an image's name, or `REPOSITORY:*` as `--list` prints it. */
+function readTarget(operand: string, isAllTags: boolean): Target {
   // A name that is pasted from a manifest or an event may keep its quotes, or a line end.
-  const reference = parseReference(name.trim().replace(/^(["'“])(.*)["'”]$/, '$2'));
-  if (typeof reference !== 'string') return reference;
-  throw new UsageError(`${JSON.stringify(name)} is not an image name: ${reference}`);
+  const name = operand.trim().replace(/^(["'“])(.*)["'”]$/, '$2');
+  const reference = parseReference(name.replace(/:\*$/, ''));
+  if (typeof reference !== 'string') return targetOf(reference, isAllTags || name.endsWith(':*'));
+  throw new UsageError(`${JSON.stringify(operand)} is not an image name: ${reference}`);
 }
 
 /** Returns the images for `--all`: those without a stand-in that have failed, or that will fail. */
@@ -102,6 +153,7 @@ function missingImages(
     const reference = parseReference(image);
     if (typeof reference === 'string') return [];
     if (published.get(standInPrefix + fullNameOf(reference)) !== undefined) return [];
+    if (!hasFailed && standInOptionsOf(machine, image) !== undefined) return [];
     const found = findPublicImage(
       { machine, registry: published.registry },
       reference.repository,
@@ -121,25 +173,40 @@ function list(process: Process, published: Published): number {
   table.write('IMAGE\tOPTIONS\n');
   for (const [name, options] of entries) {
     const text = [...formatLiveOptions(options), ...formatStartOptions(options)].join(' ');
-    table.write(`${name}\t${text || '<none>'}\n`);
+    table.write(`${displayName(name)}\t${text || '<none>'}\n`);
   }
   process.print(table.flush());
   return 0;
 }
 
-function remove(process: Process, published: Published, names: readonly string[]): number {
+/** Explains why a name cannot be removed, which a wider stand-in may cover. */
+function describeAbsence({ machine }: Process, { name, reference }: Target): string {
+  if (reference !== undefined && standInNamed(machine, allTagsOf(reference)) !== undefined)
+    return `${name} has no stand-in of its own. To remove the one for all tags, add --all-tags.`;
+  return standInOptionsOf(machine, name) === undefined
+    ? `there is no stand-in for ${displayName(name)}`
+    : `${name} has no stand-in of its own. 'standin --remove --auto' turns --auto off.`;
+}
+
+function remove(process: Process, published: Published, targets: readonly Target[]): number {
   let status = 0;
   let count = 0;
-  for (const name of new Set(names)) {
+  for (const target of distinct(targets)) {
+    const { name } = target;
     if (published.get(standInPrefix + name) === undefined) {
-      status = failWith(process, `there is no stand-in for ${name}`);
+      status = failWith(process, describeAbsence(process, target));
       continue;
     }
     published.publish(standInPrefix + name, undefined);
-    process.print(`stand-in for ${name} removed\n`);
+    process.print(`stand-in for ${displayName(name)} removed\n`);
     count += 1;
   }
-  if (count > 0) process.print('Running containers keep running. New ones need the real image.\n');
+  const isCovered = targets.some(
+    ({ name }) => standInOptionsOf(process.machine, name) !== undefined,
+  );
+  if (count > 0 && isCovered) process.print('The stand-in of --all-tags or --auto applies now.\n');
+  else if (count > 0)
+    process.print('Running containers keep running. New ones need the real image.\n');
   else if (status === 0) process.print('No stand-ins to remove.\n');
   return status;
 }
@@ -148,20 +215,29 @@ function remove(process: Process, published: Published, names: readonly string[]
 function create(
   process: Process,
   published: Published,
-  references: readonly ImageReference[],
+  targets: readonly Target[],
   given: StandInOptions,
 ): number {
   let status = 0;
   const notes = new Set<string>();
-  for (const [name, reference] of new Map(references.map((one) => [fullNameOf(one), one]))) {
-    const before = published.get(standInPrefix + name) as StandInOptions | undefined;
-    const found = findPublicImage(
-      { machine: process.machine, registry: published.registry },
-      reference.repository,
-      reference,
-    );
+  const { machine } = process;
+  for (const target of distinct(targets)) {
+    const { name, reference } = target;
+    const before = standInNamed(machine, name);
+    const refusal =
+      reference && isWildcard(target) ? allTagsRefusal(process, reference) : undefined;
+    const found =
+      reference === undefined || isWildcard(target)
+        ? 'lacking'
+        : findPublicImage(
+            { machine, registry: published.registry },
+            reference.repository,
+            reference,
+          );
     const options = before?.replacesImage === true ? { ...given, replacesImage: true } : given;
-    if (typeof found !== 'string' && options.replacesImage !== true) {
+    if (refusal !== undefined) {
+      status = failWith(process, refusal);
+    } else if (typeof found !== 'string' && options.replacesImage !== true) {
       const advice = 'To use one in Pods anyway, add --replace.';
       status = failWith(process, `the registry has ${name}, so it gets no stand-in. ${advice}`);
     } else if (before === undefined && published.list(standInPrefix).length >= maxStandIns) {
@@ -172,12 +248,23 @@ function create(
       const verb = before === undefined ? 'created' : effects.length > 0 ? 'changed' : 'unchanged';
       const isTypo = before === undefined && (found === 'denied' || found === 'not-found');
       const warning = isTypo ? ' (the registry has no such image: check the name)' : '';
-      process.print(`stand-in for ${name} ${verb}${warning}\n`);
+      process.print(`stand-in for ${displayName(name)} ${verb}${warning}\n`);
       for (const effect of effects) notes.add(effect);
     }
   }
   for (const note of notes) process.print(`${note}\n`);
   return status;
+}
+
+/** Returns why a stand-in for all tags would not cover the image that was given for it. */
+function allTagsRefusal({ machine }: Process, reference: ImageReference): string | undefined {
+  const name = familiarName(fullNameOf(reference));
+  const found = classifyImage(machine, reference);
+  const advice = `For a stand-in anyway, run: standin ${name}`;
+  if (found === 'misspelt') return `the registry has no ${name}: check the name. ${advice}`;
+  return found === 'local' && reference.tag !== undefined
+    ? `you have built ${name}: push it, or load it into the nodes. ${advice}`
+    : undefined;
 }
 
 /** Returns a sentence for each way in which new options take effect. */

@@ -16,7 +16,7 @@ export const behaviourOptions = [
 ];
 
 export const optionSpec: OptionSpec = {
-  simulated: `all,A list,l remove help,h crash crash-after= start-delay= not-ready memory= port,p= replace`,
+  simulated: `all,A all-tags auto list,l remove help,h crash crash-after= start-delay= not-ready memory= port,p= replace`,
 };
 
 export const help = `Runs a stand-in in place of an image that Kubarium does not have.
@@ -28,8 +28,15 @@ with code 0. The real application does not run.
 Usage:
   standin [OPTION]... IMAGE...   Create stand-ins, or replace their options
   standin [OPTION]... --all      Create them for all images that Pods cannot pull
+  standin [OPTION]... --auto     From now on, use one for each image that Kubarium lacks
   standin --list                 List the stand-ins
   standin --remove IMAGE...      Remove stand-ins (with --all: every one)
+  standin --remove --auto        Turn --auto off
+
+      --all-tags                 Cover every missing tag of each image, not only one
+
+--all-tags and --auto leave out misspelt well-known images, and those that you have
+built. The options of one tag win over those of --all-tags, and those over --auto.
 
 Options that also change running containers, at once:
       --crash                    Exit with code 1, 3s after the container starts
@@ -43,6 +50,7 @@ Options that take effect when a container next starts:
       --replace                  Also replace an image that the registry has, in Pods
 
 Examples:
+  standin --all-tags jane/shop
   standin jane/shop:1.0
   standin jane/shop:1.0 --memory 300Mi
   standin jane/shop:1.0          Without options, it is healthy again

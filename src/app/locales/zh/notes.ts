@@ -88,7 +88,8 @@ export const messages: typeof english = {
 
     noEffect: 'Kubarium 没有模拟 {program} 的{kind} {setting}，它在这里不起作用。',
     lackingImage:
-      'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，且不是你在这里构建的镜像，可以运行 "standin {image}" 让 Pod 启动，但其中不会运行真实的程序。',
+      'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，可以运行 "standin --all-tags {image}" 让 Pod 启动，但其中不会运行真实的程序。"standin --auto" 对所有这类镜像生效。',
+    automaticStandIn: 'Kubarium 没有镜像 {image}，已改用替身镜像，真实的程序不会运行。',
     missingMount: '挂载的路径 {path} 不存在。{reason}',
     dockerSocket: '{path} 已挂载，但这里的容器无法使用 Docker API。请在容器外运行 docker。',
     missingFile: '没有内置 {url} 这个文件。{advice}',

@@ -1,5 +1,6 @@
 /** One build, from reading the Dockerfile to naming the image. */
 import { Files, type Process, sleep } from '../../../host/index.ts';
+import { publishLocalNames } from '../../../host/runtime/classify-image.ts';
 import type { Image } from '../../../host/runtime/image.ts';
 import { familiarName } from '../../../host/runtime/reference.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
@@ -118,6 +119,7 @@ export class BuildRun {
     output.beginTask?.('exporting to image');
     yield* sleep(60);
     host.store(image, names);
+    publishLocalNames(process.machine, names);
     output.addStatus?.('exporting layers');
     output.addStatus?.(`writing image ${image.digest}`);
     for (const name of names) output.addStatus?.(`naming to ${name.replace(/:latest$/, '')}`);

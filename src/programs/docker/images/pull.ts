@@ -1,4 +1,5 @@
 /** `pull`, and the pulls that `run` and `build` do. The output follows moby 28 and Podman 4.9. */
+import { classifyImage } from '../../../host/runtime/classify-image.ts';
 import {
   type RemoteImage,
   downloadImage,
@@ -38,8 +39,8 @@ import { isHubMirror } from '../../../host/runtime/known-images.ts';
 export class PullError extends EngineError {
   readonly failure: RegistryError;
 
-  constructor(failure: RegistryError, reference: ImageReference) {
-    super(...describePullFailure(failure, reference));
+  constructor(failure: RegistryError, reference: ImageReference, suggestsStandIn = false) {
+    super(...describePullFailure(failure, reference, suggestsStandIn));
     this.failure = failure;
   }
 }
@@ -47,11 +48,15 @@ export class PullError extends EngineError {
 function describePullFailure(
   error: RegistryError,
   reference: ImageReference,
+  suggestsStandIn: boolean,
 ): readonly [string, string] {
   const { repository, tag = 'latest', digest = tag } = reference;
   const name = fullNameOf(reference);
   if (error.kind === 'lacking') {
-    const text = `${lackingImageNote}, but the real registry may have it: "${name}". For a stand-in, run: standin ${familiarName(name)}`;
+    const advice = suggestsStandIn
+      ? `For a stand-in, run: standin --all-tags ${familiarName(repository)}`
+      : 'Check the name.';
+    const text = `${lackingImageNote}, but the real registry may have it: "${name}". ${advice}`;
     return [text, text];
   }
   const [docker, podman] = describeFailure(error);
@@ -110,7 +115,8 @@ export function* resolveRemoteImage(
     if (!(error instanceof RegistryError)) throw error;
     const standIn = standInFor(context, reference);
     if (standIn !== undefined) return standIn;
-    throw new PullError(error, reference);
+    const isLacking = classifyImage(context.process.machine, reference) === 'lacking';
+    throw new PullError(error, reference, isLacking);
   }
 }
 

@@ -1,4 +1,5 @@
 /** `tag`, `rmi` and `image prune`. Follows moby's daemon/images/image_delete.go, and libimage. */
+import { publishLocalNames } from '../../../host/runtime/classify-image.ts';
 import { layersByDigest } from '../../../host/runtime/distribution/download.ts';
 import { parseReference } from '../../../host/runtime/reference.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -34,10 +35,10 @@ function tag({ engine, flavor, args }: CommandContext): void {
       'refusing to create a tag with a digest reference',
       'tag by digest not supported',
     );
-  engine.images.add(
-    engine.images.get(source).image,
-    targets.map((name) => engine.images.qualify(name)),
-  );
+  const { image } = engine.images.get(source);
+  const names = targets.map((name) => engine.images.qualify(name));
+  engine.images.add(image, names);
+  publishLocalNames(engine.machine, names);
 }
 
 /** Removes names of an image, and returns the lines that say so. */
