@@ -5,6 +5,7 @@ import { inClusterConfig } from '../k8s/client/in-cluster.ts';
 import {
   ApiClient,
   type ApiRequest,
+  type ClientConfig,
   InformerFactory,
   type Reason,
   type Resource,
@@ -37,9 +38,12 @@ export class ControlLoop {
     this.informers = new InformerFactory(client);
   }
 
-  /** Connects with the Pod's service account. Logs the error and returns undefined if there is none. */
-  static connect(process: Process, logError: (message: string) => void): ControlLoop | undefined {
-    const config = inClusterConfig(process);
+  /** Connects, by default with the Pod's service account. Logs the error and returns undefined if there is none. */
+  static connect(
+    process: Process,
+    logError: (message: string) => void,
+    config: ClientConfig | string = inClusterConfig(process),
+  ): ControlLoop | undefined {
     if (typeof config === 'string') {
       logError(config);
       return undefined;

@@ -63,9 +63,13 @@ export function publicAddressOf(name: string): string | undefined {
   return `203.0.113.${(hash % 250) + 2}`;
 }
 
+/** Returns the address of a name that only the router's name server knows. */
+type LocalNames = (name: string) => string | undefined;
+
 /** Answers a query to the router's name server or a public one. */
-function dnsAnswer({ id, name, recordType }: DnsQuery): DnsAnswer {
-  const address = publicAddressOf(name.toLowerCase().replace(/\.$/, ''));
+function dnsAnswer({ id, name, recordType }: DnsQuery, localNames?: LocalNames): DnsAnswer {
+  const host = name.toLowerCase().replace(/\.$/, '');
+  const address = localNames?.(host) ?? publicAddressOf(host);
   return {
     type: 'dns-answer',
     id,
@@ -134,6 +138,7 @@ export function replyFromInternet(
   packet: Packet,
   gateway: string,
   from: Machine,
+  localNames?: LocalNames,
 ): ExternalReply | undefined {
   const { protocol, kind, dst, dport, payload, seq } = packet;
   const isRouter = dst === gateway;
@@ -143,7 +148,7 @@ export function replyFromInternet(
     return { ms, reply: { kind: 'ECHO-REPLY', note: 'echo reply', seq } };
   if (protocol === 'udp') {
     if (dport !== 53 || !isDnsQuery(payload)) return undefined;
-    const answer = dnsAnswer(payload);
+    const answer = dnsAnswer(payload, isRouter ? localNames : undefined);
     return { ms, reply: { kind: 'DATAGRAM', note: `DNS ${answer.code}`, payload: answer } };
   }
   if (isRouter || (dport !== 80 && dport !== 443)) return undefined;

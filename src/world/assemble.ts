@@ -43,7 +43,7 @@ import {
   startsWithoutCluster,
   type WorldDefinition,
 } from './definition.ts';
-import { diskOf, setFilePermissions } from './disks/disks.ts';
+import { diskOf, programKubeconfig, setFilePermissions } from './disks/disks.ts';
 import { InputHandler, inputAddress } from './inputs/input-handler.ts';
 import { replyFromInternet, reachFrom } from '../internet/internet.ts';
 import { traceInventory } from '../trace/inventory.ts';
@@ -90,6 +90,9 @@ import { revisionOf } from '../lib/corrections.ts';
 import { apacheBench } from '../images/apache/benchmark.ts';
 import { stressNg } from '../images/stress/stress-ng.ts';
 import { stress } from '../images/stress/stress.ts';
+import { desktopAddressOf } from '../programs/docker-desktop/addresses.ts';
+import { installDockerDesktop } from '../programs/docker-desktop/index.ts';
+import { receiveDockerImages } from '../programs/docker-desktop/shared-images.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -174,7 +177,8 @@ export function assemble(
     latencyMs: definition.latencyMs,
     machines: definition.machines.map(({ name, ip, mac }, site) => ({ site, name, ip, mac })),
     gateway: '192.168.56.1',
-    outside: (packet, gateway, from) => replyFromInternet(packet, gateway, from as Machine),
+    outside: (packet, gateway, from) =>
+      replyFromInternet(packet, gateway, from as Machine, definition.isDesktop && desktopAddressOf),
   };
   // Each world has its own etcd disk, so that worlds share no state.
   const etcdDisk = new EtcdDisk();
@@ -260,6 +264,8 @@ function install(
     new Visitors(machine, definition, store.etcdDisk, inputAddress),
   );
   new Published(machine, store.registry, inputAddress);
+  if (description.role === 'workstation' && definition.isDesktop)
+    installDockerDesktop(machine, programKubeconfig(definition, 'vpnkit-controller'));
   if (description.role === 'load-balancer') installLoadBalancer(machine);
   if (description.role === 'hollow-host') installHollowHost(machine);
   if (description.isStandalone) installKarmadaHost(definition, machine, store);
@@ -330,6 +336,7 @@ function installNode(
   networks: Cni,
 ): void {
   const runtime = new ContainerRuntime(machine, { registry, networks });
+  if (definition.isDesktop) receiveDockerImages(runtime);
   if (definition.setup === 'kubeadm') {
     for (const image of images) {
       if (isPreloaded(image, machine.description.role, definition.release))

@@ -1,6 +1,7 @@
 import { type Fleet, fleetPodSubnet, hollowHost } from '../host/fleet.ts';
 import type { MachineDescription } from '../host/index.ts';
 import { baseRelease, findRelease, minors } from '../lib/kubernetes/releases.ts';
+import { desktopHostIp, desktopNode, desktopNodeIp } from '../programs/docker-desktop/addresses.ts';
 
 /** The definition of a world before it starts: its machines, and how far they are set up. */
 export interface WorldDefinition {
@@ -28,6 +29,8 @@ export interface WorldDefinition {
   readonly podSubnet?: string;
   /** Whether the workers also run a model of a Borglet, and the control plane one of a Borgmaster. */
   readonly hasBorg?: true;
+  /** Whether the laptop runs Docker Desktop, which shares its ports and images with the only node. */
+  readonly isDesktop?: true;
   /** The hollow nodes and the zones of `fleet-N`. */
   readonly fleet?: Fleet;
   /** The clusters, if there are several. The first is the laptop's current context. */
@@ -146,6 +149,21 @@ const minikube = (name: string): WorldDefinition => ({
   openAt: 30_000,
 });
 
+/** A laptop and Docker Desktop's machine, with the addresses of its network. */
+const desktop = (name: string): WorldDefinition => ({
+  ...cluster(name, 0),
+  machines: [
+    { ...machine('laptop', 'workstation', 2), ip: desktopHostIp, cpus: 8, memoryBytes: 16 * GiB },
+    {
+      ...machine(desktopNode, 'control-plane', 10),
+      ip: desktopNodeIp,
+      cpus: 8,
+      memoryBytes: 8 * GiB,
+    },
+  ],
+  isDesktop: true,
+});
+
 /** Two clusters on one network, each with a control plane and a worker. */
 const twoClusters = (name: string): WorldDefinition => ({
   ...cluster(name, 0),
@@ -208,6 +226,7 @@ function defineAtVersion(name: string): WorldDefinition | undefined {
 function define(name: string): WorldDefinition | undefined {
   if (name === 'three-nodes') return cluster(name, 2);
   if (name === 'one-node') return cluster(name, 0);
+  if (name === 'desktop') return desktop(name);
   if (name === 'minikube') return minikube(name);
   if (name === 'ha') return highlyAvailable(name);
   if (name === 'two-clusters') return twoClusters(name);
@@ -254,6 +273,7 @@ export const worldOfStoredSession = (name: string): string =>
 const worldNames = [
   'three-nodes',
   'one-node',
+  'desktop',
   'minikube',
   `nodes-N (N from 1 to ${maxWorkers})`,
   `fleet-N (N from 1 to ${maxFleetWorkers})`,

@@ -1,5 +1,7 @@
-/** The manifests of minikube's storage add-ons, written after its deploy/addons. */
-export const storageProvisionerManifest = `apiVersion: v1
+/** The manifests of a storage provisioner and its class, written after minikube's deploy/addons. */
+import type { ProvisionerVariant } from './variants.ts';
+
+export const storageProvisionerManifest = (variant: ProvisionerVariant): string => `apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: storage-provisioner
@@ -24,29 +26,31 @@ metadata:
   name: storage-provisioner
   namespace: kube-system
   labels:
-    integration-test: storage-provisioner
+    ${variant.label}: storage-provisioner
 spec:
   serviceAccountName: storage-provisioner
   hostNetwork: true
   containers:
   - name: storage-provisioner
-    image: gcr.io/k8s-minikube/storage-provisioner:v5
+    image: ${variant.repository}:${variant.tag}
     command: [/storage-provisioner]
     volumeMounts:
     - name: volumes
-      mountPath: /tmp/hostpath-provisioner
+      mountPath: ${variant.root}
   volumes:
   - name: volumes
     hostPath:
-      path: /var/hostpath-provisioner
+      path: ${variant.hostRoot}
       type: DirectoryOrCreate
 `;
 
-export const standardClassManifest = `apiVersion: storage.k8s.io/v1
+export const defaultClassManifest = (
+  variant: ProvisionerVariant,
+): string => `apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  name: standard
+  name: ${variant.className}
   annotations:
     storageclass.kubernetes.io/is-default-class: "true"
-provisioner: k8s.io/minikube-hostpath
+provisioner: ${variant.driver}
 `;

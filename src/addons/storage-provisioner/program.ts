@@ -1,5 +1,5 @@
 /**
- * minikube's storage provisioner: creates a directory and a hostPath volume for each claim of its
+ * A storage provisioner for one node: creates a directory and a hostPath volume for each claim of its
  * class, and deletes both when the claim is gone. Upstream: minikube's pkg/storage.
  */
 import { keyOf } from '../../api/object.ts';
@@ -18,11 +18,11 @@ import {
   type ReconcileResult,
   type ReconcileView,
 } from '../../k8s/client/index.ts';
+import type { ProvisionerVariant } from './variants.ts';
 
-const driver = 'k8s.io/minikube-hostpath';
 const provisionedBy = 'pv.kubernetes.io/provisioned-by';
 
-export const storageProvisioner: Program = {
+export const storageProvisioner = (variant: ProvisionerVariant): Program => ({
   name: 'storage-provisioner',
   onSigterm: 'go',
   earlierOnSigterm: { exitCode: 0 },
@@ -32,13 +32,17 @@ export const storageProvisioner: Program = {
       klog(process, 'E', 'main.go:39', config);
       return exitingDaemon(process);
     }
-    const client = new ApiClient(process, { ...config, userAgent: 'storage-provisioner/v5' });
+    const client = new ApiClient(process, {
+      ...config,
+      userAgent: `storage-provisioner/${variant.tag}`,
+    });
     const informers = new InformerFactory(client);
     const controller = defineController({
-      name: driver,
+      name: variant.driver,
       watches: { PersistentVolumeClaim: enqueueSelf, PersistentVolume: enqueueSelf },
       reads: ['StorageClass'],
-      reconcile: (view, key) => (key.includes('/') ? provision : remove)(view, key, process.files),
+      reconcile: (view, key) =>
+        (key.includes('/') ? provision : remove)(view, key, process.files, variant),
     });
     new ControllerRunner({ client, informers }, controller).start();
     informers.start();
@@ -50,9 +54,14 @@ export const storageProvisioner: Program = {
     );
     return {};
   },
-};
+});
 
-function provision(view: ReconcileView, key: string, files: Files): ReconcileResult {
+function provision(
+  view: ReconcileView,
+  key: string,
+  files: Files,
+  { driver, node, root, directoryOf }: ProvisionerVariant,
+): ReconcileResult {
   const about = view.get('PersistentVolumeClaim', key);
   if (about === undefined) return nothingToDo;
   const { metadata, spec } = about;
@@ -73,7 +82,7 @@ function provision(view: ReconcileView, key: string, files: Files): ReconcileRes
     const message = `${driver} does not support block volume provisioning`;
     return { writes: [], events: [event('ProvisioningFailed', message, 'Warning')] };
   }
-  const path = `/tmp/hostpath-provisioner/${namespace}/${name}`;
+  const path = `${root}/${directoryOf(namespace ?? '', name, volume)}`;
   const body = {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
@@ -92,7 +101,7 @@ function provision(view: ReconcileView, key: string, files: Files): ReconcileRes
     files.setAttributes(path, { mode: 0o777 });
     return event('ProvisioningSucceeded', `Successfully provisioned volume ${volume}`);
   };
-  const because = ['{} needs a volume on {}', name, 'minikube'] as const;
+  const because = ['{} needs a volume on {}', name, node] as const;
   return {
     events: [
       event(
@@ -114,7 +123,12 @@ function provision(view: ReconcileView, key: string, files: Files): ReconcileRes
   };
 }
 
-function remove(view: ReconcileView, key: string, files: Files): ReconcileResult {
+function remove(
+  view: ReconcileView,
+  key: string,
+  files: Files,
+  { driver }: ProvisionerVariant,
+): ReconcileResult {
   const { metadata, spec, status } = view.get('PersistentVolume', key) ?? {};
   const isOwn = metadata?.annotations?.[provisionedBy] === driver && !metadata.deletionTimestamp;
   if (!isOwn || status?.phase !== 'Released' || spec?.persistentVolumeReclaimPolicy !== 'Delete')

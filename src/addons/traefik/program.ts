@@ -147,10 +147,14 @@ class IngressProvider {
   private publishAddress(ingress: Ingress): void {
     const key = this.flags.get(`${ingressProvider}.ingressendpoint.publishedservice`) ?? '';
     const service = this.informers.of('Service').store.get(key);
-    const ips = service?.status?.loadBalancer?.ingress?.map(({ ip }) => ip) ?? [];
-    const current = ingress.status.loadBalancer?.ingress?.map(({ ip }) => ip) ?? [];
+    const addresses = service?.status?.loadBalancer?.ingress ?? [];
+    const ips = addresses.map(({ ip, hostname }) => ip ?? hostname);
+    const current =
+      ingress.status.loadBalancer?.ingress?.map(({ ip, hostname }) => ip ?? hostname) ?? [];
     if (service === undefined || ips.join(' ') === current.join(' ')) return;
-    const status = { loadBalancer: { ingress: ips.map((ip) => ({ ip })) } };
+    const status = {
+      loadBalancer: { ingress: addresses.map(({ ip, hostname }) => (ip ? { ip } : { hostname })) },
+    };
     this.client.request(
       {
         method: 'PUT',

@@ -60,7 +60,7 @@ export const addonsProgram = (finished: FinishedCluster): Program =>
         node,
         because: ['kubeadm init: mark-control-plane'],
         patch: (found: unknown) =>
-          mergePatch(controlPlaneMarks(found), socketMark(finished)) as JsonObject,
+          mergePatch(controlPlaneMarks(found, finished.taints), socketMark(finished)) as JsonObject,
       })),
       ...(Object.keys(workerMark(finished)).length === 0 ? [] : finished.workers).map(
         (node): NodeMark => ({

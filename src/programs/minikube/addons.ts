@@ -8,7 +8,7 @@ import { dashboardManifest } from '../../addons/dashboard/manifest.ts';
 import { minikubeIngressManifest } from '../../addons/ingress-nginx/manifest.ts';
 import { metricsServerManifest } from '../../addons/metrics-server/manifest.ts';
 import {
-  standardClassManifest,
+  defaultClassManifest,
   storageProvisionerManifest,
 } from '../../addons/storage-provisioner/manifest.ts';
 import type { Coroutine } from '../../kernel/index.ts';
@@ -17,6 +17,7 @@ import { profileName } from './constants.ts';
 import { describeFailure, power, runOnNode } from './driver.ts';
 import { type AddonStates, readProfile, requireProfile, writeProfile } from './profile.ts';
 import { formatTable } from './table.ts';
+import { minikubeStorage } from '../../addons/storage-provisioner/variants.ts';
 
 interface SimulatedAddon {
   readonly manifest: () => string;
@@ -27,8 +28,8 @@ interface SimulatedAddon {
 }
 
 const simulated: Readonly<Record<string, SimulatedAddon>> = {
-  'storage-provisioner': { manifest: () => storageProvisionerManifest },
-  'default-storageclass': { manifest: () => standardClassManifest },
+  'storage-provisioner': { manifest: () => storageProvisionerManifest(minikubeStorage) },
+  'default-storageclass': { manifest: () => defaultClassManifest(minikubeStorage) },
   'metrics-server': { manifest: () => metricsServerManifest },
   dashboard: {
     manifest: () => dashboardManifest('minikube'),

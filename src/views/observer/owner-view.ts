@@ -115,7 +115,8 @@ export function serviceView(service: Service, slices: readonly EndpointSlice[]):
     .flatMap(({ endpoints }) => endpoints ?? [])
     .filter(({ conditions }) => conditions?.ready !== false);
   const ports = spec?.ports ?? [];
-  const externalIP = service.status?.loadBalancer?.ingress?.[0]?.ip;
+  const [address] = service.status?.loadBalancer?.ingress ?? [];
+  const externalIP = address?.ip ?? address?.hostname;
   return {
     uid: metadata.uid,
     namespace: metadata.namespace ?? '',

@@ -5,7 +5,12 @@ import {
   containerdConfigPath,
   preparedConfigWith,
 } from '../../host/runtime/containerd/read-config.ts';
-import { certificateFileOf, credentialPaths, writeKubeconfig } from '../../k8s/client/index.ts';
+import {
+  certificateFileOf,
+  credentialPaths,
+  encodeCertificate,
+  writeKubeconfig,
+} from '../../k8s/client/index.ts';
 import { systemUuidOf } from '../../host/machine-id.ts';
 import { nodePackageDatabase } from '../../shell/commands/packages/machine/database.ts';
 import { bareDisk } from './bare-disk.ts';
@@ -34,6 +39,7 @@ import { kubernetesRepositoryOf } from '../../shell/commands/packages/machine/li
 import { sampleManifests } from './sample-manifests.ts';
 import { zoneFiles } from '../../host/local-time.ts';
 import { moduleParameterFiles } from '../../host/kernel-facts/modules.ts';
+import { desktopHostsLines, desktopNode } from '../../programs/docker-desktop/addresses.ts';
 
 /** Returns the API server's URL in kubeconfigs. */
 export function serverUrl(world: WorldDefinition): string {
@@ -169,6 +175,7 @@ function workstation(world: WorldDefinition): FileTable {
   const files = sampleManifests.map(({ name, text }) => [`/home/learner/${name}`, text] as const);
   return {
     ...(startsWithoutCluster(world) ? {} : { '/home/learner/.kube/config': adminConfig(world) }),
+    ...(world.isDesktop && { '/etc/hosts': hostsFileOf(world) + desktopHostsLines }),
     '/etc/apt/keyrings/': '',
     '/etc/apt/sources.list.d/': '',
     '/home/learner/.ssh/config': 'Host *\n  User root\n',
@@ -202,21 +209,31 @@ function adminConfig(world: WorldDefinition, cluster?: string): string {
     server: serverUrl(world),
     userName: 'kubernetes-admin',
     subject: { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'] },
+    ...(world.isDesktop && {
+      clusterName: desktopNode,
+      contextName: desktopNode,
+      userName: desktopNode,
+      authority: encodeCertificate({ commonName: 'kubernetes', organizations: [] }),
+    }),
   });
 }
+
+/** Returns the kubeconfig of a program that administers the cluster from outside. */
+export const programKubeconfig = (world: WorldDefinition, userName: string): string =>
+  writeKubeconfig({
+    release: world.release,
+    clusterName: 'kubernetes',
+    server: serverUrl(world),
+    userName,
+    subject: { commonName: userName, organizations: ['system:masters'] },
+  });
 
 function otherMachine(world: WorldDefinition, { role, cluster }: DefinedMachine): FileTable {
   if (role === 'workstation') return workstation(world);
   if (role === 'load-balancer') return loadBalancer(world);
   if (cluster !== undefined)
     return { ...sshPackage, ...serverFiles(world), ...karmadaFiles(world, cluster) };
-  const kubeconfig = writeKubeconfig({
-    release: world.release,
-    clusterName: 'kubernetes',
-    server: serverUrl(world),
-    userName: hollowHost,
-    subject: { commonName: hollowHost, organizations: ['system:masters'] },
-  });
+  const kubeconfig = programKubeconfig(world, hollowHost);
   return { ...sshPackage, ...serverFiles(world), [hollowKubeconfig]: kubeconfig };
 }
 

@@ -2,6 +2,18 @@
 import { machinesOf, type WorldDefinition } from '../definition.ts';
 import { defaultCluster } from '../../programs/kubeadm/configuration.ts';
 import type { FinishedCluster } from '../../programs/kubeadm/phases/finished.ts';
+import {
+  defaultClassManifest,
+  storageProvisionerManifest,
+} from '../../addons/storage-provisioner/manifest.ts';
+import { desktopStorage } from '../../addons/storage-provisioner/variants.ts';
+import { readYaml } from '../../k8s/client/read-yaml.ts';
+import type { JsonObject } from '../../lib/json.ts';
+
+const desktopAddons = (): JsonObject[] =>
+  [storageProvisionerManifest, defaultClassManifest]
+    .flatMap((manifestOf) => manifestOf(desktopStorage).split('---\n'))
+    .map((text) => readYaml(text) as JsonObject);
 
 /** Large clusters raise these rate limits. At the default, a controller needs 4 minutes for 5,000 writes. */
 const largeClusterRates = {
@@ -44,5 +56,6 @@ export function finishedClusterOf(world: WorldDefinition, clusterName?: string):
     workers: machines.filter(({ role }) => role === 'worker').map(({ name }) => name),
     fleet,
     keyOwner: own?.name,
+    ...(world.isDesktop && { taints: [], addons: desktopAddons() }),
   };
 }

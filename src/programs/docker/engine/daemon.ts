@@ -87,9 +87,9 @@ export const criDockerd: Program = {
 const isDockerd = ({ program }: Process): boolean => program.name === dockerd.name;
 
 /** Starts the laptop's daemon, as its socket unit does at the first request. */
-function activate(machine: Machine): void {
+export function activateDaemon(machine: Machine): void {
   if ([...machine.processes.values()].some(isDockerd)) return;
-  if (findEngine(machine, 'docker') === undefined) machine.onBoot(activate);
+  if (findEngine(machine, 'docker') === undefined) machine.onBoot(activateDaemon);
   engineOf(machine, 'docker');
   machine.spawn({ program: dockerd, args: ['/usr/bin/dockerd', '-H', 'fd://'] });
 }
@@ -111,7 +111,7 @@ export function* connectToEngine(process: Process, flavor: Flavor): Coroutine<En
   yield* sleep(connectMs);
   if (flavor === 'podman') return engineOf(machine, flavor, user);
   if (findEngine(machine, flavor)?.isUp !== true) {
-    if (machine.description.role === 'workstation') activate(machine);
+    if (machine.description.role === 'workstation') activateDaemon(machine);
     if ([...machine.processes.values()].some(isDockerd)) yield* sleep(activationMs);
   }
   const engine = findEngine(machine, flavor);

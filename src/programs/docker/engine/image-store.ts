@@ -1,4 +1,4 @@
-/** The images of one engine. No other engine sees them, and neither does a kubelet's containerd. */
+/** The images of one engine. No other engine sees them, and a kubelet does only in the world `desktop`. */
 import { type Image, renameImage } from '../../../host/runtime/image.ts';
 import { familiarName, fullNameOf, parseReference } from '../../../host/runtime/reference.ts';
 import { EngineError, type Flavor } from './errors.ts';
@@ -23,6 +23,8 @@ export { familiarName };
 export class EngineImageStore {
   /** The images by id, in the order in which they were added. */
   readonly byId = new Map<string, StoredImage>();
+  /** Called when a full reference is given to an image, or removed. */
+  onNameChanged: ((name: string, image: Image | undefined) => void) | undefined;
   private readonly flavor: Flavor;
 
   constructor(flavor: Flavor) {
@@ -60,14 +62,20 @@ export class EngineImageStore {
     beforeChange(this);
     this.byId.set(id, stored);
     for (const name of names) {
-      this.untag(name);
+      this.dropName(name);
       (name.includes('@') ? stored.repoDigests : stored.names).add(name);
+      this.onNameChanged?.(name, stored.image);
     }
     return stored;
   }
 
   /** Removes a full reference. The image stays. */
   untag(name: string): void {
+    this.dropName(name);
+    this.onNameChanged?.(name, undefined);
+  }
+
+  private dropName(name: string): void {
     beforeChange(this);
     for (const { names, repoDigests } of this.byId.values()) {
       names.delete(name);
@@ -75,9 +83,10 @@ export class EngineImageStore {
     }
   }
 
-  remove({ id }: StoredImage): void {
+  remove({ id, names, repoDigests }: StoredImage): void {
     beforeChange(this);
     this.byId.delete(id);
+    for (const name of [...names, ...repoDigests]) this.onNameChanged?.(name, undefined);
   }
 
   /** Returns the stored full reference that a typed name stands for. Ids have none. */

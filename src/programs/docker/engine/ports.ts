@@ -46,6 +46,17 @@ export function relay(proxy: Process, client: Connection, to: Endpoint): Connect
   };
 }
 
+/** Relays a port of the machine to an address until the proxy ends. Returns false if the port is in use. */
+export function relayPort(proxy: Process, binding: PortBinding, ip: string): boolean {
+  const { hostIp, hostPort, containerPort, protocol } = binding;
+  const to = { ip, port: containerPort };
+  const socket =
+    protocol === 'tcp'
+      ? proxy.net.listen(proxy, hostPort, (client) => relay(proxy, client, to), { ip: hostIp })
+      : relayDatagrams(proxy, binding, to);
+  return socket !== undefined;
+}
+
 /**
  * Publishes a port until the returned process ends. Returns undefined if another program listens on
  * the port.
@@ -56,12 +67,7 @@ export function publishPort(target: PortTarget, binding: PortBinding): Process |
   const name = flavor === 'docker' ? 'docker-proxy' : 'rootlessport';
   const options = `-proto ${protocol} -host-ip ${hostIp} -host-port ${hostPort} -container-ip ${ip} -container-port ${containerPort}`;
   const proxy = spawnIdle(machine, name, flavor === 'docker' ? options.split(' ') : []);
-  const to = { ip, port: containerPort };
-  const socket =
-    protocol === 'tcp'
-      ? machine.net.listen(proxy, hostPort, (client) => relay(proxy, client, to), { ip: hostIp })
-      : relayDatagrams(proxy, binding, to);
-  if (socket === undefined) return void proxy.end(1);
+  if (!relayPort(proxy, binding, ip)) return void proxy.end(1);
   if (hostIp.startsWith('127.')) return proxy;
   const { tables } = stackOf({ machine }).filter;
   const chain = flavor === 'docker' ? 'DOCKER' : 'NETAVARK-HOSTPORT-DNAT';

@@ -46,6 +46,7 @@ import { clusterBinding, group } from '../../../api/object-builders.ts';
 import { proxyObjects } from './proxy.ts';
 import { controlPlaneManifests, etcdManifest } from './static-pods.ts';
 import { uploadedConfig } from './upload-config.ts';
+import type { Taint } from './mark-control-plane.ts';
 
 /** The configuration and machines of a finished cluster. */
 export interface FinishedCluster {
@@ -60,6 +61,10 @@ export interface FinishedCluster {
   readonly fleet?: Fleet | undefined;
   /** The name from which its keys and its token derive, if the world has other clusters. */
   readonly keyOwner?: string | undefined;
+  /** The taints of the control planes, if they are not kubeadm's default. */
+  readonly taints?: readonly Taint[];
+  /** Further objects that are applied after the Pod network. */
+  readonly addons?: readonly JsonObject[];
 }
 
 /** Returns a key of a cluster that has its own, and the signature of one of its CAs. */
@@ -191,7 +196,7 @@ export const adminBinding = clusterBinding(
  * @param ca the CA certificate.
  */
 export function finishedObjects(
-  { cluster, first, fleet, keyOwner }: FinishedCluster,
+  { cluster, first, fleet, keyOwner, addons = [] }: FinishedCluster,
   ca: string,
   nowMs: number,
 ): readonly JsonObject[] {
@@ -208,5 +213,6 @@ export function finishedObjects(
     ...place(proxyObjects(cluster, server)),
     // flannel is applied by the user.
     ...place(flannelObjects(cluster.networking.podSubnet)).map(withLastApplied),
+    ...addons.map(withLastApplied),
   ];
 }
