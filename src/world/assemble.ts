@@ -93,6 +93,8 @@ import { stress } from '../images/stress/stress.ts';
 import { desktopAddressOf } from '../programs/docker-desktop/addresses.ts';
 import { installDockerDesktop } from '../programs/docker-desktop/index.ts';
 import { receiveDockerImages } from '../programs/docker-desktop/shared-images.ts';
+import { MachineRegistry } from '../host/runtime/machine-registry.ts';
+import { userImageFactory } from '../images/described/user-image.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -224,7 +226,7 @@ function install(
   name: string,
   shard: Shard,
   fabric: Fabric,
-  store: Installable,
+  shared: Installable,
   answer: ApiResponder,
 ): Machine {
   const description = definition.machines.find((machine) => machine.name === name);
@@ -235,6 +237,10 @@ function install(
     description.role === 'workstation' ? onLaptop : inPath,
   );
   const machine = new Machine(shard.site(name), { ...description, disk });
+  const store = {
+    ...shared,
+    registry: new MachineRegistry(machine, shared.registry, userImageFactory(imagePrograms)),
+  };
   if (description.cluster) machine.site.choices = shard.choices.within(description.cluster);
   installUsageFiles(machine);
   installAppArmorFiles(machine.files);

@@ -38,6 +38,9 @@ export interface StandInOptions {
  */
 export const standInPrefix = 'stand-in/';
 
+/** The start of the key for a user's image description. Its repository follows. */
+export const descriptionPrefix = 'description/';
+
 /** The name of the stand-in for every image that Kubarium lacks. */
 export const anyImage = '*';
 
@@ -72,12 +75,13 @@ export function standInOptionsOf(machine: Machine, image: string): StandInOption
   return name === undefined ? undefined : standInNamed(machine, name);
 }
 
-/** Whether a published key is that of a stand-in that may cover an image. */
+/** Whether a published key is that of a stand-in or description that may cover an image. */
 export function isStandInKeyFor(key: string, image: string): boolean {
   const reference = parseReference(image);
   return (
     typeof reference !== 'string' &&
-    candidatesFor(reference).some((name) => key === standInPrefix + name)
+    (key === descriptionPrefix + reference.repository ||
+      candidatesFor(reference).some((name) => key === standInPrefix + name))
   );
 }
 
@@ -109,8 +113,18 @@ export function isInStandInDownload(machine: Machine, text: string): boolean {
   );
 }
 
+/** Returns the image of a user's description. A pull gets it even if its registry does not exist. */
+export function findDescribedImage(machine: Machine, reference: ImageReference): Image | undefined {
+  const published = publishedOf(machine);
+  if (published?.get(descriptionPrefix + reference.repository) === undefined) return undefined;
+  const found = published.registry.find(reference.repository, reference);
+  return typeof found === 'string' ? undefined : found;
+}
+
 /** Returns the stand-in that a pull gets. A note says so if the learner has not named the image. */
 export function findStandIn(machine: Machine, reference: ImageReference): Image | undefined {
+  const described = findDescribedImage(machine, reference);
+  if (described && !standInNamed(machine, fullNameOf(reference))?.replacesImage) return described;
   const name = coveringName(machine, reference);
   if (name === undefined) return undefined;
   if (name === anyImage)
@@ -174,17 +188,21 @@ export function standInExecutable(
   };
 }
 
-/** Deletes a stand-in's image from a store when the learner removes it, or builds the real one. */
+/** Deletes an image from a store when a stand-in, a description or a build gives its name another meaning. */
 export function dropRemovedStandIns(machine: Machine, store: ImageStore): void {
+  function isOutdated(key: string, name: string, image: Image): boolean {
+    if (key === descriptionPrefix + image.repository) return true;
+    if (image.standInFor === undefined)
+      return image.since !== undefined && key === standInPrefix + name;
+    const isAffected =
+      name === image.standInFor
+        ? isStandInKeyFor(key, name) || key === localImagePrefix + name
+        : key === standInPrefix + name;
+    return isAffected && standInOptionsOf(machine, name) === undefined;
+  }
   publishedOf(machine)?.onChange((key) => {
-    for (const [name, image] of [...store.byName]) {
-      if (image.standInFor === undefined || image.built !== undefined) continue;
-      const isAffected =
-        name === image.standInFor
-          ? isStandInKeyFor(key, name) || key === localImagePrefix + name
-          : key === standInPrefix + name;
-      if (isAffected && standInOptionsOf(machine, name) === undefined) store.remove(image);
-    }
+    for (const [name, image] of [...store.byName])
+      if (image.built === undefined && isOutdated(key, name, image)) store.remove(image);
   });
 }
 

@@ -8,6 +8,7 @@ import { describedProgram, isCodeFile } from './program.ts';
 import { parseBytes, parseDuration } from './rows.ts';
 import { fillPlaceholders } from './variables.ts';
 import { userLandContents } from '../user-lands.ts';
+import { bundledPrograms } from '../bundled-programs.ts';
 
 /** The bases that are not images of the registries. */
 const bareBases = new Map<string, TagDefinition>([
@@ -31,8 +32,8 @@ export function findBaseDefinition(
     common.tags[wanted] ?? common.laterTags?.()[wanted] ?? common.unlistedTag?.(wanted);
   const { plainTag, ...system } = parseSystemSuffix(repository, tag);
   const own = findTag(tag) ?? findTag(plainTag);
-  const { digest: _digest, ...fields } = { ...common, ...own, ...system };
-  return own && fields;
+  const { digest: _digest, since: _since, ...fields } = { ...common, ...own, ...system };
+  return own && { ...fields, files: { ...bundledPrograms(repository, tag), ...fields.files } };
 }
 
 /** @param bases the images that a description can build on. */

@@ -17,7 +17,12 @@ import { classifyImage } from '../../host/runtime/classify-image.ts';
 import { lackingImageNote } from '../../host/runtime/pull.ts';
 import { showNote } from '../../host/not-simulated.ts';
 import { fullNameOf } from '../../host/runtime/reference.ts';
-import { findStandIn, standInNamed, standInOptionsOf } from '../../host/runtime/stand-ins.ts';
+import {
+  findDescribedImage,
+  findStandIn,
+  standInNamed,
+  standInOptionsOf,
+} from '../../host/runtime/stand-ins.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import type { EventDraft } from '../client/event-recorder.ts';
 import { BackOff } from './back-off.ts';
@@ -126,7 +131,8 @@ export class ImageManager {
   private prepareStandIn(key: string, reference: ImageReference, isNever: boolean): boolean {
     const { runtime } = this;
     const name = fullNameOf(reference);
-    if (standInOptionsOf(runtime.machine, name) !== undefined) this.backOff.drop(key);
+    if (standInOptionsOf(runtime.machine, name) ?? findDescribedImage(runtime.machine, reference))
+      this.backOff.drop(key);
     const own = standInNamed(runtime.machine, name);
     const standIn = own && findStandIn(runtime.machine, reference);
     if (standIn === undefined) return false;

@@ -13,6 +13,7 @@ import {
   type StandInOptions,
   allTagsOf,
   anyImage,
+  descriptionPrefix,
   maxStandIns,
   standInNamed,
   standInOptionsOf,
@@ -32,6 +33,7 @@ import {
   readStandInOptions,
 } from './options.ts';
 import { listWaitingImages } from './waiting-images.ts';
+import { addDescriptions, showDescriptions } from './descriptions.ts';
 
 /** Words that users type for an option. Without this table they would name an image. */
 const verbs: Readonly<Record<string, string>> = {
@@ -88,6 +90,19 @@ function* run(process: Process): Coroutine<number> {
       throw usageError('--list takes no other arguments');
     return list(process, published);
   }
+  if (has('file')) {
+    if (given.length > words.values('file').length)
+      throw usageError('--file takes no other options');
+    return yield* addDescriptions(process, published, [...words.values('file'), ...operands]);
+  }
+  if (has('show')) {
+    if (given.length > 1) throw usageError('--show takes no other options');
+    return showDescriptions(
+      process,
+      published,
+      operands.flatMap((one) => readTarget(one, false).reference?.repository ?? []),
+    );
+  }
   if (has('auto') && (has('all') || has('all-tags') || operands.length > 0))
     throw usageError('--auto cannot be used with image names, --all or --all-tags');
   if (!has('auto') && has('all') === operands.length > 0)
@@ -100,7 +115,9 @@ function* run(process: Process): Coroutine<number> {
     const extra = behaviourOptions.find(has);
     if (extra !== undefined) throw usageError(`--remove cannot be used with --${extra}`);
     if (!has('all')) return remove(process, published, targets);
-    const all = published.list(standInPrefix).map(([name]) => ({ name }));
+    const all = [standInPrefix, descriptionPrefix]
+      .flatMap((prefix) => published.list(prefix))
+      .map(([name]) => ({ name }));
     return remove(
       process,
       published,
@@ -138,6 +155,8 @@ const displayName = (name: string): string =>
 function readTarget(operand: string, isAllTags: boolean): Target {
   // A name that is pasted from a manifest or an event may keep its quotes, or a line end.
   const name = operand.trim().replace(/^(["'“])(.*)["'”]$/, '$2');
+  if (/^[^:]*\.ya?ml$/i.test(name))
+    throw usageError(`for a file of descriptions, run: standin -f ${name}`);
   const reference = parseReference(name.replace(/:\*$/, ''));
   if (typeof reference !== 'string') return targetOf(reference, isAllTags || name.endsWith(':*'));
   throw new UsageError(`${JSON.stringify(operand)} is not an image name: ${reference}`);
@@ -165,7 +184,8 @@ function missingImages(
 
 function list(process: Process, published: Published): number {
   const entries = published.list(standInPrefix) as readonly (readonly [string, StandInOptions])[];
-  if (entries.length === 0) {
+  const described = published.list(descriptionPrefix);
+  if (entries.length + described.length === 0) {
     process.printError("No stand-ins. 'standin --help' shows how to create one.\n");
     return 0;
   }
@@ -175,6 +195,7 @@ function list(process: Process, published: Published): number {
     const text = [...formatLiveOptions(options), ...formatStartOptions(options)].join(' ');
     table.write(`${displayName(name)}\t${text || '<none>'}\n`);
   }
+  for (const [name] of described) table.write(`${name}\t--file\n`);
   process.print(table.flush());
   return 0;
 }
@@ -193,12 +214,16 @@ function remove(process: Process, published: Published, targets: readonly Target
   let count = 0;
   for (const target of distinct(targets)) {
     const { name } = target;
-    if (published.get(standInPrefix + name) === undefined) {
+    const repository = target.reference?.repository ?? name;
+    const isStandIn = published.get(standInPrefix + name) !== undefined;
+    if (!isStandIn && published.get(descriptionPrefix + repository) === undefined) {
       status = failWith(process, describeAbsence(process, target));
       continue;
     }
-    published.publish(standInPrefix + name, undefined);
-    process.print(`stand-in for ${displayName(name)} removed\n`);
+    published.publish(isStandIn ? standInPrefix + name : descriptionPrefix + repository, undefined);
+    process.print(
+      `${isStandIn ? `stand-in for ${displayName(name)}` : `description of ${repository}`} removed\n`,
+    );
     count += 1;
   }
   const isCovered = targets.some(
@@ -237,7 +262,11 @@ function create(
     const options = before?.replacesImage === true ? { ...given, replacesImage: true } : given;
     if (refusal !== undefined) {
       status = failWith(process, refusal);
-    } else if (typeof found !== 'string' && options.replacesImage !== true) {
+    } else if (
+      typeof found !== 'string' &&
+      found.since === undefined &&
+      options.replacesImage !== true
+    ) {
       const advice = 'To use one in Pods anyway, add --replace.';
       status = failWith(process, `the registry has ${name}, so it gets no stand-in. ${advice}`);
     } else if (before === undefined && published.list(standInPrefix).length >= maxStandIns) {
@@ -249,6 +278,8 @@ function create(
       const isTypo = before === undefined && (found === 'denied' || found === 'not-found');
       const warning = isTypo ? ' (the registry has no such image: check the name)' : '';
       process.print(`stand-in for ${displayName(name)} ${verb}${warning}\n`);
+      if (typeof found !== 'string' && found.since !== undefined)
+        notes.add(`Kubarium has ${familiarName(name)} itself. To use that, remove the stand-in.`);
       for (const effect of effects) notes.add(effect);
     }
   }

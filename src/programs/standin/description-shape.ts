@@ -1,0 +1,235 @@
+/** The rules that an image description must follow. */
+import { parseReference } from '../../host/runtime/reference.ts';
+import { findBaseDefinition } from '../../images/described/definition.ts';
+import {
+  type Effects,
+  fieldsOf,
+  type ImageDescription,
+  type ImageFields,
+  type PageRow,
+  programLineOf,
+  type Row,
+  sigtermActions,
+} from '../../images/described/description.ts';
+import { parseBytes, parseDuration } from '../../images/described/rows.ts';
+import { placeholder } from '../../images/described/variables.ts';
+import { imageDefinitions } from '../../images/index.ts';
+import { parseUrl } from '../../lib/web/url.ts';
+import {
+  childrenOf,
+  fail,
+  type FieldReaders,
+  integer,
+  listOf,
+  mapOf,
+  type Place,
+  type Reader,
+  recordOf,
+  text,
+  textThat,
+} from '../../lib/yaml/shapes.ts';
+
+const maxRows = 100;
+
+/** Text with placeholders can be checked only when the program runs. */
+const orVariable =
+  (read: Reader<string>): Reader<string> =>
+  (place) =>
+    text(place).includes('${') ? template(place) : read(place);
+
+const matching = (pattern: RegExp, wanted: string): Reader<string> =>
+  textThat((value) => pattern.test(value), wanted);
+
+const template: Reader<string> = (place) =>
+  text(place).replace(placeholder, '').includes('${')
+    ? fail(place, 'write a variable as ${NAME} or ${NAME:-default}')
+    : text(place);
+
+const duration = textThat(
+  (value) => (parseDuration(value) ?? Infinity) <= 86_400_000,
+  'a duration of at most 24h, such as 50ms or 30s',
+);
+const quantity = textThat((value) => {
+  const bytes = parseBytes(value) ?? 0;
+  return bytes >= 1_000 && bytes <= 2 ** 40;
+}, 'a quantity from 1k to 1Ti, such as 50Mi');
+const variable = matching(/^[\w.]+$/, "a variable's name");
+const tag = matching(/^\w[\w.-]{0,127}$/, 'a tag, such as v1');
+const port = textThat((value) => {
+  const number = Number(/^(?:[\w.]*:)?(\d+)$/.exec(value)?.[1]);
+  return number >= 1 && number <= 65_535;
+}, 'a port from 1 to 65535');
+
+const url = (start: RegExp, wanted: string): Reader<string> =>
+  orVariable(
+    textThat(
+      (value) => start.test(value) && Boolean(parseUrl(value.replace(/^[A-Z]+ +/, ''))?.port),
+      wanted,
+    ),
+  );
+
+type ResponseField = 'status' | 'headers' | 'body';
+
+const effects: FieldReaders<Omit<Effects, ResponseField>> = {
+  set: mapOf(template, variable),
+  count: variable,
+  log: template,
+  notSimulated: template,
+  memory: orVariable(quantity),
+  cpu: orVariable(duration),
+  wait: orVariable(duration),
+  exit: integer(0, 255),
+};
+
+const pageEffects: FieldReaders<Effects> = {
+  ...effects,
+  status: integer(200, 599),
+  headers: mapOf(template, matching(/^[\w-]+$/, "a header's name")),
+  body: template,
+};
+
+const rowFields: FieldReaders<Omit<Row, ResponseField>> = {
+  if: mapOf(template, variable),
+  unless: mapOf(template, variable),
+  call: url(
+    /^(([A-Z]+ +)?http|tcp):\/\/\S+$/,
+    'an address such as http://api/items or tcp://db:5432',
+  ),
+  run: text,
+  as: variable,
+  onError: recordOf(effects),
+  ...effects,
+};
+
+const pageFields: FieldReaders<PageRow> = {
+  path: orVariable(matching(/^[/*]\S*$/, 'a path such as /healthz or /api/*')),
+  proxy: url(/^http:\/\/\S+$/, 'an address such as http://api${url}'),
+  ...rowFields,
+  ...pageEffects,
+  onError: recordOf(pageEffects),
+};
+
+const placeOf = (parent: Place, ...names: readonly string[]): Place =>
+  childrenOf(parent).find(({ name }) => names.includes(name)) ?? parent;
+
+/** Refuses the fields of a row that would have no effect. */
+function checkRow(place: Place, row: PageRow): PageRow {
+  const actions = ['call', 'run', 'proxy'].filter((name) => name in row);
+  if (actions.length > 1) fail(place, `${actions.join(' and ')} need a row each`);
+  for (const name of ['as', 'onError'])
+    if (name in row && actions.length === 0)
+      fail(placeOf(place, name), `${name} needs call, run or proxy in its row`);
+  for (const { headers, status, body } of [row, row.onError ?? {}])
+    if (headers !== undefined && (status ?? body) === undefined)
+      fail(place, 'headers needs status or body beside it');
+  if (Object.keys(row).every((name) => ['path', 'if', 'unless'].includes(name)))
+    fail(place, 'this row does nothing: add a field such as body or log');
+  return row;
+}
+
+const rowsOf =
+  (read: Reader<PageRow>): Reader<readonly PageRow[]> =>
+  (place) =>
+    place.node.entries.length > maxRows
+      ? fail(place, `${place.name} has more than ${maxRows} rows`)
+      : listOf((item) => checkRow(item, read(item)))(place);
+
+const rows = rowsOf(recordOf(rowFields));
+const sigtermNames = Object.keys(sigtermActions);
+
+const imageFields: FieldReaders<ImageFields> = {
+  base: textThat(
+    (name) => findBaseDefinition(name, imageDefinitions) !== undefined,
+    'a built-in base image, such as alpine, debian, nginx or scratch',
+  ),
+  tools: listOf(matching(/^\w[\w.-]*$/, "a command's name")),
+  files: mapOf(
+    text,
+    textThat(
+      (path) => /\w/.test(path) && path.length <= 200 && !/(^|\/)\.\.?$/.test(path),
+      "a file's path",
+    ),
+  ),
+  env: mapOf(text, matching(/^[^=\s]+$/, "a variable's name")),
+  workingDir: matching(/^\/.{0,200}$/, 'an absolute path'),
+  user: matching(/^[\w-]+(:[\w-]+)?$/, 'a user, such as 1000'),
+  entrypoint: listOf(text),
+  command: listOf(text),
+  program: listOf(text),
+  flags: mapOf(
+    variable,
+    matching(/^(-[^=\s]+|[1-9])$/, 'a flag such as --port, or a position such as 1'),
+  ),
+  defaults: mapOf(text, variable),
+  ports: listOf(orVariable(port)),
+  httpsPorts: listOf(orVariable(port)),
+  size: quantity,
+  memory: quantity,
+  startCpu: duration,
+  requestCpu: duration,
+  sigterm: textThat(
+    (name) => sigtermNames.includes(name),
+    `one of ${sigtermNames.join(', ')}`,
+  ) as Reader<keyof typeof sigtermActions>,
+  start: rows,
+  loop: rows,
+  pages: rowsOf(recordOf(pageFields)),
+  stop: rows,
+};
+
+function readImageName(place: Place): string {
+  const reference = parseReference(text(place));
+  if (typeof reference === 'string') fail(place, `this is not an image name: ${reference}`);
+  if (/[:@][^/]*$/.test(text(place)))
+    fail(place, 'write image without its tag, and list the tags under tags');
+  return text(place);
+}
+
+const readFields = recordOf<ImageDescription>({
+  image: readImageName,
+  tags: (place) =>
+    place.node.kind === 'seq'
+      ? Object.fromEntries(listOf(tag)(place).map((name) => [name, {}]))
+      : mapOf(recordOf(imageFields), tag)(place),
+  missingTags: listOf(tag),
+  ...imageFields,
+});
+
+/** Returns a field that does not fit the others, and why. */
+function conflictIn(fields: ImageFields): readonly [field: string, message: string] | undefined {
+  const [name] = programLineOf(fields) ?? [];
+  if (fields.pages?.length && !(fields.ports ?? fields.httpsPorts))
+    return ['pages', 'pages needs ports'];
+  if (fields.stop && fields.sigterm) return ['sigterm', 'give either sigterm or stop'];
+  if (name === undefined) {
+    const unused = (['program', 'flags', 'defaults', 'sigterm'] as const).find(
+      (field) => Object.keys(fields[field] ?? {}).length > 0,
+    );
+    return unused && [unused, `${unused} needs start, loop or pages`];
+  }
+  const field =
+    (['program', 'entrypoint'] as const).find((one) => fields[one]?.length) ?? 'command';
+  if (!/^\S{0,200}\w$/.test(name))
+    return [field, `${field} must start with a program's name, as in [node, app.js]`];
+  if (/(^|\/)(ba|a)?sh$/.test(name))
+    return [field, 'a shell runs no rows: name the program that it starts under program'];
+  return undefined;
+}
+
+export function readDescription(place: Place): ImageDescription {
+  const kind = placeOf(place, 'apiVersion', 'kind');
+  if (kind !== place)
+    fail(kind, 'this is a manifest, not an image description: use kubectl apply -f');
+  const { image, ...common } = readFields(place);
+  if (image === undefined) fail(place, 'the field image is missing');
+  const tags = Object.entries(common.tags ?? { latest: {} });
+  if (tags.length === 0)
+    fail(placeOf(place, 'tags'), 'tags is empty: leave it out to allow every tag');
+  for (const [name, own] of tags) {
+    const conflict = conflictIn(fieldsOf(common, own));
+    if (conflict === undefined) continue;
+    const [field, message] = conflict;
+    fail(placeOf(field in own ? placeOf(placeOf(place, 'tags'), name) : place, field), message);
+  }
+  return { image, ...common };
+}
