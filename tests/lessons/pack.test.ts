@@ -72,6 +72,23 @@ describe('a pack', () => {
     expect(made.files[`${modules[0].lesson.requires[0]}/lesson.yaml`]).toBe('');
   });
 
+  it('carries an image description, and the check names the line of an invalid one', () => {
+    const check = (description) => {
+      const files = templateFiles('mine');
+      const own = {
+        ...files,
+        'images.yaml': description,
+        'web.yaml': files['web.yaml'].replace(/image: \S+/, 'image: teacher/web:1'),
+        'lesson.yaml': files['lesson.yaml'].replace('setup: {', "setup: {files: [images.yaml], run: ['standin -f images.yaml'], "),
+      };
+      const read = (path) => (own[path.replace('mine/', '')] ? bytesOf(own[path.replace('mine/', '')]) : undefined);
+      const { problems } = checkLesson(readerOfPack(createPack(read, ['mine'])), 'mine', quickGates);
+      return problems.map(({ cause }) => cause).join();
+    };
+    expect(check('image: teacher/web\nports: [80]\n')).toBe('');
+    expect(check('image: teacher/web\nprots: [80]\n')).toContain('images.yaml, line 2');
+  });
+
   const changed = (file, old, by) => {
     const path = `scale-web/${file}`;
     expect(pack.files[path]).toContain(old);
