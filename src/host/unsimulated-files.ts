@@ -3,6 +3,7 @@ import { type Files, normalizePath } from './files.ts';
 import type { Process } from './process.ts';
 import { unsimulatedMessage } from './unsimulated.ts';
 import { formatNote } from '../lib/notes/format.ts';
+import { standInLacksNote } from './runtime/stand-in/image-files.ts';
 
 /** A path that ends with a slash stands for a directory and everything in it. */
 const ofEveryLinux = `/etc/shadow /etc/mtab /dev/pts/ /dev/tty /proc/net/ /proc/sys/kernel/ /proc/sys/vm/
@@ -94,7 +95,7 @@ export function unsimulatedFileNote(process: FileViewer, path: string): string |
   const found = pathsOn(process)
     .split(/\s+/)
     .find((real) => real === at || (real.endsWith('/') && `${at}/`.startsWith(real)));
-  if (found === undefined) return undefined;
+  if (found === undefined) return standInLacksNote(process, at);
   const real = normalizePath(found);
   if (process.files.stat(real) === undefined) return unsimulatedMessage(real);
   // In any other directory that exists here, a missing file is probably a typing mistake.

@@ -46,6 +46,8 @@ export const corrections = {
   exampleComments: '1.1.0',
   /** The definition of Calico's Installation is too large for a client-side apply. */
   largeCalicoDefinition: '1.1.0',
+  /** A stand-in runs the commands, exec probes and hooks that it can, and answers on any port. */
+  standInCommands: '1.1.0',
   /** A package installs all of its programs, and Rocky Linux has httpd-tools. */
   packagePrograms: '1.1.0',
   /** A Deployment's `minReadySeconds: 0` reaches its existing ReplicaSet. */

@@ -25,6 +25,8 @@ import { noteUnsimulatedFile } from '../host/unsimulated-files.ts';
 import { maySignal } from '../host/privileges.ts';
 import { executeBit } from '../host/identity.ts';
 import { errnoMessage } from '../host/errno.ts';
+import { assumeDirectory, assumeInImage } from '../host/runtime/stand-in/image-files.ts';
+import { standInScopeOf } from '../host/runtime/stand-in/scope.ts';
 
 export type Builtin = (args: readonly string[], shell: Interpreter) => Coroutine<number>;
 
@@ -40,7 +42,7 @@ function* cd(words: readonly string[], shell: Interpreter): Coroutine<number> {
   const at = normalizePath(wanted, process.cwd);
   const entry = process.files.stat(at);
   const isRefused = process.files.isRefused(at, executeBit);
-  if (isRefused || entry?.type !== 'directory') {
+  if (isRefused || (entry?.type !== 'directory' && !assumeDirectory(standInScopeOf(process), at))) {
     const problem = errnoMessage(isRefused ? 'EACCES' : entry === undefined ? 'ENOENT' : 'ENOTDIR');
     shell.printError(
       shell.isBash ? `cd: ${wanted}: ${problem}` : `cd: can't cd to ${wanted}: ${problem}`,
@@ -125,6 +127,8 @@ function* source(args: readonly string[], shell: Interpreter): Coroutine<number>
   const text = shell.process.files.read(normalizePath(path, shell.process.cwd));
   // `source <(kubectl completion bash)` changes nothing: the console has its own completion.
   if (text === undefined) {
+    if (assumeInImage(standInScopeOf(shell.process), normalizePath(path, shell.process.cwd)))
+      return 0;
     const isRefused = shell.process.files.isRefused(normalizePath(path, shell.process.cwd));
     shell.printError(`${path}: ${errnoMessage(isRefused ? 'EACCES' : 'ENOENT')}`);
     if (!isRefused) noteUnsimulatedFile(shell.process, path);

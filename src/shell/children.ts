@@ -6,7 +6,7 @@ import { type Process, type Program, type Tty, take } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { expandAssigned, expandWords } from './expand.ts';
 import { ExpansionError } from './expansion-error.ts';
-import { argvFor, type FoundProgram, findProgram } from './find-program.ts';
+import { argvFor, type FoundProgram, findCommand } from './find-program.ts';
 import type { Interpreter } from './interpreter.ts';
 import { Jump } from './jump.ts';
 import { adviceForMissing } from './missing-programs.ts';
@@ -18,6 +18,9 @@ import { dashEcho, hasDashEcho } from './echo.ts';
 import { lastPrompts } from './last-prompt.ts';
 import { noteLimit } from '../host/limit-notes.ts';
 import { showNote } from '../host/not-simulated.ts';
+import { setStandInScope, standInScopeOf } from '../host/runtime/stand-in/scope.ts';
+import { standInLacksNote } from '../host/runtime/stand-in/image-files.ts';
+import { roleOf } from './stand-in-roles.ts';
 
 /** `… &`: starts a job and does not wait for it. */
 export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
@@ -95,7 +98,7 @@ function* startDirectly(
   const text = name?.length === 1 && name[0]?.type === 'text' ? name[0].text : undefined;
   if (text === undefined || shell.isInternal(text) || command.redirections.length > 0)
     return undefined;
-  const found = findProgram(process, state, text);
+  const found = findCommand(process, state, [text]);
   if (typeof found === 'string') return undefined;
   try {
     const words = yield* expandWords(command.words, shell.expansion);
@@ -104,7 +107,11 @@ function* startDirectly(
       assignments[variable] = yield* expandAssigned(value, shell.expansion);
     }
     shell.trace(words);
-    return launch(shell, found, { words, assignments, streams, tty: process.tty });
+    const role = roleOf(process, state, command);
+    // A stand-in also looks at the arguments.
+    const exact = role === undefined ? found : findCommand(process, state, words);
+    const invocation = { words, assignments, streams, tty: process.tty };
+    return launch(shell, typeof exact === 'string' ? found : exact, invocation, role);
   } catch (problem) {
     if (!(problem instanceof ExpansionError)) throw problem;
     // bash expands words in the child, so only that child fails and the rest of the job runs.
@@ -154,7 +161,7 @@ export function* runExternal(
   { words, assignments = {}, streams }: Pick<Invocation, 'words' | 'streams'> & Partial<Invocation>,
 ): Coroutine<number> {
   const name = words[0] as string;
-  const found = findProgram(shell.process, shell.state, name);
+  const found = findCommand(shell.process, shell.state, words);
   if (typeof found === 'string') return reportLookupError(shell, name, found, streams);
   const { tty, stdout } = shell.process;
   const own = { ...streams, stdout: sharedSink(streams.stdout) };
@@ -173,7 +180,7 @@ export function* runExternal(
 export function* replaceShell(shell: Interpreter, words: readonly string[]): Coroutine<number> {
   const { process, state, streams } = shell;
   const name = words[0] as string;
-  const found = findProgram(process, state, name);
+  const found = findCommand(process, state, words);
   if (typeof found === 'string') return reportLookupError(shell, name, found, streams);
   // An image's entry point script ends with another `exec`.
   const next = /^(ba)?sh$/.test(found.program.name) ? undefined : found.program.becomes?.(words);
@@ -204,7 +211,9 @@ function reportLookupError(
   shell.printError(`${name}: ${isUnknown ? 'command not found' : error}`, stderr);
   const isMissing = error === 'not found' || error === 'No such file or directory';
   const bare = name.replace(/^(\/usr)?\/s?bin\//, '');
-  const advice = isMissing ? adviceForMissing(shell.process, bare) : undefined;
+  const advice = isMissing
+    ? (standInLacksNote(shell.process, bare) ?? adviceForMissing(shell.process, bare))
+    : undefined;
   if (advice !== undefined) {
     noteLimit(shell.process, advice);
     stderr.write(`${advice}\n`);
@@ -221,16 +230,24 @@ interface Invocation {
   readonly tty: Tty | undefined;
 }
 
-function launch(shell: Interpreter, found: FoundProgram, invocation: Invocation): Process {
+function launch(
+  shell: Interpreter,
+  found: FoundProgram,
+  invocation: Invocation,
+  role = shell.state.standInRole,
+): Process {
   const { words, assignments, streams, tty } = invocation;
   const args = argvFor(found, words);
   const isDashEcho = words[0] === 'echo' && !shell.isBash && hasDashEcho(shell.process);
-  return spawn(
+  const child = spawn(
     shell,
     { program: isDashEcho ? dashEcho : found.program, args, assignments },
     streams,
     tty,
   );
+  const scope = standInScopeOf(shell.process);
+  if (scope && role) setStandInScope(child, { ...scope, role });
+  return child;
 }
 
 /** Like `ulimit -u`: stops a fork bomb before it uses up the browser's memory. */

@@ -8,12 +8,16 @@ import {
 } from '../host/index.ts';
 import type { ShellState } from './state.ts';
 import { unsimulatedProgram } from '../host/unsimulated.ts';
+import { standInScopeOf } from '../host/runtime/stand-in/scope.ts';
+import { replaceCommand } from '../host/runtime/stand-in/commands.ts';
 
 export interface FoundProgram {
   readonly program: Program;
   /** For a script, which `program` (sh) runs: the shell named in its `#!` line, and its options. */
   readonly interpreter?: readonly string[];
   readonly path: string;
+  /** The whole argv, if a stand-in has replaced the command. */
+  readonly args?: readonly string[];
 }
 
 /** The parts of a process that a command search uses. */
@@ -71,14 +75,28 @@ export function findProgram(
   return name.includes('/') ? 'No such file or directory' : 'not found';
 }
 
+/** Finds the program for a command that is about to run. A stand-in replaces those that it lacks. */
+export function findCommand(
+  process: Process,
+  state: ShellState,
+  words: readonly string[],
+): FoundProgram | string {
+  const [name = ''] = words;
+  const scope = standInScopeOf(process);
+  const replaced =
+    scope &&
+    replaceCommand({ ...scope, cwd: process.cwd, path: state.variables.get('PATH') }, words);
+  return replaced ? { ...replaced, path: name } : findProgram(process, state, name);
+}
+
 /** Returns the argv for a found program, which for a script starts with its interpreter. */
 export function argvFor(
-  { interpreter, path }: FoundProgram,
+  { interpreter, path, args }: FoundProgram,
   words: readonly string[],
 ): readonly string[] {
   const [name = '', ...rest] = words;
   return interpreter === undefined
-    ? words
+    ? (args ?? words)
     : [...interpreter, name.includes('/') ? name : path, ...rest];
 }
 

@@ -41,6 +41,7 @@ import { runCompound } from './compound.ts';
 import { builtinOptionError, builtinOptionNote } from './builtin-options.ts';
 import { noteLimit } from '../host/limit-notes.ts';
 import { noteBashSyntax } from './bash-syntax.ts';
+import { markRoles, roleOf } from './stand-in-roles.ts';
 
 /** The maximum nesting depth of function calls and of sourced files. */
 const maxDepth = 200;
@@ -128,6 +129,7 @@ export class Interpreter {
       this.state.status = 2;
       return 2;
     }
+    markRoles(this.process, script);
     let read = 0;
     for (const item of script) {
       const { to = 0 } = item;
@@ -225,8 +227,12 @@ export class Interpreter {
   }
 
   private *perform(command: Command): Coroutine<number> {
+    const { standInRole } = this.state;
     try {
-      if (command.type === 'simple') return yield* this.simple(command);
+      if (command.type === 'simple') {
+        this.state.standInRole = roleOf(this.process, this.state, command);
+        return yield* this.simple(command);
+      }
       if (command.type === 'function') {
         this.state.functions.set(command.name, command);
         return 0;
@@ -243,6 +249,8 @@ export class Interpreter {
       this.printError(problem.message);
       if (problem instanceof UnsetParameterError && !this.hasJobControl) throw new Jump('exit', 1);
       return 1;
+    } finally {
+      this.state.standInRole = standInRole;
     }
   }
 

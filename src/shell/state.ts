@@ -5,6 +5,7 @@ import { JobTable } from './job-table.ts';
 import { Traps } from './trap-table.ts';
 import { dynamicVariable, defaultVariable } from './special-variables.ts';
 import { optionLetters } from './option-names.ts';
+import type { Role } from '../host/runtime/stand-in/scope.ts';
 
 /** The shell's execution environment: variables, functions, options, jobs and traps. */
 export class ShellState {
@@ -29,6 +30,8 @@ export class ShellState {
   line = 1;
   /** The number of enclosing loops. */
   loops = 0;
+  /** In a stand-in, the role of the running command. */
+  standInRole: Role | undefined;
   /** The subshell nesting depth. */
   subshells = 0;
   /** The top-level shell process. `$$` and `$SECONDS` refer to it, also in subshells. */
@@ -77,6 +80,7 @@ export class ShellState {
     this.aliases.forEach((text, name) => copy.aliases.set(name, text));
     const { status, isBash, isInteractive, line, origin, secondsAhead, lastWords } = this;
     Object.assign(copy, { status, isBash, isInteractive, line, origin, secondsAhead, lastWords });
+    copy.standInRole = this.standInRole;
     copy.loops = this.loops;
     copy.subshells = this.subshells + 1;
     copy.isInCondition = this.isInCondition;

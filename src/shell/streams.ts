@@ -2,6 +2,9 @@ import { checkLimit, checkListLength } from '../kernel/limits.ts';
 import { errnoMessage } from '../host/errno.ts';
 import { Inbox, type Process, type OutputSink, normalizePath } from '../host/index.ts';
 import { nullSink } from '../host/process.ts';
+import { assumeDirectory } from '../host/runtime/stand-in/image-files.ts';
+import { parentOf } from '../host/files.ts';
+import { standInScopeOf } from '../host/runtime/stand-in/scope.ts';
 
 /** The open file descriptors of a command. */
 export interface Streams {
@@ -142,6 +145,7 @@ export function fileSink(
   const at = normalizePath(path, process.cwd);
   const stream = streamAt(process, process.files.follow(at), own);
   if (stream !== undefined) return sharedSink(stream);
+  assumeDirectory(standInScopeOf(process), parentOf(at));
   const old = process.files.read(at);
   const mode = old === undefined ? 0o666 & ~process.umask : undefined;
   const error = process.files.write(at, append ? (old ?? '') : '', mode);

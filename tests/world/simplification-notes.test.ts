@@ -287,6 +287,20 @@ const limits: readonly Row[] = [
   ],
 ];
 
+const standInJob = `standin jane/app:1; kubectl create job j --image=jane/app:1 -- sh -c 'migrate; exit 3'; sleep 20; kubectl get pods`;
+const probedStandIn = (name: string, command: string): string =>
+  `${apply('Pod', name, `spec: {containers: [{name: c, image: "jane/app:1", ports: [{containerPort: 80}], readinessProbe: {exec: {command: [${command}]}}}]}`)}sleep 25`;
+const standIns: readonly Row[] = [
+  ['standInSkipped', standInJob, 'Error'],
+  ['standInCompletes', 'kubectl create job plain --image=jane/app:1; sleep 9'],
+  ['standInServes', 'kubectl create deploy web --image=jane/app:1 --replicas=2 -- server; sleep 9'],
+  ['standInHandler', probedStandIn('a', 'check')],
+  ['standInHandlerFailed', probedStandIn('b', 'ls, /ready')],
+  ['none', 'kubectl exec deploy/web -- curl -s localhost:81', 'Stand-in for'],
+  ['standInPort', 'kubectl exec a -- curl -s localhost:81; sleep 1', 'Stand-in for'],
+  ['standInLacks', 'kubectl exec a -- node; sleep 1', 'not found'],
+];
+
 const onRocky: readonly Row[] = [
   ['none', 'ssh worker-1 sudo setenforce 0'],
   ['selinux', 'ssh worker-1 sudo setenforce 1'],
@@ -334,6 +348,8 @@ function boot(
 describe.each<[title: string, world: string, rows: readonly Row[], revision?: number]>([
   ['simplifications', 'three-nodes@latest', simplifications],
   ['limits', 'three-nodes@latest', limits],
+  ['stand-ins', 'three-nodes', standIns],
+  ['stand-ins in 1.0.0', 'three-nodes', [['none', standInJob, 'Completed']], revisions['1.0.0']],
   ['machines', 'bare-rocky', onRocky],
   ['upgrade', 'three-nodes@1.36', upgrade],
   ['a limit in 1.0.0', 'three-nodes', earlierLimit, revisions['1.1.0'] - 1],

@@ -27,6 +27,10 @@ interface TcpListener extends Listener {
   readonly accept: (connection: Connection) => ConnectionHandler;
 }
 
+interface FallbackListener extends TcpListener {
+  readonly except: readonly number[];
+}
+
 interface OpenUdp extends UdpSocket {
   readonly owner: Process;
   readonly received: (datagram: Datagram) => void;
@@ -54,6 +58,8 @@ export type ListeningReport = {
   readonly ports: readonly number[];
   /** Those that are open only on a loopback address. */
   readonly loopbackPorts: readonly number[];
+  /** Whether a stand-in also answers on other ports. */
+  readonly hasFallback?: boolean;
 };
 
 const firstEphemeral = 32_768;
@@ -80,6 +86,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   netem: Netem | undefined;
   readonly parameters = new Map<string, string>();
   private readonly listeners = new Map<number, TcpListener[]>();
+  private fallbacks: readonly FallbackListener[] = [];
   private readonly udp = new Map<number, OpenUdp>();
   private readonly probes = new Map<number, OpenProbe>();
   private readonly owned = new Map<Process, Set<{ close(): void }>>();
@@ -132,6 +139,7 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
   clear(): void {
     this.clearLinks();
     this.listeners.clear();
+    this.fallbacks = [];
     this.udp.clear();
     this.probes.clear();
     this.owned.clear();
@@ -167,13 +175,32 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     return listener;
   }
 
+  /** Accepts connections on the ports where nothing listens, until `owner` exits. Stand-ins do this. */
+  listenAsFallback(owner: Process, except: readonly number[], accept: TcpListener['accept']): void {
+    const close = (): void => {
+      this.fallbacks = this.fallbacks.filter((other) => other !== listener);
+      this.disown(owner, listener);
+      this.reportListening();
+    };
+    const listener: FallbackListener = { port: 0, ip: undefined, owner, except, accept, close };
+    this.fallbacks = [listener, ...this.fallbacks];
+    this.own(owner, listener);
+    this.reportListening();
+  }
+
   private reportListening(): void {
     if (this.isHost) return;
     const ports = [...this.listeners.keys()];
     const loopbackPorts = ports.filter((port) =>
       this.listeners.get(port)?.every(({ ip }) => ip?.startsWith('127.')),
     );
-    const report: ListeningReport = { type: 'listening', sandbox: this.name, ports, loopbackPorts };
+    const report: ListeningReport = {
+      type: 'listening',
+      sandbox: this.name,
+      ports,
+      loopbackPorts,
+      ...(this.fallbacks.length > 0 && { hasFallback: true }),
+    };
     this.stack.site.report(report);
   }
 
@@ -318,9 +345,10 @@ export class Namespace extends Links implements NetNamespace, RoutedNamespace {
     const key = `${syn.site}:${syn.from}`;
     const known = this.halfOpen.get(key);
     if (known !== undefined) return known.receive(syn);
-    const listener = this.listeners
-      .get(syn.dport)
-      ?.find(({ ip }) => ip === undefined || ip === syn.dst);
+    const bound = this.listeners.get(syn.dport);
+    const listener = bound
+      ? bound.find(({ ip }) => ip === undefined || ip === syn.dst)
+      : this.fallbacks.find(({ except }) => !except.includes(syn.dport));
     if (listener === undefined || !this.hasCapacity(listener)) return this.reset(syn);
     const local = { ip: syn.dst, port: syn.dport };
     const remote = { ip: syn.src, port: syn.sport };

@@ -110,7 +110,7 @@ export interface ContainerConfig {
   readonly labels: Readonly<Record<string, string>>;
   /** The PID namespace to join: another container's, the sandbox's, or `host`. */
   readonly pidNamespace?: string;
-  /** If the image is a stand-in, what it does instead of the command. */
+  /** If the image is a stand-in, the facts that it needs. */
   readonly standIn?: StandInPlan;
 }
 

@@ -5,7 +5,7 @@ import { Inbox } from '../inbox.ts';
 import { deniesWriting } from '../kernel-facts/apparmor.ts';
 import { cgroupRoot } from '../kernel-facts/cgroups.ts';
 import type { Machine } from '../machine.ts';
-import type { Process } from '../process.ts';
+import type { OutputSink, Process } from '../process.ts';
 import { CgroupFiles } from './cgroup-files.ts';
 import type { ContainerConfig } from './config.ts';
 import { type ContainerEffect, type containerMachine, containerChart } from './container-chart.ts';
@@ -17,7 +17,9 @@ import { mountProblem, sharedMemoryBytes } from './mounts.ts';
 import { ProcFiles } from './proc-files.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import type { Sandbox } from './sandbox.ts';
-import { standInExecutable } from './stand-ins.ts';
+import { findStandInMain, originOfMain } from './stand-in/commands.ts';
+import { StandInRun } from './stand-in/run.ts';
+import { type StandInScope, setStandInScope } from './stand-in/scope.ts';
 import { capabilitiesOf } from './capabilities.ts';
 import type { RuntimeRecords, SandboxRecord } from './namespaces.ts';
 import type { Tty } from '../terminal.ts';
@@ -281,14 +283,13 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
         : [...image.entrypoint, ...(config.args.length > 0 ? config.args : image.command)];
     const cwd = config.workingDir ?? image.workingDir;
     const { PATH = defaultPath } = this.env;
-    const standIn =
-      config.standIn && standInExecutable(image, args, config.standIn, config.hasStdin);
-    const found =
-      standIn ??
-      findExecutable(image.programs, this.port.machine.programs, this.files, args, PATH, cwd);
+    const stdout = this.log.sink('stdout');
+    const standIn = this.createStandInScope(args, stdout);
+    const found = standIn
+      ? findStandInMain({ ...standIn, cwd, path: PATH }, args)
+      : findExecutable(image.programs, this.port.machine.programs, this.files, args, PATH, cwd);
     if (typeof found === 'string') return this.failStart(found);
     this.startedAt = this.port.machine.site.clock;
-    const stdout = this.log.sink('stdout');
     const tty = this.port.standalone?.tty ?? { columns: 80, foreground: [], isAtPrompt: false };
     this.cpu.start(this.setUpMs);
     this.process = this.port.machine.spawn({
@@ -314,10 +315,24 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
       ...(config.hasTty ? { tty } : {}),
     });
     if (this.process.tty !== undefined) this.process.tty.foreground = [this.process];
+    setStandInScope(this.process, standIn);
     this.process.onExit(this.onExit);
     this.actor.send({ type: 'started' });
     noteResourceLimits(this.port.machine, this, sandbox.config.namespace);
     this.enforceMemory('start');
+    if (standIn?.run.plan.runsCommands && this.process.isRunning)
+      standIn.run.followOptions(this.process);
+  }
+
+  private createStandInScope(
+    args: readonly string[],
+    stdout: OutputSink,
+  ): StandInScope | undefined {
+    const { standIn: plan, hasStdin, workingDir } = this.config;
+    if (plan === undefined || this.image.standInFor === undefined) return undefined;
+    if (plan.runsCommands && workingDir !== undefined) this.files.makeDirectory(workingDir);
+    const run = new StandInRun(this.port.machine, this, plan, stdout);
+    return { run, origin: originOfMain(run, args, hasStdin), role: 'application' };
   }
 
   private readonly onExit = (process: Process): void => {

@@ -9,6 +9,15 @@ import { defaultPath } from '../login.ts';
 import { findExecutable } from './executables.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import { currentCommand } from '../command-tracer.ts';
+import {
+  type Origin,
+  type StandInScope,
+  setStandInScope,
+  standInScopeOf,
+} from './stand-in/scope.ts';
+import { findInStandIn } from './stand-in/commands.ts';
+import { summarize } from './stand-in/run.ts';
+import { showNote } from '../not-simulated.ts';
 
 /** A command to run in a running container. */
 export interface ExecOptions {
@@ -17,6 +26,8 @@ export interface ExecOptions {
   readonly stdout: OutputSink;
   readonly stderr: OutputSink;
   readonly limitNote?: LimitNote;
+  /** Set for a probe or hook, in which a stand-in skips the programs that it lacks. */
+  readonly origin?: Origin;
   /** The terminal that it is attached to. */
   readonly tty?: Tty;
   /** The settings that `docker exec` gives in place of the container's. */
@@ -35,7 +46,7 @@ const runcExecMs = 40;
 export function startExec<S extends ContainerSandbox>(
   machine: Machine,
   container: Container<S>,
-  { command, stdin, stdout, stderr, tty, overrides, limitNote }: ExecOptions,
+  { command, stdin, stdout, stderr, tty, overrides, limitNote, origin }: ExecOptions,
 ): RuntimeResult<Process> {
   const { config, files, image, sandbox } = container;
   const { env, identity } = overrides ?? container;
@@ -44,15 +55,26 @@ export function startExec<S extends ContainerSandbox>(
     return failure('Unknown', `container is in ${state} state`);
   }
   const cwd = overrides?.cwd ?? config.workingDir ?? image.workingDir;
-  const found = findExecutable(
-    image.programs,
-    machine.programs,
-    files,
-    command,
-    env['PATH'] ?? defaultPath,
-    cwd,
-  );
+  const run = container.process && standInScopeOf(container.process)?.run;
+  const scope: StandInScope | undefined = run?.plan.runsCommands
+    ? { run, origin: origin ?? { kind: 'user' }, role: 'step' }
+    : undefined;
+  const found = scope
+    ? findInStandIn({ ...scope, cwd, path: env['PATH'] }, command)
+    : findExecutable(
+        image.programs,
+        machine.programs,
+        files,
+        command,
+        env['PATH'] ?? defaultPath,
+        cwd,
+      );
   if (typeof found === 'string') {
+    if (run !== undefined && origin === undefined && /not found|no such file/.test(found))
+      showNote(machine, 'standInLacks', {
+        image: run.shortName,
+        name: summarize(command.slice(0, 1)),
+      });
     return failure(
       'Unknown',
       'failed to exec in container: failed to start exec ' +
@@ -60,28 +82,28 @@ export function startExec<S extends ContainerSandbox>(
         `exec failed: unable to start container process: ${found}: unknown`,
     );
   }
-  return success(
-    machine.spawn({
-      ...found,
-      setUpMs: runcExecMs,
-      command: currentCommand(),
-      env: tty === undefined ? env : withTerminal(env),
-      cwd,
-      user: overrides?.user ?? config.user ?? (image.user === '' ? 'root' : image.user),
-      identity,
-      files,
-      programs: image.programs,
-      net: sandbox.net ?? machine.net,
-      ...(stdin === undefined ? {} : { stdin }),
-      stdout,
-      stderr,
-      limitNote,
-      container: container.id,
-      cgroup: container,
-      ...(config.pidNamespace === undefined ? {} : { pidNamespace: config.pidNamespace }),
-      ...(tty === undefined ? {} : { tty }),
-    }),
-  );
+  const process = machine.spawn({
+    ...found,
+    setUpMs: runcExecMs,
+    command: currentCommand(),
+    env: tty === undefined ? env : withTerminal(env),
+    cwd,
+    user: overrides?.user ?? config.user ?? (image.user === '' ? 'root' : image.user),
+    identity,
+    files,
+    programs: image.programs,
+    net: sandbox.net ?? machine.net,
+    ...(stdin === undefined ? {} : { stdin }),
+    stdout,
+    stderr,
+    limitNote,
+    container: container.id,
+    cgroup: container,
+    ...(config.pidNamespace === undefined ? {} : { pidNamespace: config.pidNamespace }),
+    ...(tty === undefined ? {} : { tty }),
+  });
+  setStandInScope(process, scope);
+  return success(process);
 }
 
 /** Adds TERM. runc keeps HOME last. */

@@ -1,10 +1,7 @@
 /** Stand-ins: images that the learner has asked to replace those that cannot be pulled. */
 import type { Machine } from '../machine.ts';
 import { showNote } from '../not-simulated.ts';
-import type { Process } from '../process.ts';
-import type { Daemon } from '../program.ts';
 import { classifyImage, localImagePrefix } from './classify-image.ts';
-import type { Executable } from './executables.ts';
 import type { Image } from './image.ts';
 import type { ImageStore } from './image-store.ts';
 import { publishedOf } from './published.ts';
@@ -132,60 +129,29 @@ export function findStandIn(machine: Machine, reference: ImageReference): Image 
   return publishedOf(machine)?.registry.makeStandIn?.(reference);
 }
 
-/** The path of the program that a stand-in runs instead of its container's command. */
+/** The path of the program that a stand-in runs in place of those that it lacks. */
 export const standInPath = '/stand-in';
 
 /** The facts about a container that its stand-in needs. The kubelet reads them from the Pod. */
 export interface StandInPlan {
+  /** Whether it runs the commands, probes and hooks that it can. Otherwise it replaces them whole. */
+  readonly runsCommands: boolean;
+  /** Whether the command starts with a program, instead of arguments for the real entry point. */
+  readonly hasEntrypoint: boolean;
+  /** The ports that it leaves to other programs. It answers on every other one that is free. */
+  readonly foreignPorts: readonly number[] | 'all';
   /** Whether it exits with code 0, as an init container does, instead of serving. */
   readonly completes: boolean;
   readonly tcpPorts: readonly number[];
   readonly udpPorts: readonly number[];
   /** Whether it may listen on common ports if it has no others. No other container can want them. */
   readonly mayGuessPorts: boolean;
-  /** The command that it does not run, before variables are expanded. */
+  /** The container's command, before variables are expanded. */
   readonly command: readonly string[];
   /** The variables whose values come from a Secret. */
   readonly secretVariables: readonly string[];
   /** Labelled lines for its page, such as the Pod's name. */
   readonly facts: readonly (readonly [label: string, value: string])[];
-}
-
-/** The state of a stand-in's main process. */
-export interface StandInRun {
-  /** The full name of the image that it replaces. */
-  readonly image: string;
-  readonly plan: StandInPlan;
-  /** Whether its start delay is over. */
-  isStarted: boolean;
-  isNotReady: boolean;
-}
-
-export const standInRuns = new WeakMap<Process, StandInRun>();
-
-/**
- * Returns the stand-in program in place of a container's command. Returns undefined if the image is
- * no stand-in, and for an interactive shell, which runs as usual.
- */
-export function standInExecutable(
-  image: Image,
-  args: readonly string[],
-  plan: StandInPlan,
-  hasStdin: boolean,
-): Executable | undefined {
-  const { standInFor, programs } = image;
-  const program = programs[standInPath];
-  const isShell = hasStdin && args.length === 1 && /^(\/bin\/)?(ba|a)?sh$/.test(args[0] ?? '');
-  if (standInFor === undefined || program?.start === undefined || isShell) return undefined;
-  const { start } = program;
-  const startRun = (process: Process): Daemon => {
-    standInRuns.set(process, { image: standInFor, plan, isStarted: false, isNotReady: false });
-    return start(process);
-  };
-  return {
-    program: { ...program, start: startRun },
-    args: args[0] === standInPath ? args : [standInPath, ...args],
-  };
 }
 
 /** Deletes an image from a store when a stand-in, a description or a build gives its name another meaning. */

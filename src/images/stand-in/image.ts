@@ -2,15 +2,16 @@
  * The stand-in image, which takes the name of an image that cannot be pulled.
  *
  * Simplified (Container images): `standin IMAGE` replaces an image that Kubarium does not have. A
- * stand-in does not run the container's command, its exec probes or its postStart command. It
- * listens on the Pod's ports, and answers every HTTP request with a page about itself.
+ * stand-in runs the manifest's shell commands, and treats each program that it lacks as successful.
+ * In place of the application, it answers HTTP requests on any port with a page about itself.
  */
 import { executable } from '../../host/index.ts';
 import { type Image, noTag } from '../../host/runtime/image.ts';
 import { type ImageReference, fullNameOf } from '../../host/runtime/reference.ts';
 import { standInPath } from '../../host/runtime/stand-ins.ts';
 import { type ImagePrograms, imagesOf } from '../define-image.ts';
-import { idleMemoryBytes, standInProgram } from './program.ts';
+import { standInProgram } from './program.ts';
+import { idleMemoryBytes } from '../../host/runtime/stand-in/run.ts';
 
 /** Builds the stand-in for a reference. One with a digest gets that digest, and no tag. */
 export function standInImage(reference: ImageReference, shared: ImagePrograms): Image {

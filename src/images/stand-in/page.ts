@@ -4,7 +4,7 @@
  */
 import type { Process } from '../../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
-import type { StandInRun } from '../../host/runtime/stand-ins.ts';
+import type { StandInRun } from '../../host/runtime/stand-in/run.ts';
 import { escapeHtml } from '../http-server.ts';
 
 const maxValueLength = 200;

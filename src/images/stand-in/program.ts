@@ -1,114 +1,108 @@
-/** The main process of a stand-in. It follows the options that `standin` publishes for its image. */
-import { type Daemon, type Process, type Program, type Signal } from '../../host/index.ts';
-import {
-  type StandInOptions,
-  type StandInRun,
-  onStandInOptions,
-  standInOptionsOf,
-  standInRuns,
-} from '../../host/runtime/stand-ins.ts';
-import type { TimerHandle } from '../../kernel/index.ts';
+/** The program that takes the place of each one that a stand-in lacks. */
+import type { Daemon, Process, Program, Signal } from '../../host/index.ts';
+import { reportSkipped } from '../../host/runtime/stand-in/commands.ts';
+import { type StandInRun, summarize } from '../../host/runtime/stand-in/run.ts';
+import { type StandInScope, standInScopeOf } from '../../host/runtime/stand-in/scope.ts';
+import { standInPath } from '../../host/runtime/stand-ins.ts';
+import { showNote } from '../../host/not-simulated.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
-import { slashTime } from '../log-times.ts';
-import { listenOnPorts } from './server.ts';
+import { listenOnOtherPorts, listenOnPorts } from './server.ts';
 
-export const idleMemoryBytes = 1_000_000;
-/** The time that a stand-in takes to complete, as an init container or in a Job. */
+/** The time that a missing program takes to complete, except in a probe or hook. */
 const workMs = 1_000;
 
-type StandInEvent = { readonly type: 'started' | 'completed' | 'crashed' };
+type ApplicationEvent = { readonly type: 'started' | 'completed' };
 
-class StandIn implements Daemon {
+/** Whether a task must not complete, because `--crash` will end it. */
+const awaitsCrash = ({ plan, options }: StandInRun): boolean =>
+  plan.completes && options.crashAfterMs !== undefined;
+
+/** Serves on the container's ports, or completes its task. */
+class Application implements Daemon {
   private readonly process: Process;
   private readonly run: StandInRun;
-  private readonly unsubscribe: (() => void) | undefined;
-  private options: StandInOptions = {};
-  private crashTimer: TimerHandle | undefined;
 
   constructor(process: Process, run: StandInRun) {
     this.process = process;
     this.run = run;
-    const { machine } = process;
-    const { image, plan } = run;
-    this.log(`This is a stand-in for ${image}. The real application does not run.`);
-    if (plan.command.length > 0) this.log(`Not running the command: ${summarize(plan.command)}`);
-    const options = standInOptionsOf(machine, image) ?? {};
-    const { startDelayMs = 0 } = options;
+    this.announce();
+    const { startDelayMs = 0 } = run.options;
     if (startDelayMs > 0) this.log(`Starting in ${formatGoDuration(startDelayMs)} (--start-delay)`);
-    process.after(startDelayMs, { type: 'started' } satisfies StandInEvent);
-    this.apply(options);
-    // A container of a removed stand-in keeps its last options.
-    if (process.isRunning)
-      this.unsubscribe = onStandInOptions(machine, image, (changed) => this.apply(changed));
+    process.after(startDelayMs, { type: 'started' } satisfies ApplicationEvent);
+    if (!run.plan.runsCommands) run.followOptions(process);
   }
 
-  receive({ type }: StandInEvent): void {
+  receive({ type }: ApplicationEvent): void {
     const { process, run } = this;
-    if (type === 'crashed') return this.exit(1, 'Crashing with exit code 1 (--crash)');
-    if (type === 'completed') {
-      if (this.crashTimer === undefined) this.exit(0, 'Completed');
-      else process.after(workMs, { type } satisfies StandInEvent);
-      return;
-    }
-    run.isStarted = true;
-    if (run.plan.completes) process.after(workMs, { type: 'completed' } satisfies StandInEvent);
-    else listenOnPorts(process, run, this.options.ports ?? [], this.log);
+    if (type === 'completed' && !awaitsCrash(run)) return this.exit('Completed');
+    run.application = process;
+    if (run.plan.completes) process.after(workMs, { type: 'completed' } satisfies ApplicationEvent);
+    else listenOnPorts(process, run, this.log);
   }
 
   signal(signal: Signal): boolean {
     if (signal !== 'SIGTERM' && signal !== 'SIGINT' && signal !== 'SIGQUIT') return false;
-    this.exit(0, `Stopping on ${signal}`);
+    this.exit(`Stopping on ${signal}`);
     return true;
   }
 
-  ended(): void {
-    this.unsubscribe?.();
-  }
-
-  private apply(options: StandInOptions): void {
+  private announce(): void {
     const { process, run } = this;
-    const { crashAfterMs, isNotReady = false, memoryBytes } = options;
-    const before = this.options;
-    this.options = options;
-    if (this.crashTimer !== undefined) process.cancel(this.crashTimer);
-    this.crashTimer =
-      crashAfterMs === undefined
-        ? undefined
-        : process.after(Math.max(0, process.startedAt + crashAfterMs - process.site.now), {
-            type: 'crashed',
-          } satisfies StandInEvent);
-    if (isNotReady !== run.isNotReady)
-      this.log(isNotReady ? 'Failing readiness probes (--not-ready)' : 'Passing readiness probes');
-    run.isNotReady = isNotReady;
-    if (memoryBytes === before.memoryBytes) return;
-    const bytes = memoryBytes ?? idleMemoryBytes;
-    this.log(`Using ${bytes} bytes of memory${memoryBytes === undefined ? '' : ' (--memory)'}`);
-    process.cgroup?.memory.use(process, bytes);
+    const { plan, shortName: image } = run;
+    const { name } = process.program;
+    // A script's arguments are left out, since they may hold the values of Secrets.
+    const isWhole = process.args[0] === standInPath || name === plan.command[0];
+    const command = summarize(isWhole ? plan.command : [name]);
+    const line = `Not running the command: ${command}`;
+    run.introduce();
+    if (command === '') {
+      if (plan.runsCommands && plan.completes) showNote(process, 'standInCompletes', { image });
+    } else if (!plan.runsCommands) run.log(line);
+    else run.report(line, plan.completes ? 'standInSkipped' : 'standInServes', { image, command });
   }
 
-  private exit(code: number, message: string): void {
+  private exit(message: string): void {
     this.log(message);
-    this.process.end(code);
+    this.process.end(0);
   }
 
+  /** Follows a server's redirections. The output of a task is data, so it stays empty. */
   private readonly log = (text: string): void =>
-    this.process.print(`${slashTime(this.process.site.clock)} [stand-in] ${text}\n`);
+    this.run.log(text, this.run.plan.completes ? undefined : this.process.stdout);
 }
 
-/** Returns a command as one line of at most 200 characters. */
-function summarize(command: readonly string[]): string {
-  const line = command.join(' ').replace(/\s+/g, ' ').trim();
-  return line.length > 200 ? `${line.slice(0, 197)}...` : line;
+/** Exits with code 0 and without output, so that the script, probe or hook continues. */
+function skip(process: Process, scope: StandInScope): Daemon {
+  const { run, origin, role } = scope;
+  const { isPipe, file } = process.stdout;
+  const isMain = origin.kind === 'command';
+  reportSkipped(scope, process.program.name);
+  if (role === 'captured' || isPipe === true || file !== undefined) origin.lacksOutput = true;
+  const launches = isMain && role === 'launcher' && !run.plan.completes;
+  process.after(isMain ? Math.max(workMs, launches ? run.startsAt - process.site.now : 0) : 1, {});
+  return {
+    receive() {
+      if (isMain && awaitsCrash(run)) return void process.after(workMs, {});
+      if (launches && run.main !== undefined && run.application === undefined) {
+        run.application = run.main;
+        listenOnOtherPorts(run.main, run, (text) => run.log(text));
+      }
+      process.end(0);
+    },
+  };
 }
 
 export const standInProgram: Program = {
   name: 'stand-in',
   onSigterm: 'handler',
   start(process) {
-    const run = standInRuns.get(process);
-    if (run !== undefined) return new StandIn(process, run);
-    process.printError('stand-in: this program runs only as the main process of a container\n');
-    process.end(1);
-    return {};
+    const scope = standInScopeOf(process);
+    if (scope === undefined || scope.origin.kind === 'user') {
+      process.printError('stand-in: this program runs only as the main process of a container\n');
+      process.end(1);
+      return {};
+    }
+    const isApplication = scope.origin.kind === 'command' && scope.role === 'application';
+    return isApplication ? new Application(process, scope.run) : skip(process, scope);
   },
 };

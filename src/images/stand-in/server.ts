@@ -2,10 +2,11 @@
 import type { ConnectionHandler, Process } from '../../host/index.ts';
 import { answerHealthCheck, grpcPreface } from '../../host/net/grpc.ts';
 import { type HttpRequest, httpResponse, responseFor } from '../../host/net/http.ts';
-import type { StandInRun } from '../../host/runtime/stand-ins.ts';
+import type { StandInRun } from '../../host/runtime/stand-in/run.ts';
 import { fromTlsRequest, toTlsResponse } from '../../k8s/client/tls-port.ts';
 import { httpConnection } from '../http-server.ts';
 import { standInPage } from './page.ts';
+import { Namespace } from '../../host/net/namespace.ts';
 
 type Log = (text: string) => void;
 
@@ -15,15 +16,10 @@ function guessPorts({ env }: Process): readonly number[] {
   return [80, 8080, ...(Number.isInteger(port) && port > 0 && port < 65_536 ? [port] : [])];
 }
 
-/** Listens on the plan's ports and on `more`. A port that is in use is left to its owner. */
-export function listenOnPorts(
-  process: Process,
-  run: StandInRun,
-  more: readonly number[],
-  log: Log,
-): void {
+/** Listens on the plan's ports and on those of `--port`. A port that is in use is left to its owner. */
+export function listenOnPorts(process: Process, run: StandInRun, log: Log): void {
   const { tcpPorts, udpPorts, mayGuessPorts } = run.plan;
-  const named = [...tcpPorts, ...more];
+  const named = [...tcpPorts, ...(run.options.ports ?? [])];
   const isGuessing = mayGuessPorts && named.length + udpPorts.length === 0;
   const report = (isOpen: boolean, port: string) =>
     log(isOpen ? `Listening on port ${port}` : `Port ${port} is in use by another process`);
@@ -37,6 +33,23 @@ export function listenOnPorts(
     });
     report(socket !== undefined, `${port}/UDP`);
   }
+  listenOnOtherPorts(process, run, log);
+}
+
+/** Answers on every free TCP port, with a warning if the container names other ports. */
+export function listenOnOtherPorts(process: Process, run: StandInRun, log: Log): void {
+  const { runsCommands, foreignPorts, tcpPorts } = run.plan;
+  if (!runsCommands || foreignPorts === 'all' || !(process.net instanceof Namespace)) return;
+  const named = [...new Set([...tcpPorts, ...(run.options.ports ?? [])])];
+  process.net.listenAsFallback(process, foreignPorts, ({ local: { port } }) => {
+    if (named.length > 0 && !named.includes(port))
+      run.report(`Answering on port ${port}, which the container does not declare`, 'standInPort', {
+        image: run.shortName,
+        port: String(port),
+        declared: named.join(', '),
+      });
+    return connection(process, run, log);
+  });
 }
 
 function connection(process: Process, run: StandInRun, log: Log): ConnectionHandler {

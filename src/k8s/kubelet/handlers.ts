@@ -14,6 +14,7 @@ import { fromTls, overTls, plainHttpResponseError } from '../client/tls-port.ts'
 import { grpcPreface, isServing } from '../../host/net/grpc.ts';
 import { minorOf } from '../../lib/kubernetes/releases.ts';
 import { resolveUrl } from '../../lib/web/resolve-url.ts';
+import { excuseStandInFailure } from '../../host/runtime/stand-in/handlers.ts';
 
 export interface ExecResult {
   readonly code: number;
@@ -42,6 +43,8 @@ export function* execIn(
     const { namespace, name } = container.sandbox.config;
     const outcome = kubelet.runtime.exec(container.id, {
       command,
+      // Only probes have a timeout.
+      origin: { kind: timeoutMs === undefined ? 'hook' : 'probe' },
       stdout: sink,
       stderr: sink,
       limitNote: (message) => ['handlerLimit', { pod: `${namespace}/${name}`, message }],
@@ -68,7 +71,9 @@ export function* execIn(
       const problem = isLate
         ? `command timed out: "${command.join(' ')}" timed out after ${(timeoutMs ?? 0) / 1000}s`
         : undefined;
-      done({ code: process.exitCode ?? 0, output, problem });
+      const { exitCode = 0 } = process;
+      const isExcused = exitCode !== 0 && excuseStandInFailure(process, command);
+      done({ code: isExcused ? 0 : exitCode, output, problem });
     });
   });
 }

@@ -13,6 +13,9 @@ import type { NodeContext } from './context.ts';
 import { execIn, httpGet, portOf } from './handlers.ts';
 import { plainHttpResponseError } from '../client/tls-port.ts';
 
+/** The time for a stand-in to open its ports. Only `--start-delay` makes it too slow for a hook. */
+const standInStartMs = 1_000;
+
 /** Runs a hook. Returns an error message, or undefined on success. */
 export function* runHook(
   kubelet: NodeContext,
@@ -21,9 +24,10 @@ export function* runHook(
   spec: ContainerSpec,
   hook: LifecycleHandler,
 ): Coroutine<string | undefined> {
-  // A stand-in lacks the application that a hook prepares or stops. A preStop delay still works.
-  const isStandIn = container.config.standIn !== undefined;
-  if (isStandIn && hook !== spec.lifecycle?.preStop && hook.sleep === undefined) return undefined;
+  // Even a stand-in that runs no commands keeps a preStop delay.
+  const ignoresHooks = container.config.standIn?.runsCommands === false;
+  if (ignoresHooks && hook !== spec.lifecycle?.preStop && hook.sleep === undefined)
+    return undefined;
   if (hook.exec !== undefined) {
     const { code, output, problem } = yield* execIn(
       kubelet,
@@ -31,7 +35,7 @@ export function* runHook(
       hook.exec.command ?? [],
       undefined,
     );
-    if (isStandIn || (problem === undefined && code === 0)) return undefined;
+    if (ignoresHooks || (problem === undefined && code === 0)) return undefined;
     const what =
       problem ?? `command '${(hook.exec.command ?? []).join(' ')}' exited with ${code}: ${output}`;
     return (
@@ -46,6 +50,8 @@ export function* runHook(
     const host = hook.httpGet.host || ip;
     const ask = (action: HTTPGetAction) =>
       httpGet(kubelet, action, host, port, 60_000, 'lifecycle');
+    if (container.config.standIn !== undefined && hook === spec.lifecycle?.postStart)
+      yield* kubelet.timers.sleep(standInStartMs, `postStart hook ${spec.name}`);
     let answer = yield* ask(hook.httpGet);
     // Hooks used to ignore HTTPS, so fall back to HTTP to keep old manifests working.
     if (answer.error?.endsWith(plainHttpResponseError))

@@ -12,10 +12,11 @@ import {
   isStandInController,
   isStandInKeyFor,
   standInOptionsOf,
-  standInRuns,
 } from '../../host/runtime/stand-ins.ts';
 import type { NodeContext } from './context.ts';
 import { portOf } from './handlers.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
+import { standInScopeOf } from '../../host/runtime/stand-in/scope.ts';
 
 /** The user of a stand-in that must not run as root, if the Pod names no user. */
 const nonRootUser = '65532';
@@ -60,7 +61,7 @@ function completes({ metadata, spec: podSpec }: Pod, spec: ContainerSpec): boole
 
 /** Returns the settings that a stand-in's container needs in addition to the usual ones. */
 export function standInConfig(
-  { machine }: NodeContext,
+  { machine, runtime }: NodeContext,
   pod: Pod,
   spec: ContainerSpec,
   secretVariables: ReadonlySet<string>,
@@ -85,6 +86,13 @@ export function standInConfig(
   return {
     ...(runAsNonRoot === true && runAsUser === undefined ? { user: nonRootUser } : {}),
     standIn: {
+      // A downloaded controller's scripts and probes wait for work that its stand-in never does.
+      runsCommands:
+        hasCorrection(machine.revision, 'standInCommands') &&
+        !isStandInController(machine, spec.image),
+      hasEntrypoint:
+        (spec.command?.[0] ?? runtime.findImage(spec.image ?? '')?.entrypoint[0]) !== undefined,
+      foreignPorts: hostNetwork ? 'all' : [...theirs, ...others.flatMap(probedPorts)],
       completes: completes(pod, spec),
       tcpPorts: [...ownPorts('TCP'), ...probedPorts(spec).filter((port) => !theirs.includes(port))],
       udpPorts: ownPorts('UDP'),
@@ -102,19 +110,19 @@ export function standInConfig(
 }
 
 /**
- * Returns the result of a stand-in's probe, unless the probe should run as usual. A stand-in has
- * none of the programs that exec probes run, and one port may serve both readiness and liveness.
+ * Returns the result of a stand-in's probe, unless the probe should run as usual. One port may
+ * serve both readiness and liveness.
  */
 export function standInProbeResult(
   { process }: Container,
   isReadiness: boolean,
   isExec: boolean,
 ): { readonly isSuccess: boolean; readonly output: string } | undefined {
-  const run = process && standInRuns.get(process);
-  if (run === undefined) return undefined;
-  if (isReadiness && run.isNotReady)
+  const run = process && standInScopeOf(process)?.run;
+  if (run?.main === undefined) return undefined;
+  if (isReadiness && run.options.isNotReady)
     return { isSuccess: false, output: 'the stand-in is not ready (standin --not-ready)' };
-  if (!isExec) return undefined;
+  if (!isExec || (run.plan.runsCommands && run.isStarted)) return undefined;
   return { isSuccess: run.isStarted, output: run.isStarted ? '' : 'the stand-in is starting' };
 }
 

@@ -110,6 +110,22 @@ const causeNotes = {
   automaticStandIn:
     'Kubarium does not have the image {image}, so a stand-in takes its place. The real program does not run.',
   missingMount: 'the mounted path {path} is missing. {reason}',
+  standInSkipped:
+    'the stand-in for {image} did not run "{command}", and treats it as successful. With the real image, it may fail.',
+  standInServes:
+    'the stand-in for {image} serves a test page in place of "{command}". It cannot check that the real image can run this command.',
+  standInCompletes:
+    "the stand-in for {image} completes without doing the image's work. The real program may fail.",
+  standInHandler:
+    'the stand-in for {image} cannot check "{command}" in a probe or hook, and treats it as successful.',
+  standInHandlerFailed:
+    'the probe or hook "{command}" failed in the stand-in for {image}. If it needs a file that the real image has or writes, create that with kubectl exec.',
+  standInPath:
+    'the stand-in for {image} assumes that the real image has {path}, and continues as if that were empty.',
+  standInLacks:
+    'this stand-in lacks {name}. The programs and files of the real {image} are not simulated.',
+  standInPort:
+    'the stand-in for {image} answered on port {port}, but its container names only {declared}. The real program would probably refuse the connection: check the targetPort or the forwarded port.',
   dockerSocket:
     "{path} is mounted, but a container cannot use Docker's API here. Run docker outside the container.",
   missingFile: '{url} is not built in. {advice}',

@@ -21,9 +21,9 @@ export const optionSpec: OptionSpec = {
 
 export const help = `Runs a stand-in in place of an image that Kubarium does not have.
 
-A stand-in ignores the container's command, listens on the Pod's ports, passes its
-probes, and serves a page about itself. As an init container or in a Job, it exits
-with code 0. The real application does not run.
+A stand-in runs the shell commands of a container, its probes and its hooks. It skips
+each program that it lacks, and says so. In place of the application, it serves a page
+about itself on any port, or exits with code 0 in an init container or a Job.
 
 Usage:
   standin [OPTION]... IMAGE...   Create stand-ins, or replace their options

@@ -15,7 +15,7 @@ import {
   type ParsedArgs,
   notSimulatedError,
 } from '../command.ts';
-import { argvFor, findProgram } from '../find-program.ts';
+import { argvFor, findCommand } from '../find-program.ts';
 import { ShellState } from '../state.ts';
 import { errnoMessage, fileSink, inboxOf } from '../streams.ts';
 import { accountId } from './accounts.ts';
@@ -307,7 +307,7 @@ const nohup = command(
   { simulated: '', stopsAtOperand: true },
   function* (process, { operands: [name, ...rest] }) {
     if (name === undefined) return failWith(process, 'missing operand', 125);
-    const found = findProgram(process, new ShellState(process.env, []), name);
+    const found = findCommand(process, new ShellState(process.env, []), [name, ...rest]);
     if (typeof found === 'string') {
       return failWith(process, `failed to run command '${name}': ${errnoMessage('ENOENT')}`, 127);
     }

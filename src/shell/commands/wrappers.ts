@@ -19,7 +19,7 @@ import {
   readOperand,
   notSimulatedError,
 } from '../command.ts';
-import { argvFor, findProgram } from '../find-program.ts';
+import { argvFor, findCommand } from '../find-program.ts';
 import { adviceForMissing } from '../missing-programs.ts';
 import { invalidNumberError } from '../numbers.ts';
 import { ShellState } from '../state.ts';
@@ -79,7 +79,7 @@ function reportMissing(process: Process, name: string): number {
 /** Replaces the process's program with another command. Returns only if that is missing. */
 export function* execCommand(process: Process, args: readonly string[]): Coroutine<number> {
   const [name = ''] = args;
-  const found = findProgram(process, new ShellState(process.env, []), name);
+  const found = findCommand(process, new ShellState(process.env, []), args);
   if (typeof found === 'string') return reportMissing(process, name);
   return yield* process.exec({ program: found.program, args: argvFor(found, args) });
 }
@@ -106,7 +106,7 @@ export function* runCommand(
   } = {},
 ): Coroutine<number | 'timeout'> {
   const [name = ''] = args;
-  const found = findProgram(process, new ShellState(process.env, []), name);
+  const found = findCommand(process, new ShellState(process.env, []), args);
   if (typeof found === 'string') return reportMissing(process, name);
   const stdout = options.collector ?? sharedSink(process.stdout);
   const child = process.machine.spawn({

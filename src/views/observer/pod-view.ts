@@ -16,6 +16,8 @@ export interface RuntimeFacts {
   /** The sandbox's open TCP ports. */
   listening?: readonly number[];
   loopbackPorts?: readonly number[];
+  /** Whether a stand-in also answers on other ports. */
+  hasFallback?: boolean;
   readonly containers: Map<string, ContainerFacts>;
 }
 

@@ -29,11 +29,12 @@ export class RuntimeObserver {
   }
 
   /** Records a sandbox's open ports. Returns the uids of the Pods that changed. */
-  listen({ sandbox, ports, loopbackPorts }: ListeningReport): string[] {
+  listen({ sandbox, ports, loopbackPorts, hasFallback = false }: ListeningReport): string[] {
     const uid = this.podIn(sandbox) ?? '';
     const facts = this.pods.get(uid);
     if (facts === undefined) return [];
     facts.listening = ports;
+    facts.hasFallback = hasFallback;
     facts.loopbackPorts = loopbackPorts;
     return [uid];
   }

@@ -17,7 +17,7 @@ export const messages = {
     `${object} does not work, and Kubarium does not know the cause.${message && ` Kubernetes reports: ${message}`}`,
   others: (count: number): string => `${count} more ${count === 1 ? 'problem' : 'problems'}`,
   standIn:
-    'If the name is right, a stand-in can take the place of the image. It passes the probes and serves a test page, but does not run the application.',
+    'If the name is right, a stand-in can take the place of the image. It runs shell commands and serves a test page, but does not run the application.',
   workaround: 'To continue, you can run:',
   hintsUsed: (count: number): string => `You used ${count} ${count === 1 ? 'hint' : 'hints'}.`,
 };

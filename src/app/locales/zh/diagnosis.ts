@@ -17,7 +17,7 @@ export const messages: typeof english = {
     `${object} 没有正常工作，Kubarium 不知道原因。${message && `Kubernetes 报告：${message}`}`,
   others: (count) => `还有 ${count} 个问题`,
   standIn:
-    '如果镜像名没有写错，可以改用替身镜像。它能通过探针检查并提供一个测试页面，但不会运行真正的应用。',
+    '如果镜像名没有写错，可以改用替身镜像。它能运行 shell 命令并提供一个测试页面，但不会运行真正的应用。',
   workaround: '可以运行这条命令来继续：',
   hintsUsed: (count) => `你用了 ${count} 次提示。`,
 };

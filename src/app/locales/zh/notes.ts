@@ -91,6 +91,18 @@ export const messages: typeof english = {
       'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，可以运行 "standin --all-tags {image}" 让 Pod 启动，但其中不会运行真实的程序。"standin --auto" 对所有这类镜像生效。',
     automaticStandIn: 'Kubarium 没有镜像 {image}，已改用替身镜像，真实的程序不会运行。',
     missingMount: '挂载的路径 {path} 不存在。{reason}',
+    standInSkipped:
+      '{image} 的替身镜像没有运行 "{command}"，而是直接视为成功。换成真实镜像，它可能会失败。',
+    standInServes:
+      '{image} 的替身镜像用测试页面代替了 "{command}"，无法检查真实镜像能否运行这条命令。',
+    standInCompletes: '{image} 的替身镜像不做实际工作就会结束。真实的程序可能会失败。',
+    standInHandler: '{image} 的替身镜像无法检查探针或回调中的 "{command}"，因此直接视为成功。',
+    standInHandlerFailed:
+      '探针或回调 "{command}" 在 {image} 的替身镜像中失败了。如果它需要真实镜像自带或写入的文件，请用 kubectl exec 创建。',
+    standInPath: '{image} 的替身镜像假定真实镜像中有 {path}，并把它当作空的继续运行。',
+    standInLacks: '这个替身镜像中没有 {name}。Kubarium 没有模拟真实镜像 {image} 中的程序和文件。',
+    standInPort:
+      '{image} 的替身镜像在端口 {port} 上作了应答，但它的容器只声明了 {declared}。真实的程序很可能会拒绝连接，请检查 targetPort 或转发的端口。',
     dockerSocket: '{path} 已挂载，但这里的容器无法使用 Docker API。请在容器外运行 docker。',
     missingFile: '没有内置 {url} 这个文件。{advice}',
     placeholder: '{url} 的响应只是模拟互联网的占位内容，既不来自真实网站，也不来自你的集群。',

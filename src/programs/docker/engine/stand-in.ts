@@ -3,10 +3,11 @@ import { defaultPath, type Machine } from '../../../host/index.ts';
 import { findExecutable } from '../../../host/runtime/executables.ts';
 import { type StandInPlan, standInPath } from '../../../host/runtime/stand-ins.ts';
 import type { EngineContainer } from './container.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 /**
- * Returns the plan for a stand-in's container. Returns undefined for any other image, and for a
- * command that the user typed and that the image has, as in `docker run IMAGE ls`.
+ * Returns the plan for a stand-in's container. Returns undefined for any other image. An earlier
+ * history also has none for a typed command that the image has, as in `docker run IMAGE ls`.
  */
 export function standInPlanOf(
   machine: Machine,
@@ -18,10 +19,15 @@ export function standInPlanOf(
   const isTyped = spec.entrypoint !== undefined || (spec.command ?? []).length > 0;
   const path = spec.env?.['PATH'] ?? image.env['PATH'] ?? defaultPath;
   const found = findExecutable(image.programs, machine.programs, root, args, path, workingDir);
-  if (isTyped && command.length > 0 && typeof found !== 'string') return undefined;
+  const runsCommands = hasCorrection(machine.revision, 'standInCommands');
+  if (!runsCommands && isTyped && command.length > 0 && typeof found !== 'string') return undefined;
   const portsOf = (protocol: string) =>
     exposedPorts.filter((port) => port.endsWith(protocol)).map((port) => parseInt(port, 10));
   return {
+    runsCommands,
+    hasEntrypoint:
+      spec.entrypoint !== undefined || image.entrypoint.length > 0 || typeof found !== 'string',
+    foreignPorts: spec.network === 'host' ? 'all' : [],
     completes: false,
     tcpPorts: portsOf('tcp'),
     udpPorts: portsOf('udp'),

@@ -16,11 +16,17 @@ import { isOutdated, nameOf, workloadOf } from '../objects.ts';
 /** A program without a readiness probe may need this many simulated ms to open its port. */
 const startMs = 20_000;
 
-/** Returns a Pod's open TCP ports. They are unknown on the host's network and on a hollow node. */
-export function openPorts(pod: Pod, { observer }: Examination): readonly number[] | undefined {
+/** Returns a Pod's bound TCP ports. They are unknown on the host's network and on a hollow node. */
+export function boundPorts(pod: Pod, { observer }: Examination): readonly number[] | undefined {
   const facts = observer.runtime.get(pod.metadata.uid);
   const isOn = observer.machines.get(observer.machineOf(pod))?.isOn;
   return facts && isOn && !pod.spec.hostNetwork ? (facts.listening ?? []) : undefined;
+}
+
+/** Returns the ports on which a Pod answers. They are also unknown if a stand-in answers on any. */
+export function openPorts(pod: Pod, examination: Examination): readonly number[] | undefined {
+  const facts = examination.observer.runtime.get(pod.metadata.uid);
+  return facts?.hasFallback ? undefined : boundPorts(pod, examination);
 }
 
 /** Returns a command that lists a Pod's sockets from its node, since many images have no tools. */

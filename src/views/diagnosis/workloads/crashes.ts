@@ -6,7 +6,7 @@ import { objectCacheTtlMs } from '../../../k8s/kubelet/object-reader.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import type { Examination } from '../examination.ts';
 import { allServices, nameOf } from '../objects.ts';
-import { openPorts } from '../network/ports.ts';
+import { boundPorts } from '../network/ports.ts';
 import { withoutLogFrame } from '../error-line.ts';
 import { quoteOutput, settingsOf } from './configuration.ts';
 import {
@@ -123,7 +123,7 @@ export async function checkExit(
   }
   const command = logsCommand(container) + (status.state?.running ? ' --previous' : '');
   const conflict = lines.find((each) => /address (already )?in use/i.test(each)) ?? '';
-  const port = openPorts(pod, examination)?.find((open) =>
+  const port = boundPorts(pod, examination)?.find((open) =>
     new RegExp(`:${open}\\b`).test(conflict),
   );
   if (port !== undefined)

@@ -3,7 +3,7 @@ import { isInfrastructureNamespace } from '../../reference-views.ts';
 import type { RuleFinding } from '../diagnosis.ts';
 import type { CoreEvent, Examination } from '../examination.ts';
 import { listOf } from '../findings.ts';
-import { checkLoopback, openPorts } from '../network/ports.ts';
+import { checkLoopback, boundPorts } from '../network/ports.ts';
 import { probedAddress } from '../network/client-pod.ts';
 import { quoteOutput } from './configuration.ts';
 import {
@@ -141,7 +141,7 @@ async function checkSlowness(
     port === undefined
       ? /timeout|timed out|deadline exceeded/i.test(message) &&
         isStillFailing(container, type, event, examination)
-      : !openPorts(pod, examination)?.includes(port);
+      : !boundPorts(pod, examination)?.includes(port);
   return isSlow ? checkCpuShortage(container, `${type}Probe`, port, examination) : [];
 }
 
@@ -175,7 +175,7 @@ async function checkPort(
   const { pod, spec, status } = container;
   const probe = `${type}Probe` as const;
   const port = portOf(container, type);
-  const open = openPorts(pod, examination);
+  const open = boundPorts(pod, examination);
   if (open === undefined) return [];
   if (open.includes(port))
     return checkLoopback(pod, port, examination).map(({ cause, command }) => ({ cause, command }));

@@ -1,0 +1,27 @@
+/** Judges the exec probes and hooks that fail in a stand-in. */
+import { showNote } from '../../not-simulated.ts';
+import type { Process } from '../../process.ts';
+import { reportSkipped } from './commands.ts';
+import { summarize } from './run.ts';
+import { standInScopeOf } from './scope.ts';
+
+/** Matches a command that looks for the application's process, or reads the text of its answer. */
+const inspectsApplication =
+  /\b(pgrep|pidof|pkill|killall|ps)\s|\b(curl|wget)\s[^|;]*\|\s*(e?grep|jq)\b/;
+
+/**
+ * Returns whether a failed probe or hook passes anyway, because its result depends on a program that
+ * the stand-in did not run. Shows a note if the real application might have made it pass.
+ */
+export function excuseStandInFailure(process: Process, words: readonly string[]): boolean {
+  const scope = standInScopeOf(process);
+  if (scope === undefined || process.endedBy !== undefined) return false;
+  const { run, origin } = scope;
+  if (origin.lacksOutput) return true;
+  if (!run.application?.isRunning) return false;
+  const command = summarize(words);
+  const isExcused = inspectsApplication.test(words.join(' '));
+  if (isExcused) reportSkipped({ run, origin }, command);
+  else showNote(run.machine, 'standInHandlerFailed', { image: run.shortName, command });
+  return isExcused;
+}

@@ -1,0 +1,54 @@
+/** The files and directories that the real image may have, and its stand-in lacks. */
+import { formatNote } from '../../../lib/notes/format.ts';
+import type { Process } from '../../process.ts';
+import { type StandInRun, summarize } from './run.ts';
+import { type StandInScope, standInScopeOf } from './scope.ts';
+
+const mountsAbove = ({ files }: StandInRun, path: string) =>
+  files.mountPoints().filter(({ at }) => `${files.follow(path)}/`.startsWith(`${at}/`));
+
+/** Whether a path is missing here, and lies where images have their files. */
+export const mayBeInImage = (run: StandInRun, path: string): boolean =>
+  run.files.stat(path) === undefined &&
+  !/^\/(tmp|dev|sys)\//.test(path) &&
+  mountsAbove(run, path).length === 0;
+
+/**
+ * Whether a missing program may really exist. An init container may have copied it to a writable
+ * volume, but the files of a ConfigMap are known.
+ */
+export const mayBeProgram = (run: StandInRun, path: string): boolean =>
+  run.files.stat(path) === undefined && mountsAbove(run, path).at(-1)?.isReadOnly !== true;
+
+type Caller = Pick<StandInScope, 'run' | 'origin'> | undefined;
+
+/** Reports that a command of the manifest relies on a path of the real image. Returns whether it does. */
+export function assumeInImage(scope: Caller, path: string): boolean {
+  if (scope === undefined || scope.origin.kind === 'user' || !mayBeInImage(scope.run, path))
+    return false;
+  const values = { image: scope.run.shortName, path: summarize([path]) };
+  scope.run.report(`Assuming that the real image has ${values.path}`, 'standInPath', values);
+  return true;
+}
+
+/** Like `assumeInImage`, and creates the directory unless the root file system is read-only. */
+export function assumeDirectory(scope: Caller, path: string): boolean {
+  if (!assumeInImage(scope, path)) return false;
+  scope?.run.files.makeDirectory(path);
+  scope?.run.files.setAttributes(path, { mode: 0o777 });
+  return true;
+}
+
+/** Returns the note for a missing program, or for a missing file that the real image may have. */
+export function standInLacksNote(
+  process: Pick<Process, 'container'>,
+  name: string,
+): string | undefined {
+  const scope = standInScopeOf(process);
+  // The kubelet explains a failed probe or hook.
+  if (scope === undefined || scope.origin.kind === 'probe' || scope.origin.kind === 'hook')
+    return undefined;
+  if (name.startsWith('/') ? !mayBeInImage(scope.run, name) : scope.origin.kind !== 'user')
+    return undefined;
+  return `kubarium: ${formatNote('standInLacks', { image: scope.run.shortName, name })}`;
+}
