@@ -52,7 +52,7 @@ export const usages = {
   run: {
     usage:
       'run [FILE|-] [--files DIR] [--online] [--url URL=FILE]... [--world W] [--seed N] [--save FILE] [--lang L]',
-    about: `Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB). W is three-nodes (the default), one-node, ha, two-clusters, federation or another world of docs/worlds.md. ${versionHelp}`,
+    about: `Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR to the home folder (at most 1000 files and 4 MB). W is three-nodes (the default), one-node, desktop, ha, two-clusters, federation or another world of docs/worlds.md. ${versionHelp}`,
     details:
       'With --online, download the files that the script asks for and Kubarium lacks: raw GitHub files, k8s.io/examples and GitHub Pages, each up to 8 MB and 30 seconds. With --url, serve your own FILE at any URL. A saved session contains these files.\n\nNotes on what is not simulated go to stderr, in the language of --lang (en or zh) or else of your locale.\n',
     flags: {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { suggestWorldNames, worldByName } from './definition.ts';
 
 describe('a world name with a version', () => {
-  it.each(['three-nodes', 'one-node', 'nodes-4', 'ha', 'bare', 'prepared', 'rig'])(
+  it.each(['three-nodes', 'one-node', 'desktop', 'nodes-4', 'ha', 'bare', 'prepared', 'rig'])(
     'starts %s at that release',
     (base) => {
       const name = `${base}@1.33.0`;

@@ -19,6 +19,7 @@
   const WORLDS: readonly (readonly [string, keyof PageMessages, keyof PageMessages])[] = [
     ['three-nodes', 'worldThreeNodes', 'worldThreeNodesFor'],
     ['one-node', 'worldOneNode', 'worldOneNodeFor'],
+    ['desktop', 'worldDesktop', 'worldDesktopFor'],
     ['minikube', 'worldMinikube', 'worldMinikubeFor'],
     ['ha', 'worldHa', 'worldHaFor'],
     ['two-clusters', 'worldTwoClusters', 'worldTwoClustersFor'],

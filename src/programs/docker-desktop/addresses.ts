@@ -5,6 +5,9 @@ export const desktopNode = 'docker-desktop';
 export const desktopNodeIp = '192.168.65.3';
 export const desktopHostIp = '192.168.65.254';
 
+/** The program that holds a Service's port on the laptop. Its first argument is `NAMESPACE/NAME`. */
+export const desktopProxy = 'com.docker.vpnkit';
+
 /** The lines that Docker Desktop adds to the laptop's /etc/hosts. */
 export const desktopHostsLines = '127.0.0.1 kubernetes.docker.internal\n';
 

@@ -16,14 +16,8 @@ import { clientConfig, objectPath, parseKubeconfig, resources } from '../../k8s/
 import type { Coroutine } from '../../kernel/index.ts';
 import { spawnIdle } from '../docker/engine/idle-process.ts';
 import { relayPort } from '../docker/engine/ports.ts';
-import { desktopNodeIp } from './addresses.ts';
+import { desktopNodeIp, desktopProxy } from './addresses.ts';
 import { type Forward, isOnLocalhost, planForwards, socketOf, wantsLocalhost } from './forwards.ts';
-
-const proxyName = 'com.docker.vpnkit';
-
-/** Returns the `NAMESPACE/NAME` of the Service whose port a process holds, if it holds one. */
-export const forwardedService = ({ program, args }: Process): string | undefined =>
-  program.name === proxyName ? args[1] : undefined;
 
 /** @param kubeconfig the text of its own kubeconfig, so that the learner may change theirs. */
 export const desktopBackend = (kubeconfig: string): Program => ({
@@ -75,7 +69,7 @@ class ServicePublisher {
   private start(forward: Forward): void {
     const { service, protocol, port, to } = forward;
     const { host } = stackOf(this.process);
-    const proxy = spawnIdle(this.process.machine, proxyName, [service, socketOf(forward)]);
+    const proxy = spawnIdle(this.process.machine, desktopProxy, [service, socketOf(forward)]);
     relayPort(
       proxy,
       { hostIp: anyAddress, hostPort: port, containerPort: to.port, protocol },

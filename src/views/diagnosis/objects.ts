@@ -116,6 +116,12 @@ export function isOutdated(pod: Pod, examination: Examination): boolean {
 export const isMinikube = ({ world }: Examination): boolean =>
   world.definition.setup === 'minikube';
 
+export const isDesktop = ({ world }: Examination): boolean => world.definition.isDesktop === true;
+
+/** Whether help may point to the world `desktop`. A lesson must be solved in its own world. */
+export const maySuggestDesktop = (examination: Examination): boolean =>
+  examination.world.lesson === undefined && !isDesktop(examination);
+
 /** Whether the cluster only holds templates for other clusters, as Karmada's control plane does. */
 export const hasNoNetwork = ({ world, observer }: Examination): boolean =>
   world.definition.clusters?.some(

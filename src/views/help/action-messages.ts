@@ -11,7 +11,8 @@ const showsCause = (id: string, { disclosure, request }: Situation): boolean =>
   disclosure === 'all' || disclosure === 'guided' || request.revealed.includes(id);
 
 /** The causes that lie in the address that was typed, and say nothing about a fault in the cluster. */
-const addressSlips = /^(localPortClosed|nodePortOn\w+|notTheNodePort|(host|address)OnlyInCluster)$/;
+const addressSlips =
+  /^(localPort(Closed|Unpublished)|loadBalancerOnLocalhost|nodePortOn\w+|notTheNodePort|(host|address)OnlyInCluster)$/;
 
 /** Whether a problem reveals only what the task states. */
 function isSlip(problem: CommandProblem, { disclosure, request: { text } }: Situation): boolean {

@@ -5,6 +5,8 @@
 import type { ApiObject } from '../../api/object.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { RequestHop } from '../queries/browser-view.ts';
+import { desktopProxy } from '../../programs/docker-desktop/addresses.ts';
+import type { HopDetail } from '../../host/net/packet.ts';
 
 /** A hop of a packet as src/host/net/path.ts traces it. */
 interface PacketHop {
@@ -17,6 +19,7 @@ interface PacketHop {
   readonly device: string;
   readonly note: string;
   readonly src: string;
+  readonly detail?: HopDetail;
 }
 
 /** Looks up the Pod that owns a sandbox. */
@@ -66,9 +69,12 @@ export class RequestRoute {
     } else if (hop.id === this.packet) this.arrive(hop);
   }
 
-  private isNext({ src, note, machine, device }: PacketHop): boolean {
+  private isNext({ src, note, machine, device, detail }: PacketHop): boolean {
     const { request, holder } = this;
     if (holder === undefined) return src === request?.from;
+    // Docker Desktop relays data without reading it.
+    if (detail?.sender === desktopProxy && machine === holder.machine)
+      return detail.kind === 'DATA' && !isLoopback(src);
     if (!isRequest(note)) return false;
     // With port-forward, the request continues on the Pod's loopback interface.
     if (holder.device === 'host' && isLoopback(holder.src))

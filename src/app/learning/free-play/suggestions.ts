@@ -196,6 +196,8 @@ function powerOff({ did, pod, model, words }: SuggestionContext): Suggestion | '
   if (did('power off')) return 'done';
   const machine = model.machines.get(pod?.node ?? '');
   if (machine === undefined) return undefined;
+  // Without its control plane, the cluster would never notice the failure.
+  if (machine.role === 'control-plane') return 'done';
   return {
     text: words.tryPower,
     fault: { do: 'power-off', machine: machine.name },

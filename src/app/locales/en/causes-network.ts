@@ -4,6 +4,9 @@ import type { CauseTexts } from '../cause-texts.ts';
 
 const the = ({ kind, name }: ChainLink): string => `The ${kind} \`${name}\``;
 
+const desktopHint =
+  ' If your guide expects it on `localhost`, choose Docker Desktop (the world `desktop`) in the Session menu.';
+
 export const messages: CauseTexts<NetworkCauses> = {
   selectorMatchesNothing: ({ selector }, at) =>
     `${the(at)} selects Pods with \`${selector}\`, but no active Pod in the namespace \`${at.namespace}\` matches.`,
@@ -23,8 +26,16 @@ export const messages: CauseTexts<NetworkCauses> = {
     `${the(at)} has \`targetPort: ${wanted}\`, but its Pods have no port with that name. Use the port’s number${found && `, or its name: \`${found}\``}.`,
   listensOnLoopback: ({ port }, at) =>
     `The program in the Pod \`${at.name}\` listens only on \`127.0.0.1:${port}\`, so it refuses connections from outside the Pod. It must listen on \`0.0.0.0:${port}\`.`,
-  noLoadBalancer: ({ isMinikube }, at) =>
-    `${the(at)} gets no external IP ${isMinikube ? 'unless `minikube tunnel` runs in another terminal' : 'because this cluster has no load balancer, such as MetalLB'}. You can use its node port instead.`,
+  noLoadBalancer: ({ isMinikube, suggestsDesktop }, at) =>
+    `${the(at)} gets no external IP ${isMinikube ? 'unless `minikube tunnel` runs in another terminal' : 'because this cluster has no load balancer, such as MetalLB'}. You can use its node port instead.${suggestsDesktop ? desktopHint : ''}`,
+  localPortTaken: ({ port, holder, isService }, at) =>
+    `${the(at)} stays \`<pending>\`, because the ${isService ? 'Service' : 'program'} \`${holder}\` already has port ${port} of \`localhost\`. ${isService ? 'Delete that Service' : 'Stop it'}, or choose another \`port\`.`,
+  loadBalancerClassUnserved: ({ className }, at) =>
+    `${the(at)} stays \`<pending>\`, because no load balancer has the class \`${className}\`. Create it again without \`loadBalancerClass\`.`,
+  loadBalancerOnLocalhost: ({ port }, at) =>
+    `${the(at)} has port ${port}, but this cluster opens no ports on the laptop. You can use its node port instead.${desktopHint}`,
+  localPortUnpublished: ({ port, found }) =>
+    `Nothing listens on port ${port} of \`localhost\`. Docker Desktop opens only node ports and the ports of LoadBalancer Services${found && `: ${found}`}. For other Services, use \`kubectl port-forward\`.`,
   noAddressPool: (_, at) =>
     `${the(at)} gets no external IP, because MetalLB has no addresses. Create an IPAddressPool in MetalLB’s namespace.`,
   addressNotAdvertised: ({ ip }, at) =>
@@ -91,8 +102,8 @@ export const messages: CauseTexts<NetworkCauses> = {
     `\`${ip}\` is the ${at.kind === 'Pod' ? 'IP address' : 'ClusterIP'} of the ${at.kind} \`${at.name}\`. It works only inside the cluster, and this request comes from outside.`,
   localPortClosed: ({ port, forwarded }, at) =>
     `This address means \`${at.name}\` itself, and no program there listens on port ${port}. \`kubectl port-forward\` ${forwarded ? `is listening on ${forwarded}` : 'can forward the port to a Pod, for as long as it runs. Leave it running in a second terminal'}.`,
-  nodePortOnLocalhost: ({ port }, at) =>
-    `${port} is the node port of the Service \`${at.name}\`. It is open on the nodes, not on \`localhost\`.`,
+  nodePortOnLocalhost: ({ port, suggestsDesktop }, at) =>
+    `${port} is the node port of the Service \`${at.name}\`. It is open on the nodes, not on \`localhost\`.${suggestsDesktop ? desktopHint : ''}`,
   forwardedPortClosed: ({ wanted, found }, at) =>
     `\`kubectl port-forward\` has exited, because the Pod \`${at.name}\` does not listen on port ${wanted}.${found && ` Start it again for a port that is open: ${found}.`}`,
   machinePortClosed: ({ port, nodePorts }, at) =>

@@ -33,10 +33,10 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `Your image \`${image}\` is on \`${machine}\`, but not in a registry, so the node cannot pull it. ${remedies[remedy]}`,
   imageNotSimulated: ({ image }) =>
     `Kubarium’s simulated registries do not have \`${image}\`. If it is your own image, build and push it. Otherwise, it may well exist in the real registry.`,
-  imageNeverPulled: ({ image, node }) =>
-    `The image \`${image}\` is not on the node \`${node}\`, and \`imagePullPolicy: Never\` forbids pulling it. Load the image onto the node, or use another policy.`,
+  imageNeverPulled: ({ image, node, isDesktop }) =>
+    `The image \`${image}\` is not on the node \`${node}\`, and \`imagePullPolicy: Never\` forbids pulling it. ${isDesktop ? 'Build or pull it with `docker`' : 'Load the image onto the node'}, or use another policy.`,
   imageOnlyOnNode: ({ image, node, ownerKind, owner }) =>
-    `\`${image}\` is on the node \`${node}\`, but in no registry. It needs \`imagePullPolicy: IfNotPresent\` instead of \`Always\`. ${fixIn(ownerKind, owner)}`,
+    `\`${image}\` is on the node \`${node}\`, but in no registry. It needs \`imagePullPolicy: IfNotPresent\` instead of \`Always\`, the default for the tag \`latest\`. ${fixIn(ownerKind, owner)}`,
   imageNeedsCredentials: ({ registry }) =>
     `The registry \`${registry}\` requires a login. The Pod’s \`imagePullSecrets\` must name a \`docker-registry\` Secret for exactly this server.`,
   imageCredentialsRefused: ({ registry, secret }) =>

@@ -40,6 +40,8 @@ export const messages = {
   worldThreeNodesFor: 'A control plane and two worker nodes',
   worldOneNode: 'One node',
   worldOneNodeFor: 'A whole cluster on one machine',
+  worldDesktop: 'Docker Desktop',
+  worldDesktopFor: 'For courses: Services on localhost',
   worldMinikube: 'minikube',
   worldMinikubeFor: 'Start a local cluster with minikube start',
   worldHa: 'Three control plane nodes',

@@ -4,6 +4,9 @@ import type { CauseTexts } from '../cause-texts.ts';
 
 const the = ({ kind, name }: ChainLink): string => `${kind} \`${name}\``;
 
+const desktopHint =
+  '如果教程要求通过 `localhost` 访问，请在“会话”菜单中选择 Docker Desktop（即 `desktop`）。';
+
 export const messages: CauseTexts<NetworkCauses> = {
   selectorMatchesNothing: ({ selector }, at) =>
     `${the(at)} 选择带 \`${selector}\` 的 Pod，但命名空间 \`${at.namespace}\` 中没有匹配的活跃 Pod。`,
@@ -23,8 +26,16 @@ export const messages: CauseTexts<NetworkCauses> = {
     `${the(at)} 写的是 \`targetPort: ${wanted}\`，但它的 Pod 没有这个名称的端口。请改用端口号${found && `，或已有的名称：\`${found}\``}。`,
   listensOnLoopback: ({ port }, at) =>
     `${the(at)} 中的程序只监听 \`127.0.0.1:${port}\`，来自 Pod 外部的连接都会被拒绝。要让它监听 \`0.0.0.0:${port}\`。`,
-  noLoadBalancer: ({ isMinikube }, at) =>
-    `${isMinikube ? '`minikube tunnel` 没有运行' : '集群中没有 MetalLB 之类的负载均衡器'}，所以 ${the(at)} 得不到外部 IP。可以改用它的节点端口。`,
+  noLoadBalancer: ({ isMinikube, suggestsDesktop }, at) =>
+    `${isMinikube ? '`minikube tunnel` 没有运行' : '集群中没有 MetalLB 之类的负载均衡器'}，所以 ${the(at)} 得不到外部 IP。可以改用它的节点端口。${suggestsDesktop ? desktopHint : ''}`,
+  localPortTaken: ({ port, holder, isService }, at) =>
+    `${isService ? 'Service' : '程序'} \`${holder}\` 已占用 \`localhost\` 的 ${port} 端口，所以 ${the(at)} 一直是 \`<pending>\`。请${isService ? '删除占用端口的 Service' : '停止该程序'}，或换一个 \`port\`。`,
+  loadBalancerClassUnserved: ({ className }, at) =>
+    `没有类别为 \`${className}\` 的负载均衡器，所以 ${the(at)} 一直是 \`<pending>\`。请去掉 \`loadBalancerClass\` 后重新创建。`,
+  loadBalancerOnLocalhost: ({ port }, at) =>
+    `${the(at)} 的端口是 ${port}，但这个集群不会在笔记本电脑上打开端口。可以改用它的节点端口。${desktopHint}`,
+  localPortUnpublished: ({ port, found }) =>
+    `\`localhost\` 的 ${port} 端口上没有程序在监听。Docker Desktop 只打开节点端口和 LoadBalancer Service 的端口${found && `：${found}`}。其他 Service 请用 \`kubectl port-forward\` 访问。`,
   noAddressPool: (_, at) =>
     `MetalLB 没有可分配的地址，所以 ${the(at)} 得不到外部 IP。请在 MetalLB 的命名空间中创建 IPAddressPool。`,
   addressNotAdvertised: ({ ip }, at) =>
@@ -90,8 +101,8 @@ export const messages: CauseTexts<NetworkCauses> = {
     `\`${ip}\` 是 ${the(at)} 的 ${at.kind === 'Pod' ? 'IP 地址' : 'ClusterIP'}，只能在集群内部使用，而这个请求来自集群外部。`,
   localPortClosed: ({ port, forwarded }, at) =>
     `这个地址指的是 \`${at.name}\` 本机，它的 ${port} 端口上没有程序在监听。\`kubectl port-forward\` ${forwarded ? `正在监听的是 ${forwarded}` : '可以把这个端口转发到 Pod，但要保持运行，建议为它另开一个终端'}。`,
-  nodePortOnLocalhost: ({ port }, at) =>
-    `${port} 是 ${the(at)} 的节点端口。它开在节点上，不在 \`localhost\` 上。`,
+  nodePortOnLocalhost: ({ port, suggestsDesktop }, at) =>
+    `${port} 是 ${the(at)} 的节点端口。它开在节点上，不在 \`localhost\` 上。${suggestsDesktop ? desktopHint : ''}`,
   forwardedPortClosed: ({ wanted, found }, at) =>
     `${the(at)} 没有监听 ${wanted} 端口，所以 \`kubectl port-forward\` 退出了。${found && `请重新运行，转发到已打开的端口：${found}。`}`,
   machinePortClosed: ({ port, nodePorts }, at) =>

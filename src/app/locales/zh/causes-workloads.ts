@@ -33,10 +33,10 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `你的镜像 \`${image}\` 在 \`${machine}\` 上，但还不在镜像仓库里，节点拉取不到。${remedies[remedy]}`,
   imageNotSimulated: ({ image }) =>
     `Kubarium 模拟的镜像仓库里没有 \`${image}\`。如果这是你自己的镜像，请先构建并推送；如果不是，真实的镜像仓库里可能有它。`,
-  imageNeverPulled: ({ node, image }) =>
-    `节点 \`${node}\` 上没有镜像 \`${image}\`，而 \`imagePullPolicy: Never\` 禁止拉取。请把镜像导入节点，或改用其他拉取策略。`,
+  imageNeverPulled: ({ node, image, isDesktop }) =>
+    `节点 \`${node}\` 上没有镜像 \`${image}\`，而 \`imagePullPolicy: Never\` 禁止拉取。请${isDesktop ? '用 `docker` 构建或拉取它' : '把镜像导入节点'}，或改用其他拉取策略。`,
   imageOnlyOnNode: ({ image, node, ownerKind, owner }) =>
-    `\`${image}\` 在节点 \`${node}\` 上，但不在镜像仓库里，所以 \`imagePullPolicy\` 应为 \`IfNotPresent\`，而不是 \`Always\`。${fixIn(ownerKind, owner)}`,
+    `\`${image}\` 在节点 \`${node}\` 上，但不在镜像仓库里，所以 \`imagePullPolicy\` 应为 \`IfNotPresent\`，而不是 \`Always\`（\`latest\` 标签的默认值）。${fixIn(ownerKind, owner)}`,
   imageNeedsCredentials: ({ registry }) =>
     `镜像仓库 \`${registry}\` 要求登录。Pod 的 \`imagePullSecrets\` 必须引用一个 \`docker-registry\` Secret，且其中的服务器地址与之完全一致。`,
   imageCredentialsRefused: ({ registry, secret }) =>

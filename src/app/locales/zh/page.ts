@@ -63,6 +63,8 @@ export const messages: PageMessages = {
   worldThreeNodesFor: '一个控制平面节点，两个工作节点',
   worldOneNode: '单个节点',
   worldOneNodeFor: '整个集群运行在一台机器上',
+  worldDesktop: 'Docker Desktop',
+  worldDesktopFor: '适合跟教程：用 localhost 访问 Service',
   worldMinikube: 'minikube',
   worldMinikubeFor: '用 minikube start 启动本地集群',
   worldHa: '三个控制平面节点',

@@ -15,7 +15,10 @@ export interface NetworkCauses extends AddressCauses {
   targetPortClosed: Mismatch;
   targetPortNameUnknown: Mismatch;
   listensOnLoopback: { readonly port: number };
-  noLoadBalancer: { readonly isMinikube: boolean };
+  noLoadBalancer: { readonly isMinikube: boolean; readonly suggestsDesktop: boolean };
+  /** `holder` is a Service or a program. */
+  localPortTaken: { readonly port: number; readonly holder: string; readonly isService: boolean };
+  loadBalancerClassUnserved: { readonly className: string };
   noAddressPool: object;
   addressNotAdvertised: { readonly ip: string };
   kubeProxyNotRunning: { readonly node: string };
@@ -62,7 +65,9 @@ interface AddressCauses {
   addressUnused: { readonly ip: string; readonly host: string };
   addressOnlyInCluster: { readonly ip: string };
   localPortClosed: { readonly port: number; readonly forwarded: string };
-  nodePortOnLocalhost: { readonly port: number };
+  nodePortOnLocalhost: { readonly port: number; readonly suggestsDesktop: boolean };
+  loadBalancerOnLocalhost: { readonly port: number };
+  localPortUnpublished: { readonly port: number; readonly found: string };
   forwardedPortClosed: Mismatch;
   machinePortClosed: { readonly port: number; readonly nodePorts: string };
   machinePortOnLoopback: { readonly port: number };

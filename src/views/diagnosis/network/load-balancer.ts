@@ -2,7 +2,15 @@
 import type { Service } from '../../../api/types.gen.ts';
 import { describeCommand, type Examination, type Findings, namespaceFlag } from '../examination.ts';
 import { followFirst } from '../findings.ts';
-import { isMinikube, sourcesWithImage } from '../objects.ts';
+import {
+  allServices,
+  isDesktop,
+  isMinikube,
+  maySuggestDesktop,
+  sourcesWithImage,
+} from '../objects.ts';
+import { forwardsOf, isOnLocalhost, socketOf } from '../../../programs/docker-desktop/forwards.ts';
+import { keyOf } from '../../../api/object.ts';
 
 export async function checkLoadBalancer(
   service: Service,
@@ -15,6 +23,10 @@ export async function checkLoadBalancer(
   const providers = sourcesWithImage(examination, /metallb\/(controller|speaker)/).map(
     ({ owner }) => owner,
   );
+  if (isDesktop(examination)) {
+    if (isOnLocalhost(service)) return [];
+    if (!address && providers.length === 0) return explainNoLocalPort(service, examination);
+  }
   if (providers.length === 0) return address ? [] : explainNoProvider(service, examination);
   if (address !== undefined) {
     const { ip = '' } = address;
@@ -32,8 +44,41 @@ export async function checkLoadBalancer(
   return [{ cause: { is: 'unknown', message }, command: describeCommand(service) }];
 }
 
+/** Finds why Docker Desktop has not opened a Service's ports on the laptop. */
+async function explainNoLocalPort(service: Service, examination: Examination): Promise<Findings> {
+  const className = service.spec.loadBalancerClass;
+  if (className)
+    return [
+      { cause: { is: 'loadBalancerClassUnserved', className }, command: 'kubectl get services -A' },
+    ];
+  const { network } = (await examination.world.queryMachine('laptop', { type: 'network' })) ?? {};
+  const balanced = examination
+    .once(allServices)
+    .filter(isOnLocalhost)
+    .flatMap((one) => forwardsOf(one, 'port'));
+  for (const wanted of forwardsOf(service, 'port')) {
+    const { port, protocol } = wanted;
+    const socket = network?.sockets.find((one) => protocol === 'tcp' && one.port === port);
+    const other = (socket ?? balanced.find((one) => socketOf(one) === socketOf(wanted)))?.service;
+    const holder = other ?? socket?.program;
+    if (holder === undefined || holder === keyOf(service)) continue;
+    const isService = other !== undefined;
+    const command = isService
+      ? 'kubectl get services -A'
+      : holder === 'docker-proxy'
+        ? 'docker ps'
+        : 'ss -ltnp';
+    return [{ cause: { is: 'localPortTaken', port, holder, isService }, command }];
+  }
+  return [];
+}
+
 function explainNoProvider({ metadata }: Service, examination: Examination): Findings {
-  const cause = { is: 'noLoadBalancer', isMinikube: isMinikube(examination) } as const;
+  const cause = {
+    is: 'noLoadBalancer',
+    isMinikube: isMinikube(examination),
+    suggestsDesktop: maySuggestDesktop(examination),
+  } as const;
   if (cause.isMinikube && examination.once(hasTunnel)) return [];
   // Many charts ask for a load balancer by default, and a lesson that installs one may not need it.
   const mayBeIntended =

@@ -4,6 +4,7 @@ import { readHosts } from '../../../host/net/hosts-file.ts';
 import { stackOf } from '../../../host/net/index.ts';
 import { type ResolverConfig, resolverConfig } from '../../../host/net/resolver.ts';
 import { runtimeOf } from '../../../host/runtime/index.ts';
+import { desktopProxy } from '../../../programs/docker-desktop/addresses.ts';
 
 export interface NetworkSettings {
   readonly hosts: ReturnType<typeof readHosts>;
@@ -13,6 +14,9 @@ export interface NetworkSettings {
     readonly ip: string;
     readonly port: number;
     readonly isPortForward: boolean;
+    readonly program: string;
+    /** The `NAMESPACE/NAME` of the Service to which Docker Desktop relays it. */
+    readonly service: string | undefined;
     readonly since: number;
   }[];
   /** The ports that NAT rules forward, such as a container's published port. */
@@ -40,10 +44,12 @@ export function readNetwork(
   return {
     hosts: readHosts(owner.files),
     resolver: resolverConfig(owner),
-    sockets: host.listening.map(({ ip, port, owner: { args, startedAt } }) => ({
+    sockets: host.listening.map(({ ip, port, owner: { program, args, startedAt } }) => ({
       ip,
       port,
       isPortForward: args.includes('port-forward'),
+      program: program.name,
+      service: program.name === desktopProxy ? args[1] : undefined,
       since: startedAt,
     })),
     natPorts: [...nat.values()]

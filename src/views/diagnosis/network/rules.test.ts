@@ -143,7 +143,7 @@ describe('Services', () => {
     ],
     [
       'noLoadBalancer',
-      { isMinikube: false },
+      { isMinikube: false, suggestsDesktop: true },
       service('app: web', '80', 'type: LoadBalancer,'),
       /<pending>/,
       service(),

@@ -16,7 +16,7 @@ export interface WorkloadCauses {
     readonly remedy: 'push' | 'login' | 'rename' | 'load';
   };
   imageNotSimulated: Texts<'image'>;
-  imageNeverPulled: Texts<'image' | 'node'>;
+  imageNeverPulled: Texts<'image' | 'node'> & { readonly isDesktop: boolean };
   imageOnlyOnNode: Origin & Texts<'image' | 'node'>;
   imageNeedsCredentials: Texts<'registry'>;
   imageCredentialsRefused: Texts<'registry' | 'secret'>;

@@ -21,7 +21,8 @@ import { described, placementView, quote, unknownCause } from './objects.ts';
 /** The images of the provisioners that can run in the simulation. */
 const provisionerImages: ReadonlyMap<string, RegExp> = new Map([
   ['rancher.io/local-path', /local-path-provisioner/],
-  ['k8s.io/minikube-hostpath', /storage-provisioner/],
+  ['k8s.io/minikube-hostpath', /\/storage-provisioner/],
+  ['docker.io/hostpath', /desktop-storage-provisioner/],
 ]);
 
 const localPathUrl =

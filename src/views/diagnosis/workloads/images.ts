@@ -11,7 +11,7 @@ import {
 import { credentialsOf } from '../../../k8s/kubelet/image-manager.ts';
 import type { Cause, RuleFinding } from '../diagnosis.ts';
 import { describeCommand, type Examination } from '../examination.ts';
-import { isMinikube, nameOf } from '../objects.ts';
+import { isDesktop, isMinikube, nameOf } from '../objects.ts';
 import type { WorkloadCauses } from './causes.ts';
 import { described, originOf, type PodContainer, quote } from './objects.ts';
 import { missingObject } from './references.ts';
@@ -42,7 +42,13 @@ export async function checkImage(
   const command = describeCommand(pod);
   const workaround = availability.answer === 'found' ? undefined : `standin ${image}`;
   if (imagePullPolicy === 'Never')
-    return [{ cause: { is: 'imageNeverPulled', image, node }, command, workaround }];
+    return [
+      {
+        cause: { is: 'imageNeverPulled', image, node, isDesktop: isDesktop(examination) },
+        command,
+        workaround,
+      },
+    ];
   // The status may still be about the image that the Pod had before.
   if (!message.includes(`"${fullNameOf(reference)}"`)) return [];
   const pull = { ...container, ...availability, image, reference, node, message };

@@ -30,6 +30,7 @@ import {
   queryOf,
   type TracedRequest,
 } from './tracker.ts';
+import { desktopProxy } from '../../../programs/docker-desktop/addresses.ts';
 
 /** Where a request ended without its answer. */
 export interface PathFailure extends PathProblem {
@@ -115,7 +116,7 @@ export class PathDescription {
     }
     if (next === undefined || depth >= maxDepth) return;
     if (next.program === 'pause') this.add(hop.machine, { type: 'link', by: 'port-forward' });
-    else if (!isProxy) this.request = next;
+    else if (!isProxy && next.program !== desktopProxy) this.request = next;
     this.follow(next, depth + 1);
   }
 

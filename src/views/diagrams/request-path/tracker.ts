@@ -12,6 +12,7 @@ import type { TraceEntry } from '../../../kernel/index.ts';
 import type { PacketDrop } from '../../../lib/traffic/visitors.ts';
 import type { ClusterState } from '../../../trace/cluster-state.ts';
 import type { RuntimeObserver } from '../../observer/runtime.ts';
+import { desktopProxy } from '../../../programs/docker-desktop/addresses.ts';
 
 /** A packet's hop as src/host/net/path.ts traces it. */
 export interface Hop {
@@ -229,6 +230,11 @@ export class RequestTracker {
             isLoopback(each.start.dst),
         );
     }
+    // Docker Desktop connects to the node before the client has sent anything.
+    if (program === desktopProxy)
+      return this.serving
+        .get(clientKey(start))
+        ?.findLast((each) => isOpen(each) && each.upstream.length === 0);
     if (start.device === 'host' && program !== 'haproxy') return undefined;
     const open = (this.serving.get(clientKey(start)) ?? []).filter(
       (each) => isOpen(each) && each.hasSent === true,

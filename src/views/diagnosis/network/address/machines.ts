@@ -7,11 +7,31 @@ import type { AddressDiagnosis } from '../../diagnosis.ts';
 import { namespaceFlag } from '../../examination.ts';
 import { listOf } from '../../findings.ts';
 import type { Backend } from '../ingress.ts';
-import { activePods, allServices, nameOf, servicesOf } from '../../objects.ts';
+import {
+  activePods,
+  allServices,
+  isDesktop,
+  maySuggestDesktop,
+  nameOf,
+  servicesOf,
+} from '../../objects.ts';
 import { openPorts, socketsCommand } from '../ports.ts';
 import { reachPod, reachService, reachSocket } from './endpoints.ts';
-import { addressAt, checkHardware, failsAt, failsOn, nodeIp, type Request } from './request.ts';
+import {
+  addressAt,
+  checkHardware,
+  failsAt,
+  failsOn,
+  firstOf,
+  nodeIp,
+  nodePortAddress,
+  outerPort,
+  type Request,
+} from './request.ts';
 import { ownerOfHost, proxyOf } from './routing.ts';
+import { desktopNode } from '../../../../programs/docker-desktop/addresses.ts';
+import { keyOf } from '../../../../api/object.ts';
+import { checkLoadBalancer } from '../load-balancer.ts';
 
 export const tcpPortsOf = (service: Service): Backend[] =>
   (service.spec.ports ?? [])
@@ -114,6 +134,7 @@ export async function reachLoopback(request: Request): Promise<AddressDiagnosis>
   const socket = network.sockets.find((one) => one.port === port);
   if (socket === undefined && examination.observer.nodeOn(machine))
     return reachMachine(request, machine);
+  if (socket?.service !== undefined) return reachPublished(request, socket.service);
   const target = forwardingTarget(request, socket?.since ?? 0);
   if (socket !== undefined)
     return target ? reachSocket(target.request, target.pod, target.port) : {};
@@ -126,18 +147,77 @@ export async function reachLoopback(request: Request): Promise<AddressDiagnosis>
       socketsCommand(target.pod, examination),
     );
   const backend = findNodePort(request);
-  if (backend !== undefined)
+  if (backend !== undefined && !isDesktop(examination))
     return {
-      ...failsAt(backend.service, { is: 'nodePortOnLocalhost', port }, 'kubectl get nodes -o wide'),
+      ...failsAt(
+        backend.service,
+        { is: 'nodePortOnLocalhost', port, suggestsDesktop: maySuggestDesktop(examination) },
+        'kubectl get nodes -o wide',
+      ),
       instead: addressAt(request, nodeIp(examination), port),
     };
   const forwarded = network.sockets.filter((one) => one.isPortForward).map((one) => one.port);
+  const balancer = examination
+    .once(allServices)
+    .find(
+      ({ spec }) => spec.type === 'LoadBalancer' && spec.ports?.some((one) => one.port === port),
+    );
+  if (isDesktop(examination) && (balancer || forwarded.length === 0))
+    return explainUnpublished(request, balancer);
+  if (balancer && forwarded.length === 0 && maySuggestDesktop(examination))
+    return {
+      ...failsAt(balancer, { is: 'loadBalancerOnLocalhost', port }, 'kubectl get services -A'),
+      instead: nodePortAddress(request, balancer),
+    };
   const result = failsOn(
     machine,
     { is: 'localPortClosed', port, forwarded: listOf(forwarded) },
     'ss -ltn',
   );
   return forwarded[0] ? { ...result, instead: addressAt(request, host, forwarded[0]) } : result;
+}
+
+/** Follows a request that Docker Desktop relays to a Service. */
+async function reachPublished(request: Request, key: string): Promise<AddressDiagnosis> {
+  const backend = request.examination
+    .once(allServices)
+    .filter((one) => keyOf(one) === key)
+    .flatMap(tcpPortsOf)
+    .find(({ port }) => [port.port, port.nodePort].includes(request.address.port));
+  return (
+    checkHardware(request, 'laptop') ??
+    checkHardware(request, desktopNode) ??
+    (backend
+      ? reachService(request, backend, { node: desktopNode, field: 'externalTrafficPolicy' })
+      : {})
+  );
+}
+
+/**
+ * Explains a port that Docker Desktop has not opened.
+ * @param balancer a Service that asks for it.
+ */
+async function explainUnpublished(
+  request: Request,
+  balancer: Service | undefined,
+): Promise<AddressDiagnosis> {
+  const {
+    examination,
+    machine,
+    address: { host, port },
+  } = request;
+  if (balancer) return firstOf(balancer, await checkLoadBalancer(balancer, examination));
+  if (findNodePort(request)) return {};
+  const owner = [80, 443].includes(port) ? ownerOfHost(request) : undefined;
+  const [diagnosis] = owner && !proxyOf(owner, examination) ? await examination.follow(owner) : [];
+  if (diagnosis) return { diagnosis };
+  const open = examination.once(allServices).flatMap(tcpPortsOf).filter(outerPort);
+  const found = listOf(open.map((one) => `${outerPort(one)} (${nameOf(one.service)})`));
+  const meant = open.find((one) => [one.port.port, one.port.targetPort].includes(port));
+  return {
+    ...failsOn(machine, { is: 'localPortUnpublished', port, found }, 'kubectl get services -A'),
+    instead: meant && addressAt(request, host, outerPort(meant) ?? port),
+  };
 }
 
 /** Returns where the latest connection to a local port was forwarded, if it was made after `since`. */

@@ -10,7 +10,14 @@ import type { AddressDiagnosis } from '../../diagnosis.ts';
 import { namespaceFlag } from '../../examination.ts';
 import { checkDnsService } from '../dns.ts';
 import { listOf } from '../../findings.ts';
-import { allServices, findService, nameOf, selectedPods, servicesOf } from '../../objects.ts';
+import {
+  allServices,
+  findService,
+  isDesktop,
+  nameOf,
+  selectedPods,
+  servicesOf,
+} from '../../objects.ts';
 import { checkDnsEgress } from '../policies.ts';
 import { checkBackends, dnsService } from '../service.ts';
 import {
@@ -23,6 +30,8 @@ import {
   type Request,
 } from './request.ts';
 import { declaredHosts, ownerOfHost, proxyOf } from './routing.ts';
+import { desktopAddressOf } from '../../../../programs/docker-desktop/addresses.ts';
+import { wildcardAddressOf } from '../../../../internet/wildcard-dns.ts';
 
 /** An IP address, or why there is none. */
 type Resolution = string | AddressDiagnosis;
@@ -33,6 +42,8 @@ export async function resolveHost(request: Request): Promise<Resolution> {
   if (/(^|\.)localhost$/i.test(host)) return '127.0.0.1';
   const listed = request.network?.hosts.find(({ ip, names }) => isIp(ip) && names.includes(host));
   if (listed !== undefined) return listed.ip;
+  const local = isDesktop(request.examination) ? desktopAddressOf(host) : undefined;
+  if (local !== undefined) return local;
   return request.namespace === undefined
     ? resolveOnMachine(request)
     : resolveInPod(request, host.toLowerCase());
@@ -55,6 +66,8 @@ function meantService({ examination, address }: Request): Service | undefined {
 
 function resolveOnMachine(request: Request): Resolution {
   const { host, port } = request.address;
+  const wildcard = wildcardAddressOf(host.toLowerCase());
+  if (wildcard !== undefined) return wildcard;
   for (const examination of request.clusters) {
     const inCluster = { ...request, examination, host };
     const owner = ownerOfHost(inCluster);
@@ -66,7 +79,11 @@ function resolveOnMachine(request: Request): Resolution {
         .flatMap(({ status }) => status?.loadBalancer?.ingress ?? []);
       return failsAt(
         owner,
-        { is: 'hostNotInHostsFile', host, ip: external?.ip ?? nodeIp(examination, proxy) },
+        {
+          is: 'hostNotInHostsFile',
+          host,
+          ip: external?.ip ?? (isDesktop(examination) ? '127.0.0.1' : nodeIp(examination, proxy)),
+        },
         'cat /etc/hosts',
       );
     }

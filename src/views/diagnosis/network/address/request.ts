@@ -7,6 +7,9 @@ import type { AddressDiagnosis, Cause } from '../../diagnosis.ts';
 import { type Examination, type Findings, isCertain } from '../../examination.ts';
 import { causeAt, causeOn, via } from '../../findings.ts';
 import type { NetworkSettings } from '../network-reader.ts';
+import { isOnLocalhost } from '../../../../programs/docker-desktop/forwards.ts';
+import { isDesktop } from '../../objects.ts';
+import type { Backend } from '../ingress.ts';
 
 export interface Request {
   readonly address: WebAddress;
@@ -65,14 +68,24 @@ export function nodeIp({ observer }: Examination, pod?: Pod): string {
   return (own ?? nodes.find(({ role }) => role === 'worker') ?? nodes[0])?.ip ?? '';
 }
 
+/** Returns the host at which the laptop best reaches a Service's `outerPort`. */
+export const outerHost = (examination: Examination, pod?: Pod): string =>
+  isDesktop(examination) ? 'localhost' : nodeIp(examination, pod);
+
+/** Returns the node port, or the Service's own port if that is open on `localhost`. */
+export const outerPort = ({ service, port }: Backend): number | undefined =>
+  isOnLocalhost(service) ? port.port : port.nodePort;
+
 /** Returns an address of a Service for clients outside the cluster, if it has a node port. */
-export function nodePortAddress(
-  request: Request,
-  { spec: { ports = [] } }: Service,
-): string | undefined {
-  const { nodePort } = ports.find(({ port }) => port === request.address.port) ?? ports[0] ?? {};
-  const ip = nodeIp(request.examination);
-  return nodePort && ip ? addressAt(request, ip, nodePort) : undefined;
+export function nodePortAddress(request: Request, service: Service): string | undefined {
+  const { examination, machine, address } = request;
+  const { ports = [] } = service.spec;
+  const port = ports.find((one) => one.port === address.port) ?? ports[0];
+  if (!port?.nodePort) return undefined;
+  const [host, number] = examination.observer.nodeOn(machine)
+    ? [nodeIp(examination), port.nodePort]
+    : [outerHost(examination), outerPort({ service, port })];
+  return host && number ? addressAt(request, host, number) : undefined;
 }
 
 /** Reports a machine that is off or has no network. */

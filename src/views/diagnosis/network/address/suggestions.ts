@@ -5,13 +5,14 @@ import { findPort } from '../../../../k8s/controllers/endpoints/backends.ts';
 import { parseUrl } from '../../../../lib/web/url.ts';
 import type { SuggestedAddress } from '../../diagnosis.ts';
 import type { Examination } from '../../examination.ts';
-import { allServices, hasImage, listAll, nameOf, selectedPods } from '../../objects.ts';
+import { allServices, hasImage, isDesktop, listAll, nameOf, selectedPods } from '../../objects.ts';
 import type { Backend } from '../ingress.ts';
 import { followRequest } from './follow-request.ts';
 import { tcpPortsOf } from './machines.ts';
 import { resolveHost } from './names.ts';
-import { nodeIp, type Request } from './request.ts';
+import { outerHost, outerPort, type Request } from './request.ts';
 import { allRoutes, declaredHosts, proxyOf } from './routing.ts';
+import { desktopNodeIp } from '../../../../programs/docker-desktop/addresses.ts';
 
 type Client = Omit<Request, 'address' | 'host'>;
 
@@ -31,7 +32,7 @@ export async function suggestAddresses(client: Client): Promise<SuggestedAddress
     for (const service of examination.once(allServices)) {
       if (found.length >= maxSuggestions) return found;
       const own: string[] = [];
-      for (const backend of tcpPortsOf(service).filter(({ port }) => port.nodePort)) {
+      for (const backend of tcpPortsOf(service).filter(outerPort)) {
         const address = await firstWorking(client, backend, candidatesFor(backend, examination));
         if (address !== undefined) own.push(address);
       }
@@ -63,7 +64,8 @@ export async function workingAddressFor(
     .once(allServices)
     .flatMap(tcpPortsOf)
     .find((one) => one.port.nodePort === port);
-  if (backend === undefined || host === 'localhost') return diagnosis ? undefined : meant;
+  if (backend === undefined || host === 'localhost' || isDesktop(examination))
+    return diagnosis ? undefined : meant;
   const hosts = [host, parseUrl(instead)?.host ?? host];
   return firstWorking(client, backend, addressesOf(backend, examination, hosts, [path]));
 }
@@ -85,7 +87,8 @@ async function firstWorking(
 /** Whether the addressed node forwards a Service yet. The diagnosis ignores what passes by itself. */
 async function hasRules(request: Request, { service: { metadata } }: Backend): Promise<boolean> {
   const { world } = request.examination;
-  const ip = await resolveHost(request);
+  const resolved = await resolveHost(request);
+  const ip = resolved === '127.0.0.1' && isDesktop(request.examination) ? desktopNodeIp : resolved;
   const machine = world.definition.machines.find((each) => each.ip === ip);
   const details = machine && (await world.queryMachine(machine.name, { type: 'network' }));
   return details?.network?.services.includes(`${metadata.namespace}/${metadata.name}`) === true;
@@ -97,7 +100,7 @@ const firstFew = (values: readonly string[]): string[] =>
 /** Returns the addresses at which a node port may answer. A proxy may need a host name or a path. */
 function candidatesFor(backend: Backend, examination: Examination): string[] {
   const pods = selectedPods(backend.service, examination);
-  const ips = [undefined, ...pods.slice(0, maxTries)].map((pod) => nodeIp(examination, pod));
+  const ips = [undefined, ...pods.slice(0, maxTries)].map((pod) => outerHost(examination, pod));
   const isServed = (owner: ApiObject): boolean => pods.includes(proxyOf(owner, examination) as Pod);
   const names = examination
     .once(declaredHosts)
@@ -142,7 +145,8 @@ function addressesOf(
     .filter((host) => !redirected.includes(host))
     .flatMap((host) =>
       paths.map(
-        (path) => `${isTls ? 'https://' : ''}${host}:${port.nodePort}${path === '/' ? '' : path}`,
+        (path) =>
+          `${isTls ? 'https://' : ''}${host}:${outerPort({ service, port })}${path === '/' ? '' : path}`,
       ),
     );
 }
