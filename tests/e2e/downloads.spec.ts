@@ -72,13 +72,28 @@ test('a click downloads a missing file, a dropped file stands for another, and a
   expect(server.requests).toHaveLength(2);
 });
 
+/** Opens the page in a frame. Returns the frame, with the keyboard that the console's functions need. */
+async function openInFrame(page: Page): Promise<Page> {
+  await page.goto('./licences.txt');
+  await page.evaluate(() => {
+    document.body.innerHTML = '<iframe width="1200" height="640"></iframe>';
+  });
+  const element = await page.locator('iframe').elementHandle();
+  const frame = Object.assign((await element!.contentFrame())!, {
+    keyboard: page.keyboard,
+  }) as unknown as Page;
+  await openHeld(frame);
+  return frame;
+}
+
 for (const [place, open] of [
   ['a lesson', (page: Page) => openLesson(page, 'your-first-manifest')],
   ['an embedded page', (page: Page) => openHeld(page, '&embed')],
+  ['a frame without ?embed', openInFrame],
 ] as const) {
-  test(`${place} offers no download`, async ({ page }) => {
-    await open(page);
-    const loaded = page.waitForResponse(/DownloadOffer.*\.js$/);
+  test(`${place} offers no download`, async ({ page: tab }) => {
+    const page = (await open(tab)) ?? tab;
+    const loaded = tab.waitForResponse(/DownloadOffer.*\.js$/);
     await run(page, 'kubectl apply -f https://k8s.io/examples/greeting.yaml');
     await loaded;
     await run(page, 'kubectl get podz');

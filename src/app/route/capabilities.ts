@@ -14,6 +14,7 @@ export interface Capabilities {
   readonly joinClass: boolean;
   /** Keep results and files for the learner. In a frame, the host page records them. */
   readonly keepResults: boolean;
+  readonly importExams: boolean;
   /** Lead to other lessons and pages, and add entries to the browser's history. */
   readonly navigate: boolean;
   /** Open a lesson in this tab. A served cluster is shared, so its lessons open in another. */
@@ -36,8 +37,10 @@ export interface Capabilities {
 }
 
 export function capabilitiesOf(options: PageOptions): Capabilities {
-  const { kind, isServed, hasClass, isReview, embed } = options;
-  const ownsWindow = embed === undefined && kind !== 'figure';
+  const { kind, isServed, hasClass, isReview, isFramed, embed } = options;
+  const isWholePage = embed === undefined && kind !== 'figure';
+  // A frame without `embed` shows the whole page, but its host can still cover it and steer clicks.
+  const ownsWindow = isWholePage && !isFramed;
   const openSessions = kind === 'workspace' && !isServed;
   const save = openSessions && !isReview;
   const interact = kind === 'workspace' || kind === 'board';
@@ -48,10 +51,11 @@ export function capabilitiesOf(options: PageOptions): Capabilities {
     handIn: !isReview,
     adoptWork: openSessions && ownsWindow && !hasClass,
     joinClass: openSessions && hasClass,
-    keepResults: ownsWindow,
-    navigate: ownsWindow,
+    keepResults: isWholePage,
+    importExams: ownsWindow,
+    navigate: isWholePage,
     leaveCluster: !isServed,
-    chooseSettings: ownsWindow && interact,
+    chooseSettings: isWholePage && interact,
     takeFocus: ownsWindow,
     interact,
     scroll: kind !== 'figure',

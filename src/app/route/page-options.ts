@@ -14,6 +14,8 @@ export interface PageOptions {
   readonly isReview: boolean;
   /** Whether the query asks for nothing in particular, so that a first visit gets the demo. */
   readonly isPlain: boolean;
+  /** Whether the page is in another page's frame, with or without `embed`. */
+  readonly isFramed: boolean;
   /** The origin of the page that embeds this one. It may be empty. */
   readonly embed: string | undefined;
   /** The name of the presenter's channel. */
@@ -42,7 +44,7 @@ const REQUESTS = [
   'fixture',
 ];
 
-export function parsePageOptions(search: string): PageOptions {
+export function parsePageOptions(search: string, isFramed = false): PageOptions {
   const query = new URLSearchParams(search);
   const get = (name: string): string | undefined => query.get(name) ?? undefined;
   return {
@@ -51,6 +53,7 @@ export function parsePageOptions(search: string): PageOptions {
     hasClass: query.has('class'),
     isReview: query.has('review'),
     isPlain: !REQUESTS.some((name) => query.has(name)),
+    isFramed,
     embed: get('embed'),
     audience: get('audience'),
     board: get('board'),
@@ -64,4 +67,7 @@ export function parsePageOptions(search: string): PageOptions {
   };
 }
 
-export const pageOptions = parsePageOptions(globalThis.location?.search ?? '');
+export const pageOptions = parsePageOptions(
+  globalThis.location?.search ?? '',
+  globalThis.top !== globalThis.window,
+);

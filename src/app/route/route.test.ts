@@ -48,3 +48,14 @@ it.each([
     PAGES.filter((query) => capabilitiesOf(parsePageOptions(query))[capability]).join(' '),
   ).toBe(expected);
 });
+
+it('a frame without ?embed has the limits of an embedded page, and keeps its menus', () => {
+  const [own, framed] = [false, true].map((is) => capabilitiesOf(parsePageOptions('', is)));
+  expect(Object.keys(own).filter((name) => own[name] && !framed[name])).toEqual([
+    'adoptWork',
+    'importExams',
+    'takeFocus',
+    'download',
+    'cacheOffline',
+  ]);
+});

@@ -25,7 +25,7 @@ export async function openExamText(text: string): Promise<boolean> {
   } else if (!examEntries.some(({ id }) => id === file.exam))
     notify(words.unknownExam(file.exam), 'bad');
   // The host page would get its score as this learner's.
-  else if (!can.keepResults && can.handIn) notify(words.notInFrame, 'bad');
+  else if (!can.importExams && can.handIn) notify(words.notInFrame, 'bad');
   else {
     // Its scores are only a claim, so the review judges it again.
     if (!(await getResult(keyOfResult(file)))) await saveResult({ ...file, isImported: true });

@@ -66,7 +66,7 @@ function isResult(json: unknown): json is ExamFile {
 export async function importResult(json: unknown): Promise<boolean> {
   if (!isResult(json)) return false;
   return (
-    (await getResult(keyOfResult(json))) !== undefined || (can.keepResults && saveResult(json))
+    (await getResult(keyOfResult(json))) !== undefined || (can.importExams && saveResult(json))
   );
 }
 
@@ -74,7 +74,7 @@ export async function importResult(json: unknown): Promise<boolean> {
 export async function importRunning(json: Record<string, unknown>): Promise<boolean> {
   const attempt = parseAttempt(json['attempt']);
   const { sessions } = json;
-  if (typeof attempt?.exam !== 'string' || !areSessions(sessions) || !can.keepResults) return false;
+  if (typeof attempt?.exam !== 'string' || !areSessions(sessions) || !can.importExams) return false;
   const { exam, seed, startedAt } = attempt;
   const isItsResult = (file: ExamFile): boolean =>
     !file.isImported && file.seed === seed && Date.parse(file.at) >= startedAt;
