@@ -6,6 +6,7 @@ import {
   type MissingFile,
 } from '../lib/web/downloads.ts';
 import { networkAlternativeTo } from './network-plugins.ts';
+import { isRepositoryZip } from './outside-repositories.ts';
 import { toolAlternativeAt } from './tool-alternatives.ts';
 import type { Process } from './process.ts';
 import { isPublic } from './net/address.ts';
@@ -44,15 +45,17 @@ function adviceFor(url: string): string {
 function noteMissingFile(process: Process, url: string): void {
   if (dashboardRepository.test(url)) return process.printError(dashboardNote);
   const { machine, site, args, tty } = process;
-  const toolAdvice = toolAlternativeAt(url);
-  const advice = toolAdvice ?? networkAlternativeTo(url) ?? adviceFor(url);
+  const alternative = isRepositoryZip(url)
+    ? formatNote('repositoryZip', { advice: formatNote('addRepository') })
+    : toolAlternativeAt(url);
+  const advice = alternative ?? networkAlternativeTo(url) ?? adviceFor(url);
   const note =
     machine.downloadNote(url) ?? `kubarium: ${formatNote('missingFile', { url, advice })}\n`;
   process.writeError(note);
   // The stderr of a container or a unit may go only to its log.
   if (process.container !== undefined || process.limitNote !== undefined)
     noteInConsole(process, note.trimEnd());
-  if (toolAdvice !== undefined || isProgramUrl(url)) return;
+  if (alternative !== undefined || isProgramUrl(url)) return;
   const file = { url, args: [...args], isTyped: tty !== undefined };
   site.report({ type: 'missing-file', file } satisfies MissingFileRecord);
 }

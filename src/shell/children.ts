@@ -4,6 +4,7 @@
  */
 import { type Process, type Program, type Tty, take } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
+import { noteOutsideClone } from '../host/outside-repositories.ts';
 import { expandAssigned, expandWords } from './expand.ts';
 import { ExpansionError } from './expansion-error.ts';
 import { argvFor, type FoundProgram, findCommand } from './find-program.ts';
@@ -162,7 +163,7 @@ export function* runExternal(
 ): Coroutine<number> {
   const name = words[0] as string;
   const found = findCommand(shell.process, shell.state, words);
-  if (typeof found === 'string') return reportLookupError(shell, name, found, streams);
+  if (typeof found === 'string') return reportLookupError(shell, words, found, streams);
   const { tty, stdout } = shell.process;
   const own = { ...streams, stdout: sharedSink(streams.stdout) };
   const child = launch(shell, found, {
@@ -181,7 +182,7 @@ export function* replaceShell(shell: Interpreter, words: readonly string[]): Cor
   const { process, state, streams } = shell;
   const name = words[0] as string;
   const found = findCommand(process, state, words);
-  if (typeof found === 'string') return reportLookupError(shell, name, found, streams);
+  if (typeof found === 'string') return reportLookupError(shell, words, found, streams);
   // An image's entry point script ends with another `exec`.
   const next = /^(ba)?sh$/.test(found.program.name) ? undefined : found.program.becomes?.(words);
   if (next !== undefined && next[0] !== name) return yield* replaceShell(shell, next);
@@ -203,10 +204,12 @@ export function* replaceShell(shell: Interpreter, words: readonly string[]): Cor
 /** Prints why a command cannot run. Returns 127 if it is missing, and otherwise 126. */
 function reportLookupError(
   shell: Interpreter,
-  name: string,
+  words: readonly string[],
   error: string,
   { stderr }: Streams,
 ): number {
+  const [name = ''] = words;
+  noteOutsideClone(shell.process, words);
   const isUnknown = error === 'not found' && shell.isBash && !name.includes('/');
   shell.printError(`${name}: ${isUnknown ? 'command not found' : error}`, stderr);
   const isMissing = error === 'not found' || error === 'No such file or directory';

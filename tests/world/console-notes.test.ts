@@ -116,6 +116,30 @@ it('names missing downloads, and a host that only the simulated internet answers
   ]);
 });
 
+it('explains how to bring an outside repository', () => {
+  const { engine, scripts } = bootScriptWorld({ flags: { world: 'one-node' }, positional: [] });
+  let [output, hasEnded] = ['', false];
+  const script = `git clone https://git.example.com/team/missing.git
+    git clone https://jane:secret@github.com/a/one.git
+    git clone --depth 1 -b v2 git@github.com:a/two.js.git
+    ssh control-plane git clone ssh://git@github.com:22/a/three
+    ssh control-plane sudo git clone https://gitee.com/a/four; sleep 1
+    wget -q https://github.com/a/five/archive/refs/heads/main.zip`;
+  scripts.start(script, undefined, {
+    printed: (_, text) => (output += text),
+    ended: () => (hasEnded = true),
+  });
+  runScriptToEnd(engine.world, () => hasEnded);
+  const notes = translateNotes(output, zh).match(/^kubarium: .*拖到本页面/gm);
+  expect(notes?.map((line) => /https:\S+/.exec(line)?.[0])).toEqual([
+    'https://github.com/a/one/archive/HEAD.zip',
+    'https://github.com/a/two.js/archive/v2.zip',
+    'https://github.com/a/three/archive/HEAD.zip',
+    undefined,
+    'https://github.com/a/five/archive/refs/heads/main.zip',
+  ]);
+});
+
 it('translates every note with all its values, and no other line', () => {
   const names = (text: string) => new Set(text.match(/\{\w+\}/g));
   for (const [id, text] of Object.entries(noteTexts)) {

@@ -128,6 +128,9 @@ const causeNotes = {
     'the stand-in for {image} answered on port {port}, but its container names only {declared}. The real program would probably refuse the connection: check the targetPort or the forwarded port.',
   dockerSocket:
     "{path} is mounted, but a container cannot use Docker's API here. Run docker outside the container.",
+  outsideClone:
+    'git cannot reach real servers from here. Clone the repository on your own computer, or download its zip. {advice}',
+  githubClone: 'git cannot reach GitHub from here. Download {url} with your own browser. {advice}',
   missingFile: '{url} is not built in. {advice}',
   placeholder:
     'the answer from {url} is a placeholder of the simulated internet. It comes neither from the real site nor from your cluster.',
@@ -169,6 +172,9 @@ const noteParts = {
     'Pods in Docker are not simulated. Skip cri-dockerd, and use containerd as the runtime.',
   standardChannel: 'The standard channel is built in: kubectl apply -f {url}',
   originalDownload: 'Kubarium can download it from its original address, {url}.',
+  repositoryZip: 'Download this zip with your own browser. {advice}',
+  addRepository:
+    'To copy its files to the laptop, drop it on this page, or add it in the Session menu. On the command line, use kubarium run --files DIR|ZIP.',
   githubPage:
     "This is the address of GitHub's page about the file. For the file itself, replace /blob/ by /raw/.",
   ownDownload: 'Save the real file, and give it to the sandbox or to kubarium run --url URL=FILE.',

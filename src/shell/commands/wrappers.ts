@@ -10,6 +10,7 @@ import {
   take,
 } from '../../host/index.ts';
 import { defaultPath, loginEnvironment } from '../../host/login.ts';
+import { noteOutsideClone } from '../../host/outside-repositories.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import {
   command,
@@ -67,7 +68,9 @@ const printenv = command('printenv', { simulated: '' }, function* (process, { op
   return status;
 });
 
-function reportMissing(process: Process, name: string): number {
+function reportMissing(process: Process, args: readonly string[]): number {
+  const [name = ''] = args;
+  noteOutsideClone(process, args);
   const isSudo = process.args[0] === 'sudo';
   const problem = `failed to run command ${quoteForError(process, name)}: No such file or directory`;
   failWith(process, isSudo ? `${name}: command not found` : problem);
@@ -80,7 +83,7 @@ function reportMissing(process: Process, name: string): number {
 export function* execCommand(process: Process, args: readonly string[]): Coroutine<number> {
   const [name = ''] = args;
   const found = findCommand(process, new ShellState(process.env, []), args);
-  if (typeof found === 'string') return reportMissing(process, name);
+  if (typeof found === 'string') return reportMissing(process, args);
   return yield* process.exec({ program: found.program, args: argvFor(found, args) });
 }
 
@@ -107,7 +110,7 @@ export function* runCommand(
 ): Coroutine<number | 'timeout'> {
   const [name = ''] = args;
   const found = findCommand(process, new ShellState(process.env, []), args);
-  if (typeof found === 'string') return reportMissing(process, name);
+  if (typeof found === 'string') return reportMissing(process, args);
   const stdout = options.collector ?? sharedSink(process.stdout);
   const child = process.machine.spawn({
     program: found.program,

@@ -104,6 +104,9 @@ export const messages: typeof english = {
     standInPort:
       '{image} 的替身镜像在端口 {port} 上作了应答，但它的容器只声明了 {declared}。真实的程序很可能会拒绝连接，请检查 targetPort 或转发的端口。',
     dockerSocket: '{path} 已挂载，但这里的容器无法使用 Docker API。请在容器外运行 docker。',
+    outsideClone:
+      '这里的 git 无法访问真实的服务器。请在你自己的电脑上克隆该仓库，或下载它的 zip。{advice}',
+    githubClone: '这里的 git 无法访问 GitHub。请用你自己的浏览器下载 {url} 这个文件。{advice}',
     missingFile: '没有内置 {url} 这个文件。{advice}',
     placeholder: '{url} 的响应只是模拟互联网的占位内容，既不来自真实网站，也不来自你的集群。',
     remoteKustomization:
@@ -139,6 +142,9 @@ export const messages: typeof english = {
       '这里不支持用 Docker 运行 Pod。请跳过 cri-dockerd，使用 containerd 作为容器运行时。',
     standardChannel: '已内置标准通道的版本：kubectl apply -f {url}',
     originalDownload: 'Kubarium 可以从原始地址 {url} 下载它。',
+    repositoryZip: '请用你自己的浏览器下载这个 zip。{advice}',
+    addRepository:
+      '把它拖到本页面，或通过“会话”菜单添加，文件就会复制到笔记本电脑。在命令行中请用 kubarium run --files DIR|ZIP。',
     githubPage: '这是该文件在 GitHub 上的网页地址。要获取文件本身，请把 /blob/ 换成 /raw/。',
     ownDownload: '请保存真实的文件，再把它添加到沙箱，或传给 kubarium run --url URL=FILE。',
 
