@@ -9,25 +9,55 @@ export interface HomeFile {
 }
 
 /** The limits of one import. The files are stored in the session, and replayed with it. */
-export const maxImportFiles = 1_000;
+export const maxImportFiles = 2_000;
 export const maxImportMegabytes = 4;
+
+/** The limits of the folder or the zip from which the files are selected. */
+export const maxListedEntries = 50_000;
+export const maxZipGigabytes = 2;
+export const maxPathDepth = 40;
+export const maxPathLength = 1_000;
+
+/** A number of files, and their size. */
+export interface Amount {
+  readonly count: number;
+  readonly bytes: number;
+}
+
+export const fitsImport = ({ count, bytes }: Amount): boolean =>
+  count <= maxImportFiles && bytes <= maxImportMegabytes * 2 ** 20;
 
 /** The folder in the home folder that keeps the files which an import has replaced. */
 export const replacedFolder = '.replaced';
 
-/** Folders and files that tools create. They are large, and nothing here can use them. */
-const skippedNames = /^(\.git|node_modules|__MACOSX|__pycache__|\.DS_Store|Thumbs\.db)$/i;
+const leftOutNames = {
+  media: 'pictures, videos and fonts',
+  documents: 'documents',
+  binaries: 'archives and compiled programs',
+  generated: 'libraries and generated files',
+  large: 'large files',
+  linked: 'copies for symbolic links',
+  chapters: 'other chapters',
+};
 
-/** Returns the part of a path for which it is left out, if any. */
-export const skippedPartOf = (path: string): string | undefined =>
-  path.split('/').find((name) => skippedNames.test(name));
+export type LeftOutKind = keyof typeof leftOutNames;
+
+/** The files of one kind that are not copied. */
+export interface LeftOut extends Amount {
+  readonly kind: LeftOutKind;
+  /** The path of the largest one. */
+  readonly largest: string;
+}
 
 export type ImportProblem =
-  | { readonly type: 'empty' | 'too-many' | 'too-large' | 'session-full' }
+  | { readonly type: 'empty' | 'too-many' | 'too-many-entries' | 'too-large' | 'session-full' }
   | {
       readonly type:
         | 'conflict'
         | 'unsafe-path'
+        | 'long-path'
+        | 'no-chapter'
+        | 'large-zip'
         | 'unreadable'
         | 'damaged-zip'
         | 'encrypted-zip'
@@ -42,33 +72,6 @@ export class ImportError extends Error {
   constructor(problem: ImportProblem) {
     super(problem.type);
     this.problem = problem;
-  }
-}
-
-/** Counts files before they are read, so that a large folder is refused quickly. */
-export class ImportBudget {
-  /** The names of what was left out. */
-  readonly skipped = new Set<string>();
-  private files = 0;
-  private bytes = 0;
-
-  /** Whether a path is left out. If so, it is noted. */
-  skips(path: string): boolean {
-    const name = skippedPartOf(path);
-    if (name !== undefined) this.skipped.add(name);
-    return name !== undefined;
-  }
-
-  /** Counts a file, and throws an `ImportError` past a limit. */
-  count(bytes: number): void {
-    if (++this.files > maxImportFiles) throw new ImportError({ type: 'too-many' });
-    this.countBytes(bytes);
-  }
-
-  /** Adds to the size of the counted files. */
-  countBytes(bytes: number): void {
-    this.bytes += bytes;
-    if (this.bytes > maxImportMegabytes * 2 ** 20) throw new ImportError({ type: 'too-large' });
   }
 }
 
@@ -104,8 +107,22 @@ export const describeWindowsScripts = (names: string): string =>
   `A Linux shell cannot read CRLF line ends, a BOM or UTF-16. Save as plain UTF-8 with LF: ${names}`;
 
 /** Returns `a` and `a/b` for `a/b/c`. */
-const foldersOf = (path: string): string[] =>
+export const foldersOf = (path: string): string[] =>
   [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+
+export const formatSize = (bytes: number): string =>
+  bytes < 2 ** 20 ? `${Math.ceil(bytes / 1024)} kB` : `${(bytes / 2 ** 20).toFixed(1)} MB`;
+
+export const importLimitText = `${maxImportFiles} files and ${maxImportMegabytes} MB`;
+
+export const describeAmount = ({ count, bytes }: Amount): string =>
+  `${count} ${count === 1 ? 'file' : 'files'}, ${formatSize(bytes)}`;
+
+export const describeLeftOut = ({ kind, largest, ...amount }: LeftOut): string =>
+  `${leftOutNames[kind]}${kind === 'large' ? ` such as ${largest}` : ''} (${describeAmount(amount)})`;
+
+export const describeSkippedLinks = (count: number): string =>
+  `${count} symbolic ${count === 1 ? 'link' : 'links'} that cannot be followed`;
 
 /** Returns the English message for a problem. */
 export function describeImportProblem(problem: ImportProblem): string {
@@ -116,6 +133,14 @@ export function describeImportProblem(problem: ImportProblem): string {
       return `the limit is ${maxImportFiles} files at a time`;
     case 'too-large':
       return `the limit is ${maxImportMegabytes} MB at a time`;
+    case 'too-many-entries':
+      return `there are more than ${maxListedEntries} files and folders; add only the folder that you need`;
+    case 'large-zip':
+      return `${problem.path} has more than ${maxZipGigabytes} GB, or too long a list of files; unpack it, and add the folder that you need`;
+    case 'long-path':
+      return `the path ${problem.path} has more than ${maxPathDepth} levels or ${maxPathLength} characters`;
+    case 'no-chapter':
+      return `it has no folder ${problem.path}`;
     case 'session-full':
       return 'this session would become too large to open again';
     case 'conflict':

@@ -1,6 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
+import { courseZip } from '../fixtures/course-zip.ts';
 import { consoleText, openHeld, run } from './page.ts';
 
 test('a dropped folder reaches the laptop, and comes back in the downloaded home folder', async ({
@@ -31,4 +33,44 @@ test('a dropped folder reaches the laptop, and comes back in the downloaded home
   const files = unzipSync(readFileSync(await (await downloaded).path()));
   expect(strFromU8(files['kubarium-home/shop/首页.html']!)).toBe('first\r\n');
   expect(strFromU8(files['kubarium-home/.replaced/shop/首页.html']!)).toBe('mine\n');
+});
+
+test('a large zip asks for chapters, and a later chapter joins the first', async ({ page }) => {
+  await openHeld(page);
+  await page.getByRole('button', { name: 'Session' }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Add files or a zip' }).click();
+  await (await chooser).setFiles(courseZip());
+  const dialog = page.getByRole('dialog', { name: 'Choose chapters' });
+  const chapter = (name: string) => dialog.getByRole('checkbox', { name: new RegExp(`^${name} `) });
+  const copy = dialog.getByRole('button', { name: 'Copy' });
+
+  for (const name of ['ch1', 'ch29', 'ch30']) await chapter(name).check();
+  await expect(dialog.getByRole('status')).toHaveText('Chosen: 3 files, 6.0 MB (over the limit)');
+  await expect(copy).toBeDisabled();
+  const { violations } = await new AxeBuilder({ page })
+    .setLegacyMode()
+    .include('dialog[open]')
+    .analyze();
+  expect(violations).toEqual([]);
+  for (const size of [
+    { width: 390, height: 750 },
+    { width: 1366, height: 650 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const part of [dialog, copy]) await expect(part).toBeInViewport({ ratio: 0.99 });
+  }
+  for (const name of ['ch29', 'ch30']) await chapter(name).uncheck();
+  await copy.click();
+  await expect(page.locator('.notice')).toContainText(
+    'Copied 1 file to ~/course-main. Left out: other chapters (29 files, 6.0 MB); pictures, videos and fonts (1 file, 5.0 MB).',
+  );
+
+  await page.getByRole('button', { name: 'Chapters…' }).click();
+  await dialog.getByRole('searchbox').fill('CH12');
+  await dialog.getByRole('checkbox').press('Space');
+  await copy.press('Enter');
+  await expect(page.locator('.notice')).toContainText('other chapters (30 files');
+  await run(page, 'cat course-main/*/pod.yaml | sort');
+  await expect.poll(() => consoleText(page)).toMatch(/# chapter 1\s*# chapter 12/);
 });

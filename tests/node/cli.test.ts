@@ -70,7 +70,7 @@ test('charts --json prints each chart with its component', async () => {
 });
 
 test(
-  'run --files copies a folder into the session, or refuses it whole',
+  'run --files copies a folder into the session, or the chosen chapters of a large one',
   { timeout: 180_000 },
   async () => {
     mkdirSync(inFolder('project/k8s'), { recursive: true });
@@ -88,13 +88,22 @@ test(
     expect(replayed.stdout).toBe('iVD/AA==\n');
 
     writeFileSync(inFolder('project/large'), Buffer.alloc(5 * 2 ** 20));
+    for (const name of ['project/a.yaml', 'project/k8s/b.yaml'])
+      writeFileSync(inFolder(name), Buffer.alloc(3 * 2 ** 20, '#'));
     expect(await kubarium(['run', '--files', 'project'], 'ls')).toEqual({
       code: 1,
       stdout: '',
       stderr: expect.stringContaining(
-        'the limit is 4 MB at a time, and it has 5.0 MB. Its largest files:\n   5.0 MB  large\n',
+        '  .    2 files, 3.0 MB, without subfolders\n  k8s  1 file, 3.0 MB\n',
       ),
     });
+    expect(await kubarium(['run', '--files', 'project', '--chapter', 'k8s'], 'echo k8s/*')).toEqual(
+      {
+        code: 0,
+        stdout: 'k8s/b.yaml k8s/logo.png\n',
+        stderr: expect.stringContaining('not copied: other chapters (3 files, 8.0 MB)'),
+      },
+    );
   },
 );
 

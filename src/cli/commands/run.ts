@@ -14,7 +14,7 @@ import { descriptions } from '../descriptions.ts';
 import { readText } from '../files.ts';
 import { type OpenWorldOptions, saveSession, sessionOf, worldOf } from '../open-world.ts';
 import { defaultEpoch } from '../../world/definition.ts';
-import { readFolder } from '../read-folder.ts';
+import { importFiles } from '../import-files.ts';
 import { ScriptRunner } from '../script-runner.ts';
 import { downloadOnRequest, readFileForUrl } from '../downloads.ts';
 import { writeOutput } from '../write-output.ts';
@@ -59,8 +59,10 @@ export async function run(args: ParsedArguments, booted?: ScriptWorld): Promise<
   const { opening, engine, scripts, inputs, enter } = booted ?? bootScriptWorld(args);
   const { world } = engine;
   const folder = textFlag(args, 'files');
+  const chapters = args.values['chapter'] ?? [];
+  if (folder === undefined && chapters.length > 0) throw new UsageError('--chapter needs --files');
   if (folder !== undefined) {
-    enter({ type: 'files', files: readFolder(folder, homeFilesOf(world)) });
+    enter({ type: 'files', files: importFiles(folder, chapters, homeFilesOf(world)) });
     world.runUntil(world.now + timeResolution);
   }
   for (const value of args.values['url'] ?? []) {

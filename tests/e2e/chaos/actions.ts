@@ -1,5 +1,6 @@
 /** The ways to start, and the actions. An action works in any state: it first makes what it needs. */
 import { advance } from '../page.ts';
+import { addChapter } from './files.ts';
 import { askForHelp } from './help.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
@@ -110,6 +111,7 @@ export const actions: Readonly<Record<string, Action>> = {
   back: { weight: 2, run: navigation.goBack },
   forward: { weight: 1, run: navigation.goForward },
   reload: { weight: 3, run: navigation.reload },
+  chapter: { weight: 1, variants: ['copy', 'copy', 'cancel'], run: addChapter },
   // Every sequence also ends with this one, which is the most expensive.
   copy: { weight: 0, run: compareWithCopy },
 };

@@ -69,7 +69,7 @@ export async function goToSandbox(user: User): Promise<void> {
   await leave(user, () => user.click(user.button(names.catalogue((m) => `${m.ownCluster}*`))));
 }
 
-async function chooseInSessionMenu(user: User, name: RegExp): Promise<void> {
+export async function chooseInSessionMenu(user: User, name: RegExp): Promise<void> {
   await user.click(user.button(names.page((m) => m.session)));
   await user.click(user.choice(name));
 }

@@ -43,3 +43,11 @@ it('unpacks the sessions in a zip, except hidden and huge files', async () => {
     ['小明/a.json', 'session', session.length, session.length],
   ]);
 });
+
+it('does not search a repository for results, unless it is given for marking', async () => {
+  const filesOf = (type: string) =>
+    Array.from({ length: 101 }, (_, index) => new File([session], `${index}.${type}`));
+  expect(await listFiles(filesOf('yaml'), false)).toEqual([]);
+  expect(await listFiles(filesOf('yaml'), true)).toHaveLength(101);
+  expect(await listFiles(filesOf('json'), false)).toHaveLength(101);
+});

@@ -1,5 +1,7 @@
 /** Finds the results and lesson packs among files, folders and zips that were dropped or chosen. */
-import type { Source } from '../../workspace/home-files/read-sources.ts';
+import { ListingBudget } from '../../../lib/import/listing.ts';
+import { listZip } from '../../../lib/import/zip.ts';
+import { runReading, type Source } from '../../workspace/home-files/read-sources.ts';
 
 export interface ClassFile {
   /** The file's name, after the names of the folders that it came in. */
@@ -17,19 +19,46 @@ const sampleBytes = 16_384;
 /** The limit for a zip, and for all that is unpacked from it. */
 const maxZipBytes = 64 * 2 ** 20;
 
-/** Returns the files by path. Hidden files in folders are left out. */
-export async function listFiles(sources: readonly Source[]): Promise<ClassFile[]> {
-  const found: ClassFile[] = [];
+/** The names of results. Only such files are unpacked from a zip. */
+const resultName = /\.(json|txt)$/i;
+
+interface UnreadFile extends Pick<ClassFile, 'path'> {
+  readonly open: () => Promise<Pick<ClassFile, 'file' | 'size'>>;
+}
+
+/**
+ * Returns the files by path. Hidden files in folders are left out.
+ *
+ * @param isSure whether the files are for marking. If not, many files of which few have the name of a
+ *   result are a repository: none is read or returned.
+ */
+export async function listFiles(sources: readonly Source[], isSure = true): Promise<ClassFile[]> {
+  const found = await findFiles(sources);
+  const named = found.filter(({ path }) => resultName.test(path));
+  if (!isSure && found.length > 100 && named.length < found.length / 3) return [];
+  const files: ClassFile[] = [];
+  for (const { path, open } of found) {
+    const { file, size } = await open();
+    files.push({ path, file, size, kind: await kindOf(file) });
+  }
+  return files;
+}
+
+async function findFiles(sources: readonly Source[]): Promise<UnreadFile[]> {
+  const found: UnreadFile[] = [];
   const visit = async (source: Source, path: string): Promise<void> => {
     if (found.length >= maxFiles || isHidden(path)) return;
-    if (source instanceof File) {
-      const unpacked = /^[^/]*\.zip$/i.test(path) ? await unzip(source) : undefined;
-      for (const one of unpacked ?? [{ path, file: source, size: source.size }])
-        found.push({ ...one, kind: await kindOf(one.file) });
-    } else if (source.isDirectory) {
+    if (!(source instanceof File) && source.isDirectory) {
       for (const entry of await entriesOf(source as FileSystemDirectoryEntry))
         await visit(entry, `${path}/${entry.name}`);
-    } else await visit(await fileOf(source as FileSystemFileEntry), path);
+      return;
+    }
+    const open: UnreadFile['open'] = async () => {
+      const file = source instanceof File ? source : await fileOf(source as FileSystemFileEntry);
+      return { file, size: file.size };
+    };
+    const unpacked = /^[^/]*\.zip$/i.test(path) ? await unzip((await open()).file) : undefined;
+    found.push(...(unpacked ?? [{ path, open }]));
   };
   for (const source of sources)
     await visit(source, (source instanceof File && source.webkitRelativePath) || source.name);
@@ -52,19 +81,22 @@ const isHidden = (path: string): boolean =>
   /\/(\.|(node_modules|__MACOSX)(\/|$)|Thumbs\.db$|desktop\.ini$)/.test(path);
 
 /** Returns the files of a zip, as learning platforms hand them out, or undefined if it cannot be read. */
-async function unzip(zip: File): Promise<Omit<ClassFile, 'kind'>[] | undefined> {
+async function unzip(zip: File): Promise<UnreadFile[] | undefined> {
   if (zip.size > maxZipBytes) return undefined;
-  const { listZip } = await import('../../workspace/home-files/zip.ts');
   let left = maxZipBytes;
   try {
-    return listZip(zip.name, new Uint8Array(await zip.arrayBuffer()))
-      .filter(({ path }) => !isHidden(`/${path}`))
+    const listing = listZip({ name: zip.name, size: zip.size, source: zip }, new ListingBudget());
+    return (await runReading(listing))
+      .filter(({ path }) => !path.endsWith('/') && !isHidden(`/${path}`))
       .slice(0, maxFiles)
       .map(({ path, size, read }) => {
-        const isWanted = /\.(json|txt)$/i.test(path) && size <= left / 2;
+        const isWanted = resultName.test(path) && size <= left / 2;
         if (isWanted) left -= size;
-        const parts = isWanted ? [new Uint8Array(read())] : [];
-        return { path, size, file: new File(parts, path, { lastModified: 0 }) };
+        const open: UnreadFile['open'] = async () => {
+          const bytes = isWanted ? await runReading(read()).catch(() => []) : [];
+          return { size, file: new File([new Uint8Array(bytes)], path, { lastModified: 0 }) };
+        };
+        return { path, open };
       });
   } catch {
     return undefined;

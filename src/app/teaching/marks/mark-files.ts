@@ -5,8 +5,9 @@ import { areHandedIn, listFiles } from './class-files.ts';
 
 /** Returns false if the files are not for marking. While the marks page is open, all files are. */
 export async function markFiles(sources: readonly Source[], isSure = false): Promise<boolean> {
-  const files = await listFiles(sources);
-  if (!isSure && navigation.page !== 'marks' && !areHandedIn(files)) return false;
+  const isForMarking = isSure || navigation.page === 'marks';
+  const files = await listFiles(sources, isForMarking);
+  if (!isForMarking && !areHandedIn(files)) return false;
   const { markBook } = await import('./mark-book.svelte.ts');
   showCatalogue('marks');
   await markBook.add(files);

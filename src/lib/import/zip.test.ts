@@ -1,0 +1,140 @@
+import { strToU8, type Zippable, zipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { checkImport, type ImportError } from '../file-import.ts';
+import { ListingBudget, readHomeFile, type Reading } from './listing.ts';
+import { selectFiles } from './select-files.ts';
+import { listZipAsFolder, writeZip } from './zip.ts';
+
+const zipOf = (files: Record<string, string>) =>
+  zipSync(
+    Object.fromEntries(
+      Object.entries(files).map(([path, text]) => [path, strToU8(text)]),
+    ) as Zippable,
+  );
+
+let bytesRead = 0;
+
+function finish<Result>(reading: Reading<Uint8Array, Result>): Result {
+  let step = reading.next();
+  while (!step.done) {
+    const { source, start, length } = step.value;
+    bytesRead += length;
+    step = reading.next(source.subarray(start, start + length));
+  }
+  return step.value;
+}
+
+function read(source: Uint8Array, budget = new ListingBudget(), size = source.length) {
+  bytesRead = 0;
+  const listed = finish(listZipAsFolder({ name: 'App.ZIP', size, source }, budget));
+  return selectFiles(listed).files!.map((file) => finish(readHomeFile(file)));
+}
+
+/** Changes bytes of the first entry in the central directory. */
+function patched(zip: Uint8Array, offset: number, bytes: number[]) {
+  zip.set(bytes, Buffer.from(zip).indexOf('PK\x01\x02', 0, 'latin1') + offset);
+  return zip;
+}
+
+function problemOf(run: () => unknown) {
+  try {
+    return run();
+  } catch (error) {
+    return (error as ImportError).problem.type;
+  }
+}
+
+test('a downloaded folder comes back with its bytes, modes and empty folders', () => {
+  const files = [
+    { path: 'bin/tool', text: 'echo hi', isExecutable: true as const },
+    { path: 'empty/', text: '' },
+    { path: 'logo.png', text: '\udc89PNG\0\udcff' },
+    { path: '笔记.txt', text: '\ufeff你好\r\n' },
+  ];
+  expect(read(writeZip('home', files))).toEqual(
+    files.map((file) => ({ ...file, path: `home/${file.path}` })),
+  );
+});
+
+test.each([
+  ['loose files', zipOf({ a: '1', 'b/c': '2' }), ['App/a', 'App/b/c']],
+  ['entries for folders', zipOf({ 'shop/': '', 'shop/b/': '', 'shop/b/c': '' }), ['shop/b/c']],
+  ['backslashes', zipOf({ 'shop\\k8s\\a.yaml': '1' }), ['shop/k8s/a.yaml']],
+  [
+    "macOS's extra files",
+    zipOf({ 'shop/a': '1', 'shop/.DS_Store': '', '__MACOSX/shop/._a': '' }),
+    ['shop/a'],
+  ],
+  ['a GBK name', patched(zipOf({ 'xxxx/a': '1' }), 46, [0xd6, 0xd0, 0xce, 0xc4]), ['中文/a']],
+])('reads a zip with %s', (_, zip, paths) => {
+  expect(read(zip).map(({ path }) => path)).toEqual(paths);
+});
+
+test.each([
+  ['damaged-zip', () => strToU8('not a zip')],
+  ['damaged-zip', () => zipOf({ a: 'some text' }).slice(0, -10)],
+  ['damaged-zip', () => patched(zipOf({ a: 'some text' }), 16, [1, 2, 3, 4])],
+  ['encrypted-zip', () => patched(zipOf({ a: '1' }), 8, [1])],
+  ['unsupported-zip', () => patched(zipOf({ a: '1' }), 10, [14])],
+  // A megabyte claims to have 4,096 bytes.
+  ['damaged-zip', () => patched(zipOf({ a: ' '.repeat(2 ** 20) }), 24, [0, 16, 0, 0])],
+  ['long-path', () => zipOf({ ['a/'.repeat(41)]: '' })],
+  ['unsafe-path', () => zipOf({ '../a': '1' })],
+  ['too-large', () => patched(zipOf({ a: '1' }), 24, [1, 0, 0x40, 0])],
+  [
+    'too-many',
+    () =>
+      zipSync(Object.fromEntries(Array.from({ length: 2_001 }, (_, i) => [`f${i}`, strToU8('')])), {
+        level: 0,
+      }),
+  ],
+])('refuses a zip as %s', (type, zip) => {
+  expect(problemOf(() => read(zip()))).toBe(type);
+});
+
+test('reads only the directory and the selected files, and nothing of a zip that is too large', () => {
+  const zip = zipSync({ 'c/a.yaml': strToU8('a'), 'c/b.mp4': new Uint8Array(5e6) }, { level: 0 });
+  expect(read(zip)).toEqual([{ path: 'c/a.yaml', text: 'a' }]);
+  expect(bytesRead).toBeLessThan(70_000);
+  expect([problemOf(() => read(zip, undefined, 3e9)), bytesRead]).toEqual(['large-zip', 0]);
+});
+
+test('a listing stops at its limit, which does not count the files of tools', () => {
+  const budget = new ListingBudget();
+  budget.reserve(49_999);
+  expect(read(zipOf({ a: '', '.git/a': '' }), budget)).toHaveLength(1);
+  expect(problemOf(() => read(zipOf({ a: '' }), budget))).toBe('too-many-entries');
+});
+
+test('a link becomes a copy, unless it is broken, loops or leads out', () => {
+  const links = {
+    'ch2/pod.yaml': '../ch1/pod.yaml',
+    folder: 'ch2/',
+    through: './folder/pod.yaml',
+    broken: 'ch3',
+    loop: 'loop',
+    'ch1/up': '..',
+    out: '../../c/ch1',
+    absolute: '/ch1',
+  };
+  const entries: Zippable = { 'c/ch1/pod.yaml': strToU8('Pod') };
+  for (const [path, target] of Object.entries(links))
+    entries[`c/${path}`] = [strToU8(target), { os: 3, attrs: 0o120777 * 0x10000 }];
+  const budget = new ListingBudget();
+  expect(read(zipSync(entries), budget)).toEqual(
+    ['c/ch1/pod.yaml', 'c/ch2/pod.yaml', 'c/folder/pod.yaml', 'c/through'].map((path) => ({
+      path,
+      text: 'Pod',
+    })),
+  );
+  expect(budget.skippedLinks).toBe(5);
+});
+
+test('an import names the files that it replaces, and cannot turn a file into a folder', () => {
+  const file = (path: string, text = '') => ({ path, text });
+  expect(
+    checkImport([file('a', 'new'), file('b'), file('c')], [file('a', 'old'), file('b')]),
+  ).toEqual(['a']);
+  expect(problemOf(() => checkImport([file('a/b')], [file('a')]))).toBe('conflict');
+  expect(problemOf(() => checkImport([file('a')], [file('a/')]))).toBe('conflict');
+});

@@ -1,0 +1,202 @@
+/**
+ * Reads and writes zip files (PKWARE's APPNOTE.TXT). fflate's own reader checks no checksum, and
+ * reports neither passwords nor file modes nor the encoding of names.
+ */
+import { gzipSync, Inflate, type Zippable, zipSync } from 'fflate';
+import { bytesOf } from '../../kernel/bytes.ts';
+import {
+  type HomeFile,
+  ImportError,
+  maxImportFiles,
+  maxPathLength,
+  maxZipGigabytes,
+} from '../file-import.ts';
+import { followLinks } from './links.ts';
+import { type ListedFile, type ListingBudget, type Reading, topFolderOf } from './listing.ts';
+
+const endSignature = 0x06054b50;
+const entrySignature = 0x02014b50;
+const [stored, deflated] = [0, 8];
+const unixHost = 3;
+const [endBytes, localHeaderBytes, maxCommentBytes] = [22, 30, 0xffff];
+const maxDirectoryBytes = 16 * 2 ** 20;
+/** So many compressed bytes inflate to about 4 MB at most. */
+const inflateStep = 4096;
+
+/** A zip is never read whole: only its directory, and the files that are selected. */
+interface Zip<Source> {
+  readonly name: string;
+  readonly size: number;
+  readonly source: Source;
+}
+
+interface ZipEntry {
+  readonly path: string;
+  readonly isEncrypted: boolean;
+  readonly method: number;
+  readonly crc: number;
+  readonly packedSize: number;
+  readonly size: number;
+  /** The Unix file type and permissions, or 0. */
+  readonly mode: number;
+  readonly headerAt: number;
+}
+
+/** Lists a zip's files. Unless they are all in one folder, they go into one with the zip's name. */
+export function* listZipAsFolder<Source>(
+  zip: Zip<Source>,
+  budget: ListingBudget,
+): Reading<Source, ListedFile<Source>[]> {
+  const files = yield* listZip(zip, budget);
+  if (topFolderOf(files) !== '') return files;
+  const folder = zip.name.replace(/\.zip$/i, '').replace(/^\.*$/, 'files');
+  return files.map((file) => ({ ...file, path: `${folder}/${file.path}` }));
+}
+
+/** Lists a zip's files and empty folders. Only the targets' names of symbolic links are unpacked. */
+export function* listZip<Source>(
+  zip: Zip<Source>,
+  budget: ListingBudget,
+): Reading<Source, ListedFile<Source>[]> {
+  const all = yield* withZipErrors(zip, readDirectory(zip));
+  const entries = all.filter(({ path }) => path !== '' && budget.admit(path));
+  const parents = new Set(
+    entries.map(({ path }) => path.slice(0, path.lastIndexOf('/', path.length - 2) + 1)),
+  );
+  const files: ListedFile<Source>[] = [];
+  const links = new Map<string, string>();
+  let linkCount = 0;
+  for (const entry of entries.filter(({ path }) => !parents.has(path))) {
+    const { path, size, mode, method } = entry;
+    if (entry.isEncrypted) throw new ImportError({ type: 'encrypted-zip', path: zip.name });
+    if (method !== stored && method !== deflated)
+      throw new ImportError({ type: 'unsupported-zip', path: zip.name });
+    const read = (): Reading<Source, Uint8Array> => withZipErrors(zip, unpack(zip, entry));
+    const isExecutable = !path.endsWith('/') && (mode & 0o100) !== 0;
+    if ((mode & 0o170000) !== 0o120000) files.push({ path, size, isExecutable, read });
+    else if (size > maxPathLength || ++linkCount > maxImportFiles) budget.skippedLinks++;
+    else links.set(path, decodeName(yield* read()));
+  }
+  return followLinks(files, links, budget);
+}
+
+function* withZipErrors<Source, Result>(
+  { name }: Zip<Source>,
+  reading: Reading<Source, Result>,
+): Reading<Source, Result> {
+  try {
+    return yield* reading;
+  } catch (problem) {
+    throw problem instanceof ImportError
+      ? problem
+      : new ImportError({ type: 'damaged-zip', path: name });
+  }
+}
+
+const viewOf = (bytes: Uint8Array): DataView =>
+  new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+
+/** Reads the central directory. Throws a RangeError if an offset is outside the file. */
+function* readDirectory<Source>({ name, size, source }: Zip<Source>): Reading<Source, ZipEntry[]> {
+  if (size > maxZipGigabytes * 2 ** 30) throw new ImportError({ type: 'large-zip', path: name });
+  const tailBytes = Math.min(size, endBytes + maxCommentBytes);
+  const tail = viewOf(yield { source, start: size - tailBytes, length: tailBytes });
+  let end = tailBytes - endBytes;
+  while (tail.getUint32(end, true) !== endSignature) end -= 1;
+  const count = tail.getUint16(end + 10, true);
+  const length = tail.getUint32(end + 12, true);
+  const start = tail.getUint32(end + 16, true);
+  if (start === 0xffffffff) throw new ImportError({ type: 'unsupported-zip', path: name });
+  if (count === 0xffff) throw new ImportError({ type: 'too-many-entries' });
+  if (start + length > size) throw new RangeError('no directory');
+  if (length > maxDirectoryBytes) throw new ImportError({ type: 'large-zip', path: name });
+  return parseDirectory(name, yield { source, start, length }, count);
+}
+
+function parseDirectory(name: string, directory: Uint8Array, count: number): ZipEntry[] {
+  const view = viewOf(directory);
+  const short = (at: number): number => view.getUint16(at, true);
+  const long = (at: number): number => view.getUint32(at, true);
+  const entries: ZipEntry[] = [];
+  let at = 0;
+  while (entries.length < count) {
+    if (long(at) !== entrySignature) throw new RangeError('no entry');
+    if ([20, 24, 42].some((field) => long(at + field) === 0xffffffff))
+      throw new ImportError({ type: 'unsupported-zip', path: name });
+    entries.push({
+      path: cleanPath(decodeName(directory.subarray(at + 46, at + 46 + short(at + 28)))),
+      isEncrypted: (short(at + 8) & 1) !== 0,
+      method: short(at + 10),
+      crc: long(at + 16),
+      packedSize: long(at + 20),
+      size: long(at + 24),
+      mode: view.getUint8(at + 5) === unixHost ? short(at + 40) : 0,
+      headerAt: long(at + 42),
+    });
+    at += 46 + short(at + 28) + short(at + 30) + short(at + 32);
+  }
+  return entries;
+}
+
+/** Many programs write UTF-8 names without saying so. Windows writes its own code page: GBK in China. */
+function decodeName(bytes: Uint8Array): string {
+  for (const encoding of ['utf-8', 'gbk']) {
+    try {
+      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    } catch {
+      // Try the next encoding.
+    }
+  }
+  return new TextDecoder('windows-1252').decode(bytes);
+}
+
+/** Windows PowerShell 5 writes backslashes. */
+function cleanPath(given: string): string {
+  const parts = given.split(/[/\\]/).filter((part) => part !== '' && part !== '.');
+  if (parts.includes('..'))
+    throw new ImportError({ type: 'unsafe-path', path: given.slice(0, 200) });
+  return parts.join('/') + (parts.length > 0 && /[/\\]$/.test(given) ? '/' : '');
+}
+
+function* unpack<Source>({ source }: Zip<Source>, entry: ZipEntry): Reading<Source, Uint8Array> {
+  const { method, size, packedSize, headerAt } = entry;
+  // Only `size` was counted against the limit. Compression never adds this much.
+  if (packedSize > size * 1.1 + 100) throw new RangeError('the sizes contradict each other');
+  const header = viewOf(yield { source, start: headerAt, length: localHeaderBytes });
+  const start =
+    headerAt + localHeaderBytes + header.getUint16(26, true) + header.getUint16(28, true);
+  const packed = yield { source, start, length: packedSize };
+  const bytes =
+    method === stored || size === 0 ? packed.subarray(0, size) : inflateWithin(packed, size);
+  if (crcOf(bytes) !== entry.crc) throw new RangeError('wrong checksum');
+  return bytes;
+}
+
+/** Inflates in small steps, and throws a RangeError as soon as there are more than `size` bytes. */
+function inflateWithin(packed: Uint8Array, size: number): Uint8Array {
+  const bytes = new Uint8Array(size);
+  let end = 0;
+  const stream = new Inflate((piece) => {
+    bytes.set(piece, end);
+    end += piece.length;
+  });
+  for (let at = 0; at < packed.length; at += inflateStep)
+    stream.push(packed.subarray(at, at + inflateStep), at + inflateStep >= packed.length);
+  return bytes.subarray(0, end);
+}
+
+/** A gzip stream ends with the same CRC-32 and the length. */
+function crcOf(bytes: Uint8Array): number {
+  const stream = gzipSync(bytes, { level: 0 });
+  return viewOf(stream).getUint32(stream.length - 8, true);
+}
+
+/** Returns a zip with these files in one folder. */
+export function writeZip(folder: string, files: readonly HomeFile[]): Uint8Array<ArrayBuffer> {
+  const entries: Zippable = {};
+  for (const { path, text, isExecutable } of files) {
+    const mode = path.endsWith('/') ? 0o040755 : isExecutable === true ? 0o100755 : 0o100644;
+    entries[`${folder}/${path}`] = [bytesOf(text), { os: unixHost, attrs: mode * 0x10000 }];
+  }
+  return zipSync(entries);
+}
