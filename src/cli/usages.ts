@@ -51,13 +51,14 @@ lessons/FORMAT.md describes the options.
 export const usages = {
   run: {
     usage:
-      'run [FILE|-] [--files DIR|ZIP] [--chapter FOLDER]... [--online] [--url URL=FILE]... [--world W] [--seed N] [--save FILE] [--lang L]',
+      'run [FILE|-] [--files DIR|ZIP] [--chapter FOLDER]... [--stand-ins] [--online] [--url URL=FILE]... [--world W] [--seed N] [--save FILE] [--lang L]',
     about: `Run a shell script on the console of a new simulated cluster. With --files, first copy what is in DIR or ZIP to the home folder. W is three-nodes (the default), one-node, desktop, ha, two-clusters, federation or another world of docs/worlds.md. ${versionHelp}`,
     details:
-      '--files copies at most 2000 files and 4 MB. From a larger repository it keeps the manifests, charts, scripts and sources. If those are too large too, it lists the folders: choose some with --chapter.\n\nWith --online, download the files that the script asks for and Kubarium lacks: raw GitHub files, k8s.io/examples and GitHub Pages, each up to 8 MB and 30 seconds. With --url, serve your own FILE at any URL. A saved session contains these files.\n\nNotes on what is not simulated go to stderr, in the language of --lang (en or zh) or else of your locale.\n',
+      '--files copies at most 2000 files and 4 MB. From a larger repository it keeps the manifests, charts, scripts and sources. If those are too large too, it lists the folders: choose some with --chapter.\n\nWith --stand-ins, each image that Kubarium lacks gets a stand-in at its first pull, as after "standin --auto". A misspelt well-known image still fails.\n\nWith --online, download the files that the script asks for and Kubarium lacks: raw GitHub files, k8s.io/examples and GitHub Pages, each up to 8 MB and 30 seconds. With --url, serve your own FILE at any URL. A saved session contains these files.\n\nNotes on what is not simulated go to stderr, in the language of --lang (en or zh) or else of your locale.\n',
     flags: {
       files: 'a folder or a zip',
       chapter: 'a folder of the repository',
+      'stand-ins': true,
       online: true,
       url: 'URL=FILE',
       lang: languageCodes.join(' or '),

@@ -11,6 +11,7 @@ const holdMs = 100;
 const maxNotesAtOnce = 8;
 
 interface HeldNote {
+  readonly id: ConsoleNoteRecord['id'];
   readonly dueAt: Ms;
   readonly text: string;
   /** The output that makes the note needless. */
@@ -33,7 +34,14 @@ export class ConsoleNotes {
     const key = isSimplification(id) ? id : quote?.replaceAll(/\d+/g, '');
     if (this.seen.has(key ?? text)) return;
     this.seen.add(key ?? text);
-    this.held.push({ dueAt: isSimplification(id) ? at : at + holdMs, text, quote: quote ?? text });
+    // Advice that the learner has just followed would come too late.
+    if (id === 'addedStandIns') this.held = this.held.filter((note) => note.id !== 'lackingImage');
+    this.held.push({
+      id,
+      dueAt: isSimplification(id) ? at : at + holdMs,
+      text,
+      quote: quote ?? text,
+    });
   }
 
   /** Drops the notes that the console's output already contains. */
@@ -46,7 +54,10 @@ export class ConsoleNotes {
     if (this.isEmpty) return '';
     const due = this.held.filter(({ dueAt }) => dueAt <= now);
     this.held = this.held.filter(({ dueAt }) => dueAt > now);
-    const lines = due.slice(0, maxNotesAtOnce).map(({ text }) => text);
+    // The learner has not named these images, so each one is reported.
+    const lines = due
+      .filter(({ id }, index) => index < maxNotesAtOnce || id === 'automaticStandIn')
+      .map(({ text }) => text);
     if (due.length > lines.length)
       lines.push(formatNote('moreNotes', { count: String(due.length - lines.length) }));
     return lines

@@ -1,28 +1,53 @@
-/** The side panel offers a stand-in for an image that cannot be pulled. */
+/** The help message offers stand-ins for images that Kubarium lacks. */
 import { expect, test } from '@playwright/test';
 import {
-  advance,
   advanceUntil,
   consoleText,
   openHeld,
   readyPods,
+  reloadHeld,
   run,
+  startCommand,
   untilFinished,
+  waitUntilStored,
 } from './page.ts';
 
-test('one click types standin, and the Pod starts with a mark', async ({ page }) => {
+test('one click starts two Pods during a watch, and covers another tag after a reload', async ({
+  page,
+}) => {
   await openHeld(page);
-  await run(page, 'kubectl run shop --image=jane/shop:1.0');
-  await advance(page, 15_000);
-  const offer = page
-    .getByRole('region', { name: 'Lesson' })
-    .getByRole('button', { name: 'standin jane/shop:1.0' });
+  await startCommand(
+    page,
+    'kubectl run shop --image=jane/shop:1.0; kubectl run cart --image=jane/cart:1.0; kubectl get pods -w',
+  );
+  const offer = page.getByRole('button', { name: 'Use stand-ins' });
   await advanceUntil(page, offer);
+  await expect(page.getByRole('button', { name: /^standin / })).toHaveCount(0);
   await expect(page.locator('g.stand-in')).toHaveCount(0);
-  await untilFinished(page, () => offer.click());
-  await expect.poll(() => consoleText(page)).toContain('$ standin jane/shop:1.0');
+  await offer.click();
   await advanceUntil(page, readyPods(page, 'shop'));
-  await expect(page.locator('g.stand-in')).toHaveText('stand-in');
-  await page.locator('g.pod', { hasText: 'shop' }).click();
+  await advanceUntil(page, readyPods(page, 'cart'));
+  await expect(offer).toHaveCount(0);
+  await expect.poll(() => consoleText(page)).toMatch(/1\/1\s+Running/);
+  await page.keyboard.press('Control+c');
+  await run(page, 'echo stored');
+  await waitUntilStored(page, 'echo stored');
+
+  await reloadHeld(page);
+  await run(page, 'kubectl run next --image=jane/shop:2.0');
+  await advanceUntil(page, readyPods(page, 'next'));
+  await expect(page.locator('g.stand-in')).toHaveCount(3);
+  await page.locator('g.pod', { hasText: 'next' }).click();
   await expect(page.locator('span.stand-in')).toHaveText('stand-in');
+});
+
+test('one click repeats a failed docker pull, and keeps a half-typed line', async ({ page }) => {
+  await openHeld(page);
+  await run(page, 'docker pull jane/shop:1.0');
+  await page.keyboard.insertText('echo $((6 * 7))');
+  const offer = page.getByRole('button', { name: 'Use a stand-in and run again' });
+  await untilFinished(page, () => offer.click());
+  await expect.poll(() => consoleText(page)).toContain('Downloaded newer image');
+  await untilFinished(page, () => startCommand(page, 'nd'));
+  await expect.poll(() => consoleText(page)).toContain('42nd');
 });

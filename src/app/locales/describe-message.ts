@@ -18,6 +18,7 @@ export type HelpTexts = typeof english;
 type Step = Pick<StepWords, 'goals' | 'fails' | 'hints'>;
 
 const MAX_ERROR = 300;
+const MAX_IMAGES = 4;
 
 export function describeMessage(
   message: HelpMessage,
@@ -45,6 +46,13 @@ function describeFact(
         ...problems.map((problem) => describeProblem(problem, texts)),
         problems.length === 0 ? texts.command.withheld : '',
         isUnfinished ? texts.command.unfinished : '',
+      ];
+    }
+    case 'lacking-images': {
+      const named = fact.images.slice(0, MAX_IMAGES).map((image) => code(image));
+      return [
+        texts.lackingImages(named, fact.images.length - named.length),
+        fact.needsRepeat ? texts.repeatCommand : '',
       ];
     }
     case 'file':

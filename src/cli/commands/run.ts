@@ -69,6 +69,10 @@ export async function run(args: ParsedArguments, booted?: ScriptWorld): Promise<
     enter(readFileForUrl(value));
     world.runUntil(world.now + timeResolution);
   }
+  if (args.flags['stand-ins'] === true) {
+    enter({ type: 'stand-ins' });
+    world.runUntil(world.now + timeResolution);
+  }
   if (args.flags['online'] === true) downloadOnRequest(world, (timed) => inputs.push(timed));
   let code: number | undefined;
   let endedAt = 0;

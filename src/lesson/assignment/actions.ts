@@ -126,6 +126,8 @@ class ActionRecorder {
         return add('fault', describeInput(input), this.repeatFault(input.fault));
       case 'download':
         return add('file', input.url, 'unsupported');
+      case 'stand-ins':
+        return add('command', describeInput(input), [{ command: describeInput(input) }]);
       case 'visitors':
         return add('command', describeInput(input), 'unsupported');
       case 'visit':

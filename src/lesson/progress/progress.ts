@@ -379,7 +379,7 @@ export class Progress {
 
   /** Whether the current step accepts a learner's input. Lines have `forbiddenCommandIn`. */
   allows(input: Input): boolean {
-    if (input.type !== 'visitors') return true;
+    if (input.type !== 'visitors') return input.type !== 'stand-ins';
     return allowsVisitors(input, this.compiled.lesson, this.steps.at(-1)?.step.id);
   }
 

@@ -107,6 +107,8 @@ const causeNotes = {
   noEffect: 'Kubarium does not simulate the {kind} {setting} of {program}. It has no effect here.',
   lackingImage:
     'Kubarium does not have the image {image}, so its Pods cannot start. If the name is right, "standin --all-tags {image}" starts them without the real program. "standin --auto" does so for every such image.',
+  addedStandIns: 'stand-ins created, as with "{command}". The real programs do not run.',
+  tooManyStandIns: 'Kubarium keeps at most {count} stand-ins. Remove some with "standin --remove".',
   automaticStandIn:
     'Kubarium does not have the image {image}, so a stand-in takes its place. The real program does not run.',
   missingMount: 'the mounted path {path} is missing. {reason}',

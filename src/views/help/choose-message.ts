@@ -27,6 +27,7 @@ import { noteOnAction, noteOnAttempt, noteOnState } from './note-messages.ts';
 import { goalInProgress, unmetGoal } from './progress-messages.ts';
 import type { Situation } from './situation.ts';
 import { nearSolution, unappliedFile } from './solution-commands.ts';
+import { standInOffer } from './stand-in-offer.ts';
 import { differentCommand, skippedCommand } from './task-commands.ts';
 import { wrongPlace, wrongPlaceOfCorrection } from './wrong-place.ts';
 
@@ -45,6 +46,7 @@ const sources: readonly Source[] = [
   objectInTheWay,
   noteOnAction,
   wrongPlace,
+  standInOffer,
   explainedCommand,
   unappliedFile,
   failedVisit,

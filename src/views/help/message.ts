@@ -96,6 +96,12 @@ export type HelpFact =
   /** A hint with `when`. */
   | { readonly is: 'note'; readonly note: string }
   | { readonly is: 'diagnosis'; readonly diagnosis: Diagnosis }
+  /** With `needsRepeat`, the learner must enter the failed line again after the action. */
+  | {
+      readonly is: 'lacking-images';
+      readonly images: readonly string[];
+      readonly needsRepeat: boolean;
+    }
   /** The page that failed has no broken link any more. */
   | { readonly is: 'cause-gone' }
   | ({ readonly is: 'progress' } & HelpActivity)
@@ -107,6 +113,12 @@ export type HelpAction =
   /** `run` removes the problem, `replace` does so after an Undo, and `look` shows more about it. */
   | { readonly do: 'run' | 'replace' | 'look'; readonly command: string }
   | { readonly do: 'visit'; readonly address: string }
+  /** Creates stand-ins at once, and then runs the line `retry`. */
+  | {
+      readonly do: 'stand-ins';
+      readonly images: readonly string[];
+      readonly retry: string | undefined;
+    }
   /** `more` is the next level of help: a hint, the cause, or "Show me". */
   | { readonly do: 'wait' | 'edit' | 'more' | 'cause' | 'restart' | 'restore' };
 

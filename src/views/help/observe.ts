@@ -15,6 +15,7 @@ import { homeFilesOf } from '../queries/console-queries.ts';
 import { activityOf } from './activity.ts';
 import { isAttempt } from './attempts.ts';
 import { objectsOfGoal } from './goal-objects.ts';
+import { findLackingImages } from './lacking-images.ts';
 import type { CommandPlace, HelpRequest } from './message.ts';
 import { laptop } from './placed-commands.ts';
 import type { LastLine, Situation, UnmetGoal } from './situation.ts';
@@ -34,12 +35,14 @@ export async function observeSituation(
   const visit = actions.findLast(({ type }) => type === 'visit');
   const needsCauses =
     request.askedAt !== undefined || (goals.length > 0 && actions.some(isAttempt));
+  const command = await lastLine(world, request.terminal, actions);
   return {
     request,
     now,
     disclosure: lesson ? disclosureIn(lesson) : 'all',
     actions,
-    command: await lastLine(world, request.terminal, actions),
+    command,
+    lacking: lesson ? undefined : findLackingImages(world, command),
     visit:
       request.text && visit && visit.state !== 'done'
         ? { ...(await diagnoseAddress(world, visit.text)), action: visit }

@@ -20,6 +20,8 @@ export interface Situation {
   readonly command?: LastLine | undefined;
   /** The last page that was opened, if it did not load. */
   readonly visit?: (AddressDiagnosis & { readonly action: UserAction }) | undefined;
+  /** Set only in the sandbox. */
+  readonly lacking?: LackingImages | undefined;
   /** All files and commands of the lesson's setups. A value that is not in them was not planted. */
   readonly given: string;
   /** The objects that the last attempt wrote. */
@@ -32,6 +34,13 @@ export interface Situation {
   /** The causes of all problems in the cluster, including those that no goal is about. */
   readonly causes: readonly RootCause[];
   readonly view: Pick<LessonView, 'step' | 'names' | 'deleted'>;
+}
+
+/** The images that are needed, that Kubarium lacks, and that have no stand-in. */
+export interface LackingImages {
+  readonly images: readonly string[];
+  /** Whether the last command failed to pull one of them. */
+  readonly hasStoppedCommand: boolean;
 }
 
 export interface LastLine {

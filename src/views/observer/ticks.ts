@@ -55,7 +55,8 @@ export function tickOf(
   previous: ApiObject | undefined,
 ): Tick | undefined {
   if (at < openAt) return undefined;
-  if (record.type === 'input') return { at, kind: 'input', what: String(record['what']) };
+  if (record.type === 'input' || record.type === 'stand-ins')
+    return { at, kind: 'input', what: String(record['what']) };
   if (record.type === 'visit' && record['state'] === 'begun')
     return { at, kind: 'input', what: String(record['url']).replace(/^(?!\w+:\/\/)/, 'http://') };
   if (record.type === 'fault')

@@ -18,6 +18,7 @@ export function interestOf({ at, record }: TraceEntry): number | undefined {
   const fields: Readonly<Record<string, unknown>> = record;
   switch (record.type) {
     case 'input':
+    case 'stand-ins':
     case 'fault':
     case 'visit':
     case 'power':

@@ -6,6 +6,7 @@ import { type Machine, editorOf } from '../../host/index.ts';
 import { runtimeOf } from '../../host/runtime/index.ts';
 import { type PublishedEvent, publishedOf } from '../../host/runtime/published.ts';
 import { type Site, assert } from '../../kernel/index.ts';
+import { addStandIns } from './add-stand-ins.ts';
 import type { ApiPort } from './api-port.ts';
 import { terminalName } from '../../lib/terminal/terminal-name.ts';
 import { LoginTerminals } from './login-terminals.ts';
@@ -79,6 +80,8 @@ export class InputHandler {
         return this.copy(input);
       case 'download':
         return this.machine.downloads.add(input.url, input.text);
+      case 'stand-ins':
+        return addStandIns(this.machine, input);
       case 'edited':
         if (input.machine === this.machine.name)
           editorOf(this.machine, input.path, input.pid)?.requests.push(input);

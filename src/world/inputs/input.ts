@@ -1,5 +1,6 @@
 /** The inputs of a world: everything that can be done to it from outside. */
 import type { EditRequest } from '../../host/editing.ts';
+import { parseReference } from '../../host/runtime/reference.ts';
 import type { HomeFile } from '../../lib/file-import.ts';
 import { isObject } from '../../lib/json.ts';
 import { hasVisitorsShape } from '../../lib/traffic/visitor-input.ts';
@@ -36,6 +37,8 @@ export type Input =
   | { readonly type: 'files'; readonly files: readonly HomeFile[] }
   /** A real file, which the simulated internet serves at this URL from now on. */
   | { readonly type: 'download'; readonly url: string; readonly text: string }
+  /** Stand-ins for all tags of these images. Without `images`, for every image that Kubarium lacks. */
+  | { readonly type: 'stand-ins'; readonly images?: readonly string[] }
   /** A request to the editor that has this file open, such as to write it or to exit. */
   | (EditRequest & {
       readonly type: 'edited';
@@ -126,6 +129,8 @@ export const isInput = (value: unknown): value is Input => isObject(value) && ha
 function hasShape(input: Record<string, unknown>): boolean {
   if (input['type'] === 'goal-request') return isGoalRequest(input);
   if (input['type'] === 'visitors') return hasVisitorsShape(input);
+  if (input['type'] === 'stand-ins')
+    return input['images'] === undefined || areImageNames(input['images']);
   const fields = shapes[String(input['type'])];
   if (fields === undefined) return false;
   if (input['type'] === 'fault' && !isObject(input['fault'])) return false;
@@ -141,6 +146,11 @@ function hasShape(input: Record<string, unknown>): boolean {
 
 const isWidth = (columns: unknown): boolean =>
   Number.isInteger(columns) && Number(columns) > 0 && Number(columns) <= 10_000;
+
+const areImageNames = (names: unknown): boolean =>
+  Array.isArray(names) &&
+  names.length > 0 &&
+  names.every((name) => typeof name === 'string' && typeof parseReference(name) !== 'string');
 
 const isFile = (file: unknown): boolean =>
   isObject(file) && typeof file['path'] === 'string' && typeof file['text'] === 'string';
@@ -158,6 +168,8 @@ export function describeInput(input: Input): string {
     case 'visit':
     case 'download':
       return input.url.slice(0, 200);
+    case 'stand-ins':
+      return input.images ? `standin --all-tags ${input.images.join(' ')}` : 'standin --auto';
     case 'visitors':
       return `visitors ${input.to.kind === 'Service' ? 'svc' : 'ingress'}/${input.to.name.slice(0, 200)} ${input.rate}/s`;
     case 'fault': {

@@ -1,7 +1,7 @@
 /** The ways to start, and the actions. An action works in any state: it first makes what it needs. */
 import { advance } from '../page.ts';
 import { addChapter } from './files.ts';
-import { askForHelp } from './help.ts';
+import { askForHelp, useStandIn } from './help.ts';
 import { names } from './names.ts';
 import * as navigation from './navigation.ts';
 import { compareWithCopy } from './same-view.ts';
@@ -91,6 +91,7 @@ export const actions: Readonly<Record<string, Action>> = {
   'starting-point': { weight: 1, run: navigation.goToStartingPoint },
   solve: { weight: 1, run: navigation.solveStep },
   stuck: { weight: 2, run: askForHelp },
+  'stand-in': { weight: 1, run: useStandIn },
   language: {
     weight: 3,
     async run(user) {

@@ -1,7 +1,7 @@
 /** Making a mistake, and asking for help. */
-import { firstLesson, goToLesson } from './navigation.ts';
+import { firstLesson, goToLesson, goToSandbox } from './navigation.ts';
 import { runCommand } from './typing.ts';
-import type { User } from './user.ts';
+import { isShown, type User } from './user.ts';
 import { readWorld } from './world.ts';
 
 /** Takes the next level of "I'm stuck", unless that would replace the attempt. */
@@ -20,4 +20,19 @@ export async function askForHelp(user: User): Promise<void> {
   if (!isDialog) return;
   await user.see('a dialog opens', page.getByRole('dialog'));
   await page.keyboard.press('Escape');
+}
+
+/** Pulls an image that Kubarium lacks, and takes the offer of a stand-in. */
+export async function useStandIn(user: User): Promise<void> {
+  const { page } = user;
+  if ((await readWorld(page)).lessonId !== undefined || (await user.isInDemo()))
+    await goToSandbox(user);
+  await runCommand(user, `docker pull jane/${user.newWord()}`);
+  const offer = page.locator('[data-message=lacking-images] .offer');
+  await user.see('a missing image gets an offer', offer);
+  await user.enter('the offer is an input', () => user.click(offer));
+  await user.playUntil(
+    'a stand-in ends the offer',
+    async () => !(await isShown(offer)) || 'it stays',
+  );
 }

@@ -4,6 +4,7 @@
   import type { HelpMessage } from '../../../worker/protocol.ts';
   import { describeMessage } from '../../locales/describe-message.ts';
   import { world } from '../../state/world.svelte.ts';
+  import { isNarrow } from '../../ui/breakpoints.ts';
   import WrappedCode from '../../ui/WrappedCode.svelte';
   import type { Action } from '../../workspace/actions/actions.ts';
   import { shell } from '../../workspace/console/console.svelte.ts';
@@ -25,6 +26,8 @@
     readonly run: (act: typeof onact) => unknown;
   }
 
+  /** The offer that was taken. It stays for a moment, and must not run its command twice. */
+  let taken: HelpMessage | undefined;
   const words = $derived(helpTexts.current);
   const blocks = $derived(describeMessage(message, words, lesson.step));
   /** A screen reader must not announce numbers that change each second. */
@@ -47,6 +50,11 @@
           label: words.actions.visit,
           code: action.address,
           run: () => panes.openAddress(action.address),
+        };
+      case 'stand-ins':
+        return {
+          label: words.useStandIns(action.images.length, action.retry !== undefined),
+          run: () => addStandIns(action.images, action.retry),
         };
       case 'edit': {
         const { fix, go } = editorState.problem ?? {};
@@ -78,6 +86,17 @@
     }
     panes.focusConsole();
     terminal.offer(line);
+  }
+
+  /** Sends inputs past the line editor, so a running command and a half-typed line both stay. */
+  async function addStandIns(images: readonly string[], retry: string | undefined): Promise<void> {
+    if (taken === message) return;
+    taken = message;
+    const terminal = shell.active;
+    if (!isNarrow()) terminal.focus();
+    await world.act({ type: 'stand-ins', images });
+    if (retry !== undefined)
+      await world.act({ type: 'line', terminal: terminal.feed.terminal, text: retry });
   }
 
   function dismiss({ detail }: MouseEvent): void {

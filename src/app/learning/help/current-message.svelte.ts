@@ -98,10 +98,14 @@ $effect.root(() => {
   query = new LiveQuery<object, Answer>({
     about() {
       const { isOn, request, scope, prompts } = currentMessage;
-      // Without a task, only a command can bring a message.
+      // Without a task, only a command or a failed pull can bring a message.
       const last = query.last;
       const isSettled =
-        !request.text && last?.scope === scope && last.prompts === prompts && !last.message;
+        !request.text &&
+        last?.scope === scope &&
+        last.prompts === prompts &&
+        !last.message &&
+        !hasFailedPull();
       return (
         isOn &&
         !isSettled && [request, prompts, lesson.goals.map(({ answer, isMet }) => [answer, isMet])]
@@ -133,6 +137,13 @@ $effect.root(() => {
     if (lessonId) loadSolutions(lessonId).catch(() => undefined);
   });
 });
+
+function hasFailedPull(): boolean {
+  void world.version;
+  return [...world.model.pods.values()].some((pod) =>
+    [pod, ...pod.containers].some(({ status }) => status.includes('ImagePull')),
+  );
+}
 
 async function loadSolutions(id: string): Promise<void> {
   const solutions = await (await import('../library/lessons.ts')).loadSolutions(id);

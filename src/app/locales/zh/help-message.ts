@@ -53,6 +53,10 @@ export const messages: typeof english = {
   used: (command) => `这一步不能使用 ${command}。`,
   tooMany: (count, most) => `你用了 ${count} 条命令，最多只能用 ${most} 条。`,
   wrong: (answer) => `答案不是 ${answer}。`,
+  lackingImages: (names, more) =>
+    `Kubarium 没有镜像 ${names.join('、')}${more > 0 ? ` 以及另外 ${more} 个镜像` : ''}。替身镜像可以代替所有缺少的标签，但不会运行真实的程序。`,
+  repeatCommand: '之后请重新运行你的命令。',
+  useStandIns: (_count, retries) => `使用替身镜像${retries ? '并重新运行' : ''}`,
   actions: { run: '改用', replace: '撤销你的命令，改用', look: '试试', visit: '打开' },
   atLine: (line) => `文件第 ${line} 行：`,
   fix: '修正',

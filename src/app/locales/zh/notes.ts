@@ -89,6 +89,8 @@ export const messages: typeof english = {
     noEffect: 'Kubarium 没有模拟 {program} 的{kind} {setting}，它在这里不起作用。',
     lackingImage:
       'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，可以运行 "standin --all-tags {image}" 让 Pod 启动，但其中不会运行真实的程序。"standin --auto" 对所有这类镜像生效。',
+    addedStandIns: '已创建替身镜像，相当于运行 "{command}"。真实的程序不会运行。',
+    tooManyStandIns: 'Kubarium 最多保留 {count} 个替身镜像。请用 "standin --remove" 删除一些。',
     automaticStandIn: 'Kubarium 没有镜像 {image}，已改用替身镜像，真实的程序不会运行。',
     missingMount: '挂载的路径 {path} 不存在。{reason}',
     standInSkipped:

@@ -8,6 +8,7 @@ import { proposeGoals } from '../../../lesson/assignment/goals.ts';
 import { inTerminal } from '../../../lesson/assignment/shell-text.ts';
 import type { SessionFile } from '../../../session/session-file.ts';
 import type { Fault, Input } from '../../../world/index.ts';
+import { describeInput } from '../../../world/inputs/input.ts';
 import { writtenVisitors } from '../../../lesson/visitors-action.ts';
 import { mergeEntries, scriptedTimes } from '../../../session/timeline-entry.ts';
 
@@ -69,6 +70,8 @@ function actionsOf(input: Input): unknown[] {
         .map(({ path, text }) => ({ write: path, text }));
     case 'fault':
       return [faultAction(input.fault)];
+    case 'stand-ins':
+      return [describeInput(input)];
     case 'visitors':
       return [writtenVisitors(input)];
     default:

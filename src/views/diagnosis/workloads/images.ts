@@ -37,10 +37,14 @@ export async function checkImage(
   const node = examination.observer.machineOf(pod);
   const { availability } =
     (await examination.world.queryMachine(node, { type: 'image-availability', reference })) ?? {};
-  if (!availability || availability.hasStandIn) return [];
+  if (!availability || availability.hasOwnStandIn) return [];
   if (availability.isOnNode && imagePullPolicy !== 'Always') return [];
   const command = describeCommand(pod);
-  const workaround = availability.answer === 'found' ? undefined : `standin ${image}`;
+  const { imageClass } = availability;
+  // The help message offers the stand-in for a lacking image whose pull has failed.
+  const needsOwnStandIn =
+    imageClass === 'private' || (imageClass === 'lacking' && imagePullPolicy === 'Never');
+  const workaround = needsOwnStandIn ? `standin ${image}` : undefined;
   if (imagePullPolicy === 'Never')
     return [
       {
@@ -49,6 +53,7 @@ export async function checkImage(
         workaround,
       },
     ];
+  if (availability.hasStandIn) return [];
   // The status may still be about the image that the Pod had before.
   if (!message.includes(`"${fullNameOf(reference)}"`)) return [];
   const pull = { ...container, ...availability, image, reference, node, message };
@@ -163,6 +168,8 @@ async function missingImageCause(
       tag: reference.digest ?? reference.tag ?? 'latest',
       near: nearTag ? `${familiarName(reference.repository)}:${nearTag}` : near,
     };
+  if (pull.imageClass === 'misspelt')
+    return { is: 'imageUnknown', image, near: near || nearRepository };
   if (!near && !nearRepository && message.includes(lackingImageNote))
     return { is: 'imageNotSimulated', image };
   if (answer === undefined && !message.includes('not found'))

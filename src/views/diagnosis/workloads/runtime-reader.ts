@@ -1,5 +1,6 @@
 /** Reads facts about images and containers, in the machine's thread. */
 import type { Machine } from '../../../host/index.ts';
+import { classifyImage, type ImageClass } from '../../../host/runtime/classify-image.ts';
 import { findPublicImage, userRepositoryAt } from '../../../host/runtime/distribution/hub.ts';
 import { type ImageReference, runtimeOf } from '../../../host/runtime/index.ts';
 import { officialImages } from '../../../host/runtime/known-images.ts';
@@ -7,7 +8,7 @@ import { publishedOf } from '../../../host/runtime/published.ts';
 import { familiarName, fullNameOf } from '../../../host/runtime/reference.ts';
 import type { MissingImage } from '../../../host/runtime/registry.ts';
 import { memoryVolumeBytes } from '../../../host/runtime/resources/oom-killer.ts';
-import { standInOptionsOf } from '../../../host/runtime/stand-ins.ts';
+import { standInNamed, standInOptionsOf } from '../../../host/runtime/stand-ins.ts';
 import { nearMiss } from '../../../lib/near-miss.ts';
 import { findEngine } from '../../../programs/docker/engine/engine.ts';
 import type { EngineName } from '../../diagrams/image-store-reader.ts';
@@ -19,6 +20,9 @@ const maxLogLines = 30;
 export interface ImageAvailability {
   readonly isOnNode: boolean;
   readonly hasStandIn: boolean;
+  /** Whether the stand-in is for exactly this tag. Only such a one needs no pull. */
+  readonly hasOwnStandIn: boolean;
+  readonly imageClass: ImageClass;
   /** Whether the repository belongs to an account that a user has logged in to. */
   readonly hasAccount: boolean;
   /** The answer of a registry on the internet. Undefined for any other host. */
@@ -44,16 +48,24 @@ export function readImageAvailability(
     ...officialImages,
   ]);
   const name = familiarName(repository);
+  const imageClass = classifyImage(machine, reference);
   return {
+    imageClass,
     isOnNode: runtimeOf(machine)?.findImage(fullNameOf(reference)) !== undefined,
     hasStandIn: standInOptionsOf(machine, fullNameOf(reference)) !== undefined,
+    hasOwnStandIn: standInNamed(machine, fullNameOf(reference)) !== undefined,
     hasAccount: userRepositoryAt(machine, repository) !== undefined,
     answer: typeof found === 'object' ? 'found' : found,
-    nearRepository: nearMiss(name, known),
-    nearTag: nearestTag(
-      reference.tag ?? '',
-      registry.images.filter((image) => image.repository === repository).map(({ tag }) => tag),
-    ),
+    nearRepository: imageClass === 'lacking' ? undefined : nearMiss(name, known),
+    nearTag:
+      imageClass === 'lacking'
+        ? undefined
+        : nearestTag(
+            reference.tag ?? '',
+            registry.images
+              .filter((image) => image.repository === repository)
+              .map(({ tag }) => tag),
+          ),
   };
 }
 
