@@ -9,7 +9,7 @@ import { defaultPath } from '../login.ts';
 import { type Image, referenceOf } from './image.ts';
 import type { ImageConfig, ImageStep, Layer } from './image-data.ts';
 import { createLayer } from './layer.ts';
-import { standInLabels } from './stand-ins.ts';
+import { standInLabels } from './stand-in-labels.ts';
 
 const notePath = '/.kubarium-layer';
 const builtInAt = 1_747_296_000_000;

@@ -171,7 +171,3 @@ export function dropRemovedStandIns(machine: Machine, store: ImageStore): void {
       if (image.built === undefined && isOutdated(key, name, image)) store.remove(image);
   });
 }
-
-/** Returns the label that marks a stand-in and its containers. Other images have none. */
-export const standInLabels = ({ standInFor }: Image): Readonly<Record<string, string>> =>
-  standInFor === undefined ? {} : { 'kubarium.stand-in-for': standInFor };

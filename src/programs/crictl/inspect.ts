@@ -9,7 +9,7 @@ import {
 import { defaultPath } from '../../host/login.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
-import { standInLabels } from '../../host/runtime/stand-ins.ts';
+import { standInLabels } from '../../host/runtime/stand-in-labels.ts';
 import { criImageOf, findImage, imageStatus, listImages } from './images.ts';
 import { containerLabels, filterContainers, filterPods, sandboxSummary } from './lists.ts';
 import { formatStatuses } from './output.ts';

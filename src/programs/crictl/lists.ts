@@ -1,7 +1,7 @@
 /** `crictl ps`, `pods` and `images`. */
 import type { Container, ContainerRuntime, Image, Sandbox } from '../../host/runtime/index.ts';
 import { linearRegExp } from '../../kernel/regexp/linear.ts';
-import { standInLabels } from '../../host/runtime/stand-ins.ts';
+import { standInLabels } from '../../host/runtime/stand-in-labels.ts';
 import type { Json } from '../../lib/json.ts';
 import type { UrfaveArgs } from '../../lib/flags/urfave-flags.ts';
 import { CrictlError } from './errors.ts';

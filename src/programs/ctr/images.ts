@@ -14,7 +14,7 @@ import {
 } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type CtrCall, CtrError, formatRows } from './call.ts';
-import { standInLabels } from '../../host/runtime/stand-ins.ts';
+import { standInLabels } from '../../host/runtime/stand-in-labels.ts';
 import { reportChange } from '../../host/command-tracer.ts';
 
 /** Returns the media type and the digest of the blob that an image's names point to. */
