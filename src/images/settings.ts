@@ -48,8 +48,8 @@ export const agnhostFlags: SettingsDeclaration = {
 export const mongodFlags: SettingsDeclaration = {
   program: 'mongod',
   kind: 'flag',
-  simulated: 'text bind_ip port dbpath\nbool bind_ip_all',
-  notSimulated: `bool auth noauth quiet ipv6 journal nojournal smallfiles noprealloc fork
+  simulated: 'text bind_ip port dbpath\nbool bind_ip_all auth',
+  notSimulated: `bool noauth quiet ipv6 journal nojournal smallfiles noprealloc fork
 text *`,
 };
 
@@ -74,13 +74,6 @@ export const pythonServerFlags: SettingsDeclaration = {
   kind: 'flag',
   simulated: 'text bind directory',
   notSimulated: 'bool cgi help\ntext protocol',
-};
-
-export const mongoVariables: SettingsDeclaration = {
-  program: 'the image mongo',
-  kind: 'environment variable',
-  simulated: '',
-  notSimulated: 'text MONGO_INITDB_*',
 };
 
 export const rabbitmqVariables: SettingsDeclaration = {

@@ -42,6 +42,8 @@ export const corrections = {
   courseImages: '1.1.0',
   /** `hey` runs more slowly if `-q` exceeds the limit, instead of refusing. */
   heySlowsDown: '1.1.0',
+  /** MongoDB stores documents, checks logins and runs its init scripts. */
+  mongoData: '1.1.0',
   /** The documentation's examples have the fields that a reader may uncomment. */
   exampleComments: '1.1.0',
   /** The definition of Calico's Installation is too large for a client-side apply. */

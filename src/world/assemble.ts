@@ -76,7 +76,7 @@ import { baseRelease, minorOf, releases } from '../lib/kubernetes/releases.ts';
 import { downloadNote } from '../internet/downloads.ts';
 import { installHugePageFiles } from '../host/kernel-facts/huge-pages.ts';
 import { installAppArmorFiles } from '../host/kernel-facts/apparmor.ts';
-import { mongosh } from '../images/databases/mongosh.ts';
+import { mongoClients } from '../images/databases/mongosh.ts';
 import { cfsslPrograms } from '../programs/cfssl/index.ts';
 import { localZonePath, utcZonePath } from '../host/local-time.ts';
 import { nginxProgram } from '../images/nginx/program.ts';
@@ -137,7 +137,7 @@ const byName = new Map(
     busybox,
     busyboxHttpd,
     htpasswd,
-    mongosh,
+    ...mongoClients,
     ...cfsslPrograms,
     redisCli('7.0.15'),
   ]),

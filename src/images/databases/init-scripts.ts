@@ -4,11 +4,13 @@ import { findExecutable } from '../../host/runtime/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { StartError } from '../entry-point.ts';
 
-const folder = '/docker-entrypoint-initdb.d';
+export const initFolder = '/docker-entrypoint-initdb.d';
 
 export interface InitScriptOptions {
   readonly env: Readonly<Record<string, string>>;
-  /** Returns the client's command line for an SQL file, which is also its standard input. */
+  /** The ending of the files that the client runs. The default is `.sql`. */
+  readonly extension?: string;
+  /** Returns the client's command line for such a file, which is also its standard input. */
   client(path: string): readonly string[];
   log(text: string): void;
 }
@@ -16,14 +18,15 @@ export interface InitScriptOptions {
 /** Throws a `StartError` with the exit code of the first file that fails. */
 export function* runInitScripts(process: Process, options: InitScriptOptions): Coroutine {
   const { files } = process;
-  for (const name of files.list(folder) ?? []) {
+  const { extension = '.sql' } = options;
+  for (const name of files.list(initFolder) ?? []) {
     if (name.startsWith('.')) continue;
-    const path = `${folder}/${name}`;
+    const path = `${initFolder}/${name}`;
     const log = (verb: string) =>
       options.log(`/usr/local/bin/docker-entrypoint.sh: ${verb} ${path}`);
-    if (/\.sql\.(gz|xz|zst|bz2)$/.test(name))
+    if (extension === '.sql' && /\.sql\.(gz|xz|zst|bz2)$/.test(name))
       throw new StartError(`${path}: compressed SQL files are not simulated in Kubarium`);
-    if (!/\.(sh|sql)$/.test(name)) {
+    if (!name.endsWith('.sh') && !name.endsWith(extension)) {
       log('ignoring');
       continue;
     }
@@ -31,10 +34,10 @@ export function* runInitScripts(process: Process, options: InitScriptOptions): C
     log(isSourced ? 'sourcing' : 'running');
     if (files.isUnreadable(path)) throw new StartError(`${path}: Permission denied`);
     const stdin = new Inbox<string>();
-    if (name.endsWith('.sql')) stdin.push(files.read(path) ?? '');
+    if (name.endsWith(extension)) stdin.push(files.read(path) ?? '');
     stdin.close();
     const script = isSourced ? ['sh', '-e', path] : [path];
-    const args = name.endsWith('.sql') ? options.client(path) : script;
+    const args = name.endsWith(extension) ? options.client(path) : script;
     const code = yield* runChild(process, args, options.env, stdin);
     if (code !== 0) throw new StartError('', code);
   }
@@ -60,7 +63,8 @@ function* runChild(
   return (yield* take(machine.spawn({ ...found, parent, env, stdin, stdout, stderr }).exit)) ?? 1;
 }
 
-const keepOpen = (sink: OutputSink): OutputSink => ({
+/** Returns a sink for a child, whose exit must not close its parent's output. */
+export const keepOpen = (sink: OutputSink): OutputSink => ({
   write: (text) => sink.write(text),
   end: () => undefined,
 });

@@ -1,103 +1,136 @@
-/** `mongosh`, as far as probes and connection tests use it: it connects, and sends `ping`. */
-import { type ConnectionHandler, Inbox, type Process, select, take } from '../../host/index.ts';
-import { resolve } from '../../host/net/resolver.ts';
-import { programWithOptions, refuseNotSimulated } from '../../host/options.ts';
+/**
+ * MongoDB's clients: `mongosh`, the older shell `mongo`, and `mongoimport`.
+ *
+ * Simplified (Container images; note podLimit): MongoDB's shells read calls with literal values, and no other
+ * JavaScript. Filters test only for equality, updates have only `$set`, and `show dbs` prints fixed sizes.
+ */
+import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
+import { programWithOptions } from '../../host/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { checkLimit } from '../../kernel/limits.ts';
+import type { OptionSpec, ParsedArgs } from '../../lib/flags/getopt.ts';
+import { readAllInput } from '../standard-input.ts';
+import { connectionOptions, MongoClient, MongoError, reportMongoError, requireData, storesData } from './mongo-client.ts';
+import { IncompleteScriptError, ScriptParser, type Statement, UnsupportedError } from './mongo-script.ts';
+import { isDocumentList, parseMessage } from './mongo-server.ts';
+import { MongoSession } from './mongo-session.ts';
 
-/** The messages are text, so that a forwarded port can carry them. */
-const pingRequest = '{"ping":1}\n';
-const pingReply = '{"ok":1}\n';
+const checkLength = (text: string): number => checkLimit(text.length, 1_000_000, 'characters of input');
 
-/** The server's side of a connection. */
-export const mongoServer: ConnectionHandler = {
-  received(payload, connection) {
-    if (payload === pingRequest) connection.send(pingReply, 'ok');
-  },
-};
-
-const timeoutMs = 2000;
-
-/** Sends a ping on a new connection. Prints the error, and returns false, if the server does not reply. */
-function* ping(process: Process, host: string, port: number): Coroutine<boolean> {
-  const ip = host === 'localhost' ? '127.0.0.1' : yield* resolve(process, host);
-  if (ip === undefined) {
-    process.printError(`MongoNetworkError: getaddrinfo ENOTFOUND ${host}\n`);
-    return false;
-  }
-  const outcomes = new Inbox<unknown>();
-  const connection = process.net.connect(
-    process,
-    { ip, port },
-    {
-      opened: (open) => open.send(pingRequest, 'ping'),
-      received: (payload) => outcomes.push(payload),
-      closed: (reason) => outcomes.push(reason),
-    },
-  );
-  const outcome = (yield* select([outcomes], timeoutMs))?.value;
-  connection.close();
-  if (outcome === pingReply) return true;
-  process.printError(
-    outcome === 'refused'
-      ? `MongoNetworkError: connect ECONNREFUSED ${ip}:${port}\n`
-      : outcome !== undefined
-        ? `MongoServerSelectionError: connection to ${ip}:${port} closed\n`
-        : `MongoServerSelectionError: Server selection timed out after ${timeoutMs} ms\n`,
-  );
-  return false;
+function* readFile(process: Process, name: string): Coroutine<string> {
+  const path = normalizePath(name, process.cwd);
+  if (process.files.isUnreadable(path)) throw new MongoError(`Error: EACCES: permission denied, open '${path}'`);
+  const text = path === '/dev/stdin' ? yield* readAllInput(process) : process.files.read(path);
+  if (text === undefined) throw new MongoError(`Error: ENOENT: no such file or directory, open '${path}'`);
+  checkLength(text);
+  return text;
 }
 
-const pingCall = /^db\.(?:run|admin)Command\((?:["']ping["']|\{["']?ping["']?:1\})\)(\.ok)?;?$/;
+/** Runs statements up to the first error, and returns the last result. */
+function* runScript(session: MongoSession, text: string): Coroutine<string> {
+  const parser = new ScriptParser(text);
+  const statements: Statement[] = [];
+  for (let next = parser.next(); next !== undefined; next = parser.next()) statements.push(next);
+  let result = '';
+  for (const statement of statements) if (session.exitCode === undefined) result = yield* session.run(statement);
+  return result;
+}
 
-/** Runs one statement, and returns its exit code. */
-function* evaluate(
-  process: Process,
-  statement: string,
-  send: () => Coroutine<boolean>,
-): Coroutine<number> {
-  const [call, field] = pingCall.exec(statement.replaceAll(/\s/g, '')) ?? [];
-  if (call === undefined) {
-    process.printError(
-      'kubarium: mongosh runs only db.runCommand({ ping: 1 }). To store data, use Redis, MySQL or PostgreSQL\n',
-    );
-    return 1;
+/** Runs the complete statements of a text, and returns the unfinished rest. */
+function* runInput(process: Process, session: MongoSession, text: string): Coroutine<string> {
+  const parser = new ScriptParser(text);
+  while (session.exitCode === undefined) {
+    try {
+      const statement = parser.next();
+      if (statement === undefined) break;
+      const result = yield* session.run(statement);
+      if (result !== '') process.print(`${result}\n`);
+    } catch (problem) {
+      if (problem instanceof IncompleteScriptError) return parser.rest;
+      reportMongoError(process, problem);
+      if (!(problem instanceof UnsupportedError)) continue;
+      // The later statements may depend on the one that was left out.
+      if (process.tty === undefined && storesData(process)) session.exitCode = 1;
+      break;
+    }
   }
-  if (!(yield* send())) return 1;
-  process.print(field === undefined ? '{ ok: 1 }\n' : '1\n');
+  return '';
+}
+
+function* runPrompt(process: Process, session: MongoSession): Coroutine<number> {
+  let pending = '';
+  while (session.exitCode === undefined) {
+    if (process.tty !== undefined) process.print(pending === '' ? `${session.isLegacy ? '' : session.client.db}> ` : '... ');
+    const text = yield* take(process.stdin);
+    pending += text || '\n';
+    checkLength(pending);
+    if (pending.endsWith('\n')) pending = yield* runInput(process, session, pending);
+    if (text) continue;
+    if (pending !== '') throw new IncompleteScriptError();
+    break;
+  }
+  return session.exitCode ?? 0;
+}
+
+function* runShell(process: Process, words: ParsedArgs): Coroutine<number> {
+  const operands = [...words.operands];
+  const address = operands[0]?.endsWith('.js') ? '' : (operands.shift() ?? '');
+  const files = [...operands, ...words.values('f')];
+  const client = new MongoClient(process, words, address);
+  const session = new MongoSession(client);
+  if (files.length > 0 || session.isLegacy) requireData(process);
+  const isScript = words.has('eval') || files.length > 0;
+  if (!isScript && !words.has('quiet'))
+    process.print(`${session.isLegacy ? 'connecting to: ' : 'Connecting to:\t\t'}mongodb://${client.host}:${client.port}/\n`);
+  if (!isScript || storesData(process)) yield* client.send('ping');
+  if (!isScript) return yield* runPrompt(process, session);
+  const script = words.values('eval').join('\n');
+  if (!script.includes('ping')) requireData(process);
+  const result = yield* runScript(session, script);
+  if (result !== '') process.print(`${result}\n`);
+  for (const file of files) yield* runScript(session, yield* readFile(process, file));
+  return session.exitCode ?? 0;
+}
+
+function* runImport(process: Process, words: ParsedArgs): Coroutine<number> {
+  requireData(process);
+  const uri = words.value('uri') ?? words.operands.find((word) => word.includes('://')) ?? '';
+  const file = words.value('file') ?? words.operands.find((word) => word !== uri);
+  const client = new MongoClient(process, words, uri);
+  const collection = words.value('c') ?? file?.replace(/^.*\/|\.\w+$/g, '');
+  if (!collection) throw new MongoError('error validating settings: no collection specified');
+  const text = (yield* readFile(process, file ?? '/dev/stdin')).trim();
+  // Outside strings, `}{` occurs only between two documents.
+  const list = words.has('jsonArray')
+    ? text
+    : `[${text.replaceAll(/"(?:[^"\\]|\\.)*"?|\}(?=\s*\{)/g, (found) => (found === '}' ? '},' : found))}]`;
+  const { documents } = parseMessage(`{"documents":${list}}`);
+  if (!isDocumentList(documents))
+    throw new MongoError('Failed: the input must be JSON documents, or with --jsonArray one array of them');
+  if (words.has('drop')) yield* client.send('drop', { collection });
+  yield* client.insert({ collection }, documents);
+  if (!words.has('quiet'))
+    process.printError(`${documents.length} document(s) imported successfully. 0 document(s) failed to import.\n`);
   return 0;
 }
 
-export const mongosh = programWithOptions(
-  'mongosh',
-  { simulated: 'eval= host= port= quiet', noEffect: 'norc' },
-  function* (process, words) {
-    const [address = '', script] = words.operands;
-    if (script !== undefined || address.endsWith('.js'))
-      return refuseNotSimulated(process, 'a script file');
-    // A word without a dot, a colon or a slash names a database.
-    const url = /[.:/]/.test(address)
-      ? address
-      : `${words.value('host') ?? '127.0.0.1'}/${address}`;
-    const [, host, port = words.value('port') ?? '27017', database = 'test'] =
-      /^(?:mongodb:\/\/)?([\w.-]+)(?::(\d+))?(?:\/([\w-]+)?)?$/.exec(url) ?? [];
-    if (host === undefined)
-      return refuseNotSimulated(process, 'an address with credentials, options or several hosts');
-    if (!/^\d+$/.test(port) || Number(port) > 65_535) {
-      process.printError(`MongoParseError: Invalid port: ${port}\n`);
-      return 1;
+const clientProgram = (name: string, options: OptionSpec, run: typeof runShell): Program =>
+  programWithOptions(name, options, function* (process, words) {
+    try {
+      return yield* run(process, words);
+    } catch (problem) {
+      return reportMongoError(process, problem);
     }
-    const send = (): Coroutine<boolean> => ping(process, host, Number(port));
-    if (words.has('eval')) return yield* evaluate(process, words.values('eval').join(';'), send);
-    if (!words.has('quiet')) process.print(`Connecting to:\t\tmongodb://${host}:${port}/\n`);
-    if (!(yield* send())) return 1;
-    for (;;) {
-      process.print(`${database}> `);
-      const text = yield* take(process.stdin);
-      if (!text) return 0;
-      for (const line of text.split('\n').filter((one) => one.trim() !== '')) {
-        if (/^\s*\.?(exit|quit)\b/.test(line)) return 0;
-        yield* evaluate(process, line, send);
-      }
-    }
-  },
-);
+  });
+
+export const mongosh: Program = clientProgram('mongosh', { simulated: `${connectionOptions} eval= f,file=`, noEffect: 'norc' }, runShell);
+
+export const mongoClients: readonly Program[] = [
+  mongosh,
+  clientProgram('mongo', { simulated: `${connectionOptions} eval=`, noEffect: 'norc' }, runShell),
+  clientProgram(
+    'mongoimport',
+    { simulated: `${connectionOptions.replace('host', 'host,h')} uri= d,db= c,collection= file= type=json jsonArray drop` },
+    runImport,
+  ),
+];

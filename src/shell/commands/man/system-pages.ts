@@ -99,7 +99,9 @@ minikube COMMAND :: run a local cluster
 mkswap FILE :: prepare a file for use as swap
 modprobe [-r] MODULE :: load or remove a kernel module
 mount :: list the mounted file systems
-mongosh [--host HOST] [--port PORT] [--eval STATEMENT] :: send ping to a MongoDB server
+mongo [ADDRESS] [--eval STATEMENT] [FILE]... :: the shell of MongoDB 5 and older
+mongoimport [ADDRESS] [-d DATABASE] [-c COLLECTION] [FILE] :: load JSON documents into MongoDB
+mongosh [ADDRESS] [--eval STATEMENT] [FILE]... :: store and find documents in MongoDB
 nc [-zv] [-w SECONDS] HOST PORT :: open a connection; -z only tests the port, -l listens
 netstat,ss [-tulnp] :: list sockets; -tlnp shows the listening TCP ports with their processes
 nice [-n LEVEL] COMMAND :: run a command with another priority
