@@ -9,12 +9,7 @@ import { defaultPath, type Process } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { showNote, reportNotSimulated } from '../host/not-simulated.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
-import {
-  isEntryPoint,
-  requireOwner,
-  StartError,
-  switchUser,
-} from './entry-point.ts';
+import { isEntryPoint, requireOwner, StartError, switchUser } from './entry-point.ts';
 import { serveHttp } from './http-server.ts';
 import { parseOptions } from './options.ts';
 import { tagged, tagsMatching, alpineVariant } from './releases.ts';

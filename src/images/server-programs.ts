@@ -5,7 +5,10 @@ import type { ConnectionHandler, Process, Program } from '../host/index.ts';
 import { otherCommand, reportStartError } from './entry-point.ts';
 
 /** Creates a server's program, which is also its image's entry point. */
-export function serverPrograms(path: string, start: (process: Process, words: string[]) => void): Record<string, Program> {
+export function serverPrograms(
+  path: string,
+  start: (process: Process, words: string[]) => void,
+): Record<string, Program> {
   const name = path.slice(path.lastIndexOf('/') + 1);
   const program: Program = {
     name,
@@ -38,4 +41,3 @@ export function listenOnHosts(
   }
   return undefined;
 }
-

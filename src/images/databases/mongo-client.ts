@@ -14,24 +14,29 @@ import { type Login, type MongoRequest, parseMessage } from './mongo-server.ts';
 /** The message is the whole line that the user sees. */
 export class MongoError extends Error {}
 
-export const connectionOptions = 'host= port= u,username= p,password= authenticationDatabase= quiet';
+export const connectionOptions =
+  'host= port= u,username= p,password= authenticationDatabase= quiet';
 
 export const replicaSets = 'each MongoDB server runs alone, with its own data: a replica set';
 
-const addressPattern = /^(?:mongodb:\/\/)?(?:([^:@/]*)(?::([^@/]*))?@)?([\w.-]+)(?::([^/?@]*))?(?:\/([\w-]*))?(?:\?(.*))?$/;
+const addressPattern =
+  /^(?:mongodb:\/\/)?(?:([^:@/]*)(?::([^@/]*))?@)?([\w.-]+)(?::([^/?@]*))?(?:\/([\w-]*))?(?:\?(.*))?$/;
 /** The parameters that are applied, or that make no difference with one server. */
-const knownParameter = /^((authSource|serverSelectionTimeoutMS|directConnection|appName|retryWrites|readPreference)=.*|w=(1|majority)|(tls|ssl)=false)$/i;
+const knownParameter =
+  /^((authSource|serverSelectionTimeoutMS|directConnection|appName|retryWrites|readPreference)=.*|w=(1|majority)|(tls|ssl)=false)$/i;
 
 /** Prints an error of a statement or of the connection, and returns the exit code. Rethrows others. */
 export function reportMongoError(process: Process, problem: unknown): number {
   if (problem instanceof UnsupportedError) return refuseNotSimulated(process, problem.message);
-  if (problem instanceof IncompleteScriptError) process.printError('SyntaxError: Unexpected end of input\n');
+  if (problem instanceof IncompleteScriptError)
+    process.printError('SyntaxError: Unexpected end of input\n');
   else if (problem instanceof MongoError) process.printError(`${problem.message}\n`);
   else throw problem;
   return 1;
 }
 
-export const storesData = ({ machine }: Process): boolean => hasCorrection(machine.revision, 'mongoData');
+export const storesData = ({ machine }: Process): boolean =>
+  hasCorrection(machine.revision, 'mongoData');
 
 /** Refuses to go on in a history in which MongoDB only responds to a ping. */
 export function requireData(process: Process): void {
@@ -57,11 +62,16 @@ export class MongoClient {
 
   constructor(process: Process, words: ParsedArgs, address: string) {
     // A word without a dot, a colon or a slash names a database.
-    const url = /[.:/]/.test(address) ? address : (words.value('host') ?? '127.0.0.1') + (address && `/${address}`);
+    const url = /[.:/]/.test(address)
+      ? address
+      : (words.value('host') ?? '127.0.0.1') + (address && `/${address}`);
     if (/^mongodb\+srv:|,[^@]*$|[?&]replicaSet=/.test(url)) throw new UnsupportedError(replicaSets);
-    const [, name, secret, host, port = words.value('port') ?? '27017', db, query = ''] = addressPattern.exec(url) ?? [];
-    if (host === undefined) throw new MongoError(`MongoParseError: Invalid connection string "${url}"`);
-    if (!/^\d+$/.test(port) || Number(port) > 65_535) throw new MongoError(`MongoParseError: Invalid port: ${port}`);
+    const [, name, secret, host, port = words.value('port') ?? '27017', db, query = ''] =
+      addressPattern.exec(url) ?? [];
+    if (host === undefined)
+      throw new MongoError(`MongoParseError: Invalid connection string "${url}"`);
+    if (!/^\d+$/.test(port) || Number(port) > 65_535)
+      throw new MongoError(`MongoParseError: Invalid port: ${port}`);
     const unknown = query.split('&').find((pair) => pair !== '' && !knownParameter.test(pair));
     if (unknown !== undefined) throw new UnsupportedError(`the connection option ${unknown}`);
     const parameters = new Map(decodeForm(query).map(([key, value]) => [key.toLowerCase(), value]));
@@ -75,7 +85,11 @@ export class MongoClient {
     if (query !== '' || user !== undefined) requireData(process);
     if (user === undefined) return;
     if (password === undefined) throw new UnsupportedError('pass -p PASSWORD: the password prompt');
-    const source = words.value('authenticationDatabase') ?? parameters.get('authsource') ?? words.value('d') ?? db;
+    const source =
+      words.value('authenticationDatabase') ??
+      parameters.get('authsource') ??
+      words.value('d') ??
+      db;
     this.login = { user, password, source: source || 'admin' };
   }
 
@@ -91,9 +105,12 @@ export class MongoClient {
       const { value, error } = parseMessage(result.payload);
       if (typeof error === 'string') throw new MongoError(`MongoServerError: ${error}`);
       if (value !== undefined) return value;
-    } else if (result.reason === 'refused') throw new MongoError(`MongoNetworkError: connect ECONNREFUSED ${ip}:${port}`);
+    } else if (result.reason === 'refused')
+      throw new MongoError(`MongoNetworkError: connect ECONNREFUSED ${ip}:${port}`);
     else if (result.reason === 'late')
-      throw new MongoError(`MongoServerSelectionError: Server selection timed out after ${timeoutMs} ms`);
+      throw new MongoError(
+        `MongoServerSelectionError: Server selection timed out after ${timeoutMs} ms`,
+      );
     throw new MongoError(`MongoServerSelectionError: connection to ${ip}:${port} closed`);
   }
 

@@ -28,22 +28,32 @@ export class Cursor {
 
 export function requireDocument(value: Json | undefined): JsonObject {
   if (isObject(value)) return value;
-  throw new MongoError('MongoInvalidArgumentError: the argument must be a document, such as { name: "a" }');
+  throw new MongoError(
+    'MongoInvalidArgumentError: the argument must be a document, such as { name: "a" }',
+  );
 }
 
 function readFilter(value: Json | undefined): JsonObject {
   const filter = requireDocument(value);
-  const keys = [filter, ...Object.values(filter).filter(isObject)].flatMap((one) => Object.keys(one));
+  const keys = [filter, ...Object.values(filter).filter(isObject)].flatMap((one) =>
+    Object.keys(one),
+  );
   const operator = keys.find((key) => /^\$(?!oid$|date$)/.test(key));
   if (operator !== undefined) throw new UnsupportedError(`the query operator ${operator}`);
   return filter;
 }
 
 function project(document: JsonObject, fields: JsonObject): JsonObject {
-  if (Object.entries(fields).some(([key, value]) => key.includes('.') || !/number|boolean/.test(typeof value)))
+  if (
+    Object.entries(fields).some(
+      ([key, value]) => key.includes('.') || !/number|boolean/.test(typeof value),
+    )
+  )
     throw new UnsupportedError('a projection of nested or computed fields');
   const keepsOthers = !Object.values(fields).some(Boolean);
-  return Object.fromEntries(Object.entries(document).filter(([key]) => fields[key] ?? (keepsOthers || key === '_id')));
+  return Object.fromEntries(
+    Object.entries(document).filter(([key]) => fields[key] ?? (keepsOthers || key === '_id')),
+  );
 }
 
 /** A database, or one of its collections. */
@@ -65,7 +75,8 @@ export function* callCollection(
 ): Coroutine<Json | Cursor> {
   const [first, second] = args;
   const target = { db, collection, isSingle: method.endsWith('One') || method === 'update' };
-  if (args.length > (/^(find|update)/.test(method) ? 2 : 1)) throw new UnsupportedError(`${method}() with options`);
+  if (args.length > (/^(find|update)/.test(method) ? 2 : 1))
+    throw new UnsupportedError(`${method}() with options`);
   const acknowledge = (result: JsonObject, legacy: JsonObject): Json =>
     client.process.program.name === 'mongo' && !/(One|Many)$/.test(method)
       ? `WriteResult(${formatValue(legacy, true)})`
@@ -73,14 +84,23 @@ export function* callCollection(
   if (method === 'drop') return yield* client.send('drop', target);
   if (/^insert(One|Many)?$/.test(method)) {
     if (method === 'insertMany' && !isDocumentList(first))
-      throw new MongoError('MongoInvalidArgumentError: Argument "docs" must be an array of documents');
-    const ids = yield* client.insert(target, isDocumentList(first) && !target.isSingle ? first : [requireDocument(first)]);
-    const result = target.isSingle ? { insertedId: ids[0] } : { insertedIds: Object.fromEntries(ids.entries()) };
+      throw new MongoError(
+        'MongoInvalidArgumentError: Argument "docs" must be an array of documents',
+      );
+    const ids = yield* client.insert(
+      target,
+      isDocumentList(first) && !target.isSingle ? first : [requireDocument(first)],
+    );
+    const result = target.isSingle
+      ? { insertedId: ids[0] }
+      : { insertedIds: Object.fromEntries(ids.entries()) };
     return acknowledge(result, { nInserted: ids.length });
   }
   if (/^(find(One)?|count(Documents)?|estimatedDocumentCount)$/.test(method)) {
     const found = yield* client.send('find', { ...target, filter: readFilter(first ?? {}) });
-    const documents = (found as JsonObject[]).map((one) => project(one, requireDocument(second ?? {})));
+    const documents = (found as JsonObject[]).map((one) =>
+      project(one, requireDocument(second ?? {})),
+    );
     if (method === 'find') return new Cursor(documents);
     return target.isSingle ? (documents[0] ?? null) : documents.length;
   }
@@ -88,11 +108,20 @@ export function* callCollection(
     const deletedCount = yield* client.send('delete', { ...target, filter: readFilter(first) });
     return acknowledge({ deletedCount }, { nRemoved: deletedCount });
   }
-  if (!/^update(One|Many)?$/.test(method)) throw new UnsupportedError(`${method}() of a collection`);
+  if (!/^update(One|Many)?$/.test(method))
+    throw new UnsupportedError(`${method}() of a collection`);
   const { $set: fields, ...others } = requireDocument(second);
-  if (!isObject(fields) || Object.keys(others).length > 0 || Object.keys(fields).some((key) => /\.|^_id$/.test(key)))
+  if (
+    !isObject(fields) ||
+    Object.keys(others).length > 0 ||
+    Object.keys(fields).some((key) => /\.|^_id$/.test(key))
+  )
     throw new UnsupportedError('an update other than $set of top-level fields');
-  const counts = yield* client.send('update', { ...target, filter: readFilter(first), documents: [fields] });
+  const counts = yield* client.send('update', {
+    ...target,
+    filter: readFilter(first),
+    documents: [fields],
+  });
   const [matchedCount, modifiedCount] = counts as number[];
   return acknowledge(
     { insertedId: null, matchedCount, modifiedCount, upsertedCount: 0 },

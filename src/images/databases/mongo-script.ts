@@ -27,7 +27,15 @@ export class UnsupportedError extends Error {}
 const blank = /(?:\s+|\/\/.*|\/\*[^]*?\*\/)*/y;
 const identifier = /[\p{L}_$][\p{L}\d_$]*/uy;
 const quoted = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`(?:[^`\\$]|\\.|\$(?!\{))*`/y;
-const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', f: '\f', v: '\v', 0: '\0' };
+const escapes: Readonly<Record<string, string>> = {
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  b: '\b',
+  f: '\f',
+  v: '\v',
+  0: '\0',
+};
 
 export class ScriptParser {
   private readonly text: string;
@@ -91,7 +99,9 @@ export class ScriptParser {
     return this.token(quoted)
       ?.slice(1, -1)
       .replaceAll(/\\(u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)/g, (_, code: string) =>
-        code.length > 1 ? String.fromCharCode(parseInt(code.slice(1), 16)) : (escapes[code] ?? code),
+        code.length > 1
+          ? String.fromCharCode(parseInt(code.slice(1), 16))
+          : (escapes[code] ?? code),
       );
   }
 
@@ -124,6 +134,8 @@ export class ScriptParser {
     this.match(blank);
     if (this.at === this.text.length) throw new IncompleteScriptError();
     const near = this.match(/.{0,30}/y);
-    throw new UnsupportedError(`cannot read '${near}': JavaScript other than calls with literal values`);
+    throw new UnsupportedError(
+      `cannot read '${near}': JavaScript other than calls with literal values`,
+    );
   }
 }

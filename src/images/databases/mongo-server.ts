@@ -51,7 +51,7 @@ export const roleCommands: ReadonlyMap<string, string> = new Map([
   ['dbAdmin', administration],
   ['userAdmin', 'createUser listDatabases'],
   ['dbOwner', `${writes} dropDatabase createUser`],
-  ['root', `${writes} dropDatabase createUser serverStatus`],
+  ['root', `${writes} dropDatabase createUser serverStatus shutdownServer`],
 ]);
 
 export const isDocumentList = (value: unknown): value is readonly JsonObject[] =>
@@ -68,18 +68,24 @@ export function parseMessage(text: unknown): JsonObject {
 }
 
 const isRequest = (message: JsonObject): message is JsonObject & MongoRequest =>
-  [message['command'], message['db'], message['collection'] ?? ''].every((one) => typeof one === 'string') &&
-  isDocumentList(message['documents'] ?? []);
+  [message['command'], message['db'], message['collection'] ?? ''].every(
+    (one) => typeof one === 'string',
+  ) && isDocumentList(message['documents'] ?? []);
 
 const isStoredData = (data: JsonObject): data is JsonObject & StoredData =>
   isDocumentList(data['users']) &&
   isDocumentList(data['collections']) &&
   data['collections'].every((one) => isDocumentList(one['documents']));
 
-const isEqual = (a: Json = null, b: Json = null): boolean => JSON.stringify(a) === JSON.stringify(b);
+const isEqual = (a: Json = null, b: Json = null): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);
 
 /** Whether the field at a path equals a value. An array also matches if one of its items does. */
-function hasValue(value: Json | undefined, path: readonly string[], wanted: Json | undefined): boolean {
+function hasValue(
+  value: Json | undefined,
+  path: readonly string[],
+  wanted: Json | undefined,
+): boolean {
   const [key, ...rest] = path;
   if (isList(value) && value.some((item) => hasValue(item, path, wanted))) return true;
   if (key === undefined) return isEqual(value, wanted);
@@ -123,6 +129,7 @@ export class MongoServer {
         this.authorize(request, connection.remote.ip);
         return this.run(request);
       });
+      if (!this.process.isRunning) return;
       connection.send(`${JSON.stringify(reply)}\n`, 'error' in reply ? 'error' : 'ok');
     },
   };
@@ -139,8 +146,13 @@ export class MongoServer {
   private authorize({ command, db, login }: MongoRequest, ip: string): void {
     const { users } = this.data;
     const user = users.find((one) => one['user'] === login?.user && one['db'] === login?.source);
-    if (login && (typeof login.password !== 'string' || user?.['digest'] !== base32Digest(login.password)))
+    if (
+      login &&
+      (typeof login.password !== 'string' || user?.['digest'] !== base32Digest(login.password))
+    )
       throw new CommandError('Authentication failed.');
+    if (command === 'shutdownServer' && !this.requiresLogin && ip !== '127.0.0.1')
+      throw new CommandError('shutdown must run from localhost when running db without auth');
     // The localhost exception lets an administrator create the first user.
     const isFirstUser = command === 'createUser' && users.length === 0 && ip === '127.0.0.1';
     if (!this.requiresLogin || isFirstUser || command === 'ping' || command === 'version') return;
@@ -148,8 +160,11 @@ export class MongoServer {
     const isAllowed = [user['roles']].flat().some((grant) => {
       const { role, db: scope } = isObject(grant) ? grant : { role: grant, db: user['db'] };
       if (typeof role !== 'string') return false;
-      const applies = scope === db || /^root$|AnyDatabase$/.test(role) || command === 'listDatabases';
-      return applies && roleCommands.get(role.replace('AnyDatabase', ''))?.split(' ').includes(command);
+      const applies =
+        scope === db || /^root$|AnyDatabase$/.test(role) || command === 'listDatabases';
+      return (
+        applies && roleCommands.get(role.replace('AnyDatabase', ''))?.split(' ').includes(command)
+      );
     });
     if (!isAllowed) throw new CommandError(`not authorized on ${db} to execute command ${command}`);
   }
@@ -160,23 +175,44 @@ export class MongoServer {
     switch (request.command) {
       case 'ping':
         return { ok: 1 };
+      case 'shutdownServer':
+        if (db !== 'admin')
+          throw new CommandError('shutdown may only be run against the admin database.');
+        this.process.end(0);
+        return null;
       case 'version':
         return this.version;
       case 'serverStatus':
-        return { host: this.process.env['HOSTNAME'], version: this.version, process: 'mongod', ok: 1 };
+        return {
+          host: this.process.env['HOSTNAME'],
+          version: this.version,
+          process: 'mongod',
+          ok: 1,
+        };
       case 'listDatabases':
-        return [...new Set(['admin', 'config', 'local', ...collections.map((one) => one.db)])].toSorted();
+        return [
+          ...new Set(['admin', 'config', 'local', ...collections.map((one) => one.db)]),
+        ].toSorted();
       case 'listCollections':
-        return collections.filter((one) => one.db === db).map(({ name }) => name).toSorted();
+        return collections
+          .filter((one) => one.db === db)
+          .map(({ name }) => name)
+          .toSorted();
       case 'dropDatabase':
-        return this.save({ collections: collections.filter((one) => one.db !== db) }, { ok: 1, dropped: db });
+        return this.save(
+          { collections: collections.filter((one) => one.db !== db) },
+          { ok: 1, dropped: db },
+        );
       case 'createUser': {
         const { user, pwd, roles } = request.documents?.[0] ?? {};
         if (typeof user !== 'string' || typeof pwd !== 'string' || !isList(roles))
           throw new CommandError('createUser needs the fields user, pwd and roles');
         if (users.some((one) => one['user'] === user && one['db'] === db))
           throw new CommandError(`User "${user}@${db}" already exists`);
-        return this.save({ users: [...users, { user, db, digest: base32Digest(pwd), roles }] }, { ok: 1 });
+        return this.save(
+          { users: [...users, { user, db, digest: base32Digest(pwd), roles }] },
+          { ok: 1 },
+        );
       }
       default:
         return this.runOnCollection(request);
@@ -192,7 +228,9 @@ export class MongoServer {
     const store = (documents: readonly JsonObject[], result: Json): Json =>
       this.save({ collections: [...others, { db, name, documents }] }, result);
     const conditions = Object.entries(request.filter ?? {});
-    const matching = all.filter((one) => conditions.every(([path, value]) => hasValue(one, path.split('.'), value)));
+    const matching = all.filter((one) =>
+      conditions.every(([path, value]) => hasValue(one, path.split('.'), value)),
+    );
     const found = new Set(request.isSingle ? matching.slice(0, 1) : matching);
     switch (command) {
       case 'find':
@@ -202,7 +240,13 @@ export class MongoServer {
       case 'drop':
         return this.save({ collections: others }, true);
       case 'delete':
-        return found.size && store(all.filter((one) => !found.has(one)), found.size);
+        return (
+          found.size &&
+          store(
+            all.filter((one) => !found.has(one)),
+            found.size,
+          )
+        );
       case 'update': {
         const updated = all.map((one) => (found.has(one) ? { ...one, ...given[0] } : one));
         const modified = updated.filter((one, index) => !isEqual(one, all[index])).length;
@@ -210,11 +254,15 @@ export class MongoServer {
       }
       case 'insert': {
         const ids = new Set(all.map((one) => JSON.stringify(one['_id'])));
-        const duplicate = given.findIndex((one) => ids.size === ids.add(JSON.stringify(one['_id'])).size);
+        const duplicate = given.findIndex(
+          (one) => ids.size === ids.add(JSON.stringify(one['_id'])).size,
+        );
         if (duplicate < 0) return store([...all, ...given], true);
         store([...all, ...given.slice(0, duplicate)], true);
         const key = formatValue({ _id: given[duplicate]?.['_id'] }, false);
-        throw new CommandError(`E11000 duplicate key error collection: ${db}.${name} index: _id_ dup key: ${key}`);
+        throw new CommandError(
+          `E11000 duplicate key error collection: ${db}.${name} index: _id_ dup key: ${key}`,
+        );
       }
       default:
         throw new CommandError(`no such command: '${command}'`);
@@ -225,7 +273,8 @@ export class MongoServer {
   private save(change: Partial<StoredData>, result: Json): Json {
     const data = { ...this.data, ...change };
     const text = `${JSON.stringify(data)}\n`;
-    if (text.length > maxDataLength) throw new CommandError("the data exceeds Kubarium's limit of 1 MB");
+    if (text.length > maxDataLength)
+      throw new CommandError("the data exceeds Kubarium's limit of 1 MB");
     const error = this.process.files.write(this.path, text);
     if (error !== undefined) throw new CommandError(`${this.path}: ${errnoMessage(error)}`);
     reportChange();

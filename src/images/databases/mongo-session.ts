@@ -51,11 +51,14 @@ export class MongoSession {
   }
 
   private *show(subject: string): Coroutine<string> {
-    if (/^(collections|tables)$/.test(subject)) return ((yield* this.client.send('listCollections')) as string[]).join('\n');
+    if (/^(collections|tables)$/.test(subject))
+      return ((yield* this.client.send('listCollections')) as string[]).join('\n');
     if (!/^(dbs|databases)$/.test(subject)) throw new UnsupportedError(`show ${subject}`);
     const names = (yield* this.client.send('listDatabases')) as string[];
     const width = Math.max(...names.map((name) => name.length));
-    return names.map((name) => `${name.padEnd(width)}  ${this.isLegacy ? '0.000GB' : '40.00 KiB'}`).join('\n');
+    return names
+      .map((name) => `${name.padEnd(width)}  ${this.isLegacy ? '0.000GB' : '40.00 KiB'}`)
+      .join('\n');
   }
 
   private format(value: Value): string {
@@ -63,7 +66,9 @@ export class MongoSession {
     if (value instanceof Namespace) return value.db + (value.collection && `.${value.collection}`);
     if (!(value instanceof Cursor)) return formatValue(value, this.isLegacy);
     if (!this.isLegacy && value.documents.length > 0) return formatValue(value.documents, false);
-    return value.documents.map((one) => formatValue(one, true, value.isPretty ? 80 : Infinity)).join('\n');
+    return value.documents
+      .map((one) => formatValue(one, true, value.isPretty ? 80 : Infinity))
+      .join('\n');
   }
 
   private *evaluate(expression: Expression): Coroutine<Value> {
@@ -84,7 +89,8 @@ export class MongoSession {
     const values: Json[] = [];
     for (const expression of expressions) {
       const value = yield* this.evaluate(expression);
-      if (value instanceof Cursor) throw new UnsupportedError('add .toArray(): a cursor as an argument');
+      if (value instanceof Cursor)
+        throw new UnsupportedError('add .toArray(): a cursor as an argument');
       values.push(value instanceof Namespace ? this.format(value) : (value ?? null));
     }
     return values;
@@ -117,11 +123,15 @@ export class MongoSession {
         return stringify(first, typeof args[2] === 'number' ? args[2] : 0);
       case 'ObjectId()':
         if (first === null) return client.newObjectId();
-        if (/^[\da-f]{24}$/i.test(requireString(first))) return { $oid: requireString(first).toLowerCase() };
+        if (/^[\da-f]{24}$/i.test(requireString(first)))
+          return { $oid: requireString(first).toLowerCase() };
         throw new MongoError('BSONError: input must be a 24 character hex string');
       case 'Date()':
       case 'ISODate()': {
-        const ms = first === null ? process.site.clock : parseTime(this.format(first).replace(/^[\d-]{10}$/, '$&T00:00:00Z'));
+        const ms =
+          first === null
+            ? process.site.clock
+            : parseTime(this.format(first).replace(/^[\d-]{10}$/, '$&T00:00:00Z'));
         if (ms === undefined) throw new UnsupportedError('a date in a format other than RFC 3339');
         return { $date: `${formatMicroTime(ms).slice(0, 23)}Z` };
       }
@@ -131,12 +141,16 @@ export class MongoSession {
   }
 
   private *member(owner: Value, { name, args }: Step): Coroutine<Value> {
-    if (owner instanceof Cursor) return owner.call(name, name === 'limit' ? yield* this.values(args) : []);
+    if (owner instanceof Cursor)
+      return owner.call(name, name === 'limit' ? yield* this.values(args) : []);
     if (owner instanceof Namespace) {
       const { db, collection } = owner;
-      if (args === undefined) return new Namespace(db, collection === '' ? name : `${collection}.${name}`);
+      if (args === undefined)
+        return new Namespace(db, collection === '' ? name : `${collection}.${name}`);
       const values = yield* this.values(args);
-      return collection === '' ? yield* this.callDatabase(db, name, values) : yield* callCollection(this.client, owner, name, values);
+      return collection === ''
+        ? yield* this.callDatabase(db, name, values)
+        : yield* callCollection(this.client, owner, name, values);
     }
     if (owner === null || owner === undefined)
       throw new MongoError(`TypeError: Cannot read properties of ${owner} (reading '${name}')`);
@@ -145,9 +159,14 @@ export class MongoSession {
     return isObject(owner) && Object.hasOwn(owner, name) ? owner[name] : undefined;
   }
 
-  private *callDatabase(db: string, method: string, [first, second]: readonly Json[]): Coroutine<Value> {
+  private *callDatabase(
+    db: string,
+    method: string,
+    [first, second]: readonly Json[],
+  ): Coroutine<Value> {
     const { client } = this;
-    if (second !== undefined && method !== 'auth') throw new UnsupportedError(`db.${method}() with options`);
+    if (second !== undefined && method !== 'auth')
+      throw new UnsupportedError(`db.${method}() with options`);
     switch (method) {
       case 'getName':
         return db;
@@ -159,6 +178,7 @@ export class MongoSession {
         return yield* client.send('listCollections', { db });
       case 'createCollection':
         return yield* client.send('create', { db, collection: requireString(first) });
+      case 'shutdownServer':
       case 'version':
       case 'serverStatus':
       case 'dropDatabase':
@@ -167,7 +187,9 @@ export class MongoSession {
       case 'adminCommand': {
         const command = requireString(isObject(first) ? Object.keys(first)[0] : first);
         if (command === 'ping' || command === 'serverStatus') return yield* client.send(command);
-        throw new UnsupportedError(command.startsWith('replSet') ? replicaSets : `the command ${command}`);
+        throw new UnsupportedError(
+          command.startsWith('replSet') ? replicaSets : `the command ${command}`,
+        );
       }
       case 'auth': {
         const login = { user: requireString(first), password: requireString(second), source: db };
@@ -179,12 +201,15 @@ export class MongoSession {
         const user = requireDocument(first);
         for (const grant of isList(user['roles']) ? user['roles'] : []) {
           const role = requireString(isObject(grant) ? grant['role'] : grant);
-          if (!roleCommands.has(role.replace('AnyDatabase', ''))) throw new UnsupportedError(`the role ${role}`);
+          if (!roleCommands.has(role.replace('AnyDatabase', '')))
+            throw new UnsupportedError(`the role ${role}`);
         }
         return yield* client.send(method, { db, documents: [user] });
       }
       default:
-        throw new UnsupportedError(/^(isMaster|hello)$/.test(method) ? replicaSets : `db.${method}()`);
+        throw new UnsupportedError(
+          /^(isMaster|hello)$/.test(method) ? replicaSets : `db.${method}()`,
+        );
     }
   }
 }

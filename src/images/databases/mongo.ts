@@ -10,8 +10,16 @@ import type { Process } from '../../host/index.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { defineImage, type TagDefinition } from '../define-image.ts';
-import { catchStartError, creationError, isEntryPoint, readVariable, requireOwner, StartError, switchUser } from '../entry-point.ts';
-import { lockFile } from '../file-locks.ts';
+import {
+  catchStartError,
+  creationError,
+  isEntryPoint,
+  readVariable,
+  requireOwner,
+  StartError,
+  switchUser,
+} from '../entry-point.ts';
+import { lockFile } from './file-locks.ts';
 import { parseOptions } from '../options.ts';
 import { tagsMatching } from '../releases.ts';
 import { listenOnHosts, serverPrograms } from '../server-programs.ts';
@@ -27,7 +35,11 @@ const defaultPort = 27_017;
 function readRootLogin(process: Process): readonly (string | undefined)[] {
   const names = ['MONGO_INITDB_ROOT_USERNAME', 'MONGO_INITDB_ROOT_PASSWORD'];
   const [user, password] = names.map((name) =>
-    readVariable(process, name, () => `error: both ${name} and ${name}_FILE are set (but are exclusive)`),
+    readVariable(
+      process,
+      name,
+      () => `error: both ${name} and ${name}_FILE are set (but are exclusive)`,
+    ),
   );
   if ((user === undefined) !== (password === undefined))
     throw new StartError(`error: missing '${names.join("' or '")}'`);
@@ -40,7 +52,9 @@ function lockDataFolder(process: Process, folder: string): void {
     throw refusal(`NonExistentPath: Data directory ${folder} not found.`);
   const lock = `${folder}/mongod.lock`;
   if (process.files.write(lock, '1\n') !== undefined)
-    throw refusal(`IllegalOperation: Attempted to create a lock file on a read-only directory: ${folder}`);
+    throw refusal(
+      `IllegalOperation: Attempted to create a lock file on a read-only directory: ${folder}`,
+    );
   if (lockFile(process, lock) !== undefined) {
     throw refusal(
       `DBPathInUse: Unable to lock the lock file: ${lock} (Resource temporarily unavailable). ` +
@@ -52,7 +66,8 @@ function lockDataFolder(process: Process, folder: string): void {
 /** Runs the init scripts while the server listens only on localhost, and then calls `done`. */
 function startInitScripts(process: Process, server: MongoServer, done: () => void): void {
   const listener = bindTcp(process, { ip: '127.0.0.1', port: defaultPort }, () => server.handler);
-  if (typeof listener === 'string') throw new StartError(`Error setting up listener: ${errnoMessage(listener)}`, 48);
+  if (typeof listener === 'string')
+    throw new StartError(`Error setting up listener: ${errnoMessage(listener)}`, 48);
   const shell = process.files.stat('/usr/bin/mongosh') === undefined ? 'mongo' : 'mongosh';
   const database = process.env['MONGO_INITDB_DATABASE'] || 'test';
   const run = function* (child: Process): Coroutine<number> {
@@ -69,7 +84,10 @@ function startInitScripts(process: Process, server: MongoServer, done: () => voi
   };
   process.machine
     .spawn({
-      program: { name: 'docker-entrypoint.sh', main: (child) => catchStartError(child, run(child)) },
+      program: {
+        name: 'docker-entrypoint.sh',
+        main: (child) => catchStartError(child, run(child)),
+      },
       args: process.args,
       parent: process,
       stdout: keepOpen(process.stdout),
@@ -90,7 +108,8 @@ function startMongod(process: Process, words: readonly string[], version: string
   const initializes = isEntryPoint(process) && storesData(process);
   const [user, password] = initializes ? readRootLogin(process) : [];
   // Without the entry point, which adds --bind_ip_all, the server listens on localhost since 3.6.
-  const isOpen = isEntryPoint(process) || options.has('bind_ip_all') || (version < '3.6' && storesData(process));
+  const isOpen =
+    isEntryPoint(process) || options.has('bind_ip_all') || (version < '3.6' && storesData(process));
   const hosts = options.value('bind_ip') ?? (isOpen ? anyAddress : 'localhost');
   const port = Number(options.value('port') ?? defaultPort);
   const folder = options.value('dbpath') ?? '/data/db';
@@ -115,11 +134,15 @@ function startMongod(process: Process, words: readonly string[], version: string
 }
 
 const release = (version: string): TagDefinition => ({
-  programs: serverPrograms('/usr/bin/mongod', (process, words) => startMongod(process, words, version)),
+  programs: serverPrograms('/usr/bin/mongod', (process, words) =>
+    startMongod(process, words, version),
+  ),
 });
 
 const releaseOfTag = tagsMatching(/^([34]\.[0246]|[5-8]\.0|8\.[23])(\.[12]?\d)?$/, release);
-const aliases = new Map(Object.entries({ 3: '3.6', 4: '4.4', 5: '5.0', 6: '6.0', 7: '7.0', 8: '8.3', latest: '8.3' }));
+const aliases = new Map(
+  Object.entries({ 3: '3.6', 4: '4.4', 5: '5.0', 6: '6.0', 7: '7.0', 8: '8.3', latest: '8.3' }),
+);
 const defineTag = (tag: string): TagDefinition | undefined => releaseOfTag(aliases.get(tag) ?? tag);
 const listedTags = '3.6 4 4.2 4.2.24 4.4 5 5.0 6 6.0 7 7.0 8 8.0 8.2 8.3 latest'.split(' ');
 
@@ -134,7 +157,12 @@ export const mongo = defineImage({
   memoryBytes: 60 * MB,
   cpu: { startMs: 900 },
   startMs: 400,
-  files: { ...withAccount('mongodb', 999), '/data/db/': '', '/data/configdb/': '', [`${initFolder}/`]: '' },
+  files: {
+    ...withAccount('mongodb', 999),
+    '/data/db/': '',
+    '/data/configdb/': '',
+    [`${initFolder}/`]: '',
+  },
   owners: { '/data/db': 999, '/data/configdb': 999 },
   volumes: ['/data/db', '/data/configdb'],
   tags: Object.fromEntries(listedTags.map((tag) => [tag, defineTag(tag) ?? {}])),

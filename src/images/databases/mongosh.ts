@@ -5,23 +5,38 @@
  * JavaScript. Filters test only for equality, updates have only `$set`, and `show dbs` prints fixed sizes.
  */
 import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
-import { programWithOptions } from '../../host/options.ts';
+import { programWithOptions, refuseNotSimulated } from '../../host/options.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { checkLimit } from '../../kernel/limits.ts';
 import type { OptionSpec, ParsedArgs } from '../../lib/flags/getopt.ts';
 import { readAllInput } from '../standard-input.ts';
-import { connectionOptions, MongoClient, MongoError, reportMongoError, requireData, storesData } from './mongo-client.ts';
-import { IncompleteScriptError, ScriptParser, type Statement, UnsupportedError } from './mongo-script.ts';
+import {
+  connectionOptions,
+  MongoClient,
+  MongoError,
+  reportMongoError,
+  requireData,
+  storesData,
+} from './mongo-client.ts';
+import {
+  IncompleteScriptError,
+  ScriptParser,
+  type Statement,
+  UnsupportedError,
+} from './mongo-script.ts';
 import { isDocumentList, parseMessage } from './mongo-server.ts';
 import { MongoSession } from './mongo-session.ts';
 
-const checkLength = (text: string): number => checkLimit(text.length, 1_000_000, 'characters of input');
+const checkLength = (text: string): number =>
+  checkLimit(text.length, 1_000_000, 'characters of input');
 
 function* readFile(process: Process, name: string): Coroutine<string> {
   const path = normalizePath(name, process.cwd);
-  if (process.files.isUnreadable(path)) throw new MongoError(`Error: EACCES: permission denied, open '${path}'`);
+  if (process.files.isUnreadable(path))
+    throw new MongoError(`Error: EACCES: permission denied, open '${path}'`);
   const text = path === '/dev/stdin' ? yield* readAllInput(process) : process.files.read(path);
-  if (text === undefined) throw new MongoError(`Error: ENOENT: no such file or directory, open '${path}'`);
+  if (text === undefined)
+    throw new MongoError(`Error: ENOENT: no such file or directory, open '${path}'`);
   checkLength(text);
   return text;
 }
@@ -32,7 +47,8 @@ function* runScript(session: MongoSession, text: string): Coroutine<string> {
   const statements: Statement[] = [];
   for (let next = parser.next(); next !== undefined; next = parser.next()) statements.push(next);
   let result = '';
-  for (const statement of statements) if (session.exitCode === undefined) result = yield* session.run(statement);
+  for (const statement of statements)
+    if (session.exitCode === undefined) result = yield* session.run(statement);
   return result;
 }
 
@@ -60,7 +76,8 @@ function* runInput(process: Process, session: MongoSession, text: string): Corou
 function* runPrompt(process: Process, session: MongoSession): Coroutine<number> {
   let pending = '';
   while (session.exitCode === undefined) {
-    if (process.tty !== undefined) process.print(pending === '' ? `${session.isLegacy ? '' : session.client.db}> ` : '... ');
+    if (process.tty !== undefined)
+      process.print(pending === '' ? `${session.isLegacy ? '' : session.client.db}> ` : '... ');
     const text = yield* take(process.stdin);
     pending += text || '\n';
     checkLength(pending);
@@ -78,10 +95,12 @@ function* runShell(process: Process, words: ParsedArgs): Coroutine<number> {
   const files = [...operands, ...words.values('f')];
   const client = new MongoClient(process, words, address);
   const session = new MongoSession(client);
-  if (files.length > 0 || session.isLegacy) requireData(process);
+  if (files.length > 0) requireData(process);
   const isScript = words.has('eval') || files.length > 0;
   if (!isScript && !words.has('quiet'))
-    process.print(`${session.isLegacy ? 'connecting to: ' : 'Connecting to:\t\t'}mongodb://${client.host}:${client.port}/\n`);
+    process.print(
+      `${session.isLegacy ? 'connecting to: ' : 'Connecting to:\t\t'}mongodb://${client.host}:${client.port}/\n`,
+    );
   if (!isScript || storesData(process)) yield* client.send('ping');
   if (!isScript) return yield* runPrompt(process, session);
   const script = words.values('eval').join('\n');
@@ -93,7 +112,6 @@ function* runShell(process: Process, words: ParsedArgs): Coroutine<number> {
 }
 
 function* runImport(process: Process, words: ParsedArgs): Coroutine<number> {
-  requireData(process);
   const uri = words.value('uri') ?? words.operands.find((word) => word.includes('://')) ?? '';
   const file = words.value('file') ?? words.operands.find((word) => word !== uri);
   const client = new MongoClient(process, words, uri);
@@ -106,16 +124,22 @@ function* runImport(process: Process, words: ParsedArgs): Coroutine<number> {
     : `[${text.replaceAll(/"(?:[^"\\]|\\.)*"?|\}(?=\s*\{)/g, (found) => (found === '}' ? '},' : found))}]`;
   const { documents } = parseMessage(`{"documents":${list}}`);
   if (!isDocumentList(documents))
-    throw new MongoError('Failed: the input must be JSON documents, or with --jsonArray one array of them');
+    throw new MongoError(
+      'Failed: the input must be JSON documents, or with --jsonArray one array of them',
+    );
   if (words.has('drop')) yield* client.send('drop', { collection });
   yield* client.insert({ collection }, documents);
   if (!words.has('quiet'))
-    process.printError(`${documents.length} document(s) imported successfully. 0 document(s) failed to import.\n`);
+    process.printError(
+      `${documents.length} document(s) imported successfully. 0 document(s) failed to import.\n`,
+    );
   return 0;
 }
 
 const clientProgram = (name: string, options: OptionSpec, run: typeof runShell): Program =>
   programWithOptions(name, options, function* (process, words) {
+    if (name !== 'mongosh' && !storesData(process))
+      return refuseNotSimulated(process, 'in a session of an earlier release, this program', 127);
     try {
       return yield* run(process, words);
     } catch (problem) {
@@ -123,14 +147,20 @@ const clientProgram = (name: string, options: OptionSpec, run: typeof runShell):
     }
   });
 
-export const mongosh: Program = clientProgram('mongosh', { simulated: `${connectionOptions} eval= f,file=`, noEffect: 'norc' }, runShell);
+export const mongosh: Program = clientProgram(
+  'mongosh',
+  { simulated: `${connectionOptions} eval= f,file=`, noEffect: 'norc' },
+  runShell,
+);
 
 export const mongoClients: readonly Program[] = [
   mongosh,
   clientProgram('mongo', { simulated: `${connectionOptions} eval=`, noEffect: 'norc' }, runShell),
   clientProgram(
     'mongoimport',
-    { simulated: `${connectionOptions.replace('host', 'host,h')} uri= d,db= c,collection= file= type=json jsonArray drop` },
+    {
+      simulated: `${connectionOptions.replace('host', 'host,h')} uri= d,db= c,collection= file= type=json jsonArray drop`,
+    },
     runImport,
   ),
 ];

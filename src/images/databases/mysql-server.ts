@@ -7,7 +7,7 @@ import { formatMicroTime } from '../../kernel/calendar.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { type GivenSetting, settingType } from '../../lib/settings.ts';
 import { creationError, StartError, switchUser } from '../entry-point.ts';
-import { lockFile } from '../file-locks.ts';
+import { lockFile } from './file-locks.ts';
 import { addSystemDatabases, createMysqlServer } from './mysql-dialect.ts';
 import {
   defaultOptionFiles,

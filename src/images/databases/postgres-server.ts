@@ -4,7 +4,7 @@ import { errnoMessage } from '../../host/errno.ts';
 import { Inbox, type Process, sleep, take } from '../../host/index.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { StartError } from '../entry-point.ts';
-import { locateFile, lockFile } from '../file-locks.ts';
+import { locateFile, lockFile } from './file-locks.ts';
 import { fatal, formatLog, readHbaRules, readParameters } from './postgres-configuration.ts';
 import { createPostgresServer, describeBuild } from './postgres-dialect.ts';
 import { listenOnSocket, listenOnTcp, type SqlServer } from './sql/server.ts';

@@ -2,7 +2,7 @@
 import { type Connection, Inbox, type Process, sleep, take } from '../../../host/index.ts';
 import type { CloseReason } from '../../../host/socket.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
-import { FileRegistry } from '../../file-locks.ts';
+import { FileRegistry } from '../file-locks.ts';
 import type { QueryResult } from './query-result.ts';
 
 export type SqlRequest =

@@ -1,5 +1,5 @@
 /** Identifies a file across the containers of a machine, for locks and Unix sockets. */
-import { type Files, normalizePath, type Process } from '../host/index.ts';
+import { type Files, normalizePath, type Process } from '../../host/index.ts';
 
 /** Returns the file system that holds a path, and the path in it. */
 export function locateFile(process: Process, path: string): { files: Files; path: string } {
