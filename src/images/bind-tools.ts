@@ -14,7 +14,7 @@ import { noteOption, programWithOptions, refuseNotSimulated } from '../host/opti
 const timedOut = ';; connection timed out; no servers could be reached\n';
 
 /** Queries the names in order. Returns the first successful answer, or else the last one. */
-function* search(
+export function* search(
   process: Process,
   names: readonly string[],
   server: string,
@@ -222,7 +222,7 @@ export const bindHost = programWithOptions(
 const dataOf = ({ type, data }: DnsRecord): string =>
   ['SRV', 'PTR', 'CNAME', 'NS'].includes(type) ? `${data.replace(/\.$/, '')}.` : data;
 
-const recordLines = ({ records }: Pick<DnsAnswer, 'records'>): string =>
+export const recordLines = ({ records }: Pick<DnsAnswer, 'records'>): string =>
   records.map((one) => `${one.name}.\t${one.ttl}\tIN\t${one.type}\t${dataOf(one)}\n`).join('');
 
 function longAnswer(

@@ -2,10 +2,7 @@
 import type { Process, Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
 import { defineImage } from './define-image.ts';
-import { pathOf, serveHttp } from './http-server.ts';
-import { readGoFlags } from './options.ts';
-import { kuardFlags } from './settings.ts';
-import { slashTime } from './log-times.ts';
+import { serveHttp } from './http-server.ts';
 import { cpuCosts } from './cpu-costs.ts';
 
 const MB = 1_000_000;
@@ -72,53 +69,3 @@ export const kubiaServers = [
       visits <= 5 ? hit(pod, visits) : [500, "I'm not well. Please restart me!"],
   }),
 ];
-
-const kuardColours: Readonly<Record<string, string>> = {
-  blue: '#1c5fb0',
-  green: '#177245',
-  purple: '#6d3a9c',
-};
-
-/**
- * The server of "Kubernetes: Up and Running". The probe endpoints are real; the page is a stand-in.
- */
-const kuard = (colour: string): Program => ({
-  name: 'kuard',
-  onSigterm: 'go',
-  earlierOnSigterm: { exitCode: 2, signals: ['SIGTERM'] },
-  start: (process) => {
-    const log = (text: string) => process.printError(`${slashTime(process.site.clock)} ${text}\n`);
-    const look = `background: ${kuardColours[colour] ?? '#333'}; color: #fff; font-family: sans-serif`;
-    log(`Starting kuard version: v0.10.0-${colour}`);
-    const options = readGoFlags(process, kuardFlags);
-    if (options === undefined) return {};
-    const address = options.value('address') ?? ':8080';
-    log(`Serving on HTTP on ${address}`);
-    serveHttp(process, address, (request, { remote }) => {
-      const path = pathOf(request);
-      log(`${remote.ip}:${remote.port} ${request.method} ${path}`);
-      if (path === '/healthy' || path === '/ready') return httpResponse(200, 'ok');
-      return httpResponse(
-        200,
-        `<!doctype html>\n<title>KUAR Demo</title>\n<body style="${look}">\n` +
-          `<h1>${colour}: ${hostname(process)}</h1>\n`,
-      );
-    });
-    return {};
-  },
-});
-
-export const kuardImage = defineImage({
-  repository: 'gcr.io/kuar-demo/kuard-amd64',
-  command: ['/kuard'],
-  sizeBytes: 11.5 * MB,
-  ports: [8080],
-  userLand: 'alpine',
-  memoryBytes: 5 * MB,
-  tags: Object.fromEntries(
-    ['blue', 'green', 'purple', '1', '2', '3'].map((tag) => [
-      tag,
-      { programs: { '/kuard': kuard(tag) } },
-    ]),
-  ),
-});

@@ -58,7 +58,8 @@ import {
   updatedBootcamp,
   nodeHello,
 } from './sample-apps.ts';
-import { kuardImage, kubiaServers } from './book-servers.ts';
+import { kuardImage } from './kuard/index.ts';
+import { kubiaServers } from './book-servers.ts';
 import { cassandra, cassandraSample } from './databases/cassandra.ts';
 import { stressImages } from './stress/images.ts';
 import { crash, sick, slowStart } from './teaching.ts';

@@ -22,14 +22,6 @@ export const whoamiFlags: SettingsDeclaration = {
   notSimulated: 'bool verbose\ntext cert key cacert',
 };
 
-export const kuardFlags: SettingsDeclaration = {
-  program: 'kuard',
-  kind: 'flag',
-  simulated: 'text address',
-  notSimulated: `bool debug keygen-enable keygen-exit-on-complete
-text debug-sitedata-dir tls-* keygen-* liveness-* readiness-*`,
-};
-
 export const podinfoFlags: SettingsDeclaration = {
   program: 'podinfo',
   kind: 'flag',

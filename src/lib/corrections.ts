@@ -44,6 +44,8 @@ export const corrections = {
   heySlowsDown: '1.1.0',
   /** MongoDB stores documents, checks logins and runs its init scripts. */
   mongoData: '1.1.0',
+  /** kuard has its API and its workload, and responds with 404 to an unknown path. */
+  kuardFeatures: '1.1.0',
   /** The documentation's examples have the fields that a reader may uncomment. */
   exampleComments: '1.1.0',
   /** The definition of Calico's Installation is too large for a client-side apply. */

@@ -321,6 +321,17 @@ const earlierLimit: readonly Row[] = [
 ];
 const earlierLoad: readonly Row[] = [
   ['earlierCpu', 'docker run polinux/stress stress --cpu 1 -t 2'],
+  [
+    'none',
+    `docker run -d --name db -e MONGO_INITDB_ROOT_USERNAME=a mongo:5; sleep 3
+    for s in 'db.runCommand({ping: 1})' 'db.a.find()'; do docker exec db mongosh --eval "$s" &> /dev/null; echo -n "$?,"; done`,
+    '0,1,',
+  ],
+  [
+    'none',
+    'docker run -d -p 81:8080 gcr.io/kuar-demo/kuard-amd64:blue; sleep 2; curl -s localhost:81/healthz',
+    'KUAR Demo',
+  ],
 ];
 
 function boot(
