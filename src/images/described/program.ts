@@ -21,13 +21,16 @@ export function describedProgram(
     name: baseNameOf(line[0] ?? ''),
     onSigterm: fields.stop === undefined ? sigtermActions[fields.sigterm ?? 'exit'] : 'handler',
     start(process) {
-      const problem = commandLineProblem(process, line);
+      const options = interpreterOptionsOf(process.args, line);
+      const args = process.args.toSpliced(1, options.length);
+      const problem = commandLineProblem(process, args, line);
       if (problem !== undefined) {
         process.printError(`${problem}\n`);
         process.end(1);
         return {};
       }
-      const words = process.args.slice(line.length);
+      readFlags(process, image, {}, options);
+      const words = args.slice(line.length);
       const given = { tag, args: words.join(' '), ...fields.defaults, ...process.env };
       const shared = new Map([
         ...Object.entries(given),
@@ -38,9 +41,16 @@ export function describedProgram(
   };
 }
 
+/** Returns the options before the code file, as in `node --cpu-prof app.js`. */
+function interpreterOptionsOf(args: readonly string[], line: readonly string[]): readonly string[] {
+  const end = args.findIndex((word, index) => index > 0 && !word.startsWith('-'));
+  return isCodeFile(line[1] ?? '') && isCodeFile(args[end] ?? '') ? args.slice(1, end) : [];
+}
+
 /** A code file may be misspelt, or hidden by a volume. */
 function commandLineProblem(
-  { args, files, cwd, program }: Process,
+  { files, cwd, program }: Process,
+  args: readonly string[],
   line: readonly string[],
 ): string | undefined {
   for (const [index, wanted] of line.entries()) {
