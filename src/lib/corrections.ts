@@ -36,6 +36,8 @@ export const corrections = {
   helmCreateObjects: '1.1.0',
   /** Servers stop as the real ones do. See `Program.earlierOnSigterm`. */
   sigtermActions: '1.1.0',
+  /** nginx applies `proxy_cache`. */
+  nginxProxyCache: '1.1.0',
   /** `kubectl drain --disable-eviction --dry-run=server` deletes no Pod. */
   drainDryRun: '1.1.0',
   /** The registries have the images of popular courses. */

@@ -8,6 +8,7 @@ import { byteLength } from '../../kernel/bytes.ts';
 import { memoize } from '../../lib/memoize.ts';
 import { type NginxConfig, parseHostPort, findDirectives, directiveArgs } from './configuration.ts';
 import { absoluteLocation, buildResponse, defaultStatusPage } from './pages.ts';
+import { cacheFileOf, readCache, writeCache } from './proxy-cache.ts';
 import {
   logRequestError,
   expandNginxVariables,
@@ -61,7 +62,12 @@ export function* proxyPass(context: NginxRequest, to: string): RequestTask<Proxy
       parseHostPort(authority, scheme === 'https' ? 443 : 80),
     ];
   context.variables.set('proxy_host', authority);
-  const request = requestFor(context, path, to.includes('$'));
+  const asked = requestFor(context, path, to.includes('$'));
+  const cacheFile = cacheFileOf(context, `${scheme}://${authority}${asked.path}`);
+  const cached = cacheFile && readCache(context, cacheFile);
+  if (cached) return { response: toClientResponse(context, cached, to), isFromUpstream: true };
+  // The cache needs the body, even for HEAD.
+  const request = cacheFile && asked.method === 'HEAD' ? { ...asked, method: 'GET' } : asked;
   const tries = Number(directiveArgs(context.scope, 'proxy_next_upstream_tries')?.[0]) || undefined;
   let status = 502;
   for (const { host, port } of servers.slice(0, tries)) {
@@ -72,8 +78,10 @@ export function* proxyPass(context: NginxRequest, to: string): RequestTask<Proxy
       sendUpstream(context, { ip, port, isTls: scheme === 'https' }, request, resume),
     );
     context.variables.set('upstream_status', String(outcome.status));
-    if ('type' in outcome)
+    if ('type' in outcome) {
+      if (cacheFile) writeCache(context, cacheFile, outcome);
       return { response: toClientResponse(context, outcome, to), isFromUpstream: true };
+    }
     status = outcome.status;
     // A request that is not idempotent is not sent twice.
     if (outcome.wasSent && /^(POST|PATCH|LOCK)$/.test(request.method)) break;

@@ -19,11 +19,13 @@ text upstream ip_hash hash resolver proxy_pass proxy_set_header proxy_hide_heade
 text proxy_pass_request_body proxy_redirect proxy_intercept_errors proxy_connect_timeout
 text proxy_read_timeout proxy_next_upstream_tries underscores_in_headers ignore_invalid_headers
 text worker_connections=1024|16384 sendfile=on|off keepalive_timeout=65 proxy_http_version=1.1
-text ssl_verify_client=off proxy_ssl_verify=off http2=off ssi=off proxy_cache=off`;
+text ssl_verify_client=off proxy_ssl_verify=off http2=off ssi=off
+text proxy_cache proxy_cache_key proxy_cache_path proxy_cache_valid`;
 
 /** `listen.quic` stands for the parameter `quic` of the directive `listen`. */
 const parameters = `listen.http2 listen.quic listen.proxy_protocol listen.unix
-text server.max_fails server.fail_timeout server.max_conns server.resolve`;
+text server.max_fails server.fail_timeout server.max_conns server.resolve
+text proxy_cache_path.inactive proxy_cache_path.max_size proxy_cache_path.min_free`;
 
 const otherDirectives = [...parseDirectiveTable(directiveTable).keys()].filter(
   (name) => !parseSettingList(simulated).has(name),
@@ -37,11 +39,11 @@ export const nginxDirectives: SettingsDeclaration = {
 text js_* geoip_* image_filter* xslt_* xml_entities otel_* ${parameters}`,
 };
 
-/** Lists a configuration's directives, and the parameters of `listen` and `server`. */
+/** Lists a configuration's directives, and the parameters of `listen`, `server` and `proxy_cache_path`. */
 export const settingsOfDirectives = (main: readonly Directive[]): GivenSetting[] =>
   allDirectives(main).flatMap(({ name, args }): GivenSetting[] => [
     [name, args.join(' ')],
-    ...(name === 'listen' || name === 'server' ? args : [])
+    ...(/^(listen|server|proxy_cache_path)$/.test(name) ? args : [])
       .filter((word, i) => i > 0 || word.startsWith('unix:'))
       .map((word): GivenSetting => [`${name}.${word.split(/[=:]/)[0]}`, '']),
   ]);
@@ -57,13 +59,14 @@ text msec nginx_version pid pipe proxy_add_x_forwarded_for proxy_host query_stri
 text remote_addr remote_port remote_user request request_body request_filename request_id request_length
 text request_method request_time request_uri scheme server_addr server_name server_port server_protocol
 text status time_iso8601 time_local upstream_addr upstream_http_* upstream_response_length
-text upstream_response_time upstream_status uri`,
+text upstream_response_time upstream_status upstream_cache_status uri`,
   notSimulated: `text ancient_browser connection_time connections_* date_gmt date_local fastcgi_*
 text geoip_* gzip_ratio http2 http3 invalid_referer limit_conn_status limit_rate limit_req_status
 text modern_browser msie otel_* proxy_add_via proxy_port proxy_protocol_* realip_remote_port
 text realpath_root request_body_file request_completion secure_link secure_link_expires sent_http_*
 text sent_trailer_* slice_range ssl_* tcpinfo_* uid_got uid_reset uid_set upstream_bytes_*
-text upstream_cache_* upstream_connect_time upstream_cookie_* upstream_header_time upstream_trailer_*`,
+text upstream_cache_etag upstream_cache_last_modified
+text upstream_connect_time upstream_cookie_* upstream_header_time upstream_trailer_*`,
 };
 
 /** The directives whose arguments can have variables. */

@@ -2,10 +2,11 @@
  * The privileged steps of nginx's master before it serves. Each returns an error message if it
  * fails.
  */
+import { hasCorrection } from '../../lib/corrections.ts';
 import { memoize } from '../../lib/memoize.ts';
 import { isCapable, parentOf, type Process } from '../../host/index.ts';
 import { slashTime, localClock } from '../log-times.ts';
-import { type NginxConfig, directiveArgs } from './configuration.ts';
+import { type NginxConfig, directiveArgs, findDirectives } from './configuration.ts';
 import { logsIn, writeLog } from './log-files.ts';
 import type { Identity } from '../../host/identity.ts';
 
@@ -53,7 +54,7 @@ const accountsIn = memoize(
   8,
 );
 
-/** Creates the temporary directories and makes the workers their owner. */
+/** Creates the temporary and cache directories and makes the workers their owner. */
 export function makePaths(process: Process, configuration: NginxConfig): string | undefined {
   const { identity, files } = process;
   const user = configuration.main.find(({ name }) => name === 'user');
@@ -74,6 +75,11 @@ export function makePaths(process: Process, configuration: NginxConfig): string 
     if (problem !== undefined) return problem;
     if (changesUser(process, configuration) && !isCapable(identity, 'CHOWN'))
       return failed(`chown("${path}", ${workerId})`, 'EPERM');
+  }
+  if (!hasCorrection(process.machine.revision, 'nginxProxyCache')) return undefined;
+  for (const { args } of findDirectives(configuration.http, 'proxy_cache_path')) {
+    const problem = failed(`mkdir() "${args[0]}"`, files.makeDirectory(args[0] ?? ''));
+    if (problem !== undefined) return problem;
   }
   return undefined;
 }
