@@ -38,6 +38,8 @@ export const corrections = {
   sigtermActions: '1.1.0',
   /** nginx applies `proxy_cache`. */
   nginxProxyCache: '1.1.0',
+  /** The images of PostgreSQL 11 and older have /docker-entrypoint.sh. */
+  postgresRootEntryPoint: '1.1.0',
   /** `kubectl drain --disable-eviction --dry-run=server` deletes no Pod. */
   drainDryRun: '1.1.0',
   /** The registries have the images of popular courses. */

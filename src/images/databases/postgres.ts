@@ -6,7 +6,7 @@
  */
 import { defineImage, type TagDefinition } from '../define-image.ts';
 import { pgIsReady, psql } from './postgres-client.ts';
-import { postgresHome, postgresProgram } from './postgres-entry-point.ts';
+import { postgresHome, postgresProgram, rootEntryPoint } from './postgres-entry-point.ts';
 import { aliasTags, onCurrentSystem, releaseTags, tagsMatching } from '../releases.ts';
 import { withAccount } from '../user-lands.ts';
 import { cpuCosts } from '../cpu-costs.ts';
@@ -41,9 +41,8 @@ const [debianLayout, alpineLayout] = [layout(999), layout(70)];
 
 function release(version: string, ending: string, build = 'pgdg120'): TagDefinition {
   const isAlpine = ending === '-alpine';
-  const server = postgresProgram(
-    isAlpine ? version : `${version} (Debian ${version}-1.${build}+1)`,
-  );
+  const fullVersion = isAlpine ? version : `${version} (Debian ${version}-1.${build}+1)`;
+  const server = postgresProgram(fullVersion);
   return {
     ...(isAlpine ? alpineLayout : debianLayout),
     sizeBytes: (isAlpine ? 108 : 155) * MB,
@@ -52,6 +51,9 @@ function release(version: string, ending: string, build = 'pgdg120'): TagDefinit
     programs: {
       '/usr/local/bin/docker-entrypoint.sh': server,
       '/usr/local/bin/postgres': server,
+      ...(Number.parseInt(version, 10) < 12 && {
+        '/docker-entrypoint.sh': rootEntryPoint(fullVersion),
+      }),
       '/usr/local/bin/psql': psql(version),
       '/usr/local/bin/pg_isready': pgIsReady,
     },
