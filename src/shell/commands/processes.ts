@@ -129,6 +129,22 @@ const killall = command(
   },
 );
 
+/** Signals every process except PID 1 and the caller's own ancestors. */
+const killall5 = command(
+  'killall5',
+  { simulated: 'signal=', normalize },
+  function* (process, words) {
+    const signal = signalOf(words);
+    const spared = new Set<Process>();
+    for (let at: Process | undefined = process; at !== undefined; at = at.parent) spared.add(at);
+    const found = visibleProcesses(process).filter(
+      (other) => !spared.has(other) && other.pidFor(process) !== 1 && maySignal(process, other),
+    );
+    if (signal !== undefined) for (const other of found) other.kill(signal, process);
+    return found.length > 0 ? 0 : 2;
+  },
+);
+
 /** The `kill` executable, for use without a shell: `kubectl exec POD -- kill 1`. */
 const kill = command('kill', { simulated: 'signal,s=', normalize }, function* (process, words) {
   const signal = signalOf(words);
@@ -144,4 +160,12 @@ const kill = command('kill', { simulated: 'signal,s=', normalize }, function* (p
   return status;
 });
 
-export const processCommands: readonly Program[] = [ps, pgrep, pkill, killall, pidof, kill];
+export const processCommands: readonly Program[] = [
+  ps,
+  pgrep,
+  pkill,
+  killall,
+  killall5,
+  pidof,
+  kill,
+];

@@ -83,6 +83,7 @@ journalctl [OPTION]... :: read the logs of services
 karmada-controller-manager,karmada-scheduler :: a service of Karmada; see man karmadactl
 karmadactl COMMAND :: manage a federation of clusters
 killall [-SIGNAL] NAME... :: send a signal to the processes with a name
+killall5 [-SIGNAL] :: send a signal to all other processes
 kubeadm COMMAND :: create, join and upgrade a cluster
 kubectl COMMAND [TYPE] [NAME] [OPTION]... :: control a Kubernetes cluster
 kubelet [OPTION]... :: the service that runs a node's Pods
