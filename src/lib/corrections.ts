@@ -58,6 +58,14 @@ export const corrections = {
   standInCommands: '1.1.0',
   /** A package installs all of its programs, and Rocky Linux has httpd-tools. */
   packagePrograms: '1.1.0',
+  /** The add-ons' images have their other real names and tags, and work with those releases' manifests. */
+  addonReleases: '1.1.0',
+  /** `ash`, `dash`, `fgrep` and `killall5` run, git can be installed, and `127.1` is an address. */
+  commandNames: '1.1.0',
+  /** `jobs` lists the shell's jobs in a substitution or a pipeline, and takes job specs. */
+  jobsInSubshells: '1.1.0',
+  /** An update ignores the namespace of a cluster-scoped object. */
+  strayNamespace: '1.1.0',
   /** A Deployment's `minReadySeconds: 0` reaches its existing ReplicaSet. */
   minReadySecondsReset: '1.1.0',
   /** A manifest in JSON is read by the rules of JSON, and Helm refuses YAML that is not Unicode. */

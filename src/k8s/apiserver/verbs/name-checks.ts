@@ -6,6 +6,7 @@ import type { ApiObject } from '../../../api/object.ts';
 import { StatusError, badRequest } from '../../../api/status.ts';
 import type { RequestContext } from '../request-context.ts';
 import type { Resource } from '../resource.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 
 /** An object may omit its namespace, but must not contradict the path. */
 export function checkNamespace(
@@ -25,6 +26,19 @@ export function checkNamespace(
       'the namespace of the provided object does not match the ' + 'namespace sent on the request',
     ),
   );
+}
+
+/** Returns an updated object without the namespace that a manifest has given to a cluster-scoped kind. */
+export function withoutStrayNamespace(
+  { server }: RequestContext,
+  { kind }: Resource,
+  object: ApiObject,
+): ApiObject {
+  if (kind.namespaced || object.metadata.namespace === undefined) return object;
+  const { namespace: _, ...metadata } = object.metadata;
+  return hasCorrection(server.process.machine.revision, 'strayNamespace')
+    ? { ...object, metadata }
+    : object;
 }
 
 /** An update must not change the name. */

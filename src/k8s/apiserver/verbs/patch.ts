@@ -40,7 +40,7 @@ import { createObject } from '../creation.ts';
 import { managedWrite, readEntry } from '../storage.ts';
 import { type UpdateResult, updateObject } from '../updating.ts';
 import { parseYaml } from '../yaml.ts';
-import { checkName, checkNamespace } from './name-checks.ts';
+import { withoutStrayNamespace, checkName, checkNamespace } from './name-checks.ts';
 import { noteUnknownFields } from '../disabled-fields.ts';
 
 const jsonType = 'application/json-patch+json';
@@ -125,7 +125,8 @@ function* change(
   }
   const typed = checkType(resource, patched);
   const reading = decodeSourceOf(type, patched, body);
-  const wanted = decodeObject(context, resource, typed, options, current.object, reading);
+  const decoded = decodeObject(context, resource, typed, options, current.object, reading);
+  const wanted = withoutStrayNamespace(context, resource, decoded);
   checkNamespace(context, resource, wanted);
   checkName(wanted, context.route.name);
   return yield* beforeUpdate(context, resource.store, wanted, current, options);

@@ -15,7 +15,7 @@ import { readObject } from '../read-body.ts';
 import type { Resource } from '../resource.ts';
 import { writeOptions } from '../write-options.ts';
 import { updateObject } from '../updating.ts';
-import { checkName, checkNamespace } from './name-checks.ts';
+import { withoutStrayNamespace, checkName, checkNamespace } from './name-checks.ts';
 
 export function* update(context: RequestContext): Coroutine<ApiResponse> {
   const resource = context.route.resource as Resource;
@@ -23,7 +23,8 @@ export function* update(context: RequestContext): Coroutine<ApiResponse> {
   const options = writeOptions(context, 'UpdateOptions');
   const key = resource.key(namespace, name);
   const cached = resource.cache.get(key)?.object;
-  const body = readRenewal(context, cached) ?? readObject(context, resource, options, cached);
+  const given = readRenewal(context, cached) ?? readObject(context, resource, options, cached);
+  const body = withoutStrayNamespace(context, resource, given);
   checkName(body, name);
   checkNamespace(context, resource, body);
   const { store } = resource;
