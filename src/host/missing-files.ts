@@ -13,6 +13,7 @@ import { isPublic } from './net/address.ts';
 import { githubProxy, originalUrl } from '../lib/web/mirror-urls.ts';
 import { showNote, noteInConsole } from './not-simulated.ts';
 import { formatNote } from '../lib/notes/format.ts';
+import { recordLimit } from './limit-notes.ts';
 
 export type MissingFileRecord = { readonly type: 'missing-file'; readonly file: MissingFile };
 
@@ -52,6 +53,7 @@ function noteMissingFile(process: Process, url: string): void {
   const note =
     machine.downloadNote(url) ?? `kubarium: ${formatNote('missingFile', { url, advice })}\n`;
   process.writeError(note);
+  recordLimit(process, note.trimEnd());
   // The stderr of a container or a unit may go only to its log.
   if (process.container !== undefined || process.limitNote !== undefined)
     noteInConsole(process, note.trimEnd());

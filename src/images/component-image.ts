@@ -2,7 +2,7 @@
 import type { Program } from '../host/index.ts';
 import { defineImage, type ImageDefinition } from './define-image.ts';
 
-export interface Component {
+export interface Component extends Pick<ImageDefinition, 'otherRelease'> {
   readonly repository: string;
   readonly tags: ImageDefinition['tags'];
   /** The executables, by path. */

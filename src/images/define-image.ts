@@ -29,6 +29,8 @@ export interface ImageDefinition extends TagDefinition {
   readonly unlistedTag?: (tag: string) => TagDefinition | undefined;
   /** The tags that are known not to exist, where a course uses one on purpose. */
   readonly missingTags?: readonly string[];
+  /** Defines an add-on's tag of `addonReleases`, if that differs from the listed ones. */
+  readonly otherRelease?: (tag: string) => TagDefinition;
   /** Whether its project's manifests add the real digest to each tag. Any digest then fits a tag. */
   readonly isPinnedUpstream?: boolean;
 }
@@ -125,9 +127,9 @@ class TaggedImage implements Image {
     return own[name] ?? common[name];
   }
 
-  withDigest(digest: string): Image | undefined {
+  withDigest(digest: string, isPinned = false): Image | undefined {
     const [own, common] = this.definitions;
-    return common.isPinnedUpstream
+    return isPinned || common.isPinnedUpstream
       ? new TaggedImage(this.repository, this.tag, [{ ...own, digest }, common], this.shared)
       : undefined;
   }

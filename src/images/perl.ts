@@ -63,7 +63,7 @@ function* run(process: Process) {
   }
   const { code, endsLines, knowsPi } = parsePerlArguments(args);
   if (code === undefined) {
-    process.printError("kubarium's perl runs no scripts, only -e\n");
+    process.printError('This simulated Perl runs no scripts, only -e\n');
     return 2;
   }
   for (const statement of code
@@ -80,7 +80,7 @@ function* run(process: Process) {
     } else if (text !== undefined) {
       process.print(text + (endsLines ? '\n' : ''));
     } else {
-      process.printError(`kubarium's perl does not know: ${statement}\n`);
+      process.printError(`This simulated Perl does not know: ${statement}\n`);
       return 255;
     }
   }

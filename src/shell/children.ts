@@ -22,6 +22,7 @@ import { showNote } from '../host/not-simulated.ts';
 import { setStandInScope, standInScopeOf } from '../host/runtime/stand-in/scope.ts';
 import { standInLacksNote } from '../host/runtime/stand-in/image-files.ts';
 import { roleOf } from './stand-in-roles.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 
 /** `… &`: starts a job and does not wait for it. */
 export function* runInBackground(shell: Interpreter, item: AndOr): Coroutine {
@@ -76,7 +77,7 @@ function* startPipeline(
     const first = { isNegated: false, commands: [command] };
     const process =
       (command.type === 'simple' ? yield* startDirectly(shell, command, own) : undefined) ??
-      startSubshell(shell, [{ first, rest: [], isBackground: false }], own);
+      startSubshell(shell, [{ first, rest: [], isBackground: false }], own, copyWithJobs(shell));
     const source = previous;
     // When the reader exits, the previous command gets a broken pipe.
     if (source !== undefined) process.onExit(() => source.closeReader());
@@ -138,6 +139,16 @@ export function* waitForForeground(
     if (processes.some(({ endedBy }) => endedBy === 'SIGINT')) throw new Jump('interrupt', 130);
   }
   return codes;
+}
+
+/** Returns the state for a subshell that can list its parent's jobs. That of dash cannot. */
+function copyWithJobs({ state, process }: Interpreter): ShellState {
+  const copy = state.copy();
+  const jobs = state.jobs.all.length > 0 ? state.jobs : state.parentJobs;
+  if (jobs === undefined || !hasCorrection(process.machine.revision, 'jobsInSubshells'))
+    return copy;
+  if (state.isBash || !hasDashEcho(process)) copy.parentJobs = jobs.copy();
+  return copy;
 }
 
 /** Starts a subshell: a copy of the shell that runs a script in a new process. */
@@ -312,7 +323,7 @@ function rewriteFileRead(script: Script): Script {
 /** Command substitution, `$(…)`: runs a script and returns its output. */
 export function* substituteCommand(shell: Interpreter, script: Script): Coroutine<string> {
   const collector = new Collector();
-  const state = shell.state.copy();
+  const state = copyWithJobs(shell);
   if (state.isBash && !state.options.has('inherit_errexit')) state.options.delete('errexit');
   const process = startSubshell(
     shell,

@@ -10,6 +10,7 @@ import type { ShellState } from './state.ts';
 import { unsimulatedProgram } from '../host/unsimulated.ts';
 import { standInScopeOf } from '../host/runtime/stand-in/scope.ts';
 import { replaceCommand } from '../host/runtime/stand-in/commands.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 
 export interface FoundProgram {
   readonly program: Program;
@@ -33,6 +34,13 @@ function placesOf({ programs }: SearchContext, path: string): readonly string[] 
   return [path, `/usr/bin/${name}`, ...(path.startsWith('/sbin/') ? [`/usr/sbin/${name}`] : [])];
 }
 
+/** Whether a path is that of dash on an Ubuntu machine, where it is the same program as `sh`. */
+const isMachineDash = ({ programs, files, machine }: SearchContext, path: string): boolean =>
+  (path === '/usr/bin/dash' || path === '/bin/dash') &&
+  programs === undefined &&
+  files.stat('/etc/debian_version') !== undefined &&
+  hasCorrection(machine.revision, 'commandNames');
+
 /** Looks a command up in PATH, as execvp does. Returns an error message on failure. */
 export function findProgram(
   process: SearchContext,
@@ -46,7 +54,7 @@ export function findProgram(
   for (const at of candidates) {
     const own = process.programs?.[at];
     if (own !== undefined) return { program: own, path: at };
-    const entry = process.files.stat(at);
+    const entry = process.files.stat(isMachineDash(process, at) ? '/bin/sh' : at);
     if (entry === undefined) continue;
     if (entry.type === 'directory') {
       if (name.includes('/')) return 'Is a directory';
@@ -100,8 +108,11 @@ export function argvFor(
     : [...interpreter, name.includes('/') ? name : path, ...rest];
 }
 
-function interpreterOf({ programs }: SearchContext, text: string): readonly string[] {
-  const [, name, option] = /^#![^\n]*?\b(bash|sh)\b(?:[ \t]+(-\w+))?/.exec(text) ?? [];
+function interpreterOf({ programs, machine }: SearchContext, text: string): readonly string[] {
+  const script = hasCorrection(machine.revision, 'commandNames')
+    ? text.replace(/^(#!.*?)\bd?ash\b/, '$1sh')
+    : text;
+  const [, name, option] = /^#![^\n]*?\b(bash|sh)\b(?:[ \t]+(-\w+))?/.exec(script) ?? [];
   return [
     name ?? (programs === undefined ? 'bash' : 'sh'),
     ...(option === undefined ? [] : [option]),
@@ -109,9 +120,10 @@ function interpreterOf({ programs }: SearchContext, text: string): readonly stri
 }
 
 /** Whether the interpreter in the `#!` line exists. With Windows line ends it is `/bin/sh\r`. */
-function hasInterpreter({ files, programs }: SearchContext, text: string): boolean {
+function hasInterpreter(process: SearchContext, text: string): boolean {
+  const { files, programs } = process;
   const interpreter = /^#![ \t]*([^ \t\n]+)/.exec(text)?.[1];
   if (interpreter === undefined || interpreter === '/usr/bin/env') return true;
   const at = normalizePath(interpreter);
-  return programs?.[at] !== undefined || files.stat(at) !== undefined;
+  return programs?.[at] !== undefined || files.stat(at) !== undefined || isMachineDash(process, at);
 }

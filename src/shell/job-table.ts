@@ -34,6 +34,12 @@ export class JobTable {
     return this.list;
   }
 
+  copy(): JobTable {
+    const copy = new JobTable();
+    copy.list = this.list;
+    return copy;
+  }
+
   add(processes: readonly Process[], text: string): Job {
     const job = { number: (this.list.at(-1)?.number ?? 0) + 1, processes, text };
     this.list = [...this.list, job];

@@ -7,6 +7,7 @@ import type { Coroutine } from '../kernel/index.ts';
 import { waitForForeground } from './children.ts';
 import type { Interpreter } from './interpreter.ts';
 import { type Job, isRunning, lastProcess } from './job-table.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 
 /** Sends a signal to a job's process group. */
 export function signalJob({ processes }: Job, signal: Signal): void {
@@ -14,18 +15,28 @@ export function signalJob({ processes }: Job, signal: Signal): void {
 }
 
 // oxlint-disable-next-line require-yield -- builtins are coroutines, though most never wait
-export function* jobs(args: readonly string[], { state, streams }: Interpreter): Coroutine<number> {
+export function* jobs(args: readonly string[], shell: Interpreter): Coroutine<number> {
+  const { state, streams, process } = shell;
+  const table = state.jobs.all.length > 0 ? state.jobs : (state.parentJobs ?? state.jobs);
+  const specs = hasCorrection(process.machine.revision, 'jobsInSubshells')
+    ? args.slice(1).filter((word) => !word.startsWith('-'))
+    : [];
+  const named = specs.map((word) => table.find(word.replace(/^%?/, '%')) ?? word);
   const options = args
     .slice(1)
     .filter((word) => word.startsWith('-'))
     .join('');
-  for (const job of state.jobs.all) {
+  for (const job of specs.length > 0 ? named : table.all) {
+    if (typeof job === 'string') {
+      shell.printError(`jobs: ${job}: no such job`);
+      continue;
+    }
     if (options.includes('r') && !isRunning(job)) continue;
-    const line = state.jobs.line(job, options.includes('l'));
+    const line = table.line(job, options.includes('l'));
     streams.stdout.write(options.includes('p') ? `${job.processes[0]?.pid}\n` : line);
   }
-  state.jobs.reapFinished();
-  return 0;
+  if (specs.length === 0) table.reapFinished();
+  return named.some((job) => typeof job === 'string') ? 1 : 0;
 }
 
 export function* fg(args: readonly string[], shell: Interpreter): Coroutine<number> {

@@ -56,6 +56,8 @@ export class ShellState {
   lastBackground: number | undefined;
   /** Background processes, in the order they were started. */
   readonly jobs = new JobTable();
+  /** The parent's jobs, which `jobs` lists in a command substitution or a pipeline. */
+  parentJobs: JobTable | undefined;
   readonly history: string[] = [];
   /** A subshell does not inherit these. */
   readonly traps = new Traps();

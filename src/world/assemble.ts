@@ -17,7 +17,12 @@ import {
 import { Published } from '../host/runtime/published.ts';
 import { installSystemd, systemdPrograms, setUnitEnabled } from '../host/systemd.ts';
 import { bindHost, dig } from '../images/bind-tools.ts';
-import { type ImagePrograms, workloadImages, imagesOf } from '../images/index.ts';
+import {
+  type ImageDefinition,
+  type ImagePrograms,
+  workloadImages,
+  imagesOf,
+} from '../images/index.ts';
 import { pause } from '../images/pause.ts';
 import { standInImage } from '../images/stand-in/image.ts';
 import { redisCli } from '../images/databases/redis-cli.ts';
@@ -95,6 +100,7 @@ import { installDockerDesktop } from '../programs/docker-desktop/index.ts';
 import { receiveDockerImages } from '../programs/docker-desktop/shared-images.ts';
 import { MachineRegistry } from '../host/runtime/machine-registry.ts';
 import { userImageFactory } from '../images/described/user-image.ts';
+import { otherReleasesOf } from '../addons/other-releases.ts';
 
 /** The programs that every machine has. */
 const userPrograms: readonly Program[] = [
@@ -158,10 +164,13 @@ const imagePrograms: ImagePrograms = {
   commands: Object.fromEntries(byName),
 };
 
+const build = (definitions: readonly ImageDefinition[]): Image[] =>
+  definitions.flatMap((definition) => imagesOf(definition, imagePrograms));
+const buildAllReleases = (definitions: readonly ImageDefinition[]): Image[] =>
+  build([...definitions.flatMap(otherReleasesOf), ...definitions]);
+
 /** Images are immutable, so all worlds share them. */
-const addonImages = [...addons, ...programAddons].flatMap(({ images }) =>
-  images.flatMap((image) => imagesOf(image, imagePrograms)),
-);
+const addonImages = buildAllReleases([...addons, ...programAddons].flatMap(({ images }) => images));
 
 /** A world's links to its host: where API responses go, and lazily loaded field descriptions. */
 export interface WorldHooks {
@@ -189,12 +198,12 @@ export function assemble(
     etcd: etcdProgram(etcdDisk),
     apiserver: kubeApiserver(kinds, outside.descriptions),
   };
-  const components = controlPlaneImages([definition.release], servers, tools, imagePrograms);
+  const components = build(controlPlaneImages([definition.release], servers, tools));
   const registry = new ImageRegistry(
     () => [
       ...workloadImages(imagePrograms, definition.release),
       ...addonImages,
-      ...controlPlaneImages(releases, servers, tools, imagePrograms),
+      ...buildAllReleases(controlPlaneImages(releases, servers, tools)),
     ],
     (reference) => standInImage(reference, imagePrograms),
     revisionOf(shard.plan.book),

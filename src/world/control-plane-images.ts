@@ -1,7 +1,7 @@
 /** The images of Kubernetes' own components, whose programs are in k8s/. */
 import type { Program } from '../host/index.ts';
 import type { Image } from '../host/runtime/index.ts';
-import { defineImage, type ImagePrograms, imagesOf } from '../images/index.ts';
+import { defineImage, type ImageDefinition } from '../images/index.ts';
 import { coredns } from '../k8s/coredns/index.ts';
 import { kubeControllerManager } from '../k8s/controllers/kube-controller-manager.ts';
 import { cniPluginFiles, flanneld, installCniPlugin, installConf } from '../k8s/flannel/index.ts';
@@ -34,8 +34,7 @@ export function controlPlaneImages(
   releases: readonly string[],
   servers: { etcd: Program; apiserver: Program },
   etcdTools: readonly Program[],
-  shared: ImagePrograms,
-): Image[] {
+): ImageDefinition[] {
   const released = (name: string, program: Program) => ({
     repository: `registry.k8s.io/${name}`,
     ...versioned(releases, { [`/usr/local/bin/${name}`]: program }),
@@ -44,7 +43,7 @@ export function controlPlaneImages(
     [servers.etcd, ...etcdTools].map((tool) => [`/usr/local/bin/${tool.name}`, tool]),
   );
   const flannel = 'ghcr.io/flannel-io';
-  const definitions = [
+  return [
     componentImage({
       repository: 'registry.k8s.io/etcd',
       ...versioned(releases, etcdPrograms, (release) => componentsOf(release).etcd),
@@ -87,6 +86,8 @@ export function controlPlaneImages(
     defineImage({
       repository: `${flannel}/flannel`,
       tags: { [versions.flannel]: {} },
+      // Earlier manifests copy the CNI configuration with cp.
+      otherRelease: () => ({ userLand: 'alpine' }),
       sizeBytes: 35 * MB,
       layers: 6,
       programs: { '/opt/bin/flanneld': flanneld, '/opt/bin/install-conf': installConf },
@@ -102,7 +103,6 @@ export function controlPlaneImages(
       startMs: 50,
     }),
   ];
-  return definitions.flatMap((definition) => imagesOf(definition, shared));
 }
 
 /**

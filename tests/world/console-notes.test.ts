@@ -98,6 +98,24 @@ it('names an image that Kubarium lacks once, and not one that does not exist', (
   ]);
 });
 
+it("names an add-on's built-in release, and the limits that stop a container", () => {
+  const { engine, scripts } = bootScriptWorld({ flags: { world: 'three-nodes' }, positional: [] });
+  let [output, hasEnded] = ['', false];
+  const script = `kubectl run old --image=metallb/speaker:v0.9.3
+    kubectl run cron --image=alpine -- /usr/sbin/crond -f
+    kubectl run git --image=alpine -- sh -c 'apk add git && git clone https://github.com/jane/shop'
+    sleep 10`;
+  scripts.start(script, undefined, {
+    printed: (_, text) => (output += text),
+    ended: () => (hasEnded = true),
+  });
+  runScriptToEnd(engine.world, () => hasEnded);
+  expect(output).toMatch(/simulates MetalLB.*metallb-native\.yaml/);
+  expect(output).not.toContain('standin');
+  expect(output).toMatch(/default\/cron met a limit.*crond/);
+  expect(output).toMatch(/default\/git met a limit.*github\.com/);
+});
+
 it('names missing downloads, and a host that only the simulated internet answers', () => {
   const { engine, scripts } = bootScriptWorld({ flags: { world: 'three-nodes' }, positional: [] });
   let [output, hasEnded] = ['', false];

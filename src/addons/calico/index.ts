@@ -41,6 +41,8 @@ const components: Readonly<Record<string, TagDefinition>> = {
     command: ['/opt/cni/bin/install'],
     programs: {
       '/opt/cni/bin/install': installCni,
+      // The installer's name before v3.16.
+      '/install-cni.sh': installCni,
       '/opt/cni/bin/calico-ipam': skippedStep('calico-ipam', 'the migration from host-local'),
     },
   },

@@ -255,7 +255,8 @@ class NodeAgent {
     const [free] = pools.flatMap(
       (pool) => findFreeBlock(pool, this.name, this.takenRanges()) ?? [],
     );
-    if (free !== undefined) yield* claimBlock(this.loop, free, this.name);
+    if (free !== undefined)
+      yield* claimBlock(this.loop, free, this.name, this.process.machine.revision);
   }
 
   /** Returns the claimed blocks, and the ranges of the machines and of another plugin's Pods. */

@@ -8,7 +8,7 @@
  * validation.
  */
 import type { ApiObject } from '../../api/object.ts';
-import type { EndpointSlice, Ingress } from '../../api/types.gen.ts';
+import type { Ingress } from '../../api/types.gen.ts';
 import type { Daemon, Process, Program, Signal } from '../../host/index.ts';
 import { httpResponse } from '../../host/net/http.ts';
 import { resolverConfig } from '../../host/net/resolver.ts';
@@ -33,20 +33,15 @@ import { RouteBuilder } from './routes.ts';
 import { ingressFlags } from './settings.ts';
 import { IngressStatusWriter } from './status.ts';
 import { type ControllerParts, IngressStore } from './store.ts';
+import { type EndpointKind, endpointKindOf, readEndpoints } from './endpoints.ts';
 
 const component = 'nginx-ingress-controller';
 const configurationPath = '/etc/nginx/nginx.conf';
 const testPath = '/tmp/nginx/nginx-cfg';
 /** Upstream reloads 0.3 times a second at most. */
 const betweenSyncsMs = 3_333;
-const watched = [
-  'Ingress',
-  'IngressClass',
-  'Service',
-  'EndpointSlice',
-  'Secret',
-  'ConfigMap',
-] as const;
+const watchedWith = (endpoints: EndpointKind) =>
+  ['Ingress', 'IngressClass', 'Service', endpoints, 'Secret', 'ConfigMap'] as const;
 const rule = '-'.repeat(79);
 
 export const ingressController = (release: IngressRelease): Program => ({
@@ -107,6 +102,7 @@ class IngressNginx {
   private readonly status: IngressStatusWriter;
   private readonly lua = new LuaModule();
   private readonly nginx: Program;
+  private readonly endpointKind: EndpointKind;
   private server: Process | undefined;
   /** The last configuration that was rendered. */
   private rendered = '';
@@ -125,6 +121,7 @@ class IngressNginx {
       recorder: new EventRecorder(client, { component }),
       warn: (location, message) => klog(process, 'W', location, message),
     };
+    this.endpointKind = endpointKindOf(release.controller, process.machine.revision);
     this.store = new IngressStore(this.parts);
     this.status = new IngressStatusWriter(client, informers, flags);
     this.nginx = nginxProgram(release.nginx, false, this.lua);
@@ -136,7 +133,7 @@ class IngressNginx {
     for (const path of ['/etc/ingress-controller/auth', '/tmp/nginx'])
       process.files.makeDirectory(path);
     klog(process, 'I', 'nginx.go:273', '"Starting NGINX Ingress controller"');
-    for (const kind of watched) {
+    for (const kind of watchedWith(this.endpointKind)) {
       informers.of(kind).on({
         added: (object) => this.onChange(object),
         updated: (object) => this.onChange(object),
@@ -177,7 +174,11 @@ class IngressNginx {
   }
 
   private scheduleSync(): void {
-    if (this.isWaiting || !watched.every((kind) => this.parts.informers.of(kind).hasSynced)) return;
+    if (
+      this.isWaiting ||
+      !watchedWith(this.endpointKind).every((kind) => this.parts.informers.of(kind).hasSynced)
+    )
+      return;
     this.isWaiting = true;
     const { now } = this.process.site;
     this.process.after(
@@ -215,12 +216,7 @@ class IngressNginx {
       https: this.port('https', 443),
       default: this.port('default-server', 8181),
     };
-    const slices = new Map<string, EndpointSlice[]>();
-    for (const slice of informers.of('EndpointSlice').store.list()) {
-      const { namespace, labels } = slice.metadata;
-      const key = `${namespace}/${labels?.['kubernetes.io/service-name']}`;
-      slices.set(key, [...(slices.get(key) ?? []), slice]);
-    }
+    const slices = readEndpoints(informers, this.endpointKind);
     const routes = new RouteBuilder({
       ingresses,
       defaultBackend: defaultService ?? { host: '127.0.0.1', port: ports.default },

@@ -4,15 +4,10 @@
  * mergeAlternativeBackends, serviceEndpoints), location.go.
  */
 import { keyOf } from '../../api/object.ts';
-import type {
-  EndpointSlice,
-  Ingress,
-  IngressServiceBackend,
-  Service,
-  ServicePort,
-} from '../../api/types.gen.ts';
+import type { Ingress, IngressServiceBackend, Service, ServicePort } from '../../api/types.gen.ts';
 import type { UpstreamServer } from '../../images/nginx/configuration.ts';
 import type { ParsedIngress } from './annotations.ts';
+import type { EndpointGroup } from './endpoints.ts';
 import { type Warn, listOf } from './config-map.ts';
 
 /** The cluster objects that the configuration depends on. */
@@ -22,7 +17,7 @@ export interface IngressSources {
   /** The backend for requests that match no rule: `--default-backend-service`, or nginx's own. */
   readonly defaultBackend: string | UpstreamServer;
   service(key: string): Service | undefined;
-  slices(serviceKey: string): readonly EndpointSlice[];
+  slices(serviceKey: string): readonly EndpointGroup[];
   readonly warn: Warn;
 }
 

@@ -9,7 +9,8 @@ export const metricsServerAddon: Addon = {
     componentImage({
       repository: 'registry.k8s.io/metrics-server/metrics-server',
       tags: { 'v0.7.2': {} },
-      programs: { '/metrics-server': metricsServer },
+      programs: { '/metrics-server': metricsServer('v0.7.2') },
+      otherRelease: (tag) => ({ programs: { '/metrics-server': metricsServer(tag) } }),
       entrypoint: ['/metrics-server'],
       sizeMegabytes: 19,
       cpuMillis: 4,

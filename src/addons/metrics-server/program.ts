@@ -23,18 +23,22 @@ import { serveMetricsApi } from './api.ts';
 import { metricsServerFlags } from './flags.ts';
 import { MetricsStorage } from './samples.ts';
 import { rejectPlainHttp } from '../../k8s/client/tls-port.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 const kubeletPort = 10_250;
 const defaultPort = 10_250;
 /** Users' copies of an earlier version of the manifest probe this port, without TLS. */
 const healthPort = 10_251;
 const defaultResolutionMs = 60_000;
-const userAgent = 'metrics-server/v0.7.2';
 
-export const metricsServer: Program = { name: 'metrics-server', onSigterm: { exitCode: 0 }, start };
+export const metricsServer = (version: string): Program => ({
+  name: 'metrics-server',
+  onSigterm: { exitCode: 0 },
+  start: (process) => start(process, version),
+});
 
 /** Returns the flags, or the error message for invalid ones. */
-function readFlags(args: readonly string[]): ReadonlyMap<string, string> | string {
+function readFlags(args: readonly string[], version: string): ReadonlyMap<string, string> | string {
   // Some manifests repeat the program's name in `args`, which it ignores.
   const flags = parseCommandLine(
     args.filter((word, i) => i === 0 || word !== '/metrics-server'),
@@ -46,23 +50,28 @@ function readFlags(args: readonly string[]): ReadonlyMap<string, string> | strin
     'kubelet-request-timeout',
   ].map((name) => flags.get(name));
   const resolutionMs = parseGoDuration(resolution) ?? 0;
+  // The real v0.4 has no minimum.
+  if (version < 'v0.5')
+    return resolutionMs < 1_000
+      ? 'a metric-resolution below 1s is not simulated in Kubarium'
+      : flags;
   if (resolutionMs < 10_000)
     return `metric-resolution should be a time duration at least 10s, but value ${resolution} provided`;
-  if (resolutionMs * 0.9 < (parseGoDuration(timeout) ?? 0))
+  if (version >= 'v0.7' && resolutionMs * 0.9 < (parseGoDuration(timeout) ?? 0))
     return `metric-resolution should be larger than kubelet-request-timeout, but metric-resolution value ${resolution} kubelet-request-timeout value ${timeout} provided`;
   if (flags.has('kubelet-certificate-authority') && flags.get('kubelet-insecure-tls') === 'true')
     return 'cannot use both --kubelet-certificate-authority and --kubelet-insecure-tls';
   return flags;
 }
 
-function start(process: Process): Daemon {
-  const flags = readFlags(process.args);
+function start(process: Process, version: string): Daemon {
+  const flags = readFlags(process.args, version);
   if (typeof flags === 'string') {
     process.printError(`Error: ${flags}\npanic: ${flags}\n`);
     return exitingDaemon(process, 2);
   }
   if (flags.has('version')) {
-    process.print('v0.7.2\n');
+    process.print(`${version}\n`);
     return exitingDaemon(process, 0);
   }
   reportNotSimulated(process, metricsServerFlags, flags);
@@ -76,8 +85,12 @@ function start(process: Process): Daemon {
     return {};
   }
   const { server, credential } = config;
-  const client = new ApiClient(process, { server, credential, userAgent });
-  new MetricsServer(client, credential, flags).start();
+  const client = new ApiClient(process, {
+    server,
+    credential,
+    userAgent: `metrics-server/${version}`,
+  });
+  new MetricsServer(client, credential, flags, version).start();
   return {};
 }
 
@@ -85,8 +98,9 @@ class MetricsServer {
   private readonly client: ApiClient;
   private readonly credential: Credential | undefined;
   private readonly informers: InformerFactory;
-  private readonly samples = new MetricsStorage();
+  private readonly samples: MetricsStorage;
   private readonly kubelets = new Map<string, ApiClient>();
+  private readonly version: string;
   private readonly port: number;
   private readonly usesNodeStatusPort: boolean;
   private readonly resolutionMs: number;
@@ -96,7 +110,9 @@ class MetricsServer {
     client: ApiClient,
     credential: Credential | undefined,
     flags: ReadonlyMap<string, string>,
+    version: string,
   ) {
+    this.version = version;
     this.client = client;
     this.credential = credential;
     this.informers = new InformerFactory(client);
@@ -105,6 +121,7 @@ class MetricsServer {
     const resolutionMs = parseGoDuration(flags.get('metric-resolution') ?? '') ?? 0;
     this.resolutionMs = resolutionMs > 0 ? resolutionMs : defaultResolutionMs;
     const { process } = client;
+    this.samples = new MetricsStorage(hasCorrection(process.machine.revision, 'resourceModel'));
     this.address = process.site.register(this);
     process.onExit(() => process.site.unregister(this.address));
   }
@@ -140,7 +157,12 @@ class MetricsServer {
     const port =
       (this.usesNodeStatusPort && node.status?.daemonEndpoints?.kubeletEndpoint?.Port) ||
       kubeletPort;
-    this.kubelet(ip, port).request({ method: 'GET', path: '/metrics/resource' }, (response) => {
+    // The roles of the earlier manifests allow only nodes/stats.
+    const target =
+      this.version < 'v0.6'
+        ? { path: '/stats/summary', query: { only_cpu_and_memory: 'true' } }
+        : { path: '/metrics/resource' };
+    this.kubelet(ip, port).request({ method: 'GET', ...target }, (response) => {
       if (isOk(response)) this.samples.store(name, String(response.body));
       else {
         this.samples.drop(name);
@@ -159,7 +181,11 @@ class MetricsServer {
     if (known === undefined) {
       const { process } = this.client;
       const server = { ip, port };
-      known = new ApiClient(process, { server, credential: this.credential, userAgent });
+      known = new ApiClient(process, {
+        server,
+        credential: this.credential,
+        userAgent: `metrics-server/${this.version}`,
+      });
       this.kubelets.set(`${ip}:${port}`, known);
     }
     return known;

@@ -2,6 +2,7 @@
  * Stores the last two scrapes of every node, because a rate needs two. Upstream: metrics-server
  * pkg/storage (node.go, pod.go), pkg/scraper/client/resource/decode.go.
  */
+import type { StatsSummary, UsageStats } from '../../k8s/client/stats-summary.ts';
 
 /** One line of a kubelet's metrics: `name{labels} value time`. */
 const line = /^([a-z_]+)(?:\{(.*)\})? ([\d.eE+-]+) (\d+)$/;
@@ -28,6 +29,11 @@ export interface Usage {
 export class MetricsStorage {
   private readonly last = new Map<string, Scrape>();
   private readonly before = new Map<string, Scrape>();
+  private readonly roundsIdleUsage: boolean;
+
+  constructor(roundsIdleUsage = true) {
+    this.roundsIdleUsage = roundsIdleUsage;
+  }
 
   /** Whether any node has been scraped twice. */
   get isReady(): boolean {
@@ -37,7 +43,7 @@ export class MetricsStorage {
   store(node: string, text: string): void {
     const known = this.last.get(node);
     if (known !== undefined) this.before.set(node, known);
-    this.last.set(node, parse(text));
+    this.last.set(node, text.startsWith('{') ? parseSummary(text) : parse(text));
   }
 
   /** Removes the data of a node that could not be scraped. */
@@ -68,7 +74,9 @@ export class MetricsStorage {
       return undefined;
     }
     const windowMs = now.at - then.at;
-    const cpuNanos = Math.ceil(((now.cpu - then.cpu) * 1e12) / windowMs);
+    const nanos = Math.ceil(((now.cpu - then.cpu) * 1e12) / windowMs);
+    // Timestamps have whole ms, and clients round up. That error would double an idle server's 1m.
+    const cpuNanos = this.roundsIdleUsage && nanos < 2e6 ? Math.round(nanos / 1e4) * 1e4 : nanos;
     return { at: now.at, windowMs, cpuNanos, memory: now.memory };
   }
 }
@@ -88,5 +96,19 @@ function parse(text: string): Scrape {
     else if (name.endsWith('memory_working_set_bytes')) point.memory = Number(value);
     page.set(key, point);
   }
+  return page;
+}
+
+function parseSummary(text: string): Scrape {
+  const { node, pods } = JSON.parse(text) as StatsSummary;
+  const pointOf = ({ cpu, memory }: UsageStats): Point => ({
+    at: Date.parse(cpu.time),
+    cpu: cpu.usageCoreNanoSeconds / 1e9,
+    memory: memory.workingSetBytes,
+  });
+  const page = new Map([['', pointOf(node)]]);
+  for (const { podRef, containers } of pods)
+    for (const one of containers)
+      page.set(`${podRef.namespace}/${podRef.name}/${one.name}`, pointOf(one));
   return page;
 }

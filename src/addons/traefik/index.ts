@@ -9,7 +9,9 @@ const image = defineImage({
   layers: 4,
   userLand: 'alpine',
   entrypoint: ['/usr/local/bin/traefik'],
-  programs: { '/usr/local/bin/traefik': traefik },
+  programs: { '/usr/local/bin/traefik': traefik(traefikVersion) },
+  otherRelease: (tag) =>
+    tag.includes('.') ? { programs: { '/usr/local/bin/traefik': traefik(tag) } } : {},
   startMs: 200,
   memoryBytes: 25_000_000,
   tags: { [traefikVersion]: {} },

@@ -23,15 +23,16 @@ import type { Json } from '../../lib/json.ts';
 import { type Certificate, decodeCertificate } from '../../lib/x509/certificate.ts';
 import { TraefikProxy } from './proxy.ts';
 import { isOwnIngress, routersOf } from './routers.ts';
-import { ingressProvider, traefikAnnotations, traefikFlags } from './settings.ts';
+import { entryPointFlag, ingressProvider, traefikAnnotations, traefikFlags } from './settings.ts';
 import { AnnotationNotes } from '../annotation-notes.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 export const traefikVersion = 'v3.7.11';
 
 const batchMs = 100;
 const retryMs = 5_000;
 
-export const traefik: Program = {
+export const traefik = (version: string): Program => ({
   name: 'traefik',
   onSigterm: { exitCode: 0 },
   start: (process) => {
@@ -49,16 +50,20 @@ export const traefik: Program = {
       process.printError(`${config}\n`);
       return exitingDaemon(process, 1);
     }
-    reportNotSimulated(process, traefikFlags, flags);
+    reportNotSimulated(
+      process,
+      traefikFlags,
+      [...flags].filter(([name]) => !entryPointFlag.test(name)),
+    );
     const { server, credential } = config;
     const client = new ApiClient(process, {
       server,
       credential,
-      userAgent: `traefik/${traefikVersion}`,
+      userAgent: `traefik/${version}`,
     });
-    return new IngressProvider(client, flags).start();
+    return new IngressProvider(client, flags).start(version);
   },
-};
+});
 
 class IngressProvider {
   private readonly client: ApiClient;
@@ -81,15 +86,18 @@ class IngressProvider {
     );
   }
 
-  start(): Daemon {
-    this.log(`INF Traefik version ${traefikVersion.slice(1)}`);
+  start(version: string): Daemon {
+    this.log(`INF Traefik version ${version.replace(/^v/, '')}`);
     const schedule = () => this.schedule();
     for (const kind of ['Ingress', 'IngressClass', 'Service', 'EndpointSlice', 'Secret'] as const)
       this.informers
         .of(kind)
         .on({ added: schedule, updated: schedule, deleted: schedule, replaced: schedule });
     this.informers.start();
-    for (const name of ['traefik', 'web', 'websecure']) {
+    const given = hasCorrection(this.client.process.machine.revision, 'addonReleases')
+      ? [...this.flags.keys()].flatMap((flag) => entryPointFlag.exec(flag)?.[1] ?? [])
+      : [];
+    for (const name of new Set(['traefik', 'web', 'websecure', ...given])) {
       const address = this.flags.get(`entrypoints.${name}.address`);
       if (address !== undefined) this.proxy.listen(name, address.replace('/tcp', ''));
     }

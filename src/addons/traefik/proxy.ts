@@ -54,10 +54,12 @@ export class TraefikProxy {
     if (entryPoint === 'traefik' && path === '/ping') return reply(httpResponse(200, 'OK', plain));
     const name = host.toLowerCase().replace(/:\d+$/, '');
     const router = this.routers.find(
-      (one) => one.entryPoints.includes(entryPoint) && matches(one, name, path, this.isStrict),
+      (one) =>
+        (one.entryPoints?.includes(entryPoint) ?? entryPoint !== 'traefik') &&
+        (one.isTls || entryPoint === 'websecure') === (tls !== undefined) &&
+        matches(one, name, path, this.isStrict),
     );
-    if (router === undefined || (entryPoint === 'websecure') !== (tls !== undefined))
-      return reply(httpResponse(404, '404 page not found\n', plain));
+    if (router === undefined) return reply(httpResponse(404, '404 page not found\n', plain));
     const headers = {
       ...request.headers,
       'x-forwarded-for': from.remote.ip,

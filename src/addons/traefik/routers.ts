@@ -12,7 +12,9 @@ export interface Router {
   readonly path: string;
   readonly isExact: boolean;
   readonly priority: number;
-  readonly entryPoints: readonly string[];
+  /** Undefined for all except Traefik's own. */
+  readonly entryPoints: readonly string[] | undefined;
+  readonly isTls: boolean;
   readonly servers: readonly Endpoint[];
   readonly service: { readonly namespace: string; readonly name: string };
 }
@@ -32,9 +34,8 @@ export function routersOf(ingress: Ingress, informers: InformerFactory): (Router
   const { name, namespace = '' } = ingress.metadata;
   const { rules = [], defaultBackend } = ingress.spec;
   const annotations = ownAnnotations(ingress, traefikAnnotations);
-  const entryPoints = (annotations.get('router.entrypoints') ?? 'web,websecure')
-    .split(/, */)
-    .filter((one) => one !== 'web' || annotations.get('router.tls') !== 'true');
+  const entryPoints = annotations.get('router.entrypoints')?.split(/, */);
+  const isTls = annotations.get('router.tls') === 'true';
   const paths = rules.flatMap(({ host = '', http }) =>
     (http?.paths ?? []).map(({ path = '', pathType, backend }) => {
       const isExact = pathType === 'Exact';
@@ -63,7 +64,13 @@ export function routersOf(ingress: Ingress, informers: InformerFactory): (Router
       : 'resource backends are not supported';
     return typeof servers === 'string'
       ? `Cannot create service error="${servers}" ingress=${name} namespace=${namespace} serviceName=${service?.name ?? ''}`
-      : { ...match, entryPoints, servers, service: { namespace, name: service?.name ?? '' } };
+      : {
+          ...match,
+          entryPoints,
+          isTls,
+          servers,
+          service: { namespace, name: service?.name ?? '' },
+        };
   });
 }
 

@@ -3,11 +3,13 @@ import type { SettingsDeclaration } from '../../lib/settings.ts';
 
 export const ingressProvider = 'providers.kubernetesingress';
 
+/** The flag that defines an entry point. Any name works. */
+export const entryPointFlag = /^entrypoints\.([^.]+)\.address$/;
+
 export const traefikFlags: SettingsDeclaration = {
   program: 'traefik',
   kind: 'flag',
-  simulated: `text entrypoints.traefik.address entrypoints.web.address entrypoints.websecure.address
-text ${ingressProvider}.ingressendpoint.publishedservice
+  simulated: `text ${ingressProvider}.ingressendpoint.publishedservice
 bool ${ingressProvider} ${ingressProvider}.strictprefixmatching
 bool ${ingressProvider}.allowemptyservices=true entrypoints.websecure.http.tls=true ping=true`,
   notSimulated: 'text *',

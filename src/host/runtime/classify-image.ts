@@ -8,12 +8,15 @@ import { officialImages, originsOf } from './known-images.ts';
 import { publishedOf } from './published.ts';
 import { type ImageReference, familiarName, fullNameOf, normalizeReference } from './reference.ts';
 import type { ImageRegistry } from './registry.ts';
+import { addonOfImage } from './addon-releases.ts';
 
 export type ImageClass =
   /** A registry on the internet serves it. */
   | 'available'
   /** The real registry may have it. Only such an image is offered a stand-in, or gets one by itself. */
   | 'lacking'
+  /** A release of a simulated add-on that Kubarium lacks. A stand-in cannot do its work. */
+  | 'addon'
   /** The name is a near miss of a well-known one, or the tag is known not to exist. */
   | 'misspelt'
   /** The learner has built or tagged it, and can push it. */
@@ -46,7 +49,8 @@ export function classifyImage(machine: Machine, reference: ImageReference): Imag
   if (found === 'not-found') return 'misspelt';
   if (found === 'denied') return isNearOfficial(familiarName(repository)) ? 'misspelt' : 'private';
   if (!registry.hasHost(domain) && isPrivateHost(machine, domain)) return 'private';
-  return isNearBuiltIn(registry, reference) ? 'misspelt' : 'lacking';
+  if (isNearBuiltIn(registry, reference)) return 'misspelt';
+  return addonOfImage(repository) ? 'addon' : 'lacking';
 }
 
 const isNearOfficial = (name: string): boolean =>

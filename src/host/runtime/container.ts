@@ -10,7 +10,7 @@ import { CgroupFiles } from './cgroup-files.ts';
 import type { ContainerConfig } from './config.ts';
 import { type ContainerEffect, type containerMachine, containerChart } from './container-chart.ts';
 import { defaultPath } from '../login.ts';
-import { findExecutable } from './executables.ts';
+import { limitOfMissing, type Programs, findExecutable } from './executables.ts';
 import type { Image } from './image.ts';
 import { ContainerLog } from './logs.ts';
 import { mountProblem, sharedMemoryBytes } from './mounts.ts';
@@ -32,6 +32,8 @@ import type { Note } from '../../lib/notes/format.ts';
 import { RequestQueue } from '../request-queue.ts';
 import { noteResourceLimits } from './resources/start-notes.ts';
 import { reportChange } from '../command-tracer.ts';
+import { noteLimit } from '../limit-notes.ts';
+import { containerPrograms } from './added-commands.ts';
 
 /** CRI's states. */
 export type ContainerState = 'created' | 'running' | 'exited';
@@ -287,8 +289,8 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     const standIn = this.createStandInScope(args, stdout);
     const found = standIn
       ? findStandInMain({ ...standIn, cwd, path: PATH }, args)
-      : findExecutable(image.programs, this.port.machine.programs, this.files, args, PATH, cwd);
-    if (typeof found === 'string') return this.failStart(found);
+      : findExecutable(this.programs, this.port.machine.programs, this.files, args, PATH, cwd);
+    if (typeof found === 'string') return this.failLookup(args, found);
     this.startedAt = this.port.machine.site.clock;
     const tty = this.port.standalone?.tty ?? { columns: 80, foreground: [], isAtPrompt: false };
     this.cpu.start(this.setUpMs);
@@ -299,7 +301,7 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
       user: config.user ?? (image.user === '' ? 'root' : image.user),
       identity: this.identity,
       files: this.files,
-      programs: image.programs,
+      programs: this.programs,
       net: sandbox.net ?? this.port.machine.net,
       stdin: this.stdin,
       stdout,
@@ -350,6 +352,17 @@ export class Container<S extends ContainerSandbox = Sandbox> implements Cgroup {
     return this.port.standalone === undefined
       ? ['podLimit', { container, pod: `${namespace}/${name}`, message }]
       : ['containerLimit', { container, machine: this.port.machine.name, message }];
+  }
+
+  private get programs(): Programs {
+    return containerPrograms(this.image, this.port.machine);
+  }
+
+  private failLookup(args: readonly string[], error: string): void {
+    const limitNote = (message: string): Note => this.limitNote(message);
+    const speaker = { site: this.port.machine.site, args, env: this.env, limitNote, cgroup: this };
+    noteLimit(speaker, limitOfMissing(this.files, args, error));
+    this.failStart(error);
   }
 
   private failStart(why: string): void {

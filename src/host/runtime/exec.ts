@@ -1,12 +1,12 @@
 import type { Inbox } from '../inbox.ts';
-import type { LimitNote } from '../limit-notes.ts';
+import { type LimitNote, noteLimit } from '../limit-notes.ts';
 import type { Machine } from '../machine.ts';
 import type { Process, OutputSink } from '../process.ts';
 import type { Tty } from '../terminal.ts';
 import type { Identity } from '../identity.ts';
 import type { Container, ContainerSandbox } from './container.ts';
 import { defaultPath } from '../login.ts';
-import { findExecutable } from './executables.ts';
+import { limitOfMissing, findExecutable } from './executables.ts';
 import { type RuntimeResult, failure, success } from './runtime-error.ts';
 import { currentCommand } from '../command-tracer.ts';
 import {
@@ -18,6 +18,7 @@ import {
 import { findInStandIn } from './stand-in/commands.ts';
 import { summarize } from './stand-in/run.ts';
 import { showNote } from '../not-simulated.ts';
+import { containerPrograms } from './added-commands.ts';
 
 /** A command to run in a running container. */
 export interface ExecOptions {
@@ -55,21 +56,17 @@ export function startExec<S extends ContainerSandbox>(
     return failure('Unknown', `container is in ${state} state`);
   }
   const cwd = overrides?.cwd ?? config.workingDir ?? image.workingDir;
+  const programs = containerPrograms(image, machine);
   const run = container.process && standInScopeOf(container.process)?.run;
   const scope: StandInScope | undefined = run?.plan.runsCommands
     ? { run, origin: origin ?? { kind: 'user' }, role: 'step' }
     : undefined;
   const found = scope
     ? findInStandIn({ ...scope, cwd, path: env['PATH'] }, command)
-    : findExecutable(
-        image.programs,
-        machine.programs,
-        files,
-        command,
-        env['PATH'] ?? defaultPath,
-        cwd,
-      );
+    : findExecutable(programs, machine.programs, files, command, env['PATH'] ?? defaultPath, cwd);
   if (typeof found === 'string') {
+    const speaker = { site: machine.site, args: command, env, limitNote, cgroup: container };
+    noteLimit(speaker, limitOfMissing(files, command, found));
     if (run !== undefined && origin === undefined && /not found|no such file/.test(found))
       showNote(machine, 'standInLacks', {
         image: run.shortName,
@@ -91,7 +88,7 @@ export function startExec<S extends ContainerSandbox>(
     user: overrides?.user ?? config.user ?? (image.user === '' ? 'root' : image.user),
     identity,
     files,
-    programs: image.programs,
+    programs,
     net: sandbox.net ?? machine.net,
     ...(stdin === undefined ? {} : { stdin }),
     stdout,

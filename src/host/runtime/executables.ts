@@ -39,6 +39,19 @@ export function findExecutable(
   return hasFailed && /^(ba)?sh$/.test(found.program.name) ? found : other;
 }
 
+/** Returns the message for a command that was not found only because Kubarium lacks it, or ''. */
+export function limitOfMissing(
+  files: Files,
+  [path = '']: readonly string[],
+  error: string,
+): string {
+  if (!/not found|no such file/.test(error)) return '';
+  const name = path.replace(/^(\/usr)?\/s?bin\//, '');
+  return isUnsimulated(files, name, true)
+    ? unsimulatedMessage(name)
+    : (leftOutNote(files, path, true) ?? '');
+}
+
 function find(
   programs: Programs,
   installed: ReadonlyMap<string, Program>,

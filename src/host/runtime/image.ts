@@ -67,8 +67,8 @@ export interface Image {
   readonly standInFor?: string | undefined;
   /** Returns the image for a real tag of this repository that is not among the `listed` ones. */
   deriveTag?(tag: string, listed: readonly Image[]): Image | undefined;
-  /** Returns the image under its real digest, which Kubarium cannot check, if manifests name it so. */
-  withDigest?(digest: string): Image | undefined;
+  /** Returns the image under its real digest, which Kubarium cannot check, if manifests name it so or `isPinned`. */
+  withDigest?(digest: string, isPinned?: boolean): Image | undefined;
 }
 
 /** The tag of an image that is known only by its digest. */

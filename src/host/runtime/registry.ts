@@ -3,6 +3,7 @@ import { type Image, referenceOf } from './image.ts';
 import { officialImages, originsOf, isKnownRegistry, isLikelyTag } from './known-images.ts';
 import type { ImageReference } from './reference.ts';
 import { currentRevision, hasCorrection } from '../../lib/corrections.ts';
+import { addonOfImage, isPossibleRelease } from './addon-releases.ts';
 
 /**
  * Why a registry serves no image. `denied` is Docker Hub's answer for a repository that does not
@@ -65,16 +66,19 @@ export class ImageRegistry {
     const tagged = this.images.filter(({ repository }) => origins.includes(repository));
     const [first] = tagged;
     if (first !== undefined) {
+      const isAddon =
+        hasCorrection(this.revision, 'addonReleases') && addonOfImage(location) !== undefined;
       if (digest !== undefined)
         return (
           tagged.find((image) => image.digest === digest) ??
-          tagged.find((image) => image.tag === tag)?.withDigest?.(digest) ??
+          tagged.find((image) => image.tag === tag)?.withDigest?.(digest, isAddon) ??
           'lacking'
         );
       if (first.missingTags?.includes(tag)) return 'not-found';
       const tags = tagged.map((image) => image.tag);
       const derived = first.deriveTag?.(tag, tagged);
       if (derived !== undefined && this.has(derived)) return derived;
+      if (isAddon && !isPossibleRelease(tag)) return 'not-found';
       return isLikelyTag(first.repository, tag, tags) ? 'lacking' : 'not-found';
     }
     // All official images are known, but any other repository may really exist.

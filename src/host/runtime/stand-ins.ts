@@ -62,7 +62,9 @@ function coveringName(machine: Machine, reference: ImageReference): string | und
   const name = candidatesFor(reference).find((each) => standInNamed(machine, each) !== undefined);
   if (name === undefined || name === fullNameOf(reference)) return name;
   const found = classifyImage(machine, reference);
-  return found === 'lacking' || (found === 'private' && name !== anyImage) ? name : undefined;
+  return found === 'lacking' || ((found === 'private' || found === 'addon') && name !== anyImage)
+    ? name
+    : undefined;
 }
 
 /** Returns the options of the stand-in that covers an image, or undefined if there is none. */

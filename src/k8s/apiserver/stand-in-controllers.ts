@@ -23,6 +23,8 @@ import {
 } from '../../host/runtime/stand-ins.ts';
 import { objectsOf } from './admission/namespace-contents.ts';
 import type { RequestContext, Server } from './request-context.ts';
+import { addonOfImage } from '../../host/runtime/addon-releases.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
 
 /** Many controllers read these groups, but a built-in add-on can act on them. */
 const simulatedGroups = new Set(['gateway.networking.k8s.io', 'metallb.io']);
@@ -63,6 +65,7 @@ function addStandIn(machine: Machine, image: string): boolean {
   if (standInNamed(machine, name) !== undefined) return false;
   const found = findPublicImage({ machine, registry: published.registry }, repository, reference);
   if (found !== 'lacking') return false;
+  if (addonOfImage(image) && hasCorrection(machine.revision, 'addonReleases')) return false;
   // A chart builds the image's name from several values.
   const downloads = machine.downloads.containing(repository.replace(/.*\//, ''));
   if (downloads.length > 0)

@@ -31,6 +31,7 @@ import { events } from './events.ts';
 import { waitFor } from './task.ts';
 import { formatGoDuration } from '../../lib/go/duration.ts';
 import { decodeBase64 } from '../../lib/formats/base64.ts';
+import { addonOfImage } from '../../host/runtime/addon-releases.ts';
 
 type Done = (outcome: RuntimeResult<PullResult>) => void;
 
@@ -103,8 +104,10 @@ export class ImageManager {
     const error = rpcText(result.error);
     this.backOff.record(key, { at: site.now, error }, site.now);
     recordEvent(events.pullFailed(image, error));
-    if (error.includes(lackingImageNote) && classifyImage(this.runtime.machine, pull) === 'lacking')
-      showNote({ site }, 'lackingImage', { image });
+    const found = error.includes(lackingImageNote) && classifyImage(this.runtime.machine, pull);
+    const addon = found === 'addon' && addonOfImage(image);
+    if (found === 'lacking') showNote({ site }, 'lackingImage', { image });
+    if (addon) showNote({ site }, 'addonRelease', { ...addon, image });
     return { reason: 'ErrImagePull', message: error };
   }
 

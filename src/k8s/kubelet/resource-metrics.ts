@@ -3,18 +3,30 @@
  * pkg/kubelet/metrics/collectors/resource_metrics.go.
  *
  * Simplified (Metrics and autoscaling): The kubelet reports CPU and memory usage, but no swap
- * metrics.
+ * metrics. /stats/summary needs `only_cpu_and_memory=true`, and has only the CPU time and the working set.
  */
 import type { Pod } from '../../api/types.gen.ts';
 import { memoryOf } from '../../host/runtime/index.ts';
 import { systemCpuMillis } from '../../host/runtime/resources/cpu-scheduler.ts';
+import type { StatsSummary, UsageStats } from '../client/stats-summary.ts';
 import type { NodeContext } from './context.ts';
+import { formatTime } from '../../kernel/calendar.ts';
 
 /** The working set of the programs outside containers. */
 const systemMemoryBytes = 480_000_000;
 
 interface MetricsContext extends NodeContext {
   readonly workers: ReadonlyMap<string, { readonly uid: string; readonly pod: Pod }>;
+}
+
+interface Reading {
+  readonly cpuMs: number;
+  readonly bytes: number;
+}
+
+interface PodReading {
+  readonly pod: Pod;
+  readonly containers: readonly (Reading & { readonly name: string })[];
 }
 
 export class ResourceMetrics {
@@ -29,30 +41,58 @@ export class ResourceMetrics {
     this.startedAt = kubelet.machine.site.clock;
   }
 
+  private measure(): { node: Reading; pods: PodReading[] } {
+    const { machine, workers, runtime } = this.kubelet;
+    const seen = new Set<string>();
+    const bytes = systemMemoryBytes + memoryOf(machine).pods;
+    let nodeCpuMs = 0;
+    const pods = [...workers.values()].map(({ uid, pod }) => ({
+      pod,
+      containers: runtime
+        .recordsOf(uid)
+        .containers.filter(({ state }) => state === 'running')
+        .map(({ id, config, cpu, memory }) => {
+          const cpuMs = cpu.scrape();
+          seen.add(id);
+          this.readings.set(id, cpuMs);
+          nodeCpuMs += cpuMs;
+          return { name: config.name, cpuMs, bytes: memory.workingSetBytes };
+        }),
+    }));
+    this.forget(seen);
+    nodeCpuMs += this.goneMs + ((machine.site.clock - this.startedAt) * systemCpuMillis) / 1000;
+    return { node: { cpuMs: nodeCpuMs, bytes }, pods };
+  }
+
+  /** Returns the same usage for /stats/summary?only_cpu_and_memory=true. */
+  summary(): StatsSummary {
+    const time = formatTime(this.kubelet.machine.site.clock);
+    const statsOf = ({ cpuMs, bytes }: Reading): UsageStats => ({
+      cpu: { time, usageCoreNanoSeconds: Math.round(cpuMs * 1e6) },
+      memory: { time, workingSetBytes: bytes },
+    });
+    const { node, pods } = this.measure();
+    return {
+      node: statsOf(node),
+      pods: pods.map(({ pod: { metadata }, containers }) => ({
+        podRef: { name: metadata.name, namespace: metadata.namespace ?? 'default' },
+        containers: containers.map((one) => ({ name: one.name, ...statsOf(one) })),
+      })),
+    };
+  }
+
   /** Renders the metrics. Each line has the timestamp of the scrape. */
   render(): string {
     const now = this.kubelet.machine.site.clock;
-    const cpu: string[] = [];
-    const memory: string[] = [];
-    const seen = new Set<string>();
-    const nodeMemory = systemMemoryBytes + memoryOf(this.kubelet.machine).pods;
-    let nodeCpuMs = 0;
-    for (const worker of this.kubelet.workers.values()) {
-      for (const container of this.kubelet.runtime.recordsOf(worker.uid).containers) {
-        if (container.state !== 'running') continue;
-        seen.add(container.id);
-        const used = container.cpu.scrape();
-        this.readings.set(container.id, used);
-        nodeCpuMs += used;
-        const labels = labelsOf(worker.pod, container.config.name);
-        cpu.push(`container_cpu_usage_seconds_total{${labels}} ${used / 1000} ${Math.floor(now)}`);
-        memory.push(
-          `container_memory_working_set_bytes{${labels}} ${container.memory.workingSetBytes} ${Math.floor(now)}`,
-        );
-      }
-    }
-    this.forget(seen);
-    nodeCpuMs += this.goneMs + ((now - this.startedAt) * systemCpuMillis) / 1000;
+    const { node, pods } = this.measure();
+    const linesOf = (metric: string, valueOf: (reading: Reading) => number): string[] =>
+      pods.flatMap(({ pod, containers }) =>
+        containers.map(
+          (one) => `${metric}{${labelsOf(pod, one.name)}} ${valueOf(one)} ${Math.floor(now)}`,
+        ),
+      );
+    const cpu = linesOf('container_cpu_usage_seconds_total', ({ cpuMs }) => cpuMs / 1000);
+    const memory = linesOf('container_memory_working_set_bytes', ({ bytes }) => bytes);
     return [
       ...head(
         'container_cpu_usage_seconds_total',
@@ -71,9 +111,9 @@ export class ResourceMetrics {
         'counter',
         'Cumulative cpu time consumed by the node in core-seconds',
       ),
-      `node_cpu_usage_seconds_total ${nodeCpuMs / 1000} ${Math.floor(now)}`,
+      `node_cpu_usage_seconds_total ${node.cpuMs / 1000} ${Math.floor(now)}`,
       ...head('node_memory_working_set_bytes', 'gauge', 'Current working set of the node in bytes'),
-      `node_memory_working_set_bytes ${nodeMemory} ${Math.floor(now)}`,
+      `node_memory_working_set_bytes ${node.bytes} ${Math.floor(now)}`,
       '',
     ].join('\n');
   }

@@ -139,6 +139,10 @@ export class KubeletServer {
       reply.respond(200, this.metrics.render());
       return undefined;
     }
+    if (request.path === '/stats/summary' && request.query?.['only_cpu_and_memory'] === 'true') {
+      this.metrics ??= new ResourceMetrics(this.kubelet);
+      return void reply.respond(200, JSON.stringify(this.metrics.summary()));
+    }
     if (what === 'metrics' || what === 'stats')
       return void reply.respond(...serveMetrics(this.kubelet, request.path));
     if (['healthz', 'flagz', 'statusz'].includes(what)) {

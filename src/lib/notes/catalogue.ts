@@ -128,6 +128,8 @@ const causeNotes = {
     'this stand-in lacks {name}. The programs and files of the real {image} are not simulated.',
   standInPort:
     'the stand-in for {image} answered on port {port}, but its container names only {declared}. The real program would probably refuse the connection: check the targetPort or the forwarded port.',
+  addonRelease:
+    'Kubarium simulates {addon}, but not the release {image}. Delete the objects of its manifest, and install the built-in release: {command}',
   dockerSocket:
     "{path} is mounted, but a container cannot use Docker's API here. Run docker outside the container.",
   outsideClone:

@@ -49,7 +49,7 @@ export function parseArguments(
   const all = [...known, ...refusedFlagsOf(command), parseKey('h,help')];
   // `--net` is an old name of `--network`.
   const find = (name: string) =>
-    all.find((one) => one.name === (name === 'net' ? 'network' : name));
+    all.find((one) => one.name === name.replace(/^net(?=$|-alias$)/, 'network'));
   const flagSet = {
     lookup: (name: string) => find(name) && { bare: find(name)?.type ? undefined : 'true' },
     nameOfShorthand: (letter: string) => all.find((one) => one.letter === letter)?.name,

@@ -33,6 +33,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `Your image \`${image}\` is on \`${machine}\`, but not in a registry, so the node cannot pull it. ${remedies[remedy]}`,
   imageNotSimulated: ({ image }) =>
     `Kubarium’s simulated registries do not have \`${image}\`. If it is your own image, build and push it. Otherwise, it may well exist in the real registry.`,
+  addonReleaseNotSimulated: ({ image, addon }) =>
+    `Kubarium simulates ${addon}, but not the release \`${image}\`. Delete the objects of this manifest, and install the built-in release.`,
   imageNeverPulled: ({ image, node, isDesktop }) =>
     `The image \`${image}\` is not on the node \`${node}\`, and \`imagePullPolicy: Never\` forbids pulling it. ${isDesktop ? 'Build or pull it with `docker`' : 'Load the image onto the node'}, or use another policy.`,
   imageOnlyOnNode: ({ image, node, ownerKind, owner }) =>
@@ -59,6 +61,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The program in the container \`${container}\` ends with exit code 0, and the kubelet restarts it each time. It needs a command that keeps running. For work that ends, use a Job.`,
   programFails: ({ container, code, line }, at) =>
     `The container \`${container}\` of the Pod \`${at.name}\` exited with code ${code}${line ? `. It reported: \`${line}\`` : ', and logged no error.'}`,
+  limitOfKubarium: ({ container, field, message }, at) =>
+    `The ${field ? `\`${field}\` of the ` : ''}container \`${container}\` in the Pod \`${at.name}\` needs something that is not simulated. This is a limit of Kubarium, not your mistake: \`${message}\``,
   containersSharePort: ({ container, port }) =>
     `The container \`${container}\` cannot listen on port ${port}, because another container of its Pod already does. Configure one program for another port, or use two Pods. \`containerPort\` does not change where a program listens.`,
   memoryLimitExceeded: ({ container, limit, ownerKind, owner }) =>

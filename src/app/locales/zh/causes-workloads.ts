@@ -33,6 +33,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `你的镜像 \`${image}\` 在 \`${machine}\` 上，但还不在镜像仓库里，节点拉取不到。${remedies[remedy]}`,
   imageNotSimulated: ({ image }) =>
     `Kubarium 模拟的镜像仓库里没有 \`${image}\`。如果这是你自己的镜像，请先构建并推送；如果不是，真实的镜像仓库里可能有它。`,
+  addonReleaseNotSimulated: ({ image, addon }) =>
+    `Kubarium 模拟了 ${addon}，但没有 \`${image}\` 这个版本。请删除这份清单创建的对象，再安装内置的版本。`,
   imageNeverPulled: ({ node, image, isDesktop }) =>
     `节点 \`${node}\` 上没有镜像 \`${image}\`，而 \`imagePullPolicy: Never\` 禁止拉取。请${isDesktop ? '用 `docker` 构建或拉取它' : '把镜像导入节点'}，或改用其他拉取策略。`,
   imageOnlyOnNode: ({ image, node, ownerKind, owner }) =>
@@ -59,6 +61,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `容器 \`${container}\` 中的程序以退出码 0 结束，kubelet 每次都会重启它。容器需要一条持续运行的命令；会结束的任务请用 Job。`,
   programFails: ({ container, code, line }, at) =>
     `Pod \`${at.name}\` 的容器 \`${container}\` 以退出码 ${code} 结束${line ? `，它报告：\`${line}\`` : '，日志里没有错误信息。'}`,
+  limitOfKubarium: ({ container, field, message }, at) =>
+    `Pod \`${at.name}\` 中容器 \`${container}\` ${field ? `的 \`${field}\` ` : ''}用到了没有模拟的功能。这是 Kubarium 的限制，不是你的错误：\`${message}\``,
   containersSharePort: ({ container, port }) =>
     `容器 \`${container}\` 无法监听 ${port} 端口，同一 Pod 的另一个容器已经占用了它。请让其中一个程序改用别的端口，或拆成两个 Pod。\`containerPort\` 不会改变程序监听的端口。`,
   memoryLimitExceeded: ({ container, limit, ownerKind, owner }) =>

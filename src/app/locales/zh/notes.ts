@@ -105,6 +105,8 @@ export const messages: typeof english = {
     standInLacks: '这个替身镜像中没有 {name}。Kubarium 没有模拟真实镜像 {image} 中的程序和文件。',
     standInPort:
       '{image} 的替身镜像在端口 {port} 上作了应答，但它的容器只声明了 {declared}。真实的程序很可能会拒绝连接，请检查 targetPort 或转发的端口。',
+    addonRelease:
+      'Kubarium 模拟了 {addon}，但没有 {image} 这个版本。请删除它的清单创建的对象，再安装内置的版本：{command}',
     dockerSocket: '{path} 已挂载，但这里的容器无法使用 Docker API。请在容器外运行 docker。',
     outsideClone:
       '这里的 git 无法访问真实的服务器。请在你自己的电脑上克隆该仓库，或下载它的 zip。{advice}',

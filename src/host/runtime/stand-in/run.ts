@@ -15,6 +15,7 @@ import {
   onStandInOptions,
 } from '../stand-ins.ts';
 import { formatMicroTime } from '../../../kernel/calendar.ts';
+import { containerPrograms } from '../added-commands.ts';
 
 export const idleMemoryBytes = 1_000_000;
 /** A script may call any number of missing programs. */
@@ -49,7 +50,7 @@ export class StandInRun {
   ) {
     this.machine = machine;
     this.image = image.standInFor ?? '';
-    this.programs = image.programs;
+    this.programs = containerPrograms(image, machine);
     this.files = files;
     this.plan = plan;
     this.output = output;

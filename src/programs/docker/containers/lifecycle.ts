@@ -126,12 +126,13 @@ const stop: DockerCommand = {
   run(context) {
     const { engine, args, flags } = context;
     const seconds = flags.value('timeout') ?? flags.value('time');
+    // With --rm, a container is gone as soon as it stops.
+    const known = new Map(args.map((name) => [name, engine.find(name)]));
     // Docker stops all the containers at the same time.
     for (const container of context.flavor === 'docker'
       ? args.flatMap((name) => engine.find(name) ?? [])
       : [])
       engine.requestStop(container, seconds === undefined ? undefined : timeoutOf(seconds));
-    const known = new Map(args.map((name) => [name, engine.find(name)]));
     if (context.flavor === 'podman')
       return forEachContainer(context, (one) => stopContainer(context, one));
     return forEachArgument(context, function* (name) {

@@ -4,6 +4,7 @@ import { findExecutable } from '../../../host/runtime/executables.ts';
 import { type StandInPlan, standInPath } from '../../../host/runtime/stand-ins.ts';
 import type { EngineContainer } from './container.ts';
 import { hasCorrection } from '../../../lib/corrections.ts';
+import { containerPrograms } from '../../../host/runtime/added-commands.ts';
 
 /**
  * Returns the plan for a stand-in's container. Returns undefined for any other image. An earlier
@@ -18,7 +19,14 @@ export function standInPlanOf(
   const command = args[0] === standInPath ? [] : args;
   const isTyped = spec.entrypoint !== undefined || (spec.command ?? []).length > 0;
   const path = spec.env?.['PATH'] ?? image.env['PATH'] ?? defaultPath;
-  const found = findExecutable(image.programs, machine.programs, root, args, path, workingDir);
+  const found = findExecutable(
+    containerPrograms(image, machine),
+    machine.programs,
+    root,
+    args,
+    path,
+    workingDir,
+  );
   const runsCommands = hasCorrection(machine.revision, 'standInCommands');
   if (!runsCommands && isTyped && command.length > 0 && typeof found !== 'string') return undefined;
   const portsOf = (protocol: string) =>

@@ -34,6 +34,7 @@ import {
 } from './connect.ts';
 import { showNote } from '../../../host/not-simulated.ts';
 import { isHubMirror } from '../../../host/runtime/known-images.ts';
+import { addonOfImage } from '../../../host/runtime/addon-releases.ts';
 
 /** A pull that failed. `failure` is for a caller that has its own words, such as BuildKit. */
 export class PullError extends EngineError {
@@ -53,9 +54,13 @@ function describePullFailure(
   const { repository, tag = 'latest', digest = tag } = reference;
   const name = fullNameOf(reference);
   if (error.kind === 'lacking') {
+    const builtIn = addonOfImage(name);
+    const otherwise = builtIn
+      ? `For the built-in release of ${builtIn.addon}, run: ${builtIn.command}`
+      : 'Check the name.';
     const advice = suggestsStandIn
       ? `For a stand-in, run: standin --all-tags ${familiarName(repository)}`
-      : 'Check the name.';
+      : otherwise;
     const text = `${lackingImageNote}, but the real registry may have it: "${name}". ${advice}`;
     return [text, text];
   }

@@ -23,7 +23,7 @@ apache2-utils 2.4.62-r0: htpasswd|arping 2.25-r0: arping|dumb-init 1.2.5-r3: dum
 gettext-envsubst 0.22.5-r0: envsubst|iputils-arping 20240905-r0: arping|iputils-ping 20240905-r0: ping
 nginx 1.26.3-r0: /usr/sbin/nginx|su-exec 0.2-r3: /sbin/su-exec|tini 0.19.0-r3: /sbin/tini|tzdata 2025b-r0:
 redis 7.2.9-r0: redis-cli|tcpdump 4.99.5-r0: tcpdump|vim 9.1.0707-r0: vim vi|wget 1.25.0-r0: wget
-stress-ng 0.18.07-r0: stress-ng|yq 4.53.2-r0: yq|yq-go 4.53.2-r0: yq`;
+git 2.47.2-r0: git|stress-ng 0.18.07-r0: stress-ng|yq 4.53.2-r0: yq|yq-go 4.53.2-r0: yq`;
 
 const curlDependencies = [
   'brotli-libs 1.1.0-r2',

@@ -42,7 +42,9 @@ export const toolPackages: ReadonlyMap<string, ToolPackage> = new Map(
 
 /** Whether a package of the tables exists in this history. */
 export const isOffered = ({ machine }: Process, name: string): boolean =>
-  !name.startsWith('stress') || hasCorrection(machine.revision, 'resourceModel');
+  name === 'git'
+    ? hasCorrection(machine.revision, 'commandNames')
+    : !name.startsWith('stress') || hasCorrection(machine.revision, 'resourceModel');
 
 /** Formats a size in kB as apt does. */
 export const formatAptSize = (kilobytes: number): string =>

@@ -34,7 +34,7 @@ telnet 0.17+2.4-2+deb12u3 41.9 54|traceroute 1:2.1.2-1 51.5 155|vim 2:9.0.1378-2
 vim-common 2:9.0.1378-2+deb12u2 124.8 245|vim-runtime 2:9.0.1378-2+deb12u2 7026.8 36406
 iptables 1.8.9-2 360.2 2408|libip4tc2 1.8.9-2 19.0 66|libip6tc2 1.8.9-2 19.4 66|libnftnl11 1.2.4-2 61.6 233
 libnetfilter-conntrack3 1.0.9-3 40.7 139|libnfnetlink0 1.0.2-2 15.1 51
-golang-cfssl 1.6.5-1 8194.4 41798|lsof 4.95.0-1 318.3 482
+golang-cfssl 1.6.5-1 8194.4 41798|git 1:2.39.5-0+deb12u2 7260.0 44890|lsof 4.95.0-1 318.3 482
 nginx 1.22.1-9+deb12u9 529.7 1331|nginx-common 1.22.1-9+deb12u9 114.8 332|tzdata 2026b-0+deb12u1 304.1 2573
 tini 0.19.0-1+b3 267.2 731|dumb-init 1.2.5-2 14.1 37|gettext-base 0.21-12 160.2 645|gettext 0.21-12 1300.0 5812
 iputils-arping 3:20221126-1+deb12u1 20.0 50|arping 2.23-1 33.0 82|bash 5.2.15-2+b8 1490.0 7164|gosu 1.14-1+b10 720.0 2250
@@ -87,6 +87,7 @@ lsof: lsof : lsof : perl
 golang-cfssl: cfssl cfssljson cfssl-certinfo : golang-cfssl
 traceroute: traceroute : traceroute
 jq: jq : libonig5 libjq1 jq
+git: git : git
 hey: hey : hey
 stress: stress : stress
 stress-ng: stress-ng : stress-ng

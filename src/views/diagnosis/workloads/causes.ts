@@ -16,6 +16,7 @@ export interface WorkloadCauses {
     readonly remedy: 'push' | 'login' | 'rename' | 'load';
   };
   imageNotSimulated: Texts<'image'>;
+  addonReleaseNotSimulated: Texts<'image' | 'addon'>;
   imageNeverPulled: Texts<'image' | 'node'> & { readonly isDesktop: boolean };
   imageOnlyOnNode: Origin & Texts<'image' | 'node'>;
   imageNeedsCredentials: Texts<'registry'>;
@@ -31,6 +32,8 @@ export interface WorkloadCauses {
   executableNotFound: OfContainer<'executable'>;
   programEnds: Texts<'container'>;
   programFails: Texts<'container' | 'code' | 'line'>;
+  /** `field` names the command, probe or hook. It is empty for what the container's program did. */
+  limitOfKubarium: Texts<'container' | 'field' | 'message'>;
   containersSharePort: Texts<'container' | 'port'>;
   memoryLimitExceeded: OfContainer<'limit'>;
   memoryLimitUnit: Origin & Texts<'limit'>;

@@ -14,6 +14,7 @@ import {
   unknownCause,
 } from './objects.ts';
 import { checkProbes, fatalProbeOf } from './probes.ts';
+import { checkHookLimit, limitFinding } from './limits.ts';
 
 /** An init container is mentioned when it has run for this many simulated ms. */
 const longInitMs = 60_000;
@@ -37,6 +38,8 @@ export async function checkContainer(
       container: spec.name,
       ...originOf(pod, examination),
     });
+  const hook = await checkHookLimit(container, examination);
+  if (hook.length > 0) return hook;
   if (/^CreateContainer|HookError$/.test(reason))
     return referenceError.test(message) ? [] : unknownCause(pod, message);
   if (fatalProbeOf(container, examination)) return checkProbes(container, examination);
@@ -52,7 +55,7 @@ async function checkRunningInit(
 ): Promise<Findings> {
   const { pod, spec, status } = container;
   const ageMs = examination.since(status.state?.running?.startedAt);
-  const { lines } = await queryRun(pod, status.containerID, examination);
+  const { lines, limit } = await queryRun(pod, status.containerID, examination);
   const command = logsCommand(container);
   const words = new Set(
     [...(spec.command ?? []), ...(spec.args ?? [])].join(' ').split(/[^\w.-]+/),
@@ -73,6 +76,13 @@ async function checkRunningInit(
       ];
     if (examination.since(service.metadata.creationTimestamp) < longInitMs) return [];
   }
+  // A loop that waits for a command to succeed meets the limit again and again.
+  if (
+    limit &&
+    ageMs >= longInitMs &&
+    examination.since(new Date(limit.at).toJSON()) < longInitMs / 2
+  )
+    return limitFinding(container, limit, examination);
   return ageMs < longInitMs
     ? []
     : [{ cause: { is: 'initStillRuns', container: spec.name }, command, mayBeIntended: true }];

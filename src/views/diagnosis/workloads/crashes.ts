@@ -18,7 +18,9 @@ import {
   type PodContainer,
   queryRun,
 } from './objects.ts';
+import type { ContainerRun } from './runtime-reader.ts';
 import { explainOomKill } from './resources.ts';
+import { limitFinding } from './limits.ts';
 
 const errorWords =
   /error|fatal|emerg|panic|fail|denied|not found|no such|invalid|unknown|cannot|can't|must |refused/i;
@@ -35,6 +37,19 @@ function decisiveLine(lines: readonly string[]): string {
   return (
     (setting ? `${setting}: ` : '') + withoutLogFrame(telling.at(at) ?? '').replace(logPrefix, '')
   );
+}
+
+/** Returns the limit of Kubarium that was a run's last error, just before its exit. */
+function fatalLimit(
+  { lines, limit }: ContainerRun,
+  { finishedAt = '', reason }: ContainerStateTerminated,
+): { message: string; field: string } | undefined {
+  if (limit === undefined || Date.parse(finishedAt) - limit.at > 2_000) return undefined;
+  const { message } = limit;
+  const later = lines.slice(lines.findLastIndex((line) => line.includes(message)) + 1);
+  if (message.includes('no effect') || later.some((line) => errorWords.test(line)))
+    return undefined;
+  return { message, field: reason === 'StartError' ? 'command' : '' };
 }
 
 const durationOf = ({
@@ -100,7 +115,8 @@ export async function checkExit(
   const exit = lastExit(container, examination);
   if (exit === undefined) return [];
   const { exitCode, reason, message = '', containerID } = exit;
-  const { lines, image, fileBytes = 0 } = await queryRun(pod, containerID, examination);
+  const run = await queryRun(pod, containerID, examination);
+  const { lines, image, fileBytes = 0 } = run;
   if (image !== undefined && normalizeReference(image) !== normalizeReference(spec.image ?? ''))
     return [];
   const line = decisiveLine(lines) || message.replace(/.*container (process|init): /, '');
@@ -108,6 +124,8 @@ export async function checkExit(
   const values = { container: spec.name, ...originOf(pod, examination) };
   if (reason === 'OOMKilled' || message.includes('OOM-killed'))
     return explainOomKill(container, fileBytes, examination);
+  const limit = fatalLimit(run, exit);
+  if (limit !== undefined) return limitFinding(container, limit, examination);
   const executable = /exec: "(.*)": (executable file not found|stat )/.exec(message)?.[1];
   if (executable !== undefined)
     return described(pod, {

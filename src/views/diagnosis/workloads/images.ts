@@ -16,6 +16,7 @@ import type { WorkloadCauses } from './causes.ts';
 import { described, originOf, type PodContainer, quote } from './objects.ts';
 import { missingObject } from './references.ts';
 import type { ImageAvailability } from './runtime-reader.ts';
+import { addonOfImage } from '../../../host/runtime/addon-releases.ts';
 
 interface FailedPull extends PodContainer, ImageAvailability {
   readonly image: string;
@@ -56,6 +57,11 @@ export async function checkImage(
   if (availability.hasStandIn) return [];
   // The status may still be about the image that the Pod had before.
   if (!message.includes(`"${fullNameOf(reference)}"`)) return [];
+  const builtIn = addonOfImage(image);
+  if (builtIn && imageClass === 'addon' && message.includes(lackingImageNote)) {
+    const cause = { is: 'addonReleaseNotSimulated', image, addon: builtIn.addon } as const;
+    return [{ cause, command, workaround: builtIn.command }];
+  }
   const pull = { ...container, ...availability, image, reference, node, message };
   if (/no basic auth|401 Unauthorized/.test(message)) return checkCredentials(pull, examination);
   const cause = message.includes('failed to do request')

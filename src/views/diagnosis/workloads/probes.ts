@@ -16,6 +16,7 @@ import {
   unknownCause,
 } from './objects.ts';
 import { checkCpuShortage } from './resources.ts';
+import { checkProbeLimit } from './limits.ts';
 
 type ProbeType = 'startup' | 'liveness' | 'readiness';
 
@@ -92,6 +93,8 @@ async function checkProbe(
   if (running && !exec && output.includes('connection refused'))
     return checkPort(container, type, examination);
   if (!isStillFailing(container, type, event, examination)) return [];
+  const limit = exec ? await checkProbeLimit(container, probe, output, examination) : [];
+  if (limit.length > 0) return limit;
   const code = /statuscode: (\d+)/.exec(output)?.[1];
   // After a reboot, add-ons such as CoreDNS wait for the rest of the cluster.
   const readyMs = isInfrastructureNamespace(pod.metadata.namespace ?? '') ? 3 * startMs : startMs;

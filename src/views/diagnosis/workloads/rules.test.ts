@@ -101,6 +101,12 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
     ],
     [{ is: 'imageNotSimulated' }, 'k run web --image=solr', 'Kubarium', 'standin solr'],
     [
+      { is: 'addonReleaseNotSimulated', addon: 'MetalLB' },
+      'k run web --image=metallb/speaker:v0.9.3',
+      'Kubarium',
+      fixImage,
+    ],
+    [
       { is: 'imageNeverPulled' },
       'k run web --image=mine --image-pull-policy=Never',
       'NeverPull',
@@ -130,6 +136,21 @@ const areas: Readonly<Record<string, readonly Row[]>> = {
       { is: 'executableNotFound', executable: 'ngnix' },
       web('command: [ngnix]'),
       'not found',
+      web(),
+    ],
+    ...(
+      [
+        ['', 'command: [sh, -c, "useradd jane && nginx"]', 'useradd'],
+        ['', 'command: [curl, -sf, "https://wttr.in/x"]', 'not built in'],
+        ['command', 'command: [/usr/sbin/useradd]', 'useradd'],
+        ['readinessProbe', 'readinessProbe: {exec: {command: [service, nginx]}}', 'Kubarium'],
+        ['postStart', 'lifecycle: {postStart: {exec: {command: [useradd, jane]}}}', 'PostStart'],
+      ] as const
+    ).map(([field, spec, text]): Row => [{ is: 'limitOfKubarium', field }, web(spec), text, web()]),
+    [
+      { is: 'programFails', line: 'cat: /a: No such file or directory' },
+      web('command: [sh, -c, "useradd jane; cat /a"]'),
+      'No such file',
       web(),
     ],
     [{ is: 'programEnds' }, 'k run web --image=busybox', 'Completed', fixImage],

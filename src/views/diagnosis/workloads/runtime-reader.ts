@@ -14,6 +14,7 @@ import { findEngine } from '../../../programs/docker/engine/engine.ts';
 import type { EngineName } from '../../diagrams/image-store-reader.ts';
 import type { CpuShortage } from '../../usage/usage-data.ts';
 import { shortageOfRun } from '../../usage/usage-reader.ts';
+import { lastLimitIn } from '../../../host/limit-notes.ts';
 
 const maxLogLines = 30;
 
@@ -94,13 +95,20 @@ export interface ContainerRun {
   readonly cpuLimitMillis?: number | undefined;
   /** The size of the files in its emptyDir volumes in memory. */
   readonly fileBytes?: number;
+  /** The last limit of Kubarium that its processes have named, with the clock's time. */
+  readonly limit?: { readonly message: string; readonly at: number } | undefined;
+  /** The message of the last limit that its probes and hooks have named. */
+  readonly handlerLimit?: string | undefined;
 }
 
 /** @param containerId the id as a Pod's status has it. */
 export function readContainerRun(machine: Machine, containerId: string): ContainerRun | undefined {
   const container = runtimeOf(machine)?.containers.get(containerId.replace(/^.*\//, ''));
+  const limit = container && lastLimitIn(container, 'program');
   return (
     container && {
+      limit: limit && { message: limit.message, at: limit.at },
+      handlerLimit: lastLimitIn(container, 'handler')?.message,
       lines: container.log.lines.slice(-maxLogLines).map(({ text }) => text),
       image: container.config.image,
       ports: container.image.ports,

@@ -1,0 +1,33 @@
+/** The commands and paths that base images have since the correction `commandNames`. */
+import { hasCorrection } from '../../lib/corrections.ts';
+import type { Machine } from '../machine.ts';
+import type { Programs } from './executables.ts';
+import type { Image } from './image.ts';
+
+/** The paths, by a program that identifies the system. The first that an image has counts. */
+const pathsBySystem: Readonly<Record<string, string>> = {
+  '/sbin/apk': `/usr/bin/ash /bin/fgrep /usr/sbin/killall5 /usr/sbin/chroot /sbin/arp /sbin/ifconfig
+    /sbin/ip /sbin/route /sbin/sysctl`,
+  '/bin/ash': '/bin/fgrep /bin/killall5',
+  '/usr/bin/apt': `/bin/dash /usr/bin/dash /bin/fgrep /usr/bin/fgrep /sbin/killall5 /usr/sbin/killall5
+    /usr/sbin/chroot`,
+  '/usr/bin/yum': '/bin/fgrep /usr/bin/fgrep /usr/sbin/chroot',
+};
+
+const cache = new WeakMap<Programs, Programs>();
+
+/** Returns the programs of an image's containers, by path. */
+export function containerPrograms({ programs }: Image, machine: Machine): Programs {
+  if (!hasCorrection(machine.revision, 'commandNames')) return programs;
+  const known = cache.get(programs);
+  if (known !== undefined) return known;
+  const [, paths] = Object.entries(pathsBySystem).find(([sign]) => sign in programs) ?? [];
+  const all = { ...programs };
+  for (const path of paths?.split(/\s+/) ?? []) {
+    const name = path.replace(/.*\//, '').replace(/^d?ash$/, 'sh');
+    const program = programs[`/usr/bin/${name}`] ?? machine.programs.get(name);
+    if (program !== undefined) all[path] ??= program;
+  }
+  cache.set(programs, all);
+  return all;
+}
