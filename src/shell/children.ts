@@ -219,7 +219,6 @@ function reportLookupError(
   error: string,
   { stderr }: Streams,
 ): number {
-  const [name = ''] = words;
   noteOutsideClone(shell.process, words);
   const isUnknown = error === 'not found' && shell.isBash && !name.includes('/');
   shell.printError(`${name}: ${isUnknown ? 'command not found' : error}`, stderr);

@@ -79,10 +79,18 @@ describe('a pack', () => {
         ...files,
         'images.yaml': description,
         'web.yaml': files['web.yaml'].replace(/image: \S+/, 'image: teacher/web:1'),
-        'lesson.yaml': files['lesson.yaml'].replace('setup: {', "setup: {files: [images.yaml], run: ['standin -f images.yaml'], "),
+        'lesson.yaml': files['lesson.yaml'].replace(
+          'setup: {',
+          "setup: {files: [images.yaml], run: ['standin -f images.yaml'], ",
+        ),
       };
-      const read = (path) => (own[path.replace('mine/', '')] ? bytesOf(own[path.replace('mine/', '')]) : undefined);
-      const { problems } = checkLesson(readerOfPack(createPack(read, ['mine'])), 'mine', quickGates);
+      const read = (path) =>
+        own[path.replace('mine/', '')] ? bytesOf(own[path.replace('mine/', '')]) : undefined;
+      const { problems } = checkLesson(
+        readerOfPack(createPack(read, ['mine'])),
+        'mine',
+        quickGates,
+      );
       return problems.map(({ cause }) => cause).join();
     };
     expect(check('image: teacher/web\nports: [80]\n')).toBe('');

@@ -13,7 +13,7 @@ export class ShapeError extends Error {
 }
 
 /** A node, with its name and line for messages. */
-export interface Place {
+export interface LocatedNode {
   readonly node: SyntaxNode;
   readonly name: string;
   readonly line: number;
@@ -21,12 +21,12 @@ export interface Place {
   readonly budget: { left: number };
 }
 
-export type Reader<Value> = (place: Place) => Value;
+export type Reader<Value> = (place: LocatedNode) => Value;
 export type FieldReaders<Value> = {
   readonly [Name in keyof Value]-?: Reader<NonNullable<Value[Name]>>;
 };
 
-export function fail({ line }: Place, message: string): never {
+export function fail({ line }: LocatedNode, message: string): never {
   throw new ShapeError(message, line);
 }
 
@@ -34,7 +34,7 @@ export const quote = (text: string): string =>
   JSON.stringify(text.length > 60 ? `${text.slice(0, 60)}...` : text);
 
 /** Returns the items of a list, or the values of a map with their keys as names. */
-export function childrenOf(parent: Place): readonly Place[] {
+export function childrenOf(parent: LocatedNode): readonly LocatedNode[] {
   const { budget } = parent;
   return parent.node.entries.map(({ first, key, value }) => {
     const node = value.target ?? value;

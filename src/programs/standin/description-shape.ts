@@ -22,7 +22,7 @@ import {
   integer,
   listOf,
   mapOf,
-  type Place,
+  type LocatedNode,
   type Reader,
   recordOf,
   text,
@@ -109,11 +109,11 @@ const pageFields: FieldReaders<PageRow> = {
   onError: recordOf(pageEffects),
 };
 
-const placeOf = (parent: Place, ...names: readonly string[]): Place =>
+const placeOf = (parent: LocatedNode, ...names: readonly string[]): LocatedNode =>
   childrenOf(parent).find(({ name }) => names.includes(name)) ?? parent;
 
 /** Refuses the fields of a row that would have no effect. */
-function checkRow(place: Place, row: PageRow): PageRow {
+function checkRow(place: LocatedNode, row: PageRow): PageRow {
   const actions = ['call', 'run', 'proxy'].filter((name) => name in row);
   if (actions.length > 1) fail(place, `${actions.join(' and ')} need a row each`);
   for (const name of ['as', 'onError'])
@@ -177,7 +177,7 @@ const imageFields: FieldReaders<ImageFields> = {
   stop: rows,
 };
 
-function readImageName(place: Place): string {
+function readImageName(place: LocatedNode): string {
   const reference = parseReference(text(place));
   if (typeof reference === 'string') fail(place, `this is not an image name: ${reference}`);
   if (/[:@][^/]*$/.test(text(place)))
@@ -216,7 +216,7 @@ function conflictIn(fields: ImageFields): readonly [field: string, message: stri
   return undefined;
 }
 
-export function readDescription(place: Place): ImageDescription {
+export function readDescription(place: LocatedNode): ImageDescription {
   const kind = placeOf(place, 'apiVersion', 'kind');
   if (kind !== place)
     fail(kind, 'this is a manifest, not an image description: use kubectl apply -f');

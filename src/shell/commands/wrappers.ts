@@ -81,7 +81,6 @@ function reportMissing(process: Process, args: readonly string[]): number {
 
 /** Replaces the process's program with another command. Returns only if that is missing. */
 export function* execCommand(process: Process, args: readonly string[]): Coroutine<number> {
-  const [name = ''] = args;
   const found = findCommand(process, new ShellState(process.env, []), args);
   if (typeof found === 'string') return reportMissing(process, args);
   return yield* process.exec({ program: found.program, args: argvFor(found, args) });
