@@ -17,6 +17,8 @@ import { parseUrl } from '../../lib/web/url.ts';
 const timeoutMs = 10_000;
 /** The most servers in one chain of requests. It ends a cycle. */
 const maxForwards = 8;
+/** The error that ends every request of a cycle, which could otherwise branch at each server. */
+export const loopError = 'the calls form a loop';
 
 /** Sends a request to a URL. Returns the response, which is empty for `tcp://`, or an error message. */
 export function* sendTo(
@@ -32,7 +34,7 @@ export function* sendTo(
     return 'unsupported protocol scheme';
   }
   const forwards = Math.min(maxForwards, Number(request.headers['max-forwards'] ?? maxForwards));
-  if (!(forwards > 0)) return 'the calls form a loop';
+  if (!(forwards > 0)) return loopError;
   const ip = yield* resolve(process, host, process.site.now + timeoutMs);
   const parentCall = process.machine.calls.current;
   const target = { host, port };
@@ -52,7 +54,9 @@ export function* sendTo(
   } as const;
   const result = yield* exchange(process, { ip, port }, { ...request, path, headers }, options);
   if (result.type === 'failure') return goRequestError({ ip, port }, result);
-  return isHttpResponse(result.payload) ? result.payload : 'malformed HTTP response';
+  const { payload } = result;
+  if (!isHttpResponse(payload)) return 'malformed HTTP response';
+  return payload.status === 500 && payload.body.endsWith(`${loopError}\n`) ? loopError : payload;
 }
 
 function* connectionError(process: Process, remote: Endpoint): Coroutine<string | undefined> {

@@ -12,7 +12,7 @@ import type { Coroutine } from '../../kernel/index.ts';
 import { parseGoDuration } from '../../lib/go/duration.ts';
 import { formatNote } from '../../lib/notes/format.ts';
 import { canonicalHeaderName, escapeHtml } from '../http-server.ts';
-import { sendTo } from './calls.ts';
+import { loopError, sendTo } from './calls.ts';
 import { type ActionResult, runCommand } from './commands.ts';
 import type { Effects, PageRow } from './description.ts';
 import type { Variables } from './variables.ts';
@@ -52,7 +52,8 @@ export function* runRows(
     const result = yield* runAction(context, row);
     if (result !== undefined) variables.local.set(row.as ?? 'result', result.text);
     const hasFailed = result?.isSuccess === false;
-    if (hasFailed && row.onError === undefined) return { error: result.text };
+    const isInCycle = context.request !== undefined && result?.text.endsWith(loopError);
+    if (hasFailed && (row.onError === undefined || isInCycle)) return { error: result.text };
     const effects = (hasFailed ? row.onError : undefined) ?? row;
     const error = yield* applyEffects(context, effects);
     if (error !== undefined) return { error };
