@@ -77,6 +77,11 @@ export function* runCommand(
     stderr,
   });
   const code = yield* take(child.exit);
+  if (stdout.text.length >= maxValueLength)
+    return {
+      isSuccess: false,
+      text: `the output exceeds Kubarium's limit of ${maxValueLength} characters`,
+    };
   const text = code === 0 ? stdout.text : stderr.text || stdout.text || `exit status ${code}`;
   return { isSuccess: code === 0, text: text.trimEnd() };
 }

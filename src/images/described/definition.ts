@@ -3,7 +3,13 @@ import { executable, normalizePath } from '../../host/index.ts';
 import { familiarName, parseReference } from '../../host/runtime/reference.ts';
 import type { ImageDefinition, TagDefinition } from '../define-image.ts';
 import { parseSystemSuffix } from '../system-suffix.ts';
-import { fieldsOf, type ImageDescription, type ImageFields, programLineOf } from './description.ts';
+import {
+  fieldsOf,
+  type ImageDescription,
+  type ImageFields,
+  programLineOf,
+  type TextMap,
+} from './description.ts';
 import { describedProgram, isCodeFile } from './program.ts';
 import { parseBytes, parseDuration } from './rows.ts';
 import { fillPlaceholders } from './variables.ts';
@@ -68,7 +74,10 @@ export function tagDefinitionOf(
   const files: Record<string, string> = { ...base.files };
   const programs = { ...base.programs };
   if (workingDir !== '/') files[`${normalizePath(workingDir)}/`] = '';
-  const hasMergedUsr = userLandContents(base.userLand ?? 'none').links?.['/bin'] !== undefined;
+  const userLand = userLandContents(base.userLand ?? 'none');
+  if (fields.user !== undefined)
+    Object.assign(files, missingAccounts(user, { ...userLand.files, ...files }));
+  const hasMergedUsr = userLand.links?.['/bin'] !== undefined;
   for (const name of fields.tools ?? [])
     for (const directory of hasMergedUsr ? ['/usr/bin'] : ['/bin', '/usr/bin'])
       files[`${directory}/${name}`] = executable(name);
@@ -97,6 +106,23 @@ export function tagDefinitionOf(
     files,
     programs,
   };
+}
+
+const addedAccountId = 1001;
+
+/** Returns the account files that need a line for the names in `user` or `user:group`. */
+function missingAccounts(owner: string, files: TextMap): TextMap {
+  const [user = '', group = user] = owner.split(':');
+  const changed: Record<string, string> = {};
+  for (const [path, name, rest] of [
+    ['/etc/passwd', user, `${addedAccountId}::/:/bin/sh`],
+    ['/etc/group', group, ''],
+  ] as const) {
+    const text = files[path] ?? '';
+    if (!/^(\d*|root)$/.test(name) && !`\n${text}`.includes(`\n${name}:`))
+      changed[path] = `${text}${name}:x:${addedAccountId}:${rest}\n`;
+  }
+  return changed;
 }
 
 const defaultMemoryBytes = 4_000_000;

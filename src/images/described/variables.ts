@@ -85,13 +85,28 @@ export class Variables {
   }
 }
 
+function decodePath(path: string): string {
+  try {
+    return decodeURI(path);
+  } catch {
+    return path;
+  }
+}
+
 export function requestVariables(
   request: HttpRequest,
   { local, remote }: Connection,
 ): Map<string, string> {
   const { method, path: url, headers, body } = request;
   const path = pathOf(request);
-  const values = { method, url, path, body, client: remote.ip, port: String(local.port) };
+  const values = {
+    method,
+    url,
+    path: decodePath(path),
+    body,
+    client: remote.ip,
+    port: String(local.port),
+  };
   const variables = new Map(Object.entries(values));
   const isForm = headers['content-type']?.includes('urlencoded') === true;
   for (const [name, value] of decodeForm(`${url.slice(path.length + 1)}&${isForm ? body : ''}`))

@@ -146,7 +146,7 @@ const imageFields: FieldReaders<ImageFields> = {
   files: mapOf(
     text,
     textThat(
-      (path) => /\w/.test(path) && path.length <= 200 && !/(^|\/)\.\.?$/.test(path),
+      (path) => /[^\s./]/.test(path) && path.length <= 200 && !/(^|\/)\.\.?$/.test(path),
       "a file's path",
     ),
   ),
