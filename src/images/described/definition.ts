@@ -58,6 +58,9 @@ export function definitionOf(
   };
 }
 
+export const programPathOf = (name: string, workingDir: string): string =>
+  normalizePath(name, name.includes('/') ? workingDir : '/usr/local/bin');
+
 export function tagDefinitionOf(
   description: ImageDescription,
   tag: string,
@@ -84,7 +87,7 @@ export function tagDefinitionOf(
   const line = programLineOf(fields);
   if (line !== undefined) {
     const [name = '', ...words] = line;
-    const path = normalizePath(name, name.includes('/') ? workingDir : '/usr/local/bin');
+    const path = programPathOf(name, workingDir);
     const program = describedProgram(description.image, tag, fields, line);
     programs[path] = program;
     files[path] = executable(program.name);

@@ -46,6 +46,12 @@ test.each([
     'image: a/b\nports: [${PORT}]',
     "2: invalid YAML: did not find expected ',' or ']'; put the text in quotes",
   ],
+  ['image: a/b\nports: []\npages: [{body: ok}]', '3: pages needs ports'],
+  [`${head}files: {/a: x, /a/b: y}`, '3: /a cannot be both'],
+  [`${head}files: {/etc: x}`, '3: /etc cannot be both'],
+  [`${head}workingDir: /etc/passwd`, '3: /etc/passwd cannot be both'],
+  [`${head}command: [./run.sh]\nfiles: {run.sh: x}`, '3: the rows and ports would replace'],
+  [`${head}base: nginx`, '2: ports would replace the server of nginx'],
   [`${head}pgaes: []`, '3: unknown field "pgaes"; did you mean "pages"?'],
   [`${head}constructor: 1`, '3: unknown field'],
   [`${head}ports: [81]`, '3: "ports" occurs twice'],
@@ -74,6 +80,7 @@ test.each([
 });
 
 test('a file past a limit is refused', () => {
+  expect(errorOf(`${head}tags: [${[...Array(101).keys()].join()}]`)).toContain('100 tags');
   expect(errorOf('#'.repeat(100_001))).toContain('100,000 characters');
   expect(errorOf(`${head}start:\n${'- log: a\n'.repeat(101)}`)).toContain('more than 100 rows');
   expect(

@@ -1,6 +1,7 @@
 /** The rules that an image description must follow. */
+import { normalizePath } from '../../host/index.ts';
 import { parseReference } from '../../host/runtime/reference.ts';
-import { findBaseDefinition } from '../../images/described/definition.ts';
+import { findBaseDefinition, programPathOf } from '../../images/described/definition.ts';
 import {
   type Effects,
   fieldsOf,
@@ -14,6 +15,7 @@ import {
 import { parseBytes, parseDuration } from '../../images/described/rows.ts';
 import { placeholder } from '../../images/described/variables.ts';
 import { imageDefinitions } from '../../images/index.ts';
+import { userLandContents } from '../../images/user-lands.ts';
 import { parseUrl } from '../../lib/web/url.ts';
 import {
   childrenOf,
@@ -30,6 +32,7 @@ import {
 } from '../../lib/yaml/shapes.ts';
 
 const maxRows = 100;
+const maxTags = 100;
 
 /** Text with placeholders can be checked only when the program runs. */
 const orVariable =
@@ -195,12 +198,35 @@ const readFields = recordOf<ImageDescription>({
   ...imageFields,
 });
 
+/** Returns a file that one of the paths needs as a directory. */
+function findFileAbove(paths: readonly string[], files: readonly string[]): string | undefined {
+  const known = new Set(files);
+  for (const path of paths)
+    for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
+      if (known.has(path.slice(0, end))) return path.slice(0, end);
+  return undefined;
+}
+
 /** Returns a field that does not fit the others, and why. */
 function conflictIn(fields: ImageFields): readonly [field: string, message: string] | undefined {
   const [name] = programLineOf(fields) ?? [];
-  if (fields.pages?.length && !(fields.ports ?? fields.httpsPorts))
+  if (fields.pages?.length && !fields.ports?.length && !fields.httpsPorts?.length)
     return ['pages', 'pages needs ports'];
   if (fields.stop && fields.sigterm) return ['sigterm', 'give either sigterm or stop'];
+  const base = findBaseDefinition(fields.base ?? 'alpine', imageDefinitions) ?? {};
+  const { workingDir = base.workingDir ?? '/', start, loop, pages, stop } = fields;
+  const paths = Object.keys(fields.files ?? {}).map(
+    (path) => normalizePath(path, workingDir) + (path.endsWith('/') ? '/' : ''),
+  );
+  const inBase = Object.keys({ ...userLandContents(base.userLand ?? 'none').files, ...base.files });
+  const clash =
+    findFileAbove([...paths, `${workingDir}/`], [...paths, ...inBase]) ??
+    findFileAbove(inBase, paths);
+  if (clash !== undefined)
+    return [
+      paths.length > 0 ? 'files' : 'workingDir',
+      `${clash} cannot be both a file and a directory`,
+    ];
   if (name === undefined) {
     const unused = (['program', 'flags', 'defaults', 'sigterm'] as const).find(
       (field) => Object.keys(fields[field] ?? {}).length > 0,
@@ -213,6 +239,16 @@ function conflictIn(fields: ImageFields): readonly [field: string, message: stri
     return [field, `${field} must start with a program's name, as in [node, app.js]`];
   if (/(^|\/)(ba|a)?sh$/.test(name))
     return [field, 'a shell runs no rows: name the program that it starts under program'];
+  if (paths.includes(programPathOf(name, workingDir)))
+    return [
+      field,
+      `the rows and ports would replace the file ${name}: name the program that it starts under program`,
+    ];
+  if (base.ports?.length && ![start, loop, pages, stop].some((list) => list?.length))
+    return [
+      'ports',
+      `ports would replace the server of ${fields.base}: leave it out, or add pages`,
+    ];
   return undefined;
 }
 
@@ -225,6 +261,7 @@ export function readDescription(place: LocatedNode): ImageDescription {
   const tags = Object.entries(common.tags ?? { latest: {} });
   if (tags.length === 0)
     fail(placeOf(place, 'tags'), 'tags is empty: leave it out to allow every tag');
+  if (tags.length > maxTags) fail(placeOf(place, 'tags'), `there are more than ${maxTags} tags`);
   for (const [name, own] of tags) {
     const conflict = conflictIn(fieldsOf(common, own));
     if (conflict === undefined) continue;
