@@ -220,6 +220,13 @@ function remove(process: Process, published: Published, targets: readonly Target
       status = failWith(process, describeAbsence(process, target));
       continue;
     }
+    if (!isStandIn && !isWildcard(target) && (target.reference?.tag ?? target.reference?.digest)) {
+      status = failWith(
+        process,
+        `a description covers all tags. To remove it, run: standin --remove ${familiarName(repository)}`,
+      );
+      continue;
+    }
     published.publish(isStandIn ? standInPrefix + name : descriptionPrefix + repository, undefined);
     process.print(
       `${isStandIn ? `stand-in for ${displayName(name)}` : `description of ${repository}`} removed\n`,
@@ -280,6 +287,12 @@ function create(
       process.print(`stand-in for ${displayName(name)} ${verb}${warning}\n`);
       if (typeof found !== 'string' && found.since !== undefined)
         notes.add(`Kubarium has ${familiarName(name)} itself. To use that, remove the stand-in.`);
+      if (reference && isWildcard(target) && classifyImage(machine, reference) === 'available') {
+        const image = familiarName(fullNameOf(reference));
+        notes.add(
+          `The registry has ${image}, so this does not apply to it. For that, use: standin --replace ${image}`,
+        );
+      }
       for (const effect of effects) notes.add(effect);
     }
   }
