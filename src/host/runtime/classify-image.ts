@@ -4,7 +4,7 @@ import { hasSwappedLetters, isTypoOf } from '../../lib/suggestions.ts';
 import type { Machine } from '../machine.ts';
 import { readHosts } from '../net/hosts-file.ts';
 import { findPublicImage, userRepositoryAt } from './distribution/hub.ts';
-import { officialImages, originsOf } from './known-images.ts';
+import { officialImages, originsOf, popularRepositories } from './known-images.ts';
 import { publishedOf } from './published.ts';
 import { type ImageReference, familiarName, fullNameOf, normalizeReference } from './reference.ts';
 import type { ImageRegistry } from './registry.ts';
@@ -70,8 +70,9 @@ function isNearBuiltIn(registry: ImageRegistry, reference: ImageReference): bool
     return true;
   const [origin = repository] = origins;
   if (tags.length > 0 || officialImages.has(familiarName(origin))) return false;
+  if (popularRepositories.includes(origin)) return false;
   const baseName = origin.replace(/.*\//, '');
-  return [...new Set(images.map((image) => image.repository))].some(
+  return [...new Set(images.map((image) => image.repository)), ...popularRepositories].some(
     (known) =>
       isMisspelling(origin, known) ||
       hasSwappedLetters(baseName, familiarName(known)) ||

@@ -19,6 +19,13 @@ export const officialImages: ReadonlySet<string> = new Set(
   wordpress xwiki yourls znc zookeeper`.split(/\s+/),
 );
 
+/** Well-known repositories of Docker Hub that are not official images. */
+export const popularRepositories: readonly string[] =
+  `envoyproxy/envoy fluent/fluent-bit fluent/fluentd gitea/gitea grafana/grafana hashicorp/consul hashicorp/vault
+  jenkins/jenkins minio/minio prom/alertmanager prom/node-exporter prom/prometheus`
+    .split(/\s+/)
+    .map((name) => `docker.io/${name}`);
+
 /** Whether a host is one of the registries that the simulated images come from. */
 export const isKnownRegistry = (host: string): boolean =>
   /^(docker\.io|registry\.k8s\.io|((k8s|asia|eu|us)\.)?gcr\.io|quay\.io|ghcr\.io|us-docker\.pkg\.dev)$/.test(
