@@ -17,10 +17,12 @@ export interface Lookup {
 }
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-const isShell = (name: string): boolean => /^(ba|a|z)?sh$/.test(baseName(name));
+const isShell = (name: string): boolean => /^(ba|a|da|z)?sh$/.test(baseName(name));
 const isOption = (word: string): boolean => word.startsWith('-');
 /** The commands whose names, as a first argument, more likely mean a subcommand of the application. */
 const subcommands = /^(install|sync|watch|test|route|mount|diff|top|split|expand|httpd)$/;
+/** The programs that run if the manifest names them, although the stand-in has no such file. */
+const simulatedTools = /^(tini|dumb-init|kubectl|dig)$/;
 
 /** Returns the path of a command that the container has. */
 function locate({ run, cwd, path = defaultPath }: Lookup, name: string): string | undefined {
@@ -44,6 +46,8 @@ function standIn({ run }: Lookup, name: string, args: readonly string[]): Execut
 /** Returns the command that a missing wrapper, such as an entry point script, would start. */
 function wrappedCommand([name = '', ...rest]: readonly string[]): readonly string[] {
   if (/^(gosu|su-exec)$/.test(baseName(name))) return rest.slice(1);
+  if (/^(su|runuser)$/.test(baseName(name)) && rest.includes('-c'))
+    return ['sh', '-c', rest[rest.indexOf('-c') + 1] ?? ''];
   if (!/entry-?point|^wait-for/.test(baseName(name))) return [];
   return rest.slice(rest.indexOf('--') + 1);
 }
@@ -55,12 +59,12 @@ function replaceMissing(lookup: Lookup, words: readonly string[]): Executable | 
   if (/^$|^-|[\s=]/.test(name)) return undefined;
   if (name.includes('/') && !mayBeProgram(run, normalizePath(name, cwd))) return undefined;
   const base = baseName(name);
-  const init = /^(tini|dumb-init)$/.test(base) ? run.machine.programs.get(base) : undefined;
+  const tool = simulatedTools.test(base) ? run.machine.programs.get(base) : undefined;
   // The real image may keep a common command in another directory.
   const common = /^((\/usr(\/local)?)?\/s?bin\/|\/busybox\/)[^/]+$/.test(name)
     ? (run.programs[`/usr/bin/${base}`] ?? run.programs[`/bin/${base}`])
     : undefined;
-  const program = init ?? common;
+  const program = tool ?? common ?? (base === 'dash' ? run.programs['/bin/sh'] : undefined);
   if (program !== undefined) return replaceScript(lookup, words) ?? { program, args: words };
   const wrapped = wrappedCommand(words);
   const found = isCommand(lookup, wrapped) ? findInStandIn(lookup, wrapped) : '';
