@@ -208,11 +208,17 @@ function findFileAbove(paths: readonly string[], files: readonly string[]): stri
 }
 
 /** Returns a field that does not fit the others, and why. */
-function conflictIn(fields: ImageFields): readonly [field: string, message: string] | undefined {
+function conflictIn(
+  common: ImageFields,
+  own: ImageFields,
+): readonly [field: string, message: string] | undefined {
+  const fields = fieldsOf(common, own);
   const [name] = programLineOf(fields) ?? [];
   if (fields.pages?.length && !fields.ports?.length && !fields.httpsPorts?.length)
     return ['pages', 'pages needs ports'];
-  if (fields.stop && fields.sigterm) return ['sigterm', 'give either sigterm or stop'];
+  // A tag's `stop` may take the place of the common `sigterm`.
+  if (fields.stop && (own.stop ? own : fields).sigterm)
+    return ['sigterm', 'give either sigterm or stop'];
   const base = findBaseDefinition(fields.base ?? 'alpine', imageDefinitions) ?? {};
   const { workingDir = base.workingDir ?? '/', start, loop, pages, stop } = fields;
   const paths = Object.keys(fields.files ?? {}).map(
@@ -263,7 +269,7 @@ export function readDescription(place: LocatedNode): ImageDescription {
     fail(placeOf(place, 'tags'), 'tags is empty: leave it out to allow every tag');
   if (tags.length > maxTags) fail(placeOf(place, 'tags'), `there are more than ${maxTags} tags`);
   for (const [name, own] of tags) {
-    const conflict = conflictIn(fieldsOf(common, own));
+    const conflict = conflictIn(common, own);
     if (conflict === undefined) continue;
     const [field, message] = conflict;
     fail(placeOf(field in own ? placeOf(placeOf(place, 'tags'), name) : place, field), message);
