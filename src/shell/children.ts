@@ -172,7 +172,6 @@ export function* runExternal(
   shell: Interpreter,
   { words, assignments = {}, streams }: Pick<Invocation, 'words' | 'streams'> & Partial<Invocation>,
 ): Coroutine<number> {
-  const name = words[0] as string;
   const found = findCommand(shell.process, shell.state, words);
   if (typeof found === 'string') return reportLookupError(shell, words, found, streams);
   const { tty, stdout } = shell.process;
@@ -219,6 +218,7 @@ function reportLookupError(
   error: string,
   { stderr }: Streams,
 ): number {
+  const [name = ''] = words;
   noteOutsideClone(shell.process, words);
   const isUnknown = error === 'not found' && shell.isBash && !name.includes('/');
   shell.printError(`${name}: ${isUnknown ? 'command not found' : error}`, stderr);
