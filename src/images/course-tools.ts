@@ -19,34 +19,6 @@ import { showNote } from '../host/not-simulated.ts';
 import { formatNote } from '../lib/notes/format.ts';
 
 const MB = 1_000_000;
-const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
-const hostname = ({ env }: Process): string => env['HOSTNAME'] ?? '';
-
-/** The real image runs `npm start`, which passes signals on to Node.js. */
-const simpleServer: Program = {
-  name: 'node',
-  onSigterm: { exitCode: 0 },
-  earlierOnSigterm: 'default',
-  start: (process) => {
-    serveHttp(process, 8080, () =>
-      httpResponse(200, `Hello world from ${hostname(process)} and version 2.0\n`, plain),
-    );
-    return {};
-  },
-};
-
-const simpleapp = defineImage({
-  repository: 'dgkanatsios/simpleapp',
-  command: ['node', 'server.js'],
-  sizeBytes: 28 * MB,
-  layers: 6,
-  ports: [8080],
-  userLand: 'alpine',
-  memoryBytes: 25 * MB,
-  cpu: cpuCosts.nodeJs,
-  programs: { '/usr/local/bin/node': simpleServer },
-  tags: tagged('latest'),
-});
 
 /** Applies the variable HTTP_PORT to the configuration first, as the image's entry point does. */
 const withHttpPort = (nginx: Program): Program => ({
@@ -240,4 +212,4 @@ const kubectls = [
   }),
 );
 
-export const courseTools = [simpleapp, ...multitools, tomcat, nodeImage, ...kubectls];
+export const courseTools = [...multitools, tomcat, nodeImage, ...kubectls];

@@ -1,32 +1,9 @@
-/** "Connect a frontend to a backend": a greeter, and an nginx that passes requests on to it. */
-import type { Program } from '../host/index.ts';
-import { httpResponse } from '../host/net/http.ts';
+/** The frontend of "Connect a frontend to a backend": an nginx that passes requests on. */
 import { defineImage } from './define-image.ts';
-import { serveHttp } from './http-server.ts';
 import { nginxProgram } from './nginx/program.ts';
 import { logLinks } from './nginx/log-files.ts';
 
 const MB = 1_000_000;
-
-const greeter: Program = {
-  name: 'hello',
-  onSigterm: 'go',
-  earlierOnSigterm: 'default',
-  start: (process) => {
-    const json = { 'Content-Type': 'application/json' };
-    serveHttp(process, 80, () => httpResponse(200, '{"message":"Hello"}\n', json));
-    return {};
-  },
-};
-
-export const helloBackend = defineImage({
-  repository: 'gcr.io/google-samples/hello-go-gke',
-  entrypoint: ['/usr/src/app/hello'],
-  sizeBytes: 4.9 * MB,
-  ports: [80],
-  programs: { '/usr/src/app/hello': greeter },
-  tags: { '1.0': {} },
-});
 
 export const helloFrontend = defineImage({
   repository: 'gcr.io/google-samples/hello-frontend',

@@ -25,8 +25,7 @@ import {
 } from './busybox.ts';
 import { type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
 import { guestbookFrontend, oldFrontend, olderFrontend } from './guestbook.ts';
-import { helloBackend, helloFrontend } from './hello-tiers.ts';
-import { hellok8s } from './hellok8s.ts';
+import { helloFrontend } from './hello-tiers.ts';
 import { helloKubernetes, nginxHello, unprivilegedNginxHello, webappColor } from './hello-pages.ts';
 import { helloDocker } from './hello-docker.ts';
 import { helloWorld } from './hello-world.ts';
@@ -56,10 +55,8 @@ import {
   httpEcho,
   kubernetesBootcamp,
   updatedBootcamp,
-  nodeHello,
 } from './sample-apps.ts';
 import { kuardImage } from './kuard/index.ts';
-import { kubiaServers } from './book-servers.ts';
 import { cassandra, cassandraSample } from './databases/cassandra.ts';
 import { stressImages } from './stress/images.ts';
 import { crash, sick, slowStart } from './teaching.ts';
@@ -70,7 +67,7 @@ import { crioArtifact } from './artifact.ts';
 import { shop } from './shop/image.ts';
 import { courseImages } from './courses/index.ts';
 import { definitionOf } from './described/definition.ts';
-import { sampleImages } from './samples/index.ts';
+import { sampleDefinitions } from './samples/index.ts';
 
 export { type Component, componentImage } from './component-image.ts';
 export { defineImage, type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
@@ -105,9 +102,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   guestbookLeader,
   oldFrontend,
   olderFrontend,
-  helloBackend,
   helloFrontend,
-  hellok8s,
   mongo,
   mysqlImage,
   mariadb,
@@ -135,13 +130,11 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   ...courseServers,
   ...podinfoImages,
   ...courseTools,
-  ...kubiaServers,
   nginxHello,
   unprivilegedNginxHello,
   webappColor,
   helloKubernetes,
   kuardImage,
-  nodeHello,
   kubernetesBootcamp,
   updatedBootcamp,
   hpaExampleImage,
@@ -182,7 +175,7 @@ const cache = new WeakMap<ImagePrograms, Record<'first' | 'later', Image[]>>();
 function buildImages(shared: ImagePrograms): Record<'first' | 'later', Image[]> {
   const current: readonly ImageDefinition[] = [
     ...imageDefinitions,
-    ...sampleImages.map((one) => definitionOf(one, imageDefinitions)),
+    ...sampleDefinitions(imageDefinitions),
     ...courseImages.map((one) => ({
       ...definitionOf(one, imageDefinitions),
       since: 'courseImages' as const,

@@ -17,22 +17,6 @@ const MB = 1_000_000;
 const hostname = (process: Process): string => process.env['HOSTNAME'] ?? 'localhost';
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 
-/** Creates a program that prints `hello` and then serves `page` on a port. */
-const server = (
-  name: string,
-  port: number,
-  page: (process: Process, request: HttpRequest) => string,
-  hello = '',
-): Program => ({
-  name,
-  onSigterm: 'default',
-  start: (process) => {
-    if (hello !== '') process.print(hello);
-    serveHttp(process, port, (request) => httpResponse(200, page(process, request), plain));
-    return {};
-  },
-});
-
 const helloApp = (version: string): Program => ({
   name: 'hello-app',
   onSigterm: 'go',
@@ -69,18 +53,6 @@ export const helloAppNew = defineImage({
   sizeBytes: 11.6 * MB,
   ports: [8080],
   tags: helloTags,
-});
-
-export const nodeHello = defineImage({
-  repository: 'gcr.io/google-samples/node-hello',
-  entrypoint: ['node', 'server.js'],
-  sizeBytes: 230 * MB,
-  cpu: cpuCosts.nodeJs,
-  ports: [8080],
-  userLand: 'debian-ps',
-  tags: {
-    '1.0': { programs: { '/usr/local/bin/node': server('node', 8080, () => 'Hello Kubernetes!') } },
-  },
 });
 
 /** Formats the current time as JavaScript's `toISOString` does. */

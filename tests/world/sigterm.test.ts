@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { addons } from '../../src/addons/index.ts';
 import { imageDefinitions, imagesOf } from '../../src/images/index.ts';
+import { sampleDefinitions } from '../../src/images/samples/index.ts';
 import { currentRevision, revisions } from '../../src/lib/corrections.ts';
 import { ConsoleWorld } from '../parity/worlds.ts';
 
@@ -184,7 +185,11 @@ test('every image with ports and every add-on states its reaction to SIGTERM, an
     subjects.flatMap((args) => args.split(/[ :]/)),
   );
   const programs = addonPrograms.flatMap(([, names]) => names);
-  for (const definition of [...imageDefinitions, ...addonImages]) {
+  for (const definition of [
+    ...imageDefinitions,
+    ...sampleDefinitions(imageDefinitions),
+    ...addonImages,
+  ]) {
     const { repository } = definition;
     const isAddon = addonImages.includes(definition) && !runsToCompletion.test(repository);
     const tags = { ...definition.tags, ...definition.laterTags?.() };
