@@ -1,3 +1,4 @@
+import type { Correction } from '../lib/corrections.ts';
 import type { CoroutineRequest, Coroutine } from '../kernel/index.ts';
 import type { Source } from './inbox.ts';
 import type { Process } from './process.ts';
@@ -71,6 +72,8 @@ export interface Program {
   readonly onSigterm?: SigtermAction;
   /** Replaces `onSigterm` in histories without the correction `sigtermActions`. */
   readonly earlierOnSigterm?: SigtermAction;
+  /** The correction that added it to its image. The containers of an earlier history lack it. */
+  readonly since?: Correction;
   readonly main?: (process: Process) => Coroutine<number>;
   readonly start?: (process: Process) => Daemon;
   /**

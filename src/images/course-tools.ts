@@ -9,18 +9,21 @@ import {
   minors,
   releases,
 } from '../lib/kubernetes/releases.ts';
+import { multitoolVariables } from './settings.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { aliasTags, tagged, tagsMatching, alpineVariant } from './releases.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { nginxProgram } from './nginx/program.ts';
 import { logLinks } from './nginx/log-files.ts';
 import { cpuCosts } from './cpu-costs.ts';
-import { showNote } from '../host/not-simulated.ts';
+import { reportNotSimulated, showNote } from '../host/not-simulated.ts';
 import { formatNote } from '../lib/notes/format.ts';
 
 const MB = 1_000_000;
 
-/** Applies the variable HTTP_PORT to the configuration first, as the image's entry point does. */
+const multitoolPage = '/usr/share/nginx/html/index.html';
+
+/** Applies HTTP_PORT and adds the Pod's name to the page first, as the image's entry point does. */
 const withHttpPort = (nginx: Program): Program => ({
   ...nginx,
   start: (process) => {
@@ -28,6 +31,11 @@ const withHttpPort = (nginx: Program): Program => ({
     const text = process.files.read(path) ?? '';
     if (port !== undefined)
       process.files.write(path, text.replace('listen 80;', `listen ${port};`));
+    reportNotSimulated(process, multitoolVariables, Object.entries(process.env));
+    const page = process.files.read(multitoolPage);
+    const details = [process.env['HOSTNAME'], process.net.ip, `HTTP: ${port ?? 80}`].join(' - ');
+    if (page?.endsWith('MultiTool (with NGINX)\n'))
+      process.files.write(multitoolPage, `${page.trimEnd()} - ${details}\n`);
     return nginx.start?.(process) ?? {};
   },
 });
@@ -45,7 +53,7 @@ const multitools = ['praqma/network-multitool', 'wbitt/network-multitool'].map((
     files: {
       '/etc/nginx/nginx.conf':
         'events {\n}\n\nhttp {\n    server {\n        listen 80;\n        root /usr/share/nginx/html;\n    }\n}\n',
-      '/usr/share/nginx/html/index.html': `${repository.split('/')[0] === 'praqma' ? 'Praqma' : 'WBITT'} Network MultiTool (with NGINX)\n`,
+      [multitoolPage]: `${repository.split('/')[0] === 'praqma' ? 'Praqma' : 'WBITT'} Network MultiTool (with NGINX)\n`,
     },
     links: logLinks,
     programs: { '/usr/sbin/nginx': withHttpPort(nginxProgram('1.24.0', false)) },

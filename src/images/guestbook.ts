@@ -13,6 +13,8 @@ import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { decodeForm } from '../lib/web/html-form.ts';
 import { debianApacheImage, startDebianApache } from './apache/debian.ts';
+import { hasCorrection } from '../lib/corrections.ts';
+import { missingPage } from './described/missing-page.ts';
 import { defineImage } from './define-image.ts';
 import { escapeHtml, pathOf, queryOf, sendResponse } from './http-server.ts';
 import { commonLogTime } from './log-times.ts';
@@ -47,6 +49,15 @@ interface QueuedRequest {
   readonly connection: Connection;
 }
 
+/** With `GET_HOSTS_FROM=env`, the addresses come from the Services' variables instead of DNS. */
+function hostsOf({ env, machine }: Process, tiers: RedisServices): RedisServices {
+  if (env['GET_HOSTS_FROM'] !== 'env' || !hasCorrection(machine.revision, 'samplePages'))
+    return tiers;
+  const hostOf = (service: string): string =>
+    env[`${service.toUpperCase().replace('-', '_')}_SERVICE_HOST`] ?? '';
+  return { leader: hostOf(tiers.leader), follower: hostOf(tiers.follower) };
+}
+
 const frontend = (tiers: RedisServices): Program => ({
   name: 'apache2',
   onSigterm: 'handler',
@@ -62,7 +73,7 @@ const frontend = (tiers: RedisServices): Program => ({
     );
     if (!process.isRunning) return daemon;
     process.machine.spawn({
-      program: worker(process, tiers, visits),
+      program: worker(process, hostsOf(process, tiers), visits),
       args: ['apache2', '-DFOREGROUND'],
       parent: process,
       user: 'www-data',
@@ -106,6 +117,7 @@ function* handleRequest(
     const lines = messages.split(',').filter((message) => message !== '');
     return httpResponse(200, page(lines.map(escapeHtml).join('<br>')), html);
   }
+  if (path === '/controllers.js') return missingPage(process, 'gb-frontend', path);
   if (path !== '/guestbook.php') return httpResponse(404, '404 Not Found\n', html);
   const json = { ...html, 'Content-Type': 'application/json' };
   const command = queryOf(request, 'cmd');

@@ -3,8 +3,10 @@
  * rollouts. They show the same details and read the same variables as the originals, but the pages
  * are new.
  */
-import type { Process, Program } from '../host/index.ts';
+import { normalizePath, type Process, type Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
+import { hasCorrection } from '../lib/corrections.ts';
+import { missingPage } from './described/missing-page.ts';
 import { defineImage } from './define-image.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { nginxEntrypoint, nginxProgram } from './nginx/program.ts';
@@ -149,9 +151,13 @@ const coloured = (defaultColor: string): Program => ({
     process.print(` * Running on http://0.0.0.0:8080/ (Press CTRL+C to quit)\n`);
     const colors = { background: colour, ink: name === 'yellow' ? '#333' : '#f4f4f4' };
     const page = pageOf('Hello from Flask', `Hello from ${hostname(process)}!`, [], colors);
-    serveHttp(process, 8080, (request) =>
-      httpResponse(200, pathOf(request) === '/color' ? name : page, html),
-    );
+    serveHttp(process, 8080, (request) => {
+      const path = pathOf(request);
+      if (path === '/color') return httpResponse(200, name, html);
+      return path !== '/' && hasCorrection(process.machine.revision, 'samplePages')
+        ? missingPage(process, 'kodekloud/webapp-color', path)
+        : httpResponse(200, page, html);
+    });
     return {};
   },
 });
@@ -191,7 +197,19 @@ const helloProgram = (version: string): Program => ({
     const colors = { background: '#326ce5', ink: '#fff' };
     const page = pageOf('Hello Kubernetes!', message, details, colors);
     process.print(`Listening on: http://${pod}:${port}\n`);
-    serveHttp(process, port, () => httpResponse(200, page, { 'X-Powered-By': 'Express', ...html }));
+    const prefix = version.startsWith('1.10') ? (env['HANDLER_PATH_PREFIX'] ?? '') : '';
+    const headers = { 'X-Powered-By': 'Express', ...html };
+    serveHttp(process, port, (request) => {
+      const path = pathOf(request);
+      if (
+        normalizePath(path) === normalizePath(`/${prefix}`) ||
+        !hasCorrection(process.machine.revision, 'samplePages')
+      )
+        return httpResponse(200, page, headers);
+      return /\.(css|png)$/.test(path)
+        ? missingPage(process, 'paulbouwer/hello-kubernetes', path)
+        : httpResponse(404, `<pre>${escaped(`Cannot ${request.method} ${path}`)}</pre>\n`, headers);
+    });
     return {};
   },
 });

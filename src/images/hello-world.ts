@@ -1,7 +1,8 @@
-import type { Program } from '../host/index.ts';
+import { normalizePath, type Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 import { defineImage } from './define-image.ts';
-import { serveHttp } from './http-server.ts';
+import { pathOf, serveHttp } from './http-server.ts';
 
 /** A minimal tutorial page: busybox's httpd under a shell that handles signals. */
 const helloPage: Program = {
@@ -9,10 +10,15 @@ const helloPage: Program = {
   onSigterm: { exitCode: 0 },
   start: (process) => {
     process.print('httpd started\n');
-    serveHttp(process, Number(process.env['PORT'] ?? '8000'), (_, { remote }) => {
-      process.printError(`[::ffff:${remote.ip}]:${remote.port}: response:200\n`);
-      const page = process.files.read('/www/index.html') ?? '';
-      return httpResponse(200, page, {
+    serveHttp(process, Number(process.env['PORT'] ?? '8000'), (request, { remote }) => {
+      const path = `/www${normalizePath(pathOf(request))}`;
+      const read = (file: string): string | undefined => process.files.read(normalizePath(file));
+      const page = hasCorrection(process.machine.revision, 'samplePages')
+        ? (read(`${path}/index.html`) ?? read(path))
+        : (read('/www/index.html') ?? '');
+      const status = page === undefined ? 404 : 200;
+      process.printError(`[::ffff:${remote.ip}]:${remote.port}: response:${status}\n`);
+      return httpResponse(status, page ?? '<H1>404 Not Found</H1>\n', {
         'Content-Type': 'text/html',
       });
     });

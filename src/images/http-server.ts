@@ -113,5 +113,14 @@ function unescapeQuery(text: string): string {
 export const canonicalHeaderName = (name: string): string =>
   name.replaceAll(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());
 
+/** Returns a request's headers as Go's `http.Header` has them, in sorted order. */
+export const goHeadersOf = ({ headers }: HttpRequest): Record<string, readonly string[]> =>
+  Object.fromEntries(
+    Object.keys(headers)
+      .filter((name) => name !== 'host')
+      .toSorted()
+      .map((name) => [canonicalHeaderName(name), [headers[name] ?? '']]),
+  );
+
 export const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');

@@ -1,6 +1,8 @@
 /** The echo server of minikube's tutorial. It answers with the request that it received. */
 import type { Program } from '../host/index.ts';
 import { httpResponse } from '../host/net/http.ts';
+import { reportNotSimulated } from '../host/not-simulated.ts';
+import { echoServerVariables } from './settings.ts';
 import { defineImage } from './define-image.ts';
 import { canonicalHeaderName, serveHttp } from './http-server.ts';
 
@@ -9,6 +11,7 @@ const program: Program = {
   onSigterm: 'go',
   earlierOnSigterm: { exitCode: 2, signals: ['SIGTERM'] },
   start: (process) => {
+    reportNotSimulated(process, echoServerVariables, Object.entries(process.env));
     const port = process.env['PORT'] || '8080';
     process.print(`Echo server listening on port ${port}.\n`);
     serveHttp(process, `:${port}`, ({ method, path, headers, body = '' }, { remote }) => {

@@ -3,13 +3,19 @@ import { type Connection, Inbox, type Process, type Program, take } from '../hos
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { resolve } from '../host/net/resolver.ts';
 import type { Coroutine } from '../kernel/index.ts';
+import { hasCorrection } from '../lib/corrections.ts';
+import { sendTo } from './described/calls.ts';
 import { defineImage } from './define-image.ts';
-import { sendResponse, serveHttp } from './http-server.ts';
+import { pathOf, sendResponse, serveHttp } from './http-server.ts';
 import { connectSql } from './databases/sql/wire.ts';
 import { cpuCosts } from './cpu-costs.ts';
 
 /** Handles a request. A string is the uncaught exception with which Node.js exits. */
-type Handler = (process: Process, earlier: readonly number[]) => Coroutine<HttpResponse | string>;
+type Handler = (
+  process: Process,
+  earlier: readonly number[],
+  request: HttpRequest,
+) => Coroutine<HttpResponse | string>;
 
 const plain = (status: number, body: string): HttpResponse =>
   httpResponse(status, body, { 'Content-Type': 'text/plain' });
@@ -26,7 +32,7 @@ const server = (port: number, answer: Handler): Program => ({
     if (!serveHttp(process, port, (request, connection) => void visits.push([connection, request])))
       return 1;
     process.print(
-      answer === hello
+      answer === hello || answer === callAmbassador
         ? `Magic happens on port ${port}\n`
         : `Server running at http://0.0.0.0:${port}/\n`,
     );
@@ -34,13 +40,14 @@ const server = (port: number, answer: Handler): Program => ({
     let earlier: number[] = [];
     for (;;) {
       const visit = yield* take(visits);
-      const response = yield* answer(process, earlier);
+      if (visit === undefined) return 0;
+      const response = yield* answer(process, earlier, visit[1]);
       if (typeof response === 'string') {
         process.printError(`${response}\n`);
         return 1;
       }
       if (response.status === 200) earlier = [...earlier, process.site.now].slice(-maxCalls);
-      if (visit?.[0].isOpen) sendResponse(...visit, response);
+      if (visit[0].isOpen) sendResponse(...visit, response);
     }
   },
 });
@@ -63,6 +70,13 @@ const readConfig: Handler = function* ({ files }) {
   }
   if (!config) return "TypeError: Cannot read property 'host' of undefined";
   return plain(200, `Database URL: ${config['host']}:${config['port']}/${config['dbName']}\n`);
+};
+
+const callAmbassador: Handler = function* (process, earlier, request) {
+  if (pathOf(request) !== '/test' || !hasCorrection(process.machine.revision, 'samplePages'))
+    return yield* hello(process, earlier, request);
+  const response = yield* sendTo(process, 'http://localhost:8081/test', request);
+  return typeof response === 'string' ? plain(500, `Error: ${response}\n`) : response;
 };
 
 const limitRate: Handler = function* ({ site }, earlier) {
@@ -130,7 +144,7 @@ const courseImage = (
 export const courseServers = [
   courseImage('nodejs-hello-world', 3000, hello),
   courseImage('nodejs-read-config', 8080, readConfig),
-  courseImage('nodejs-business-app', 8080, hello),
+  courseImage('nodejs-business-app', 8080, callAmbassador),
   courseImage('nodejs-ambassador', 8081, limitRate),
   courseImage('web-app', 3000, checkDatabase, ['1.0.0', '1.0.1']),
 ];

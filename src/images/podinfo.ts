@@ -1,13 +1,24 @@
 /** podinfo, the sample application of many guides to Helm and Flux. */
-import type { Program } from '../host/index.ts';
-import { httpResponse } from '../host/net/http.ts';
+import { type Connection, type Process, type Program, sleep } from '../host/index.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  httpRequest,
+  httpResponse,
+} from '../host/net/http.ts';
 import { formatTime } from '../kernel/calendar.ts';
 import { hasCorrection } from '../lib/corrections.ts';
+import { reportNotSimulated } from '../host/not-simulated.ts';
+import { TaskGroup } from '../host/task-group.ts';
+import type { Coroutine } from '../kernel/index.ts';
+import { formatNote } from '../lib/notes/format.ts';
+import { sendTo } from './described/calls.ts';
+import { missingPage } from './described/missing-page.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
-import { pathOf, serveHttp } from './http-server.ts';
+import { goHeadersOf, pathOf, sendResponse, serveHttp } from './http-server.ts';
 import { readGoFlags } from './options.ts';
 import { releaseTags, tagged } from './releases.ts';
-import { podinfoFlags } from './settings.ts';
+import { podinfoFlags, podinfoVariables } from './settings.ts';
 
 const plain = { 'Content-Type': 'text/plain; charset=utf-8' };
 const json = {
@@ -18,6 +29,37 @@ const json = {
 /** The time for which podinfo keeps serving after SIGTERM, while its probes fail. */
 const drainMs = 3_000;
 
+const jsonResponse = (status: number, value: unknown): HttpResponse =>
+  httpResponse(status, JSON.stringify(value, undefined, 2), json);
+
+/** The other paths of the real server. */
+const documentedPaths =
+  /^\/(api\/echo|cache|chunked|configs|debug|delay|echo|headers|metrics|panic|readyz|status|store|swagger|token|ws)\b/;
+
+/** Answers the paths that echo a request or cause a fault. Returns undefined for any other. */
+function* testPage(
+  process: Process,
+  request: HttpRequest,
+  state: { isDisabled: boolean },
+): Coroutine<HttpResponse | undefined> {
+  const path = pathOf(request);
+  const number = Number(path.split('/')[2]);
+  if (path === '/headers') return jsonResponse(200, goHeadersOf(request));
+  if (/^(\/api)?\/echo$/.test(path)) return httpResponse(202, request.body, plain);
+  if (/^\/status\/[2-5]\d\d$/.test(path)) return jsonResponse(number, { status: number });
+  if (/^\/delay\/\d{1,4}$/.test(path)) {
+    yield* sleep(number * 1000);
+    return jsonResponse(200, { delay: number });
+  }
+  if (/^\/readyz\/(en|dis)able$/.test(path)) {
+    if (request.method !== 'POST') return httpResponse(405, '');
+    state.isDisabled = path.endsWith('disable');
+    return httpResponse(202, '');
+  }
+  if (path === '/panic') process.end(255);
+  return undefined;
+}
+
 /** Serves information about itself as JSON. */
 const podinfoServer = (version: string): Program => ({
   name: 'podinfo',
@@ -26,6 +68,7 @@ const podinfoServer = (version: string): Program => ({
     const { env } = process;
     const options = readGoFlags(process, podinfoFlags);
     if (options === undefined) return {};
+    reportNotSimulated(process, podinfoVariables, Object.entries(env));
     const port = options.value('port') ?? '9898';
     const message =
       options.value('ui-message') ??
@@ -58,15 +101,27 @@ const podinfoServer = (version: string): Program => ({
         `"msg":"Starting podinfo","version":"${version}","revision":"unknown","port":"${port}"}\n`,
     );
     let isStopping = false;
+    const state = { isDisabled: false };
+    const tasks = new TaskGroup(process);
+    function* serveOther(request: HttpRequest, connection: Connection): Coroutine {
+      const page = hasCorrection(process.machine.revision, 'samplePages')
+        ? yield* testPage(process, request, state)
+        : undefined;
+      if (process.isRunning)
+        sendResponse(connection, request, page ?? missingPage(process, 'podinfo', pathOf(request)));
+    }
     serveHttp(
       process,
       `${options.value('host') ?? env['PODINFO_HOST'] ?? ''}:${port}`,
-      (request) => {
-        const page = pages[pathOf(request)];
-        if (isStopping && page === isReady) return httpResponse(503, '');
-        return page === undefined
-          ? httpResponse(404, '404 page not found\n', plain)
-          : httpResponse(200, JSON.stringify(page, undefined, 2), json);
+      (request, connection) => {
+        const path = pathOf(request);
+        const page = pages[path];
+        if ((isStopping && page === isReady) || (state.isDisabled && path === '/readyz'))
+          return httpResponse(503, '');
+        if (page !== undefined) return jsonResponse(200, page);
+        if (!documentedPaths.test(path)) return httpResponse(404, '404 page not found\n', plain);
+        tasks.start(serveOther(request, connection));
+        return undefined;
       },
     );
     return {
@@ -82,8 +137,33 @@ const podinfoServer = (version: string): Program => ({
   },
 });
 
+/** The client that the probes of podinfo's own manifests run. */
+const podcli: Program = {
+  name: 'podcli',
+  since: 'samplePages',
+  *main(process) {
+    const [, scheme, address] =
+      /^check (http|tcp) (?:http:\/\/)?([^\s-]\S*)$/.exec(process.args.slice(1).join(' ')) ?? [];
+    if (address === undefined || address.startsWith('https:')) {
+      const what = 'podcli, except for "check http ADDRESS" and "check tcp ADDRESS",';
+      process.printError(`${formatNote('notSimulated', { what })}\n`);
+      return 1;
+    }
+    const response = yield* sendTo(process, `${scheme}://${address}`, httpRequest('GET', '/', {}));
+    const isSuccess = typeof response !== 'string' && response.status < 400;
+    const result =
+      typeof response === 'string'
+        ? { error: response }
+        : scheme === 'http' && { 'status code': response.status };
+    process.writeError(
+      `check ${isSuccess ? 'succeed' : 'failed'}\t${JSON.stringify({ address, ...result })}\n`,
+    );
+    return isSuccess ? 0 : 1;
+  },
+};
+
 const release = (version: string): TagDefinition => ({
-  programs: { '/home/app/podinfo': podinfoServer(version) },
+  programs: { '/home/app/podinfo': podinfoServer(version), '/usr/local/bin/podcli': podcli },
 });
 
 const lastPatches = {

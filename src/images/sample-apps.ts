@@ -3,10 +3,12 @@ import type { ConnectionHandler, Process, Program, SigtermAction } from '../host
 import { type HttpRequest, httpResponse } from '../host/net/http.ts';
 import { errnoMessage, errnoNumber } from '../host/errno.ts';
 import { formatMicroTime } from '../kernel/calendar.ts';
+import { reportNotSimulated } from '../host/not-simulated.ts';
+import { hasCorrection } from '../lib/corrections.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
 import { listenOrExit, pathOf, serveHttp } from './http-server.ts';
 import { readGoFlags } from './options.ts';
-import { httpEchoFlags } from './settings.ts';
+import { fluentdVariables, httpEchoFlags } from './settings.ts';
 import { debianApacheImage, startDebianApache } from './apache/debian.ts';
 import { slashTime } from './log-times.ts';
 import { answerHealthCheck } from '../host/net/grpc.ts';
@@ -206,6 +208,18 @@ const echoServer: Program = {
   },
 };
 
+const podVariables = {
+  'node name': 'NODE_NAME',
+  'pod name': 'POD_NAME',
+  'pod namespace': 'POD_NAMESPACE',
+  'pod IP': 'POD_IP',
+};
+
+const podInformation = ({ env }: Process): readonly string[] =>
+  env['POD_NAME'] === undefined
+    ? ['\t-no pod information available-']
+    : Object.entries(podVariables).map(([label, name]) => `\t${label}:\t${env[name] ?? 'N/A'}`);
+
 function echoPage(process: Process, request: HttpRequest, client: string): string {
   const [path = '/', query = ''] = request.path.split('?');
   const host = request.headers['host'] ?? '';
@@ -218,7 +232,7 @@ function echoPage(process: Process, request: HttpRequest, client: string): strin
     `Hostname: ${hostname(process)}`,
     '',
     'Pod Information:',
-    '\t-no pod information available-',
+    ...podInformation(process),
     '',
     'Server values:',
     '\tserver_version=nginx: 1.13.3 - lua: 10008',
@@ -266,8 +280,13 @@ const hpaExample: Program = {
   name: 'apache2',
   onSigterm: 'handler',
   start: (process) => {
-    const response = httpResponse(200, 'OK!', { 'Content-Type': 'text/html' });
-    return startDebianApache(process, '2.4.10 (Debian) PHP/5.6.14', () => response);
+    const html = { 'Content-Type': 'text/html' };
+    const checksPath = hasCorrection(process.machine.revision, 'samplePages');
+    return startDebianApache(process, '2.4.10 (Debian) PHP/5.6.14', (request) =>
+      checksPath && !/^\/+($|index\.php(\/|$))/.test(pathOf(request))
+        ? httpResponse(404, '404 Not Found\n', html)
+        : httpResponse(200, 'OK!', html),
+    );
   },
 };
 
@@ -337,6 +356,8 @@ const fluentd: Program = {
     note('[info]: starting fluentd-1.5.1 pid=1 ruby="2.3.3"');
     note('[info]: #0 starting fluentd worker pid=11 ppid=1 worker=0');
     note('[info]: #0 fluentd worker is now running worker=0');
+    note("[info]: Kubarium's fluentd reads no configuration and collects no logs");
+    reportNotSimulated(process, fluentdVariables, Object.entries(process.env));
     return {};
   },
 };

@@ -30,6 +30,36 @@ export const podinfoFlags: SettingsDeclaration = {
   notSimulated: 'bool h2c unhealthy unready version\ntext *',
 };
 
+export const podinfoVariables: SettingsDeclaration = {
+  program: 'podinfo',
+  kind: 'environment variable',
+  simulated: 'text PODINFO_HOST PODINFO_UI_MESSAGE PODINFO_UI_COLOR',
+  // A Service named podinfo sets PODINFO_PORT and others, so there is no wildcard.
+  notSimulated: `text PODINFO_BACKEND_URL PODINFO_CACHE_SERVER PODINFO_CONFIG_PATH PODINFO_LEVEL PODINFO_UI_LOGO
+text PODINFO_RANDOM_DELAY PODINFO_RANDOM_ERROR PODINFO_STRESS_CPU PODINFO_STRESS_MEMORY PODINFO_UNHEALTHY PODINFO_UNREADY`,
+};
+
+export const echoServerVariables: SettingsDeclaration = {
+  program: 'the image kicbase/echo-server',
+  kind: 'environment variable',
+  simulated: 'text PORT',
+  notSimulated: 'text LOG_HTTP_BODY LOG_HTTP_HEADERS SEND_SERVER_HOSTNAME',
+};
+
+export const multitoolVariables: SettingsDeclaration = {
+  program: 'the image network-multitool',
+  kind: 'environment variable',
+  simulated: 'text HTTP_PORT',
+  notSimulated: 'text HTTPS_PORT',
+};
+
+export const fluentdVariables: SettingsDeclaration = {
+  program: 'the image fluentd',
+  kind: 'environment variable',
+  simulated: '',
+  notSimulated: 'text FLUENTD_ARGS FLUENTD_CONF FLUENT_ELASTICSEARCH_* OUTPUT_HOST',
+};
+
 export const agnhostFlags: SettingsDeclaration = {
   program: 'agnhost netexec',
   kind: 'flag',

@@ -2,8 +2,17 @@
 import { type Connection, executable, type Process, type Program } from '../host/index.ts';
 import { type HttpRequest, type HttpResponse, httpResponse } from '../host/net/http.ts';
 import { parseGoDuration } from '../lib/go/duration.ts';
+import { hasCorrection } from '../lib/corrections.ts';
+import { missingPage } from './described/missing-page.ts';
 import { defineImage } from './define-image.ts';
-import { canonicalHeaderName, pathOf, queryOf, sendResponse, serveHttp } from './http-server.ts';
+import {
+  canonicalHeaderName,
+  goHeadersOf,
+  pathOf,
+  queryOf,
+  sendResponse,
+  serveHttp,
+} from './http-server.ts';
 import { slashTime } from './log-times.ts';
 import { readGoFlags } from './options.ts';
 import { whoamiFlags } from './settings.ts';
@@ -28,8 +37,10 @@ const whoami: Program = {
     serveHttp(process, `:${port}`, (request, connection) => {
       const path = pathOf(request);
       if (path === '/bench') return httpResponse(200, '1', { 'Content-Type': 'text/plain' });
+      if (path === '/api' && hasCorrection(process.machine.revision, 'samplePages'))
+        return describeAsJson(process, name, request, connection);
       if (/^\/(api|data|echo)$/.test(path))
-        return httpResponse(501, `${path} is not simulated in Kubarium\n`, plain);
+        return missingPage(process, 'traefik/whoami', path, 501);
       if (path === '/health') {
         if (request.method !== 'POST') return httpResponse(healthStatus, '');
         if (!/^\s*[1-5]\d\d\s*$/.test(request.body)) return httpResponse(400, '');
@@ -56,6 +67,29 @@ const whoami: Program = {
   },
 };
 
+const wantsEnvironment = (request: HttpRequest): boolean =>
+  /^(1|t|true)$/i.test(queryOf(request, 'env') ?? '');
+
+function describeAsJson(
+  { env, net }: Process,
+  name: string | undefined,
+  request: HttpRequest,
+  { remote }: Connection,
+): HttpResponse {
+  const fields = {
+    hostname: env['HOSTNAME'],
+    ip: ['127.0.0.1', net.ip ?? []].flat(),
+    headers: goHeadersOf(request),
+    url: request.path,
+    host: request.headers['host'],
+    method: request.method,
+    name,
+    remoteAddr: `${remote.ip}:${remote.port}`,
+    environ: wantsEnvironment(request) ? env : undefined,
+  };
+  return httpResponse(200, `${JSON.stringify(fields)}\n`, { 'Content-Type': 'application/json' });
+}
+
 function describe(
   process: Process,
   name: string | undefined,
@@ -78,7 +112,9 @@ function describe(
     '',
     request.body,
   ];
-  return httpResponse(200, lines.join('\n'), plain);
+  const variables = wantsEnvironment(request) ? Object.entries(process.env) : [];
+  const ending = variables.map((pair) => `${pair.join('=')}\n`).join('');
+  return httpResponse(200, lines.join('\n') + ending, plain);
 }
 
 export const whoamiImage = defineImage({

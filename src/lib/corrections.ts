@@ -66,6 +66,8 @@ export const corrections = {
   jobsInSubshells: '1.1.0',
   /** An update ignores the namespace of a cluster-scoped object. */
   strayNamespace: '1.1.0',
+  /** Sample servers such as podinfo have more of their real pages, and no home page at other paths. */
+  samplePages: '1.1.0',
   /** A Deployment's `minReadySeconds: 0` reaches its existing ReplicaSet. */
   minReadySecondsReset: '1.1.0',
   /** A manifest in JSON is read by the rules of JSON, and Helm refuses YAML that is not Unicode. */

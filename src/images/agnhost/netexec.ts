@@ -9,7 +9,9 @@ import { type Connection, type Daemon, type Process, take } from '../../host/ind
 import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { resolve } from '../../host/net/resolver.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { canonicalHeaderName, pathOf, queryOf, sendResponse, serveHttp } from '../http-server.ts';
+import { goHeadersOf, pathOf, queryOf, sendResponse, serveHttp } from '../http-server.ts';
+import { hasCorrection } from '../../lib/corrections.ts';
+import { missingPage } from '../described/missing-page.ts';
 import { parseOptions } from '../options.ts';
 import { agnhostFlags } from '../settings.ts';
 import { reportNotSimulated } from '../../host/not-simulated.ts';
@@ -55,6 +57,15 @@ const handlers: Readonly<Record<string, Handler>> = {
   '/shell': (context) => respondLater(context, shell(context)),
 };
 
+const missing: Handler = ({ process, request }) => missingPage(process, 'agnhost', pathOf(request));
+
+/** The paths that the root handler answers in histories without the correction `samplePages`. */
+const laterHandlers: Readonly<Record<string, Handler>> = {
+  '/serverport': ({ connection }) => text(String(connection.local.port)),
+  '/envvar': missing,
+  '/upload': missing,
+};
+
 /** Go's server routes every unknown path to the root handler. */
 const root: Handler = ({ process }) => text(`NOW: ${goTime(process)}`);
 
@@ -69,10 +80,14 @@ export function netexec(process: Process): Daemon {
   const port = Number(flagValue(process, 'http-port', '8080'));
   const delayMs = 1000 * Number(flagValue(process, 'delay-shutdown', '0'));
   const override = flagValue(process, 'http-override', '');
+  const pages = {
+    ...handlers,
+    ...(hasCorrection(process.machine.revision, 'samplePages') && laterHandlers),
+  };
   let isShuttingDown = false;
   const isListening = serveHttp(process, port, (asked, connection) => {
     const request = override === '' ? asked : { ...asked, method: 'GET', path: override };
-    const page = handlers[pathOf(request)];
+    const page = pages[pathOf(request)];
     log(process, `GET ${page === undefined ? '/' : request.path}`);
     return (page ?? root)({ process, request, connection, isEnding: isShuttingDown });
   });
@@ -111,14 +126,7 @@ function header(context: RequestContext): HttpResponse {
   const key = queryParameter(context, 'key').toLowerCase();
   const { headers } = context.request;
   if (key !== '') return text(key === 'host' ? '' : (headers[key] ?? ''));
-  const names = Object.keys(headers)
-    .filter((name) => name !== 'host')
-    .toSorted();
-  return text(
-    JSON.stringify(
-      Object.fromEntries(names.map((name) => [canonicalHeaderName(name), [headers[name]]])),
-    ),
-  );
+  return text(JSON.stringify(goHeadersOf(context.request)));
 }
 
 /** `/exit`. Without a timeout the process exits before it responds. */

@@ -17,13 +17,12 @@ import {
   httpResponse,
   responseFor,
 } from '../../host/net/http.ts';
-import { showNote } from '../../host/not-simulated.ts';
 import { TaskGroup } from '../../host/task-group.ts';
 import { fromTlsRequest, rejectPlainHttp, toTlsResponse } from '../../k8s/client/tls-port.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { formatNote } from '../../lib/notes/format.ts';
 import { httpConnection, listenOrExit, pathOf, sendResponse } from '../http-server.ts';
 import type { ImageFields, Row } from './description.ts';
+import { missingPage } from './missing-page.ts';
 import { type RowsOutcome, runRows } from './rows.ts';
 import { requestVariables, Variables } from './variables.ts';
 
@@ -155,13 +154,7 @@ export class DescribedServer implements Daemon {
     if (!process.isRunning) return;
     if (response !== undefined) send(response);
     else if (error !== undefined) send(textResponse(500, error));
-    else if (exitCode === undefined) send(this.undescribed(pathOf(request)));
+    else if (exitCode === undefined) send(missingPage(process, this.image, pathOf(request)));
     this.finish(outcome);
-  }
-
-  private undescribed(path: string): HttpResponse {
-    const values = { image: this.image, path: path.slice(0, 100).replaceAll(/\p{Cc}/gu, '') };
-    showNote(this.process, 'undescribedPath', values);
-    return textResponse(404, `404: ${formatNote('notSimulated', { what: values.path })}`);
   }
 }
