@@ -1,6 +1,5 @@
 /** Explains how to bring a repository from the real internet, which no command here can reach. */
 import { formatNote } from '../lib/notes/format.ts';
-import { showNote } from './not-simulated.ts';
 import type { Process } from './process.ts';
 
 /** A URL, or `user@host:path` as for scp. */
@@ -14,16 +13,19 @@ export const isRepositoryZip = (url: string): boolean =>
     url,
   );
 
-/** Shows a note if a failed command is `git clone` of an outside address, on the laptop or a node. */
-export function noteOutsideClone(process: Process, [name = '', ...args]: readonly string[]): void {
+/** Returns a note if a failed command is `git clone` of an outside address, on the laptop or a node. */
+export function outsideCloneNote(
+  process: Process,
+  [name = '', ...args]: readonly string[],
+): string | undefined {
   if (process.container !== undefined || !/(^|\/)git$/.test(name) || !args.includes('clone'))
-    return;
+    return undefined;
   const address = args.find((arg) => remoteAddress.test(arg));
-  if (address === undefined || simulatedServer.test(address)) return;
+  if (address === undefined || simulatedServer.test(address)) return undefined;
   const advice = formatNote('addRepository');
   const repository = githubRepository.exec(address)?.[1];
-  if (repository === undefined) return showNote(process, 'outsideClone', { advice });
+  if (repository === undefined) return `kubarium: ${formatNote('outsideClone', { advice })}`;
   const branch = / (?:-b ?|--branch[ =])([\w./+-]+)/.exec(args.join(' '))?.[1] ?? 'HEAD';
   const url = `https://github.com/${repository}/archive/${branch}.zip`;
-  showNote(process, 'githubClone', { url, advice });
+  return `kubarium: ${formatNote('githubClone', { url, advice })}`;
 }

@@ -4,7 +4,7 @@
  */
 import { type Process, type Program, type Tty, take } from '../host/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
-import { noteOutsideClone } from '../host/outside-repositories.ts';
+import { outsideCloneNote } from '../host/outside-repositories.ts';
 import { expandAssigned, expandWords } from './expand.ts';
 import { ExpansionError } from './expansion-error.ts';
 import { argvFor, type FoundProgram, findCommand } from './find-program.ts';
@@ -219,13 +219,14 @@ function reportLookupError(
   { stderr }: Streams,
 ): number {
   const [name = ''] = words;
-  noteOutsideClone(shell.process, words);
   const isUnknown = error === 'not found' && shell.isBash && !name.includes('/');
   shell.printError(`${name}: ${isUnknown ? 'command not found' : error}`, stderr);
   const isMissing = error === 'not found' || error === 'No such file or directory';
   const bare = name.replace(/^(\/usr)?\/s?bin\//, '');
   const advice = isMissing
-    ? (standInLacksNote(shell.process, bare) ?? adviceForMissing(shell.process, bare))
+    ? (standInLacksNote(shell.process, bare) ??
+      outsideCloneNote(shell.process, words) ??
+      adviceForMissing(shell.process, bare))
     : undefined;
   if (advice !== undefined) {
     noteLimit(shell.process, advice);

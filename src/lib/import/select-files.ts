@@ -63,7 +63,7 @@ export function selectFiles<File extends SizedFile>(
 
   const inChapters = new Set(wanted);
   const groups = groupFiles(all, (file): LeftOutKind[] => {
-    if (kept.has(file)) return [];
+    if (kept.has(file) || file.path.endsWith('/')) return [];
     if (!inChapters.has(file)) return ['chapters'];
     const kind = kinds.get(file) ?? 'needed';
     return [kind === 'needed' ? 'linked' : kind];

@@ -1,6 +1,6 @@
 /** `git` 2.39, as far as a repository with one branch of manifests needs it. Upstream: git-scm.com. */
 import type { Program } from '../../host/index.ts';
-import { noteOutsideClone } from '../../host/outside-repositories.ts';
+import { outsideCloneNote } from '../../host/outside-repositories.ts';
 import { CommandError } from '../../lib/command-error.ts';
 import { runGit } from './commands.ts';
 
@@ -13,7 +13,8 @@ export const git: Program = {
       if (!(error instanceof CommandError)) throw error;
       if (error.output !== '') process.print(error.output);
       if (error.message !== '') process.printError(`${error.message}\n`);
-      noteOutsideClone(process, process.args);
+      const note = outsideCloneNote(process, process.args);
+      if (note !== undefined) process.printError(`${note}\n`);
       return error.code;
     }
   },

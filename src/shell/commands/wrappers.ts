@@ -10,7 +10,7 @@ import {
   take,
 } from '../../host/index.ts';
 import { defaultPath, loginEnvironment } from '../../host/login.ts';
-import { noteOutsideClone } from '../../host/outside-repositories.ts';
+import { outsideCloneNote } from '../../host/outside-repositories.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import {
   command,
@@ -70,11 +70,10 @@ const printenv = command('printenv', { simulated: '' }, function* (process, { op
 
 function reportMissing(process: Process, args: readonly string[]): number {
   const [name = ''] = args;
-  noteOutsideClone(process, args);
   const isSudo = process.args[0] === 'sudo';
   const problem = `failed to run command ${quoteForError(process, name)}: No such file or directory`;
   failWith(process, isSudo ? `${name}: command not found` : problem);
-  const advice = adviceForMissing(process, name);
+  const advice = outsideCloneNote(process, args) ?? adviceForMissing(process, name);
   if (advice !== undefined) process.printError(`${advice}\n`);
   return isSudo ? 1 : 127;
 }

@@ -66,7 +66,7 @@ export const messages = {
   wrong: (answer: string) => `${answer} is not the answer.`,
   // Actions
   lackingImages: (names: readonly string[], more: number) =>
-    `Kubarium does not have the ${names.length === 1 ? 'image' : 'images'} ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}. A stand-in takes the place of every missing tag, but does not run the real program.`,
+    `Kubarium does not have the ${names.length === 1 ? 'image' : 'images'} ${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}. A stand-in covers all tags, without the real program.`,
   repeatCommand: 'Afterwards, run your command again.',
   useStandIns: (count: number, retries: boolean) =>
     `Use ${count === 1 ? 'a stand-in' : 'stand-ins'}${retries ? ' and run again' : ''}`,
