@@ -6,6 +6,8 @@ interface ShellInfo {
   readonly isBash: boolean;
   readonly line: number;
   readonly subshells: number;
+  /** The top-level shell process. */
+  readonly origin: Process | undefined;
 }
 
 /** Returns a dynamic variable, which cannot be assigned. Returns undefined for other names. */
@@ -45,8 +47,10 @@ export function defaultVariable(
       return String(process.identity.uid);
     case 'HOSTNAME':
       return process.files.read('/etc/hostname')?.trim();
-    case 'PPID':
-      return String(process.isInit ? 0 : (process.parent?.visiblePid ?? 1));
+    case 'PPID': {
+      const shell = info.origin ?? process;
+      return String(shell.isInit ? 0 : (shell.parent?.visiblePid ?? 1));
+    }
     default:
       return info.isBash ? bashVariable(name, info) : undefined;
   }

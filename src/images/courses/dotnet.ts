@@ -59,8 +59,8 @@ export const settingReader =
 
 /** Returns a command that prints the settings of each JSON file and of the environment. */
 export const listSettings = (files: string): string =>
-  `app=$PPID; for f in ${files}; do [ -f $f ] && echo "# $f" && ` +
+  `for f in ${files}; do [ -f $f ] && echo "# $f" && ` +
   `jq -r '(paths(type != "object") as $p | "\\($p | join(":")) = \\(getpath($p))"), ""' $f; done; ` +
-  `echo '# Environment variables'; tr '\\0' '\\n' < /proc/$app/environ | sort | sed -E ':a; s/^([^=]*)__/\\1:/; ta; s/=/ = /'`;
+  `echo '# Environment variables'; tr '\\0' '\\n' < /proc/$PPID/environ | sort | sed -E ':a; s/^([^=]*)__/\\1:/; ta; s/=/ = /'`;
 
 export const settingsFile = (settings: object): string => `${JSON.stringify(settings, null, 2)}\n`;
