@@ -1,5 +1,5 @@
 /** Dates as servers write them into their logs and headers. */
-import { civilTime, twoDigits, monthNames, weekdayNames } from '../kernel/calendar.ts';
+import { civilTime, twoDigits, monthNames, parseTime, weekdayNames } from '../kernel/calendar.ts';
 import type { Process } from '../host/index.ts';
 import { localZoneOf } from '../host/local-time.ts';
 
@@ -36,6 +36,13 @@ export function slashTime(ms: number): string {
 export function httpTime(ms: number): string {
   const { year, month, day, weekday } = civilTime(ms);
   return `${weekdayNames[weekday]}, ${twoDigits(day)} ${monthNames[month - 1]} ${year} ${timeOf(ms)} GMT`;
+}
+
+/** Parses the format of `httpTime`. */
+export function parseHttpTime(text: string): number | undefined {
+  const [, day, name, year, time] = /^\w+, (\d\d) (\w+) (\d{4}) (\S+) GMT$/.exec(text) ?? [];
+  const month = monthNames.findIndex((one) => one === name) + 1;
+  return month === 0 ? undefined : parseTime(`${year}-${twoDigits(month)}-${day}T${time}Z`);
 }
 
 /** `10 Oct 2025 13:55:36.123`: redis'. */

@@ -4,6 +4,7 @@ import { type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { bytesOf } from '../../kernel/bytes.ts';
 import { hasCorrection } from '../../lib/corrections.ts';
 import { md5 } from '../../lib/hashes/digests.ts';
+import { parseHttpTime } from '../log-times.ts';
 import { directiveArgs, findDirectives } from './configuration.ts';
 import { expandNginxVariables, logRequestError, type NginxRequest } from './request.ts';
 import { parameterOf, parseTime } from './values.ts';
@@ -29,6 +30,16 @@ export function cacheFileOf(context: NginxRequest, defaultKey: string): CacheFil
   }
   const ownKey = directiveArgs(scope, 'proxy_cache_key')?.[0];
   const key = ownKey === undefined ? defaultKey : expandNginxVariables(context, ownKey);
+  // The first response has the key's own file. Other variants, by its `Vary` header, have theirs.
+  const path = pathFor(args, key);
+  const [, vary = '', stored = ''] =
+    /^\d+\t([^\t]*)\t(\w*)/.exec(process.files.read(path) ?? '') ?? [];
+  const variant = variantOf(context, vary);
+  return { key, path: variant === stored ? path : pathFor(args, key + variant) };
+}
+
+/** @param args those of `proxy_cache_path`. */
+function pathFor(args: readonly string[], key: string): string {
   const hash = md5(bytesOf(key));
   // Each level of directories is named after the next characters from the end of the hash.
   let end = hash.length;
@@ -36,8 +47,15 @@ export function cacheFileOf(context: NginxRequest, defaultKey: string): CacheFil
     end -= length;
     return hash.slice(end, end + length);
   });
-  return { key, path: [args[0], ...levels, hash].join('/') };
+  return [args[0], ...levels, hash].join('/');
 }
+
+/** Returns a hash of the request headers that a `Vary` header names, or '' if it is empty. */
+const variantOf = ({ request }: NginxRequest, vary: string): string =>
+  vary && md5(bytesOf(JSON.stringify(vary.split(',').map((name) => request.headers[name]))));
+
+const headerOf = ({ headers }: HttpResponse, wanted: string): string =>
+  Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1] ?? '';
 
 /** Returns the stored response if it is still valid, and sets `$upstream_cache_status`. */
 export function readCache(
@@ -45,8 +63,9 @@ export function readCache(
   { path }: CacheFile,
 ): HttpResponse | undefined {
   const [, validUntil, status, head = '', body = ''] =
-    /^(\d+)\nKEY: [^\n]*\nHTTP\/1.1 (\d+)(.*?)\r\n\r\n(.*)/s.exec(process.files.read(path) ?? '') ??
-    [];
+    /^(\d+)\t[^\n]*\nKEY: [^\n]*\nHTTP\/1.1 (\d+)(.*?)\r\n\r\n(.*)/s.exec(
+      process.files.read(path) ?? '',
+    ) ?? [];
   const isValid = Number(validUntil) > process.site.clock;
   variables.set('upstream_cache_status', isValid ? 'HIT' : validUntil ? 'EXPIRED' : 'MISS');
   if (!isValid) return undefined;
@@ -65,8 +84,9 @@ export function writeCache(
   const validMs = validityOf(context, response);
   if (validMs <= 0) return;
   const { status, reason, headers, body } = response;
+  const vary = headerOf(response, 'vary').toLowerCase().replaceAll(/\s/g, '');
   const text = [
-    `${Math.floor(site.clock + validMs)}\nKEY: ${key}\nHTTP/1.1 ${status} ${reason}`,
+    `${Math.floor(site.clock + validMs)}\t${vary}\t${variantOf(context, vary)}\nKEY: ${key}\nHTTP/1.1 ${status} ${reason}`,
     ...Object.entries(headers).map((header) => header.join(': ')),
     '',
     body,
@@ -76,21 +96,21 @@ export function writeCache(
 }
 
 /** Returns how long a response may be reused, in ms. Its headers take precedence over `proxy_cache_valid`. */
-function validityOf({ scope }: NginxRequest, { status, headers }: HttpResponse): number {
-  const header = (wanted: string): string =>
-    Object.entries(headers).find(([name]) => name.toLowerCase() === wanted)?.[1] ?? '';
+function validityOf({ scope, process }: NginxRequest, response: HttpResponse): number {
+  const { status } = response;
+  const header = (name: string): string => headerOf(response, name);
   const control = header('cache-control');
-  // The cache keeps one response for a key, so it leaves out those that depend on request headers.
   const isPartial = status === 206 || status === 304;
   if (
     isPartial ||
-    header('vary') ||
+    header('vary') === '*' ||
     header('set-cookie') ||
     /no-cache|no-store|private/.test(control)
   )
     return 0;
   const seconds = (/s-maxage=(\d+)/.exec(control) ?? /max-age=(\d+)/.exec(control))?.[1];
   if (seconds !== undefined) return Number(seconds) * 1000;
+  if (header('expires')) return (parseHttpTime(header('expires')) ?? 0) - process.site.clock;
   const rule = findDirectives(scope, 'proxy_cache_valid').find(({ args }) =>
     (args.length === 1 ? ['200', '301', '302'] : args.slice(0, -1)).some(
       (code) => code === 'any' || code === String(status),
