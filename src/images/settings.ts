@@ -70,7 +70,7 @@ export const agnhostFlags: SettingsDeclaration = {
 export const mongodFlags: SettingsDeclaration = {
   program: 'mongod',
   kind: 'flag',
-  simulated: 'text bind_ip port dbpath\nbool bind_ip_all auth',
+  simulated: 'text bind_ip port dbpath replSet\nbool bind_ip_all auth',
   notSimulated: `bool noauth quiet ipv6 journal nojournal smallfiles noprealloc fork
 text *`,
 };

@@ -17,7 +17,7 @@ export class MongoError extends Error {}
 export const connectionOptions =
   'host= port= u,username= p,password= authenticationDatabase= quiet';
 
-export const replicaSets = 'each MongoDB server runs alone, with its own data: a replica set';
+export const replicaSets = 'each MongoDB server runs alone, with its own data: replication';
 
 const addressPattern =
   /^(?:mongodb:\/\/)?(?:([^:@/]*)(?::([^@/]*))?@)?([\w.-]+)(?::([^/?@]*))?(?:\/([\w-]*))?(?:\?(.*))?$/;

@@ -4,6 +4,7 @@ import { errnoMessage } from '../../host/errno.ts';
 import type { ConnectionHandler, Process } from '../../host/index.ts';
 import { base32Digest } from '../../lib/hashes/sha256.ts';
 import { isList, isObject, type Json, type JsonObject } from '../../lib/json.ts';
+import { formatNote } from '../../lib/notes/format.ts';
 import { StartError } from '../entry-point.ts';
 import { formatValue } from './mongo-format.ts';
 
@@ -35,9 +36,13 @@ interface Collection {
 interface StoredData {
   readonly users: readonly JsonObject[];
   readonly collections: readonly Collection[];
+  /** Whether `rs.initiate()` has made this server a primary. */
+  readonly isInitiated?: boolean;
 }
 
 class CommandError extends Error {}
+
+export const replication = 'a MongoDB replica set with more than one member';
 
 const maxDataLength = 1_000_000;
 const reads = 'find listCollections listDatabases';
@@ -51,7 +56,7 @@ export const roleCommands: ReadonlyMap<string, string> = new Map([
   ['dbAdmin', administration],
   ['userAdmin', 'createUser listDatabases'],
   ['dbOwner', `${writes} dropDatabase createUser`],
-  ['root', `${writes} dropDatabase createUser serverStatus shutdownServer`],
+  ['root', `${writes} dropDatabase createUser serverStatus shutdownServer replSetInitiate`],
 ]);
 
 export const isDocumentList = (value: unknown): value is readonly JsonObject[] =>
@@ -95,6 +100,8 @@ function hasValue(
 
 export class MongoServer {
   requiresLogin = false;
+  /** The value of `--replSet`. */
+  replicaSet: string | undefined;
   /** Whether the data directory was empty at the start. */
   readonly isNew: boolean;
   private readonly process: Process;
@@ -127,6 +134,7 @@ export class MongoServer {
       if (!isRequest(request)) return;
       const reply = this.reply(() => {
         this.authorize(request, connection.remote.ip);
+        this.requirePrimary(request);
         return this.run(request);
       });
       if (!this.process.isRunning) return;
@@ -154,7 +162,8 @@ export class MongoServer {
     if (command === 'shutdownServer' && !this.requiresLogin && ip !== '127.0.0.1')
       throw new CommandError('shutdown must run from localhost when running db without auth');
     // The localhost exception lets an administrator create the first user.
-    const isFirstUser = command === 'createUser' && users.length === 0 && ip === '127.0.0.1';
+    const isFirstUser =
+      /^(createUser|replSetInitiate)$/.test(command) && users.length === 0 && ip === '127.0.0.1';
     if (!this.requiresLogin || isFirstUser || command === 'ping' || command === 'version') return;
     if (user === undefined) throw new CommandError(`Command ${command} requires authentication`);
     const isAllowed = [user['roles']].flat().some((grant) => {
@@ -169,6 +178,30 @@ export class MongoServer {
     if (!isAllowed) throw new CommandError(`not authorized on ${db} to execute command ${command}`);
   }
 
+  /** A member of a replica set neither reads nor writes until the set is initiated. */
+  private requirePrimary({ command }: MongoRequest): void {
+    if (this.replicaSet === undefined || this.data.isInitiated) return;
+    if (/^(ping|version|serverStatus|shutdownServer|replSetInitiate)$/.test(command)) return;
+    const error = reads.split(' ').includes(command)
+      ? 'node is not in primary or recovering state'
+      : 'not primary';
+    const note = formatNote('notSimulated', { what: replication });
+    throw new CommandError(
+      `${error}\n(${note}; rs.initiate() makes this server a primary with its own data)`,
+    );
+  }
+
+  private initiate({ _id: name = this.replicaSet }: JsonObject = {}): Json {
+    if (this.replicaSet === undefined)
+      throw new CommandError('This node was not started with replication enabled.');
+    if (this.data.isInitiated) throw new CommandError('already initialized');
+    if (name !== this.replicaSet)
+      throw new CommandError(
+        `the set name differs from that of the command line, ${this.replicaSet}`,
+      );
+    return this.save({ isInitiated: true }, { ok: 1 });
+  }
+
   private run(request: MongoRequest): Json {
     const { db } = request;
     const { collections, users } = this.data;
@@ -180,6 +213,8 @@ export class MongoServer {
           throw new CommandError('shutdown may only be run against the admin database.');
         this.process.end(0);
         return null;
+      case 'replSetInitiate':
+        return this.initiate(request.documents?.[0]);
       case 'version':
         return this.version;
       case 'serverStatus':

@@ -6,7 +6,7 @@ import { type MongoClient, MongoError, replicaSets, requireData } from './mongo-
 import { callCollection, Cursor, Namespace, requireDocument } from './mongo-collection.ts';
 import { formatValue, stringify } from './mongo-format.ts';
 import { type Expression, type Statement, type Step, UnsupportedError } from './mongo-script.ts';
-import { roleCommands } from './mongo-server.ts';
+import { replication, roleCommands } from './mongo-server.ts';
 
 type Value = Json | Cursor | Namespace | undefined;
 
@@ -79,7 +79,7 @@ export class MongoSession {
       return Object.fromEntries(expression.fields.map(([key], index) => [key, values[index]]));
     }
     const { steps } = expression;
-    const head = steps.slice(0, /^(E?JSON|console|process)$/.test(steps[0]?.name ?? '') ? 2 : 1);
+    const head = steps.slice(0, /^(E?JSON|console|process|rs)$/.test(steps[0]?.name ?? '') ? 2 : 1);
     let value = yield* this.global(head.map(({ name }) => name).join('.'), head.at(-1)?.args);
     for (const step of steps.slice(head.length)) value = yield* this.member(value, step);
     return value;
@@ -111,6 +111,14 @@ export class MongoSession {
     switch (written) {
       case 'process.env':
         return process.env;
+      case 'rs.initiate()': {
+        const config = requireDocument(first ?? {});
+        if (isList(config['members']) && config['members'].length > 1)
+          throw new UnsupportedError(
+            `run rs.initiate() without arguments on each server: ${replication}`,
+          );
+        return yield* client.send('replSetInitiate', { documents: [config] });
+      }
       case 'use()':
         return this.use(requireString(first));
       case 'print()':
@@ -136,7 +144,7 @@ export class MongoSession {
         return { $date: `${formatMicroTime(ms).slice(0, 23)}Z` };
       }
       default:
-        throw new UnsupportedError(name === 'rs' ? replicaSets : `the name ${written}`);
+        throw new UnsupportedError(/^rs\b/.test(name) ? replicaSets : `the name ${written}`);
     }
   }
 

@@ -1,14 +1,15 @@
 /**
  * The image mongo: its entry point, and the start of `mongod`.
  *
- * Simplified (Container images; note podLimit): MongoDB has no replica sets and no indexes, and reads no
+ * Simplified (Container images; note podLimit): MongoDB has no replication and no indexes, and reads no
  * configuration file. It keeps up to 1 MB of data, in one JSON file in its data directory.
  */
 import { anyAddress, bindTcp } from '../../host/bind.ts';
 import { errnoMessage } from '../../host/errno.ts';
 import type { Process } from '../../host/index.ts';
-import { reportNotSimulated } from '../../host/not-simulated.ts';
+import { noteInConsole, reportNotSimulated } from '../../host/not-simulated.ts';
 import type { Coroutine } from '../../kernel/index.ts';
+import { formatNote } from '../../lib/notes/format.ts';
 import { defineImage, type TagDefinition } from '../define-image.ts';
 import {
   catchStartError,
@@ -27,7 +28,7 @@ import { mongodFlags } from '../settings.ts';
 import { withAccount } from '../user-lands.ts';
 import { initFolder, keepOpen, runInitScripts } from './init-scripts.ts';
 import { storesData } from './mongo-client.ts';
-import { MongoServer } from './mongo-server.ts';
+import { MongoServer, replication } from './mongo-server.ts';
 
 const MB = 1_000_000;
 const defaultPort = 27_017;
@@ -124,6 +125,12 @@ function startMongod(process: Process, words: readonly string[], version: string
     if (error !== undefined) throw new StartError(`Error setting up listener: ${error}`, 48);
     lockDataFolder(process, folder);
     server.requiresLogin = user !== undefined || options.has('auth');
+    server.replicaSet = options.value('replSet');
+    if (server.replicaSet !== undefined) {
+      const note = formatNote('notSimulated', { what: replication });
+      noteInConsole(process, note);
+      process.printError(`${note}\n`);
+    }
     process.print(`Listening on ${hosts}\nWaiting for connections on port ${port}\n`);
   };
   if (initializes && server.isNew && process.files.list(initFolder)?.length) {
