@@ -29,6 +29,9 @@ import { hasCorrection } from '../../lib/corrections.ts';
 /** Many controllers read these groups, but a built-in add-on can act on them. */
 const simulatedGroups = new Set(['gateway.networking.k8s.io', 'metallb.io']);
 
+/** The images of courses that exit if a controller uses them: Envoy has no xDS, and git-sync cannot clone. */
+const partialImage = /\/(envoy|git-sync)$/;
+
 /** Creates the stand-ins of a workload that a user writes, or warns of a stand-in's custom resource. */
 export function noteStandInControllers(
   { server, user, route, warnings }: RequestContext,
@@ -64,7 +67,11 @@ function addStandIn(machine: Machine, image: string): boolean {
   const name = fullNameOf(reference);
   if (standInNamed(machine, name) !== undefined) return false;
   const found = findPublicImage({ machine, registry: published.registry }, repository, reference);
-  if (found !== 'lacking') return false;
+  const isLacking =
+    typeof found === 'string'
+      ? found === 'lacking'
+      : found.since === 'courseImages' && partialImage.test(found.repository);
+  if (!isLacking) return false;
   if (addonOfImage(image) && hasCorrection(machine.revision, 'addonReleases')) return false;
   // A chart builds the image's name from several values.
   const downloads = machine.downloads.containing(repository.replace(/.*\//, ''));
