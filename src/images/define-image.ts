@@ -82,8 +82,8 @@ const MB = 1_000_000;
 export function imagesOf(definition: ImageDefinition, shared: ImagePrograms): Image[] {
   const parsed = parseReference(definition.repository);
   if (typeof parsed === 'string') return [];
-  return Object.entries(definition.tags).map(
-    ([tag, own]) => new TaggedImage(parsed.repository, tag, [own, definition], shared),
+  return Object.keys(definition.tags).map(
+    (tag) => new TaggedImage(parsed.repository, tag, definition, shared),
   );
 }
 
@@ -91,52 +91,54 @@ export function imagesOf(definition: ImageDefinition, shared: ImagePrograms): Im
 class TaggedImage implements Image {
   readonly repository: string;
   readonly tag: string;
-  /** The tag's definition, which takes precedence, and the repository's. */
-  private readonly definitions: readonly [TagDefinition, ImageDefinition];
+  private readonly common: ImageDefinition;
+  private cachedOwn: TagDefinition | undefined;
   private readonly shared: ImagePrograms;
   private cachedCpu: CpuCosts | undefined;
   private cachedDigest: string | undefined;
   private cachedFiles: FileTable | undefined;
   private cachedPrograms: Readonly<Record<string, Program>> | undefined;
 
-  constructor(
-    repository: string,
-    tag: string,
-    definitions: readonly [TagDefinition, ImageDefinition],
-    shared: ImagePrograms,
-  ) {
+  constructor(repository: string, tag: string, common: ImageDefinition, shared: ImagePrograms) {
     this.repository = repository;
     this.tag = tag;
-    this.definitions = definitions;
+    this.common = common;
     this.shared = shared;
   }
 
-  deriveTag(tag: string, listed: readonly Image[]): Image | undefined {
-    const [, common] = this.definitions;
-    const { plainTag, ...system } = parseSystemSuffix(this.repository, tag);
-    const plain = listed.find((image) => image.tag === plainTag);
-    const own =
-      plain instanceof TaggedImage ? plain.definitions[0] : common.unlistedTag?.(plainTag);
-    return (
-      own && new TaggedImage(this.repository, tag, [{ ...own, ...system }, common], this.shared)
+  /** The tag's definition, which takes precedence over the repository's. */
+  private get own(): TagDefinition {
+    return (this.cachedOwn ??= this.common.tags[this.tag] ?? {});
+  }
+
+  private withTag(tag: string, own: TagDefinition): Image {
+    return new TaggedImage(
+      this.repository,
+      tag,
+      { ...this.common, tags: { [tag]: own } },
+      this.shared,
     );
   }
 
+  deriveTag(tag: string, listed: readonly Image[]): Image | undefined {
+    const { plainTag, ...system } = parseSystemSuffix(this.repository, tag);
+    const plain = listed.find((image) => image.tag === plainTag);
+    const own = plain instanceof TaggedImage ? plain.own : this.common.unlistedTag?.(plainTag);
+    return own && this.withTag(tag, { ...own, ...system });
+  }
+
   private field<Name extends keyof TagDefinition>(name: Name): TagDefinition[Name] {
-    const [own, common] = this.definitions;
-    return own[name] ?? common[name];
+    return this.own[name] ?? this.common[name];
   }
 
   withDigest(digest: string, isPinned = false): Image | undefined {
-    const [own, common] = this.definitions;
-    return isPinned || common.isPinnedUpstream
-      ? new TaggedImage(this.repository, this.tag, [{ ...own, digest }, common], this.shared)
+    return isPinned || this.common.isPinnedUpstream
+      ? this.withTag(this.tag, { ...this.own, digest })
       : undefined;
   }
 
   get digest(): string {
-    return (this.cachedDigest ??=
-      this.definitions[0].digest ?? digestOf(`${this.repository}:${this.tag}`));
+    return (this.cachedDigest ??= this.own.digest ?? digestOf(`${this.repository}:${this.tag}`));
   }
 
   get files(): FileTable {
@@ -229,11 +231,12 @@ class TaggedImage implements Image {
   }
 
   get missingTags(): readonly string[] | undefined {
-    return this.definitions[1].missingTags;
+    return this.common.missingTags;
   }
 
   get since(): Correction | undefined {
-    return this.field('since');
+    // A registry reads this field of every image, which must not build the described tags.
+    return this.common.since ?? this.own.since;
   }
 
   get startMs(): number {

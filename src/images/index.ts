@@ -29,6 +29,7 @@ import { helloFrontend } from './hello-tiers.ts';
 import { helloKubernetes, nginxHello, unprivilegedNginxHello, webappColor } from './hello-pages.ts';
 import { helloDocker } from './hello-docker.ts';
 import { helloWorld } from './hello-world.ts';
+import { envoy } from './envoy/image.ts';
 import { httpd } from './httpd.ts';
 import { mariadb, mysqlImage } from './databases/mysql.ts';
 import { alpineCurl, curlImage, heyImage, netshoot } from './net-tools.ts';
@@ -84,6 +85,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   gettingStarted,
   secureNginx,
   httpd,
+  envoy,
   busybox,
   e2eBusybox,
   k8sBusybox,

@@ -15,6 +15,7 @@ const [clean, go, terminated, killed] = [
   '143 after 0s',
   '137 after 10s',
 ];
+const lacking = 'no such image';
 const words = (text: string): string[] => text.split(/\s+/);
 const gke = 'us-docker.pkg.dev/google-samples/containers/gke';
 const samples = 'gcr.io/google-samples';
@@ -53,6 +54,7 @@ const servers: readonly Row[] = [
     words('mongo memcached rabbitmq registry.k8s.io/etcd:3.5.1-0 dgkanatsios/simpleapp'),
     killed,
   ],
+  [clean, ['envoyproxy/envoy:v1.31-latest'], lacking],
   ['0 after 3s', words('stefanprodan/podinfo ghcr.io/stefanprodan/podinfo'), clean],
   [
     go,
@@ -151,6 +153,7 @@ describe.each([currentRevision, revisions['1.0.0']])('in revision %i', (revision
     const cluster = prepare(`mkdir app; cd app
       printf 'FROM traefik/whoami\\nSTOPSIGNAL SIGQUIT\\n' > Dockerfile; docker build -t built-whoami .`);
     for (const [args, outcome] of casesOf(servers)) {
+      if (outcome === lacking) continue;
       const { stdout, stderr } = cluster.script(
         `docker run -d --name server ${args} >/dev/null; sleep 25; docker inspect -f {{.State.Status}} server`,
       );

@@ -61,6 +61,7 @@ const settingFiles = 'appsettings.json config/override.json secrets/secret.json'
 
 const configurable: ImageDescription = {
   image: 'sixeyed/configurable',
+  tags: { '21.04': {} },
   ...dotnetServer('/app/configurable.web.dll'),
   files: {
     'appsettings.json': settingsFile({
@@ -95,5 +96,5 @@ export const courselabs: readonly ImageDescription[] = [
   whoami,
   configurable,
   { image: 'courselabs/bad-sleep', command: ['sleep', '30'] },
-  { image: 'sixeyed/kubectl', tools: ['kubectl'], size: '16M' },
+  { image: 'sixeyed/kubectl', tags: { '1.21.0': {} }, tools: ['kubectl'], size: '16M' },
 ];

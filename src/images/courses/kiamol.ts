@@ -145,7 +145,10 @@ const pi: ImageDescription = {
     mode: 'console',
     places: '20',
     output: '/pi.txt',
-    digits: piDigits(maxPlaces + 5).slice(0, maxPlaces + 2),
+    // A getter keeps this work out of the module's loading.
+    get digits(): string {
+      return piDigits(maxPlaces + 5).slice(0, maxPlaces + 2);
+    },
   },
   start: [
     {

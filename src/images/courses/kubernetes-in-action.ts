@@ -6,7 +6,6 @@ import type {
   PageRow,
   Row,
 } from '../described/description.ts';
-import { envoy, envoyConfiguration } from './envoy.ts';
 
 const json = { 'Content-Type': 'application/json' };
 const logRequest: Row = { log: 'Received request for ${url} from ::ffff:${client}' };
@@ -176,12 +175,51 @@ const kiada: ImageDescription = {
   },
 };
 
+const envoyConfiguration = `admin:
+  access_log_path: /tmp/envoy.admin.log
+  address: { socket_address: { address: 0.0.0.0, port_value: 9901 } }
+static_resources:
+  listeners:
+  - address: { socket_address: { address: 0.0.0.0, port_value: 8443 } }
+    filter_chains:
+    - transport_socket:
+        name: envoy.transport_sockets.tls
+        typed_config:
+          "@type": type.googleapis.com/envoy.extensions.transport_sockets.tls.v3.DownstreamTlsContext
+          common_tls_context:
+            tls_certificates:
+            - certificate_chain: { filename: /etc/certs/example-com.crt }
+              private_key: { filename: /etc/certs/example-com.key }
+      filters:
+      - name: envoy.filters.network.http_connection_manager
+        typed_config:
+          "@type": type.googleapis.com/envoy.extensions.filters.network.http_connection_manager.v3.HttpConnectionManager
+          stat_prefix: https
+          route_config:
+            virtual_hosts:
+            - name: all
+              domains: ["*"]
+              routes:
+              - { match: { prefix: / }, route: { cluster: app } }
+          http_filters:
+          - name: envoy.filters.http.router
+            typed_config:
+              "@type": type.googleapis.com/envoy.extensions.filters.http.router.v3.Router
+  clusters:
+  - name: app
+    load_assignment:
+      cluster_name: app
+      endpoints:
+      - lb_endpoints:
+        - endpoint:
+            address: { socket_address: { address: 127.0.0.1, port_value: 8080 } }
+`;
+
 const sslProxy: ImageDescription = {
-  ...envoy,
   image: 'luksa/kiada-ssl-proxy',
+  base: 'envoyproxy/envoy:v1.31-latest',
   tags: { '0.1': {} },
   files: {
-    ...envoy.files,
     '/etc/envoy/envoy.yaml': envoyConfiguration,
     '/etc/certs/example-com.crt': 'Kubarium does not have this certificate.\n',
     '/etc/certs/example-com.key': 'Kubarium does not have this key.\n',
@@ -285,7 +323,7 @@ const quizApi: ImageDescription = {
   pages: [
     { path: '/', body: 'Quiz service running in pod ${HOSTNAME}\n' },
     {
-      ...inMongo('/healthz/ready', 'db.runCommand({ping: 1})'),
+      ...inMongo('/healthz/ready', 'db.getCollectionNames()'),
       body: 'Readiness check successful',
     },
     {

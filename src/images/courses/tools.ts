@@ -1,6 +1,8 @@
 /** Third-party tools that several courses deploy. */
 import type { ImageDescription, ImageFields, PageRow } from '../described/description.ts';
-import { envoy } from './envoy.ts';
+
+const sameTags = (names: string): Record<string, ImageFields> =>
+  Object.fromEntries(names.split(' ').map((name) => [name, {}]));
 
 const field = (label: string, name: string, value = '', type = 'text'): string =>
   `<p><label>${label} <input type="${type}" name="${name}" value="${value}"></label></p>\n`;
@@ -19,6 +21,7 @@ const mongosh = 'mongosh "$mongo" ${user:+-u "$user" -p "$ME_CONFIG_MONGODB_ADMI
 
 const mongoExpress: ImageDescription = {
   image: 'mongo-express',
+  tags: sameTags('latest 1 1.0 1.0.0 1.0.2'),
   base: 'node:18-alpine',
   size: '59M',
   memory: '60Mi',
@@ -159,6 +162,9 @@ function driverRows(driver: string, client: string, listDatabases: string): read
 
 const adminer: ImageDescription = {
   image: 'adminer',
+  tags: sameTags(
+    'latest standalone 4 4-standalone 4.7 4.7-standalone 4.8.1 4.8.1-standalone 5 5-standalone',
+  ),
   size: '35M',
   memory: '9Mi',
   requestCpu: '5ms',
@@ -169,7 +175,6 @@ const adminer: ImageDescription = {
   defaults: { address: '0.0.0.0:8080' },
   ports: ['${address}'],
   start: [
-    { if: { tag: '*fastcgi' }, notSimulated: 'FastCGI', exit: 1 },
     {
       unless: { args: '*-S *', root: '|/var/www/html|/var/www/html/' },
       notSimulated: '"php ${args}"',
@@ -202,9 +207,12 @@ const gitSync: ImageFields = {
 };
 
 export const tools: readonly ImageDescription[] = [
-  { ...envoy, image: 'envoyproxy/envoy' },
   mongoExpress,
   adminer,
-  { ...gitSync, image: 'registry.k8s.io/git-sync' },
-  { ...gitSync, image: 'registry.k8s.io/git-sync/git-sync' },
+  { ...gitSync, image: 'registry.k8s.io/git-sync', tags: sameTags('v3.1.6') },
+  {
+    ...gitSync,
+    image: 'registry.k8s.io/git-sync/git-sync',
+    tags: sameTags('v3.6.9 v4.0.0 v4.1.0 v4.2.3 v4.3.0 v4.4.0'),
+  },
 ];

@@ -48,14 +48,14 @@ export function definitionOf(
   bases: readonly ImageDefinition[],
 ): ImageDefinition {
   const { image, tags, missingTags = [] } = description;
-  const define = (tag: string): TagDefinition => tagDefinitionOf(description, tag, bases);
-  const names = tags === undefined ? ['latest'] : Object.keys(tags);
-  return {
-    repository: image,
-    missingTags,
-    tags: Object.fromEntries(names.map((tag) => [tag, define(tag)])),
-    ...(tags === undefined && { unlistedTag: define }),
-  };
+  const lazyTags: Record<string, TagDefinition> = {};
+  // A session uses few of the tags, so each is built when it is read.
+  for (const tag of tags === undefined ? ['latest'] : Object.keys(tags))
+    Object.defineProperty(lazyTags, tag, {
+      enumerable: true,
+      get: () => tagDefinitionOf(description, tag, bases),
+    });
+  return { repository: image, missingTags, tags: lazyTags };
 }
 
 export const programPathOf = (name: string, workingDir: string): string =>

@@ -86,7 +86,7 @@ export interface ImageFields {
 export interface ImageDescription extends ImageFields {
   /** The repository, without a tag. */
   readonly image: string;
-  /** Without this field, every tag exists. */
+  /** Without this field, a user's image has every tag, and a built-in one has only `latest`. */
   readonly tags?: Readonly<Record<string, ImageFields>>;
   readonly missingTags?: readonly string[];
 }

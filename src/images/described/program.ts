@@ -65,7 +65,7 @@ function commandLineProblem(
 }
 
 /** Returns the variables that the arguments set. A flag without a value sets `true`. */
-function readFlags(
+export function readFlags(
   process: Process,
   image: string,
   { flags = {} }: ImageFields,

@@ -11,16 +11,11 @@ import {
   type Signal,
   sleep,
 } from '../../host/index.ts';
-import {
-  type HttpRequest,
-  type HttpResponse,
-  httpResponse,
-  responseFor,
-} from '../../host/net/http.ts';
+import { type HttpRequest, type HttpResponse, httpResponse } from '../../host/net/http.ts';
 import { TaskGroup } from '../../host/task-group.ts';
-import { fromTlsRequest, rejectPlainHttp, toTlsResponse } from '../../k8s/client/tls-port.ts';
 import type { Coroutine } from '../../kernel/index.ts';
-import { httpConnection, listenOrExit, pathOf, sendResponse } from '../http-server.ts';
+import { listenOrExit, pathOf } from '../http-server.ts';
+import { requestConnection } from './connection.ts';
 import type { ImageFields, Row } from './description.ts';
 import { missingPage } from './missing-page.ts';
 import { type RowsOutcome, runRows } from './rows.ts';
@@ -97,17 +92,13 @@ export class DescribedServer implements Daemon {
     const { process } = this;
     const { ports = [], httpsPorts = [] } = this.fields;
     const variables = new Variables(process, this.shared);
-    const http = httpConnection((request, connection) => {
-      this.tasks.start(
-        this.serve(request, connection, (response) => sendResponse(connection, request, response)),
-      );
-      return undefined;
-    });
     let isListening = false;
     for (const [index, port] of [...ports, ...httpsPorts].entries()) {
       const address = variables.fill(String(port));
       if (address === '') continue;
-      const handler = index < ports.length ? http : { received: this.receiveHttps };
+      const handler = requestConnection(index >= ports.length, (request, connection, send) =>
+        this.tasks.start(this.serve(request, connection, send)),
+      );
       isListening = listenOrExit(
         process,
         address.includes(':') ? address : `:${address}`,
@@ -117,26 +108,6 @@ export class DescribedServer implements Daemon {
     }
     return isListening;
   }
-
-  private readonly receiveHttps = (payload: unknown, connection: Connection): void => {
-    if (rejectPlainHttp(payload, connection)) return;
-    const tls = fromTlsRequest(payload);
-    if (tls === undefined) return connection.close();
-    const { id, request, trust } = tls;
-    const send = (response: HttpResponse): void =>
-      connection.send(
-        toTlsResponse(id, responseFor(request, response)),
-        `${response.status} ${response.reason}`,
-      );
-    if (trust === undefined) this.tasks.start(this.serve(request, connection, send));
-    else
-      send(
-        httpResponse(
-          0,
-          'tls: failed to verify certificate: the certificate of this image is not simulated',
-        ),
-      );
-  };
 
   private *serve(
     request: HttpRequest,
