@@ -1,4 +1,5 @@
 /** Decides whether a missing image is Kubarium's limit, or a mistake that a real cluster shows too. */
+import { isMissingOnPurpose } from '../../lib/missing-on-purpose.ts';
 import { nearMiss } from '../../lib/near-miss.ts';
 import { hasSwappedLetters, isTypoOf } from '../../lib/suggestions.ts';
 import type { Machine } from '../machine.ts';
@@ -45,6 +46,7 @@ export function classifyImage(machine: Machine, reference: ImageReference): Imag
   const found = findPublicImage({ machine, registry }, repository, reference);
   if (typeof found !== 'string') return 'available';
   if (published.get(localImagePrefix + fullNameOf(reference)) === true) return 'local';
+  if (isMissingOnPurpose(reference.tag ?? '')) return 'misspelt';
   if (userRepositoryAt(machine, repository) !== undefined) return 'private';
   if (found === 'not-found') return 'misspelt';
   if (found === 'denied') return isNearOfficial(familiarName(repository)) ? 'misspelt' : 'private';
