@@ -15,6 +15,9 @@ const pathsBySystem: Readonly<Record<string, string>> = {
   '/usr/bin/yum': '/bin/fgrep /usr/bin/fgrep /usr/sbin/chroot',
 };
 
+/** The other programs of the package procps, for an image that has its `top`. */
+const procpsPaths = ['/usr/bin/pgrep', '/usr/bin/pkill', '/usr/bin/uptime', '/usr/bin/watch'];
+
 const cache = new WeakMap<Programs, Programs>();
 
 /** Returns those of an image's programs that a history of this revision has. */
@@ -33,7 +36,9 @@ export function containerPrograms(image: Image, machine: Machine): Programs {
   if (known !== undefined) return known;
   const [, paths] = Object.entries(pathsBySystem).find(([sign]) => sign in programs) ?? [];
   const all = { ...programs };
-  for (const path of paths?.split(/\s+/) ?? []) {
+  const ofProcps =
+    '/usr/bin/top' in image.files ? procpsPaths.filter((path) => !(path in image.files)) : [];
+  for (const path of [...(paths?.split(/\s+/) ?? []), ...ofProcps]) {
     const name = path.replace(/.*\//, '').replace(/^d?ash$/, 'sh');
     const program = programs[`/usr/bin/${name}`] ?? machine.programs.get(name);
     if (program !== undefined) all[path] ??= program;
