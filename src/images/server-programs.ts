@@ -32,11 +32,11 @@ export function listenOnHosts(
   process: Process,
   hosts: string,
   port: number,
-  handler: ConnectionHandler,
+  handler: ConnectionHandler | (() => ConnectionHandler),
 ): string | undefined {
+  const accept = typeof handler === 'function' ? handler : () => handler;
   for (const ip of new Set(hosts.split(',').map((host) => listenAddress(process, host)))) {
-    const listener =
-      ip === undefined ? 'EADDRNOTAVAIL' : bindTcp(process, { ip, port }, () => handler);
+    const listener = ip === undefined ? 'EADDRNOTAVAIL' : bindTcp(process, { ip, port }, accept);
     if (typeof listener === 'string') return errnoMessage(listener);
   }
   return undefined;

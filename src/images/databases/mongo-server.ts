@@ -45,9 +45,9 @@ class CommandError extends Error {}
 export const replication = 'a MongoDB replica set with more than one member';
 
 const maxDataLength = 1_000_000;
-const reads = 'find listCollections listDatabases';
+const reads = 'find dbStats listCollections listDatabases';
 const writes = `${reads} insert update delete create drop`;
-const administration = 'listCollections listDatabases create drop dropDatabase';
+const administration = 'dbStats listCollections listDatabases create drop dropDatabase';
 
 /** The commands that each built-in role allows. */
 export const roleCommands: ReadonlyMap<string, string> = new Map([
@@ -96,6 +96,16 @@ function hasValue(
   if (key === undefined) return isEqual(value, wanted);
   if (isList(value)) return /^\d+$/.test(key) && hasValue(value[Number(key)], rest, wanted);
   return hasValue(isObject(value) ? value[key] : undefined, rest, wanted);
+}
+
+function statsOf(db: string, collections: readonly Collection[]): JsonObject {
+  const own = collections.filter((one) => one.db === db);
+  return {
+    db,
+    collections: own.length,
+    objects: own.flatMap((one) => one.documents).length,
+    ok: 1,
+  };
 }
 
 export class MongoServer {
@@ -224,6 +234,8 @@ export class MongoServer {
           process: 'mongod',
           ok: 1,
         };
+      case 'dbStats':
+        return statsOf(db, collections);
       case 'listDatabases':
         return [
           ...new Set(['admin', 'config', 'local', ...collections.map((one) => one.db)]),

@@ -184,6 +184,8 @@ export class MongoSession {
         return new Namespace(db, requireString(first));
       case 'getCollectionNames':
         return yield* client.send('listCollections', { db });
+      case 'stats':
+        return yield* client.send('dbStats', { db });
       case 'createCollection':
         return yield* client.send('create', { db, collection: requireString(first) });
       case 'shutdownServer':

@@ -29,6 +29,7 @@ import { withAccount } from '../user-lands.ts';
 import { initFolder, keepOpen, runInitScripts } from './init-scripts.ts';
 import { storesData } from './mongo-client.ts';
 import { MongoServer, replication } from './mongo-server.ts';
+import { statusPageConnection } from './mongo-status-page.ts';
 
 const MB = 1_000_000;
 const defaultPort = 27_017;
@@ -100,7 +101,13 @@ function startInitScripts(process: Process, server: MongoServer, done: () => voi
 }
 
 function startMongod(process: Process, words: readonly string[], version: string): void {
-  const options = parseOptions(words, { flags: mongodFlags, letters: 'f=config' });
+  const httpFlags = words.filter(
+    (word) => /^--(rest|httpinterface)$/.test(word) && storesData(process),
+  );
+  if (httpFlags.length > 0 && version >= '3.6')
+    throw new StartError(`Error parsing command line: unrecognised option '${httpFlags[0]}'`, 2);
+  const otherWords = words.filter((word) => !httpFlags.includes(word));
+  const options = parseOptions(otherWords, { flags: mongodFlags, letters: 'f=config' });
   reportNotSimulated(process, mongodFlags, options.given);
   if (isEntryPoint(process) && process.identity.uid === 0) {
     requireOwner(process, 'mongodb', ['/data/configdb', '/data/db']);
@@ -121,7 +128,11 @@ function startMongod(process: Process, words: readonly string[], version: string
   }
   const server = new MongoServer(process, folder, version);
   const open = (): void => {
-    const error = listenOnHosts(process, hosts, port, server.handler);
+    let error = listenOnHosts(process, hosts, port, server.handler);
+    if (httpFlags.length > 0)
+      error ??= listenOnHosts(process, hosts, port + 1000, () =>
+        statusPageConnection(process, version),
+      );
     if (error !== undefined) throw new StartError(`Error setting up listener: ${error}`, 48);
     lockDataFolder(process, folder);
     server.requiresLogin = user !== undefined || options.has('auth');
@@ -147,10 +158,17 @@ const release = (version: string): TagDefinition => ({
 });
 
 const releaseOfTag = tagsMatching(/^([34]\.[0246]|[5-8]\.0|8\.[23])(\.[12]?\d)?$/, release);
+/** Defines the tags of 2.6 and of the development releases, which older courses use. */
+const oldReleaseOfTag = tagsMatching(/^(2\.6|3\.[1357]|4\.1)(\.1?\d)?$/, (version) => ({
+  ...release(version),
+  memoryBytes: 35 * MB,
+  since: 'mongoData',
+}));
 const aliases = new Map(
   Object.entries({ 3: '3.6', 4: '4.4', 5: '5.0', 6: '6.0', 7: '7.0', 8: '8.3', latest: '8.3' }),
 );
-const defineTag = (tag: string): TagDefinition | undefined => releaseOfTag(aliases.get(tag) ?? tag);
+const defineTag = (tag: string): TagDefinition | undefined =>
+  releaseOfTag(aliases.get(tag) ?? tag) ?? oldReleaseOfTag(tag);
 const listedTags = '3.6 4 4.2 4.2.24 4.4 5 5.0 6 6.0 7 7.0 8 8.0 8.2 8.3 latest'.split(' ');
 
 export const mongo = defineImage({

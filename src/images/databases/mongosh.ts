@@ -3,6 +3,7 @@
  *
  * Simplified (Container images; note podLimit): MongoDB's shells read calls with literal values, and no other
  * JavaScript. Filters test only for equality, updates have only `$set`, and `show dbs` prints fixed sizes.
+ * `db.stats()` has only the numbers of collections and documents.
  */
 import { normalizePath, type Process, type Program, take } from '../../host/index.ts';
 import { programWithOptions, refuseNotSimulated } from '../../host/options.ts';
