@@ -290,6 +290,8 @@ const limits: readonly Row[] = [
 const standInJob = `standin jane/app:1; kubectl create job j --image=jane/app:1 -- sh -c 'migrate; exit 3'; sleep 20; kubectl get pods`;
 const probedStandIn = (name: string, command: string): string =>
   `${apply('Pod', name, `spec: {containers: [{name: c, image: "jane/app:1", ports: [{containerPort: 80}], readinessProbe: {exec: {command: [${command}]}}}]}`)}sleep 25`;
+const standInWith = (name: string, fields: string, tag = '1'): string =>
+  `${apply('Pod', name, `spec: {containers: [{name: c, image: "jane/app:${tag}", ${fields}}]}`)}sleep 15; kubectl get pod ${name}`;
 const standIns: readonly Row[] = [
   ['standInSkipped', standInJob, 'Error'],
   ['standInCompletes', 'kubectl create job plain --image=jane/app:1; sleep 9'],
@@ -297,6 +299,24 @@ const standIns: readonly Row[] = [
   ['standInHandler', probedStandIn('a', 'check')],
   ['standInHandlerFailed', probedStandIn('b', 'ls, /ready')],
   ['none', 'kubectl exec deploy/web -- curl -s localhost:81', 'Stand-in for'],
+  ['standInSecondPort', 'kubectl exec deploy/web -- curl -s localhost:80; sleep 1', 'Stand-in for'],
+  [
+    'standInProbePasses',
+    `standin --all-tags jane/app; ${standInWith('h', 'readinessProbe: {httpGet: {port: 80, path: /up}}', '2')}`,
+    '1/1',
+  ],
+  ['none', standInWith('c', 'readinessProbe: {httpGet: {port: 80, path: /up}}'), '1/1'],
+  [
+    'standInProbeFails',
+    standInWith('d', 'readinessProbe: {httpGet: {port: 80, path: /not-found}}'),
+    '0/1',
+  ],
+  ['none', standInWith('e', 'resources: {limits: {memory: 64Mi}}'), 'Running'],
+  ['standInMemory', standInWith('f', 'resources: {limits: {memory: 20Mi}}'), 'Running'],
+  [
+    'missingDockerSocket',
+    `${apply('Pod', 'g', 'spec: {containers: [{name: c, image: "jane/app:1", volumeMounts: [{name: s, mountPath: /s}]}], volumes: [{name: s, hostPath: {path: /var/run/docker.sock, type: Socket}}]}')}sleep 5`,
+  ],
   ['standInPort', 'kubectl exec a -- curl -s localhost:81; sleep 1', 'Stand-in for'],
   ['standInLacks', 'kubectl exec a -- node; sleep 1', 'not found'],
 ];

@@ -10,6 +10,8 @@ import { listenOnOtherPorts, listenOnPorts } from './server.ts';
 
 /** The time that a missing program takes to complete, except in a probe or hook. */
 const workMs = 1_000;
+/** Many real programs do not start with less memory than this. */
+const lowMemoryBytes = 25 * 2 ** 20;
 
 type ApplicationEvent = { readonly type: 'started' | 'completed' };
 
@@ -55,6 +57,9 @@ class Application implements Daemon {
     const command = summarize(isWhole ? plan.command : [name]);
     const line = `Not running the command: ${command}`;
     run.introduce();
+    const freeBytes = process.cgroup?.memory.freeBytes ?? Infinity;
+    if (freeBytes < lowMemoryBytes && run.options.memoryBytes === undefined)
+      run.warn('standInMemory', { image });
     if (command === '') {
       if (plan.runsCommands && plan.completes) showNote(process, 'standInCompletes', { image });
     } else if (!plan.runsCommands) run.log(line);

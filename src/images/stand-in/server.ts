@@ -1,9 +1,16 @@
 /** The ports of a stand-in. Each TCP port speaks HTTP, HTTPS and gRPC's health check. */
 import type { ConnectionHandler, Process } from '../../host/index.ts';
 import { answerHealthCheck, grpcPreface } from '../../host/net/grpc.ts';
-import { type HttpRequest, httpResponse, responseFor } from '../../host/net/http.ts';
-import type { StandInRun } from '../../host/runtime/stand-in/run.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  httpResponse,
+  responseFor,
+} from '../../host/net/http.ts';
+import { type StandInRun, summarize } from '../../host/runtime/stand-in/run.ts';
+import { standInNamed } from '../../host/runtime/stand-ins.ts';
 import { fromTlsRequest, toTlsResponse } from '../../k8s/client/tls-port.ts';
+import { isMissingOnPurpose } from '../../lib/missing-on-purpose.ts';
 import { httpConnection } from '../http-server.ts';
 import { standInPage } from './page.ts';
 import { Namespace } from '../../host/net/namespace.ts';
@@ -24,7 +31,7 @@ export function listenOnPorts(process: Process, run: StandInRun, log: Log): void
   const report = (isOpen: boolean, port: string) =>
     log(isOpen ? `Listening on port ${port}` : `Port ${port} is in use by another process`);
   for (const port of new Set(isGuessing ? guessPorts(process) : named)) {
-    const listener = process.net.listen(process, port, () => connection(process, run, log));
+    const listener = process.net.listen(process, port, () => connection(process, run, log, port));
     report(listener !== undefined, String(port));
   }
   for (const port of new Set(udpPorts)) {
@@ -48,14 +55,41 @@ export function listenOnOtherPorts(process: Process, run: StandInRun, log: Log):
         port: String(port),
         declared: named.join(', '),
       });
-    return connection(process, run, log);
+    return connection(process, run, log, port);
   });
 }
 
-function connection(process: Process, run: StandInRun, log: Log): ConnectionHandler {
+/** Warns if a container that names no port is reached on two, since one of them is probably wrong. */
+function warnOfSecondPort(run: StandInRun, port: number): void {
+  if (run.plan.tcpPorts.length > 0 || run.options.ports?.length) return;
+  const first = (run.firstPort ??= port);
+  if (port !== first)
+    run.warn('standInSecondPort', {
+      image: run.shortName,
+      first: String(first),
+      port: String(port),
+    });
+}
+
+/** Passes an HTTP probe, unless its path says that it does not exist. */
+function answerProbe(run: StandInRun, { path }: HttpRequest): HttpResponse {
+  const headers = { 'Content-Type': 'text/plain; charset=utf-8' };
+  const image = run.shortName;
+  if (run.plan.runsCommands && isMissingOnPurpose(path)) {
+    run.warn('standInProbeFails', { image, path: summarize([path]) });
+    return httpResponse(404, 'not found\n', headers);
+  }
+  // A lesson names its stand-in exactly, and lets the learner predict this result.
+  if (path !== '/' && standInNamed(run.machine, run.image) === undefined)
+    run.warn('standInProbePasses', { image });
+  return httpResponse(200, 'ok\n', headers);
+}
+
+function connection(process: Process, run: StandInRun, log: Log, port: number): ConnectionHandler {
+  warnOfSecondPort(run, port);
   const answer = (request: HttpRequest, from: string) => {
     if (request.headers['user-agent']?.startsWith('kube-probe/') === true)
-      return httpResponse(200, 'ok\n', { 'Content-Type': 'text/plain; charset=utf-8' });
+      return answerProbe(run, request);
     log(`${request.method} ${request.path} from ${from}`);
     return standInPage(process, run, request);
   };

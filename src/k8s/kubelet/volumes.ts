@@ -34,7 +34,7 @@ import { isDeepEqual } from '../../api/equal.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { volumeSourcesOf } from '../../api/storage.ts';
 import { podRequests } from '../../api/kinds/pod/queries.ts';
-import { noteInConsole } from '../../host/not-simulated.ts';
+import { noteInConsole, showNote } from '../../host/not-simulated.ts';
 import { mountSourceNote } from '../../host/unsimulated-files.ts';
 import { podMemoryLimit } from './cgroup-settings.ts';
 
@@ -174,6 +174,8 @@ export class PodDisk {
         ? mountSourceNote(files, path)
         : undefined;
     if (note !== undefined) noteInConsole(this.machine, note);
+    if (entry === undefined && /^(\/var)?\/run\/docker\.sock$/.test(path))
+      showNote(this.machine, 'missingDockerSocket', { path });
     const fail = (what: string) => {
       throw new MountError(
         `MountVolume.SetUp failed for volume "${name}" : hostPath type check failed: ${path} is not ${what}`,

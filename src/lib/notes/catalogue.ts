@@ -122,14 +122,24 @@ const causeNotes = {
     'the stand-in for {image} cannot check "{command}" in a probe or hook, and treats it as successful.',
   standInHandlerFailed:
     'the probe or hook "{command}" failed in the stand-in for {image}. If it needs a file that the real image has or writes, create that with kubectl exec.',
+  standInProbePasses:
+    'the stand-in for {image} passes an HTTP probe, but cannot check that the real program serves its path.',
+  standInProbeFails:
+    'the stand-in for {image} answers the probe of {path} with 404, because the path says that it does not exist.',
+  standInMemory:
+    'the stand-in for {image} uses only 1 MB. With so low a memory limit, the real program may be OOMKilled. To see that, run: standin {image} --memory 100Mi',
   standInPath:
     'the stand-in for {image} assumes that the real image has {path}, and continues as if that were empty.',
   standInLacks:
     'this stand-in lacks {name}. The programs and files of the real {image} are not simulated.',
+  standInSecondPort:
+    'the stand-in for {image} answered on port {first} and on port {port}, because its container names no port. The real program probably refuses one of them: check the targetPort or the forwarded port.',
   standInPort:
     'the stand-in for {image} answered on port {port}, but its container names only {declared}. The real program would probably refuse the connection: check the targetPort or the forwarded port.',
   addonRelease:
     'Kubarium simulates {addon}, but not the release {image}. Delete the objects of its manifest, and install the built-in release: {command}',
+  missingDockerSocket:
+    'a Pod mounts {path}, but its node has no Docker. The nodes run containerd, as most do since Kubernetes 1.24. Run docker on the laptop.',
   dockerSocket:
     "{path} is mounted, but a container cannot use Docker's API here. Run docker outside the container.",
   outsideClone:

@@ -101,12 +101,21 @@ export const messages: typeof english = {
     standInHandler: '{image} 的替身镜像无法检查探针或回调中的 "{command}"，因此直接视为成功。',
     standInHandlerFailed:
       '探针或回调 "{command}" 在 {image} 的替身镜像中失败了。如果它需要真实镜像自带或写入的文件，请用 kubectl exec 创建。',
+    standInProbePasses: '{image} 的替身镜像通过了 HTTP 探针，但无法确认真实的程序是否提供该路径。',
+    standInProbeFails:
+      '{image} 的替身镜像对探测 {path} 的请求返回 404，因为该路径的名称表明它不存在。',
+    standInMemory:
+      '{image} 的替身镜像只占用 1 MB 内存。内存限制这么低，真实的程序可能会被 OOMKilled。要观察这种情况，请运行：standin {image} --memory 100Mi',
     standInPath: '{image} 的替身镜像假定真实镜像中有 {path}，并把它当作空的继续运行。',
     standInLacks: '这个替身镜像中没有 {name}。Kubarium 没有模拟真实镜像 {image} 中的程序和文件。',
+    standInSecondPort:
+      '{image} 的替身镜像在端口 {first} 和 {port} 上都作了应答，因为它的容器没有声明端口。真实的程序很可能会拒绝其中一个端口的连接，请检查 targetPort 或转发的端口。',
     standInPort:
       '{image} 的替身镜像在端口 {port} 上作了应答，但它的容器只声明了 {declared}。真实的程序很可能会拒绝连接，请检查 targetPort 或转发的端口。',
     addonRelease:
       'Kubarium 模拟了 {addon}，但没有 {image} 这个版本。请删除它的清单创建的对象，再安装内置的版本：{command}',
+    missingDockerSocket:
+      '有 Pod 挂载了 {path}，但它所在的节点上没有 Docker。这里的节点使用 containerd，Kubernetes 1.24 之后的大多数节点也是如此。请在笔记本电脑上运行 docker。',
     dockerSocket: '{path} 已挂载，但这里的容器无法使用 Docker API。请在容器外运行 docker。',
     outsideClone:
       '这里的 git 无法访问真实的服务器。请在你自己的电脑上克隆该仓库，或下载它的 zip。{advice}',

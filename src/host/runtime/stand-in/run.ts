@@ -36,6 +36,8 @@ export class StandInRun {
   application: Process | undefined;
   /** The simulated time at which the start delay ends. */
   readonly startsAt: number;
+  /** The port of the first connection that it accepted. */
+  firstPort: number | undefined;
   private readonly output: OutputSink;
   private readonly reported = new Set<string>();
   private isIntroduced = false;
@@ -111,6 +113,13 @@ export class StandInRun {
     if (this.reported.has(line) || this.reported.size >= maxReports) return;
     this.reported.add(line);
     this.log(line);
+    showNote(this.machine, ...note);
+  }
+
+  /** Shows a kind of note once in the console, and leaves the container's log alone. */
+  warn(...note: Note): void {
+    if (!this.plan.runsCommands || this.reported.has(note[0])) return;
+    this.reported.add(note[0]);
     showNote(this.machine, ...note);
   }
 
