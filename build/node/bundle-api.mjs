@@ -1,0 +1,17 @@
+/** Bundles src/node-api into one script for QuickJS. */
+import { fileURLToPath } from 'node:url';
+import { build } from 'rolldown';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+
+/** Returns the script. Running it counts as work, so it must be the same on every computer. */
+export async function bundleApi() {
+  const { output } = await build({
+    cwd: root,
+    input: 'src/node-api/main.ts',
+    platform: 'browser',
+    write: false,
+    output: { format: 'iife', minify: true, keepNames: true, comments: false },
+  });
+  return output[0].code;
+}

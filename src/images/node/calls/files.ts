@@ -1,0 +1,3 @@
+import type { HostCalls, NodeHost } from './host.ts';
+
+export const fileCalls = (_host: NodeHost): HostCalls => ({});

@@ -1,0 +1,56 @@
+/**
+ * Counts a program's heap as memory of its container. The heap is also real memory of the browser.
+ *
+ * Simplified (Node.js; note nodeMemory): A program can have 256 MiB of data, and all programs of a machine 384 MiB.
+ * Beyond that, the largest is killed as out of memory, whatever its container's limit is.
+ */
+import type { Machine, Process } from '../../host/index.ts';
+import { showNote } from '../../host/not-simulated.ts';
+import { maxHeapBytes } from './engine/instance.ts';
+
+/** The memory of Node.js itself. */
+export const runtimeBytes = 27_000_000;
+const maxMachineBytes = 1.5 * maxHeapBytes;
+
+const programsByMachine = new WeakMap<Machine, Set<ProgramMemory>>();
+
+export class ProgramMemory {
+  private readonly process: Process;
+  private readonly neighbours: Set<ProgramMemory>;
+  private heapBytes = 0;
+
+  constructor(process: Process) {
+    this.process = process;
+    this.neighbours = programsByMachine.get(process.machine) ?? new Set();
+    programsByMachine.set(process.machine, this.neighbours.add(this));
+    process.onExit(() => this.neighbours.delete(this));
+  }
+
+  /** The size up to which the heap can grow. */
+  get maxBytes(): number {
+    return Math.min(this.containerBytes, maxHeapBytes);
+  }
+
+  /** Sets the heap's size. This may kill the program, or a larger one. */
+  use(bytes: number): void {
+    if (bytes === this.heapBytes || !this.process.isRunning) return;
+    this.heapBytes = bytes;
+    this.process.cgroup?.memory.use(this.process, runtimeBytes + bytes);
+    const all = [...this.neighbours];
+    if (all.reduce((sum, { heapBytes }) => sum + heapBytes, 0) <= maxMachineBytes) return;
+    showNote(this.process, 'nodeMemory');
+    all.reduce((a, b) => (b.heapBytes > a.heapBytes ? b : a)).kill();
+  }
+
+  /** Ends the program as the kernel's OOM killer does. */
+  kill(): void {
+    const { process } = this;
+    if (this.containerBytes > maxHeapBytes) showNote(process, 'nodeMemory');
+    process.cgroup?.killOutOfMemory();
+    process.end(137, 'SIGKILL');
+  }
+
+  private get containerBytes(): number {
+    return this.heapBytes + (this.process.cgroup?.memory.freeBytes ?? Infinity);
+  }
+}
