@@ -1,7 +1,6 @@
 /** Images from introductory tutorials and courses that have no file of their own. */
 import { defaultPath, normalizePath, type Process, type Program } from '../host/index.ts';
 import { type HttpResponse, httpResponse } from '../host/net/http.ts';
-import { withAccount } from './user-lands.ts';
 import {
   baseRelease,
   findRelease,
@@ -11,13 +10,12 @@ import {
 } from '../lib/kubernetes/releases.ts';
 import { multitoolVariables } from './settings.ts';
 import { defineImage, type TagDefinition } from './define-image.ts';
-import { aliasTags, tagged, tagsMatching, alpineVariant } from './releases.ts';
+import { tagged, tagsMatching, alpineVariant } from './releases.ts';
 import { pathOf, serveHttp } from './http-server.ts';
 import { nginxProgram } from './nginx/program.ts';
 import { logLinks } from './nginx/log-files.ts';
 import { cpuCosts } from './cpu-costs.ts';
 import { reportNotSimulated, showNote } from '../host/not-simulated.ts';
-import { formatNote } from '../lib/notes/format.ts';
 
 const MB = 1_000_000;
 
@@ -130,66 +128,6 @@ const tomcat = defineImage({
   ),
 });
 
-/** A Node.js that runs no JavaScript: it prints its version, or explains the limitation. */
-const node = (version: string): Program => ({
-  name: 'node',
-  *main(process) {
-    const [, first] = process.args;
-    if (first === '-v' || first === '--version') {
-      process.print(`v${version}\n`);
-      return 0;
-    }
-    if (first === undefined && process.tty === undefined) return 0;
-    process.printError(`${formatNote('nodeCode')}\n`);
-    return 1;
-  },
-});
-
-const nodeVersions = {
-  '16': '16.20.2',
-  '18': '18.20.8',
-  '20': '20.19.2',
-  '22': '22.16.0',
-  '24': '24.1.0',
-};
-
-const nodeVariants: Readonly<Record<string, TagDefinition>> = {
-  '': {},
-  '-slim': { userLand: 'debian-slim', sizeBytes: 77 * MB },
-  '-alpine': { userLand: 'alpine', sizeBytes: 52 * MB },
-};
-
-const nodeRelease = (version: string, ending: string): TagDefinition => ({
-  ...nodeVariants[ending],
-  env: { NODE_VERSION: version },
-  programs: { '/usr/local/bin/node': node(version), '/usr/local/bin/nodejs': node(version) },
-});
-
-const nodeTags = (versions: Readonly<Record<string, string>>): Record<string, TagDefinition> =>
-  aliasTags(versions, nodeRelease, Object.keys(nodeVariants));
-
-const nodeImage = defineImage({
-  repository: 'node',
-  command: ['node'],
-  files: { ...withAccount('node', 1000, '/home/node'), '/home/node/': '' },
-  owners: { '/home/node': 1000 },
-  sizeBytes: 390 * MB,
-  layers: 8,
-  userLand: 'debian',
-  memoryBytes: 30 * MB,
-  tags: nodeTags({ ...nodeVersions, latest: '24.1.0', lts: '22.16.0' }),
-  laterTags: () =>
-    nodeTags({
-      22: '22.23.2',
-      24: '24.19.0',
-      26: '26.7.0',
-      lts: '24.19.0',
-      latest: '26.7.0',
-      current: '26.7.0',
-    }),
-  unlistedTag: tagsMatching(/^([4-9]|1\d|2[0-6])(\.[12]?\d(\.\d)?)?(-slim|-alpine)?$/, nodeRelease),
-});
-
 /** The tags of the five minor releases before the simulated ones run the oldest kubectl. */
 const olderKubectlTags = [5, 4, 3, 2, 1]
   .map((age) => `1.${minorNumberOf(baseRelease) - age}`)
@@ -220,4 +158,4 @@ const kubectls = [
   }),
 );
 
-export const courseTools = [...multitools, tomcat, nodeImage, ...kubectls];
+export const courseTools = [...multitools, tomcat, ...kubectls];

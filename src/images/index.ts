@@ -35,6 +35,7 @@ import { mariadb, mysqlImage } from './databases/mysql.ts';
 import { alpineCurl, curlImage, heyImage, netshoot } from './net-tools.ts';
 import { gettingStarted, nginx, nginxSlim, secureNginx, unprivilegedNginx } from './nginx.ts';
 import { courseTools } from './course-tools.ts';
+import { nodeImage } from './node/image.ts';
 import { courseServers } from './nodejs-course.ts';
 import { pause } from './pause.ts';
 import { perl } from './perl.ts';
@@ -132,6 +133,7 @@ export const imageDefinitions: readonly ImageDefinition[] = [
   ...courseServers,
   ...podinfoImages,
   ...courseTools,
+  nodeImage,
   nginxHello,
   unprivilegedNginxHello,
   webappColor,

@@ -100,6 +100,7 @@ import { installDockerDesktop } from '../programs/docker-desktop/index.ts';
 import { receiveDockerImages } from '../programs/docker-desktop/shared-images.ts';
 import { MachineRegistry } from '../host/runtime/machine-registry.ts';
 import { userImageFactory } from '../images/described/user-image.ts';
+import { nodeProgram } from '../images/node/program.ts';
 import { otherReleasesOf } from '../addons/other-releases.ts';
 
 /** The programs that every machine has. */
@@ -120,7 +121,7 @@ const named = (programs: readonly Program[]) =>
 const atReleases = (programs: readonly Program[], all = releases): readonly Program[] =>
   all.flatMap((release) => programs.map((program) => ({ ...program, release })));
 const inPath = userPrograms.map(({ name }) => name);
-const onLaptop = [...inPath, ...laptopPrograms.map(({ name }) => name)];
+const onLaptop = [...inPath, 'node', ...laptopPrograms.map(({ name }) => name)];
 /** All programs by name, including those that only containers can install. */
 const byName = new Map(
   named([
@@ -132,6 +133,7 @@ const byName = new Map(
       ...nginxProgram(release, false),
       release,
     })),
+    nodeProgram('24.19.0'),
     apacheBench,
     stress,
     stressNg,
