@@ -24,7 +24,7 @@ const simulation = [
   'lesson',
 ];
 /** All folders of src/, lowest first. A folder never imports a later one. */
-const layers = [...simulation, 'views', 'worker', 'scene', 'app', 'cli'];
+const layers = [...simulation, 'views', 'worker', 'scene', 'app', 'cli', 'node-api'];
 /** The folders of src/app, lowest first. Its own files, such as main.ts, are above them all. */
 const pageLayers = [
   'older-browsers',
@@ -64,6 +64,7 @@ const mayImportOnly: Readonly<Record<string, readonly string[]>> = {
     'worker/download-file',
     'scene',
   ],
+  'node-api': ['kernel/bytes', 'images/node'],
   cli: [...simulation, 'views', 'worker', 'app/locales'],
 };
 /** Banned in the simulation, each with what to use instead. */

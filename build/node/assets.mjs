@@ -10,15 +10,13 @@ const cache = join(root, 'node_modules/.kubarium/node');
 
 /** The sources of each asset, besides the pinned packages. */
 const sources = {
-  engine: ['build/node/instrument-engine.mjs'],
+  engine: ['build/node/instrument-engine.mjs', 'build/node/wasm-format.mjs'],
   api: ['build/node/bundle-api.mjs', 'src/node-api', 'src/kernel/bytes.ts'],
   packages: ['build/node/collect-packages.mjs'],
 };
 
 const filesAt = (path) =>
-  statSync(path).isFile()
-    ? [path]
-    : readdirSync(path).flatMap((name) => filesAt(join(path, name)));
+  statSync(path).isFile() ? [path] : readdirSync(path).flatMap((name) => filesAt(join(path, name)));
 
 export function readNodeAsset(name) {
   const hash = createHash('sha1');

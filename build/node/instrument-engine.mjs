@@ -1,17 +1,20 @@
 /**
  * Adds counters to the WebAssembly of QuickJS. Its own limits are not enough for a deterministic
  * world: its interrupts miss the work inside built-in functions, and its stack check misses the frames
- * that only the browser's stack holds. The changes are made in the text format.
+ * that only the browser's stack holds. A counter that runs out traps.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import loadWabt from 'wabt';
+import { integer, kinds, name, op, Reader, types, vector, WasmModule } from './wasm-format.mjs';
 
-/** The minified names of the imports in the pinned build. */
+/** The minified names of the imports in the pinned build. The others are never needed. */
 const importNames = {
   a: 'memory',
+  f: 'environmentSize',
   g: 'resolveModule',
   h: 'loadModule',
+  // This was the interrupt handler, which has the right type.
+  i: 'trackRejection',
   k: 'growHeap',
   m: 'localTime',
   n: 'timeZone',
@@ -20,106 +23,152 @@ const importNames = {
   t: 'callFunction',
 };
 
+/** The globals that `images/node/engine/instance.ts` describes. QuickJS has only the first. */
+// oxfmt-ignore
+const globals = [
+  'stackPointer', 'stackEnd', 'stackLimitAddress', 'stepsLeft', 'length', 'pages', 'rejectionTracker',
+  'rejectedPromise',
+];
+
 /** The bytes of QuickJS's stack that stand for one frame on the browser's. */
 const frameBytes = 96;
 /** The extra stack for a stack trace, so that a stack overflow has one too. */
 const traceBytes = 16_384;
 
-const addedImports = `
-  (import "host" "stepsUsedUp" (func $stepsUsedUp))
-  (import "host" "stackUsedUp" (func $stackUsedUp))
-  (import "host" "trackRejection" (func $trackRejection (param i32 i64 i64 i32 i32)))`;
+const get = (global) => [op.globalGet, globals.indexOf(global)];
+const set = (global) => [op.globalSet, globals.indexOf(global)];
+const constant = (value) => [op.const, integer(value)];
+const trapIfLess = (a, b) => [a, b, op.lessThan, op.if, types.none, op.unreachable, op.end];
 
-const spend = (steps) => `
-  (global.set $stepsLeft (i32.sub (global.get $stepsLeft) ${steps}))
-  (if (i32.lt_s (global.get $stepsLeft) (i32.const 0)) (then (call $stepsUsedUp) unreachable))`;
-
+const spend = (steps) => [
+  [get('stepsLeft'), steps, op.subtract, set('stepsLeft')],
+  trapIfLess(get('stepsLeft'), constant(0)),
+];
 /** A copy or a fill costs one step for 16 bytes. Its length is on top of the operand stack. */
-const spendLength = `global.set $length
-  ${spend('(i32.shr_u (global.get $length) (i32.const 4))')} global.get $length`;
+const spendLength = [
+  set('length'),
+  spend([get('length'), constant(4), op.shiftRight]),
+  get('length'),
+];
 
-const moveStack = (bytes) => `(global.set $g0 (i32.add (global.get $g0) (i32.const ${bytes})))`;
-const checkStack =
-  '(if (i32.lt_s (global.get $g0) (global.get $stackEnd)) (then (call $stackUsedUp) unreachable))';
-const moveLimit = (bytes) => `(i32.store (global.get $stackLimitAddress)
-  (i32.add (i32.load (global.get $stackLimitAddress)) (i32.const ${bytes})))`;
+const moveStack = (bytes) => [get('stackPointer'), constant(bytes), op.add, set('stackPointer')];
+const moveStackLimit = (bytes) => [
+  [get('stackLimitAddress'), get('stackLimitAddress'), op.load, 2, 0],
+  [constant(bytes), op.add, op.store, 2, 0],
+];
 
-/** Replaces a pattern, which another build of QuickJS may lack. */
-function replace(text, pattern, replacement) {
-  const changed = text.replace(pattern, replacement);
-  if (changed === text) throw new Error(`QuickJS has changed: ${pattern} was not found`);
-  return changed;
-}
-
-/** Returns the address of a C string in the data segments. */
-function addressOf(text, string) {
-  for (const [, start, data] of text.matchAll(/\(data \S+ \(i32\.const (\d+)\) "(.*)"\)/g)) {
-    const index = data.indexOf(`${string}\\00`);
-    if (index >= 0) return Number(start) + data.slice(0, index).replace(/\\../g, '.').length;
+/** Returns the code for a function's entry, and that for each of its exits. */
+function frameCode(instructions, traceFormat) {
+  if (!instructions.some(({ code }) => code === op.call || code === op.callIndirect))
+    return [[], []];
+  const checkStack = trapIfLess(get('stackPointer'), get('stackEnd'));
+  const enter = [moveStack(-frameBytes), checkStack, spend(constant(1))];
+  const leave = [moveStack(frameBytes)];
+  if (instructions.some(({ code, value }) => code === op.const && value === traceFormat)) {
+    enter.push(moveStackLimit(-traceBytes));
+    leave.push(moveStackLimit(traceBytes));
   }
-  throw new Error(`QuickJS has changed: "${string}" was not found`);
+  return [enter, leave];
 }
 
-/** Returns a function's head, and its body between code for its entry and for each exit. */
-function wrap(head, body, [enter, leave]) {
-  const result = /\(result \w+\)/.exec(head)?.[0] ?? '';
-  return `${enter}\nblock ${result}\n${body.replace(/^ +return$/gm, () => `${leave}\n return`)}\nend ${leave}`;
-}
-
-function countFrames(text) {
-  const traceFormat = `i32.const ${addressOf(text, '    at %s')}\n`;
-  const functions = /^( {2}\(func .*\n(?: {4}\(local .*\n)?)((?: {4}.*\n)* {4}.*)\)$/gm;
-  return replace(text, functions, (whole, head, original) => {
-    if (!/\bcall(_indirect)? /.test(original)) return whole;
-    const enter = `${moveStack(-frameBytes)} ${checkStack} ${spend('(i32.const 1)')}`;
-    const body = wrap(head, original, [enter, moveStack(frameBytes)]);
-    if (!original.includes(traceFormat)) return `${head}${body})`;
-    return `${head}${wrap(head, body, [moveLimit(-traceBytes), moveLimit(traceBytes)])})`;
+function instrumentFunction(reader, resultType, traceFormat) {
+  const locals = vector(reader.vector(() => [integer(reader.integer()), reader.byte()]));
+  const instructions = [];
+  while (!reader.isDone) instructions.push(reader.instruction());
+  const [enter, leave] = frameCode(instructions, traceFormat);
+  const body = instructions.map(({ code, bytes }) => {
+    if (code === op.loop) return [bytes, spend(constant(1))];
+    if (code === op.return) return [leave, bytes];
+    if (code === op.memoryCopy || code === op.memoryFill) return [spendLength, bytes];
+    // Programs take turns in one memory, so each has a size of its own.
+    return code === op.memorySize ? get('pages') : bytes;
   });
+  // The body's last instruction closes the added block.
+  return vector([locals, enter, op.block, resultType, body, leave, op.end].flat(Infinity));
 }
 
-function countSteps(text) {
-  const withLoops = replace(text, /^ +loop .*/gm, (loop) => loop + spend('(i32.const 1)'));
-  return replace(withLoops, /memory\.(copy|fill)/g, (copy) => `${spendLength} ${copy}`);
+/** Returns the address of a C string. */
+function addressOf(module, text) {
+  const addresses = module.read('data', (reader) => {
+    const [, start] = [reader.byte(), reader.instruction(), reader.byte()];
+    const index = reader.name().indexOf(`${text}\0`);
+    return index < 0 ? [] : start.value + index;
+  });
+  return addresses.flat()[0];
 }
 
-/** Gives the imports and exports their real names. Emscripten's loader has those of the exports. */
-function restoreNames(text, loader) {
-  const names = new Map([...loader.matchAll(/\._(\w+)=\s*b\.([\w$]+)/g)].map(([, a, b]) => [b, a]));
-  names.set(/\.(\w+)\(\);[^;]*;\w+\.onRuntimeInitialized/.exec(loader)[1], 'initialize');
-  return text
-    .replace(/\(export "(.+?)"/g, (_, name) => `(export "${names.get(name) ?? name}"`)
-    .replace(/\(import "a" "(\w)"/g, (_, name) => `(import "host" "${importNames[name] ?? 'abort'}"`);
-}
-
-/** Adds the imports and globals that `images/node/engine/instance.ts` declares. */
-function addDeclarations(text) {
-  const slots = Number(/\(table \S+ (\d+)/.exec(text)[1]);
-  const globals = ['stepsLeft', 'length', 'pages', 'stackEnd', 'stackLimitAddress']
-    .map((name) => `(global $${name} (export "${name}") (mut i32) (i32.const 0))`)
-    .join('\n');
-  return replace(
-    replace(text, /(\(memory \S+) 256/, '$1 1'),
-    /\(table (\S+) .*/,
-    (_, table) => `${addedImports}
-      (table ${table} ${slots + 1} funcref)
-      (elem (i32.const ${slots}) func $trackRejection)
-      (global (export "rejectionTracker") i32 (i32.const ${slots}))
-      (export "stackPointer" (global $g0))
-      ${globals}`,
+function addCounters(module) {
+  const signatures = module.read('type', (reader) => {
+    const [, , [result = types.none]] = [reader.byte(), reader.sized(), reader.sized()];
+    return result;
+  });
+  const results = module.read('function', (reader) => signatures[reader.integer()]);
+  const traceFormat = addressOf(module, '    at %s');
+  module.map('code', (reader, index) =>
+    instrumentFunction(new Reader(reader.sized()), results[index], traceFormat),
   );
 }
 
+/** Names the imports, and lets the memory start small. Returns the names of the functions. */
+function renameImports(module) {
+  const functions = [];
+  module.map('import', (reader) => {
+    const [, short, kind] = [reader.name(), reader.name(), reader.byte()];
+    const head = [name('host'), name(importNames[short] ?? 'abort'), kind];
+    if (kind === kinds.memory) {
+      const [flags, , maximum] = [reader.byte(), reader.integer(), reader.integer()];
+      return [head, flags, 1, integer(maximum)];
+    }
+    functions.push(importNames[short]);
+    return [head, integer(reader.integer())];
+  });
+  return functions;
+}
+
+/** Gives the exports the names that Emscripten's loader has for them. */
+function renameExports(module, loader) {
+  const names = new Map([...loader.matchAll(/\._(\w+)=\s*b\.([\w$]+)/g)].map(([, a, b]) => [b, a]));
+  names.set(/\.(\w+)\(\);[^;]*;\w+\.onRuntimeInitialized/.exec(loader)[1], 'initialize');
+  module.map('export', (reader) => {
+    const short = reader.name();
+    return [name(names.get(short) ?? short), reader.byte(), integer(reader.integer())];
+  });
+}
+
+/** Adds a `JSHostPromiseRejectionTracker` that calls the host. Returns its function pointer. */
+function addRejectionTracker(module, imports) {
+  const { i32, i64 } = types;
+  const signature = module.append('type', 0x60, vector([i32, i64, i64, i32, i32]), vector([]));
+  const index = imports.length + module.append('function', integer(signature));
+  const [promise, isHandled] = [1, 3].map((parameter) => [op.localGet, parameter]);
+  const callHost = [op.call, imports.indexOf('trackRejection'), op.drop];
+  const body = [vector([]), promise, set('rejectedPromise'), isHandled, callHost, op.end];
+  module.append('code', vector(body.flat()));
+  const [[, , slots]] = module.read('table', (one) => [one.byte(), one.byte(), one.integer()]);
+  module.map('table', () => [types.function, 0, integer(slots + 1)]);
+  module.append('element', 0, constant(slots), op.end, vector([integer(index)]));
+  return slots;
+}
+
+function addGlobals(module, values) {
+  for (const [index, global] of globals.entries()) {
+    const [type, push] =
+      global === 'rejectedPromise' ? [types.i64, op.const64] : [types.i32, op.const];
+    if (index > 0) module.append('global', type, 1, push, integer(values[global] ?? 0), op.end);
+    module.append('export', name(global), kinds.global, index);
+  }
+}
+
 /** Returns the changed binary. */
-export async function instrumentEngine() {
-  const path = createRequire(import.meta.url).resolve('@jitl/quickjs-ng-wasmfile-release-sync/wasm');
-  const wabt = await loadWabt();
-  const original = wabt.readWasm(readFileSync(path), {});
-  original.generateNames();
-  original.applyNames();
-  const loader = readFileSync(path.replace(/wasm$/, 'browser.mjs'), 'utf8');
-  const counted = countSteps(countFrames(restoreNames(original.toText({}), loader)));
-  // Programs take turns in one memory, so each has a size of its own.
-  const text = addDeclarations(replace(counted, /memory\.size/g, 'global.get $$pages'));
-  return wabt.parseWat('quickjs.wat', text).toBinary({}).buffer;
+export function instrumentEngine() {
+  const path = createRequire(import.meta.url).resolve(
+    '@jitl/quickjs-ng-wasmfile-release-sync/wasm',
+  );
+  const module = new WasmModule(readFileSync(path));
+  addCounters(module);
+  renameExports(module, readFileSync(path.replace(/wasm$/, 'browser.mjs'), 'utf8'));
+  const rejectionTracker = addRejectionTracker(module, renameImports(module));
+  // The module's start function takes steps too.
+  addGlobals(module, { rejectionTracker, stepsLeft: 1_000 });
+  return module.toBinary();
 }

@@ -48,6 +48,8 @@ export interface ContainerCpu {
 export interface Cgroup {
   readonly cpu: ContainerCpu;
   readonly requests: RequestQueue;
+  /** Ends the container with the reason OOMKilled. */
+  killOutOfMemory(): void;
   readonly memory: {
     /** The bytes that are left below the limit. */
     readonly freeBytes: number;

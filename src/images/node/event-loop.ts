@@ -30,6 +30,8 @@ const stepsPerTurn = 5_000;
 const stepsPerCharacter = 4;
 /** Less work than this waits for more. */
 const minWorkMs = 0.5;
+/** Each wait leaves its timeout in the kernel's queue until that is due. */
+const maxWaitMs = 60_000;
 /** An endless loop that has taken this much memory, and still takes more, is a leak. */
 const leakBytes = 8 * 2 ** 20;
 
@@ -54,7 +56,8 @@ export class EventLoop implements NodeHost {
     this.memory = new ProgramMemory(process);
     this.calls = new Map(Object.entries({ ...machineCalls(this), ...this.ownCalls() }));
     this.sandbox = new Sandbox({
-      readClock: () => process.site.clock - process.site.now + this.clock.read(this.sandbox.steps),
+      readClock: () =>
+        process.site.clock - Math.floor(process.site.now) + this.clock.read(this.sandbox.steps),
       call: (request) => this.answer(request),
       growHeap: (bytes) => {
         if (bytes > this.memory.maxBytes) throw new HaltError('memory');
@@ -100,12 +103,14 @@ export class EventLoop implements NodeHost {
   }
 
   private *nextEvent(): Coroutine<ProgramEvent> {
-    const waitMs = this.alarmAt - this.process.site.now;
-    // Events and timers take turns, so that neither keeps the other waiting.
-    if (waitMs > 0) {
-      const found = yield* select([this.events], waitMs === Infinity ? undefined : waitMs);
+    const { site } = this.process;
+    while (site.now < this.alarmAt - 0.001) {
+      const waitMs =
+        this.alarmAt === Infinity ? undefined : Math.min(this.alarmAt - site.now, maxWaitMs);
+      const found = yield* select([this.events], waitMs);
       if (found !== undefined) return found.value as ProgramEvent;
     }
+    // Events and timers take turns, so that neither keeps the other waiting.
     this.events.push({ message: ['alarm', this.alarmAt], call: 0 });
     this.alarmAt = Infinity;
     return this.events.take() as ProgramEvent;
@@ -131,13 +136,15 @@ export class EventLoop implements NodeHost {
     const { calls } = this.process.machine;
     const outer = calls.current;
     calls.current = call;
-    const result = work();
-    calls.current = outer;
-    return result;
+    try {
+      return work();
+    } finally {
+      calls.current = outer;
+    }
   }
 
   /**
-   * Simplified (Node.js; note nodeEndless): Code that computes for about three simulated seconds without waiting counts
+   * Simplified (Node.js; note nodeEndless): Code that computes for about two simulated seconds without waiting counts
    * as an endless loop. The process then uses one CPU and handles nothing more.
    */
   private *end({ reason, message }: HaltError, grownBytes: number): Coroutine<number> {

@@ -36,6 +36,10 @@ export const simplificationNotes = {
   localPathSetup: 'local-path-provisioner ignores setup and helperPod.yaml in its ConfigMap here.',
   appArmorRules:
     'the only AppArmor rule that has an effect here is "deny /** w,", and not on volumes. The other rules of the profile {name} block nothing.',
+  nodeEndless:
+    'a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate.',
+  nodeMemory:
+    'a Node.js program can have 256 MiB of data here, and all those of one machine 384 MiB. One was killed as out of memory for that, below any limit of its container.',
   selinux: 'SELinux denies nothing here, even in enforcing mode.',
   encryptionKey:
     'the encryption key {name} has a new secret, but still decrypts the old data here. A real API server could no longer read that data. To rotate a key, add one with a new name.',

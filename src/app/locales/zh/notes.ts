@@ -32,6 +32,10 @@ export const messages: typeof english = {
       '这里的 local-path-provisioner 会忽略其 ConfigMap 中的 setup 和 helperPod.yaml。',
     appArmorRules:
       '这里唯一生效的 AppArmor 规则是 "deny /** w,"，且不作用于卷。配置文件 {name} 中的其他规则不会阻止任何操作。',
+    nodeEndless:
+      '一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。',
+    nodeMemory:
+      '这里每个 Node.js 程序最多可以有 256 MiB 数据，一台机器上的全部程序合计 384 MiB。一个程序因此以内存不足为由被终止，尽管它没有达到容器的限制。',
     selinux: '在这里，即使处于 enforcing 模式，SELinux 也不会拒绝任何操作。',
     encryptionKey:
       '加密密钥 {name} 的 secret 已改变，但在这里仍能解密旧数据；真实的 API 服务器将无法再读取这些数据。轮换密钥时，请添加一个名称不同的新密钥。',

@@ -35,18 +35,23 @@ type FunctionName =
       | 'SetProp'
       | 'Throw'}`;
 
-/** `build/node/instrument-engine.mjs` adds these. */
-type GlobalName =
-  | 'stepsLeft'
-  | 'pages'
-  | 'stackPointer'
-  | 'stackEnd'
-  | 'stackLimitAddress'
-  | 'rejectionTracker';
+type EngineGlobal<Value = number> = { value: Value };
 
-export type EngineExports = Readonly<
-  Record<FunctionName, (...args: number[]) => number> & Record<GlobalName, { value: number }>
->;
+/** `build/node/instrument-engine.mjs` adds the globals. */
+export interface EngineExports extends Record<FunctionName, (...args: number[]) => number> {
+  /** The engine traps when this falls below zero. */
+  readonly stepsLeft: EngineGlobal;
+  /** The size of the memory as the current program sees it. */
+  readonly pages: EngineGlobal;
+  readonly stackPointer: EngineGlobal;
+  /** The engine traps when its stack pointer falls below this. */
+  readonly stackEnd: EngineGlobal;
+  /** The address of QuickJS's own limit, at which it throws. */
+  readonly stackLimitAddress: EngineGlobal;
+  /** A pointer to a function that sets `rejectedPromise` and calls `trackRejection`. */
+  readonly rejectionTracker: EngineGlobal;
+  readonly rejectedPromise: EngineGlobal<bigint>;
+}
 
 interface Memory {
   readonly buffer: ArrayBuffer;
@@ -94,10 +99,6 @@ export interface EngineCallbacks {
 
 let compiled: object | undefined;
 
-const halt = (reason: HaltReason) => (): never => {
-  throw new HaltError(reason);
-};
-
 export class EngineInstance {
   readonly exports: EngineExports;
   /** The start of the heap, which is also the top of the stack. */
@@ -122,6 +123,13 @@ export class EngineInstance {
     return this.exports.pages.value * pageBytes;
   }
 
+  /** The cause of the last trap. */
+  get trapReason(): HaltReason {
+    const { stepsLeft, stackPointer, stackEnd } = this.exports;
+    if (stepsLeft.value < 0) return 'steps';
+    return stackPointer.value < stackEnd.value ? 'stack' : 'abort';
+  }
+
   /** Sets the size of the current program's memory. The part that it gives up is cleared. */
   resize(pages: number): void {
     const present = this.bytes.length / pageBytes;
@@ -138,9 +146,11 @@ export class EngineInstance {
     type Five = [number, number, number, number, number];
     return {
       memory: this.memory,
-      abort: halt('abort'),
-      stepsUsedUp: halt('steps'),
-      stackUsedUp: halt('stack'),
+      abort: () => {
+        throw new HaltError('abort');
+      },
+      // This error leaves the C library without environment variables.
+      environmentSize: () => 1,
       dateNow: () => this.callbacks?.dateNow(),
       // The time zone is UTC: QuickJS reads only the offset in `struct tm`.
       localTime: (_: bigint, result: Pointer) => void this.bytes.fill(0, result, result + 40),
@@ -154,8 +164,8 @@ export class EngineInstance {
       callFunction: (...[, , , args, id]: Five) => this.callbacks?.callFunction(id, args),
       resolveModule: (...[, , base, name]: Five) => this.callbacks?.resolveModule(base, name),
       loadModule: (...[, , name]: Five) => this.callbacks?.loadModule(name),
-      trackRejection: (...[, promise, , isHandled]: [number, bigint, bigint, number]) =>
-        this.callbacks?.trackRejection(promise, isHandled !== 0),
+      trackRejection: (isHandled: number) =>
+        this.callbacks?.trackRejection(this.exports.rejectedPromise.value, isHandled !== 0),
     };
   }
 }

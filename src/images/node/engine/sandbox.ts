@@ -5,12 +5,12 @@ import { EngineInstance, HaltError } from './instance.ts';
 import { type EngineRoots, evalFlags, nativeFunctions, Turn, type TurnHost } from './turn.ts';
 
 /** The work of one turn. A step is a loop iteration or a call inside QuickJS, a few nanoseconds. */
-export const maxSteps = 200_000_000;
+export const maxSteps = 120_000_000;
 
 /** The stack at which QuickJS throws a RangeError. It fits into that of any browser's worker. */
-const stackBytes = 220_000;
+const stackBytes = 170_000;
 /** The further stack for code that does not check it. Beyond that, the program is halted. */
-const spareStackBytes = 32_000;
+const spareStackBytes = 24_000;
 
 /** The offsets of fields in the pinned build's `JSRuntime`. It exports no functions for them. */
 const runtimeFields = { gcThreshold: 116, stackLimit: 136, rejectionTracker: 180 } as const;
@@ -100,8 +100,8 @@ export class Sandbox {
       return undefined;
     } catch (problem) {
       if (problem instanceof HaltError) return problem;
-      // A trap in WebAssembly. Each browser has another message for it.
-      if (problem instanceof Error && problem.name === 'RuntimeError') return new HaltError('abort');
+      if (problem instanceof Error && problem.name === 'RuntimeError')
+        return new HaltError(instance.trapReason);
       throw problem;
     } finally {
       this.lastSteps = this.steps;

@@ -1,0 +1,114 @@
+/** Reads and writes the parts of WebAssembly's binary format that QuickJS's build uses. */
+
+// oxfmt-ignore
+export const op = {
+  unreachable: 0x00, block: 0x02, loop: 0x03, if: 0x04, end: 0x0b, brTable: 0x0e, return: 0x0f,
+  call: 0x10, callIndirect: 0x11, drop: 0x1a, localGet: 0x20, globalGet: 0x23, globalSet: 0x24,
+  load: 0x28, store: 0x36, memorySize: 0x3f, const: 0x41, const64: 0x42, float: 0x43, double: 0x44,
+  lessThan: 0x48, add: 0x6a, subtract: 0x6b, shiftRight: 0x76,
+  prefix: 0xfc, memoryCopy: 0xfc0a, memoryFill: 0xfc0b,
+};
+export const types = { none: 0x40, i32: 0x7f, i64: 0x7e, function: 0x70 };
+export const kinds = { function: 0, memory: 2, global: 3 };
+
+const sectionNames =
+  'custom type import function table memory global export start element code data count'.split(' ');
+
+/** Encodes an integer as signed LEB128. A positive one is also valid as unsigned. */
+export const integer = (value) =>
+  value >= -64 && value < 64 ? [value & 127] : [(value & 127) | 128, ...integer(value >> 7)];
+
+/** Encodes a list with its length. */
+export const vector = (items) => [integer(items.length), items].flat(Infinity);
+export const name = (text) => vector([...Buffer.from(text)]);
+
+/** The ranges of opcodes that have integers as immediates, and how many. */
+// oxfmt-ignore
+const immediates = [
+  [0x02, 0x04, 1], [0x0c, 0x0d, 1], [0x10, 0x10, 1], [0x11, 0x11, 2], [0x20, 0x26, 1], [0x28, 0x3e, 2],
+  [0x3f, 0x42, 1], [op.memoryCopy, op.memoryCopy, 2], [op.memoryFill, op.memoryFill, 1],
+];
+
+export class Reader {
+  offset = 0;
+
+  /** @param {number[]} bytes */
+  constructor(bytes) {
+    this.bytes = bytes;
+  }
+
+  get isDone() {
+    return this.offset >= this.bytes.length;
+  }
+
+  byte() {
+    return this.bytes[this.offset++];
+  }
+
+  /** Reads an unsigned LEB128. */
+  integer() {
+    const byte = this.byte();
+    return byte < 128 ? byte : byte - 128 + 128 * this.integer();
+  }
+
+  /** Reads bytes that follow their length. */
+  sized() {
+    const length = this.integer();
+    return this.bytes.slice(this.offset, (this.offset += length));
+  }
+
+  name() {
+    return Buffer.from(this.sized()).toString('latin1');
+  }
+
+  vector(readItem) {
+    return Array.from({ length: this.integer() }, (_, index) => readItem(this, index));
+  }
+
+  /** Returns an instruction's opcode, its last integer and its bytes. */
+  instruction() {
+    const start = this.offset;
+    const first = this.byte();
+    const code = first === op.prefix ? first * 256 + this.byte() : first;
+    if (code === op.float || code === op.double) this.offset += code === op.float ? 4 : 8;
+    let count = immediates.find(([from, to]) => code >= from && code <= to)?.[2] ?? 0;
+    if (code === op.brTable) count = this.integer() + 1;
+    let value;
+    for (; count > 0; count -= 1) value = this.integer();
+    return { code, value, bytes: this.bytes.slice(start, this.offset) };
+  }
+}
+
+/** A module as its sections, by name. */
+export class WasmModule {
+  sections = new Map();
+
+  constructor(binary) {
+    this.header = [...binary.subarray(0, 8)];
+    const reader = new Reader([...binary.subarray(8)]);
+    while (!reader.isDone) this.sections.set(sectionNames[reader.byte()], reader.sized());
+  }
+
+  read(section, readItem) {
+    return new Reader(this.sections.get(section)).vector(readItem);
+  }
+
+  /** Replaces each item of a section by the bytes that `change` returns for it. */
+  map(section, change) {
+    this.sections.set(section, vector(this.read(section, change)));
+  }
+
+  /** Adds an item to a section. Returns its index there. */
+  append(section, ...item) {
+    const reader = new Reader(this.sections.get(section));
+    const count = reader.integer();
+    const items = [integer(count + 1), reader.bytes.slice(reader.offset), item];
+    this.sections.set(section, items.flat(Infinity));
+    return count;
+  }
+
+  toBinary() {
+    const parts = [...this.sections].map(([id, all]) => [sectionNames.indexOf(id), vector(all)]);
+    return Uint8Array.from([this.header, parts].flat(Infinity));
+  }
+}
