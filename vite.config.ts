@@ -7,6 +7,7 @@ import { descriptions } from './build/descriptions.mjs';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
 import { licences } from './build/licences.ts';
+import { downloadedNodeAssets, embeddedNodeAssets } from './build/node/plugins.ts';
 import { offline } from './build/offline.ts';
 import { resolveWidths } from './src/app/ui/widths.ts';
 
@@ -43,6 +44,7 @@ export default defineConfig({
     svelte(),
     lessons(),
     descriptions(),
+    { ...embeddedNodeAssets(), apply: 'serve' },
     csp(),
     visit.page,
     credits.main,
@@ -50,7 +52,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [descriptions(), visit.worker, credits.worker],
+    plugins: () => [descriptions(), downloadedNodeAssets(), visit.worker, credits.worker],
     rolldownOptions: { checks },
   },
   // The scanner follows neither `import()` in markup nor workers: list the files, or the

@@ -4,6 +4,7 @@ import { build, defineConfig, type Plugin } from 'vite';
 import { currentCommit } from './build/commit.ts';
 import { descriptions } from './build/descriptions.mjs';
 import { licences } from './build/licences.ts';
+import { installedNodeAssets } from './build/node/plugins.ts';
 
 /**
  * Returns a hash of everything that can change what a lesson's play records: the simulation, the
@@ -16,6 +17,8 @@ function simulationHash(): string {
   for (const name of names.filter((each) => isSource.test(each))) {
     hash.update(name).update(readFileSync(`src/${name}`));
   }
+  for (const name of readdirSync('build/node').toSorted())
+    hash.update(readFileSync(`build/node/${name}`));
   return hash.digest('hex');
 }
 
@@ -28,7 +31,8 @@ const snapshotScript = (): Plugin => ({
     await build({
       configFile: false,
       publicDir: false,
-      plugins: [descriptions()],
+      // Several installations may share a snapshot, so the launcher says where the files are.
+      plugins: [descriptions(), installedNodeAssets('process.env.KUBARIUM_LAUNCHER')],
       logLevel: 'warn',
       ssr: { noExternal: true },
       build: {
@@ -54,7 +58,12 @@ const snapshotScript = (): Plugin => ({
 
 /** Builds the command line and its threads into dist-node/. bin/kubarium.js runs this. */
 export default defineConfig({
-  plugins: [descriptions(), licences().main, snapshotScript()],
+  plugins: [
+    descriptions(),
+    installedNodeAssets('import.meta.url'),
+    licences().main,
+    snapshotScript(),
+  ],
   define: {
     SIMULATION_HASH: JSON.stringify(simulationHash()),
     RELEASE_COMMIT: JSON.stringify(currentCommit()),
@@ -62,6 +71,7 @@ export default defineConfig({
   build: {
     ssr: true,
     outDir,
+    ssrEmitAssets: true,
     emptyOutDir: true,
     target: 'node20',
     minify: false,

@@ -25,7 +25,12 @@ function isFresh() {
   // `help` and `exec` do not run the simulation. Checking its files would double their run time.
   const isLight =
     /^(exec|help|-h|--help)$/.test(process.argv[2] ?? 'help') || process.argv[3] === '--help';
-  const sources = [isLight ? 'src/cli' : 'src', 'vite.node.config.ts', 'package-lock.json'];
+  const sources = [
+    isLight ? 'src/cli' : 'src',
+    'build/node',
+    'vite.node.config.ts',
+    'package-lock.json',
+  ];
   // The release's name has the commit.
   if (existsSync(path.join(root, '.git/logs/HEAD'))) sources.push('.git/logs/HEAD');
   return sources.every((source) => latestModifiedTime(path.join(root, source)) < builtAt);

@@ -3,11 +3,11 @@ import { downloadOrigins } from '../src/lib/web/downloads.ts';
 
 /**
  * The content security policy: no eval, and no other origin except for a learner's downloads. Monaco,
- * xterm and Svelte need inline styles.
+ * xterm and Svelte need inline styles, and the simulated Node.js needs WebAssembly.
  */
 export const CSP = [
   "default-src 'self'",
-  "script-src 'self'",
+  "script-src 'self' 'wasm-unsafe-eval'",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data: blob:",
   "font-src 'self' data:",

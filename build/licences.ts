@@ -6,11 +6,16 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 import { describingPackages, descriptionsId } from './descriptions.mjs';
+import { nodeAssetSources, nodeFilesId } from './node/plugins.ts';
 
 const fileName = 'licences.txt';
 
 /** Credits that a package's own files leave out. Check them when you upgrade the package. */
 const extraCredits: Readonly<Record<string, string>> = {
+  '@jitl/quickjs-ng-wasmfile-release-sync': `Kubarium adds counters to this build of QuickJS-ng.
+It contains, under the MIT License:
+- Emscripten's runtime, Copyright (c) 2010-2014 Emscripten authors
+- musl, Copyright (c) 2005-2020 Rich Felker, et al.`,
   '@vscode/l10n': 'Copyright (c) Microsoft Corporation. The MIT License is in the NOTICE above.',
   '@xterm/xterm':
     'Contains code of Visual Studio Code, Copyright (c) Microsoft Corporation, under the MIT License.',
@@ -34,9 +39,10 @@ export function licences(): { readonly main: Plugin; readonly worker: Plugin } {
   };
   const worker: Plugin = {
     name: 'licences',
-    renderChunk(_code, { moduleIds }) {
+    async renderChunk(_code, { moduleIds }) {
       for (const id of moduleIds) addPackageOf(id);
       if (moduleIds.includes(`\0${descriptionsId}`)) describingPackages.forEach(addPackageOf);
+      if (moduleIds.includes(nodeFilesId)) (await nodeAssetSources()).forEach(addPackageOf);
     },
   };
   const main: Plugin = {

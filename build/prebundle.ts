@@ -1,4 +1,5 @@
 import { build, type Plugin, type Rolldown } from 'vite';
+import { embeddedNodeAssets } from './node/plugins.ts';
 
 /**
  * Makes the development server send a module and all that it imports as one file. A browser needs
@@ -14,6 +15,7 @@ export function prebundle(entry: string): Plugin {
       if (id !== entry) return undefined;
       const [{ output }] = (await build({
         configFile: false,
+        plugins: [embeddedNodeAssets()],
         logLevel: 'warn',
         build: {
           write: false,

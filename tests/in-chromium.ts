@@ -6,6 +6,7 @@ import { chromium } from 'playwright';
 import { build, type Rolldown } from 'vite';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from '../build/chromium.ts';
 import { descriptions } from '../build/descriptions.mjs';
+import { embeddedNodeAssets } from '../build/node/plugins.ts';
 
 export interface ChromiumModule<Exports extends Record<string, (...args: never[]) => unknown>> {
   /** Calls an exported function. Its arguments and its result travel as JSON. */
@@ -23,7 +24,7 @@ export async function loadInChromium<Exports extends Record<string, (...args: ne
 ): Promise<ChromiumModule<Exports>> {
   const [{ output }] = (await build({
     configFile: false,
-    plugins: [descriptions()],
+    plugins: [descriptions(), embeddedNodeAssets()],
     logLevel: 'warn',
     build: {
       write: false,

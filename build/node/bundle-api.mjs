@@ -4,8 +4,7 @@ import { build } from 'rolldown';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Returns the script. Running it counts as work, so it must be the same on every computer. */
-export async function bundleApi() {
+async function buildChunk() {
   const { output } = await build({
     cwd: root,
     input: 'src/node-api/main.ts',
@@ -13,5 +12,11 @@ export async function bundleApi() {
     write: false,
     output: { format: 'iife', minify: true, keepNames: true, comments: false },
   });
-  return output[0].code;
+  return output[0];
 }
+
+/** Returns the script. Running it counts as work, so it must be the same on every computer. */
+export const bundleApi = async () => (await buildChunk()).code;
+
+/** Returns the paths of the files in the script. */
+export const apiSourceFiles = async () => (await buildChunk()).moduleIds;

@@ -7,6 +7,7 @@ import { expose, transfer, wrap } from 'comlink';
 import { descriptions } from 'virtual:descriptions';
 import { SessionDirector } from './director.ts';
 import { inputMonitor } from './engine.ts';
+import { downloadMonitor, prefetchIfLikely } from './node-assets.ts';
 import type { Port, ShardApi, ShardHandle } from './shards/lockstep-protocol.ts';
 import { restMs } from './playback/time-budgets.ts';
 import type { Director } from './protocol.ts';
@@ -77,6 +78,10 @@ function every(ms: number, callback: () => unknown): () => void {
 function startDirector(): Director {
   // If this worker stops answering, the page knows how far it came. Comlink ignores a number.
   inputMonitor.beforeInput = (at) => postMessage(at);
+  downloadMonitor.onChange = (isDownloading) => postMessage(isDownloading ? 'download' : 'resume');
+  addEventListener('message', ({ data }) => {
+    if (import.meta.env.PROD && /^(open|act)$/.test(data.path)) prefetchIfLikely(data.argumentList);
+  });
   return new SessionDirector({
     now: () => performance.now(),
     every,

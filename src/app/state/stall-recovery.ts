@@ -50,6 +50,8 @@ class StallRecovery {
       if (!watchdog.isOpening) saver.saveSoon();
       return;
     }
+    if (watchdog.isDownloading && !this.#isInterrupting)
+      return showNotice((this.#notice = { text: i18n.current.downloadingNode, kind: 'good' }));
     if (!watchdog.isOpening) heldInputs.unsaved = [];
     if (this.#isInterrupting) return void this.#restart(watchdog);
     const { session } = watchdog.fallback;

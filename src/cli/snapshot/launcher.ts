@@ -26,7 +26,8 @@ export async function runFromSnapshot(built: string): Promise<void> {
   if (snapshot === undefined) return;
 
   const args = ['--snapshot-blob', snapshot, ...process.argv.slice(1)];
-  const child = spawn(process.execPath, args, { stdio: 'inherit' });
+  const env = { ...process.env, KUBARIUM_LAUNCHER: import.meta.url };
+  const child = spawn(process.execPath, args, { stdio: 'inherit', env });
   child.on('error', () => undefined);
   if (child.pid === undefined) return;
   for (const name of forwardedSignals) process.on(name, () => child.kill(name));

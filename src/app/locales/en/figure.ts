@@ -4,6 +4,8 @@ export const messages = {
   startAgain: 'Start again',
   openFull: 'Open in Kubarium',
   paused: 'Paused',
+  nodeUnavailable:
+    'Node.js could not be loaded. It needs a connection and WebAssembly. Press “Start again”.',
   crashed: 'The simulation had an internal error. Press “Start again”.',
   stalled: 'The simulation is not responding.',
   differs: 'This figure was made with another version of Kubarium, and its cluster differs now.',

@@ -313,6 +313,7 @@ export const messages = {
   cancelled: 'You cancelled the replay. The session is unchanged.',
   stalled:
     'The simulation is not responding. Wait, or press Ctrl-C to stop it and undo the last action.',
+  downloadingNode: 'Downloading Node.js. The cluster continues when it has arrived.',
   stopStalled: 'Stop',
   restarted:
     'Stopped. The cluster is back to just before that action. Press ↑ in the console to see your last command.',

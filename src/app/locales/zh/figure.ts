@@ -5,6 +5,7 @@ export const messages: FigureMessages = {
   startAgain: '重新开始',
   openFull: '在 Kubarium 中打开',
   paused: '已暂停',
+  nodeUnavailable: '无法加载 Node.js，它需要网络连接和 WebAssembly。请点击“重新开始”。',
   crashed: '模拟出现内部错误。请点击“重新开始”。',
   stalled: '模拟没有响应。',
   differs: '这张插图由另一个版本的 Kubarium 制作，现在的集群与当时有所不同。',

@@ -315,6 +315,7 @@ export const messages: PageMessages = {
   fleetNames: '请写成 fleet-N，N 的范围是 1 到 5000。',
   cancelled: '已取消重放。会话没有任何改动。',
   stalled: '模拟没有响应。你可以继续等待，也可以按 Ctrl-C 停止，并撤销最后一次操作。',
+  downloadingNode: '正在下载 Node.js，下载完成后集群会继续运行。',
   stopStalled: '停止',
   restarted: '已停止。集群回到了那次操作之前。在控制台按 ↑ 可以找回上一条命令。',
   unknownWorld: (name) => `没有名为“${name}”的集群环境。`,

@@ -13,7 +13,10 @@ import { Watchdog, type WorkerHandle } from './watchdog.ts';
 import { workerDownload } from './worker-download.svelte.ts';
 
 /** Starts a worker. Calls wait until its script has loaded; to one that failed, they would hang. */
-function startWorker(onInput: (at: number) => void): WorkerHandle {
+function startWorker(
+  onInput: (at: number) => void,
+  onDownload: (isDownloading: boolean) => void,
+): WorkerHandle {
   let worker: Worker | undefined;
   let isTerminated = false;
   const start = () =>
@@ -27,6 +30,7 @@ function startWorker(onInput: (at: number) => void): WorkerHandle {
       worker.onmessage = ({ data }) => {
         // Comlink's messages are objects.
         if (typeof data === 'number') onInput(data);
+        if (typeof data === 'string') onDownload(data === 'download');
         if (data === true) resolve({ remote });
       };
     });

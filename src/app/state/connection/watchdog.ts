@@ -10,8 +10,14 @@ export interface WorkerHandle {
   terminate(): void;
 }
 
-/** @param onInput receives the simulated time of each input that the worker is about to run. */
-export type StartWorker = (onInput: (at: number) => void) => WorkerHandle;
+/**
+ * @param onInput receives the simulated time of each input that the worker is about to run.
+ * @param onDownload is called before and after a download that blocks the worker.
+ */
+export type StartWorker = (
+  onInput: (at: number) => void,
+  onDownload: (isDownloading: boolean) => void,
+) => WorkerHandle;
 
 /** Checks are counted, not timed, so that a computer that wakes from sleep raises no alarm. */
 const CHECK_MS = 500;
@@ -25,6 +31,8 @@ const UNREPEATED =
 
 export class Watchdog {
   isStalled = false;
+  /** Whether the worker waits for a file of the simulated Node.js. */
+  isDownloading = false;
   /** Called when the worker stops answering, and when it answers again by itself. */
   onChange: () => void = () => undefined;
   readonly #start: StartWorker;
@@ -137,7 +145,7 @@ export class Watchdog {
     this.#pending.clear();
     this.#worker.terminate();
     this.#worker = this.#startWorker();
-    this.isStalled = false;
+    this.isStalled = this.isDownloading = false;
     this.#opening = undefined;
     this.#opened = {};
     // No check runs until the new worker has loaded.
@@ -152,7 +160,16 @@ export class Watchdog {
 
   #startWorker(): WorkerHandle {
     // Checkpoints replay earlier inputs, so only the latest time counts.
-    return this.#start((at) => (this.#lastInputAt = Math.max(this.#lastInputAt, at)));
+    return this.#start(
+      (at) => (this.#lastInputAt = Math.max(this.#lastInputAt, at)),
+      (isDownloading) => this.#setDownloading(isDownloading),
+    );
+  }
+
+  #setDownloading(isDownloading: boolean): void {
+    this.isDownloading = isDownloading;
+    if (this.#missed !== undefined) this.#missed = Math.min(0, this.#missed);
+    this.#setStalled(false);
   }
 
   #check(): void {

@@ -1,6 +1,7 @@
 <script lang="ts">
   /** A figure: the picture, the author's buttons, and a line with the last result and the controls. */
   import { onMount, untrack } from 'svelte';
+  import { nodeObstacleIn } from '../../../lib/node-unavailable.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { linkTo } from '../../route/address.ts';
   import { workerDownload } from '../../state/connection/worker-download.svelte.ts';
@@ -32,7 +33,9 @@
   );
   const pauseText = $derived(player.isPaused ? i18n.current.play : i18n.current.pause);
   const alert = $derived.by((): FigurePlayer['failure'] => {
-    if (lifecycle.crash) return { title: words.crashed };
+    const { crash } = lifecycle;
+    if (crash)
+      return { title: nodeObstacleIn(crash.message) ? words.nodeUnavailable : words.crashed };
     if (notice?.kind !== 'bad') return player.failure;
     return { title: stall.isStalled ? words.stalled : notice.text };
   });

@@ -3,6 +3,7 @@
  * loader is not used: it cannot start synchronously, and it reads the real clock and time zone.
  */
 import { readNodeAsset } from '#node-assets';
+import { nodeUnavailable } from '../../../lib/node-unavailable.ts';
 
 /** An address in the instance's memory. */
 export type Pointer = number;
@@ -99,6 +100,20 @@ export interface EngineCallbacks {
 
 let compiled: object | undefined;
 
+/** Runs a step that the real computer may refuse. That stops the world, and never just a program. */
+function requireEngine<Result>(step: () => Result): Result {
+  try {
+    return step();
+  } catch (problem) {
+    throw nodeUnavailable('engine', String(problem));
+  }
+}
+
+function compileEngine(): object {
+  const bytes = readNodeAsset('engine');
+  return requireEngine(() => new WebAssembly.Module(bytes));
+}
+
 export class EngineInstance {
   readonly exports: EngineExports;
   /** The start of the heap, which is also the top of the stack. */
@@ -107,11 +122,15 @@ export class EngineInstance {
   view: DataView;
   /** Set only while a program runs, so that an idle instance keeps no world alive. */
   callbacks: EngineCallbacks | undefined;
-  private readonly memory = new WebAssembly.Memory({ initial: basePages, maximum: maxPages });
+  private readonly memory = requireEngine(
+    () => new WebAssembly.Memory({ initial: basePages, maximum: maxPages }),
+  );
 
   constructor() {
-    compiled ??= new WebAssembly.Module(readNodeAsset('engine'));
-    this.exports = new WebAssembly.Instance(compiled, { host: this.imports() }).exports;
+    const engine = (compiled ??= compileEngine());
+    this.exports = requireEngine(
+      () => new WebAssembly.Instance(engine, { host: this.imports() }),
+    ).exports;
     this.exports.pages.value = basePages;
     this.heapStart = this.exports.stackPointer.value;
     this.bytes = new Uint8Array(this.memory.buffer);
@@ -134,7 +153,9 @@ export class EngineInstance {
   resize(pages: number): void {
     const present = this.bytes.length / pageBytes;
     if (pages > present) {
-      this.memory.grow(Math.min(maxPages, Math.max(pages, 2 * present)) - present);
+      requireEngine(() =>
+        this.memory.grow(Math.min(maxPages, Math.max(pages, 2 * present)) - present),
+      );
       this.bytes = new Uint8Array(this.memory.buffer);
       this.view = new DataView(this.memory.buffer);
     }
