@@ -7,7 +7,7 @@ import { coalesceValues } from '../values/coalesce.ts';
 import { type Values, valueAt } from '../values/values.ts';
 import type { Chart, Warn } from './chart.ts';
 import type { Dependency } from './metadata.ts';
-import { isCompatibleRange } from './semver.ts';
+import { isCompatibleRange } from '../../../lib/formats/semver.ts';
 
 /** A declaration and its subchart, both under the alias. Either can exist without the other. */
 export interface Link {

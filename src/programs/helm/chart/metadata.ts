@@ -2,7 +2,7 @@
 import { goQuote } from '../../../lib/go/text.ts';
 import { type Json, type JsonObject, isList, isObject } from '../../../lib/json.ts';
 import { ChartError } from './chart.ts';
-import { parseVersion } from './semver.ts';
+import { parseVersion } from '../../../lib/formats/semver.ts';
 import { type Shape, type StructShape, unmarshalYaml } from './unmarshal.ts';
 
 export interface Maintainer {

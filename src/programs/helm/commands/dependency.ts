@@ -2,7 +2,7 @@
 import type { Chart } from '../chart/chart.ts';
 import { loadChart } from '../chart/load.ts';
 import type { Dependency } from '../chart/metadata.ts';
-import { isCompatibleRange, parseConstraint, parseVersion } from '../chart/semver.ts';
+import { isCompatibleRange, parseConstraint, parseVersion } from '../../../lib/formats/semver.ts';
 import { command, commandGroup } from '../command.ts';
 import { boolFlag, downloadFlags, intFlag, verifyFlags } from '../flags.ts';
 import { formatTable } from '../output.ts';

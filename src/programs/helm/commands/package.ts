@@ -2,7 +2,7 @@
 import { archiveNameOf, writeArchive } from '../chart/archive.ts';
 import { missingDependencies } from '../chart/dependencies.ts';
 import { loadDirectory } from '../chart/load.ts';
-import { parseVersion } from '../chart/semver.ts';
+import { parseVersion } from '../../../lib/formats/semver.ts';
 import { command } from '../command.ts';
 import { HelmError } from '../errors.ts';
 import { boolFlag, downloadFlags, stringFlag, verifyFlags } from '../flags.ts';

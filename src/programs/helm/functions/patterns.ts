@@ -15,7 +15,7 @@ import {
   formatVersion,
   parseConstraint,
   parseVersion,
-} from '../chart/semver.ts';
+} from '../../../lib/formats/semver.ts';
 import { join } from './strings.ts';
 
 const compile = (source: string): RegExp =>

@@ -8,7 +8,7 @@ import {
   metadataShape,
   parseMetadata,
 } from '../chart/metadata.ts';
-import { formatVersion, parseVersion } from '../chart/semver.ts';
+import { formatVersion, parseVersion } from '../../../lib/formats/semver.ts';
 import { unmarshalYaml } from '../chart/unmarshal.ts';
 import type { LintReport } from './report.ts';
 

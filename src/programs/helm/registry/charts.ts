@@ -13,7 +13,7 @@ import {
   chartLayerType,
 } from '../../../lib/helm/chart-artifact.ts';
 import { loadArchive } from '../chart/load.ts';
-import { compareVersions, parseVersion } from '../chart/semver.ts';
+import { compareVersions, parseVersion } from '../../../lib/formats/semver.ts';
 import type { HelmContext } from '../context.ts';
 import { HelmError, prefixErrors } from '../errors.ts';
 import { versionFilter } from '../repo/index-file.ts';

@@ -3,7 +3,7 @@ import type { Coroutine } from '../../../kernel/index.ts';
 import { goQuote } from '../../../lib/go/text.ts';
 import { type Chart, ChartError, type ChartFile, type Warn, crdsOf } from '../chart/chart.ts';
 import { processDependencies } from '../chart/dependencies.ts';
-import { isCompatibleRange } from '../chart/semver.ts';
+import { isCompatibleRange } from '../../../lib/formats/semver.ts';
 import { coalesceValues } from '../values/coalesce.ts';
 import { validateValues } from '../values/schema.ts';
 import { warnAboutUnreadValues } from '../values/unread-values.ts';

@@ -3,7 +3,7 @@ import { type Json, isList, isObject } from '../../../lib/json.ts';
 import { memoize } from '../../../lib/memoize.ts';
 import { decodeYaml } from '../../kubectl/manifest/decode.ts';
 import type { ChartMetadata } from '../chart/metadata.ts';
-import { compareVersions, parseConstraint, parseVersion } from '../chart/semver.ts';
+import { compareVersions, parseConstraint, parseVersion } from '../../../lib/formats/semver.ts';
 import { HelmError } from '../errors.ts';
 
 export interface ChartVersion extends ChartMetadata {
