@@ -7,7 +7,7 @@
   import { shell } from '../console/console.svelte.ts';
   import { guide } from '../guide.ts';
   import type { AwaitedFile } from './awaited-file.svelte.ts';
-  import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
+  import { type Format, mayBePatch, isYaml, otherFormatOf, yamlFormatOf } from './format.ts';
   import type { AttachKeyMode, Key, KeyMode } from './key-mode.ts';
   import { loadMonaco } from './load-monaco.ts';
   import { messages } from './messages.ts';
@@ -58,7 +58,7 @@
   );
   const format = $derived.by((): Format => {
     const { path } = awaited.file;
-    if (!/\.(ya?ml|json)$/i.test(path)) return 'plaintext';
+    if (!/\.(ya?ml|json)$/i.test(path)) return otherFormatOf(path);
     const found = yamlFormatOf(path, awaited.text ?? '');
     return found === 'manifest' && !isHelping ? 'yaml' : found;
   });
@@ -67,7 +67,7 @@
     const path = file.path.replace(/^\/home\/[^/]+\//, '');
     if (
       !isHelping ||
-      format === 'plaintext' ||
+      !isYaml(format) ||
       !text ||
       guide.current.hidesProblemsIn?.(path, text)
     )

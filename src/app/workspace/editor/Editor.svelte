@@ -16,7 +16,7 @@
   import { answerIn, type ApplyAnswer, applyCommand } from './apply.ts';
   import FileNameField from './FileNameField.svelte';
   import { EditorFiles } from './files.svelte.ts';
-  import { type Format, mayBePatch, yamlFormatOf } from './format.ts';
+  import { type Format, mayBePatch, isYaml, otherFormatOf, yamlFormatOf } from './format.ts';
   import { loadMonaco } from './load-monaco.ts';
   import type { ManifestEditor, Diagnostic } from './monaco.ts';
   import { EditorProblems } from './problems.svelte.ts';
@@ -66,7 +66,7 @@
   let isApplying = $state(false);
   /** Whether the file is a script or notes. Notepad saves a manifest as `web.yaml.txt`. */
   const isOtherText = $derived(
-    /\.(sh|bash|py|js|ts|go|mod|java|rb|rs|php|c|sql|conf|toml|ini|env|properties|html?|css|tpl|md|txt|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i.test(
+    /\.(sh|bash|py|[cm]?js|ts|go|mod|java|rb|rs|php|c|sql|conf|toml|ini|env|properties|html?|css|tpl|md|txt|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i.test(
       files.path,
     ) && !/\.(ya?ml|json)\.txt$/i.test(files.path),
   );
@@ -91,11 +91,11 @@
   });
   const isHelping = $derived(!guide.current.hasPlainVim && guide.current.helpLevel !== 'none');
   const format = $derived.by((): Format => {
-    const found = isOtherText ? 'plaintext' : yamlFormatOf(files.path, text ?? '');
+    const found = isOtherText ? otherFormatOf(files.path) : yamlFormatOf(files.path, text ?? '');
     return found === 'manifest' && !isHelping ? 'yaml' : found;
   });
   const problems = new EditorProblems(() => {
-    if (!isHelping || !isReady || format === 'plaintext' || text === undefined) return undefined;
+    if (!isHelping || !isReady || !isYaml(format) || text === undefined) return undefined;
     const { path } = files;
     if (answer?.isError !== true && guide.current.hidesProblemsIn?.(path, text)) return undefined;
     return { key, text, mayBePatch: mayBePatch(path, files.names) };
