@@ -112,6 +112,9 @@ stress,stress-ng [--cpu N] [--vm N] [--vm-bytes SIZE] [--timeout TIME] :: use CP
 tini -- COMMAND :: run a command in a container, and pass signals on to it
 dumb-init COMMAND :: run a command in a container, and pass signals on to its processes
 nohup COMMAND :: run a command that continues after you log out
+node,nodejs [-e CODE | FILE] [ARGUMENT...] :: run JavaScript
+npm COMMAND :: install express, and run the scripts of a package.json
+npx,yarn :: not simulated; use npm
 nproc :: print the number of processors
 nsenter -t PID [-n] [-m] COMMAND :: run a command in the namespaces of another process
 openssl COMMAND [OPTION]... :: create and inspect keys and certificates
