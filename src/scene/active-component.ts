@@ -7,7 +7,7 @@ import type { Activity, InCluster } from '../worker/protocol.ts';
 /** Simulated ms for which an activity without a wait counts as current. */
 const FRESH_MS = 3_000;
 
-/** Returns a function that checks whether a component acts in the newest sentence. `views` are the machines. */
+/** Returns a function that checks whether a component, or a Pod by its uid, acts in the newest sentence. `views` are the machines. */
 export function activeComponentCheck(
   newest: Activity | undefined,
   now: number,
@@ -20,6 +20,11 @@ export function activeComponentCheck(
     return () => false;
   }
   const { by, things } = newest;
+  if (newest.program !== undefined) {
+    const { pod = 'kubectl', machine: host } = newest.program;
+    // The laptop is highlighted as a whole, under the name kubectl.
+    return (machine, component) => machine === host && component === pod;
+  }
   const own = /^system:node:(.+)/.exec(by)?.[1];
   // A component with several replicas: etcd, or a scheduler that becomes the leader.
   if (/^(etcd|kube-)/.test(by)) {

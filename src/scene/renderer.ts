@@ -141,8 +141,11 @@ export function createRenderer(surfaces: Surfaces): SceneRenderer {
 const isSame = (one: AnimationState, other: AnimationState | undefined): boolean =>
   (['now', 'flights', 'isStill', 'isReduced'] as const).every((key) => one[key] === other?.[key]);
 
-/** Returns the keys of the acting components, or of their machines if they are not drawn. */
-function actorsIn({ components, machines }: Frame, isActing: AnimationState['isActing']): string[] {
+/** Returns the keys of the acting Pods and components, or of their machines if they are not drawn. */
+function actorsIn(
+  { components, machines, pods }: Frame,
+  isActing: AnimationState['isActing'],
+): string[] {
   const lit = components.flatMap(({ key, component: { name } }) =>
     isActing(key.split('/')[1] ?? '', name) ? [key] : [],
   );
@@ -154,6 +157,7 @@ function actorsIn({ components, machines }: Frame, isActing: AnimationState['isA
     const hasLitComponent = lit.some((other) => other.startsWith(`component/${name}/`));
     if (acts && !hasLitComponent) lit.push(key);
   }
+  for (const { key, pod } of pods) if (isActing(pod.node ?? '', key)) lit.push(key);
   return lit;
 }
 
@@ -163,7 +167,7 @@ function highlight(root: Element, actors: readonly string[]): void {
       setAttrs(element, { 'data-acting': undefined });
   }
   for (const key of actors) {
-    const element = root.querySelector(`[data-key="${key}"]:is(.component, .machine)`);
+    const element = root.querySelector(`[data-key="${key}"]:is(.component, .machine, .pod)`);
     if (element !== null) setAttrs(element, { 'data-acting': '' });
   }
 }

@@ -1,6 +1,7 @@
 /** The narration as language-independent data: one Activity for each sentence. */
 import type { Reason } from '../k8s/client/reason.ts';
 import type { InCluster } from './cluster-views.ts';
+import type { ActingProgram } from './acting-program.ts';
 
 /** The kind of event that a sentence describes. The page's dictionaries have a text for each. */
 export type ActivityType =
@@ -9,6 +10,7 @@ export type ActivityType =
   | 'changed'
   | 'stopping'
   | 'deleted'
+  | 'webhook-called'
   // Pod owners
   | 'scaled'
   | 'renewed'
@@ -127,6 +129,8 @@ export interface Activity extends InCluster {
   readonly at: number;
   /** The user's name: `system:kube-scheduler`, `kubernetes-admin`. */
   readonly by: string;
+  /** Set if a user's program did it. Views then name the program, not the user. */
+  readonly program?: ActingProgram | undefined;
   readonly did: ActivityType;
   /** The first few objects; `count` is the total. */
   readonly things: readonly NarratedObject[];

@@ -1,5 +1,6 @@
 /** The inspector's view of an object, a machine or a component. */
 import type { Reason } from '../k8s/client/reason.ts';
+import type { ActingProgram } from './acting-program.ts';
 
 /** The inspector's subject: an object by uid, a machine, or a machine's component. */
 export type InspectorSubject =
@@ -21,6 +22,10 @@ export interface ChangeCause {
   readonly at: number;
   /** The writer: `deployment-controller`, `kubelet worker-1`, `kubectl`. */
   readonly by: string;
+  /** Set if a user's program did it. Views then name the program, not the user. */
+  readonly program?: ActingProgram | undefined;
+  /** The admission webhooks that changed the object in this write. */
+  readonly webhooks?: readonly string[];
   readonly what: string;
   readonly because?: Reason | undefined;
 }

@@ -311,3 +311,5 @@ export interface CountedSession {
   /** The release that counted the steps. The page sets it when it stores them. */
   readonly release?: string | undefined;
 }
+
+export type { ActingProgram } from '../views/acting-program.ts';

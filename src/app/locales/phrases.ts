@@ -30,6 +30,25 @@ export type NarrationSentences = Readonly<Record<ActivityType, (activity: Activi
 export const reason = (why: Phrase | string | false | undefined): Pick<Sentence, 'why'> =>
   why ? { why: typeof why === 'string' ? [why] : why } : {};
 
+/** The sentences whose second part describes the change, and claims no motive. */
+const isDescriptive = ({ did, count }: Activity): boolean =>
+  /^(renewed|relabelled|unplaced)$/.test(did) || (did === 'placed' && count > 1);
+
+/** Gives a user's program only its recorded reason. The usual ones are those of Kubernetes' components. */
+export const withProgramReasons = (
+  sentences: NarrationSentences,
+  recorded: (activity: Activity) => Pick<Sentence, 'why'>,
+): NarrationSentences =>
+  Object.fromEntries(
+    Object.entries(sentences).map(([did, sentenceOf]) => [
+      did,
+      (activity: Activity): Sentence =>
+        activity.program === undefined || isDescriptive(activity)
+          ? sentenceOf(activity)
+          : { what: sentenceOf(activity).what, ...recorded(activity) },
+    ]),
+  ) as NarrationSentences;
+
 /** A template tag that builds a phrase from text and marks. */
 export const say = (texts: TemplateStringsArray, ...pieces: (Piece | Phrase)[]): Phrase =>
   texts.flatMap((text, i): Phrase => {

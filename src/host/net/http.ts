@@ -3,6 +3,7 @@
  * echo server, probes, curl, wget and health endpoints all use these two types.
  */
 import { byteLength } from '../../kernel/bytes.ts';
+import type { SendingProgram } from './sending-program.ts';
 
 export interface HttpRequest {
   readonly type: 'http-request';
@@ -12,6 +13,8 @@ export interface HttpRequest {
   /** Lower-case names: host, user-agent, accept… */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  /** Set if a user's program sends it. */
+  readonly sentBy?: SendingProgram | undefined;
 }
 
 export interface HttpResponse {

@@ -2,6 +2,7 @@ import { type Site, wordOf } from '../../kernel/index.ts';
 import { reportDrop } from './call-tracer.ts';
 import { type Fabric, type FabricMachine, nicAddress } from './fabric.ts';
 import { reportChange } from '../command-tracer.ts';
+import type { SendingProgram } from './sending-program.ts';
 
 /** The description of packets in transit, for the trace. A connection uses one for all its packets. */
 export class Flight {
@@ -36,6 +37,8 @@ export class Flight {
 
 /** A packet in transit. */
 export interface PacketInFlight {
+  /** Set if a user's program sends it. */
+  readonly sentBy?: SendingProgram | undefined;
   readonly id: number;
   readonly what: string;
   readonly flight: Flight;
@@ -138,7 +141,7 @@ export class Nic {
   }
 
   /** Traces a packet in transit. */
-  traceFlight({ id, what, flight, call }: PacketInFlight, to: string, dueAt: number): void {
+  traceFlight({ id, what, flight, call, sentBy }: PacketInFlight, to: string, dueAt: number): void {
     if (call) return;
     const { site, name, nameWord } = this;
     const { protocol, src, dst, isEncapsulated, program, isBrief, words } = flight;
@@ -168,6 +171,7 @@ export class Nic {
       encapsulated: isEncapsulated,
       program,
       isBrief,
+      sentBy,
     });
   }
 

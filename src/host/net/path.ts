@@ -11,6 +11,7 @@ import { type HopDetail, type IcmpErrorInfo, type Packet, blankPacket, endsOf } 
 import type { RoutedNamespace } from './routed-namespace.ts';
 import type { LinkLayer } from './link-layer.ts';
 import type { CapturedPacket, Tap } from './tap.ts';
+import type { SendingProgram } from './sending-program.ts';
 
 /** The site index of packets that come from outside the local network. */
 const externalSite = -1;
@@ -37,6 +38,7 @@ export interface PacketPathStack extends LinkLayer {
   /** Returns the Pod namespace with this address on the machine's bridge. */
   podAt(ip: string): RoutedNamespace | undefined;
   machineAt(ip: string): FabricMachine | undefined;
+  connection(id: number): { readonly sentBy: SendingProgram | undefined } | undefined;
 }
 
 /** Routes packets through one machine, step by step, as Linux does. */
@@ -504,7 +506,9 @@ export class PacketPath {
     if (call) return { id, what: note, flight: untracedFlight(isEncapsulated), call };
     const program = protocol === 'tcp' ? sender : '';
     const flight = new Flight(protocol, endsOf(packet), isEncapsulated, program, isBrief);
-    return { id, what: note, flight };
+    const isOwn = protocol === 'tcp' && packet.site === this.stack.site.index;
+    const sentBy = isOwn ? this.stack.connection(packet.from)?.sentBy : undefined;
+    return { id, what: note, flight, sentBy };
   }
 }
 

@@ -289,7 +289,13 @@ export class NetStack {
       call,
       command: connection.command,
     };
-    const packet: PacketInFlight = { id, what: note, flight: path.flight, call };
+    const packet: PacketInFlight = {
+      id,
+      what: note,
+      flight: path.flight,
+      call,
+      sentBy: connection.sentBy,
+    };
     const { netem } = namespace;
     if (netem === undefined || namespace.isLocal(connection.remote.ip))
       this.deliverBrief(event, packet, connection.peerSite);

@@ -18,6 +18,7 @@ import type { RoutedNamespace } from './routed-namespace.ts';
 import type { Packet, PacketKind } from './packet.ts';
 import { type TcpStatus, type TcpEffect, type TcpEvent, tcpChart } from './tcp-chart.ts';
 import { relayedCommand } from '../command-tracer.ts';
+import { markRequest, type SendingProgram, sendingProgramOf } from './sending-program.ts';
 
 /** The network namespace that a connection belongs to. */
 export interface ConnectionNamespace extends RoutedNamespace {
@@ -83,6 +84,8 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   readonly isBrief: boolean;
   call: number;
   command = 0;
+  /** Set if a user's program has opened it. */
+  sentBy: SendingProgram | undefined;
   /** Whether it reports that its call has arrived, or has yet to report the call's end. */
   private callRole: 'server' | 'caller' | undefined;
   /** The peer's connection id and site. They are 0 and -1 until its first packet arrives. */
@@ -161,6 +164,7 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
   /** Starts the connection as the client. */
   dial(handler: ConnectionHandler, options: ConnectOptions): void {
     this.handler = handler;
+    this.sentBy = sendingProgramOf(this.owner);
     if (this.call && options.call === undefined) this.callRole = 'caller';
     this.live = tcpChart.start({ book: this, isServer: false }, this);
     if (options.timeoutMs !== undefined) {
@@ -209,8 +213,9 @@ export class TcpConnection implements Connection, TcpStatus, ChartPort<TcpEffect
     return this.namespace.stack.site.now - this.lastReceivedAt < this.keepAlive;
   }
 
-  send(payload: unknown, note = 'data'): void {
-    this.command ||= this.owner.command || relayedCommand(payload);
+  send(message: unknown, note = 'data'): void {
+    this.command ||= this.owner.command || relayedCommand(message);
+    const payload = this.sentBy === undefined ? message : markRequest(message, this.sentBy);
     const { value } = this.live;
     if (value === 'synSent' || value === 'synReceived') {
       this.waiting.push({ seq: 0, kind: 'DATA', payload, note });

@@ -27,6 +27,7 @@ import {
 import { routeOf } from './paths.ts';
 import { type RequestReport, userAccounts, userAgents } from './request-report.ts';
 import { currentCommand } from '../../host/command-tracer.ts';
+import type { ActorReport } from './actor-reports.ts';
 
 export type ApiReport = RequestReport<User, AccessAttributes>;
 
@@ -181,7 +182,11 @@ export class ActiveRequest implements StreamPort {
   }
 
   event(event: WatchEvent): void {
-    if (this.isStreaming) this.connection.send({ type: 'event', id: this.wireId, event });
+    if (!this.isStreaming) return;
+    const { sentBy } = this.context.request;
+    if (sentBy)
+      this.server.site.report({ type: 'program-event', sentBy, event } satisfies ActorReport);
+    this.connection.send({ type: 'event', id: this.wireId, event });
   }
 
   data(channel: number, text: string, isEnd = false): void {
@@ -307,7 +312,9 @@ export class ActiveRequest implements StreamPort {
 
   private get isReported(): boolean {
     return (
-      userAgents.test(header(this.context, 'user-agent')) || userAccounts.test(this.caller.name)
+      this.context.request.sentBy !== undefined ||
+      userAgents.test(header(this.context, 'user-agent')) ||
+      userAccounts.test(this.caller.name)
     );
   }
 
@@ -319,6 +326,7 @@ export class ActiveRequest implements StreamPort {
       type: 'api-report',
       connection: this.connection.firstId ?? 0,
       agent: header(context, 'user-agent'),
+      sentBy: request.sentBy,
       credential: request.credential?.type,
       caller: this.caller,
       user,
@@ -342,5 +350,14 @@ export class ActiveRequest implements StreamPort {
       because: formatReason(request.because),
     });
     this.server.audit?.record(this, 'RequestReceived');
+    const { sentBy, query } = request;
+    if (sentBy === undefined) return;
+    const fieldSelector = String(query?.['fieldSelector'] ?? '');
+    this.server.site.report({
+      type: 'program-request',
+      id,
+      sentBy,
+      fieldSelector,
+    } satisfies ActorReport);
   }
 }

@@ -1,6 +1,7 @@
 /** The report on a user's request, from which the page draws its way through the server. */
 import type { ApiObject } from '../../api/object.ts';
 import type { Json } from '../../lib/json.ts';
+import type { SendingProgram } from '../../host/net/sending-program.ts';
 
 /** An admission plugin's call. It has no `after` if the plugin rejected the request. */
 export interface AdmissionCall {
@@ -22,6 +23,8 @@ export interface RequestReport<User, Attributes> {
   /** The id of the first request on the same connection. */
   readonly connection: number;
   readonly agent: string;
+  /** Set if a user's program sends it. */
+  readonly sentBy?: SendingProgram | undefined;
   readonly credential: 'certificate' | 'token' | undefined;
   /** The authenticated user, and the one for whom the request ran. They differ with impersonation. */
   readonly caller: User;

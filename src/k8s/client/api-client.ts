@@ -170,6 +170,7 @@ export class ApiClient {
       trust: this.options.trust ?? request.trust,
       body: request.body,
       because: request.because,
+      sentBy: request.sentBy,
     } satisfies Record<keyof ApiRequest, unknown> as ApiRequest;
     const wait = this.bucket?.reserve(this.process.site.now) ?? 0;
     return this.shared.add(complete, onResponse, handlers, timeoutMs, wait);

@@ -174,6 +174,8 @@ export interface ReasonArguments {
   '{} is no longer propagated': [object: string];
   'the members report on {}': [object: string];
   '{} is a member cluster': [cluster: string];
+  // Users' programs give no reason, so the observer adds this one
+  'its watch reported {} {} {}': [type: string, kind: string, name: string];
   // Not translated: a command line, or a message of the Kubernetes API
   '{}': [text: string];
   '{}: {}': [name: string, message: string];

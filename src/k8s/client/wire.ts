@@ -6,6 +6,7 @@
 import type { Json, JsonObject } from '../../lib/json.ts';
 import type { VerifyOptions } from '../../lib/x509/verify.ts';
 import type { Reason } from './reason.ts';
+import type { SendingProgram } from '../../host/net/sending-program.ts';
 
 /** A client's identity, as a TLS client certificate or a bearer token would carry it. */
 export type Credential =
@@ -43,6 +44,8 @@ export interface ApiRequest {
   readonly body?: Json;
   /** Why the client asks: for the trace and "why?"; the server never acts on it. */
   readonly because?: Reason;
+  /** Set if a user's program sends it. */
+  readonly sentBy?: SendingProgram | undefined;
 }
 
 export interface ApiResponse {

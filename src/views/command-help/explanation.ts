@@ -152,6 +152,7 @@ export interface CommandProblems {
   outsideLimitRange: Texts<'resource' | 'kind' | 'bound' | 'found'> & {
     readonly isMaximum: boolean;
   };
+  webhookCallFails: Texts<'webhook' | 'service'>;
   podSecurity: Texts<'namespace' | 'level'>;
   namespaceConflict: Texts<'inFile' | 'inFlag'>;
 

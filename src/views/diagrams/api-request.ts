@@ -23,6 +23,7 @@ import {
   userStartOf,
 } from './builder.ts';
 import { explainAuthorization, subjectIn } from './rbac-grants.ts';
+import { programLabel } from '../acting-program.ts';
 
 /** The number of requests that the user can step back through. */
 const maxShown = 5;
@@ -42,7 +43,9 @@ export const apiRequest: DiagramBuilder<ApiRequestData> = {
     requestsOf(subject, source).length > 0,
 
   build(subject, source) {
-    const requests = requestsOf(subject, source).slice(0, maxShown).map(viewOf);
+    const requests = requestsOf(subject, source)
+      .slice(0, maxShown)
+      .map((request) => viewOf(request, source.observer));
     return requests.length === 0 ? undefined : { requests };
   },
 };
@@ -55,7 +58,7 @@ function requestsOf(subject: DiagramSubject | undefined, source: DiagramSource):
   const commands = new Map<unknown, Reported>();
   for (const { at, site, record, rbac } of observer.history.apiReports) {
     const report = record as unknown as ApiReport;
-    const isKubectl = report.agent.startsWith('kubectl');
+    const isKubectl = (report.sentBy?.name ?? report.agent).startsWith('kubectl');
     const isDiscovery = /^\/(api|apis|openapi)(\/|$)/.test(report.attributes.path ?? '');
     if (isKubectl && isDiscovery && report.status !== 401 && report.status !== 403) continue;
     if (at < since || !concerns(reviewOf(report)?.user ?? report.user)) continue;
@@ -127,7 +130,7 @@ function reviewOf({ status, body, user, attributes }: ApiReport) {
   };
 }
 
-function viewOf({ at, report, rbac }: Reported): ApiRequestView {
+function viewOf({ at, report, rbac }: Reported, { actors }: Observer): ApiRequestView {
   const { status, body, progress, isDryRun } = report;
   const review = reviewOf(report);
   const { user, attributes } = review ?? report;
@@ -144,7 +147,9 @@ function viewOf({ at, report, rbac }: Reported): ApiRequestView {
   const created = progress?.admission[0]?.before?.metadata.name;
   return {
     at,
-    program: /^[\w-]*/.exec(report.agent.replace('Mozilla', 'chromium'))?.[0] ?? '',
+    program: report.sentBy
+      ? programLabel(actors.programOf(report.sentBy))
+      : (/^[\w-]*/.exec(report.agent.replace('Mozilla', 'chromium'))?.[0] ?? ''),
     action: {
       verb,
       resource: path ?? `${resource}${group && `.${group}`}${subresource && `/${subresource}`}`,

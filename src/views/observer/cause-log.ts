@@ -3,6 +3,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Reason } from '../../k8s/client/reason.ts';
 import type { Ms } from '../../kernel/index.ts';
 import type { ChangeCause } from '../views.ts';
+import type { Attribution } from './actors.ts';
 
 /** How many causes are remembered for each object. */
 const maxCauses = 60;
@@ -25,7 +26,8 @@ export class CauseLog {
   }
 
   /** @param fields the `write` record. */
-  record(at: Ms, fields: Readonly<Record<string, unknown>>, object: ApiObject): void {
+  record(at: Ms, fields: Readonly<Record<string, unknown>>, attribution?: Attribution): void {
+    const object = fields['object'] as ApiObject;
     if (object.kind === 'Lease' || object.kind === 'Event') return;
     const { uid } = object.metadata;
     const causes = this.byUid.get(uid) ?? [];
@@ -35,6 +37,7 @@ export class CauseLog {
       by: String(fields['user'] ?? ''),
       what: String(fields['verb'] ?? ''),
       because: fields['because'] as Reason | undefined,
+      ...attribution,
     });
     if (causes.length > maxCauses) causes.splice(1, 1);
   }

@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { FlightReader } from './flights.ts';
 
 const pod = { machine: 'worker-1', pod: 'web' };
-const flights = new FlightReader((ip) => (ip === '10.244.1.5' ? (pod as never) : undefined));
+const flights = new FlightReader(
+  (ip) => (ip === '10.244.1.5' ? (pod as never) : undefined),
+  () => undefined,
+);
 const of = (src: string, dst: string, what: string) =>
   flights.flightOf({
     at: 1,

@@ -4,8 +4,10 @@
  */
 import { type Ms, timeResolution, type TraceEntry } from '../../kernel/index.ts';
 import type { Flight, FlightEndpoint } from '../views.ts';
+import type { SendingProgram } from '../../host/net/sending-program.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
+type PodLookup = (program: SendingProgram) => string | undefined;
 const text = (fields: Fields, name: string): string => String(fields[name] ?? '');
 
 /** Returns the control plane's server at an address. minikube's API server has a port of its own. */
@@ -38,8 +40,12 @@ export class FlightReader {
   /** Machines where a load balancer listens on the API server's port. */
   private readonly balancers = new Set<string>();
   private readonly placeOf: (ip: string) => FlightEndpoint | undefined;
+  private readonly podOf: PodLookup;
+  /** The Pod behind each address from which a user's program calls the API. It is often the node's. */
+  private readonly programPods = new Map<string, string>();
 
-  constructor(placeOf: (ip: string) => FlightEndpoint | undefined) {
+  constructor(placeOf: (ip: string) => FlightEndpoint | undefined, podOf: PodLookup) {
+    this.podOf = podOf;
     this.placeOf = placeOf;
   }
 
@@ -50,6 +56,8 @@ export class FlightReader {
     const what = text(fields, 'what');
     if (program === 'etcd' && what.startsWith('Msg')) return this.raft(entry, fields, what);
     const isShown = Number(fields['dueAt']) + minDrawnMs >= this.shownFrom;
+    const own = this.programCall(entry, fields, what);
+    if (own !== undefined) return isShown ? own : undefined;
     if (fields['isBrief'] !== true || isProbe(fields))
       return isShown ? this.packet(entry, fields, what) : undefined;
     if (what === '') return undefined;
@@ -57,6 +65,31 @@ export class FlightReader {
     if (program === 'haproxy') this.balancers.add(text(fields, 'from'));
     if (server !== undefined) this.rememberClient(text(fields, 'src'), program);
     return isShown ? this.call(entry, fields, program, what) : undefined;
+  }
+
+  /** Returns the flight of a message between the API server and a user's program in a Pod. */
+  private programCall(entry: TraceEntry, fields: Fields, what: string): Flight | undefined {
+    const { programPods } = this;
+    const sentBy = fields['sentBy'] as SendingProgram | undefined;
+    if (sentBy === undefined && programPods.size === 0) return undefined;
+    const [src, dst] = [text(fields, 'src'), text(fields, 'dst')];
+    const server = serverAt(dst);
+    if (server === 'kube-apiserver') {
+      const sender = sentBy && this.podOf(sentBy);
+      programPods.delete(src);
+      if (sender !== undefined && programPods.set(src, sender).size > maxClients)
+        programPods.delete(programPods.keys().next().value as string);
+    } else if (server || !/^(kube-apiserver|haproxy)$/.test(text(fields, 'program')))
+      return undefined;
+    const pod = programPods.get(server ? src : dst);
+    if (pod === undefined || what === '') return undefined;
+    const endOn = (machine: string, isPod: boolean): FlightEndpoint =>
+      isPod
+        ? { machine, pod }
+        : { machine, component: this.balancers.has(machine) ? 'haproxy' : 'kube-apiserver' };
+    const from = endOn(text(fields, 'from'), server !== undefined);
+    const to = endOn(text(fields, 'to'), server === undefined);
+    return flight(entry, from, to, kindOf(server, src, what), what);
   }
 
   private raft(entry: TraceEntry, fields: Fields, what: string): Flight | undefined {
@@ -97,7 +130,9 @@ export class FlightReader {
     const to = text(fields, 'to');
     const packet = flight(
       entry,
-      this.placeOf(hostOf(src)) ?? { machine: from },
+      fields['program'] === 'kube-apiserver'
+        ? { machine: from, component: 'kube-apiserver' }
+        : (this.placeOf(hostOf(src)) ?? { machine: from }),
       this.placeOf(hostOf(dst)) ?? { machine: to },
       'packet',
       what || text(fields, 'protocol'),

@@ -35,10 +35,11 @@ import { keyIn } from './service-slices.ts';
 import { Narrator } from './narrator.ts';
 import { Terminals } from './terminals.ts';
 import { UserActions } from './user-actions.ts';
-import { TickLog, tickOf } from './ticks.ts';
+import { TickLog, tickOf, withProgram } from './ticks.ts';
 import { type Pane, panes, type ViewChanges } from './view-changes.ts';
 import type { MissingFileRecord } from '../../host/missing-files.ts';
 import type { MissingFile } from '../../lib/web/downloads.ts';
+import { Actors, type Attribution } from './actors.ts';
 
 /** A scheduling decision, as the scheduler traced it. */
 export interface DecisionFacts {
@@ -72,6 +73,7 @@ export class Observer {
   readonly cluster = this.state;
   /** Set in a result of `forCluster`. */
   readonly clusterName: string | undefined;
+  readonly actors = new Actors(this.state);
   readonly causes = new CauseLog();
   /** The scheduler's last decision about each Pod, by `keyIn`. */
   private readonly decisions = new Map<string, DecisionFacts>();
@@ -89,7 +91,10 @@ export class Observer {
   readonly runtime = new RuntimeObserver();
   private readonly machineObserver: MachineObserver;
   readonly objectViews: ObjectViews;
-  readonly messages = new FlightReader((ip) => this.machineObserver.endpointOf(ip));
+  readonly messages = new FlightReader(
+    (ip) => this.machineObserver.endpointOf(ip),
+    (sender) => this.actors.programOf(sender).pod,
+  );
   private readonly inFlight = new InFlightMessages();
   private readonly ticks = new TickLog();
   readonly actions = new UserActions();
@@ -122,6 +127,7 @@ export class Observer {
       this.machines,
       () => this.browser?.requestHops ?? [],
       (pod) => this.decisionOf(pod)?.table,
+      this.actors,
     );
   }
 
@@ -189,6 +195,8 @@ export class Observer {
     if (request) this.incident?.addRequest(request);
     if (fields['type'] === 'visitor') this.narrator.takeVisitor(entry, request);
     if (fields['type'] === 'visitor' && fields['step'] !== 'stream') return;
+    this.actors.take(entry);
+    const attribution = this.actors.attributionOf(entry);
     this.narrator.take(entry);
     const cluster = this.definition.machines[entry.site]?.cluster;
     this.history.take(entry, this.cluster.forCluster(cluster));
@@ -201,11 +209,11 @@ export class Observer {
     this.machineObserver.trackSetup(entry);
     this.actions.take(entry);
     const tick = tickOf(entry, this.definition.openAt, previous);
-    if (tick !== undefined) this.ticks.add(tick);
+    if (tick !== undefined) this.ticks.add(withProgram(tick, attribution?.program));
     const record = fields as ObservedRecord;
     switch (record.type) {
       case 'write':
-        return this.write(entry.at, fields, cluster);
+        return this.write(entry.at, fields, cluster, attribution);
       case 'daemon':
         return this.machineObserver.daemon(record);
       case 'decision': {
@@ -357,11 +365,16 @@ export class Observer {
       this.write(at, { object, verb: 'delete' }, cluster);
   }
 
-  private write(at: Ms, fields: Fields, cluster: string | undefined): void {
+  private write(
+    at: Ms,
+    fields: Fields,
+    cluster: string | undefined,
+    attribution?: Attribution,
+  ): void {
     const object = fields['object'] as ApiObject;
     const { uid } = object.metadata;
     const isGone = fields['verb'] === 'delete';
-    this.causes.record(at, fields, object);
+    this.causes.record(at, fields, attribution);
     if (isGone) this.causes.forgetLater(uid, this.objects);
     this.objectViews.written(object, isGone, cluster);
     if (object.kind === 'Node')

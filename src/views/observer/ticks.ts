@@ -4,6 +4,7 @@ import type { ApiObject } from '../../api/object.ts';
 import type { Event, Pod } from '../../api/types.gen.ts';
 import type { TraceEntry } from '../../kernel/index.ts';
 import type { Tick } from '../views.ts';
+import { type ActingProgram, programLabel } from '../acting-program.ts';
 
 /** Kinds whose creation and deletion are marked. */
 const marked = new Set([
@@ -77,6 +78,10 @@ export function tickOf(
   }
   return undefined;
 }
+
+/** Adds the user's program that caused a tick, if one did. */
+export const withProgram = (tick: Tick, program: ActingProgram | undefined): Tick =>
+  program ? { ...tick, what: `${tick.what} (${programLabel(program)})` } : tick;
 
 function warningOf(at: number, event: Event, verb: unknown): Tick | undefined {
   if (event.type !== 'Warning' || verb !== 'create') return undefined;

@@ -8,7 +8,9 @@ const the = ({ kind, name }: ChainLink): string => `The ${kind} \`${name}\``;
 const fixIn = (kind: string, name: string): string =>
   kind === 'Pod' || kind === 'Job'
     ? `To change this, delete the ${kind} \`${name}\` and create it again.`
-    : `You can change this in the Pod template of the ${kind} \`${name}\`${kind.startsWith('Replica') ? ', then delete its Pods' : ''}.`;
+    : !/^(Deployment|(Replica|Stateful|Daemon)Set|ReplicationController|CronJob)$/.test(kind)
+      ? `The ${kind} \`${name}\` is its owner. Change this in that object, or in its controller.`
+      : `You can change this in the Pod template of the ${kind} \`${name}\`${kind.startsWith('Replica') ? ', then delete its Pods' : ''}.`;
 
 const effectOf = (probe: string): string =>
   probe === 'readinessProbe'
@@ -59,6 +61,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The container \`${container}\` cannot start: its image has no program \`${executable}\`. ${executable.includes(' ') ? 'Each argument must be its own item of `command`. ' : ''}${fixIn(ownerKind, owner)}`,
   programEnds: ({ container }) =>
     `The program in the container \`${container}\` ends with exit code 0, and the kubelet restarts it each time. It needs a command that keeps running. For work that ends, use a Job.`,
+  programThrows: ({ container, error, file, line }, at) =>
+    `The program in the container \`${container}\` of the Pod \`${at.name}\` ended with an uncaught exception in \`${file}\`, line ${line}: \`${error}\``,
   programFails: ({ container, code, line }, at) =>
     `The container \`${container}\` of the Pod \`${at.name}\` exited with code ${code}${line ? `. It reported: \`${line}\`` : ', and logged no error.'}`,
   limitOfKubarium: ({ container, field, message }, at) =>
@@ -93,6 +97,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     isOutput
       ? `The \`${probe}\` command of the container \`${container}\` failed: its exit code was not 0.${message && ` Its output was \`${message}\`.`} ${effectOf(probe)}`
       : `The last \`${probe}\` of the container \`${container}\` failed${message && `: \`${message}\``}. ${effectOf(probe)}`,
+  schedulerHasNotBound: ({ name, pod }, at) =>
+    `${the(at)} waits for the scheduler \`${name}\`. The Pod \`${pod}\` is running, but has not bound it to a node. Its log may say why.`,
   schedulerNameUnserved: ({ name }, at) =>
     `${the(at)} has \`schedulerName: ${name}\`, and no scheduler with that name has handled it. The default scheduler ignores it.`,
   schedulingGated: ({ gates }, at) =>
@@ -135,6 +141,10 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `The ResourceQuota \`${quota}\` refuses Pods unless every container has \`${resources}\`. The values can come from the Pod template of the ${ownerKind} \`${owner}\`, or from a LimitRange’s defaults.`,
   podSecurityRefuses: ({ level, reasons, ownerKind, owner }, at) =>
     `The namespace \`${at.namespace}\` enforces the Pod Security level \`${level}\`, which refuses the new Pods: \`${reasons}\`. ${fixIn(ownerKind, owner)}`,
+  webhookRefuses: ({ webhook, message }, at) =>
+    `The admission webhook \`${webhook}\` refused the last Pod of the ${at.kind} \`${at.name}\`: \`${message}\``,
+  webhookIsDown: ({ webhook, service }, at) =>
+    `${the(at)} cannot create Pods, because the admission webhook \`${webhook}\` is down: its Service \`${service}\` has no ready Pod. With \`failurePolicy: Fail\`, the API server refuses every request that the webhook matches.`,
   admissionRefuses: ({ by, message }, at) =>
     `${by ? `A ${by}` : 'The API server'} refused the last Pod of the ${at.kind} \`${at.name}\`: \`${message}\``,
   rolloutPaused: (_, at) =>

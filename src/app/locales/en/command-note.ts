@@ -244,6 +244,8 @@ const problems: {
     `The ResourceQuota \`${quota}\` counts ${codes(resources)}, so every container needs a value: from its \`resources\`, or from a LimitRange's defaults.`,
   outsideLimitRange: ({ isMaximum, resource, kind, bound, found }) =>
     `A LimitRange ${isMaximum ? 'allows at most' : 'requires at least'} \`${resource}: ${bound}\` per ${kind} in this namespace. This one has \`${found}\`.`,
+  webhookCallFails: ({ webhook, service }) =>
+    `The API server refused the request, because its call to the admission webhook \`${webhook}\` failed. The end of the error says how. The webhook is served by the Pods of the Service \`${service}\`.`,
   podSecurity: ({ namespace, level }) =>
     `The namespace \`${namespace}\` enforces the Pod Security level \`${level}\`, and this Pod does not meet it. Each pair of brackets in the error names a setting to change.`,
   namespaceConflict: ({ inFile, inFlag }) =>

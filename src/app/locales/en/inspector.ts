@@ -1,10 +1,13 @@
 /** The text of the inspector; loaded with it. */
+import { messages as programs } from './acting-program.ts';
 
 export const messages = {
   usedBy: 'Used by',
   showValues: 'Show the values',
   hideValues: 'Hide the values',
   madeIt: 'created it',
+  ...programs,
+  changedByWebhook: (name: string) => `The webhook ${name} changed it before it was stored.`,
   changedIt: 'changed it',
   deletedIt: 'deleted it',
   gone: 'This object no longer exists.',

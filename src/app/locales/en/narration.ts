@@ -23,12 +23,15 @@ import {
   say,
   shortName,
   countByMachine,
+  withProgramReasons,
 } from '../phrases.ts';
 import { whyUnschedulable } from '../unschedulable.ts';
+import { messages as programs } from './acting-program.ts';
 
 const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
 
 function who(activity: Activity): Phrase {
+  if (activity.program) return [{ text: programs.programName(activity.program), tone: 'who' }];
   if (activity.isAutomatic) return [{ text: 'Kubarium’s setup', tone: 'who' }];
   if (isYou(activity)) return [{ text: 'You', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: 'A simulated fault', tone: 'who' }];
@@ -123,7 +126,7 @@ function counted(activity: Activity): Pick<Sentence, 'why'> {
   return { why: say`${code(shortName(owner))} needs ${wanted}${actual}` };
 }
 
-export const messages: NarrationSentences = {
+const sentences: NarrationSentences = {
   ...setupSentences,
   created: (activity) => {
     const { facts, things } = activity;
@@ -141,7 +144,7 @@ export const messages: NarrationSentences = {
         : say`it gives one address to ${pods}`;
       return { what: sentence, why };
     }
-    if (facts['wanted'] !== undefined && isYou(activity)) {
+    if (facts['wanted'] !== undefined && facts['images'] !== undefined && isYou(activity)) {
       const pods = count(Number(facts['wanted']), 'Pod');
       return {
         what: sentence,
@@ -155,6 +158,23 @@ export const messages: NarrationSentences = {
       };
     }
     return { what: sentence, ...because(activity) };
+  },
+  'webhook-called': ({ facts: { webhook, outcome, message, kind = '', name } }) => {
+    const hook: Piece = { text: String(webhook), tone: 'who' };
+    const target = say`the ${kind} ${code(shortName(name))}`;
+    if (outcome === 'changed') return { what: say`The webhook ${hook} changed ${target}` };
+    if (outcome === 'refused')
+      return {
+        what: say`The webhook ${hook} refused a request for ${target}`,
+        ...reason(message !== '' && [code(message)]),
+      };
+    return {
+      what: say`The API server’s call to the webhook ${hook} failed for ${target}`,
+      why:
+        outcome === 'ignored'
+          ? say`its failurePolicy is ${code('Ignore')}, so the request continues`
+          : say`its failurePolicy is ${code('Fail')}, so the request is refused`,
+    };
   },
   propagated: (activity) => {
     const { kind, name, clusters } = activity.facts;
@@ -551,3 +571,5 @@ export const messages: NarrationSentences = {
     what: say`${who(activity)} started ${code(activity.facts['unit'])} on ${what(activity)}`,
   }),
 };
+
+export const messages: NarrationSentences = withProgramReasons(sentences, because);

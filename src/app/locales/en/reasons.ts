@@ -204,6 +204,8 @@ export const messages: ReasonDictionary = {
   '{} is propagated to {}': (name, cluster) => `${name} is propagated to ${cluster}`,
   '{} is no longer propagated': (name) => `${name} is no longer propagated`,
   'the members report on {}': (name) => `the member clusters report the status of ${name}`,
+  'its watch reported {} {} {}': (type, kind, name) =>
+    `just before, its watch reported ${type} for the ${kind} ${name}`,
   '{} is a member cluster': (name) => `${name} is a member cluster`,
   // Not translated: a command line, or a message of the Kubernetes API
   '{}': (text) => text,

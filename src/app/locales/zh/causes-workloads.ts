@@ -8,7 +8,9 @@ const the = ({ kind, name }: ChainLink): string => `${kind} \`${name}\``;
 const fixIn = (kind: string, name: string): string =>
   kind === 'Pod' || kind === 'Job'
     ? `要修改这一项，需要删除并重建 ${kind} \`${name}\`。`
-    : `可以在 ${kind} \`${name}\` 的 Pod 模板中修改${kind.startsWith('Replica') ? '，再删除它的 Pod' : ''}。`;
+    : !/^(Deployment|(Replica|Stateful|Daemon)Set|ReplicationController|CronJob)$/.test(kind)
+      ? `它的属主是 ${kind} \`${name}\`。请修改那个对象，或修改它的控制器。`
+      : `可以在 ${kind} \`${name}\` 的 Pod 模板中修改${kind.startsWith('Replica') ? '，再删除它的 Pod' : ''}。`;
 
 const effectOf = (probe: string): string =>
   probe === 'readinessProbe'
@@ -59,6 +61,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `容器 \`${container}\` 无法启动：镜像里没有 \`${executable}\` 这个程序。${executable.includes(' ') ? '每个参数都要写成 `command` 中单独的一项。' : ''}${fixIn(ownerKind, owner)}`,
   programEnds: ({ container }) =>
     `容器 \`${container}\` 中的程序以退出码 0 结束，kubelet 每次都会重启它。容器需要一条持续运行的命令；会结束的任务请用 Job。`,
+  programThrows: ({ container, error, file, line }, at) =>
+    `Pod \`${at.name}\` 的容器 \`${container}\` 中的程序因未捕获的异常而退出，位置是 \`${file}\` 第 ${line} 行：\`${error}\``,
   programFails: ({ container, code, line }, at) =>
     `Pod \`${at.name}\` 的容器 \`${container}\` 以退出码 ${code} 结束${line ? `，它报告：\`${line}\`` : '，日志里没有错误信息。'}`,
   limitOfKubarium: ({ container, field, message }, at) =>
@@ -93,6 +97,8 @@ export const messages: CauseTexts<WorkloadCauses> = {
     isOutput
       ? `容器 \`${container}\` 的 \`${probe}\` 命令执行失败，退出码不是 0。${message && `命令的输出是 \`${message}\`。`}${effectOf(probe)}`
       : `容器 \`${container}\` 的 \`${probe}\` 上次探测失败${message && `：\`${message}\``}。${effectOf(probe)}`,
+  schedulerHasNotBound: ({ name, pod }, at) =>
+    `${the(at)} 在等待调度器 \`${name}\`。Pod \`${pod}\` 正在运行，但还没有把它绑定到节点。可以在调度器的日志里找原因。`,
   schedulerNameUnserved: ({ name }, at) =>
     `${the(at)} 设置了 \`schedulerName: ${name}\`，但还没有同名的调度器处理它。默认调度器会忽略这个 Pod。`,
   schedulingGated: ({ gates }, at) =>
@@ -133,6 +139,10 @@ export const messages: CauseTexts<WorkloadCauses> = {
     `ResourceQuota \`${quota}\` 要求每个容器都设置 \`${resources}\`，否则不能创建 Pod。这些值可以来自 ${ownerKind} \`${owner}\` 的 Pod 模板，也可以来自 LimitRange 的默认值。`,
   podSecurityRefuses: ({ level, reasons, ownerKind, owner }, at) =>
     `命名空间 \`${at.namespace}\` 强制执行 Pod 安全级别 \`${level}\`，新 Pod 因此被拒绝：\`${reasons}\`。${fixIn(ownerKind, owner)}`,
+  webhookRefuses: ({ webhook, message }, at) =>
+    `${the(at)} 上次创建 Pod 时被准入 Webhook \`${webhook}\` 拒绝：\`${message}\``,
+  webhookIsDown: ({ webhook, service }, at) =>
+    `${the(at)} 无法创建 Pod，因为准入 Webhook \`${webhook}\` 不可用：它的 Service \`${service}\` 没有就绪的 Pod。设置了 \`failurePolicy: Fail\` 时，API 服务器会拒绝这个 Webhook 匹配的所有请求。`,
   admissionRefuses: ({ by, message }, at) =>
     `${the(at)} 上次创建 Pod 时被 ${by ? `${by} ` : 'API 服务器'}拒绝：\`${message}\``,
   rolloutPaused: (_, at) =>

@@ -225,6 +225,8 @@ const problems: typeof english.problems = {
     `ResourceQuota \`${quota}\` 要统计 ${codes(resources)}，所以每个容器都得有相应的值：写在 \`resources\` 里，或由 LimitRange 提供默认值。`,
   outsideLimitRange: ({ isMaximum, resource, kind, bound, found }) =>
     `这个命名空间的 LimitRange 规定，每个 ${kind} 的 \`${resource}\` ${isMaximum ? '最多' : '至少'}是 \`${bound}\`，而这里是 \`${found}\`。`,
+  webhookCallFails: ({ webhook, service }) =>
+    `API 服务器调用准入 Webhook \`${webhook}\` 失败，所以拒绝了请求。报错的末尾说明了失败的原因。这个 Webhook 由 Service \`${service}\` 的 Pod 提供。`,
   podSecurity: ({ namespace, level }) =>
     `命名空间 \`${namespace}\` 强制执行 Pod 安全级别 \`${level}\`，这个 Pod 不符合要求。报错里的每对括号都指出了一处要改的设置。`,
   namespaceConflict: ({ inFile, inFlag }) =>

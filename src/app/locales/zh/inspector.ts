@@ -1,10 +1,13 @@
 import type { messages as english } from '../en/inspector.ts';
+import { messages as programs } from './acting-program.ts';
 
 export const messages: typeof english = {
   usedBy: '使用者',
   showValues: '显示内容',
   hideValues: '隐藏内容',
   madeIt: '创建了它',
+  ...programs,
+  changedByWebhook: (name: string) => `保存之前，Webhook ${name} 修改了它。`,
   changedIt: '修改了它',
   deletedIt: '删除了它',
   gone: '这个对象已不存在。',

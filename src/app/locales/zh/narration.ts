@@ -22,12 +22,15 @@ import {
   say,
   shortName,
   countByMachine,
+  withProgramReasons,
 } from '../phrases.ts';
 import { whyUnschedulable } from '../unschedulable.ts';
+import { messages as programs } from './acting-program.ts';
 
 const isYou = ({ by }: Activity): boolean => by === 'kubernetes-admin';
 
 function who(activity: Activity): Phrase {
+  if (activity.program) return [{ text: programs.programName(activity.program), tone: 'who' }, ' '];
   if (activity.isAutomatic) return [{ text: 'Kubarium 的初始化命令', tone: 'who' }];
   if (isYou(activity)) return [{ text: '你', tone: 'who' }];
   if (activity.by === SCRIPTED_FAULT_USER) return [{ text: '模拟故障', tone: 'who' }];
@@ -107,7 +110,7 @@ function counted(activity: Activity): Pick<Sentence, 'why'> {
   return { why: say`${code(shortName(facts['owner']))} 需要 ${wanted} 个${actual}` };
 }
 
-export const messages: NarrationSentences = {
+const sentences: NarrationSentences = {
   ...setupSentences,
   created: (activity) => {
     const { facts, things } = activity;
@@ -127,7 +130,7 @@ export const messages: NarrationSentences = {
         : say`${pods} 共用这一个地址`;
       return { what: sentence, why };
     }
-    if (facts['wanted'] !== undefined && isYou(activity)) {
+    if (facts['wanted'] !== undefined && facts['images'] !== undefined && isYou(activity)) {
       const images = code(facts['images']);
       return { what: sentence, why: say`它要求用镜像 ${images} 运行 ${facts['wanted']} 个 Pod` };
     }
@@ -135,6 +138,23 @@ export const messages: NarrationSentences = {
       return { what: sentence, why: say`使用的镜像是 ${code(facts['images'])}` };
     }
     return { what: sentence, ...because(activity) };
+  },
+  'webhook-called': ({ facts: { webhook, outcome, message, kind = '', name } }) => {
+    const hook: Piece = { text: String(webhook), tone: 'who' };
+    const target = say`${kind} ${code(shortName(name))}`;
+    if (outcome === 'changed') return { what: say`Webhook ${hook} 修改了 ${target}` };
+    if (outcome === 'refused')
+      return {
+        what: say`Webhook ${hook} 拒绝了对 ${target} 的请求`,
+        ...reason(message !== '' && [code(message)]),
+      };
+    return {
+      what: say`API 服务器为 ${target} 调用 Webhook ${hook} 失败`,
+      why:
+        outcome === 'ignored'
+          ? say`它的 failurePolicy 是 ${code('Ignore')}，所以请求继续处理`
+          : say`它的 failurePolicy 是 ${code('Fail')}，所以请求被拒绝`,
+    };
   },
   propagated: (activity) => {
     const { kind, name, clusters } = activity.facts;
@@ -474,3 +494,5 @@ export const messages: NarrationSentences = {
     what: say`${who(activity)}启动了 ${what(activity)} 上的 ${code(activity.facts['unit'])}`,
   }),
 };
+
+export const messages: NarrationSentences = withProgramReasons(sentences, because);

@@ -179,6 +179,8 @@ export const messages: ReasonDictionary = {
   '{} is propagated to {}': (name, cluster) => `${name} 要分发到 ${cluster}`,
   '{} is no longer propagated': (name) => `${name} 不再分发`,
   'the members report on {}': (name) => `成员集群报告了 ${name} 的状态`,
+  'its watch reported {} {} {}': (type, kind, name) =>
+    `此前，它的监视（watch）报告了 ${kind} ${name} 的 ${type} 事件`,
   '{} is a member cluster': (name) => `${name} 是成员集群`,
   // Not translated: a command line, or a message of the Kubernetes API
   '{}': (text) => text,

@@ -7,11 +7,14 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { inspectorMessages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
-  import { groupCauses } from './cause-groups.ts';
+  import { type CauseStep, groupCauses } from './cause-groups.ts';
 
   let { causes }: { causes: readonly ChangeCause[] } = $props();
 
   const chain = $derived(groupCauses(causes));
+
+  const actorOf = ({ program, by }: CauseStep): string =>
+    program ? inspectorMessages.current.programName(program) : displayUser(by);
 
   const did = (verb: string): string => {
     if (verb === 'create') return inspectorMessages.current.madeIt;
@@ -32,9 +35,12 @@
               {formatClock(step.at, 2)}
             </button>
             <div>
-              <b>{displayUser(step.by)}</b>
+              <b>{actorOf(step)}</b>
               {did(step.verb)}{step.times > 1 ? ` ×${step.times}` : ''}
               <p>{step.because && reasonText(step.because, i18n.language)}</p>
+              {#each step.webhooks ?? [] as name (name)}
+                <p>{inspectorMessages.current.changedByWebhook(name)}</p>
+              {/each}
             </div>
           </li>
         {/each}

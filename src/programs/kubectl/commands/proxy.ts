@@ -205,6 +205,7 @@ function* forward(
     },
     ...(request.body === '' ? {} : { body: bodyOf(request.body, type ?? '') }),
     because: ['{}', context.commandLine],
+    sentBy: request.sentBy,
   });
 }
 

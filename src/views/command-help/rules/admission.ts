@@ -1,4 +1,4 @@
-/** Objects that a ResourceQuota, a LimitRange or Pod Security refuses. */
+/** Objects that a ResourceQuota, a LimitRange or Pod Security refuses, or whose webhook fails. */
 import { quantityMillis } from '../../../api/quantity.ts';
 import type { LimitRange, ResourceQuota } from '../../../api/types.gen.ts';
 import { policyOf } from '../../../k8s/apiserver/admission/pod-security/policy.ts';
@@ -11,7 +11,8 @@ export function checkAdmission(invocation: Invocation, scope: Scope): CommandFin
   return (
     checkQuota(invocation, scope) ??
     checkLimitRange(invocation, scope) ??
-    checkPodSecurity(invocation, scope)
+    checkPodSecurity(invocation, scope) ??
+    checkWebhook(invocation, scope)
   );
 }
 
@@ -54,6 +55,18 @@ function checkLimitRange(invocation: Invocation, scope: Scope): CommandFinding |
       next: describeCommand(invocation, scope, `limitrange ${range.metadata.name}`),
     }
   );
+}
+
+function checkWebhook(invocation: Invocation, scope: Scope): CommandFinding | undefined {
+  const [webhook, service = '', namespace = ''] =
+    errorOf(invocation, /failed calling webhook "([\w.-]+)".*"https:\/\/([\w-]+)\.([\w-]+)\.svc/) ??
+    [];
+  const there = { ...scope, namespace };
+  if (webhook === undefined || !findObject(there, 'Service', service)) return undefined;
+  return {
+    problem: { is: 'webhookCallFails', webhook, service },
+    next: describeCommand(invocation, there, `service ${service}`),
+  };
 }
 
 function checkPodSecurity(invocation: Invocation, scope: Scope): CommandFinding | undefined {

@@ -1,18 +1,19 @@
 /** Finds why the API server refuses a workload's Pods, and whether it would still do so. */
 import type { ApiObject } from '../../../api/object.ts';
 import { quantityMillis } from '../../../api/quantity.ts';
-import type { Pod, ResourceQuota } from '../../../api/types.gen.ts';
+import type { Pod, ResourceQuota, ValidatingWebhookConfiguration } from '../../../api/types.gen.ts';
 import {
   evaluatePod,
   reasonsText,
 } from '../../../k8s/apiserver/admission/pod-security/evaluate.ts';
 import { policyOf } from '../../../k8s/apiserver/admission/pod-security/policy.ts';
 import type { RuleFinding } from '../diagnosis.ts';
-import type { CoreEvent, Examination } from '../examination.ts';
-import { listAll } from '../objects.ts';
+import { type CoreEvent, type Examination, namespaceFlag } from '../examination.ts';
+import { findService, listAll, selectedPods } from '../objects.ts';
 import { described, originOf, quote } from './objects.ts';
 import { missingObject } from './references.ts';
 import { serverRelease } from '../../server-release.ts';
+import { isPodReady } from '../../../api/kinds/pod/queries.ts';
 
 /** The text of a refusal, the kind that causes it, and other kinds whose change may end it. */
 const policies: readonly (readonly [RegExp, string, ...string[]])[] = [
@@ -68,16 +69,43 @@ export function checkAdmission(
     relevant.some((kind) => objectsFor(owner, kind, examination).some((one) => isNewer(one, event)))
   )
     return [];
-  return described(owner, {
-    is: 'admissionRefuses',
-    by: kinds[0] ?? '',
-    message: quote(
-      message.replace(/^.*(is forbidden|is invalid|denied (the )?request|occurred): /, ''),
-    ),
-  });
+  return (
+    checkWebhook(owner, event, examination) ??
+    described(owner, {
+      is: 'admissionRefuses',
+      by: kinds[0] ?? '',
+      message: quote(
+        message.replace(/^.*(is forbidden|is invalid|denied (the )?request|occurred): /, ''),
+      ),
+    })
+  );
 }
 
 const webhookKinds = ['ValidatingWebhookConfiguration', 'MutatingWebhookConfiguration'];
+
+/** Returns undefined unless a webhook has refused the Pod, or had no Pod to answer. */
+function checkWebhook(
+  owner: ApiObject,
+  event: CoreEvent,
+  examination: Examination,
+): RuleFinding[] | undefined {
+  const [, webhook, denial] =
+    /webhook "(.*?)"(?: denied the request:? (.*))?/s.exec(event.message ?? '') ?? [];
+  if (webhook === undefined) return undefined;
+  if (denial !== undefined)
+    return described(owner, { is: 'webhookRefuses', webhook, message: quote(denial) });
+  const target = webhookKinds
+    .flatMap((kind) => [...examination.cluster.of<ValidatingWebhookConfiguration>(kind).values()])
+    .flatMap(({ webhooks = [] }) => webhooks)
+    .find(({ name }) => name === webhook)?.clientConfig.service;
+  const service = target && findService(examination, target.name, target.namespace);
+  if (!target || !service?.spec.selector) return undefined;
+  const ready = selectedPods(service, examination).filter(isPodReady);
+  // The next attempt may succeed if the webhook has only become ready since.
+  if (ready.length > 0) return ready.some((pod) => isNewer(pod, event)) ? [] : undefined;
+  const command = `kubectl describe service ${target.name}${namespaceFlag(target.namespace)}`;
+  return [{ cause: { is: 'webhookIsDown', webhook, service: target.name }, command }];
+}
 
 function isWebhookGone(owner: ApiObject, message: string, examination: Examination): boolean {
   const name = /webhook (".*?")/.exec(message)?.[1];

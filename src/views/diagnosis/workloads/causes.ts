@@ -31,6 +31,7 @@ export interface WorkloadCauses {
 
   executableNotFound: OfContainer<'executable'>;
   programEnds: Texts<'container'>;
+  programThrows: Texts<'container' | 'error' | 'file' | 'line'>;
   programFails: Texts<'container' | 'code' | 'line'>;
   /** `field` names the command, probe or hook. It is empty for what the container's program did. */
   limitOfKubarium: Texts<'container' | 'field' | 'message'>;
@@ -49,6 +50,7 @@ export interface WorkloadCauses {
   probeWaitsForCpu: OfContainer<'probe' | 'node'>;
   probeFails: Texts<'container' | 'probe' | 'message'> & { readonly isOutput: boolean };
 
+  schedulerHasNotBound: Texts<'name' | 'pod'>;
   schedulerNameUnserved: Texts<'name'>;
   schedulingGated: Texts<'gates'>;
   noNodeHasLabels: Texts<'wanted' | 'found'>;
@@ -72,6 +74,8 @@ export interface WorkloadCauses {
   quotaExceeded: Texts<'quota' | 'resource' | 'wanted' | 'used' | 'hard'>;
   quotaNeedsResources: Origin & Texts<'quota' | 'resources'>;
   podSecurityRefuses: Origin & Texts<'level' | 'reasons'>;
+  webhookRefuses: Texts<'webhook' | 'message'>;
+  webhookIsDown: Texts<'webhook' | 'service'>;
   admissionRefuses: Texts<'by' | 'message'>;
 
   rolloutPaused: object;

@@ -17,10 +17,12 @@ import {
   patienceMs,
   type PodContainer,
   queryRun,
+  quote,
 } from './objects.ts';
 import type { ContainerRun } from './runtime-reader.ts';
 import { explainOomKill } from './resources.ts';
 import { limitFinding } from './limits.ts';
+import { exceptionIn } from './exception.ts';
 
 const errorWords =
   /error|fatal|emerg|panic|fail|denied|not found|no such|invalid|unknown|cannot|can't|must |refused/i;
@@ -148,6 +150,14 @@ export async function checkExit(
     return [
       { cause: { is: 'containersSharePort', container: spec.name, port: `${port}` }, command },
     ];
+  const exception = exceptionIn(lines);
+  if (exception !== undefined) {
+    const error = quoteOutput(exception.error, pod, examination);
+    const file = quote(exception.file);
+    return [
+      { cause: { is: 'programThrows', container: spec.name, ...exception, error, file }, command },
+    ];
+  }
   const cause = {
     is: 'programFails',
     container: spec.name,

@@ -57,7 +57,10 @@ export const logsCommand = ({ pod: { metadata }, spec }: PodContainer): string =
   `kubectl logs ${metadata.name} -c ${spec.name}${namespaceFlag(metadata.namespace)}`;
 
 export function originOf(object: ApiObject, examination: Examination): Origin {
-  const { kind, metadata } = workloadOf(object, examination);
+  const workload = workloadOf(object, examination);
+  // A custom resource's controller would undo a change of the workload.
+  const owner = examination.cluster.objects.get(controllerRefOf(workload)?.uid ?? '');
+  const { kind, metadata } = owner && !isBuiltIn(owner) ? owner : workload;
   return { ownerKind: kind, owner: metadata.name };
 }
 

@@ -15,7 +15,6 @@ import {
   dependentsOf,
   described,
   isBeingInstalled,
-  originOf,
   patienceMs,
   type PodContainer,
   unknownCause,
@@ -50,7 +49,7 @@ export async function examinePod(pod: Pod, examination: Examination): Promise<Fi
   if (!isOutdated(pod, examination)) return checkActivePod(pod, examination);
   if (owner !== 'StatefulSet' || isPodReady(pod)) return [];
   const findings = await checkActivePod(pod, examination);
-  const { spec, status } = workloadOf(pod, examination) as StatefulSet;
+  const { metadata, spec, status } = workloadOf(pod, examination) as StatefulSet;
   const ordinal = Number(/\d+$/.exec(pod.metadata.name)?.[0]);
   if (
     !findings.some(isCertain) ||
@@ -60,14 +59,17 @@ export async function examinePod(pod: Pod, examination: Examination): Promise<Fi
     return findings;
   if (spec.podManagementPolicy === 'Parallel' && spec.updateStrategy?.type !== 'OnDelete')
     return [];
-  return described(pod, { is: 'statefulPodOutdated', ...originOf(pod, examination) });
+  return described(pod, { is: 'statefulPodOutdated', ownerKind: owner, owner: metadata.name });
 }
+
+const isProgramFailure = ({ cause }: RuleFinding): boolean =>
+  cause.is === 'programFails' || cause.is === 'programThrows';
 
 /** A command that is run once, such as a test of a connection, may be meant to fail. */
 const checkOneOffPod = async (pod: Pod, examination: Examination): Promise<Findings> =>
   (await checkFailedPod(pod, examination)).map((finding) => ({
     ...finding,
-    mayBeIntended: finding.cause.is === 'programFails',
+    mayBeIntended: isProgramFailure(finding),
   }));
 
 export async function checkFailedPod(pod: Pod, examination: Examination): Promise<Findings> {
@@ -96,8 +98,7 @@ async function checkActivePod(pod: Pod, examination: Examination): Promise<Findi
   if (!pod.spec.nodeName) return checkScheduling(pod, examination);
   const findings = await checkContainers(pod, examination);
   const facts = checkCapabilities(pod, examination);
-  if (facts.length > 0 && findings.some(({ cause }) => cause.is === 'programFails'))
-    return [...facts, ...findings];
+  if (facts.length > 0 && findings.some(isProgramFailure)) return [...facts, ...findings];
   for (const container of requirements.length > 0 ? containersOf(pod) : [])
     facts.push(
       ...(await checkSettings(container, examination)),

@@ -98,14 +98,26 @@ export async function checkScheduling(pod: Pod, examination: Examination): Promi
   return explainRejections(pod, candidates, examination);
 }
 
-function checkSchedulerName(pod: Pod, examination: Examination): RuleFinding[] {
+async function checkSchedulerName(pod: Pod, examination: Examination): Promise<Findings> {
   const { schedulerName: name = defaultSchedulerName } = pod.spec;
   if (
     name === defaultSchedulerName ||
     examination.since(pod.metadata.creationTimestamp) < patienceMs
   )
     return [];
-  return fieldFinding(pod, 'schedulerName', { is: 'schedulerNameUnserved', name });
+  const known = examination.observer.actors.schedulerNamed(name)?.workload?.uid;
+  const scheduler = examination.once(activePods).findLast((other) => {
+    const { metadata } = workloadOf(other, examination);
+    return other.spec.schedulerName !== name && (metadata.uid === known || metadata.name === name);
+  });
+  if (scheduler === undefined)
+    return fieldFinding(pod, 'schedulerName', { is: 'schedulerNameUnserved', name });
+  const faults = await examination.follow(scheduler);
+  if (faults.length > 0) return faults;
+  const startedAt = scheduler.status?.containerStatuses?.[0]?.state?.running?.startedAt;
+  if (startedAt === undefined || examination.since(startedAt) < patienceMs) return [];
+  const command = `kubectl logs ${nameOf(scheduler)}${namespaceFlag(scheduler.metadata.namespace)}`;
+  return [{ cause: { is: 'schedulerHasNotBound', name, pod: nameOf(scheduler) }, command }];
 }
 
 function labelFinding({ spec }: Pod, rejected: readonly RejectedNode[]): RuleFinding {

@@ -7,7 +7,7 @@ import { type WriteRecord, recordOf } from '../../../trace/records.ts';
 import { isRestoringCommand } from '../../../session/migration/restore-inputs.ts';
 import { isStartingCommand } from '../../../session/starting-points/inputs.ts';
 import { isLearnerUser } from '../../../lib/learner-user.ts';
-import { type ActivityDraft, learner } from './draft.ts';
+import { type ActivityDraft, learner, programUser } from './draft.ts';
 import type { RequestHop } from '../../views.ts';
 import { visitActivity } from './visits.ts';
 import { faultActivity, hollowPowerActivity, powerActivity } from './faults.ts';
@@ -21,6 +21,9 @@ import { csrActivity, setupActivity } from './setup.ts';
 import { RuntimeActivities } from './runtimes.ts';
 import { sliceActivity } from './services.ts';
 import type { MachineFacts } from '../machine-view.ts';
+import type { Actors } from '../actors.ts';
+import type { WebhookReport } from '../../../k8s/apiserver/actor-reports.ts';
+import { webhookActivity } from './webhooks.ts';
 
 /** Kinds that are not narrated because they only report on other objects. */
 const unnarratedKinds = new Set([
@@ -48,6 +51,7 @@ export class ActivityReader {
   /** Returns the machines and Pods that the browser's request has reached so far. */
   private readonly requestHops: () => readonly RequestHop[];
   private readonly decisionOf: DecisionLookup;
+  private readonly actors: Actors;
   private readonly heartbeats = new Heartbeats();
   private readonly runtimes: RuntimeActivities;
   /**
@@ -64,7 +68,9 @@ export class ActivityReader {
     machines: ReadonlyMap<string, MachineFacts>,
     requestHops: () => readonly RequestHop[],
     decisionOf: DecisionLookup,
+    actors: Actors,
   ) {
+    this.actors = actors;
     this.decisionOf = decisionOf;
     this.requestHops = requestHops;
     this.cluster = cluster;
@@ -81,6 +87,11 @@ export class ActivityReader {
     switch (record?.type) {
       case 'write': {
         if (record.object.kind === 'Lease') return this.ofLease(at, record.object as Lease);
+        const { program, because } = this.actors.attributionOf(entry) ?? {};
+        if (program !== undefined) {
+          const own = this.ofWrite(at, { ...record, user: programUser, because });
+          return own && { ...own, program, topic: `${program.pod}/${program.name}/${own.topic}` };
+        }
         const draft = this.ofWrite(at, { ...record, user: narratedUser(record) });
         if (draft?.by !== learner) return draft;
         const isAutomatic = this.isStarting || isRestoringCommand(String(record.because));
@@ -112,6 +123,13 @@ export class ActivityReader {
         return machine && isSetUp ? setupActivity(at, record, machine) : undefined;
       }
       default: {
+        if (entry.record.type === 'webhook') {
+          const report = entry.record as WebhookReport;
+          const { kind } = report.object;
+          return kind === 'Lease' || unnarratedKinds.has(kind)
+            ? undefined
+            : webhookActivity(at, report);
+        }
         const visit = visitOf(entry);
         return visit && visitActivity(at, visit, this.requestHops(), this.cluster);
       }
@@ -158,7 +176,7 @@ export class ActivityReader {
     if (unnarratedKinds.has(kind) || bootstrapUsers.test(user)) return undefined;
     // Objects that kubeadm creates are narrated with its phases.
     if (/^kubeadm (init|join|upgrade)/.test(record.because?.[0] ?? '')) return undefined;
-    if (user !== learner && previous !== undefined) {
+    if (user !== learner && user !== programUser && previous !== undefined) {
       if (this.isSystemObject(metadata.namespace ?? '', metadata.uid)) return undefined;
     }
     const write = { ...record, at, previous, cluster: this.cluster };

@@ -9,6 +9,9 @@ import type { ConditionalWait } from './waits.ts';
 /** The user name of the learner, who uses the laptop's console and injects faults. */
 export const learner = 'kubernetes-admin';
 
+/** The user name under which users' programs are narrated, whatever their credentials. */
+export const programUser = 'program';
+
 /** An activity that can be merged with others of the same topic into one sentence. */
 export interface ActivityDraft extends Omit<Activity, 'id' | 'count' | 'dueAt'> {
   readonly wait?: ConditionalWait | undefined;

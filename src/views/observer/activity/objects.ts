@@ -11,6 +11,7 @@ import {
   learner,
   lifecycleActivity,
   narratedObjectOf,
+  programUser,
 } from './draft.ts';
 
 export function objectActivity(write: ObservedWrite): ActivityDraft | undefined {
@@ -43,7 +44,7 @@ export function objectActivity(write: ObservedWrite): ActivityDraft | undefined 
     return draft(at, user, 'complete', { ...options, facts: after });
   }
   const { generation } = object.metadata;
-  const isSame = generation === previous.metadata.generation;
+  const isSame = user !== programUser && generation === previous.metadata.generation;
   return isSame && (generation !== undefined || user !== learner)
     ? undefined
     : draft(at, user, 'changed', options);
