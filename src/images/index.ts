@@ -5,10 +5,10 @@
  * imitation of a well-known one, such as nginx, busybox or redis. You can build your own on top of
  * them. Any other image needs a stand-in.
  */
-import type { Image } from "../host/runtime/index.ts";
-import { releaseHas } from "../lib/kubernetes/differences.ts";
-import { baseRelease } from "../lib/kubernetes/releases.ts";
-import { agnhost, livenessImage, serveHostnameImage } from "./agnhost/index.ts";
+import type { Image } from '../host/runtime/index.ts';
+import { releaseHas } from '../lib/kubernetes/differences.ts';
+import { baseRelease } from '../lib/kubernetes/releases.ts';
+import { agnhost, livenessImage, serveHostnameImage } from './agnhost/index.ts';
 import {
   alpine,
   bash,
@@ -22,49 +22,30 @@ import {
   centos,
   redHatImages,
   ubuntu,
-} from "./busybox.ts";
-import {
-  type ImageDefinition,
-  type ImagePrograms,
-  imagesOf,
-} from "./define-image.ts";
-import { guestbookFrontend, oldFrontend, olderFrontend } from "./guestbook.ts";
-import { helloFrontend } from "./hello-tiers.ts";
-import {
-  helloKubernetes,
-  nginxHello,
-  unprivilegedNginxHello,
-  webappColor,
-} from "./hello-pages.ts";
-import { helloDocker } from "./hello-docker.ts";
-import { helloWorld } from "./hello-world.ts";
-import { envoy } from "./envoy/image.ts";
-import { httpd } from "./httpd.ts";
-import { mariadb, mysqlImage } from "./databases/mysql.ts";
-import { alpineCurl, curlImage, heyImage, netshoot } from "./net-tools.ts";
-import {
-  gettingStarted,
-  nginx,
-  nginxSlim,
-  secureNginx,
-  unprivilegedNginx,
-} from "./nginx.ts";
-import { courseTools } from "./course-tools.ts";
-import { nodeImages } from "./node/image.ts";
-import { courseServers } from "./nodejs-course.ts";
-import { pause } from "./pause.ts";
-import { perl } from "./perl.ts";
-import { podinfoImages } from "./podinfo.ts";
-import { mongo } from "./databases/mongo.ts";
-import { memcached, rabbitmq } from "./port-only-servers.ts";
-import { postgres } from "./databases/postgres.ts";
-import { registryImage } from "./registry/image.ts";
-import { pythonImage } from "./python.ts";
-import {
-  guestbookFollower,
-  guestbookLeader,
-  redis,
-} from "./databases/redis.ts";
+} from './busybox.ts';
+import { type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
+import { guestbookFrontend, oldFrontend, olderFrontend } from './guestbook.ts';
+import { helloFrontend } from './hello-tiers.ts';
+import { helloKubernetes, nginxHello, unprivilegedNginxHello, webappColor } from './hello-pages.ts';
+import { helloDocker } from './hello-docker.ts';
+import { helloWorld } from './hello-world.ts';
+import { envoy } from './envoy/image.ts';
+import { httpd } from './httpd.ts';
+import { mariadb, mysqlImage } from './databases/mysql.ts';
+import { alpineCurl, curlImage, heyImage, netshoot } from './net-tools.ts';
+import { gettingStarted, nginx, nginxSlim, secureNginx, unprivilegedNginx } from './nginx.ts';
+import { courseTools } from './course-tools.ts';
+import { nodeImages } from './node/image.ts';
+import { courseServers } from './nodejs-course.ts';
+import { pause } from './pause.ts';
+import { perl } from './perl.ts';
+import { podinfoImages } from './podinfo.ts';
+import { mongo } from './databases/mongo.ts';
+import { memcached, rabbitmq } from './port-only-servers.ts';
+import { postgres } from './databases/postgres.ts';
+import { registryImage } from './registry/image.ts';
+import { pythonImage } from './python.ts';
+import { guestbookFollower, guestbookLeader, redis } from './databases/redis.ts';
 import {
   echoServerImage,
   etcdExample,
@@ -76,27 +57,22 @@ import {
   httpEcho,
   kubernetesBootcamp,
   updatedBootcamp,
-} from "./sample-apps.ts";
-import { kuardImage } from "./kuard/index.ts";
-import { cassandra, cassandraSample } from "./databases/cassandra.ts";
-import { stressImages } from "./stress/images.ts";
-import { crash, sick, slowStart } from "./teaching.ts";
-import { whoamiImage } from "./whoami.ts";
-import { wordpress } from "./wordpress.ts";
-import { kicbaseEchoServer } from "./kicbase-echo.ts";
-import { crioArtifact } from "./artifact.ts";
-import { shop } from "./shop/image.ts";
-import { courseImages } from "./courses/index.ts";
-import { definitionOf } from "./described/definition.ts";
-import { sampleDefinitions } from "./samples/index.ts";
+} from './sample-apps.ts';
+import { kuardImage } from './kuard/index.ts';
+import { cassandra, cassandraSample } from './databases/cassandra.ts';
+import { stressImages } from './stress/images.ts';
+import { crash, sick, slowStart } from './teaching.ts';
+import { whoamiImage } from './whoami.ts';
+import { wordpress } from './wordpress.ts';
+import { kicbaseEchoServer } from './kicbase-echo.ts';
+import { crioArtifact } from './artifact.ts';
+import { shop } from './shop/image.ts';
+import { courseImages } from './courses/index.ts';
+import { definitionOf } from './described/definition.ts';
+import { sampleDefinitions } from './samples/index.ts';
 
-export { type Component, componentImage } from "./component-image.ts";
-export {
-  defineImage,
-  type ImageDefinition,
-  type ImagePrograms,
-  imagesOf,
-} from "./define-image.ts";
+export { type Component, componentImage } from './component-image.ts';
+export { defineImage, type ImageDefinition, type ImagePrograms, imagesOf } from './define-image.ts';
 
 /** The images that have programs of their own, except those of Kubernetes itself. */
 export const imageDefinitions: readonly ImageDefinition[] = [
@@ -178,17 +154,12 @@ export const imageDefinitions: readonly ImageDefinition[] = [
 ];
 
 /** Returns the same images under k8s.gcr.io, the registry's name until 2022, which older tutorials use. */
-const underOldName = (
-  definitions: readonly ImageDefinition[],
-): readonly ImageDefinition[] =>
+const underOldName = (definitions: readonly ImageDefinition[]): readonly ImageDefinition[] =>
   definitions
-    .filter(({ repository }) => repository.startsWith("registry.k8s.io/"))
+    .filter(({ repository }) => repository.startsWith('registry.k8s.io/'))
     .map((definition) => ({
       ...definition,
-      repository: definition.repository.replace(
-        "registry.k8s.io/",
-        "k8s.gcr.io/",
-      ),
+      repository: definition.repository.replace('registry.k8s.io/', 'k8s.gcr.io/'),
     }));
 
 /**
@@ -197,28 +168,21 @@ const underOldName = (
  * Simplified (Container images): Tags such as `latest` and `8` name the versions of August 2026. In a
  * world of the oldest release of Kubernetes, they name those of mid-2025.
  */
-export function workloadImages(
-  shared: ImagePrograms,
-  release = baseRelease,
-): Image[] {
+export function workloadImages(shared: ImagePrograms, release = baseRelease): Image[] {
   const { first, later } = cache.get(shared) ?? buildImages(shared);
-  return releaseHas(release, "movedImageTags")
-    ? [...first, ...later]
-    : [...later, ...first];
+  return releaseHas(release, 'movedImageTags') ? [...first, ...later] : [...later, ...first];
 }
 
 /** Images are immutable, so all worlds share them. */
-const cache = new WeakMap<ImagePrograms, Record<"first" | "later", Image[]>>();
+const cache = new WeakMap<ImagePrograms, Record<'first' | 'later', Image[]>>();
 
-function buildImages(
-  shared: ImagePrograms,
-): Record<"first" | "later", Image[]> {
+function buildImages(shared: ImagePrograms): Record<'first' | 'later', Image[]> {
   const current: readonly ImageDefinition[] = [
     ...imageDefinitions,
     ...sampleDefinitions(imageDefinitions),
     ...courseImages.map((one) => ({
       ...definitionOf(one, imageDefinitions),
-      since: "courseImages" as const,
+      since: 'courseImages' as const,
     })),
   ];
   const definitions = [...current, ...underOldName(current)];

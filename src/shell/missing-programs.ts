@@ -5,33 +5,27 @@
  * Simplified (Other commands): For some programs that are not simulated, the shell suggests what to
  * use instead.
  */
-import {
-  calicoctlNote,
-  otherNetworkPluginNote,
-} from "../host/network-plugins.ts";
-import { toolAlternatives } from "../host/tool-alternatives.ts";
-import type { Files, Process } from "../host/index.ts";
-import { isUnsimulated, unsimulatedMessage } from "../host/unsimulated.ts";
-import { leftOutNote } from "../host/left-out-packages.ts";
-import { packagesWith } from "./commands/packages/other-programs.ts";
-import { formatNote } from "../lib/notes/format.ts";
-import { isOffered, toolPackages } from "./commands/packages/archive.ts";
-import { installedPackages } from "./commands/packages/machine/database.ts";
+import { calicoctlNote, otherNetworkPluginNote } from '../host/network-plugins.ts';
+import { toolAlternatives } from '../host/tool-alternatives.ts';
+import type { Files, Process } from '../host/index.ts';
+import { isUnsimulated, unsimulatedMessage } from '../host/unsimulated.ts';
+import { leftOutNote } from '../host/left-out-packages.ts';
+import { packagesWith } from './commands/packages/other-programs.ts';
+import { formatNote } from '../lib/notes/format.ts';
+import { isOffered, toolPackages } from './commands/packages/archive.ts';
+import { installedPackages } from './commands/packages/machine/database.ts';
 
-const cluster = "A cluster is already running. Try kubectl get nodes.";
-const onLaptop =
-  "The laptop has it. To list a node's Kubernetes containers, use crictl ps.";
+const cluster = 'A cluster is already running. Try kubectl get nodes.';
+const onLaptop = "The laptop has it. To list a node's Kubernetes containers, use crictl ps.";
 const ubuntu =
-  "This command is on the Rocky Linux servers of the world bare-rocky: ssh to one of them.";
+  'This command is on the Rocky Linux servers of the world bare-rocky: ssh to one of them.';
 const python =
-  "Python is not simulated on this machine. Use jq for JSON, and sed or envsubst for templates.";
-const passwords =
-  "Passwords are not simulated. Log in with a key, or run su as root.";
-const cfssl = "Install it with: sudo apt-get install golang-cfssl";
-const apacheTools = "Install it with: sudo apt-get install apache2-utils";
-const nodeJs =
-  "The laptop has it. On Ubuntu, install it with: sudo apt-get install nodejs npm";
-const editor = "Use vi or nano.";
+  'Python is not simulated on this machine. Use jq for JSON, and sed or envsubst for templates.';
+const passwords = 'Passwords are not simulated. Log in with a key, or run su as root.';
+const cfssl = 'Install it with: sudo apt-get install golang-cfssl';
+const apacheTools = 'Install it with: sudo apt-get install apache2-utils';
+const nodeJs = 'The laptop has it. On Ubuntu, install it with: sudo apt-get install nodejs npm';
+const editor = 'Use vi or nano.';
 
 /** Returns the advice for a terminal multiplexer, or undefined for any other program or package. */
 export const multiplexerAdvice = (name: string): string | undefined =>
@@ -41,15 +35,13 @@ export const multiplexerAdvice = (name: string): string | undefined =>
 
 const alternatives: Readonly<Record<string, string>> = {
   docker: `${onLaptop} On Ubuntu, install it with: sudo apt-get install docker.io`,
-  "docker-compose":
-    "Compose is not simulated. Start each container with docker run.",
+  'docker-compose': 'Compose is not simulated. Start each container with docker run.',
   podman: `${onLaptop} On Ubuntu, install it with: sudo apt-get install podman`,
-  nerdctl:
-    "nerdctl is not simulated. Use docker on the laptop, or crictl and ctr on a node.",
-  buildah: "Buildah is not simulated. Use podman build.",
-  ctr: "It comes with containerd, on the nodes: ssh NODE ctr -n k8s.io images ls.",
-  helm: "Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash",
-  minikube: "Run it on the laptop.",
+  nerdctl: 'nerdctl is not simulated. Use docker on the laptop, or crictl and ctr on a node.',
+  buildah: 'Buildah is not simulated. Use podman build.',
+  ctr: 'It comes with containerd, on the nodes: ssh NODE ctr -n k8s.io images ls.',
+  helm: 'Install it with: curl -fsSL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
+  minikube: 'Run it on the laptop.',
   ...toolAlternatives,
   k3d: `${cluster} The world desktop has Services on localhost, as k3d does.`,
   k3s: cluster,
@@ -59,102 +51,82 @@ const alternatives: Readonly<Record<string, string>> = {
   aws: `Clouds are not simulated. ${cluster}`,
   az: `Clouds are not simulated. ${cluster}`,
   terraform: `Clouds are not simulated. ${cluster}`,
-  k9s: "k9s is not simulated. Use the cluster view, or kubectl get pods -A --watch.",
-  lens: "Lens is not simulated. Use the cluster view.",
-  kubectx:
-    "Use kubectl config get-contexts and kubectl config use-context NAME.",
-  kubens: "Use kubectl config set-context --current --namespace=NAME.",
-  stern: "Use kubectl logs -f -l LABEL=VALUE --prefix.",
-  kustomize:
-    "kubectl has it built in: kubectl kustomize FOLDER, kubectl apply -k FOLDER.",
+  k9s: 'k9s is not simulated. Use the cluster view, or kubectl get pods -A --watch.',
+  lens: 'Lens is not simulated. Use the cluster view.',
+  kubectx: 'Use kubectl config get-contexts and kubectl config use-context NAME.',
+  kubens: 'Use kubectl config set-context --current --namespace=NAME.',
+  stern: 'Use kubectl logs -f -l LABEL=VALUE --prefix.',
+  kustomize: 'kubectl has it built in: kubectl kustomize FOLDER, kubectl apply -k FOLDER.',
   cryptsetup:
-    "Disk encryption is not simulated. For swap, use a plain file: mkswap FILE; swapon FILE.",
-  crio: "CRI-O is not simulated. The nodes use containerd.",
-  etcd: "Here etcd runs only as a static Pod: see /etc/kubernetes/manifests/etcd.yaml on a control plane node.",
-  zypper: "SUSE is not simulated. Use apt-get, or dnf in the world bare-rocky.",
-  oc: "OpenShift is not simulated. Use kubectl.",
+    'Disk encryption is not simulated. For swap, use a plain file: mkswap FILE; swapon FILE.',
+  crio: 'CRI-O is not simulated. The nodes use containerd.',
+  etcd: 'Here etcd runs only as a static Pod: see /etc/kubernetes/manifests/etcd.yaml on a control plane node.',
+  zypper: 'SUSE is not simulated. Use apt-get, or dnf in the world bare-rocky.',
+  oc: 'OpenShift is not simulated. Use kubectl.',
   calicoctl: calicoctlNote,
   cilium: otherNetworkPluginNote,
-  istioctl: "Istio is not simulated.",
-  linkerd: "Linkerd is not simulated.",
-  argocd: "Argo CD is not simulated. Flux is: see the lesson on GitOps.",
-  flux: "The flux command is not simulated. Install Flux with: kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml",
-  git: "Run it on the laptop.",
-  arping: "Install it with: sudo apt-get install iputils-arping",
+  istioctl: 'Istio is not simulated.',
+  linkerd: 'Linkerd is not simulated.',
+  argocd: 'Argo CD is not simulated. Flux is: see the lesson on GitOps.',
+  flux: 'The flux command is not simulated. Install Flux with: kubectl apply -f https://github.com/fluxcd/flux2/releases/latest/download/install.yaml',
+  git: 'Run it on the laptop.',
+  arping: 'Install it with: sudo apt-get install iputils-arping',
   nginx:
-    "nginx runs only in containers here. Use it in a Pod, for example: kubectl exec POD -- nginx -v",
+    'nginx runs only in containers here. Use it in a Pod, for example: kubectl exec POD -- nginx -v',
   ab: apacheTools,
   htpasswd: apacheTools,
   cfssl,
   cfssljson: cfssl,
   mongosh:
-    "Install it with: curl -fsSL https://downloads.mongodb.com/compass/mongosh-2.5.0-linux-x64.tgz | sudo tar xz -C /usr/local --strip-components=1",
-  yq: "Install it with: sudo apt-get install yq",
-  "ssh-keygen":
-    "ssh-keygen is not simulated. All machines already accept your key: ssh NODE.",
+    'Install it with: curl -fsSL https://downloads.mongodb.com/compass/mongosh-2.5.0-linux-x64.tgz | sudo tar xz -C /usr/local --strip-components=1',
+  yq: 'Install it with: sudo apt-get install yq',
+  'ssh-keygen': 'ssh-keygen is not simulated. All machines already accept your key: ssh NODE.',
   python,
   python3: python,
   pip: python,
   pip3: python,
   node: nodeJs,
   npm: nodeJs,
-  go: "Go is not simulated.",
-  mvn: "Java is not simulated.",
-  dotnet: ".NET is not simulated.",
-  java: "Java is not simulated.",
-  make: "make is not simulated. Run a script with bash FILE.",
-  adduser: "Use useradd -m NAME, and usermod -aG GROUP NAME.",
+  go: 'Go is not simulated.',
+  mvn: 'Java is not simulated.',
+  dotnet: '.NET is not simulated.',
+  java: 'Java is not simulated.',
+  make: 'make is not simulated. Run a script with bash FILE.',
+  adduser: 'Use useradd -m NAME, and usermod -aG GROUP NAME.',
   passwd: passwords,
   chpasswd: passwords,
-  visudo: "Write a file into /etc/sudoers.d instead.",
-  crontab:
-    "cron is not simulated. To keep swap off, remove its line from /etc/fstab.",
-  chronyc:
-    "chrony is not simulated: all clocks are synchronized. Check with timedatectl.",
-  lscpu: "Use nproc, or cat /proc/cpuinfo.",
-  lsblk: "Use df -h, and swapon --show.",
-  tree: "Use find, or ls -R.",
+  visudo: 'Write a file into /etc/sudoers.d instead.',
+  crontab: 'cron is not simulated. To keep swap off, remove its line from /etc/fstab.',
+  chronyc: 'chrony is not simulated: all clocks are synchronized. Check with timedatectl.',
+  lscpu: 'Use nproc, or cat /proc/cpuinfo.',
+  lsblk: 'Use df -h, and swapon --show.',
+  tree: 'Use find, or ls -R.',
   emacs: editor,
   code: editor,
   yum: ubuntu,
   dnf: ubuntu,
   setenforce: ubuntu,
-  "firewall-cmd": ubuntu,
-  brew: "Homebrew is not simulated. kubectl and the usual tools are already installed.",
-  snap: "snap is not simulated. kubectl and the usual tools are already installed.",
+  'firewall-cmd': ubuntu,
+  brew: 'Homebrew is not simulated. kubectl and the usual tools are already installed.',
+  snap: 'snap is not simulated. kubectl and the usual tools are already installed.',
 };
 
 /**
  * Returns an alternative to a missing program, or a note that it is not simulated, if there is one.
  */
 export function adviceForMissing(
-  {
-    container,
-    files,
-    machine,
-  }: Pick<Process, "container" | "files" | "machine">,
+  { container, files, machine }: Pick<Process, 'container' | 'files' | 'machine'>,
   name: string,
 ): string | undefined {
-  if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name))
-    return unsimulatedMessage(name);
+  if (/^(caller|coproc|enable|fc|suspend|times)$/.test(name)) return unsimulatedMessage(name);
   const isContainer = container !== undefined;
-  if (
-    !isContainer &&
-    alternatives[name] === apacheTools &&
-    files.stat("/etc/redhat-release")
-  )
-    return "Install it with: sudo dnf install httpd-tools";
-  if (
-    !isContainer &&
-    alternatives[name] === nodeJs &&
-    !isOffered({ machine }, "nodejs")
-  )
-    return formatNote("nodeCode");
-  if (!isContainer && Object.hasOwn(alternatives, name))
-    return alternatives[name];
+  if (!isContainer && alternatives[name] === apacheTools && files.stat('/etc/redhat-release'))
+    return 'Install it with: sudo dnf install httpd-tools';
+  if (!isContainer && alternatives[name] === nodeJs && !isOffered({ machine }, 'nodejs'))
+    return formatNote('nodeCode');
+  if (!isContainer && Object.hasOwn(alternatives, name)) return alternatives[name];
   if (!isContainer && multiplexerAdvice(name)) return multiplexerAdvice(name);
-  return isUnsimulated(files, name, isContainer) ||
-    (!isContainer && isPreinstalled(files, name))
+  return isUnsimulated(files, name, isContainer) || (!isContainer && isPreinstalled(files, name))
     ? unsimulatedMessage(name)
     : leftOutNote(files, name, isContainer);
 }
@@ -166,8 +138,5 @@ const isPreinstalled = (files: Files, program: string): boolean =>
       installedPackages(files).has(name) ||
       toolPackages
         .get(name)
-        ?.commands.every(
-          (one) =>
-            files.stat(`/usr/bin/${one}`) ?? files.stat(`/usr/sbin/${one}`),
-        ),
+        ?.commands.every((one) => files.stat(`/usr/bin/${one}`) ?? files.stat(`/usr/sbin/${one}`)),
   );

@@ -1,467 +1,375 @@
 /** Causes each note with a learner's commands. The rows of a table share a world, and run in order. */
-import { describe, expect, it } from "vitest";
-import { runScriptToEnd } from "../../src/cli/run-to-end.ts";
-import {
-  type NoteId,
-  simplificationNotes,
-} from "../../src/lib/notes/catalogue.ts";
-import { parseNote } from "../../src/lib/notes/format.ts";
-import { worldOf } from "../../src/cli/open-world.ts";
-import { ScriptRunner } from "../../src/cli/script-runner.ts";
-import { timeResolution } from "../../src/kernel/index.ts";
-import { ConsoleNotes } from "../../src/trace/console-notes.ts";
-import { HeadlessEngine } from "../../src/session/headless-engine.ts";
-import { defaultEpoch } from "../../src/world/definition.ts";
-import { descriptions } from "../../src/cli/descriptions.ts";
-import {
-  currentRevision,
-  revisionKey,
-  revisions,
-} from "../../src/lib/corrections.ts";
+import { describe, expect, it } from 'vitest';
+import { runScriptToEnd } from '../../src/cli/run-to-end.ts';
+import { type NoteId, simplificationNotes } from '../../src/lib/notes/catalogue.ts';
+import { parseNote } from '../../src/lib/notes/format.ts';
+import { worldOf } from '../../src/cli/open-world.ts';
+import { ScriptRunner } from '../../src/cli/script-runner.ts';
+import { timeResolution } from '../../src/kernel/index.ts';
+import { ConsoleNotes } from '../../src/trace/console-notes.ts';
+import { HeadlessEngine } from '../../src/session/headless-engine.ts';
+import { defaultEpoch } from '../../src/world/definition.ts';
+import { descriptions } from '../../src/cli/descriptions.ts';
+import { currentRevision, revisionKey, revisions } from '../../src/lib/corrections.ts';
 
 /** The only note that a script causes, and a text that its output has. */
-type Row = readonly [note: NoteId | "none", script: string, output?: string];
+type Row = readonly [note: NoteId | 'none', script: string, output?: string];
 
-const apply = (
-  kind: string,
-  name: string,
-  fields: string,
-  version = "v1",
-): string =>
+const apply = (kind: string, name: string, fields: string, version = 'v1'): string =>
   `kubectl apply -f - <<'END'\n{apiVersion: ${version}, kind: ${kind}, metadata: {name: ${name}}, ${fields}}\nEND\n`;
-const pod = (name: string, container: string, spec = ""): string =>
-  apply(
-    "Pod",
-    name,
-    `spec: {containers: [{name: c, image: nginx, ${container}}], ${spec}}`,
-  );
+const pod = (name: string, container: string, spec = ''): string =>
+  apply('Pod', name, `spec: {containers: [{name: c, image: nginx, ${container}}], ${spec}}`);
 const volume = (name: string, spec: string): string =>
   apply(
-    "PersistentVolume",
+    'PersistentVolume',
     name,
     `spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], ${spec}}`,
   );
 const profile = (rule: string): string =>
   `echo 'profile p { file, ${rule}, }' | ssh worker-1 apparmor_parser -r`;
-const manifests = "/etc/kubernetes/manifests";
+const manifests = '/etc/kubernetes/manifests';
 const whileStopped = (component: string, command: string): string =>
   `ssh control-plane <<'END'\nmv ${manifests}/${component}.yaml /tmp; sleep 25\n${command}\nmv /tmp/${component}.yaml ${manifests}; sleep 25\nEND`;
 const writeKey = (letter: string): string =>
   `echo '{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], providers: [{aescbc: {keys: [{name: key1, secret: ${letter.repeat(32)}}]}}, {identity: {}}]}]}' > /etc/kubernetes/pki/enc.yaml`;
 const metricsServer =
-  "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml";
+  'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 
 const simplifications: readonly Row[] = [
   [
-    "none",
+    'none',
     `kubectl create deploy web --image=nginx; kubectl expose deploy web --port=80; kubectl run shell --image=nginx
     kubectl scale deploy web --replicas=3; sleep 20; kubectl set image deploy/web nginx=nginx:1.27; sleep 20
     kubectl run get --rm -i --restart=Never --image=busybox -- wget -qO- web; kubectl delete deploy web; sleep 5`,
-    "Welcome to nginx",
+    'Welcome to nginx',
   ],
-  ["nodeRelease", `docker run -q --rm node:12-alpine -p 'null ?? 6 * 7'`, "42"],
+  ['nodeRelease', `docker run -q --rm node:12-alpine -p 'null ?? 6 * 7'`, '42'],
   [
-    "none",
+    'none',
     `touch a; ln -s a soft; ulimit -n; ssh worker-1 'sysctl --system; sysctl -w net.ipv4.ip_forward=1'
-    kubectl exec shell -- bash -c '[[ a ]]'; wget -q --no-check-certificate https://control-plane:6443/version; ${profile("deny /** w")}`,
+    kubectl exec shell -- bash -c '[[ a ]]'; wget -q --no-check-certificate https://control-plane:6443/version; ${profile('deny /** w')}`,
   ],
   [
-    "none",
-    "yes | head -1; scp a worker-1:; sudo true; docker run busybox timeout 1 dd if=/dev/zero of=/dev/null",
+    'none',
+    'yes | head -1; scp a worker-1:; sudo true; docker run busybox timeout 1 dd if=/dev/zero of=/dev/null',
   ],
-  ["machineLoad", `ssh worker-1 'timeout 1 yes > /dev/null'`],
+  ['machineLoad', `ssh worker-1 'timeout 1 yes > /dev/null'`],
   [
-    "none",
+    'none',
     `kubectl exec shell -- sh -c 'for i in $(seq 310); do curl -so /dev/null localhost; sleep 0.02; done'`,
   ],
   [
-    "loadLoop",
+    'loadLoop',
     `kubectl exec shell -- sh -c 'for i in $(seq 610); do curl -so /dev/null localhost; done'`,
   ],
   [
-    "none",
+    'none',
     `for words in '' --port=1 'sh -c mysqld'; do docker run -m 64m mysql $words; done; docker run mysql sleep 1`,
   ],
-  ["typicalMemory", "docker run -m 64m mysql sleep 1; echo $?", "137"],
+  ['typicalMemory', 'docker run -m 64m mysql sleep 1; echo $?', '137'],
   [
-    "nginxDrain",
+    'nginxDrain',
     `docker run -d -p 83:80 busybox sh -c 'sleep 99 | nc -lp 80'
     echo "server { location / { proxy_pass http://172.17.0.1:83; } }" > proxy.conf
     docker run -d --name proxy -p 82:80 -v $PWD/proxy.conf:/etc/nginx/conf.d/default.conf nginx
     sleep 2; curl -s localhost:82 & sleep 1; docker stop proxy`,
   ],
-  ["registryMirror", "docker pull registry.docker-cn.com/library/busybox"],
+  ['registryMirror', 'docker pull registry.docker-cn.com/library/busybox'],
+  ['ociRuntime', apply('RuntimeClass', 'gvisor', 'handler: runsc', 'node.k8s.io/v1')],
+  ['scpMode', 'touch run.sh; chmod +x run.sh; scp run.sh worker-1:'],
   [
-    "ociRuntime",
-    apply("RuntimeClass", "gvisor", "handler: runsc", "node.k8s.io/v1"),
-  ],
-  ["scpMode", "touch run.sh; chmod +x run.sh; scp run.sh worker-1:"],
-  [
-    "sudoCommands",
+    'sudoCommands',
     `ssh worker-1 'useradd bob; echo "bob ALL=(ALL) NOPASSWD: /bin/ls" >> /etc/sudoers; su bob -c "sudo id"'`,
   ],
+  ['etcEnvironment', `ssh worker-1 'echo A=1 > /etc/environment'; ssh worker-1 'echo $A'`],
+  ['kubeletMetrics', 'kubectl get --raw /api/v1/nodes/worker-1/proxy/metrics | grep running_pods'],
+  ['heyAccount', 'hey -n 1 -c 1 -a a:b http://worker-1:10256/healthz'],
+  ['heyRate', 'hey -n 200 -c 2 http://worker-1:10256/healthz'],
+  ['hardLink', 'ln a b; ln a c'],
+  ['shellLimit', 'echo {1..999999}'],
+  ['agnhostCommand', 'docker run registry.k8s.io/e2e-test-images/agnhost:2.39 webhook'],
+  ['ulimit', 'ulimit -n 5'],
+  ['bashSyntax', `kubectl exec shell -- sh -c '[[ a ]]'`],
+  ['wgetCertificate', 'wget -q https://control-plane:6443/version'],
+  ['appArmorRules', profile('deny network')],
+  ['nsenterProcesses', `ssh worker-1 'nsenter -t $(pgrep kube-proxy) -p ps'`],
+  ['apiMetrics', 'kubectl get --raw /metrics | grep deprecated_apis'],
+  ['githubProxy', `curl -sLO https://ghproxy.com/${metricsServer}`],
   [
-    "etcEnvironment",
-    `ssh worker-1 'echo A=1 > /etc/environment'; ssh worker-1 'echo $A'`,
-  ],
-  [
-    "kubeletMetrics",
-    "kubectl get --raw /api/v1/nodes/worker-1/proxy/metrics | grep running_pods",
-  ],
-  ["heyAccount", "hey -n 1 -c 1 -a a:b http://worker-1:10256/healthz"],
-  ["heyRate", "hey -n 200 -c 2 http://worker-1:10256/healthz"],
-  ["hardLink", "ln a b; ln a c"],
-  ["shellLimit", "echo {1..999999}"],
-  [
-    "agnhostCommand",
-    "docker run registry.k8s.io/e2e-test-images/agnhost:2.39 webhook",
-  ],
-  ["ulimit", "ulimit -n 5"],
-  ["bashSyntax", `kubectl exec shell -- sh -c '[[ a ]]'`],
-  ["wgetCertificate", "wget -q https://control-plane:6443/version"],
-  ["appArmorRules", profile("deny network")],
-  ["nsenterProcesses", `ssh worker-1 'nsenter -t $(pgrep kube-proxy) -p ps'`],
-  ["apiMetrics", "kubectl get --raw /metrics | grep deprecated_apis"],
-  ["githubProxy", `curl -sLO https://ghproxy.com/${metricsServer}`],
-  [
-    "kubeletCertificates",
+    'kubeletCertificates',
     `kubectl apply -f ${metricsServer}; sleep 15; kubectl delete -f ${metricsServer}`,
   ],
   [
-    "forceDelete",
-    "kubectl run slow --image=busybox -- sleep 999; sleep 10; kubectl delete pod slow --force; sleep 3",
+    'forceDelete',
+    'kubectl run slow --image=busybox -- sleep 999; sleep 10; kubectl delete pod slow --force; sleep 3',
   ],
   [
-    "none",
-    `${pod("side", "", "initContainers: [{name: s, image: redis, restartPolicy: Always}]")}sleep 15`,
+    'none',
+    `${pod('side', '', 'initContainers: [{name: s, image: redis, restartPolicy: Always}]')}sleep 15`,
   ],
-  ["sidecarImage", "kubectl set image pod/side s=redis:7"],
+  ['sidecarImage', 'kubectl set image pod/side s=redis:7'],
   [
-    "restartAll",
+    'restartAll',
     pod(
-      "all",
-      "restartPolicy: Never, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In, values: [8]}}]",
+      'all',
+      'restartPolicy: Never, restartPolicyRules: [{action: RestartAllContainers, exitCodes: {operator: In, values: [8]}}]',
     ),
   ],
   [
-    "kernelParameter",
-    pod(
-      "sysctl",
-      "",
-      'securityContext: {sysctls: [{name: net.ipv4.tcp_syncookies, value: "0"}]}',
-    ),
+    'kernelParameter',
+    pod('sysctl', '', 'securityContext: {sysctls: [{name: net.ipv4.tcp_syncookies, value: "0"}]}'),
   ],
-  ["devicePlugins", pod("gpu", "resources: {limits: {nvidia.com/gpu: 1}}")],
+  ['devicePlugins', pod('gpu', 'resources: {limits: {nvidia.com/gpu: 1}}')],
+  ['userNamespace', pod('users', 'securityContext: {privileged: true}', 'hostUsers: false')],
   [
-    "userNamespace",
-    pod("users", "securityContext: {privileged: true}", "hostUsers: false"),
-  ],
-  [
-    "customMetrics",
+    'customMetrics',
     apply(
-      "HorizontalPodAutoscaler",
-      "web",
-      "spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, metrics: [{type: Pods, pods: {metric: {name: m}, target: {type: AverageValue, averageValue: 1}}}]}",
-      "autoscaling/v2",
+      'HorizontalPodAutoscaler',
+      'web',
+      'spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, metrics: [{type: Pods, pods: {metric: {name: m}, target: {type: AverageValue, averageValue: 1}}}]}',
+      'autoscaling/v2',
     ),
   ],
   [
-    "dualStack",
+    'dualStack',
+    apply('Service', 'dual', 'spec: {ipFamilyPolicy: PreferDualStack, ports: [{port: 80}]}'),
+  ],
+  ['sctp', apply('Service', 'sctp', 'spec: {ports: [{port: 80, protocol: SCTP}]}')],
+  ['none', 'kubectl annotate svc web service.kubernetes.io/topology-mode=Auto --dry-run=server'],
+  ['topologyMode', 'kubectl annotate svc web service.kubernetes.io/topology-mode=Auto'],
+  [
+    'volumeType',
+    `${volume('nfs', 'nfs: {server: worker-1, path: /a}')}${apply('PersistentVolumeClaim', 'nfs', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}')}${pod('nfs', 'volumeMounts: [{name: v, mountPath: /v}]', 'volumes: [{name: v, persistentVolumeClaim: {claimName: nfs}}]')}sleep 20; kubectl get pod nfs`,
+    'ContainerCreating',
+  ],
+  ['sctp', apply('Service', 'sctp', 'spec: {ports: [{port: 80, protocol: SCTP}]}')],
+  ['none', 'kubectl annotate svc web service.kubernetes.io/topology-mode=Auto --dry-run=server'],
+  ['topologyMode', 'kubectl annotate svc web service.kubernetes.io/topology-mode=Auto'],
+  [
+    'hostPathDeletion',
+    volume('tmp', 'hostPath: {path: /tmp/a}, persistentVolumeReclaimPolicy: Delete'),
+  ],
+  [
+    'allowedTopologies',
     apply(
-      "Service",
-      "dual",
-      "spec: {ipFamilyPolicy: PreferDualStack, ports: [{port: 80}]}",
+      'StorageClass',
+      'zonal',
+      'provisioner: a.io/b, allowedTopologies: [{matchLabelExpressions: [{key: zone, values: [a]}]}]',
+      'storage.k8s.io/v1',
     ),
   ],
   [
-    "sctp",
-    apply("Service", "sctp", "spec: {ports: [{port: 80, protocol: SCTP}]}"),
-  ],
-  [
-    "none",
-    "kubectl annotate svc web service.kubernetes.io/topology-mode=Auto --dry-run=server",
-  ],
-  [
-    "topologyMode",
-    "kubectl annotate svc web service.kubernetes.io/topology-mode=Auto",
-  ],
-  [
-    "volumeType",
-    `${volume("nfs", "nfs: {server: worker-1, path: /a}")}${apply("PersistentVolumeClaim", "nfs", "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}")}${pod("nfs", "volumeMounts: [{name: v, mountPath: /v}]", "volumes: [{name: v, persistentVolumeClaim: {claimName: nfs}}]")}sleep 20; kubectl get pod nfs`,
-    "ContainerCreating",
-  ],
-  [
-    "hostPathDeletion",
-    volume(
-      "tmp",
-      "hostPath: {path: /tmp/a}, persistentVolumeReclaimPolicy: Delete",
-    ),
-  ],
-  [
-    "allowedTopologies",
-    apply(
-      "StorageClass",
-      "zonal",
-      "provisioner: a.io/b, allowedTopologies: [{matchLabelExpressions: [{key: zone, values: [a]}]}]",
-      "storage.k8s.io/v1",
-    ),
-  ],
-  [
-    "localPathSetup",
+    'localPathSetup',
     `kubectl create cm local-path-config; kubectl patch cm local-path-config -p '{"data":{"setup":"true"}}'`,
   ],
   [
-    "dnsRewrite",
+    'dnsRewrite',
     `kubectl -n kube-system get cm coredns -o yaml | sed 's/^\\( *\\)ready$/&\\n\\1rewrite name suffix .a .b/' | kubectl replace -f -
     kubectl -n kube-system rollout restart deploy coredns; sleep 10`,
   ],
   [
-    "none",
-    "docker run -d --name cat -p 8080:8080 tomcat; docker run -d -p 11211:11211 memcached; sleep 20; curl -s localhost:8080; nc -z localhost 11211",
+    'none',
+    'docker run -d --name cat -p 8080:8080 tomcat; docker run -d -p 11211:11211 memcached; sleep 20; curl -s localhost:8080; nc -z localhost 11211',
   ],
   [
-    "tomcatApplications",
-    "docker exec cat touch /usr/local/tomcat/webapps/a.war; curl -s localhost:8080/a/",
+    'tomcatApplications',
+    'docker exec cat touch /usr/local/tomcat/webapps/a.war; curl -s localhost:8080/a/',
   ],
-  ["portOnlyServer", "echo stats | nc -w 1 localhost 11211"],
+  ['portOnlyServer', 'echo stats | nc -w 1 localhost 11211'],
   [
-    "undescribedPath",
-    "docker run -d -p 8093:8080 luksa/kiada:0.2; sleep 2; curl -s localhost:8093/other",
+    'undescribedPath',
+    'docker run -d -p 8093:8080 luksa/kiada:0.2; sleep 2; curl -s localhost:8093/other',
   ],
   [
-    "busyboxCgi",
+    'busyboxCgi',
     `docker run -d -p 81:80 busybox sh -c 'mkdir cgi-bin; touch cgi-bin/a; httpd -f'; sleep 2; curl -s localhost:81/cgi-bin/a`,
   ],
   [
-    "healthCheck",
+    'healthCheck',
     `mkdir app; printf 'FROM busybox\\nHEALTHCHECK CMD true\\n' > app/Dockerfile; docker build -qt app app; docker run app true`,
   ],
   [
-    "dockerRestart",
+    'dockerRestart',
     `sudo mkdir -p /etc/docker; echo '{"insecure-registries":["worker-1:5000"]}' | sudo tee /etc/docker/daemon.json; docker pull worker-1:5000/a`,
   ],
   [
-    "none",
+    'none',
     whileStopped(
-      "kube-apiserver",
-      `${writeKey("a")}; sed -i '/- kube-apiserver$/a\\    - --encryption-provider-config=/etc/kubernetes/pki/enc.yaml' /tmp/kube-apiserver.yaml`,
+      'kube-apiserver',
+      `${writeKey('a')}; sed -i '/- kube-apiserver$/a\\    - --encryption-provider-config=/etc/kubernetes/pki/enc.yaml' /tmp/kube-apiserver.yaml`,
     ),
   ],
-  ["encryptionKey", whileStopped("kube-apiserver", writeKey("b"))],
+  ['encryptionKey', whileStopped('kube-apiserver', writeKey('b'))],
   [
-    "none",
-    `ssh control-plane 'mv /var/lib/etcd /var/lib/moved; sleep 15; etcdutl snapshot status /var/lib/moved/member/snap/db; mv /var/lib/moved /var/lib/etcd; sleep 15'\n${whileStopped("etcd", "")}\nkubectl get pod shell`,
-    "Running",
+    'none',
+    `ssh control-plane 'mv /var/lib/etcd /var/lib/moved; sleep 15; etcdutl snapshot status /var/lib/moved/member/snap/db; mv /var/lib/moved /var/lib/etcd; sleep 15'\n${whileStopped('etcd', '')}\nkubectl get pod shell`,
+    'Running',
   ],
   [
-    "none",
-    `ssh control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /root/a.db; mv /var/lib/etcd /var/lib/old; sleep 5'\n${whileStopped("etcd", "etcdutl snapshot restore /root/a.db --data-dir /var/lib/new; mv /var/lib/new /var/lib/etcd")}`,
-    "restored snapshot",
+    'none',
+    `ssh control-plane 'cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key snapshot save /root/a.db; mv /var/lib/etcd /var/lib/old; sleep 5'\n${whileStopped('etcd', 'etcdutl snapshot restore /root/a.db --data-dir /var/lib/new; mv /var/lib/new /var/lib/etcd')}`,
+    'restored snapshot',
   ],
-  ["none", whileStopped("etcd", "cp -r /var/lib/etcd /root/copy")],
-  [
-    "etcdCopy",
-    whileStopped("etcd", "rm -r /var/lib/etcd; mv /root/copy /var/lib/etcd"),
-  ],
+  ['none', whileStopped('etcd', 'cp -r /var/lib/etcd /root/copy')],
+  ['etcdCopy', whileStopped('etcd', 'rm -r /var/lib/etcd; mv /root/copy /var/lib/etcd')],
 ];
 
 const earlierNode: readonly Row[] = [
-  ["none", "node -v; echo $?", "Start a new session to use node and npm.\n127"],
-  [
-    "none",
-    "docker run -q node:22-alpine node -p 1; echo $?",
-    "node and npm.\n1",
-  ],
-  [
-    "none",
-    "docker run -q node:20.11-alpine3.19 npm -v; echo $?",
-    "node and npm.\n127",
-  ],
-  ["none", "docker run node:22-alpine app.js", "executable file not found"],
-  [
-    "none",
-    `docker run -q alpine sh -c 'apk add nodejs; node -v' &>/dev/null; echo $?`,
-    "127",
-  ],
+  ['none', 'node -v; echo $?', 'Start a new session to use node and npm.\n127'],
+  ['none', 'docker run -q node:22-alpine node -p 1; echo $?', 'node and npm.\n1'],
+  ['none', 'docker run -q node:20.11-alpine3.19 npm -v; echo $?', 'node and npm.\n127'],
+  ['none', 'docker run node:22-alpine app.js', 'executable file not found'],
+  ['none', `docker run -q alpine sh -c 'apk add nodejs; node -v' &>/dev/null; echo $?`, '127'],
 ];
 
 const limits: readonly Row[] = [
   [
-    "none",
+    'none',
     `kubectl run own --image=python --env='T=kubarium: a is not simulated in Kubarium' -- sh -c 'echo $T; echo $T >&2
     python -c "import os, sys; print(os.getenv(\\"T\\"), file=sys.stderr)"; cat "$T"; "$T"; sleep 999'; sleep 60`,
   ],
   [
-    "none",
+    'none',
     `ssh worker-1 'sed F /etc/hosts 2>/dev/null'; kubectl exec own -- sed F /etc/hosts; docker run busybox sed F /etc/hosts; sleep 1`,
-    "not simulated",
+    'not simulated',
   ],
   [
-    "buildLimit",
+    'buildLimit',
     `mkdir app; printf 'FROM busybox\\nRUN sed v /etc/hosts; sleep 1\\nRUN sed W a 2>/dev/null; true' > app/Dockerfile; docker build -q app`,
   ],
   [
-    "podLimit",
+    'podLimit',
     `kubectl create deploy py --image=python --replicas=2 -- python -c 'class A: pass'; sleep 60`,
-    "of the Pod default/py-",
+    'of the Pod default/py-',
   ],
   [
-    "podLimit",
+    'podLimit',
     `kubectl run deep --image=nginx -- awk 'BEGIN { s = 1; while (1) s = s s }'; sleep 20`,
     "Kubarium's limit",
   ],
   [
-    "podLimit",
+    'podLimit',
     `kubectl run perl --image=nginx --command -- perl -e 1; sleep 20`,
-    "The real system has perl",
+    'The real system has perl',
   ],
   [
-    "podLimit",
+    'podLimit',
     `kubectl run hash --image=redis -- sh -c 'redis-server & sleep 2; redis-cli hset a b c'; sleep 20`,
-    "HSET",
+    'HSET',
   ],
   [
-    "podLimit",
+    'podLimit',
     `kubectl run sql --image=postgres --env=POSTGRES_PASSWORD=a -- sh -c 'echo "CREATE VIEW v AS SELECT 1;" > /docker-entrypoint-initdb.d/a.sql; docker-entrypoint.sh postgres'; sleep 40`,
-    "default/sql",
+    'default/sql',
   ],
   [
-    "handlerLimit",
-    `${pod("probe", "readinessProbe: {exec: {command: [find, /, -ls]}}")}sleep 30`,
-    "default/probe",
+    'handlerLimit',
+    `${pod('probe', 'readinessProbe: {exec: {command: [find, /, -ls]}}')}sleep 30`,
+    'default/probe',
   ],
   [
-    "handlerLimit",
-    `${pod("hook", "lifecycle: {postStart: {exec: {command: [sed, e, /etc/hosts]}}}")}sleep 30`,
-    "default/hook",
+    'handlerLimit',
+    `${pod('hook', 'lifecycle: {postStart: {exec: {command: [sed, e, /etc/hosts]}}}')}sleep 30`,
+    'default/hook',
   ],
   [
-    "typicalMemory",
-    `${apply("Pod", "client", 'spec: {containers: [{name: c, image: mysql, command: [sleep, "999"], resources: {limits: {memory: 64Mi}}}]}')}sleep 60`,
+    'typicalMemory',
+    `${apply('Pod', 'client', 'spec: {containers: [{name: c, image: mysql, command: [sleep, "999"], resources: {limits: {memory: 64Mi}}}]}')}sleep 60`,
   ],
+  ['registryMirror', 'ssh worker-1 crictl pull docker.m.daocloud.io/library/busybox'],
   [
-    "registryMirror",
-    "ssh worker-1 crictl pull docker.m.daocloud.io/library/busybox",
-  ],
-  [
-    "machineLoad",
+    'machineLoad',
     `ssh worker-1 'apt-get update; apt-get install -y stress; stress -c 1 -t 1' > /dev/null 2>&1`,
   ],
+  ['containerLimit', 'docker run -d --name job busybox sed R /etc/hosts; sleep 2', 'job on laptop'],
   [
-    "containerLimit",
-    "docker run -d --name job busybox sed R /etc/hosts; sleep 2",
-    "job on laptop",
-  ],
-  [
-    "unitLimit",
+    'unitLimit',
     `printf '[Service]\\nExecStart=/usr/bin/join -a 1 a b\\n' | ssh worker-1 'cat > /etc/systemd/system/job.service; systemctl daemon-reload; systemctl start job'; sleep 2`,
-    "job.service on worker-1",
+    'job.service on worker-1',
   ],
   [
-    "registryProxy",
+    'registryProxy',
     `ssh worker-2 'd=/etc/systemd/system/containerd.service.d; mkdir -p $d
     printf "[Service]\\nEnvironment=HTTPS_PROXY=http://worker-1:7890\\n" > $d/proxy.conf
     systemctl daemon-reload; systemctl restart containerd; sleep 2; crictl pull httpd'`,
   ],
   [
-    "gateError",
+    'gateError',
     `ssh worker-2 'echo "featureGates: {Typo: true}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'; sleep 5`,
   ],
 ];
 
 const standInJob = `standin jane/app:1; kubectl create job j --image=jane/app:1 -- sh -c 'migrate; exit 3'; sleep 20; kubectl get pods`;
 const probedStandIn = (name: string, command: string): string =>
-  `${apply("Pod", name, `spec: {containers: [{name: c, image: "jane/app:1", ports: [{containerPort: 80}], readinessProbe: {exec: {command: [${command}]}}}]}`)}sleep 25`;
-const standInWith = (name: string, fields: string, tag = "1"): string =>
-  `${apply("Pod", name, `spec: {containers: [{name: c, image: "jane/app:${tag}", ${fields}}]}`)}sleep 15; kubectl get pod ${name}`;
+  `${apply('Pod', name, `spec: {containers: [{name: c, image: "jane/app:1", ports: [{containerPort: 80}], readinessProbe: {exec: {command: [${command}]}}}]}`)}sleep 25`;
+const standInWith = (name: string, fields: string, tag = '1'): string =>
+  `${apply('Pod', name, `spec: {containers: [{name: c, image: "jane/app:${tag}", ${fields}}]}`)}sleep 15; kubectl get pod ${name}`;
 const standIns: readonly Row[] = [
-  ["standInSkipped", standInJob, "Error"],
-  ["standInCompletes", "kubectl create job plain --image=jane/app:1; sleep 9"],
+  ['standInSkipped', standInJob, 'Error'],
+  ['standInCompletes', 'kubectl create job plain --image=jane/app:1; sleep 9'],
+  ['standInServes', 'kubectl create deploy web --image=jane/app:1 --replicas=2 -- server; sleep 9'],
+  ['standInHandler', probedStandIn('a', 'check')],
+  ['standInHandlerFailed', probedStandIn('b', 'ls, /ready')],
+  ['none', 'kubectl exec deploy/web -- curl -s localhost:81', 'Stand-in for'],
+  ['standInSecondPort', 'kubectl exec deploy/web -- curl -s localhost:80; sleep 1', 'Stand-in for'],
   [
-    "standInServes",
-    "kubectl create deploy web --image=jane/app:1 --replicas=2 -- server; sleep 9",
+    'standInProbePasses',
+    `standin --all-tags jane/app; ${standInWith('h', 'readinessProbe: {httpGet: {port: 80, path: /up}}', '2')}`,
+    '1/1',
   ],
-  ["standInHandler", probedStandIn("a", "check")],
-  ["standInHandlerFailed", probedStandIn("b", "ls, /ready")],
-  ["none", "kubectl exec deploy/web -- curl -s localhost:81", "Stand-in for"],
+  ['none', standInWith('c', 'readinessProbe: {httpGet: {port: 80, path: /up}}'), '1/1'],
   [
-    "standInSecondPort",
-    "kubectl exec deploy/web -- curl -s localhost:80; sleep 1",
-    "Stand-in for",
+    'standInProbeFails',
+    standInWith('d', 'readinessProbe: {httpGet: {port: 80, path: /not-found}}'),
+    '0/1',
   ],
+  ['none', standInWith('e', 'resources: {limits: {memory: 64Mi}}'), 'Running'],
+  ['standInMemory', standInWith('f', 'resources: {limits: {memory: 20Mi}}'), 'Running'],
   [
-    "standInProbePasses",
-    `standin --all-tags jane/app; ${standInWith("h", "readinessProbe: {httpGet: {port: 80, path: /up}}", "2")}`,
-    "1/1",
+    'missingDockerSocket',
+    `${apply('Pod', 'g', 'spec: {containers: [{name: c, image: "jane/app:1", volumeMounts: [{name: s, mountPath: /s}]}], volumes: [{name: s, hostPath: {path: /var/run/docker.sock, type: Socket}}]}')}sleep 5`,
   ],
-  [
-    "none",
-    standInWith("c", "readinessProbe: {httpGet: {port: 80, path: /up}}"),
-    "1/1",
-  ],
-  [
-    "standInProbeFails",
-    standInWith("d", "readinessProbe: {httpGet: {port: 80, path: /not-found}}"),
-    "0/1",
-  ],
-  ["none", standInWith("e", "resources: {limits: {memory: 64Mi}}"), "Running"],
-  [
-    "standInMemory",
-    standInWith("f", "resources: {limits: {memory: 20Mi}}"),
-    "Running",
-  ],
-  [
-    "missingDockerSocket",
-    `${apply("Pod", "g", 'spec: {containers: [{name: c, image: "jane/app:1", volumeMounts: [{name: s, mountPath: /s}]}], volumes: [{name: s, hostPath: {path: /var/run/docker.sock, type: Socket}}]}')}sleep 5`,
-  ],
-  [
-    "standInPort",
-    "kubectl exec a -- curl -s localhost:81; sleep 1",
-    "Stand-in for",
-  ],
-  ["standInLacks", "kubectl exec a -- node; sleep 1", "not found"],
+  ['standInPort', 'kubectl exec a -- curl -s localhost:81; sleep 1', 'Stand-in for'],
+  ['standInLacks', 'kubectl exec a -- node; sleep 1', 'not found'],
 ];
 
 const onRocky: readonly Row[] = [
-  ["none", "ssh worker-1 sudo setenforce 0"],
-  ["selinux", "ssh worker-1 sudo setenforce 1"],
-  ["kernelParameter", "ssh worker-1 sudo sysctl -w net.core.somaxconn=5"],
+  ['none', 'ssh worker-1 sudo setenforce 0'],
+  ['selinux', 'ssh worker-1 sudo setenforce 1'],
+  ['kernelParameter', 'ssh worker-1 sudo sysctl -w net.core.somaxconn=5'],
 ];
 
 const upgrade: readonly Row[] = [
   [
-    "none",
+    'none',
     `ssh control-plane 'curl -sLo /usr/bin/kubeadm https://dl.k8s.io/release/v1.37.4/bin/linux/amd64/kubeadm; kubeadm upgrade apply -y v1.37.4'`,
-    "SUCCESS",
+    'SUCCESS',
   ],
 ];
 
 const earlierLimit: readonly Row[] = [
-  ["none", "kubectl run web --image=nginx; sleep 15"],
-  [
-    "earlierCpu",
-    `${pod("limited", "resources: {limits: {cpu: 100m}}")}sleep 15`,
-  ],
+  ['none', 'kubectl run web --image=nginx; sleep 15'],
+  ['earlierCpu', `${pod('limited', 'resources: {limits: {cpu: 100m}}')}sleep 15`],
 ];
 const earlierLoad: readonly Row[] = [
-  ["earlierCpu", "docker run polinux/stress stress --cpu 1 -t 2"],
+  ['earlierCpu', 'docker run polinux/stress stress --cpu 1 -t 2'],
   [
-    "none",
+    'none',
     `docker run -d --name db -e MONGO_INITDB_ROOT_USERNAME=a mongo:5; sleep 3
     for s in 'db.runCommand({ping: 1})' 'db.a.find()'; do docker exec db mongosh --eval "$s" &> /dev/null; echo -n "$?,"; done`,
-    "0,1,",
+    '0,1,',
   ],
   [
-    "none",
-    "docker run -d -p 81:8080 gcr.io/kuar-demo/kuard-amd64:blue; sleep 2; curl -s localhost:81/healthz",
-    "KUAR Demo",
+    'none',
+    'docker run -d -p 81:8080 gcr.io/kuar-demo/kuard-amd64:blue; sleep 2; curl -s localhost:81/healthz',
+    'KUAR Demo',
   ],
 ];
 
 function boot(
   name: string,
   revision: number,
-): { world: HeadlessEngine["world"]; scripts: ScriptRunner } {
+): { world: HeadlessEngine['world']; scripts: ScriptRunner } {
   const opening = worldOf({ flags: { world: name }, positional: [] });
   const scripts: ScriptRunner = new ScriptRunner(
     (input) => world.enter({ at: world.now + timeResolution, input }),
@@ -480,54 +388,41 @@ function boot(
   return { world, scripts };
 }
 
-describe.each<
-  [title: string, world: string, rows: readonly Row[], revision?: number]
->([
-  ["simplifications", "three-nodes@latest", simplifications],
-  ["limits", "three-nodes@latest", limits],
-  ["stand-ins", "three-nodes", standIns],
-  [
-    "stand-ins in 1.0.0",
-    "three-nodes",
-    [["none", standInJob, "Completed"]],
-    revisions["1.0.0"],
-  ],
-  ["Node.js in 1.0.0", "three-nodes", earlierNode, revisions["1.0.0"]],
-  ["machines", "bare-rocky", onRocky],
-  ["upgrade", "three-nodes@1.36", upgrade],
-  ["a limit in 1.0.0", "three-nodes", earlierLimit, revisions["1.1.0"] - 1],
-  ["load in 1.0.0", "three-nodes", earlierLoad, revisions["1.1.0"] - 1],
-])("%s", (_, world, rows, revision = currentRevision) => {
+describe.each<[title: string, world: string, rows: readonly Row[], revision?: number]>([
+  ['simplifications', 'three-nodes@latest', simplifications],
+  ['limits', 'three-nodes@latest', limits],
+  ['stand-ins', 'three-nodes', standIns],
+  ['stand-ins in 1.0.0', 'three-nodes', [['none', standInJob, 'Completed']], revisions['1.0.0']],
+  ['Node.js in 1.0.0', 'three-nodes', earlierNode, revisions['1.0.0']],
+  ['machines', 'bare-rocky', onRocky],
+  ['upgrade', 'three-nodes@1.36', upgrade],
+  ['a limit in 1.0.0', 'three-nodes', earlierLimit, revisions['1.1.0'] - 1],
+  ['load in 1.0.0', 'three-nodes', earlierLoad, revisions['1.1.0'] - 1],
+])('%s', (_, world, rows, revision = currentRevision) => {
   let booted: ReturnType<typeof boot> | undefined;
-  it.each(rows.map(([note, script, text = ""]) => ({ note, script, text })))(
-    "row %#: $note",
+  it.each(rows.map(([note, script, text = '']) => ({ note, script, text })))(
+    'row %#: $note',
     ({ note, script, text }) => {
       booted ??= boot(world, revision);
-      let [output, hasEnded] = ["", false];
+      let [output, hasEnded] = ['', false];
       booted.scripts.start(script, undefined, {
         printed: (_stream, more) => (output += more),
         ended: () => (hasEnded = true),
       });
       runScriptToEnd(booted.world, () => hasEnded);
       const ids = output
-        .split("\n")
+        .split('\n')
         .filter((line) => /^kubarium/i.test(line))
-        .flatMap(
-          (line) => parseNote(line.replace(/^kubarium: /, ""))?.id ?? [],
-        );
-      expect(ids, output).toEqual(note === "none" ? [] : [note]);
+        .flatMap((line) => parseNote(line.replace(/^kubarium: /, ''))?.id ?? []);
+      expect(ids, output).toEqual(note === 'none' ? [] : [note]);
       expect(output).toContain(text);
     },
   );
 });
 
-it("has a row for every simplification", () => {
+it('has a row for every simplification', () => {
   const tested = new Set<string>(
-    [...simplifications, ...limits, ...onRocky, ...earlierLimit].map(
-      ([note]) => note,
-    ),
+    [...simplifications, ...limits, ...onRocky, ...earlierLimit].map(([note]) => note),
   );
-  expect(
-    Object.keys(simplificationNotes).filter((id) => !tested.has(id)),
-  ).toEqual([]);
+  expect(Object.keys(simplificationNotes).filter((id) => !tested.has(id))).toEqual([]);
 });

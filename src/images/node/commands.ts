@@ -1,12 +1,12 @@
 /** The commands that come with a release of Node.js. */
-import { defaultPath, type Program } from "../../host/index.ts";
-import { showNote } from "../../host/not-simulated.ts";
-import { findExecutable } from "../../host/runtime/executables.ts";
-import { formatNote } from "../../lib/notes/format.ts";
-import { npmProgram } from "./npm/program.ts";
-import { nodeProgram } from "./program.ts";
+import { defaultPath, type Program } from '../../host/index.ts';
+import { showNote } from '../../host/not-simulated.ts';
+import { findExecutable } from '../../host/runtime/executables.ts';
+import { formatNote } from '../../lib/notes/format.ts';
+import { npmProgram } from './npm/program.ts';
+import { nodeProgram } from './program.ts';
 
-export const ltsVersion = "24.19.0";
+export const ltsVersion = '24.19.0';
 
 /** Releases before this one lack features that small programs use, such as `fetch`. */
 const firstModernMajor = 18;
@@ -18,34 +18,28 @@ const firstModernMajor = 18;
 function nodeOfRelease(version: string): Program {
   const node = nodeProgram(version);
   const { main } = node;
-  if (main === undefined || parseInt(version, 10) >= firstModernMajor)
-    return node;
+  if (main === undefined || parseInt(version, 10) >= firstModernMajor) return node;
   return {
     ...node,
     main(process) {
-      if (!/^(-v|--version)$/.test(process.args[1] ?? "-v"))
-        showNote(process, "nodeRelease", { version });
+      if (!/^(-v|--version)$/.test(process.args[1] ?? '-v'))
+        showNote(process, 'nodeRelease', { version });
       return main(process);
     },
   };
 }
 
-const otherPackageTools: readonly Program[] = ["npx", "yarn"].map((name) => ({
+const otherPackageTools: readonly Program[] = ['npx', 'yarn'].map((name) => ({
   name,
   *main(process) {
-    process.printError(`kubarium: ${formatNote("npmInstead", { name })}\n`);
+    process.printError(`kubarium: ${formatNote('npmInstead', { name })}\n`);
     return 127;
   },
 }));
 
 export function nodeCommands(version: string): readonly Program[] {
   const node = nodeOfRelease(version);
-  return [
-    node,
-    { ...node, name: "nodejs" },
-    npmProgram(version),
-    ...otherPackageTools,
-  ];
+  return [node, { ...node, name: 'nodejs' }, npmProgram(version), ...otherPackageTools];
 }
 
 /** The commands on the laptop and in the distributions' packages. */
@@ -53,24 +47,15 @@ export const packagedNodeCommands = nodeCommands(ltsVersion);
 
 /** Runs its arguments. Those that are no command, such as `app.js` or `-v`, go to `node`. */
 export const entryPoint: Program = {
-  name: "docker-entrypoint.sh",
+  name: 'docker-entrypoint.sh',
   *main(process) {
     const { programs = {}, machine, files, env, cwd } = process;
-    const [path, words] = [env["PATH"] ?? defaultPath, process.args.slice(1)];
-    for (const args of [words, ["node", ...words]]) {
-      const found = findExecutable(
-        programs,
-        machine.programs,
-        files,
-        args,
-        path,
-        cwd,
-      );
-      if (typeof found !== "string") return yield* process.exec(found);
+    const [path, words] = [env['PATH'] ?? defaultPath, process.args.slice(1)];
+    for (const args of [words, ['node', ...words]]) {
+      const found = findExecutable(programs, machine.programs, files, args, path, cwd);
+      if (typeof found !== 'string') return yield* process.exec(found);
     }
-    process.printError(
-      "/usr/local/bin/docker-entrypoint.sh: exec: node: not found\n",
-    );
+    process.printError('/usr/local/bin/docker-entrypoint.sh: exec: node: not found\n');
     return 127;
   },
 };

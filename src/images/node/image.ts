@@ -1,48 +1,44 @@
 /** The official `node` images. */
-import type { Program } from "../../host/index.ts";
-import { formatNote } from "../../lib/notes/format.ts";
-import { cpuCosts } from "../cpu-costs.ts";
-import {
-  defineImage,
-  type ImageDefinition,
-  type TagDefinition,
-} from "../define-image.ts";
-import { aliasTags, tagsMatching } from "../releases.ts";
-import { withAccount } from "../user-lands.ts";
-import { entryPoint, ltsVersion, nodeCommands } from "./commands.ts";
+import type { Program } from '../../host/index.ts';
+import { formatNote } from '../../lib/notes/format.ts';
+import { cpuCosts } from '../cpu-costs.ts';
+import { defineImage, type ImageDefinition, type TagDefinition } from '../define-image.ts';
+import { aliasTags, tagsMatching } from '../releases.ts';
+import { withAccount } from '../user-lands.ts';
+import { entryPoint, ltsVersion, nodeCommands } from './commands.ts';
 
 const MB = 1_000_000;
 
 const variants: Readonly<Record<string, TagDefinition>> = {
-  "": {},
-  "-slim": { userLand: "debian-slim", sizeBytes: 77 * MB },
-  "-alpine": { userLand: "alpine", sizeBytes: 52 * MB },
+  '': {},
+  '-slim': { userLand: 'debian-slim', sizeBytes: 77 * MB },
+  '-alpine': { userLand: 'alpine', sizeBytes: 52 * MB },
 };
 
 const firstVersions = {
-  16: "16.20.2",
-  18: "18.20.8",
-  20: "20.19.2",
-  22: "22.16.0",
-  24: "24.1.0",
-  latest: "24.1.0",
-  lts: "22.16.0",
+  16: '16.20.2',
+  18: '18.20.8',
+  20: '20.19.2',
+  22: '22.16.0',
+  24: '24.1.0',
+  latest: '24.1.0',
+  lts: '22.16.0',
 };
 
 const laterVersions = {
-  22: "22.23.2",
+  22: '22.23.2',
   24: ltsVersion,
-  26: "26.7.0",
+  26: '26.7.0',
   lts: ltsVersion,
-  latest: "26.7.0",
-  current: "26.7.0",
+  latest: '26.7.0',
+  current: '26.7.0',
 };
 
 const codeNames = {
-  carbon: "8.17.0",
-  dubnium: "10.24.1",
-  erbium: "12.22.12",
-  fermium: "14.21.3",
+  carbon: '8.17.0',
+  dubnium: '10.24.1',
+  erbium: '12.22.12',
+  fermium: '14.21.3',
   gallium: firstVersions[16],
   hydrogen: firstVersions[18],
   iron: firstVersions[20],
@@ -58,44 +54,38 @@ function imageWith(
     ...variants[ending],
     env: { NODE_VERSION: version },
     programs: Object.fromEntries(
-      commandsOf(version).map((program) => [
-        `/usr/local/bin/${program.name}`,
-        program,
-      ]),
+      commandsOf(version).map((program) => [`/usr/local/bin/${program.name}`, program]),
     ),
   });
   const endings = Object.keys(variants);
   return defineImage({
-    repository: "node",
-    command: ["node"],
-    files: { ...withAccount("node", 1000, "/home/node"), "/home/node/": "" },
-    owners: { "/home/node": 1000 },
+    repository: 'node',
+    command: ['node'],
+    files: { ...withAccount('node', 1000, '/home/node'), '/home/node/': '' },
+    owners: { '/home/node': 1000 },
     sizeBytes: 390 * MB,
     layers: 8,
-    userLand: "debian",
+    userLand: 'debian',
     memoryBytes: 30 * MB,
     tags: aliasTags({ ...firstVersions, ...moreVersions }, release, endings),
     laterTags: () => aliasTags(laterVersions, release, endings),
-    unlistedTag: tagsMatching(
-      /^([4-9]|1\d|2[0-6])(\.[12]?\d(\.\d)?)?(-slim|-alpine)?$/,
-      release,
-    ),
+    unlistedTag: tagsMatching(/^([4-9]|1\d|2[0-6])(\.[12]?\d(\.\d)?)?(-slim|-alpine)?$/, release),
   });
 }
 
 /** The commands without the correction `nodeRunsCode`. They run no JavaScript. */
 const earlierCommands = (version: string): readonly Program[] =>
-  ["node", "nodejs", "npm"].map((name) => ({
+  ['node', 'nodejs', 'npm'].map((name) => ({
     name,
     *main(process) {
       const [, first] = process.args;
-      const isNode = name !== "npm";
-      if (isNode && (first === "-v" || first === "--version")) {
+      const isNode = name !== 'npm';
+      if (isNode && (first === '-v' || first === '--version')) {
         process.print(`v${version}\n`);
         return 0;
       }
       if (isNode && first === undefined && process.tty === undefined) return 0;
-      process.printError(`${formatNote("nodeCode")}\n`);
+      process.printError(`${formatNote('nodeCode')}\n`);
       return isNode ? 1 : 127;
     },
   }));
@@ -104,11 +94,8 @@ const earlierCommands = (version: string): readonly Program[] =>
 export const nodeImages: readonly ImageDefinition[] = [
   imageWith(earlierCommands),
   {
-    ...imageWith(
-      (version) => [...nodeCommands(version), entryPoint],
-      codeNames,
-    ),
-    since: "nodeRunsCode",
+    ...imageWith((version) => [...nodeCommands(version), entryPoint], codeNames),
+    since: 'nodeRunsCode',
     entrypoint: [entryPoint.name],
     // Each Node.js process counts its own memory, and the CPU time of its requests.
     memoryBytes: MB,

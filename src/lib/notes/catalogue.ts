@@ -6,75 +6,71 @@
 /** Differences from the real system. The comment that lists one in the manual names its id. */
 export const simplificationNotes = {
   forceDelete:
-    "the containers of a force-deleted Pod still get their whole grace period here. A real kubelet kills them within seconds. For that, delete with --grace-period=1 instead.",
+    'the containers of a force-deleted Pod still get their whole grace period here. A real kubelet kills them within seconds. For that, delete with --grace-period=1 instead.',
   sidecarImage:
-    "a running sidecar keeps its old image here. A real kubelet restarts it with the new one. Create the Pod again.",
+    'a running sidecar keeps its old image here. A real kubelet restarts it with the new one. Create the Pod again.',
   restartAll:
-    "RestartAllContainers restarts the containers here, but sets no condition on the Pod, and their earlier logs are lost.",
+    'RestartAllContainers restarts the containers here, but sets no condition on the Pod, and their earlier logs are lost.',
   nodeRelease:
     "Node.js {version} has today's JavaScript and modules here. Code that runs here may fail in the real release.",
   kernelParameter:
-    "the kernel parameter {name} only stores its value here. It does not change how the network behaves.",
+    'the kernel parameter {name} only stores its value here. It does not change how the network behaves.',
   devicePlugins:
     "there are no device plugins here, so a node has {resource} only if you add it to the node's status.capacity.",
   userNamespace:
-    "hostUsers: false does not limit what a privileged container may do on the node here. In a real cluster, it does.",
+    'hostUsers: false does not limit what a privileged container may do on the node here. In a real cluster, it does.',
   kubeletCertificates:
     "metrics-server does not verify the kubelets' certificates here. In a real kubeadm cluster, it needs --kubelet-insecure-tls, or serving certificates that the cluster's CA has signed.",
   customMetrics:
-    "there is no custom or external metrics API here, so metrics of the types Pods, Object and External stay <unknown>. Scale on CPU or memory.",
-  dualStack:
-    "there is no IPv6 here, so a Service with PreferDualStack gets only an IPv4 address.",
+    'there is no custom or external metrics API here, so metrics of the types Pods, Object and External stay <unknown>. Scale on CPU or memory.',
+  dualStack: 'there is no IPv6 here, so a Service with PreferDualStack gets only an IPv4 address.',
   sctp: "a Service's SCTP ports carry no traffic here. Use TCP or UDP.",
   topologyMode:
-    "the annotation for topology aware routing has no effect here: it adds no hints to the EndpointSlices.",
+    'the annotation for topology aware routing has no effect here: it adds no hints to the EndpointSlices.',
   dnsRewrite:
     'a rewrite rule of CoreDNS answers with another name than the client asked for. That works here, but many real clients discard such an answer. Add "answer auto" to the rule.',
   volumeType:
-    "only hostPath and local PersistentVolumes can be mounted here. A claim can bind an NFS, CSI or other volume, but its Pod will not start.",
+    'only hostPath and local PersistentVolumes can be mounted here. A claim can bind an NFS, CSI or other volume, but its Pod will not start.',
   hostPathDeletion:
-    "the reclaim policy Delete removes a hostPath PersistentVolume that you created, but its files stay on the node here.",
+    'the reclaim policy Delete removes a hostPath PersistentVolume that you created, but its files stay on the node here.',
   allowedTopologies:
     "the scheduler ignores a StorageClass's allowedTopologies here. Use node affinity in the Pod.",
-  localPathSetup:
-    "local-path-provisioner ignores setup and helperPod.yaml in its ConfigMap here.",
+  localPathSetup: 'local-path-provisioner ignores setup and helperPod.yaml in its ConfigMap here.',
   appArmorRules:
     'the only AppArmor rule that has an effect here is "deny /** w,", and not on volumes. The other rules of the profile {name} block nothing.',
   nodeEndless:
-    "a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate.",
+    'a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate.',
   nodeMemory:
-    "a Node.js program can have 256 MiB of data here, and all those of one machine 384 MiB. One was killed as out of memory for that, below any limit of its container.",
-  selinux: "SELinux denies nothing here, even in enforcing mode.",
+    'a Node.js program can have 256 MiB of data here, and all those of one machine 384 MiB. One was killed as out of memory for that, below any limit of its container.',
+  selinux: 'SELinux denies nothing here, even in enforcing mode.',
   encryptionKey:
-    "the encryption key {name} has a new secret, but still decrypts the old data here. A real API server could no longer read that data. To rotate a key, add one with a new name.",
+    'the encryption key {name} has a new secret, but still decrypts the old data here. A real API server could no longer read that data. To rotate a key, add one with a new name.',
   apiMetrics:
     "the API server's /metrics has only a few metrics here, and none about requests, their duration or deprecated APIs.",
   etcdCopy:
     "a copy of etcd's data directory is no backup here: it also has the later writes, and works only on its own machine. Use etcdctl snapshot save.",
-  tomcatApplications:
-    "Tomcat serves only static files here. It runs no WAR file, servlet or JSP.",
+  tomcatApplications: 'Tomcat serves only static files here. It runs no WAR file, servlet or JSP.',
   undescribedPath:
-    "{image} has only some of its pages here, and {path} is not one of them. The real image may have it.",
-  busyboxCgi:
-    "BusyBox's httpd runs no CGI scripts here. It sends them as ordinary files.",
+    '{image} has only some of its pages here, and {path} is not one of them. The real image may have it.',
+  busyboxCgi: "BusyBox's httpd runs no CGI scripts here. It sends them as ordinary files.",
   portOnlyServer:
-    "the server {program} only accepts connections here, and answers no commands. To store data, use Redis, MySQL or PostgreSQL.",
+    'the server {program} only accepts connections here, and answers no commands. To store data, use Redis, MySQL or PostgreSQL.',
   healthCheck:
     "an image's HEALTHCHECK does not run here, so the container never becomes healthy or unhealthy.",
   dockerRestart:
-    "a change to insecure-registries applies at once here. The real Docker needs a restart first.",
+    'a change to insecure-registries applies at once here. The real Docker needs a restart first.',
   githubProxy:
-    "every GitHub proxy works here. Many of the real ones have closed, so check yours before you rely on it.",
+    'every GitHub proxy works here. Many of the real ones have closed, so check yours before you rely on it.',
   wgetCertificate:
-    "wget does not verify certificates here. The real one refuses a certificate that it does not trust. Test with curl.",
+    'wget does not verify certificates here. The real one refuses a certificate that it does not trust. Test with curl.',
   bashSyntax:
-    "sh accepts {syntax} here. In the real image, sh is dash, which does not. Run the script with bash.",
+    'sh accepts {syntax} here. In the real image, sh is dash, which does not. Run the script with bash.',
   nsenterProcesses:
     "after nsenter -p, ps shows the target's processes here. On Linux you also need -m, because ps reads /proc.",
   hardLink:
-    "ln without -s makes a copy here, not a hard link. A change to one file does not show in the other.",
+    'ln without -s makes a copy here, not a hard link. A change to one file does not show in the other.',
   shellLimit:
-    "a shell met a limit of Kubarium: 200,000 words from a brace expansion, or 2,048 processes on a machine.",
+    'a shell met a limit of Kubarium: 200,000 words from a brace expansion, or 2,048 processes on a machine.',
   agnhostCommand:
     'agnhost has only its most used commands here, and "{command}" is not one of them.',
   loadLoop:
@@ -84,51 +80,44 @@ export const simplificationNotes = {
   typicalMemory:
     "a container of {image} uses {size} here, whatever its command, so it was OOMKilled. A real one needs less if it does not run the image's main program. Raise the memory limit, or use busybox.",
   machineLoad:
-    "CPU load outside containers has no effect here: top does not show it, and it slows no Pod. Run the load in a Pod, for example with the image polinux/stress.",
+    'CPU load outside containers has no effect here: top does not show it, and it slows no Pod. Run the load in a Pod, for example with the image polinux/stress.',
   nginxDrain:
-    "nginx has stopped without finishing its open requests. After SIGQUIT, the real one finishes them first. Here, give them time with a preStop hook that sleeps.",
+    'nginx has stopped without finishing its open requests. After SIGQUIT, the real one finishes them first. Here, give them time with a preStop hook that sleeps.',
   registryMirror:
-    "every well-known mirror of Docker Hub works here. Many of the real ones have closed or need an account, so check {host} before you rely on it.",
+    'every well-known mirror of Docker Hub works here. Many of the real ones have closed or need an account, so check {host} before you rely on it.',
   registryProxy:
-    "there are no HTTP proxies here, so a pull through {proxy} fails. Remove the proxy setting: the simulated registries need none.",
+    'there are no HTTP proxies here, so a pull through {proxy} fails. Remove the proxy setting: the simulated registries need none.',
   ociRuntime:
-    "runc is the only OCI runtime here. gVisor, Kata Containers and crun cannot be installed, so Pods that need {handler} will not start.",
+    'runc is the only OCI runtime here. gVisor, Kata Containers and crun cannot be installed, so Pods that need {handler} will not start.',
   scpMode:
     "scp does not copy a file's mode here, so a new copy of {file} is not executable. With the real scp, it is. Run chmod +x on the copy.",
   sudoCommands:
-    "a user in sudoers may run any command here. The real sudo allows only the commands that are listed there.",
-  etcEnvironment:
-    "nothing reads /etc/environment here. Export the variables in ~/.bashrc instead.",
+    'a user in sudoers may run any command here. The real sudo allows only the commands that are listed there.',
+  etcEnvironment: 'nothing reads /etc/environment here. Export the variables in ~/.bashrc instead.',
   kubeletMetrics:
     "the kubelet's /metrics has only kubernetes_feature_enabled here. For CPU and memory, read /metrics/resource.",
-  ulimit: "ulimit stores a limit here, but does not enforce it.",
+  ulimit: 'ulimit stores a limit here, but does not enforce it.',
 } as const;
 
 /** Messages about a limit of Kubarium that a background program has printed. */
 const limitNotes = {
-  podLimit:
-    "the container {container} of the Pod {pod} met a limit of Kubarium: {message}",
-  handlerLimit:
-    "a probe or hook of the Pod {pod} met a limit of Kubarium: {message}",
-  containerLimit:
-    "the container {container} on {machine} met a limit of Kubarium: {message}",
-  buildLimit: "a RUN step succeeded, but printed: {message}",
-  unitLimit: "the unit {unit} on {machine} met a limit of Kubarium: {message}",
+  podLimit: 'the container {container} of the Pod {pod} met a limit of Kubarium: {message}',
+  handlerLimit: 'a probe or hook of the Pod {pod} met a limit of Kubarium: {message}',
+  containerLimit: 'the container {container} on {machine} met a limit of Kubarium: {message}',
+  buildLimit: 'a RUN step succeeded, but printed: {message}',
+  unitLimit: 'the unit {unit} on {machine} met a limit of Kubarium: {message}',
 } as const;
 
 /** Notes about the user's settings, images and files. They may reveal the fault in an exercise. */
 const causeNotes = {
-  noEffect:
-    "Kubarium does not simulate the {kind} {setting} of {program}. It has no effect here.",
+  noEffect: 'Kubarium does not simulate the {kind} {setting} of {program}. It has no effect here.',
   lackingImage:
     'Kubarium does not have the image {image}, so its Pods cannot start. If the name is right, "standin --all-tags {image}" starts them without the real program. "standin --auto" does so for every such image.',
-  addedStandIns:
-    'stand-ins created, as with "{command}". The real programs do not run.',
-  tooManyStandIns:
-    'Kubarium keeps at most {count} stand-ins. Remove some with "standin --remove".',
+  addedStandIns: 'stand-ins created, as with "{command}". The real programs do not run.',
+  tooManyStandIns: 'Kubarium keeps at most {count} stand-ins. Remove some with "standin --remove".',
   automaticStandIn:
-    "Kubarium does not have the image {image}, so a stand-in takes its place. The real program does not run.",
-  missingMount: "the mounted path {path} is missing. {reason}",
+    'Kubarium does not have the image {image}, so a stand-in takes its place. The real program does not run.',
+  missingMount: 'the mounted path {path} is missing. {reason}',
   standInSkipped:
     'the stand-in for {image} did not run "{command}", and treats it as successful. With the real image, it may fail.',
   standInServes:
@@ -140,111 +129,98 @@ const causeNotes = {
   standInHandlerFailed:
     'the probe or hook "{command}" failed in the stand-in for {image}. If it needs a file that the real image has or writes, create that with kubectl exec.',
   standInProbePasses:
-    "the stand-in for {image} passes an HTTP probe, but cannot check that the real program serves its path.",
+    'the stand-in for {image} passes an HTTP probe, but cannot check that the real program serves its path.',
   standInProbeFails:
-    "the stand-in for {image} answers the probe of {path} with 404, because the path says that it does not exist.",
+    'the stand-in for {image} answers the probe of {path} with 404, because the path says that it does not exist.',
   standInMemory:
-    "the stand-in for {image} uses only 1 MB. With so low a memory limit, the real program may be OOMKilled. To see that, run: standin {image} --memory 100Mi",
+    'the stand-in for {image} uses only 1 MB. With so low a memory limit, the real program may be OOMKilled. To see that, run: standin {image} --memory 100Mi',
   standInPath:
-    "the stand-in for {image} assumes that the real image has {path}, and continues as if that were empty.",
+    'the stand-in for {image} assumes that the real image has {path}, and continues as if that were empty.',
   standInLacks:
-    "this stand-in lacks {name}. The programs and files of the real {image} are not simulated.",
+    'this stand-in lacks {name}. The programs and files of the real {image} are not simulated.',
   standInSecondPort:
-    "the stand-in for {image} answered on port {first} and on port {port}, because its container names no port. The real program probably refuses one of them: check the targetPort or the forwarded port.",
+    'the stand-in for {image} answered on port {first} and on port {port}, because its container names no port. The real program probably refuses one of them: check the targetPort or the forwarded port.',
   standInPort:
-    "the stand-in for {image} answered on port {port}, but its container names only {declared}. The real program would probably refuse the connection: check the targetPort or the forwarded port.",
+    'the stand-in for {image} answered on port {port}, but its container names only {declared}. The real program would probably refuse the connection: check the targetPort or the forwarded port.',
   addonRelease:
-    "Kubarium simulates {addon}, but not the release {image}. Delete the objects of its manifest, and install the built-in release: {command}",
+    'Kubarium simulates {addon}, but not the release {image}. Delete the objects of its manifest, and install the built-in release: {command}',
   missingDockerSocket:
-    "a Pod mounts {path}, but its node has no Docker. The nodes run containerd, as most do since Kubernetes 1.24. Run docker on the laptop.",
+    'a Pod mounts {path}, but its node has no Docker. The nodes run containerd, as most do since Kubernetes 1.24. Run docker on the laptop.',
   dockerSocket:
     "{path} is mounted, but a container cannot use Docker's API here. Run docker outside the container.",
   outsideClone:
-    "git cannot reach real servers from here. Clone the repository on your own computer, or download its zip. {advice}",
-  githubClone:
-    "git cannot reach GitHub from here. Download {url} with your own browser. {advice}",
-  missingFile: "{url} is not built in. {advice}",
+    'git cannot reach real servers from here. Clone the repository on your own computer, or download its zip. {advice}',
+  githubClone: 'git cannot reach GitHub from here. Download {url} with your own browser. {advice}',
+  missingFile: '{url} is not built in. {advice}',
   placeholder:
-    "the answer from {url} is a placeholder of the simulated internet. It comes neither from the real site nor from your cluster.",
+    'the answer from {url} is a placeholder of the simulated internet. It comes neither from the real site nor from your cluster.',
   remoteKustomization:
-    "a kustomization at a git URL is not simulated in Kubarium. Most projects also release one YAML file: use kubectl apply -f with its URL",
+    'a kustomization at a git URL is not simulated in Kubarium. Most projects also release one YAML file: use kubectl apply -f with its URL',
   hollowVisitors:
-    "Pods on hollow nodes receive no traffic, so their visitors time out. The real workers are {first} and {second}.",
-  invalidVisitors: "cannot send these visitors: {problem}",
+    'Pods on hollow nodes receive no traffic, so their visitors time out. The real workers are {first} and {second}.',
+  invalidVisitors: 'cannot send these visitors: {problem}',
   calicoAddress:
-    "calico-node finds no address with {method}. The interface of each machine is eth0.",
-  calicoInstallation: "the operator cannot install Calico: {problem}",
-  gateError: "{program} cannot start: the feature gate {cause}.",
+    'calico-node finds no address with {method}. The interface of each machine is eth0.',
+  calicoInstallation: 'the operator cannot install Calico: {problem}',
+  gateError: '{program} cannot start: the feature gate {cause}.',
   heyAccount:
     '-a works here, but the real hey 0.1.4 sends no credentials with it. There, use -H "Authorization: Basic $(printf USER:PASSWORD | base64)"',
-  heyRate:
-    "hey was slowed to {rate} requests a second, so Requests/sec is not the server's limit.",
-  otherVersion: "{asked} is not simulated; this file has {served}",
-  otherBinary:
-    "dl.k8s.io has only kubeadm, kubectl and kubelet for linux/amd64 here",
-  packageLeftOut: "{name} is not simulated, and is left out",
-  commandLeftOut: "the package {name} is not simulated, and was left out",
+  heyRate: "hey was slowed to {rate} requests a second, so Requests/sec is not the server's limit.",
+  otherVersion: '{asked} is not simulated; this file has {served}',
+  otherBinary: 'dl.k8s.io has only kubeadm, kubectl and kubelet for linux/amd64 here',
+  packageLeftOut: '{name} is not simulated, and is left out',
+  commandLeftOut: 'the package {name} is not simulated, and was left out',
   moreNotes: "The programs' logs have {count} more of these notes.",
 } as const;
 
 /** Sentences that are values of other notes. */
 const noteParts = {
-  realSystemHas: "The real system has {name}; Kubarium does not simulate it.",
-  partialDirectory: "Kubarium simulates only a part of {directory}.",
-  downloadedProgram:
-    "Downloaded programs cannot run here; help lists the built-in ones.",
-  offeredDownload:
-    "The sandbox offers to download it, and kubarium run does so with --online.",
-  prefixedGate: "{name} has a prefix, which only the control plane accepts",
-  earlierGate:
-    "{name} is unknown in sessions of an earlier Kubarium. Start a new one",
-  laterGate:
-    "{name} needs Kubernetes {first} or later, and this program is {release}",
-  removedGate: "{name} was removed in Kubernetes {release}. Delete the setting",
+  realSystemHas: 'The real system has {name}; Kubarium does not simulate it.',
+  partialDirectory: 'Kubarium simulates only a part of {directory}.',
+  downloadedProgram: 'Downloaded programs cannot run here; help lists the built-in ones.',
+  offeredDownload: 'The sandbox offers to download it, and kubarium run does so with --online.',
+  prefixedGate: '{name} has a prefix, which only the control plane accepts',
+  earlierGate: '{name} is unknown in sessions of an earlier Kubarium. Start a new one',
+  laterGate: '{name} needs Kubernetes {first} or later, and this program is {release}',
+  removedGate: '{name} was removed in Kubernetes {release}. Delete the setting',
   unknownGate:
-    "{name} is misspelt, belongs to another program, or was removed in Kubernetes {release} or earlier",
-  misspeltGate: "{name} does not exist. The closest name is {similar}",
-  lockedGate:
-    "{name} cannot be changed in Kubernetes {release}. Delete the setting",
-  dependentGate: "{name} needs {needed}=true",
+    '{name} is misspelt, belongs to another program, or was removed in Kubernetes {release} or earlier',
+  misspeltGate: '{name} does not exist. The closest name is {similar}',
+  lockedGate: '{name} cannot be changed in Kubernetes {release}. Delete the setting',
+  dependentGate: '{name} needs {needed}=true',
   criDockerd:
-    "Pods in Docker are not simulated. Skip cri-dockerd, and use containerd as the runtime.",
-  standardChannel: "The standard channel is built in: kubectl apply -f {url}",
-  originalDownload:
-    "Kubarium can download it from its original address, {url}.",
-  repositoryZip: "Download this zip with your own browser. {advice}",
+    'Pods in Docker are not simulated. Skip cri-dockerd, and use containerd as the runtime.',
+  standardChannel: 'The standard channel is built in: kubectl apply -f {url}',
+  originalDownload: 'Kubarium can download it from its original address, {url}.',
+  repositoryZip: 'Download this zip with your own browser. {advice}',
   addRepository:
-    "To copy its files to the laptop, drop it on this page, or add it in the Session menu. On the command line, use kubarium run --files DIR|ZIP.",
+    'To copy its files to the laptop, drop it on this page, or add it in the Session menu. On the command line, use kubarium run --files DIR|ZIP.',
   githubPage:
     "This is the address of GitHub's page about the file. For the file itself, replace /blob/ by /raw/.",
-  ownDownload:
-    "Save the real file, and give it to the sandbox or to kubarium run --url URL=FILE.",
+  ownDownload: 'Save the real file, and give it to the sandbox or to kubarium run --url URL=FILE.',
 } as const;
 
 /** Programs' own messages about a limit, which notes quote. The first text that matches a line counts. */
 const limitMessages = {
   pythonModule:
-    "This simulated Python runs small scripts only: it does not know the module {name}.",
+    'This simulated Python runs small scripts only: it does not know the module {name}.',
   pythonSyntax:
-    "This simulated Python runs small scripts only: it does not know {word} in this place.",
-  pythonFeature:
-    "This simulated Python runs small scripts only: it does not know {what}.",
-  pythonUsage:
-    "This simulated Python runs small scripts (-c, or a file) and `-m http.server`.",
+    'This simulated Python runs small scripts only: it does not know {word} in this place.',
+  pythonFeature: 'This simulated Python runs small scripts only: it does not know {what}.',
+  pythonUsage: 'This simulated Python runs small scripts (-c, or a file) and `-m http.server`.',
   nodeCode:
-    "This simulated Node.js runs no code in a session from Kubarium 1.0.0 or earlier. Start a new session to use node and npm.",
+    'This simulated Node.js runs no code in a session from Kubarium 1.0.0 or earlier. Start a new session to use node and npm.',
   npmPackage:
-    "npm cannot install {names} here. The simulated registry has only express and its dependencies.",
+    'npm cannot install {names} here. The simulated registry has only express and its dependencies.',
   npmLeftOut:
-    "npm skips {names} here. The simulated registry has only express and its dependencies.",
+    'npm skips {names} here. The simulated registry has only express and its dependencies.',
   npmVersion:
-    "npm installs {name} {version} instead of {asked}. The simulated registry has only this version, which may behave differently.",
-  npmInstead: "{name} is not simulated. Use npm install, npm run or node.",
-  valueTooLong:
-    "{what} exceeds Kubarium's limit of {count} characters in one value",
+    'npm installs {name} {version} instead of {asked}. The simulated registry has only this version, which may behave differently.',
+  npmInstead: '{name} is not simulated. Use npm install, npm run or node.',
+  valueTooLong: "{what} exceeds Kubarium's limit of {count} characters in one value",
   limitExceeded: "{what} exceeds Kubarium's limit of {limit}",
-  noneSimulated: "{what} are not simulated in Kubarium",
-  notSimulated: "{what} is not simulated in Kubarium",
+  noneSimulated: '{what} are not simulated in Kubarium',
+  notSimulated: '{what} is not simulated in Kubarium',
 } as const;
 
 export const noteTexts = {

@@ -1,235 +1,196 @@
-import type { SettingKind } from "../../../lib/settings.ts";
-import type { messages as english } from "../en/notes.ts";
+import type { SettingKind } from '../../../lib/settings.ts';
+import type { messages as english } from '../en/notes.ts';
 
 export const messages: typeof english = {
   notes: {
     forceDelete:
-      "在这里，Pod 被强制删除后，其容器仍有完整的宽限期；真实的 kubelet 会在几秒内杀死它们。要达到这种效果，请改用 --grace-period=1 删除。",
+      '在这里，Pod 被强制删除后，其容器仍有完整的宽限期；真实的 kubelet 会在几秒内杀死它们。要达到这种效果，请改用 --grace-period=1 删除。',
     sidecarImage:
-      "在这里，运行中的边车容器会继续使用旧镜像；真实的 kubelet 会用新镜像重启它。请重新创建 Pod。",
+      '在这里，运行中的边车容器会继续使用旧镜像；真实的 kubelet 会用新镜像重启它。请重新创建 Pod。',
     restartAll:
-      "在这里，RestartAllContainers 会重启容器，但不会设置 Pod 状况，之前的日志也会丢失。",
+      '在这里，RestartAllContainers 会重启容器，但不会设置 Pod 状况，之前的日志也会丢失。',
     nodeRelease:
-      "这里的 Node.js {version} 使用当前的 JavaScript 和模块。在这里能运行的代码，在真实的该版本中可能会失败。",
-    kernelParameter: "在这里，内核参数 {name} 只保存取值，不会改变网络行为。",
+      '这里的 Node.js {version} 使用当前的 JavaScript 和模块。在这里能运行的代码，在真实的该版本中可能会失败。',
+    kernelParameter: '在这里，内核参数 {name} 只保存取值，不会改变网络行为。',
     devicePlugins:
-      "这里没有设备插件，除非你把 {resource} 添加到节点的 status.capacity，否则节点上没有这种资源。",
-    userNamespace:
-      "在这里，hostUsers: false 不会限制特权容器在节点上的操作；真实集群中则会限制。",
+      '这里没有设备插件，除非你把 {resource} 添加到节点的 status.capacity，否则节点上没有这种资源。',
+    userNamespace: '在这里，hostUsers: false 不会限制特权容器在节点上的操作；真实集群中则会限制。',
     kubeletCertificates:
-      "这里的 metrics-server 不校验 kubelet 的证书。在真实的 kubeadm 集群中，需要加上 --kubelet-insecure-tls，或让 kubelet 使用集群 CA 签发的服务证书。",
+      '这里的 metrics-server 不校验 kubelet 的证书。在真实的 kubeadm 集群中，需要加上 --kubelet-insecure-tls，或让 kubelet 使用集群 CA 签发的服务证书。',
     customMetrics:
-      "这里没有自定义指标和外部指标 API，Pods、Object 和 External 类型的指标会一直显示 <unknown>。请根据 CPU 或内存扩缩。",
-    dualStack:
-      "这里没有 IPv6，设置了 PreferDualStack 的 Service 只会获得 IPv4 地址。",
-    sctp: "在这里，Service 的 SCTP 端口不转发流量。请使用 TCP 或 UDP。",
-    topologyMode:
-      "拓扑感知路由的注解在这里不起作用，不会给 EndpointSlice 添加提示（hints）。",
+      '这里没有自定义指标和外部指标 API，Pods、Object 和 External 类型的指标会一直显示 <unknown>。请根据 CPU 或内存扩缩。',
+    dualStack: '这里没有 IPv6，设置了 PreferDualStack 的 Service 只会获得 IPv4 地址。',
+    sctp: '在这里，Service 的 SCTP 端口不转发流量。请使用 TCP 或 UDP。',
+    topologyMode: '拓扑感知路由的注解在这里不起作用，不会给 EndpointSlice 添加提示（hints）。',
     dnsRewrite:
       'CoreDNS 的一条 rewrite 规则使应答中的名称与查询的名称不同。这里可以正常解析，但许多真实的客户端会丢弃这种应答。请给规则加上 "answer auto"。',
     volumeType:
-      "这里只能挂载 hostPath 和 local 类型的持久卷。PVC 可以绑定 NFS、CSI 等类型的卷，但使用它的 Pod 无法启动。",
+      '这里只能挂载 hostPath 和 local 类型的持久卷。PVC 可以绑定 NFS、CSI 等类型的卷，但使用它的 Pod 无法启动。',
     hostPathDeletion:
-      "在这里，回收策略 Delete 会删除你创建的 hostPath 持久卷，但其中的文件仍留在节点上。",
+      '在这里，回收策略 Delete 会删除你创建的 hostPath 持久卷，但其中的文件仍留在节点上。',
     allowedTopologies:
-      "这里的调度器会忽略 StorageClass 的 allowedTopologies。请在 Pod 中使用节点亲和性。",
+      '这里的调度器会忽略 StorageClass 的 allowedTopologies。请在 Pod 中使用节点亲和性。',
     localPathSetup:
-      "这里的 local-path-provisioner 会忽略其 ConfigMap 中的 setup 和 helperPod.yaml。",
+      '这里的 local-path-provisioner 会忽略其 ConfigMap 中的 setup 和 helperPod.yaml。',
     appArmorRules:
       '这里唯一生效的 AppArmor 规则是 "deny /** w,"，且不作用于卷。配置文件 {name} 中的其他规则不会阻止任何操作。',
     nodeEndless:
-      "一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。",
+      '一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。',
     nodeMemory:
-      "这里每个 Node.js 程序最多可以有 256 MiB 数据，一台机器上的全部程序合计 384 MiB。一个程序因此以内存不足为由被终止，尽管它没有达到容器的限制。",
-    selinux: "在这里，即使处于 enforcing 模式，SELinux 也不会拒绝任何操作。",
+      '这里每个 Node.js 程序最多可以有 256 MiB 数据，一台机器上的全部程序合计 384 MiB。一个程序因此以内存不足为由被终止，尽管它没有达到容器的限制。',
+    selinux: '在这里，即使处于 enforcing 模式，SELinux 也不会拒绝任何操作。',
     encryptionKey:
-      "加密密钥 {name} 的 secret 已改变，但在这里仍能解密旧数据；真实的 API 服务器将无法再读取这些数据。轮换密钥时，请添加一个名称不同的新密钥。",
+      '加密密钥 {name} 的 secret 已改变，但在这里仍能解密旧数据；真实的 API 服务器将无法再读取这些数据。轮换密钥时，请添加一个名称不同的新密钥。',
     apiMetrics:
-      "这里 API 服务器的 /metrics 只有少量指标，不包含请求数、请求耗时和已弃用 API 的指标。",
+      '这里 API 服务器的 /metrics 只有少量指标，不包含请求数、请求耗时和已弃用 API 的指标。',
     etcdCopy:
-      "在这里，复制 etcd 的数据目录不能当作备份：副本会包含之后的写入，而且只能在原机器上使用。请使用 etcdctl snapshot save。",
-    tomcatApplications:
-      "这里的 Tomcat 只提供静态文件，不运行 WAR 包、Servlet 或 JSP。",
-    undescribedPath:
-      "这里只模拟了 {image} 的部分页面，其中没有 {path}。真实的镜像可能有这个页面。",
-    busyboxCgi:
-      "这里 BusyBox 的 httpd 不运行 CGI 脚本，只把它们当作普通文件返回。",
+      '在这里，复制 etcd 的数据目录不能当作备份：副本会包含之后的写入，而且只能在原机器上使用。请使用 etcdctl snapshot save。',
+    tomcatApplications: '这里的 Tomcat 只提供静态文件，不运行 WAR 包、Servlet 或 JSP。',
+    undescribedPath: '这里只模拟了 {image} 的部分页面，其中没有 {path}。真实的镜像可能有这个页面。',
+    busyboxCgi: '这里 BusyBox 的 httpd 不运行 CGI 脚本，只把它们当作普通文件返回。',
     portOnlyServer:
-      "这里的 {program} 只接受连接，不响应命令。要存储数据，请使用 Redis、MySQL 或 PostgreSQL。",
-    healthCheck:
-      "这里不会运行镜像的 HEALTHCHECK，容器不会变为 healthy 或 unhealthy。",
-    dockerRestart:
-      "在这里，修改 insecure-registries 会立即生效；真实的 Docker 需要先重启。",
-    githubProxy:
-      "在这里，所有 GitHub 代理都可用。现实中许多代理已经关闭，使用前请先确认。",
-    wgetCertificate:
-      "这里的 wget 不校验证书；真实的 wget 会拒绝不受信任的证书。请用 curl 测试。",
+      '这里的 {program} 只接受连接，不响应命令。要存储数据，请使用 Redis、MySQL 或 PostgreSQL。',
+    healthCheck: '这里不会运行镜像的 HEALTHCHECK，容器不会变为 healthy 或 unhealthy。',
+    dockerRestart: '在这里，修改 insecure-registries 会立即生效；真实的 Docker 需要先重启。',
+    githubProxy: '在这里，所有 GitHub 代理都可用。现实中许多代理已经关闭，使用前请先确认。',
+    wgetCertificate: '这里的 wget 不校验证书；真实的 wget 会拒绝不受信任的证书。请用 curl 测试。',
     bashSyntax:
-      "这里的 sh 支持 {syntax}；真实镜像中的 sh 是 dash，不支持这种写法。请用 bash 运行脚本。",
+      '这里的 sh 支持 {syntax}；真实镜像中的 sh 是 dash，不支持这种写法。请用 bash 运行脚本。',
     nsenterProcesses:
-      "在这里，nsenter -p 之后 ps 就会显示目标的进程。真实的 Linux 上还需要 -m，因为 ps 读取的是 /proc。",
-    hardLink:
-      "在这里，不带 -s 的 ln 创建的是副本而不是硬链接，修改其中一个文件不会影响另一个。",
+      '在这里，nsenter -p 之后 ps 就会显示目标的进程。真实的 Linux 上还需要 -m，因为 ps 读取的是 /proc。',
+    hardLink: '在这里，不带 -s 的 ln 创建的是副本而不是硬链接，修改其中一个文件不会影响另一个。',
     shellLimit:
-      "Shell 遇到了 Kubarium 自身的限制：花括号展开最多生成 200,000 个词，每台机器最多运行 2,048 个进程。",
+      'Shell 遇到了 Kubarium 自身的限制：花括号展开最多生成 200,000 个词，每台机器最多运行 2,048 个进程。',
     agnhostCommand: '这里的 agnhost 只有最常用的子命令，不包括 "{command}"。',
     loadLoop:
-      "在这里，一个 wget 或 curl 循环每秒约发送 100 个请求，真实环境中是它的数倍。如果 HPA 的指标一直低于目标值，请多启动几个循环，或调低 Pod 的 CPU 请求。",
+      '在这里，一个 wget 或 curl 循环每秒约发送 100 个请求，真实环境中是它的数倍。如果 HPA 的指标一直低于目标值，请多启动几个循环，或调低 Pod 的 CPU 请求。',
     earlierCpu:
-      "此会话沿用 Kubarium 1.0.0 的 CPU 规则：节点的 CPU 不会耗尽，多数请求不消耗 CPU，CPU 限制只会拖慢 kubarium/shop。要使用现行规则，请新建集群。",
+      '此会话沿用 Kubarium 1.0.0 的 CPU 规则：节点的 CPU 不会耗尽，多数请求不消耗 CPU，CPU 限制只会拖慢 kubarium/shop。要使用现行规则，请新建集群。',
     typicalMemory:
-      "在这里，{image} 的容器无论运行什么命令都占用 {size} 内存，因此被 OOMKilled。真实的容器不运行镜像的主程序时，所需内存更少。请调高内存限制，或改用 busybox。",
+      '在这里，{image} 的容器无论运行什么命令都占用 {size} 内存，因此被 OOMKilled。真实的容器不运行镜像的主程序时，所需内存更少。请调高内存限制，或改用 busybox。',
     machineLoad:
-      "在这里，容器之外的 CPU 负载不起作用：top 不会显示它，Pod 也不会变慢。请在 Pod 中产生负载，例如使用 polinux/stress 镜像。",
+      '在这里，容器之外的 CPU 负载不起作用：top 不会显示它，Pod 也不会变慢。请在 Pod 中产生负载，例如使用 polinux/stress 镜像。',
     nginxDrain:
-      "nginx 没有处理完进行中的请求就退出了；真实的 nginx 收到 SIGQUIT 后会先处理完它们。在这里，请用执行 sleep 的 preStop 回调留出时间。",
+      'nginx 没有处理完进行中的请求就退出了；真实的 nginx 收到 SIGQUIT 后会先处理完它们。在这里，请用执行 sleep 的 preStop 回调留出时间。',
     registryMirror:
-      "在这里，常见的 Docker Hub 镜像加速器都可用。现实中许多已经关闭或需要账号，使用 {host} 前请先确认。",
+      '在这里，常见的 Docker Hub 镜像加速器都可用。现实中许多已经关闭或需要账号，使用 {host} 前请先确认。',
     registryProxy:
-      "这里没有 HTTP 代理，通过 {proxy} 拉取镜像会失败。请删除代理配置，模拟的镜像仓库可以直接访问。",
+      '这里没有 HTTP 代理，通过 {proxy} 拉取镜像会失败。请删除代理配置，模拟的镜像仓库可以直接访问。',
     ociRuntime:
-      "这里唯一的 OCI 运行时是 runc，无法安装 gVisor、Kata Containers 和 crun，需要 {handler} 的 Pod 无法启动。",
+      '这里唯一的 OCI 运行时是 runc，无法安装 gVisor、Kata Containers 和 crun，需要 {handler} 的 Pod 无法启动。',
     scpMode:
-      "这里的 scp 不复制文件权限，{file} 的新副本不可执行；真实的 scp 会保留执行权限。请对副本运行 chmod +x。",
-    sudoCommands:
-      "在这里，sudoers 中的用户可以运行任何命令；真实的 sudo 只允许其中列出的命令。",
-    etcEnvironment:
-      "这里不会读取 /etc/environment。请改在 ~/.bashrc 中用 export 设置变量。",
+      '这里的 scp 不复制文件权限，{file} 的新副本不可执行；真实的 scp 会保留执行权限。请对副本运行 chmod +x。',
+    sudoCommands: '在这里，sudoers 中的用户可以运行任何命令；真实的 sudo 只允许其中列出的命令。',
+    etcEnvironment: '这里不会读取 /etc/environment。请改在 ~/.bashrc 中用 export 设置变量。',
     kubeletMetrics:
-      "这里 kubelet 的 /metrics 只有 kubernetes_feature_enabled。要查看 CPU 和内存，请读取 /metrics/resource。",
-    ulimit: "这里的 ulimit 只保存限制值，不会实际执行限制。",
+      '这里 kubelet 的 /metrics 只有 kubernetes_feature_enabled。要查看 CPU 和内存，请读取 /metrics/resource。',
+    ulimit: '这里的 ulimit 只保存限制值，不会实际执行限制。',
 
-    podLimit:
-      "Pod {pod} 的容器 {container} 遇到了 Kubarium 自身的限制：{message}",
-    handlerLimit: "Pod {pod} 的探针或回调遇到了 Kubarium 自身的限制：{message}",
-    containerLimit:
-      "{machine} 上的容器 {container} 遇到了 Kubarium 自身的限制：{message}",
-    buildLimit: "一个 RUN 步骤执行成功，但输出了：{message}",
-    unitLimit:
-      "{machine} 上的服务 {unit} 遇到了 Kubarium 自身的限制：{message}",
+    podLimit: 'Pod {pod} 的容器 {container} 遇到了 Kubarium 自身的限制：{message}',
+    handlerLimit: 'Pod {pod} 的探针或回调遇到了 Kubarium 自身的限制：{message}',
+    containerLimit: '{machine} 上的容器 {container} 遇到了 Kubarium 自身的限制：{message}',
+    buildLimit: '一个 RUN 步骤执行成功，但输出了：{message}',
+    unitLimit: '{machine} 上的服务 {unit} 遇到了 Kubarium 自身的限制：{message}',
 
-    noEffect:
-      "Kubarium 没有模拟 {program} 的{kind} {setting}，它在这里不起作用。",
+    noEffect: 'Kubarium 没有模拟 {program} 的{kind} {setting}，它在这里不起作用。',
     lackingImage:
       'Kubarium 没有镜像 {image}，使用它的 Pod 无法启动。如果名称无误，可以运行 "standin --all-tags {image}" 让 Pod 启动，但其中不会运行真实的程序。"standin --auto" 对所有这类镜像生效。',
-    addedStandIns:
-      '已创建替身镜像，相当于运行 "{command}"。真实的程序不会运行。',
-    tooManyStandIns:
-      'Kubarium 最多保留 {count} 个替身镜像。请用 "standin --remove" 删除一些。',
-    automaticStandIn:
-      "Kubarium 没有镜像 {image}，已改用替身镜像，真实的程序不会运行。",
-    missingMount: "挂载的路径 {path} 不存在。{reason}",
+    addedStandIns: '已创建替身镜像，相当于运行 "{command}"。真实的程序不会运行。',
+    tooManyStandIns: 'Kubarium 最多保留 {count} 个替身镜像。请用 "standin --remove" 删除一些。',
+    automaticStandIn: 'Kubarium 没有镜像 {image}，已改用替身镜像，真实的程序不会运行。',
+    missingMount: '挂载的路径 {path} 不存在。{reason}',
     standInSkipped:
       '{image} 的替身镜像没有运行 "{command}"，而是直接视为成功。换成真实镜像，它可能会失败。',
     standInServes:
       '{image} 的替身镜像用测试页面代替了 "{command}"，无法检查真实镜像能否运行这条命令。',
-    standInCompletes:
-      "{image} 的替身镜像不做实际工作就会结束。真实的程序可能会失败。",
-    standInHandler:
-      '{image} 的替身镜像无法检查探针或回调中的 "{command}"，因此直接视为成功。',
+    standInCompletes: '{image} 的替身镜像不做实际工作就会结束。真实的程序可能会失败。',
+    standInHandler: '{image} 的替身镜像无法检查探针或回调中的 "{command}"，因此直接视为成功。',
     standInHandlerFailed:
       '探针或回调 "{command}" 在 {image} 的替身镜像中失败了。如果它需要真实镜像自带或写入的文件，请用 kubectl exec 创建。',
-    standInProbePasses:
-      "{image} 的替身镜像通过了 HTTP 探针，但无法确认真实的程序是否提供该路径。",
+    standInProbePasses: '{image} 的替身镜像通过了 HTTP 探针，但无法确认真实的程序是否提供该路径。',
     standInProbeFails:
-      "{image} 的替身镜像对探测 {path} 的请求返回 404，因为该路径的名称表明它不存在。",
+      '{image} 的替身镜像对探测 {path} 的请求返回 404，因为该路径的名称表明它不存在。',
     standInMemory:
-      "{image} 的替身镜像只占用 1 MB 内存。内存限制这么低，真实的程序可能会被 OOMKilled。要观察这种情况，请运行：standin {image} --memory 100Mi",
-    standInPath:
-      "{image} 的替身镜像假定真实镜像中有 {path}，并把它当作空的继续运行。",
-    standInLacks:
-      "这个替身镜像中没有 {name}。Kubarium 没有模拟真实镜像 {image} 中的程序和文件。",
+      '{image} 的替身镜像只占用 1 MB 内存。内存限制这么低，真实的程序可能会被 OOMKilled。要观察这种情况，请运行：standin {image} --memory 100Mi',
+    standInPath: '{image} 的替身镜像假定真实镜像中有 {path}，并把它当作空的继续运行。',
+    standInLacks: '这个替身镜像中没有 {name}。Kubarium 没有模拟真实镜像 {image} 中的程序和文件。',
     standInSecondPort:
-      "{image} 的替身镜像在端口 {first} 和 {port} 上都作了应答，因为它的容器没有声明端口。真实的程序很可能会拒绝其中一个端口的连接，请检查 targetPort 或转发的端口。",
+      '{image} 的替身镜像在端口 {first} 和 {port} 上都作了应答，因为它的容器没有声明端口。真实的程序很可能会拒绝其中一个端口的连接，请检查 targetPort 或转发的端口。',
     standInPort:
-      "{image} 的替身镜像在端口 {port} 上作了应答，但它的容器只声明了 {declared}。真实的程序很可能会拒绝连接，请检查 targetPort 或转发的端口。",
+      '{image} 的替身镜像在端口 {port} 上作了应答，但它的容器只声明了 {declared}。真实的程序很可能会拒绝连接，请检查 targetPort 或转发的端口。',
     addonRelease:
-      "Kubarium 模拟了 {addon}，但没有 {image} 这个版本。请删除它的清单创建的对象，再安装内置的版本：{command}",
+      'Kubarium 模拟了 {addon}，但没有 {image} 这个版本。请删除它的清单创建的对象，再安装内置的版本：{command}',
     missingDockerSocket:
-      "有 Pod 挂载了 {path}，但它所在的节点上没有 Docker。这里的节点使用 containerd，Kubernetes 1.24 之后的大多数节点也是如此。请在笔记本电脑上运行 docker。",
-    dockerSocket:
-      "{path} 已挂载，但这里的容器无法使用 Docker API。请在容器外运行 docker。",
+      '有 Pod 挂载了 {path}，但它所在的节点上没有 Docker。这里的节点使用 containerd，Kubernetes 1.24 之后的大多数节点也是如此。请在笔记本电脑上运行 docker。',
+    dockerSocket: '{path} 已挂载，但这里的容器无法使用 Docker API。请在容器外运行 docker。',
     outsideClone:
-      "这里的 git 无法访问真实的服务器。请在你自己的电脑上克隆该仓库，或下载它的 zip。{advice}",
-    githubClone:
-      "这里的 git 无法访问 GitHub。请用你自己的浏览器下载 {url} 这个文件。{advice}",
-    missingFile: "没有内置 {url} 这个文件。{advice}",
-    placeholder:
-      "{url} 的响应只是模拟互联网的占位内容，既不来自真实网站，也不来自你的集群。",
+      '这里的 git 无法访问真实的服务器。请在你自己的电脑上克隆该仓库，或下载它的 zip。{advice}',
+    githubClone: '这里的 git 无法访问 GitHub。请用你自己的浏览器下载 {url} 这个文件。{advice}',
+    missingFile: '没有内置 {url} 这个文件。{advice}',
+    placeholder: '{url} 的响应只是模拟互联网的占位内容，既不来自真实网站，也不来自你的集群。',
     remoteKustomization:
-      "Kubarium 不支持 git URL 形式的 kustomization。多数项目也会发布单个 YAML 文件，请用 kubectl apply -f 加上它的 URL。",
+      'Kubarium 不支持 git URL 形式的 kustomization。多数项目也会发布单个 YAML 文件，请用 kubectl apply -f 加上它的 URL。',
     hollowVisitors:
-      "空心节点上的 Pod 不接收流量，访问它们会超时。完整模拟的工作节点是 {first} 和 {second}。",
-    invalidVisitors: "无法发送这些访客请求：{problem}",
-    calicoAddress:
-      "calico-node 用 {method} 找不到地址。每台机器的网络接口都是 eth0。",
-    calicoInstallation: "Operator 无法安装 Calico：{problem}",
-    gateError: "{program} 无法启动：特性门控 {cause}。",
+      '空心节点上的 Pod 不接收流量，访问它们会超时。完整模拟的工作节点是 {first} 和 {second}。',
+    invalidVisitors: '无法发送这些访客请求：{problem}',
+    calicoAddress: 'calico-node 用 {method} 找不到地址。每台机器的网络接口都是 eth0。',
+    calicoInstallation: 'Operator 无法安装 Calico：{problem}',
+    gateError: '{program} 无法启动：特性门控 {cause}。',
     heyAccount:
       '-a 在这里有效，但真实的 hey 0.1.4 不会因此发送凭据。在真实环境中请使用 -H "Authorization: Basic $(printf USER:PASSWORD | base64)"',
-    heyRate:
-      "hey 被限速为每秒 {rate} 个请求，因此 Requests/sec 不代表服务器的上限。",
-    otherVersion: "没有模拟 {asked}，此文件的版本是 {served}",
-    otherBinary:
-      "这里的 dl.k8s.io 只提供 linux/amd64 的 kubeadm、kubectl 和 kubelet",
-    packageLeftOut: "没有模拟软件包 {name}，已跳过",
-    commandLeftOut: "没有模拟软件包 {name}，安装时已跳过",
-    moreNotes: "各程序的日志中还有 {count} 条此类提示。",
+    heyRate: 'hey 被限速为每秒 {rate} 个请求，因此 Requests/sec 不代表服务器的上限。',
+    otherVersion: '没有模拟 {asked}，此文件的版本是 {served}',
+    otherBinary: '这里的 dl.k8s.io 只提供 linux/amd64 的 kubeadm、kubectl 和 kubelet',
+    packageLeftOut: '没有模拟软件包 {name}，已跳过',
+    commandLeftOut: '没有模拟软件包 {name}，安装时已跳过',
+    moreNotes: '各程序的日志中还有 {count} 条此类提示。',
 
-    realSystemHas: "真实系统中有 {name}，但 Kubarium 没有模拟它。",
-    partialDirectory: "Kubarium 只模拟了 {directory} 的一部分。",
-    downloadedProgram: "下载的程序无法在这里运行；help 会列出内置程序。",
-    offeredDownload:
-      "沙箱会询问是否下载它；使用 kubarium run 时请加上 --online。",
-    prefixedGate: "{name} 带有前缀，只有控制平面接受这种写法",
-    earlierGate: "{name} 在旧版 Kubarium 的会话中无法识别。请新建会话",
-    laterGate:
-      "{name} 需要 Kubernetes {first} 或更高版本，而该程序的版本是 {release}",
-    removedGate: "{name} 已在 Kubernetes {release} 中移除。请删除这项配置",
-    unknownGate:
-      "{name} 拼写有误、属于其他程序，或已在 Kubernetes {release} 及更早的版本中移除",
-    misspeltGate: "{name} 不存在。最接近的名称是 {similar}",
-    lockedGate: "{name} 在 Kubernetes {release} 中不可更改。请删除这项配置",
-    dependentGate: "{name} 需要 {needed}=true",
+    realSystemHas: '真实系统中有 {name}，但 Kubarium 没有模拟它。',
+    partialDirectory: 'Kubarium 只模拟了 {directory} 的一部分。',
+    downloadedProgram: '下载的程序无法在这里运行；help 会列出内置程序。',
+    offeredDownload: '沙箱会询问是否下载它；使用 kubarium run 时请加上 --online。',
+    prefixedGate: '{name} 带有前缀，只有控制平面接受这种写法',
+    earlierGate: '{name} 在旧版 Kubarium 的会话中无法识别。请新建会话',
+    laterGate: '{name} 需要 Kubernetes {first} 或更高版本，而该程序的版本是 {release}',
+    removedGate: '{name} 已在 Kubernetes {release} 中移除。请删除这项配置',
+    unknownGate: '{name} 拼写有误、属于其他程序，或已在 Kubernetes {release} 及更早的版本中移除',
+    misspeltGate: '{name} 不存在。最接近的名称是 {similar}',
+    lockedGate: '{name} 在 Kubernetes {release} 中不可更改。请删除这项配置',
+    dependentGate: '{name} 需要 {needed}=true',
     criDockerd:
-      "这里不支持用 Docker 运行 Pod。请跳过 cri-dockerd，使用 containerd 作为容器运行时。",
-    standardChannel: "已内置标准通道的版本：kubectl apply -f {url}",
-    originalDownload: "Kubarium 可以从原始地址 {url} 下载它。",
-    repositoryZip: "请用你自己的浏览器下载这个 zip。{advice}",
+      '这里不支持用 Docker 运行 Pod。请跳过 cri-dockerd，使用 containerd 作为容器运行时。',
+    standardChannel: '已内置标准通道的版本：kubectl apply -f {url}',
+    originalDownload: 'Kubarium 可以从原始地址 {url} 下载它。',
+    repositoryZip: '请用你自己的浏览器下载这个 zip。{advice}',
     addRepository:
-      "把它拖到本页面，或通过“会话”菜单添加，文件就会复制到笔记本电脑。在命令行中请用 kubarium run --files DIR|ZIP。",
-    githubPage:
-      "这是该文件在 GitHub 上的网页地址。要获取文件本身，请把 /blob/ 换成 /raw/。",
-    ownDownload:
-      "请保存真实的文件，再把它添加到沙箱，或传给 kubarium run --url URL=FILE。",
+      '把它拖到本页面，或通过“会话”菜单添加，文件就会复制到笔记本电脑。在命令行中请用 kubarium run --files DIR|ZIP。',
+    githubPage: '这是该文件在 GitHub 上的网页地址。要获取文件本身，请把 /blob/ 换成 /raw/。',
+    ownDownload: '请保存真实的文件，再把它添加到沙箱，或传给 kubarium run --url URL=FILE。',
 
-    pythonModule: "这里模拟的 Python 只能运行简单脚本，没有 {name} 模块。",
-    pythonSyntax: "这里模拟的 Python 只能运行简单脚本，不支持此处的 {word}。",
-    pythonFeature: "这里模拟的 Python 只能运行简单脚本，不支持 {what}。",
-    pythonUsage:
-      "这里模拟的 Python 只能运行简单脚本（-c 或文件）和 `-m http.server`。",
+    pythonModule: '这里模拟的 Python 只能运行简单脚本，没有 {name} 模块。',
+    pythonSyntax: '这里模拟的 Python 只能运行简单脚本，不支持此处的 {word}。',
+    pythonFeature: '这里模拟的 Python 只能运行简单脚本，不支持 {what}。',
+    pythonUsage: '这里模拟的 Python 只能运行简单脚本（-c 或文件）和 `-m http.server`。',
     nodeCode:
-      "在 Kubarium 1.0.0 及更早版本的会话中，模拟的 Node.js 不运行代码。要使用 node 和 npm，请新建会话。",
-    npmPackage:
-      "这里的 npm 无法安装 {names}。模拟的软件源只有 express 及其依赖。",
-    npmLeftOut:
-      "这里的 npm 跳过了 {names}。模拟的软件源只有 express 及其依赖。",
+      '在 Kubarium 1.0.0 及更早版本的会话中，模拟的 Node.js 不运行代码。要使用 node 和 npm，请新建会话。',
+    npmPackage: '这里的 npm 无法安装 {names}。模拟的软件源只有 express 及其依赖。',
+    npmLeftOut: '这里的 npm 跳过了 {names}。模拟的软件源只有 express 及其依赖。',
     npmVersion:
-      "npm 安装的是 {name} {version}，而不是 {asked}。模拟的软件源只有这个版本，其行为可能有所不同。",
-    npmInstead: "这里没有模拟 {name}。请使用 npm install、npm run 或 node。",
-    valueTooLong: "{what} 超出了 Kubarium 的上限：单个值最多 {count} 个字符",
-    limitExceeded: "{what} 超出了 Kubarium 的上限：{limit}",
-    noneSimulated: "{what}：Kubarium 没有模拟这些功能",
-    notSimulated: "{what}：Kubarium 没有模拟此功能",
+      'npm 安装的是 {name} {version}，而不是 {asked}。模拟的软件源只有这个版本，其行为可能有所不同。',
+    npmInstead: '这里没有模拟 {name}。请使用 npm install、npm run 或 node。',
+    valueTooLong: '{what} 超出了 Kubarium 的上限：单个值最多 {count} 个字符',
+    limitExceeded: '{what} 超出了 Kubarium 的上限：{limit}',
+    noneSimulated: '{what}：Kubarium 没有模拟这些功能',
+    notSimulated: '{what}：Kubarium 没有模拟此功能',
   },
   kinds: {
-    flag: "参数",
-    "feature gate": "特性门控",
-    controller: "控制器",
-    setting: "配置项",
-    annotation: "注解",
-    plugin: "插件",
-    directive: "指令",
-    "environment variable": "环境变量",
+    flag: '参数',
+    'feature gate': '特性门控',
+    controller: '控制器',
+    setting: '配置项',
+    annotation: '注解',
+    plugin: '插件',
+    directive: '指令',
+    'environment variable': '环境变量',
   } satisfies Record<SettingKind, string>,
 };

@@ -1,20 +1,20 @@
 /** Monaco with Kubernetes' schema: loaded when the editor is first opened, never before. */
-import * as monaco from "monaco-editor/editor";
-import "./features.ts";
-import "monaco-editor/languages/definitions/javascript/register";
-import "monaco-editor/languages/definitions/yaml/register";
-import { configureMonacoYaml, type MonacoYaml } from "monaco-yaml";
-import EditorWorker from "monaco-editor/editor/editor.worker?worker";
-import YamlWorker from "./yaml.worker.ts?worker";
-import type { LineEdit } from "../../../worker/protocol.ts";
-import type { Format } from "./format.ts";
-import { bindKeys } from "./keys.ts";
-import { labelLines } from "./label-lines.ts";
-import { firstChangedLine, firstLineFor } from "./subject-lines.ts";
+import * as monaco from 'monaco-editor/editor';
+import './features.ts';
+import 'monaco-editor/languages/definitions/javascript/register';
+import 'monaco-editor/languages/definitions/yaml/register';
+import { configureMonacoYaml, type MonacoYaml } from 'monaco-yaml';
+import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
+import YamlWorker from './yaml.worker.ts?worker';
+import type { LineEdit } from '../../../worker/protocol.ts';
+import type { Format } from './format.ts';
+import { bindKeys } from './keys.ts';
+import { labelLines } from './label-lines.ts';
+import { firstChangedLine, firstLineFor } from './subject-lines.ts';
 
 self.MonacoEnvironment = {
   getWorker: (_moduleId: string, label: string) =>
-    label === "yaml" ? new YamlWorker() : new EditorWorker(),
+    label === 'yaml' ? new YamlWorker() : new EditorWorker(),
 };
 
 interface OldOptions {
@@ -32,7 +32,7 @@ const bridged = {
     ...monaco.editor,
     createWebWorker(options: OldOptions) {
       const worker = new YamlWorker();
-      worker.postMessage("ignore");
+      worker.postMessage('ignore');
       worker.postMessage(options.createData);
       return monaco.editor.createWebWorker({ worker });
     },
@@ -45,16 +45,13 @@ let languageServer: MonacoYaml | undefined;
  * Starts the language server. Only the first call counts.
  * @param changedSchema returns the schema after a change of release. An editor asks when it gets the focus.
  */
-export function configure(
-  schema: unknown,
-  changedSchema: () => Promise<unknown>,
-): void {
+export function configure(schema: unknown, changedSchema: () => Promise<unknown>): void {
   if (languageServer !== undefined) return;
   // Tab accepts the first suggestion even if none is selected.
   monaco.editor.addKeybindingRule({
     keybinding: monaco.KeyCode.Tab,
-    command: "focusAndAcceptSuggestion",
-    when: "suggestWidgetVisible && textInputFocus && !suggestWidgetHasFocusedSuggestion",
+    command: 'focusAndAcceptSuggestion',
+    when: 'suggestWidgetVisible && textInputFocus && !suggestWidgetHasFocusedSuggestion',
   });
   languageServer = configureMonacoYaml(bridged, {
     validate: false,
@@ -65,19 +62,16 @@ export function configure(
   });
   const refresh = async (): Promise<void> => {
     const changed = await changedSchema();
-    if (changed !== undefined)
-      await languageServer?.update({ schemas: schemaSettings(changed) });
+    if (changed !== undefined) await languageServer?.update({ schemas: schemaSettings(changed) });
   };
   if (schema === undefined) void refresh();
-  monaco.editor.onDidCreateEditor((editor) =>
-    editor.onDidFocusEditorText(() => void refresh()),
-  );
+  monaco.editor.onDidCreateEditor((editor) => editor.onDidFocusEditorText(() => void refresh()));
 }
 
 const schemaSettings = (schema: unknown) => [
   {
-    uri: "inmemory://schemas/kubernetes.json",
-    fileMatch: ["*.manifest.yaml"],
+    uri: 'inmemory://schemas/kubernetes.json',
+    fileMatch: ['*.manifest.yaml'],
     schema: schema as never,
   },
 ];
@@ -121,8 +115,8 @@ const EDITOR_OPTIONS = {
   lineHeight: 18,
   scrollBeyondLastLine: false,
   // The scrollbar shows that the file continues below.
-  scrollbar: { vertical: "visible", verticalScrollbarSize: 10 },
-  renderLineHighlight: "none",
+  scrollbar: { vertical: 'visible', verticalScrollbarSize: 10 },
+  renderLineHighlight: 'none',
   overviewRulerBorder: false,
   tabSize: 2,
   // An empty file has no indentation to detect, and YAML allows no tabs.
@@ -130,29 +124,29 @@ const EDITOR_OPTIONS = {
   autoIndentOnPaste: false,
   lineNumbersMinChars: 3,
   // Dimmed, the last line's number has too little contrast.
-  renderFinalNewline: "on",
+  renderFinalNewline: 'on',
   stickyScroll: { enabled: false },
   fixedOverflowWidgets: true,
   padding: { top: 0, bottom: 0 },
-  wordWrap: "on",
-  wrappingIndent: "deepIndent",
+  wordWrap: 'on',
+  wrappingIndent: 'deepIndent',
   quickSuggestions: { other: true, comments: false, strings: true },
   // No suggestion is preselected, so Enter always inserts a new line.
-  suggest: { selectionMode: "never" },
+  suggest: { selectionMode: 'never' },
 } as const;
 
 /** For vim and nano, which bring their own keys and type nothing by themselves. */
 const PLAIN_OPTIONS = {
   quickSuggestions: false,
   suggestOnTriggerCharacters: false,
-  autoClosingBrackets: "never",
-  autoClosingQuotes: "never",
-  autoSurround: "never",
-  autoIndent: "none",
+  autoClosingBrackets: 'never',
+  autoClosingQuotes: 'never',
+  autoSurround: 'never',
+  autoIndent: 'none',
   useTabStops: false,
   folding: false,
   guides: { indentation: false },
-  occurrencesHighlight: "off",
+  occurrencesHighlight: 'off',
   selectionHighlight: false,
 } as const;
 
@@ -168,16 +162,12 @@ let modelCount = 0;
 
 function createModel(text: string, format: Format): monaco.editor.ITextModel {
   const uri = monaco.Uri.from({
-    scheme: "inmemory",
+    scheme: 'inmemory',
     path: `/${modelCount++}.${format}.yaml`,
   });
-  const model = monaco.editor.createModel(
-    text,
-    format === "manifest" ? "yaml" : format,
-    uri,
-  );
+  const model = monaco.editor.createModel(text, format === 'manifest' ? 'yaml' : format, uri);
   // On Windows, a text without line breaks would get CRLF.
-  if (!text.includes("\r")) model.setEOL(monaco.editor.EndOfLineSequence.LF);
+  if (!text.includes('\r')) model.setEOL(monaco.editor.EndOfLineSequence.LF);
   return model;
 }
 
@@ -189,7 +179,7 @@ export function createManifestEditor(
   const options = { ...EDITOR_OPTIONS, ...(isPlain && PLAIN_OPTIONS) };
   const editor = monaco.editor.create(host, {
     ...options,
-    ariaLabel: "YAML",
+    ariaLabel: 'YAML',
     model: null,
   });
   // A message that appears below the text must not hide the line that is being typed.
@@ -199,19 +189,17 @@ export function createManifestEditor(
       editor.revealPosition(cursor, monaco.editor.ScrollType.Immediate);
   });
   let diffEditor: monaco.editor.IStandaloneDiffEditor | undefined;
-  let path = "";
+  let path = '';
   let isLoading = false;
   const keys = isPlain ? [] : bindKeys(editor, onFix);
   const models = new Map<string, monaco.editor.ITextModel>();
   const flags = editor.createDecorationsCollection();
-  const colour = (): void =>
-    void flags.set(labelDecorations(editor.getValue()));
+  const colour = (): void => void flags.set(labelDecorations(editor.getValue()));
   editor.onDidChangeModelContent(() => {
     if (!isLoading) onChange(path, editor.getValue());
     colour();
   });
-  const reportDiagnostic = (): void =>
-    onDiagnostic(firstDiagnostic(editor.getModel()?.uri));
+  const reportDiagnostic = (): void => onDiagnostic(firstDiagnostic(editor.getModel()?.uri));
   editor.onDidChangeModel(() => {
     colour();
     reportDiagnostic();
@@ -237,21 +225,13 @@ export function createManifestEditor(
         // As an edit, so that Ctrl+Z brings back the text before it.
         isLoading = true;
         model.pushStackElement();
-        model.pushEditOperations(
-          null,
-          [{ range: model.getFullModelRange(), text }],
-          () => null,
-        );
+        model.pushEditOperations(null, [{ range: model.getFullModelRange(), text }], () => null);
         model.pushStackElement();
         isLoading = false;
-        monaco.editor.setModelMarkers(model, "yaml", []);
+        monaco.editor.setModelMarkers(model, 'yaml', []);
         const line = firstChangedLine(before, text);
         if (editor.getModel() === model)
-          editor.revealLines(
-            line,
-            line + LINES_AFTER_CHANGE,
-            monaco.editor.ScrollType.Immediate,
-          );
+          editor.revealLines(line, line + LINES_AFTER_CHANGE, monaco.editor.ScrollType.Immediate);
       }
       if (editor.getModel() === model) return;
       editor.setModel(model);
@@ -270,8 +250,8 @@ export function createManifestEditor(
         hideUnchangedRegions: { enabled: true },
       });
       diffEditor.setModel({
-        original: monaco.editor.createModel(before, "yaml"),
-        modified: monaco.editor.createModel(after, "yaml"),
+        original: monaco.editor.createModel(before, 'yaml'),
+        modified: monaco.editor.createModel(after, 'yaml'),
       });
     },
     leaveComparison,
@@ -280,9 +260,7 @@ export function createManifestEditor(
     takeOver: (field) => takeOver(editor, field),
     scrollToTerms(terms) {
       editor.layout();
-      const rows = Math.floor(
-        editor.getLayoutInfo().height / EDITOR_OPTIONS.lineHeight,
-      );
+      const rows = Math.floor(editor.getLayoutInfo().height / EDITOR_OPTIONS.lineHeight);
       const lineNumber = firstLineFor(editor.getValue(), terms, rows);
       editor.setScrollTop(editor.getTopForLineNumber(lineNumber));
     },
@@ -307,7 +285,7 @@ export function createManifestEditor(
           severity: monaco.MarkerSeverity.Error,
           message,
         }));
-      monaco.editor.setModelMarkers(model, "kubarium", markers);
+      monaco.editor.setModelMarkers(model, 'kubarium', markers);
     },
     edit(edits) {
       const model = editor.getModel();
@@ -320,12 +298,8 @@ export function createManifestEditor(
         text,
       }));
       editor.pushUndoStop();
-      editor.executeEdits("fix", operations, (undo) =>
-        undo
-          .slice(0, 1)
-          .map(({ range }) =>
-            monaco.Selection.fromPositions(range.getEndPosition()),
-          ),
+      editor.executeEdits('fix', operations, (undo) =>
+        undo.slice(0, 1).map(({ range }) => monaco.Selection.fromPositions(range.getEndPosition())),
       );
       editor.pushUndoStop();
       editor.revealLineInCenterIfOutsideViewport(edits[0]?.line ?? 1);
@@ -340,16 +314,12 @@ export function createManifestEditor(
   };
 }
 
-function takeOver(
-  editor: monaco.editor.IStandaloneCodeEditor,
-  field: HTMLTextAreaElement,
-): void {
+function takeOver(editor: monaco.editor.IStandaloneCodeEditor, field: HTMLTextAreaElement): void {
   const model = editor.getModel();
   if (model === null) return;
   const start = model.getPositionAt(field.selectionStart);
   const end = model.getPositionAt(field.selectionEnd);
-  const [anchor, cursor] =
-    field.selectionDirection === "backward" ? [end, start] : [start, end];
+  const [anchor, cursor] = field.selectionDirection === 'backward' ? [end, start] : [start, end];
   editor.layout();
   editor.setSelection(monaco.Selection.fromPositions(anchor, cursor));
   editor.setScrollTop(field.scrollTop);
@@ -357,18 +327,12 @@ function takeOver(
 }
 
 /** Returns the language server's most severe diagnostic, and among those the first in the file. */
-function firstDiagnostic(
-  resource: monaco.Uri | undefined,
-): Diagnostic | undefined {
+function firstDiagnostic(resource: monaco.Uri | undefined): Diagnostic | undefined {
   if (resource === undefined) return undefined;
   const [first] = monaco.editor
-    .getModelMarkers({ owner: "yaml", resource })
-    .toSorted(
-      (a, b) =>
-        b.severity - a.severity || a.startLineNumber - b.startLineNumber,
-    );
-  if (first === undefined || first.severity < monaco.MarkerSeverity.Warning)
-    return undefined;
+    .getModelMarkers({ owner: 'yaml', resource })
+    .toSorted((a, b) => b.severity - a.severity || a.startLineNumber - b.startLineNumber);
+  if (first === undefined || first.severity < monaco.MarkerSeverity.Warning) return undefined;
   return {
     line: first.startLineNumber,
     column: first.startColumn,
@@ -387,31 +351,30 @@ function labelDecorations(text: string): monaco.editor.IModelDeltaDecoration[] {
 /** Builds Monaco's theme from the page's. Monaco needs plain hexadecimal colours. */
 function restyle(host: HTMLElement): void {
   const style = getComputedStyle(host);
-  const colour = (name: string): string =>
-    style.getPropertyValue(`--${name}`).trim();
+  const colour = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const bare = (name: string): string => colour(name).slice(1, 7);
-  const isDark = document.documentElement.dataset["theme"] !== "chart";
-  monaco.editor.defineTheme("kubarium", {
-    base: isDark ? "vs-dark" : "vs",
+  const isDark = document.documentElement.dataset['theme'] !== 'chart';
+  monaco.editor.defineTheme('kubarium', {
+    base: isDark ? 'vs-dark' : 'vs',
     inherit: true,
     rules: [
-      { token: "type", foreground: bare("accent") },
-      { token: "string", foreground: bare("ink") },
-      { token: "number", foreground: bare("running") },
-      { token: "keyword", foreground: bare("running") },
-      { token: "comment", foreground: bare("quiet") },
+      { token: 'type', foreground: bare('accent') },
+      { token: 'string', foreground: bare('ink') },
+      { token: 'number', foreground: bare('running') },
+      { token: 'keyword', foreground: bare('running') },
+      { token: 'comment', foreground: bare('quiet') },
     ],
     colors: {
-      "editor.background": colour("screen"),
-      "editor.foreground": colour("ink"),
-      "editorLineNumber.foreground": colour("quiet"),
-      "editorWidget.background": colour("raised"),
-      "editorHoverWidget.background": colour("raised"),
-      "editorSuggestWidget.background": colour("raised"),
-      "editor.selectionBackground": colour("selection"),
-      "editorCursor.foreground": colour("accent"),
-      focusBorder: colour("accent"),
+      'editor.background': colour('screen'),
+      'editor.foreground': colour('ink'),
+      'editorLineNumber.foreground': colour('quiet'),
+      'editorWidget.background': colour('raised'),
+      'editorHoverWidget.background': colour('raised'),
+      'editorSuggestWidget.background': colour('raised'),
+      'editor.selectionBackground': colour('selection'),
+      'editorCursor.foreground': colour('accent'),
+      focusBorder: colour('accent'),
     },
   });
-  monaco.editor.setTheme("kubarium");
+  monaco.editor.setTheme('kubarium');
 }

@@ -1,22 +1,16 @@
 /** Fills the folder node_modules. */
-import { executable, sleep } from "../../../host/index.ts";
-import type { Coroutine } from "../../../kernel/index.ts";
-import { isCompatibleRange } from "../../../lib/formats/semver.ts";
-import type { JsonObject } from "../../../lib/json.ts";
-import { formatNote, type Note } from "../../../lib/notes/format.ts";
-import { limitError } from "./errors.ts";
-import { lockedVersion } from "./lock-file.ts";
-import { dependenciesOf, type Dependency, type Project } from "./project.ts";
-import {
-  allPackages,
-  findPackage,
-  reachRegistry,
-  withDependencies,
-} from "./registry.ts";
+import { executable, sleep } from '../../../host/index.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
+import { isCompatibleRange } from '../../../lib/formats/semver.ts';
+import type { JsonObject } from '../../../lib/json.ts';
+import { formatNote, type Note } from '../../../lib/notes/format.ts';
+import { limitError } from './errors.ts';
+import { lockedVersion } from './lock-file.ts';
+import { dependenciesOf, type Dependency, type Project } from './project.ts';
+import { allPackages, findPackage, reachRegistry, withDependencies } from './registry.ts';
 
 /** The packages that a program does not load, even if they are among its `dependencies`. */
-const developmentTools =
-  /^(nodemon|eslint|prettier|jest|mocha|npm|@types\/.*)$/;
+const developmentTools = /^(nodemon|eslint|prettier|jest|mocha|npm|@types\/.*)$/;
 const downloadMsPerPackage = 20;
 const maxListedNames = 8;
 
@@ -30,17 +24,13 @@ export function includedDependencies(
   { process, settings }: Project,
   manifest: JsonObject,
 ): readonly Dependency[] {
-  const omitted = new Set(settings.all("omit"));
-  const isProduction = settings.isOn(
-    "production",
-    process.env["NODE_ENV"] === "production",
-  );
-  if (isProduction || settings.get("only")?.startsWith("prod"))
-    omitted.add("dev");
-  if (!settings.isOn("optional", true)) omitted.add("optional");
-  for (const kind of settings.all("include")) omitted.delete(kind);
+  const omitted = new Set(settings.all('omit'));
+  const isProduction = settings.isOn('production', process.env['NODE_ENV'] === 'production');
+  if (isProduction || settings.get('only')?.startsWith('prod')) omitted.add('dev');
+  if (!settings.isOn('optional', true)) omitted.add('optional');
+  for (const kind of settings.all('include')) omitted.delete(kind);
   return dependenciesOf(manifest).filter(
-    ({ field }) => !omitted.has(field.replace("Dependencies", "")),
+    ({ field }) => !omitted.has(field.replace('Dependencies', '')),
   );
 }
 
@@ -53,7 +43,7 @@ const listNames = (all: readonly Dependency[]): string =>
   all
     .slice(0, maxListedNames)
     .map(({ name, range }) => (isLocation(range) ? `${name}@${range}` : name))
-    .join(", ") + (all.length > maxListedNames ? ", …" : "");
+    .join(', ') + (all.length > maxListedNames ? ', …' : '');
 
 /**
  * Refuses a package that the program needs and the registry lacks, and names other differences.
@@ -66,23 +56,20 @@ export function checkAvailable(
   wanted: readonly Dependency[],
   lock: JsonObject,
 ): void {
-  const warn = (...note: Note): void =>
-    process.printError(`kubarium: ${formatNote(...note)}\n`);
+  const warn = (...note: Note): void => process.printError(`kubarium: ${formatNote(...note)}\n`);
   const missing = wanted.filter(isMissing);
   const needed = missing.filter(
-    ({ name, field }) =>
-      field === "dependencies" && !developmentTools.test(name),
+    ({ name, field }) => field === 'dependencies' && !developmentTools.test(name),
   );
-  if (needed.length > 0)
-    throw limitError("npmPackage", { names: listNames(needed) });
-  if (missing.length > 0) warn("npmLeftOut", { names: listNames(missing) });
+  if (needed.length > 0) throw limitError('npmPackage', { names: listNames(needed) });
+  if (missing.length > 0) warn('npmLeftOut', { names: listNames(missing) });
   for (const { name, range } of wanted) {
     const version = findPackage(name)?.lock.version;
     if (version === undefined) continue;
-    const asked = [range, lockedVersion(lock, name) ?? ""].find(
+    const asked = [range, lockedVersion(lock, name) ?? ''].find(
       (one) => !/^(latest)?$/.test(one) && !isCompatibleRange(one, version),
     );
-    if (asked !== undefined) warn("npmVersion", { name, version, asked });
+    if (asked !== undefined) warn('npmVersion', { name, version, asked });
   }
 }
 
@@ -93,28 +80,20 @@ export function* updateModules(
   isExtra: (folder: string) => boolean,
 ): Coroutine<Changes> {
   const needed = withDependencies(wanted);
-  const added = needed.filter(
-    ({ folder, lock }) => project.versionIn(folder) !== lock.version,
-  );
-  const removed = [
-    ...(project.has("node_modules") ? allPackages().values() : []),
-  ].filter(
-    (one) =>
-      !needed.includes(one) && isExtra(one.folder) && project.has(one.folder),
+  const added = needed.filter(({ folder, lock }) => project.versionIn(folder) !== lock.version);
+  const removed = [...(project.has('node_modules') ? allPackages().values() : [])].filter(
+    (one) => !needed.includes(one) && isExtra(one.folder) && project.has(one.folder),
   );
   if (added.length > 0) {
     yield* reachRegistry(project);
-    project.makeFolder("node_modules");
+    project.makeFolder('node_modules');
     yield* sleep(downloadMsPerPackage * added.length);
   }
   for (const { folder } of [...removed, ...added]) project.remove(folder);
   for (const { folder, files } of added)
-    for (const [name, text] of Object.entries(files))
-      project.write(`${folder}/${name}`, text);
+    for (const [name, text] of Object.entries(files)) project.write(`${folder}/${name}`, text);
   // The command of a package that was left out says that it is not simulated.
-  const commands = project.settings.isOn("global")
-    ? "../bin"
-    : "node_modules/.bin";
+  const commands = project.settings.isOn('global') ? '../bin' : 'node_modules/.bin';
   for (const { name } of wanted.filter(isMissing))
     if (/^[\w-]+$/.test(name) && !project.process.machine.programs.has(name))
       project.write(`${commands}/${name}`, executable(name), 0o755);

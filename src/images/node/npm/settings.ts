@@ -1,22 +1,22 @@
 /** npm's settings, from its flags, the environment and `.npmrc`. */
-import { normalizePath, type Process } from "../../../host/index.ts";
-import { formatNote } from "../../../lib/notes/format.ts";
+import { normalizePath, type Process } from '../../../host/index.ts';
+import { formatNote } from '../../../lib/notes/format.ts';
 
 const aliases: ReadonlyMap<string, string> = new Map(
   Object.entries({
-    D: "save-dev",
-    E: "save-exact",
-    O: "save-optional",
-    P: "save-prod",
-    S: "save",
-    f: "force",
-    g: "global",
-    h: "help",
-    q: "quiet",
-    s: "silent",
-    v: "version",
-    y: "yes",
-    prod: "production",
+    D: 'save-dev',
+    E: 'save-exact',
+    O: 'save-optional',
+    P: 'save-prod',
+    S: 'save',
+    f: 'force',
+    g: 'global',
+    h: 'help',
+    q: 'quiet',
+    s: 'silent',
+    v: 'version',
+    y: 'yes',
+    prod: 'production',
   }),
 );
 
@@ -31,7 +31,7 @@ const isKnown = (name: string): boolean =>
   [...aliases.values()].includes(name);
 
 export const userConfigPath = ({ env }: Process): string =>
-  normalizePath(`${env["HOME"] ?? "/root"}/.npmrc`);
+  normalizePath(`${env['HOME'] ?? '/root'}/.npmrc`);
 
 export class Settings {
   /** The words that are not flags, and all words after `--`. */
@@ -41,21 +41,15 @@ export class Settings {
   private readonly values = new Map<string, string[]>();
 
   constructor(process: Process) {
-    for (const path of new Set([
-      userConfigPath(process),
-      normalizePath(".npmrc", process.cwd),
-    ]))
+    for (const path of new Set([userConfigPath(process), normalizePath('.npmrc', process.cwd)]))
       this.readFile(process, path);
     for (const [name, value] of Object.entries(process.env))
       if (/^npm_config_/i.test(name))
-        this.add(
-          name.slice("npm_config_".length).toLowerCase().replaceAll("_", "-"),
-          value,
-        );
+        this.add(name.slice('npm_config_'.length).toLowerCase().replaceAll('_', '-'), value);
     const words = process.args.slice(1);
     for (let word = words.shift(); word !== undefined; word = words.shift()) {
-      if (word === "--") this.operands.push(...words.splice(0));
-      else if (word.startsWith("-")) this.readFlag(word, words);
+      if (word === '--') this.operands.push(...words.splice(0));
+      else if (word.startsWith('-')) this.readFlag(word, words);
       else this.operands.push(word);
     }
   }
@@ -69,15 +63,15 @@ export class Settings {
   }
 
   isOn(name: string, byDefault = false): boolean {
-    return (this.get(name) ?? String(byDefault)) !== "false";
+    return (this.get(name) ?? String(byDefault)) !== 'false';
   }
 
   get isSilent(): boolean {
-    return this.isOn("silent") || this.get("loglevel") === "silent";
+    return this.isOn('silent') || this.get('loglevel') === 'silent';
   }
 
   get registry(): string {
-    return this.get("registry") ?? "https://registry.npmjs.org/";
+    return this.get('registry') ?? 'https://registry.npmjs.org/';
   }
 
   private add(name: string, value: string): void {
@@ -87,28 +81,22 @@ export class Settings {
   }
 
   private readFile(process: Process, path: string): void {
-    for (const line of process.files.read(path)?.split("\n") ?? []) {
-      const [setting = "", value = "true"] = line
-        .split(/=(.*)/s)
-        .map((part) => part.trim());
+    for (const line of process.files.read(path)?.split('\n') ?? []) {
+      const [setting = '', value = 'true'] = line.split(/=(.*)/s).map((part) => part.trim());
       if (/^([#;]|$)/.test(setting)) continue;
-      this.add(setting, value.replace(/^"(.*)"$/, "$1"));
+      this.add(setting, value.replace(/^"(.*)"$/, '$1'));
       if (!isKnown(setting))
         process.printError(
-          `${formatNote("noEffect", { kind: "setting", setting, program: "npm" })}\n`,
+          `${formatNote('noEffect', { kind: 'setting', setting, program: 'npm' })}\n`,
         );
     }
   }
 
   private readFlag(word: string, rest: string[]): void {
-    const [, negation, given = "", attached] =
-      /^-+(no-)?([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+    const [, negation, given = '', attached] = /^-+(no-)?([^=]*)(?:=(.*))?$/s.exec(word) ?? [];
     const name = aliases.get(given) ?? given;
     const takesValue = negation === undefined && withValue.test(name);
-    this.add(
-      name,
-      attached ?? (takesValue ? (rest.shift() ?? "") : String(!negation)),
-    );
+    this.add(name, attached ?? (takesValue ? (rest.shift() ?? '') : String(!negation)));
     if (!isKnown(name)) this.otherFlags.push(word);
   }
 }

@@ -2,12 +2,12 @@
  * Resolves the `dependencies` of Chart.yaml into links to subcharts. The rules are those of
  * helm/helm pkg/chart/v2/util/dependencies.go.
  */
-import { getKey, isMap } from "../../../lib/go-template/value.ts";
-import { coalesceValues } from "../values/coalesce.ts";
-import { type Values, valueAt } from "../values/values.ts";
-import type { Chart, Warn } from "./chart.ts";
-import type { Dependency } from "./metadata.ts";
-import { isCompatibleRange } from "../../../lib/formats/semver.ts";
+import { getKey, isMap } from '../../../lib/go-template/value.ts';
+import { coalesceValues } from '../values/coalesce.ts';
+import { type Values, valueAt } from '../values/values.ts';
+import type { Chart, Warn } from './chart.ts';
+import type { Dependency } from './metadata.ts';
+import { isCompatibleRange } from '../../../lib/formats/semver.ts';
 
 /** A declaration and its subchart, both under the alias. Either can exist without the other. */
 export interface Link {
@@ -25,7 +25,7 @@ export function resolveLinks(
   parent: Chart,
   values: Values,
   warn: Warn,
-  prefix = "",
+  prefix = '',
 ): Link[] | undefined {
   if (parent.metadata.dependencies === undefined) return undefined;
   const all = joinLinks(parent.metadata.dependencies, parent.subcharts);
@@ -36,33 +36,22 @@ export function resolveLinks(
     warn,
   );
   const disabled = all.filter(
-    ({ declaration }) =>
-      declaration && !isEnabled(declaration, view, prefix, warn),
+    ({ declaration }) => declaration && !isEnabled(declaration, view, prefix, warn),
   );
   return all
     .filter((link) => !disabled.includes(link))
     .map(({ declaration, chart }) => {
       const name = chart?.metadata.name;
       return chart && disabled.every((link) => link.declaration?.name !== name)
-        ? {
-            declaration,
-            chart,
-            links: resolveLinks(chart, view, warn, `${prefix}${name}.`),
-          }
+        ? { declaration, chart, links: resolveLinks(chart, view, warn, `${prefix}${name}.`) }
         : { declaration };
     });
 }
 
-const fits = (
-  { name, version = "" }: Dependency,
-  { metadata }: Chart,
-): boolean =>
+const fits = ({ name, version = '' }: Dependency, { metadata }: Chart): boolean =>
   name === metadata.name && isCompatibleRange(version, metadata.version);
 
-const joinLinks = (
-  declarations: readonly Dependency[],
-  charts: readonly Chart[],
-): Link[] => [
+const joinLinks = (declarations: readonly Dependency[], charts: readonly Chart[]): Link[] => [
   ...charts
     .filter((chart) => !declarations.some((each) => fits(each, chart)))
     .map((chart) => ({ chart })),
@@ -78,20 +67,18 @@ const joinLinks = (
 
 /** The first boolean among the conditions decides. Without one, a true tag beats a false one. */
 function isEnabled(
-  { name, condition = "", tags = [] }: Dependency,
+  { name, condition = '', tags = [] }: Dependency,
   view: Values,
   prefix: string,
   warn: Warn,
 ): boolean {
   for (const path of condition.trim().match(/[^,]+/g) ?? []) {
     const value = valueAt(view, prefix + path);
-    if (typeof value === "boolean") return value;
+    if (typeof value === 'boolean') return value;
     if (value !== undefined && !isMap(value))
-      warn(
-        `level=WARN msg="returned non-bool value" path=${path} chart=${name}`,
-      );
+      warn(`level=WARN msg="returned non-bool value" path=${path} chart=${name}`);
   }
-  const switches = view["tags"];
+  const switches = view['tags'];
   const votes = isMap(switches) ? tags.map((tag) => getKey(switches, tag)) : [];
   return votes.includes(true) || !votes.includes(false);
 }

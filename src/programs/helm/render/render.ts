@@ -1,27 +1,16 @@
 /** Renders a chart for a release. Follows `renderResources` in Helm's pkg/action/action.go. */
-import type { Coroutine } from "../../../kernel/index.ts";
-import { goQuote } from "../../../lib/go/text.ts";
-import {
-  type Chart,
-  ChartError,
-  type ChartFile,
-  type Warn,
-  crdsOf,
-} from "../chart/chart.ts";
-import { processDependencies } from "../chart/dependencies.ts";
-import { isCompatibleRange } from "../../../lib/formats/semver.ts";
-import { coalesceValues } from "../values/coalesce.ts";
-import { validateValues } from "../values/schema.ts";
-import { warnAboutUnreadValues } from "../values/unread-values.ts";
-import type { Values } from "../values/values.ts";
-import { normalizeKubeVersion } from "./capabilities.ts";
-import { type EngineOptions, renderTemplates } from "./engine.ts";
-import {
-  type Hook,
-  type Manifest,
-  formatDocument,
-  sortManifests,
-} from "./manifests.ts";
+import type { Coroutine } from '../../../kernel/index.ts';
+import { goQuote } from '../../../lib/go/text.ts';
+import { type Chart, ChartError, type ChartFile, type Warn, crdsOf } from '../chart/chart.ts';
+import { processDependencies } from '../chart/dependencies.ts';
+import { isCompatibleRange } from '../../../lib/formats/semver.ts';
+import { coalesceValues } from '../values/coalesce.ts';
+import { validateValues } from '../values/schema.ts';
+import { warnAboutUnreadValues } from '../values/unread-values.ts';
+import type { Values } from '../values/values.ts';
+import { normalizeKubeVersion } from './capabilities.ts';
+import { type EngineOptions, renderTemplates } from './engine.ts';
+import { type Hook, type Manifest, formatDocument, sortManifests } from './manifests.ts';
 
 export interface RenderOptions extends EngineOptions {
   /** `--skip-schema-validation` */
@@ -46,7 +35,7 @@ export interface RenderedChart {
 export class RenderError extends ChartError {
   /** The rendered files, if they are the problem: what `--debug` prints. */
   readonly manifest: string;
-  constructor(message: string, manifest = "") {
+  constructor(message: string, manifest = '') {
     super(message);
     this.manifest = manifest;
   }
@@ -68,32 +57,21 @@ export function* renderChart(
   warnAboutUnreadValues(chart, values, warn);
   const { kubeVersion: range } = chart.metadata;
   const { kubeVersion } = capabilities;
-  if (
-    range !== undefined &&
-    !isCompatibleRange(range, normalizeKubeVersion(kubeVersion) ?? "")
-  )
+  if (range !== undefined && !isCompatibleRange(range, normalizeKubeVersion(kubeVersion) ?? ''))
     throw new RenderError(
       `chart requires kubeVersion: ${range} which is incompatible with Kubernetes ${kubeVersion}`,
     );
   let files = new Map<string, string>();
   try {
     files = yield* renderTemplates(chart, values, options);
-    const notes = takeNotes(
-      files,
-      options.hasSubchartNotes ? undefined : chart.metadata.name,
-    );
+    const notes = takeNotes(files, options.hasSubchartNotes ? undefined : chart.metadata.name);
     const { manifests, hooks } = sortManifests(files, warn);
-    const manifest = manifests
-      .map(({ path, content }) => formatDocument(path, content))
-      .join("");
+    const manifest = manifests.map(({ path, content }) => formatDocument(path, content)).join('');
     return { chart, manifests, manifest, hooks, crds: crdsOf(chart), notes };
   } catch (error) {
     if (!(error instanceof ChartError)) throw error;
-    const written = [...files].filter(([, text]) => text.trim() !== "");
-    throw new RenderError(
-      error.message,
-      written.map((file) => formatDocument(...file)).join(""),
-    );
+    const written = [...files].filter(([, text]) => text.trim() !== '');
+    throw new RenderError(error.message, written.map((file) => formatDocument(...file)).join(''));
   }
 }
 
@@ -102,23 +80,19 @@ function withDependencies(chart: Chart, values: Values, warn: Warn): Chart {
     return processDependencies(chart, values, warn);
   } catch (error) {
     if (!(error instanceof ChartError)) throw error;
-    const failure = "chart dependencies processing failed";
+    const failure = 'chart dependencies processing failed';
     warn(`level=ERROR msg="${failure}" error=${goQuote(error.message)}`);
     throw new ChartError(`${failure}: ${error.message}`);
   }
 }
 
 /** Removes every NOTES.txt from `files`. Returns that of the chart `only`, or all of them. */
-function takeNotes(
-  files: Map<string, string>,
-  only: string | undefined,
-): string {
+function takeNotes(files: Map<string, string>, only: string | undefined): string {
   const notes: string[] = [];
   for (const [path, text] of files) {
-    if (!path.endsWith("NOTES.txt")) continue;
-    if (only === undefined || path === `${only}/templates/NOTES.txt`)
-      notes.push(text);
+    if (!path.endsWith('NOTES.txt')) continue;
+    if (only === undefined || path === `${only}/templates/NOTES.txt`) notes.push(text);
     files.delete(path);
   }
-  return notes.join("\n");
+  return notes.join('\n');
 }

@@ -4,18 +4,13 @@
  * Simplified (Packages): `apk` installs dependencies only for curl, and has one version of each
  * package, whichever you ask for.
  */
-import { type Process, sleep } from "../../../host/index.ts";
-import { command, notSimulatedError } from "../../command.ts";
-import type { Coroutine } from "../../../kernel/index.ts";
-import { isOffered } from "./archive.ts";
-import {
-  type ContainerPackage,
-  hasContents,
-  installContents,
-  removeContents,
-} from "./contents.ts";
-import { isWrongPackage, leaveOut } from "./missing-packages.ts";
-import { installOtherPrograms } from "./other-programs.ts";
+import { type Process, sleep } from '../../../host/index.ts';
+import { command, notSimulatedError } from '../../command.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
+import { isOffered } from './archive.ts';
+import { type ContainerPackage, hasContents, installContents, removeContents } from './contents.ts';
+import { isWrongPackage, leaveOut } from './missing-packages.ts';
+import { installOtherPrograms } from './other-programs.ts';
 
 /** Packages of Alpine 3.21, as `name version: commands`. */
 const table = `
@@ -32,14 +27,14 @@ nodejs 24.19.0-r0: node|npm 11.13.0-r0: npm npx
 git 2.47.2-r0: git|stress-ng 0.18.07-r0: stress-ng|yq 4.53.2-r0: yq|yq-go 4.53.2-r0: yq`;
 
 const curlDependencies = [
-  "brotli-libs 1.1.0-r2",
-  "c-ares 1.34.5-r0",
-  "libunistring 1.2-r0",
-  "libidn2 2.3.7-r0",
-  "nghttp2-libs 1.64.0-r0",
-  "libpsl 0.21.5-r3",
-  "zstd-libs 1.5.6-r2",
-  "libcurl 8.12.1-r1",
+  'brotli-libs 1.1.0-r2',
+  'c-ares 1.34.5-r0',
+  'libunistring 1.2-r0',
+  'libidn2 2.3.7-r0',
+  'nghttp2-libs 1.64.0-r0',
+  'libpsl 0.21.5-r3',
+  'zstd-libs 1.5.6-r2',
+  'libcurl 8.12.1-r1',
 ];
 
 const packages = new Map(
@@ -47,20 +42,19 @@ const packages = new Map(
     .trim()
     .split(/[|\n]/)
     .map((row) => {
-      const [, name = "", version = "", commands = ""] =
-        /^(\S+) (\S+): ?(.*)$/.exec(row) ?? [];
+      const [, name = '', version = '', commands = ''] = /^(\S+) (\S+): ?(.*)$/.exec(row) ?? [];
       return [
         name,
         {
           version,
-          commands: commands.split(" ").filter((word) => word !== ""),
+          commands: commands.split(' ').filter((word) => word !== ''),
         },
       ] as const;
     }),
 );
 
 const packageNamed = (name: string): ContainerPackage => ({
-  manager: "apk",
+  manager: 'apk',
   name,
   commands: packages.get(name)?.commands ?? [],
 });
@@ -72,71 +66,52 @@ const otherVerbs =
   /^(audit|cache|dot|fetch|fix|index|info|list|manifest|policy|search|stats|verify|version)$/;
 
 export const apk = command(
-  "apk",
+  'apk',
   {
     // The other verbs have options of their own, and are refused anyway.
     normalize: (args) =>
-      otherVerbs.test(args[0] ?? "") && args[1] !== "clean"
-        ? args.slice(0, 1)
-        : args,
-    simulated: "q,quiet t,virtual= X,repository=",
+      otherVerbs.test(args[0] ?? '') && args[1] !== 'clean' ? args.slice(0, 1) : args,
+    simulated: 'q,quiet t,virtual= X,repository=',
     noEffect:
-      "a,available allow-untrusted no-cache no-interactive no-network no-progress purge u,upgrade U,update,update-cache",
-    noted: "progress v,verbose",
+      'a,available allow-untrusted no-cache no-interactive no-network no-progress purge u,upgrade U,update,update-cache',
+    noted: 'progress v,verbose',
   },
   function* (process, { operands, has, value, values }) {
-    const [verb = "", ...asked] = operands;
-    const names = asked.map((name) => name.replace(/[=~<>@].*/, ""));
-    const log = (text: string) => process.print(has("q") ? "" : text);
-    if (verb === "cache" && names[0] === "clean") return 0;
+    const [verb = '', ...asked] = operands;
+    const names = asked.map((name) => name.replace(/[=~<>@].*/, ''));
+    const log = (text: string) => process.print(has('q') ? '' : text);
+    if (verb === 'cache' && names[0] === 'clean') return 0;
     if (otherVerbs.test(verb)) throw notSimulatedError(verb);
-    if (!["add", "update", "upgrade", "del"].includes(verb)) {
+    if (!['add', 'update', 'upgrade', 'del'].includes(verb)) {
       process.printError(`ERROR: unknown command: ${verb}\n`);
       return 1;
     }
-    const error = process.files.makeDirectory("/lib/apk/db");
+    const error = process.files.makeDirectory('/lib/apk/db');
     if (error !== undefined) {
-      const why =
-        error === "EROFS" ? "Read-only file system" : "Permission denied";
+      const why = error === 'EROFS' ? 'Read-only file system' : 'Permission denied';
       process.printError(
         `ERROR: Unable to lock database: ${why}\nERROR: Failed to open apk database: ${why}\n`,
       );
       return 99;
     }
-    if (verb === "del") return remove(process, names);
-    const listed = process.files
-      .read("/etc/apk/repositories")
-      ?.replace(/#.*/g, "");
-    for (const repository of [
-      ...(listed?.match(/\w+:\S+/g) ?? []),
-      ...values("X"),
-    ]) {
+    if (verb === 'del') return remove(process, names);
+    const listed = process.files.read('/etc/apk/repositories')?.replace(/#.*/g, '');
+    for (const repository of [...(listed?.match(/\w+:\S+/g) ?? []), ...values('X')]) {
       yield* sleep(250);
-      log(`fetch ${repository.replace(/\/$/, "")}/x86_64/APKINDEX.tar.gz\n`);
+      log(`fetch ${repository.replace(/\/$/, '')}/x86_64/APKINDEX.tar.gz\n`);
     }
-    const unknown = names.filter((name) =>
-      isWrongPackage(process, "apk", name),
-    );
+    const unknown = names.filter((name) => isWrongPackage(process, 'apk', name));
     if (unknown.length > 0) {
-      process.printError("ERROR: unable to select packages:\n");
+      process.printError('ERROR: unable to select packages:\n');
       for (const name of unknown)
-        process.printError(
-          `  ${name} (no such package):\n    required by: world[${name}]\n`,
-        );
+        process.printError(`  ${name} (no such package):\n    required by: world[${name}]\n`);
       return unknown.length;
     }
-    const offered = names.filter(
-      (name) => packages.has(name) && isOffered(process, name),
-    );
-    for (const name of names)
-      if (!offered.includes(name)) leaveOut(process, name);
-    if (offered.includes("npm") && !offered.includes("nodejs"))
-      offered.unshift("nodejs");
-    const added = offered.filter(
-      (name) => !hasContents(process, packageNamed(name)),
-    );
-    if (has("t"))
-      process.files.write(virtualPathOf(value("t") ?? ""), added.join(" "));
+    const offered = names.filter((name) => packages.has(name) && isOffered(process, name));
+    for (const name of names) if (!offered.includes(name)) leaveOut(process, name);
+    if (offered.includes('npm') && !offered.includes('nodejs')) offered.unshift('nodejs');
+    const added = offered.filter((name) => !hasContents(process, packageNamed(name)));
+    if (has('t')) process.files.write(virtualPathOf(value('t') ?? ''), added.join(' '));
     // An image may have only the main programs of a package.
     for (const name of offered) installOtherPrograms(process, name);
     yield* install(process, added, log);
@@ -150,30 +125,28 @@ function* install(
   log: (text: string) => void,
 ): Coroutine {
   const all = names.flatMap((name) => [
-    ...(name === "curl" ? curlDependencies : []),
+    ...(name === 'curl' ? curlDependencies : []),
     `${name} ${packages.get(name)?.version}`,
   ]);
   for (const [i, one] of all.entries()) {
     yield* sleep(80);
-    log(`(${i + 1}/${all.length}) Installing ${one.replace(" ", " (")})\n`);
+    log(`(${i + 1}/${all.length}) Installing ${one.replace(' ', ' (')})\n`);
   }
   for (const name of names) installContents(process, packageNamed(name));
-  if (all.length > 0) log("Executing busybox-1.37.0-r12.trigger\n");
+  if (all.length > 0) log('Executing busybox-1.37.0-r12.trigger\n');
   log(`OK: ${7 + all.length} MiB in ${15 + all.length} packages\n`);
 }
 
 function remove(process: Process, asked: readonly string[]): number {
   const { files } = process;
   const names = asked
-    .flatMap((name) => files.read(virtualPathOf(name))?.split(" ") ?? name)
+    .flatMap((name) => files.read(virtualPathOf(name))?.split(' ') ?? name)
     .filter((name) => hasContents(process, packageNamed(name)));
   for (const name of asked) files.remove(virtualPathOf(name));
   for (const [i, name] of names.entries()) {
     removeContents(process, packageNamed(name));
-    process.print(
-      `(${i + 1}/${names.length}) Purging ${name} (${packages.get(name)?.version})\n`,
-    );
+    process.print(`(${i + 1}/${names.length}) Purging ${name} (${packages.get(name)?.version})\n`);
   }
-  process.print("OK: 7 MiB in 15 packages\n");
+  process.print('OK: 7 MiB in 15 packages\n');
   return 0;
 }

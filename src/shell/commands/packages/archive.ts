@@ -1,8 +1,8 @@
 /** The parsed package tables, and apt's formatting of sizes and lists. */
-import { type Process, take } from "../../../host/index.ts";
-import type { Coroutine } from "../../../kernel/index.ts";
-import { type Correction, hasCorrection } from "../../../lib/corrections.ts";
-import { packageTable, toolTable } from "./data.ts";
+import { type Process, take } from '../../../host/index.ts';
+import type { Coroutine } from '../../../kernel/index.ts';
+import { type Correction, hasCorrection } from '../../../lib/corrections.ts';
+import { packageTable, toolTable } from './data.ts';
 
 export interface Package {
   readonly version: string;
@@ -15,57 +15,44 @@ export interface ToolPackage {
   readonly suggests: readonly string[];
 }
 
-const words = (text = ""): string[] =>
-  text.split(" ").filter((word) => word !== "");
+const words = (text = ''): string[] => text.split(' ').filter((word) => word !== '');
 
 export const packages: ReadonlyMap<string, Package> = new Map(
   packageTable
     .trim()
     .split(/[|\n]/)
     .map((row) => {
-      const [name = "", version = "", kilobytes, installed] = row.split(" ");
-      return [
-        name,
-        { version, kilobytes: Number(kilobytes), installed: Number(installed) },
-      ];
+      const [name = '', version = '', kilobytes, installed] = row.split(' ');
+      return [name, { version, kilobytes: Number(kilobytes), installed: Number(installed) }];
     }),
 );
 export const toolPackages: ReadonlyMap<string, ToolPackage> = new Map(
   toolTable
     .trim()
-    .replaceAll("\n  ", " ")
-    .split("\n")
+    .replaceAll('\n  ', ' ')
+    .split('\n')
     .map((row) => {
-      const [name = "", commands, brings, suggests] = row.split(/ ?: ?/);
+      const [name = '', commands, brings, suggests] = row.split(/ ?: ?/);
       return [
         name,
-        {
-          commands: words(commands),
-          brings: words(brings),
-          suggests: words(suggests),
-        },
+        { commands: words(commands), brings: words(brings), suggests: words(suggests) },
       ];
     }),
 );
 
 /** The corrections that added packages to the tables. */
 const addedBy: ReadonlyMap<string, Correction> = new Map([
-  ["git", "commandNames"],
-  ["nodejs", "nodeRunsCode"],
-  ["npm", "nodeRunsCode"],
-  ["stress", "resourceModel"],
-  ["stress-ng", "resourceModel"],
+  ['git', 'commandNames'],
+  ['nodejs', 'nodeRunsCode'],
+  ['npm', 'nodeRunsCode'],
+  ['stress', 'resourceModel'],
+  ['stress-ng', 'resourceModel'],
 ]);
 
 /** Whether a package of the tables exists in this history. */
-export function isOffered(
-  { machine }: Pick<Process, "machine">,
-  name: string,
-): boolean {
+export function isOffered({ machine }: Pick<Process, 'machine'>, name: string): boolean {
   const correction = addedBy.get(name);
-  return (
-    correction === undefined || hasCorrection(machine.revision, correction)
-  );
+  return correction === undefined || hasCorrection(machine.revision, correction);
 }
 
 /** Formats a size in kB as apt does. */
@@ -77,19 +64,14 @@ export const formatAptSize = (kilobytes: number): string =>
       : `${(kilobytes / 1000).toFixed(kilobytes < 100_000 ? 1 : 0)} MB`;
 
 export function* readAnswer({ stdin }: Process): Coroutine<string | undefined> {
-  return (yield* take(stdin))?.split("\n")[0];
+  return (yield* take(stdin))?.split('\n')[0];
 }
 
-export const formatAptList = (
-  title: string,
-  names: readonly string[],
-): string => {
-  const lines = [""];
+export const formatAptList = (title: string, names: readonly string[]): string => {
+  const lines = [''];
   for (const name of names.toSorted()) {
-    if ((lines.at(-1) ?? "").length + name.length > 77) lines.push("");
+    if ((lines.at(-1) ?? '').length + name.length > 77) lines.push('');
     lines[lines.length - 1] += ` ${name}`;
   }
-  return names.length === 0
-    ? ""
-    : `${title}\n${lines.map((line) => ` ${line}\n`).join("")}`;
+  return names.length === 0 ? '' : `${title}\n${lines.map((line) => ` ${line}\n`).join('')}`;
 };

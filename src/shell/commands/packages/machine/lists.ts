@@ -1,12 +1,12 @@
 /** A package version that a repository offers. */
-import { executable, type Process } from "../../../../host/index.ts";
-import { toolPackages, packages } from "../archive.ts";
+import { executable, type Process } from '../../../../host/index.ts';
+import { toolPackages, packages } from '../archive.ts';
 import {
   minorOf,
   baseRelease,
   latestRelease,
   missingReleaseNote,
-} from "../../../../lib/kubernetes/releases.ts";
+} from '../../../../lib/kubernetes/releases.ts';
 
 export interface PackageOffer {
   readonly name: string;
@@ -35,30 +35,26 @@ export interface PackageArchive {
 
 /** Returns a field such as `Version: 1.2` from a control paragraph. */
 export const controlField = (paragraph: string, name: string): string =>
-  new RegExp(`^${name}: (.*)$`, "m").exec(paragraph)?.[1] ?? "";
+  new RegExp(`^${name}: (.*)$`, 'm').exec(paragraph)?.[1] ?? '';
 
 /**
  * Parses one paragraph of a package list.
  * @param base the base URL of the archives.
  */
-export function readOffer(
-  paragraph: string,
-  from: string,
-  base = "",
-): PackageOffer {
+export function readOffer(paragraph: string, from: string, base = ''): PackageOffer {
   const field = (name: string) => controlField(paragraph, name);
-  const names = (name: string) => field(name).split(", ").filter(Boolean);
+  const names = (name: string) => field(name).split(', ').filter(Boolean);
   return {
-    name: field("Package"),
-    version: field("Version"),
-    size: Number(field("Size")) || 0,
-    installedSize: Number(field("Installed-Size")) || 0,
-    depends: names("Depends"),
-    provides: names("Provides"),
-    conflicts: names("Conflicts"),
+    name: field('Package'),
+    version: field('Version'),
+    size: Number(field('Size')) || 0,
+    installedSize: Number(field('Installed-Size')) || 0,
+    depends: names('Depends'),
+    provides: names('Provides'),
+    conflicts: names('Conflicts'),
     from,
-    url: base + field("Filename"),
-    isAbsent: field("Simulated") === "no",
+    url: base + field('Filename'),
+    isAbsent: field('Simulated') === 'no',
   };
 }
 
@@ -69,7 +65,7 @@ export const readPackageList = (
   base: string,
 ): readonly PackageOffer[] =>
   text
-    .split("\n\n")
+    .split('\n\n')
     .filter(Boolean)
     .map((paragraph) => readOffer(paragraph, from, base));
 
@@ -78,25 +74,20 @@ export const toolOffers = (from: string): readonly PackageOffer[] =>
   [...packages]
     .filter(([name]) => toolPackages.has(name) && !/^(nginx|gosu)$/.test(name))
     .map(([name, { version, kilobytes, installed }]) => ({
-      ...readOffer("", from),
+      ...readOffer('', from),
       name,
       version,
       size: kilobytes,
       installedSize: installed,
-      depends: name === "npm" ? ["nodejs"] : [],
+      depends: name === 'npm' ? ['nodejs'] : [],
     }));
 
 /** Fetches a package's archive. */
-export function archiveOf(
-  { machine }: Process,
-  { name, url }: PackageOffer,
-): PackageArchive {
+export function archiveOf({ machine }: Process, { name, url }: PackageOffer): PackageArchive {
   const text = /\.(deb|rpm)$/.test(url) ? machine.web(url) : undefined;
   if (text !== undefined) return JSON.parse(text) as PackageArchive;
   const commands = toolPackages.get(name)?.commands ?? [];
-  const files = Object.fromEntries(
-    commands.map((one) => [`/usr/bin/${one}`, executable(one)]),
-  );
+  const files = Object.fromEntries(commands.map((one) => [`/usr/bin/${one}`, executable(one)]));
   return { files, units: [], settings: [] };
 }
 
@@ -107,17 +98,16 @@ export const kubernetesRepositoryOf = (release: string): string =>
 /** Returns the message for a real package that is not simulated. */
 export const notSimulatedNotice = ({ name, version }: PackageOffer): string =>
   `kubarium: ${name} ${version} is not simulated` +
-  (name.startsWith("kube")
+  (name.startsWith('kube')
     ? `; ${minorOf(baseRelease)} to ${minorOf(latestRelease)} are, from repositories such as ${kubernetesRepositoryOf(latestRelease)}\n`
-    : "\n");
+    : '\n');
 
 /** Returns a notice if a request that failed names a version that may be real. */
 export function missingVersionNotice(asked: string): string {
-  const [, version] =
-    /^kube(?:adm|ctl|let)[=-](1\.\d+(?:\.\d+)?)/.exec(asked) ?? [];
+  const [, version] = /^kube(?:adm|ctl|let)[=-](1\.\d+(?:\.\d+)?)/.exec(asked) ?? [];
   if (version !== undefined) return missingReleaseNote(version);
   const [, name] = /^(?!kube)(.+?)[=-]\d/.exec(asked) ?? [];
   return name === undefined
-    ? ""
+    ? ''
     : `kubarium: not every real version of ${name} is simulated. Try it without a version\n`;
 }
