@@ -67,7 +67,7 @@ export class TraefikProxy {
       'x-forwarded-proto': tls ? 'https' : 'http',
       'x-real-ip': from.remote.ip,
     };
-    this.forward(router, { ...request, headers }, reply);
+    this.forward(router, { ...request, headers, acceptsStream: false }, reply);
   }
 
   /** Returns the error of a client that verifies the certificate. The default one is self-signed. */

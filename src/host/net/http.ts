@@ -15,6 +15,8 @@ export interface HttpRequest {
   readonly body: string;
   /** Set if a user's program sends it. */
   readonly sentBy?: SendingProgram | undefined;
+  /** Whether the client reads a body in pieces. A proxy that does not must leave this out. */
+  readonly acceptsStream?: boolean;
 }
 
 export interface HttpResponse {
@@ -25,6 +27,8 @@ export interface HttpResponse {
   /** Names as the server writes them: `Content-Type`. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
+  /** Whether the body follows in pieces (`k8s/client/body-stream.ts`). */
+  readonly isStream?: boolean;
 }
 
 /** Creates a request. */

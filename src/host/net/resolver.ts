@@ -65,30 +65,39 @@ export function* resolve(
   process: Process,
   name: string,
   deadline = Infinity,
-  aliasesLeft = maxAliases,
 ): Coroutine<string | undefined> {
+  return (yield* resolveAll(process, name, deadline))[0];
+}
+
+/** Like `resolve`, for all addresses of a name. */
+export function* resolveAll(
+  process: Process,
+  name: string,
+  deadline = Infinity,
+  aliasesLeft = maxAliases,
+): Coroutine<string[]> {
   const { fleet } = process.machine;
   if (fleet !== undefined) noteHollowHost(process, fleet, name);
-  if (isIp(name)) return name;
+  if (isIp(name)) return [name];
   // The C library reads 127.1 as 127.0.0.1.
   const padded = name.replace(/^\d+(?=\.\d+$)/, '$&.0').replace(/^\d+\.\d+(?=\.\d+$)/, '$&.0');
-  if (isIp(padded) && hasCorrection(process.machine.revision, 'commandNames')) return padded;
+  if (isIp(padded) && hasCorrection(process.machine.revision, 'commandNames')) return [padded];
   const known = addressInHosts(process, name);
-  if (known !== undefined) return known;
+  if (known !== undefined) return [known];
   const config = resolverConfig(process);
   for (const candidate of searchCandidates(name, config)) {
     const answer = yield* queryServers(process, config, candidate, deadline);
     // No server responds, so the other candidates would fail too.
-    if (answer === undefined) return undefined;
-    const address = answer.records.find(({ type }) => type === 'A');
-    if (address !== undefined) return address.data;
+    if (answer === undefined) return [];
+    const addresses = answer.records.filter(({ type }) => type === 'A');
+    if (addresses.length > 0) return addresses.map(({ data }) => data);
     const alias = answer.records.find(({ type }) => type === 'CNAME');
     if (alias === undefined) continue;
-    if (aliasesLeft === 0) return undefined;
-    return yield* resolve(process, `${alias.data}.`, deadline, aliasesLeft - 1);
+    if (aliasesLeft === 0) return [];
+    return yield* resolveAll(process, `${alias.data}.`, deadline, aliasesLeft - 1);
   }
   if (name.endsWith('.docker.internal')) process.printError(dockerDesktopNote(name));
-  return undefined;
+  return [];
 }
 
 /** Returns the names to try, in order. */

@@ -5,6 +5,7 @@ import { goRequestError } from '../../host/net/go-errors.ts';
 import {
   type HttpRequest,
   type HttpResponse,
+  httpRequest,
   httpResponse,
   isHttpResponse,
 } from '../../host/net/http.ts';
@@ -52,7 +53,8 @@ export function* sendTo(
     parentCall,
     target,
   } as const;
-  const result = yield* exchange(process, { ip, port }, { ...request, path, headers }, options);
+  const sent = httpRequest(request.method, path, headers, request.body);
+  const result = yield* exchange(process, { ip, port }, sent, options);
   if (result.type === 'failure') return goRequestError({ ip, port }, result);
   const { payload } = result;
   if (!isHttpResponse(payload)) return 'malformed HTTP response';

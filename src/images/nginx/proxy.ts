@@ -131,7 +131,7 @@ function requestFor(
   const rest =
     path === undefined ? uri : path + uri.slice(prefix.startsWith('/') ? prefix.length : 0);
   return {
-    ...request,
+    type: 'http-request',
     method: directiveArgs(scope, 'proxy_method')?.[0] ?? request.method,
     headers,
     path: isWhole && path !== undefined ? path : rest + query,

@@ -2,8 +2,8 @@
  * Checks the server's and the clients' certificates. The files are reread when they change.
  *
  * Simplified (Certificates and TLS): There is no TLS handshake: certificates are checked with a
- * connection's first request. Most programs in Pods do not verify certificates. `curl` does, but
- * only those of the API server, the kubelet, etcd, nginx and an Ingress.
+ * connection's first request. Most programs in Pods do not verify certificates. `curl` and Node.js do,
+ * but only those of the API server, the kubelet, etcd, nginx, Node.js and an Ingress.
  */
 import { keyPairProblem } from '../../lib/x509/keys.ts';
 import { type Certificate, decodeCertificate } from '../../lib/x509/certificate.ts';

@@ -58,6 +58,18 @@ export function overTls({
   };
 }
 
+/** Parses a query as Go does: `+` is a space, and a repeated key has a list of values. */
+export function parseQuery(search: string): NonNullable<ApiRequest['query']> {
+  const query = new Map<string, string | string[]>();
+  for (const pair of search.split('&').filter((text) => text !== '')) {
+    const [name = '', value = ''] = pair.replaceAll('+', ' ').split(/=(.*)/s).map(decoded);
+    const known = query.get(name);
+    if (Array.isArray(known)) known.push(value);
+    else query.set(name, known === undefined ? value : [known, value]);
+  }
+  return Object.fromEntries(query);
+}
+
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text);

@@ -40,6 +40,12 @@ export const simplificationNotes = {
     'the only AppArmor rule that has an effect here is "deny /** w,", and not on volumes. The other rules of the profile {name} block nothing.',
   nodeEndless:
     'a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate.',
+  nodeBodyLimit:
+    'In Kubarium, a Node.js process can have 16 MiB of HTTP bodies in transit. A request that needed more has failed.',
+  nodeWholeResponse:
+    'This client gets the response of the Node.js server only after `res.end()`. In Kubarium, only a Node.js client gets each piece at once, and not through a proxy.',
+  nodeConnections:
+    'In Kubarium, each request of a Node.js program opens a new connection, so `{option}` has no effect.',
   nodeMemory:
     'a Node.js program can have 256 MiB of data here, and all those of one machine 384 MiB. One was killed as out of memory for that, below any limit of its container.',
   selinux: 'SELinux denies nothing here, even in enforcing mode.',

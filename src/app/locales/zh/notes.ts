@@ -36,6 +36,11 @@ export const messages: typeof english = {
       '这里唯一生效的 AppArmor 规则是 "deny /** w,"，且不作用于卷。配置文件 {name} 中的其他规则不会阻止任何操作。',
     nodeEndless:
       '一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。',
+    nodeBodyLimit:
+      '在 Kubarium 中，一个 Node.js 进程同时传输的 HTTP 正文最多为 16 MiB。有一个请求因超出上限而失败。',
+    nodeWholeResponse:
+      '这个客户端要等到 `res.end()` 之后才会收到 Node.js 服务器的响应。在 Kubarium 中，只有不经过代理的 Node.js 客户端才能逐段接收。',
+    nodeConnections: '在 Kubarium 中，Node.js 程序的每个请求都会新建连接，因此 `{option}` 不起作用。',
     nodeMemory:
       '这里每个 Node.js 程序最多可以有 256 MiB 数据，一台机器上的全部程序合计 384 MiB。一个程序因此以内存不足为由被终止，尽管它没有达到容器的限制。',
     selinux: '在这里，即使处于 enforcing 模式，SELinux 也不会拒绝任何操作。',

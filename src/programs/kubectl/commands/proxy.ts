@@ -2,8 +2,8 @@
  * `kubectl proxy`: serves the API on a local port, with the user's credentials. Follows kubectl
  * pkg/cmd/proxy and pkg/proxy/proxy_server.go.
  *
- * Simplified (kubectl port-forward and proxy): `kubectl proxy` waits for the whole response, so a
- * watch arrives only when it ends. It cannot listen on a Unix socket.
+ * Simplified (kubectl port-forward and proxy): Through `kubectl proxy`, a watch arrives only when it
+ * ends, unless the client is a Node.js program. The proxy cannot listen on a Unix socket.
  */
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
 import { bindTcp, listenAddress } from '../../../host/bind.ts';
@@ -19,6 +19,8 @@ import {
 } from '../../../host/net/http.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
 import type { ApiResponse, Method, OpenStream, ServerMessage } from '../../../k8s/client/index.ts';
+import { bodyEnd, bodyPart, bodyPiece } from '../../../k8s/client/body-stream.ts';
+import { parseQuery } from '../../../k8s/client/tls-port.ts';
 import { linearRegExp } from '../../../kernel/regexp/linear.ts';
 import { command } from '../command.ts';
 import type { Stream } from '../connection.ts';
@@ -122,8 +124,9 @@ function* serve(
     if (one === undefined) {
       const started = yield* handleRequest(context, config, found.value as IncomingRequest);
       if (started !== undefined) pending.push(started);
-    } else if (bufferMessage(one, found.value as ServerMessage | undefined)) {
-      pending.splice(pending.indexOf(one), 1);
+    } else {
+      const pass = one.request.acceptsStream ? relayMessage : bufferMessage;
+      if (pass(one, found.value as ServerMessage | undefined)) pending.splice(found.index - 1, 1);
     }
   }
 }
@@ -137,6 +140,24 @@ function bufferMessage(one: PendingResponse, message: ServerMessage | undefined)
     return true;
   }
   return false;
+}
+
+/** Passes a stream message on at once. Returns true if either side has ended the stream. */
+function relayMessage({ connection, open }: PendingResponse, message: ServerMessage | undefined): boolean {
+  if ((message === undefined && open.failure !== undefined) || !connection.isOpen) {
+    open.cancel();
+    connection.close();
+    return true;
+  }
+  const text = message && bodyPart(message);
+  connection.send(text === undefined ? bodyEnd() : bodyPiece(text));
+  return text === undefined;
+}
+
+function streamHead(response: ApiResponse, request: HttpRequest): HttpResponse {
+  const whole = responseOf(response, request);
+  const { 'Content-Length': _length, ...headers } = whole.headers;
+  return { ...whole, headers, body: '', isStream: true };
 }
 
 const streamNote =
@@ -168,7 +189,8 @@ function* handleRequest(
     const { response, open } = yield* forward(context, incoming, path);
     const isStream = open !== undefined && response.body === null;
     if (isStream) {
-      context.printError(streamNote);
+      if (request.acceptsStream) incoming.connection.send(streamHead(response, request), '200 OK');
+      else context.printError(streamNote);
       return { ...incoming, open, head: response, text: '' };
     }
     send(incoming, responseOf(response, request));
@@ -193,7 +215,7 @@ function* forward(
   return yield* context.connection.open({
     method: request.method as Method,
     path: base,
-    query: queryOf(search),
+    query: parseQuery(search),
     headers: {
       accept: '*/*',
       ...Object.fromEntries(
@@ -207,24 +229,6 @@ function* forward(
     because: ['{}', context.commandLine],
     sentBy: request.sentBy,
   });
-}
-
-function queryOf(search: string): Record<string, string | string[]> {
-  const query: Record<string, string | string[]> = {};
-  for (const pair of search.split('&').filter((text) => text !== '')) {
-    const [name, value = ''] = pair.split(/=(.*)/s).map(unescaped);
-    const known = query[name ?? ''];
-    query[name ?? ''] = known === undefined ? value : [known, value].flat();
-  }
-  return query;
-}
-
-function unescaped(text: string): string {
-  try {
-    return decodeURIComponent(text.replaceAll('+', ' '));
-  } catch {
-    return text;
-  }
 }
 
 function bodyOf(text: string, type: string): Json {

@@ -1,7 +1,7 @@
 /** Responses of the API server that curl prints as they arrive: watches and followed logs. */
-import { inServerFieldOrder } from '../../../api/field-order.ts';
 import { type Process, normalizePath } from '../../../host/index.ts';
 import { nextEvent } from '../../../host/net/exchange.ts';
+import { bodyPart } from '../../../k8s/client/body-stream.ts';
 import type { ServerMessage } from '../../../k8s/client/wire.ts';
 import { byteLength } from '../../../kernel/bytes.ts';
 import type { Coroutine } from '../../../kernel/index.ts';
@@ -44,11 +44,4 @@ export function* copyStream(
   } finally {
     connection.close();
   }
-}
-
-/** Returns the text of a message, or undefined at the end of the stream. */
-function bodyPart(message: ServerMessage): string | undefined {
-  if (message.type !== 'event') return message.type === 'data' ? message.text : undefined;
-  const { type, object } = message.event;
-  return `${JSON.stringify({ type, object: inServerFieldOrder(object) })}\n`;
 }
