@@ -191,12 +191,7 @@ export function assemble(
 ): ReadonlyMap<string, Machine> {
   const fabric: Fabric = {
     latencyMs: definition.latencyMs,
-    machines: definition.machines.map(({ name, ip, mac }, site) => ({
-      site,
-      name,
-      ip,
-      mac,
-    })),
+    machines: definition.machines.map(({ name, ip, mac }, site) => ({ site, name, ip, mac })),
     gateway: '192.168.56.1',
     outside: (packet, gateway, from) =>
       replyFromInternet(packet, gateway, from as Machine, definition.isDesktop && desktopAddressOf),

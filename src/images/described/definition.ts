@@ -104,10 +104,7 @@ export function tagDefinitionOf(
   return {
     ...base,
     ...costsOf(fields, line === undefined ? base : {}),
-    ...(line !== undefined && {
-      ports: exposedPortsOf(fields),
-      stopSignal: 'SIGTERM',
-    }),
+    ...(line !== undefined && { ports: exposedPortsOf(fields), stopSignal: 'SIGTERM' }),
     // As in a Dockerfile, a new entry point drops the base's command.
     entrypoint: entrypoint ?? (line === undefined ? base.entrypoint : undefined) ?? [],
     command: command ?? (entrypoint?.length ? [] : (line ?? base.command ?? [])),

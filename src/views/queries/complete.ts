@@ -48,10 +48,7 @@ function completeIn(
   const word = words.at(-1) ?? '';
   const found = shell === undefined ? [] : choices(shell, objects, words);
   const candidates = [...new Set(found)].filter((each) => each.startsWith(word)).toSorted();
-  return {
-    from: cursor - word.length,
-    candidates: candidates.slice(0, maxCandidates),
-  };
+  return { from: cursor - word.length, candidates: candidates.slice(0, maxCandidates) };
 }
 
 /** Whether a line can name API objects. Only then does the caller need to pass them. */

@@ -161,10 +161,7 @@ interface EditorSetup {
 let modelCount = 0;
 
 function createModel(text: string, format: Format): monaco.editor.ITextModel {
-  const uri = monaco.Uri.from({
-    scheme: 'inmemory',
-    path: `/${modelCount++}.${format}.yaml`,
-  });
+  const uri = monaco.Uri.from({ scheme: 'inmemory', path: `/${modelCount++}.${format}.yaml` });
   const model = monaco.editor.createModel(text, format === 'manifest' ? 'yaml' : format, uri);
   // On Windows, a text without line breaks would get CRLF.
   if (!text.includes('\r')) model.setEOL(monaco.editor.EndOfLineSequence.LF);
@@ -177,11 +174,7 @@ export function createManifestEditor(
 ): ManifestEditor {
   restyle(host);
   const options = { ...EDITOR_OPTIONS, ...(isPlain && PLAIN_OPTIONS) };
-  const editor = monaco.editor.create(host, {
-    ...options,
-    ariaLabel: 'YAML',
-    model: null,
-  });
+  const editor = monaco.editor.create(host, { ...options, ariaLabel: 'YAML', model: null });
   // A message that appears below the text must not hide the line that is being typed.
   editor.onDidLayoutChange(() => {
     const cursor = editor.getPosition();
@@ -333,11 +326,7 @@ function firstDiagnostic(resource: monaco.Uri | undefined): Diagnostic | undefin
     .getModelMarkers({ owner: 'yaml', resource })
     .toSorted((a, b) => b.severity - a.severity || a.startLineNumber - b.startLineNumber);
   if (first === undefined || first.severity < monaco.MarkerSeverity.Warning) return undefined;
-  return {
-    line: first.startLineNumber,
-    column: first.startColumn,
-    message: first.message,
-  };
+  return { line: first.startLineNumber, column: first.startColumn, message: first.message };
 }
 
 /** Returns decorations that give labels the same hues as in the cluster view. */

@@ -79,10 +79,7 @@ export const metadataShape: StructShape = {
     keywords: strings,
     maintainers: {
       type: '[]*v2.Maintainer',
-      items: {
-        type: 'v2.Maintainer',
-        fields: { name: 'string', email: 'string', url: 'string' },
-      },
+      items: { type: 'v2.Maintainer', fields: { name: 'string', email: 'string', url: 'string' } },
     },
     icon: 'string',
     apiVersion: 'string',
@@ -123,11 +120,7 @@ function completeDependencies(holder: JsonObject): JsonObject {
   if (!isList(list)) return holder;
   const complete = (item: Json) =>
     isObject(item)
-      ? {
-          ...item,
-          name: item['name'] ?? '',
-          repository: item['repository'] ?? '',
-        }
+      ? { ...item, name: item['name'] ?? '', repository: item['repository'] ?? '' }
       : item;
   return { ...holder, dependencies: list.map(complete) };
 }

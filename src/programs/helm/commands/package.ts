@@ -21,10 +21,7 @@ Files that match .helmignore are left out.`,
       'dependency-update': boolFlag('update the dependencies in "charts/" before packaging', {
         short: 'u',
       }),
-      destination: stringFlag('the directory that gets the chart', {
-        short: 'd',
-        default: '.',
-      }),
+      destination: stringFlag('the directory that gets the chart', { short: 'd', default: '.' }),
       key: stringFlag('the key that --sign uses'),
       keyring: verifyFlags.keyring,
       sign: boolFlag('also write a PGP signature'),
@@ -38,10 +35,7 @@ Files that match .helmignore are left out.`,
       if (!helm.exists(typed)) throw new HelmError(`stat ${typed}: no such file or directory`);
       const path = helm.absolute(typed);
       if (flags['dependency-update'])
-        yield* updateDependencies(helm, path, {
-          ...flags,
-          'skip-refresh': false,
-        });
+        yield* updateDependencies(helm, path, { ...flags, 'skip-refresh': false });
       const loaded = loadDirectory(helm.process, path);
       const version = flags.version || loaded.metadata.version;
       if (parseVersion(version) === undefined) throw new HelmError('invalid semantic version');

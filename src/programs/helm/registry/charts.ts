@@ -104,20 +104,12 @@ export class RegistryChart {
         (yield* prefixErrors('failed to perform "Exists" on destination', checking)).status === 200
       )
         continue;
-      const { headers } = yield* client.request(`${path}/blobs/uploads/`, {
-        method: 'POST',
-      });
+      const { headers } = yield* client.request(`${path}/blobs/uploads/`, { method: 'POST' });
       const upload = (headers['Location'] ?? '').replace(/^.*?\/v2\//, '');
-      yield* client.request(`${upload}?digest=${digest}`, {
-        method: 'PUT',
-        body,
-      });
+      yield* client.request(`${upload}?digest=${digest}`, { method: 'PUT', body });
     }
     const tag = tagOf(metadata.version);
-    yield* client.request(`${path}/manifests/${tag}`, {
-      method: 'PUT',
-      body: manifest,
-    });
+    yield* client.request(`${path}/manifests/${tag}`, { method: 'PUT', body: manifest });
     this.helm.warn(`Pushed: ${this.name}:${tag}\nDigest: ${blobDigestOf(manifest)}`);
   }
 

@@ -45,10 +45,7 @@ const packages = new Map(
       const [, name = '', version = '', commands = ''] = /^(\S+) (\S+): ?(.*)$/.exec(row) ?? [];
       return [
         name,
-        {
-          version,
-          commands: commands.split(' ').filter((word) => word !== ''),
-        },
+        { version, commands: commands.split(' ').filter((word) => word !== '') },
       ] as const;
     }),
 );
