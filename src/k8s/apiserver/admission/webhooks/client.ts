@@ -3,9 +3,9 @@
  * AdmissionReview. Follows apiserver pkg/util/webhook/client.go, the aggregator's service resolvers,
  * and admission/plugin/webhook/request.
  */
-import type { Status } from '../../../../api/status.ts';
 import type { Service } from '../../../../api/types.gen.ts';
 import type { CloseReason, Endpoint } from '../../../../host/index.ts';
+import { showNote } from '../../../../host/not-simulated.ts';
 import type { Coroutine } from '../../../../kernel/index.ts';
 import { decodeBase64 } from '../../../../lib/formats/base64.ts';
 import { type JsonObject, isObject } from '../../../../lib/json.ts';
@@ -14,32 +14,45 @@ import { plainHttpResponseError } from '../../../client/tls-port.ts';
 import type { ApiRequest, ApiResponse, ServerMessage } from '../../../client/wire.ts';
 import { type RequestContext, pause } from '../../request-context.ts';
 import type { Webhook } from './matching.ts';
+import { type AdmissionResponse, readReview } from './review.ts';
 import { leadsToStandIn } from '../../stand-in-controllers.ts';
 
 const pollMs = 1;
 
-export interface AdmissionResponse {
-  readonly allowed?: boolean;
-  readonly status?: Pick<Status, 'code' | 'reason' | 'message'>;
-  readonly warnings?: readonly string[];
-}
-
-/** Returns the webhook's response, or the error text that follows `failed to call webhook: `. */
+/** Returns the webhook's response, or the error text that follows `failed calling webhook "…": `. */
 export function* callWebhook(
   context: RequestContext,
   hook: Webhook,
   request: JsonObject,
+  isMutating: boolean,
 ): Coroutine<AdmissionResponse | string> {
+  const result = yield* postReview(context, hook, request);
+  if (typeof result === 'string') return `failed to call webhook: ${result}`;
+  const { body } = result;
+  // The servers of add-ons send objects, which need no check.
+  if (isObject(body) && isObject(body['response'])) return body['response'] as AdmissionResponse;
+  return readReview(typeof body === 'string' ? body : JSON.stringify(body), request, isMutating);
+}
+
+/** Returns a successful response, or the error of Go's client. */
+function* postReview(
+  context: RequestContext,
+  hook: Webhook,
+  request: JsonObject,
+): Coroutine<ApiResponse | string> {
   const seconds = hook.timeoutSeconds ?? 10;
   const post = (problem: string) => `Post "${urlOf(hook)}?timeout=${seconds}s": ${problem}`;
   const { service } = hook.clientConfig;
-  if (service === undefined) return post(`dial tcp: lookup ${hostOf(urlOf(hook))}: no such host`);
+  if (service === undefined) {
+    showNote(context.server, 'notSimulated', { what: 'clientConfig.url' });
+    return post(`dial tcp: lookup ${hostOf(urlOf(hook))}: no such host`);
+  }
   const services = context.server.registry.named('services');
   const found = services?.cache.get(services.key(service.namespace, service.name))?.object;
   if (found === undefined) return post(`service "${service.name}" not found`);
   if (leadsToStandIn(context.server, found as Service)) {
     const warning = `Kubarium skips the webhooks of ${service.name}, which is a stand-in.`;
-    return { allowed: true, warnings: [warning] };
+    return { status: 200, body: { response: { allowed: true, warnings: [warning] } } };
   }
   const port = service.port ?? 443;
   const problem = serviceProblem(found as Service, port);
@@ -50,6 +63,7 @@ export function* callWebhook(
   const review: ApiRequest = {
     method: 'POST',
     path: service.path ?? '/',
+    query: { timeout: `${seconds}s` },
     headers: { host, 'content-type': 'application/json' },
     trust: verifyOptionsFor(authority, host) ?? publicCaVerifyOptions(host),
     body: { apiVersion: 'admission.k8s.io/v1', kind: 'AdmissionReview', request },
@@ -61,10 +75,7 @@ export function* callWebhook(
   if (status === 404) return 'the server could not find the requested resource';
   if (status >= 300)
     return `the server responded with the status code ${status} but did not return more information`;
-  // Only the servers of add-ons send objects. Any other one knows nothing of the request.
-  return isObject(body) && isObject(body['response'])
-    ? (body['response'] as AdmissionResponse)
-    : 'Kubarium does not simulate webhook servers other than those of its add-ons';
+  return result;
 }
 
 function serviceProblem({ metadata, spec }: Service, port: number): string | undefined {

@@ -4,9 +4,10 @@
  * validating/dispatcher.go).
  *
  * Simplified (Admission webhooks): Validating webhooks are called one after another, not in
- * parallel. Ignored failures are not logged.
+ * parallel. Ignored failures are not logged. After a webhook's patch, the built-in plugins do not run again.
  */
 import type { ApiObject } from '../../../../api/object.ts';
+import { decodeBase64 } from '../../../../lib/formats/base64.ts';
 import { goQuote } from '../../../../lib/go/text.ts';
 import { StatusError, badRequest, internalError } from '../../../../api/status.ts';
 import type { ValidatingWebhookConfiguration } from '../../../../api/types.gen.ts';
@@ -17,9 +18,12 @@ import { objectsOf } from '../namespace-contents.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../plugin.ts';
 import { forbid } from '../forbid.ts';
 import { meetsConditions, requestOf } from '../validating-admission-policy.ts';
-import { type AdmissionResponse, callWebhook } from './client.ts';
+import { callWebhook } from './client.ts';
 import { type Webhook, matchesWebhook } from './matching.ts';
+import { applyWebhookPatch } from './patch.ts';
+import type { AdmissionResponse } from './review.ts';
 
+const maxWarnings = 100;
 const group = 'admissionregistration.k8s.io';
 const mutating = `mutatingwebhookconfigurations.${group}`;
 const validating = `validatingwebhookconfigurations.${group}`;
@@ -28,10 +32,7 @@ export const mutatingWebhooks: AdmissionPlugin = {
   name: 'MutatingAdmissionWebhook',
   isDynamic: true,
   handles: (attributes) => hasWebhooks(attributes, mutating),
-  *admit(attributes, object) {
-    yield* callAll(attributes, mutating, object);
-    return object;
-  },
+  admit: (attributes, object) => callAll(attributes, mutating, object),
   // Mutating webhooks are also called for deletions, although there is nothing to mutate.
   *validate(attributes) {
     if (attributes.operation !== 'DELETE') return;
@@ -62,28 +63,46 @@ function existing({ context, resource }: AdmissionAttributes): ApiObject | undef
   return resource.cache.get(resource.key(namespace, name))?.object;
 }
 
-function* callAll(attributes: AdmissionAttributes, resource: string, object: ApiObject): Coroutine {
-  const { context, options } = attributes;
-  const hooks = objectsOf<ValidatingWebhookConfiguration>(context.server, resource).flatMap(
+/** Calls the webhooks of one kind. Returns the object with their patches. */
+function* callAll(attributes: AdmissionAttributes, resource: string, given: ApiObject): Coroutine<ApiObject> {
+  const hooks = objectsOf<ValidatingWebhookConfiguration>(attributes.context.server, resource).flatMap(
     ({ webhooks = [] }) => webhooks as readonly Webhook[],
   );
+  let object = given;
+  /** The object as each webhook has left it. */
+  const results = new Map<Webhook, ApiObject>();
   for (const hook of hooks) {
-    if (!matchesWebhook(hook, attributes, object) || !shouldCall(hook, attributes, object))
-      continue;
-    const named = goQuote(hook.name);
-    if (options?.isDryRun === true && !['None', 'NoneOnDryRun'].includes(hook.sideEffects)) {
-      throw new StatusError(badRequest(`admission webhook ${named} does not support dry run`));
-    }
-    const response = yield* callWebhook(context, hook, admissionRequest(attributes, object));
-    if (typeof response !== 'string') {
-      context.warnings.push(...(response.warnings ?? []));
-      if (response.allowed !== true) throw denial(named, response);
-    } else if (hook.failurePolicy !== 'Ignore') {
-      throw new StatusError(
-        internalError(`failed calling webhook ${named}: failed to call webhook: ${response}`),
-      );
-    }
+    if (!applies(hook, attributes, object)) continue;
+    object = yield* callOne(attributes, hook, object, resource === mutating);
+    results.set(hook, object);
   }
+  for (const [hook, result] of results) {
+    const isRepeated = 'reinvocationPolicy' in hook && hook.reinvocationPolicy === 'IfNeeded';
+    if (isRepeated && JSON.stringify(result) !== JSON.stringify(object) && applies(hook, attributes, object))
+      object = yield* callOne(attributes, hook, object, true);
+  }
+  return object;
+}
+
+const applies = (hook: Webhook, attributes: AdmissionAttributes, object: ApiObject): boolean =>
+  matchesWebhook(hook, attributes, object) && shouldCall(hook, attributes, object);
+
+function* callOne(attributes: AdmissionAttributes, hook: Webhook, object: ApiObject, isMutating: boolean): Coroutine<ApiObject> {
+  const { context, options, operation } = attributes;
+  const named = goQuote(hook.name);
+  if (options?.isDryRun === true && !['None', 'NoneOnDryRun'].includes(hook.sideEffects)) {
+    throw new StatusError(badRequest(`admission webhook ${named} does not support dry run`));
+  }
+  const response = yield* callWebhook(context, hook, admissionRequest(attributes, object), isMutating);
+  if (typeof response === 'string') {
+    if (hook.failurePolicy === 'Ignore') return object;
+    throw new StatusError(internalError(`failed calling webhook ${named}: ${response}`));
+  }
+  context.warnings.push(...(response.warnings ?? []).slice(0, maxWarnings));
+  if (response.allowed !== true) throw denial(named, response);
+  if (!response.patch || decodeBase64(response.patch) === '[]') return object;
+  if (operation !== 'DELETE') return applyWebhookPatch(attributes, object, response.patch);
+  throw new StatusError(internalError(`admission webhook ${named} attempted to modify the object, which is not supported for this operation`));
 }
 
 function admissionRequest(attributes: AdmissionAttributes, object: ApiObject): JsonObject {
