@@ -8,6 +8,8 @@ export interface AdmissionCall {
   readonly name: string;
   readonly before?: ApiObject;
   after?: ApiObject | true;
+  /** The webhooks that changed the object, or the one that ended the request. */
+  webhooks?: readonly string[];
 }
 
 /** The facts that are collected while a request is handled. */

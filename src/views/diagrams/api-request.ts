@@ -192,8 +192,12 @@ function authorizationOf(report: ApiReport, rbac: ClusterState): Authorization |
   return explainAuthorization(rbac, user, attributes, isAllowed);
 }
 
+const pluginOf = (name: string): string => name.replace(/ .*/, '');
+
 function admissionOf({ progress, warnings, status }: ApiReport): Admission | undefined {
-  const calls = progress?.admission ?? [];
+  const calls = (progress?.admission ?? []).map((call) =>
+    call.webhooks ? { ...call, name: `${call.name} (${call.webhooks.join(', ')})` } : call,
+  );
   const last = calls.at(-1);
   if (last === undefined) return undefined;
   const changed = new Map<string, string[]>();
@@ -202,7 +206,10 @@ function admissionOf({ progress, warnings, status }: ApiReport): Admission | und
     if (paths.length > 0) changed.set(name, paths);
   }
   const refusedBy = last.after === undefined && status >= 400 ? last.name : '';
-  const others = calls.filter(({ name }) => name !== refusedBy && !changed.has(name));
+  const others = calls.filter(
+    ({ name }) =>
+      ![refusedBy, ...changed.keys()].some((shown) => pluginOf(shown) === pluginOf(name)),
+  );
   return {
     changes: [...changed].map(([plugin, paths]) => ({ plugin, paths })),
     refusedBy,

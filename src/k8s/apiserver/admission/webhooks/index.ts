@@ -22,6 +22,8 @@ import { callWebhook } from './client.ts';
 import { type Webhook, matchesWebhook } from './matching.ts';
 import { applyWebhookPatch } from './patch.ts';
 import type { AdmissionResponse } from './review.ts';
+import { reportWebhook } from './report.ts';
+import type { WebhookReport } from '../../actor-reports.ts';
 
 const maxWarnings = 100;
 const group = 'admissionregistration.k8s.io';
@@ -64,10 +66,15 @@ function existing({ context, resource }: AdmissionAttributes): ApiObject | undef
 }
 
 /** Calls the webhooks of one kind. Returns the object with their patches. */
-function* callAll(attributes: AdmissionAttributes, resource: string, given: ApiObject): Coroutine<ApiObject> {
-  const hooks = objectsOf<ValidatingWebhookConfiguration>(attributes.context.server, resource).flatMap(
-    ({ webhooks = [] }) => webhooks as readonly Webhook[],
-  );
+function* callAll(
+  attributes: AdmissionAttributes,
+  resource: string,
+  given: ApiObject,
+): Coroutine<ApiObject> {
+  const hooks = objectsOf<ValidatingWebhookConfiguration>(
+    attributes.context.server,
+    resource,
+  ).flatMap(({ webhooks = [] }) => webhooks as readonly Webhook[]);
   let object = given;
   /** The object as each webhook has left it. */
   const results = new Map<Webhook, ApiObject>();
@@ -78,7 +85,11 @@ function* callAll(attributes: AdmissionAttributes, resource: string, given: ApiO
   }
   for (const [hook, result] of results) {
     const isRepeated = 'reinvocationPolicy' in hook && hook.reinvocationPolicy === 'IfNeeded';
-    if (isRepeated && JSON.stringify(result) !== JSON.stringify(object) && applies(hook, attributes, object))
+    if (
+      isRepeated &&
+      JSON.stringify(result) !== JSON.stringify(object) &&
+      applies(hook, attributes, object)
+    )
       object = yield* callOne(attributes, hook, object, true);
   }
   return object;
@@ -87,22 +98,46 @@ function* callAll(attributes: AdmissionAttributes, resource: string, given: ApiO
 const applies = (hook: Webhook, attributes: AdmissionAttributes, object: ApiObject): boolean =>
   matchesWebhook(hook, attributes, object) && shouldCall(hook, attributes, object);
 
-function* callOne(attributes: AdmissionAttributes, hook: Webhook, object: ApiObject, isMutating: boolean): Coroutine<ApiObject> {
+function* callOne(
+  attributes: AdmissionAttributes,
+  hook: Webhook,
+  object: ApiObject,
+  isMutating: boolean,
+): Coroutine<ApiObject> {
   const { context, options, operation } = attributes;
   const named = goQuote(hook.name);
   if (options?.isDryRun === true && !['None', 'NoneOnDryRun'].includes(hook.sideEffects)) {
     throw new StatusError(badRequest(`admission webhook ${named} does not support dry run`));
   }
-  const response = yield* callWebhook(context, hook, admissionRequest(attributes, object), isMutating);
+  const response = yield* callWebhook(
+    context,
+    hook,
+    admissionRequest(attributes, object),
+    isMutating,
+  );
+  const report = (outcome: WebhookReport['outcome'], message = ''): void =>
+    reportWebhook(attributes, { name: hook.name, outcome, object, message });
   if (typeof response === 'string') {
+    report(hook.failurePolicy === 'Ignore' ? 'ignored' : 'failed');
     if (hook.failurePolicy === 'Ignore') return object;
     throw new StatusError(internalError(`failed calling webhook ${named}: ${response}`));
   }
   context.warnings.push(...(response.warnings ?? []).slice(0, maxWarnings));
-  if (response.allowed !== true) throw denial(named, response);
+  if (response.allowed !== true) {
+    report('refused', response.status?.message);
+    throw denial(named, response);
+  }
   if (!response.patch || decodeBase64(response.patch) === '[]') return object;
-  if (operation !== 'DELETE') return applyWebhookPatch(attributes, object, response.patch);
-  throw new StatusError(internalError(`admission webhook ${named} attempted to modify the object, which is not supported for this operation`));
+  if (operation !== 'DELETE') {
+    const patched = applyWebhookPatch(attributes, object, response.patch);
+    if (JSON.stringify(patched) !== JSON.stringify(object)) report('changed');
+    return patched;
+  }
+  throw new StatusError(
+    internalError(
+      `admission webhook ${named} attempted to modify the object, which is not supported for this operation`,
+    ),
+  );
 }
 
 function admissionRequest(attributes: AdmissionAttributes, object: ApiObject): JsonObject {
