@@ -1,0 +1,143 @@
+/** A learner's faulty program fails as it would in a real cluster, and harms nothing else. */
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { ConsoleWorld } from '../parity/worlds.ts';
+
+let cluster: ConsoleWorld;
+const output = (script: string): string => cluster.script(script).stdout.trim();
+
+function startPod(name: string, code: string, fields: object = {}): void {
+  const container = { name, image: 'node:22-alpine', command: ['node', '-e', code], ...fields };
+  const spec = {
+    nodeName: 'worker-1',
+    restartPolicy: 'Never',
+    terminationGracePeriodSeconds: 1,
+    containers: [container],
+  };
+  cluster.file(
+    'pod.json',
+    JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }),
+  );
+  cluster.script('kubectl apply -f pod.json; sleep 15');
+}
+
+const reasonOf = (name: string): string =>
+  output(`kubectl get pod ${name} -o jsonpath='{..state.terminated.reason}'`);
+
+function runOnLaptop(code: string) {
+  cluster.file('main.js', code);
+  return cluster.script('node main.js', 20_000);
+}
+
+describe('beside a healthy Pod', () => {
+  let visits = 0;
+  beforeAll(() => {
+    cluster = new ConsoleWorld();
+    startPod(
+      'counter',
+      'let n = 0; require("http").createServer((_, res) => res.end(`${++n}`)).listen(80)',
+    );
+  });
+  afterEach(() => {
+    const answer = output('kubectl exec counter -- wget -qO- 127.0.0.1');
+    if (answer !== String((visits += 1))) throw new Error(`the healthy Pod answered "${answer}"`);
+  });
+
+  it.each([
+    ['buffers', 'setInterval(() => kept.push(Buffer.alloc(4e6)), 100)', '64Mi'],
+    ['objects', 'for (;;) kept.push({})', '40Mi'],
+    ['caught', 'for (;;) try { kept.push(new Uint8Array(1e7)) } catch {}', '64Mi'],
+    ['unlimited', 'kept.push(new Uint8Array(1e9))', undefined],
+    ['slow', 'for (;;) kept.push({})', undefined],
+  ])('a leak ends in OOMKilled: %s', (name, code, memory) => {
+    startPod(name, `const kept = []; ${code}`, { resources: { limits: { memory } } });
+    expect(reasonOf(name)).toBe('OOMKilled');
+  });
+
+  it('garbage with cycles is no leak', () => {
+    const code = 'for (let i = 0; i < 400; i++) { const o = [new Uint8Array(1e6)]; o.push(o) }';
+    startPod('cycles', code, { resources: { limits: { memory: '64Mi' } } });
+    expect(reasonOf('cycles')).toBe('Completed');
+  });
+
+  it("the largest program is killed when a machine's programs need too much", () => {
+    const holding = (bytes: number) =>
+      `const a = new Uint8Array(${bytes}); setTimeout(() => a, 25e3)`;
+    startPod('larger', holding(2.4e8));
+    startPod('smaller', holding(1.8e8));
+    expect([reasonOf('larger'), reasonOf('smaller')]).toEqual(['OOMKilled', '']);
+  });
+
+  it('an endless loop prints what came before it, and fails its probe', () => {
+    const code = 'require("http").createServer(() => { console.log("in"); for (;;); }).listen(80)';
+    const livenessProbe = { httpGet: { port: 80 }, initialDelaySeconds: 2, periodSeconds: 2 };
+    startPod('endless', code, { livenessProbe });
+    expect(output('kubectl logs endless')).toBe('in');
+    expect(output('kubectl events --for pod/endless')).toMatch(/Liveness probe failed.*deadline/);
+    expect(reasonOf('endless')).toBe('Error');
+  });
+
+  it.each([
+    'Array(2 ** 32 - 1).indexOf(1)',
+    'const a = new Uint8Array(5e7); for (;;) a.fill(1)',
+    'const again = () => void Promise.resolve().then(again); again()',
+  ])('endless work inside the engine leaves the world running: %s', (code) => {
+    expect(runOnLaptop(code).code).toBe(124);
+  });
+
+  it('a CPU limit slows the same work down', () => {
+    const code = `const start = Date.now(); for (let i = 0; i < 3e5; i++) Math.sqrt(i);
+      setTimeout(() => console.log(Date.now() - start))`;
+    startPod('free', code);
+    startPod('throttled', code, { resources: { limits: { cpu: '100m' } } });
+    const [free, throttled] = ['free', 'throttled'].map((pod) =>
+      Number(output(`kubectl logs ${pod}`)),
+    );
+    expect(throttled / free).toBeGreaterThan(7);
+    expect(throttled / free).toBeLessThan(13);
+  });
+
+  it('a loop that waits for the clock ends on time', () => {
+    const before = cluster.world.now;
+    expect(runOnLaptop('const end = Date.now() + 15e3; while (Date.now() < end);').code).toBe(0);
+    expect((cluster.world.now - before) / 1000).toBeCloseTo(15, 0);
+  });
+
+  it.each([
+    'function f() { f() } f()',
+    'function f() { [1, 2].sort(f) } f()',
+    'JSON.parse("[".repeat(1e5))',
+  ])('deep recursion throws, and names the line: %s', (code) => {
+    const { stderr } = runOnLaptop(`\n${code}`);
+    expect(stderr).toMatch(/RangeError: Maximum call stack size exceeded[^]*main\.js:2/);
+  });
+
+  it('more programs than the engine has instances keep their own state', () => {
+    cluster.file(
+      'sum.js',
+      `let sum = 0; const timer = setInterval(() => sum += +process.argv[2], 100);
+      setTimeout(() => { clearInterval(timer); console.log(sum) }, 550)`,
+    );
+    const sums = output('for i in $(seq 30); do node sum.js $i & done | sort -n');
+    expect(sums).toBe(Array.from({ length: 30 }, (_, index) => 5 * (index + 1)).join('\n'));
+  });
+});
+
+it('a discarded world frees the memory of its running programs', async () => {
+  setFlagsFromString('--expose-gc');
+  const collectGarbage = runInNewContext('gc');
+  const grow = vi.spyOn(WebAssembly.Memory.prototype, 'grow');
+  cluster = new ConsoleWorld();
+  cluster.script(
+    `docker run -d node:22-alpine -e 'a = new Uint8Array(5e7); setInterval(() => a, 1e3)'; sleep 2`,
+  );
+  const memory = new WeakRef(grow.mock.contexts.at(-1));
+  grow.mockRestore();
+  expect(memory.deref().buffer.byteLength).toBeGreaterThan(5e7);
+  cluster = new ConsoleWorld();
+  await vi.waitFor(() => {
+    collectGarbage();
+    expect(memory.deref() === undefined).toBe(true);
+  }, 60_000);
+});
