@@ -10,7 +10,7 @@ import {
   programLineOf,
   type TextMap,
 } from './description.ts';
-import { describedProgram, isCodeFile } from './program.ts';
+import { describedProgram, isCodeFile, withInterpreter } from './program.ts';
 import { parseBytes, parseDuration } from './rows.ts';
 import { fillPlaceholders } from './variables.ts';
 import { userLandContents } from '../user-lands.ts';
@@ -39,12 +39,7 @@ export function findBaseDefinition(
   const { plainTag, ...system } = parseSystemSuffix(repository, tag);
   const own = findTag(tag) ?? findTag(plainTag);
   const { digest: _digest, since: _since, ...fields } = { ...common, ...own, ...system };
-  return (
-    own && {
-      ...fields,
-      files: { ...bundledPrograms(repository, tag), ...fields.files },
-    }
-  );
+  return own && { ...fields, files: { ...bundledPrograms(repository, tag), ...fields.files } };
 }
 
 /** @param bases the images that a description can build on. */
@@ -94,7 +89,8 @@ export function tagDefinitionOf(
     const [name = '', ...words] = line;
     const path = programPathOf(name, workingDir);
     const program = describedProgram(description.image, tag, fields, line);
-    programs[path] = program;
+    const node = program.name === 'node' ? programs[path] : undefined;
+    programs[path] = node ? withInterpreter(program, node, line) : program;
     files[path] = executable(program.name);
     for (const file of words.filter(isCodeFile))
       files[normalizePath(file, workingDir)] = "Kubarium does not have this program's code.\n";

@@ -41,6 +41,23 @@ export function describedProgram(
   };
 }
 
+/** Leaves other code than the described, such as a probe's `node -e`, to the base's interpreter. */
+export const withInterpreter = (
+  described: Program,
+  interpreter: Program,
+  [, ...words]: readonly string[],
+): Program => ({
+  ...described,
+  start(process) {
+    const given = process.args.map(baseNameOf);
+    if (words.every((word) => !isCodeFile(word) || given.includes(baseNameOf(word))))
+      return described.start?.(process) ?? {};
+    process.program = interpreter;
+    process.start();
+    return {};
+  },
+});
+
 /** Returns the options before the code file, as in `node --cpu-prof app.js`. */
 function interpreterOptionsOf(args: readonly string[], line: readonly string[]): readonly string[] {
   const end = args.findIndex((word, index) => index > 0 && !word.startsWith('-'));

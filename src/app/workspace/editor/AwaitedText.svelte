@@ -65,12 +65,7 @@
   const problems = new EditorProblems(() => {
     const { text, file } = awaited;
     const path = file.path.replace(/^\/home\/[^/]+\//, '');
-    if (
-      !isHelping ||
-      !isYaml(format) ||
-      !text ||
-      guide.current.hidesProblemsIn?.(path, text)
-    )
+    if (!isHelping || !isYaml(format) || !text || guide.current.hidesProblemsIn?.(path, text))
       return undefined;
     return { key: path, text, mayBePatch: mayBePatch(path, fileNames) };
   });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mayBePatch, yamlFormatOf } from './format.ts';
+import { mayBePatch, otherFormatOf, yamlFormatOf } from './format.ts';
 
 it.each([
   ['web.yaml', '', 'manifest'],
@@ -23,4 +23,12 @@ it.each([
 it("takes a file for a patch by its name or a kustomization's folder", () => {
   const paths = ['dev/kustomization.yaml', 'dev/debug.yaml', 'patch.yaml', 'dispatch.yaml'];
   expect(paths.slice(1).map((path) => mayBePatch(path, paths))).toEqual([true, true, false]);
+});
+
+it.each([
+  ['app.js', 'javascript'],
+  ['web/Main.MJS', 'javascript'],
+  ['app.js.txt', 'plaintext'],
+])('%s is shown as %s', (path, format) => {
+  expect(otherFormatOf(path)).toBe(format);
 });
