@@ -12,8 +12,7 @@ export const ltsVersion = '24.19.0';
 const firstModernMajor = 18;
 
 /**
- * Simplified (Node.js; note nodeRelease): Every release of Node.js has the same language and modules.
- * The tag of the image only sets the version number.
+ * Simplified (Node.js; note nodeRelease): An old tag such as `node:12` also runs syntax that is too new for the real release.
  */
 function nodeOfRelease(version: string): Program {
   const node = nodeProgram(version);

@@ -36,15 +36,15 @@ export const releaseAt = (world: ObservedWorld | undefined): string =>
     : (serverReleaseOf(observerOfContext(world, undefined).objects.values()) ??
       world.definition.release);
 
-/** Returns the files below the home directory that the editor offers. Hidden folders are left out. */
+/** Returns the files below the home directory that the editor offers. Hidden folders and packages are left out. */
 export const filesAt = (world: ObservedWorld | undefined): readonly string[] =>
   homeFilesOf(world)
     .map(({ path }) => path)
-    .filter((path) => editable.test(path) && !/(^|\/)\.[^/]*\//.test(path));
+    .filter((path) => editable.test(path) && !/(^|\/)(\.[^/]*|node_modules)\//.test(path));
 
 /** Manifests, and the other files of an image or a chart. */
 const editable =
-  /\.(ya?ml|json|html?|css|tpl|conf|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i;
+  /\.(ya?ml|json|[cm]?js|html?|css|tpl|conf|dockerignore)$|(^|\/)(Docker|Container)file[^/]*$/i;
 
 export function homeFilesOf(world: Pick<ObservedWorld, 'machines'> | undefined): HomeFile[] {
   const files = laptop(world)?.files;
