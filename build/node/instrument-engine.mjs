@@ -27,7 +27,7 @@ const importNames = {
 // oxfmt-ignore
 const globals = [
   'stackPointer', 'stackEnd', 'stackLimitAddress', 'stepsLeft', 'length', 'pages', 'rejectionTracker',
-  'rejectedPromise',
+  'rejectedPromise', 'allocationSize',
 ];
 
 /** The bytes of QuickJS's stack that stand for one frame on the browser's. */
@@ -135,15 +135,35 @@ function renameExports(module, loader) {
   });
 }
 
-/** Adds a `JSHostPromiseRejectionTracker` that calls the host. Returns its function pointer. */
-function addRejectionTracker(module, imports) {
-  const { i32, i64 } = types;
-  const signature = module.append('type', 0x60, vector([i32, i64, i64, i32, i32]), vector([]));
+/** Returns a `JSHostPromiseRejectionTracker` that calls the host. */
+const rejectionTracker = (imports) => ({
+  parameters: [types.i32, types.i64, types.i64, types.i32, types.i32],
+  results: [],
+  code: [
+    [op.localGet, 1, set('rejectedPromise')],
+    [op.localGet, 3, op.call, imports.indexOf('trackRejection'), op.drop],
+  ],
+});
+
+/**
+ * A `malloc_usable_size`. The build's own returns 0, so large garbage would not start a collection.
+ * The four bytes before an allocation hold its size including those, and two flags.
+ */
+const allocationSize = {
+  parameters: [types.i32],
+  results: [types.i32],
+  code: [
+    [op.localGet, 0, op.isZero, op.if, types.none, constant(0), op.return, op.end],
+    [op.localGet, 0, constant(4), op.subtract, op.load, 2, 0],
+    [constant(~3), op.and, constant(4), op.subtract],
+  ],
+};
+
+/** Adds a function, and returns a C pointer to it. */
+function addFunction(module, imports, { parameters, results, code }) {
+  const signature = module.append('type', 0x60, vector(parameters), vector(results));
   const index = imports.length + module.append('function', integer(signature));
-  const [promise, isHandled] = [1, 3].map((parameter) => [op.localGet, parameter]);
-  const callHost = [op.call, imports.indexOf('trackRejection'), op.drop];
-  const body = [vector([]), promise, set('rejectedPromise'), isHandled, callHost, op.end];
-  module.append('code', vector(body.flat()));
+  module.append('code', vector([vector([]), code, op.end].flat(Infinity)));
   const [[, , slots]] = module.read('table', (one) => [one.byte(), one.byte(), one.integer()]);
   module.map('table', () => [types.function, 0, integer(slots + 1)]);
   module.append('element', 0, constant(slots), op.end, vector([integer(index)]));
@@ -167,8 +187,12 @@ export function instrumentEngine() {
   const module = new WasmModule(readFileSync(path));
   addCounters(module);
   renameExports(module, readFileSync(path.replace(/wasm$/, 'browser.mjs'), 'utf8'));
-  const rejectionTracker = addRejectionTracker(module, renameImports(module));
-  // The module's start function takes steps too.
-  addGlobals(module, { rejectionTracker, stepsLeft: 1_000 });
+  const imports = renameImports(module);
+  addGlobals(module, {
+    rejectionTracker: addFunction(module, imports, rejectionTracker(imports)),
+    allocationSize: addFunction(module, imports, allocationSize),
+    // The module's start function takes steps too.
+    stepsLeft: 1_000,
+  });
   return module.toBinary();
 }

@@ -86,12 +86,12 @@ export class EventLoop implements NodeHost {
   /** Handles events until the program exits. Returns its exit code. */
   *run(): Coroutine<number> {
     const { process, sandbox, memory } = this;
-    memory.use(sandbox.heapBytes);
+    memory.update(sandbox);
     while (process.isRunning) {
       const { message, call } = yield* this.nextEvent();
       const bytesBefore = sandbox.heapBytes;
       const halt = this.forCall(call, () => sandbox.run(JSON.stringify(message)));
-      if (halt === undefined) memory.use(sandbox.heapBytes);
+      if (halt === undefined) memory.update(sandbox);
       else {
         sandbox.release();
         this.events.close();
@@ -186,8 +186,8 @@ export class EventLoop implements NodeHost {
       now: () => this.clock.read(this.sandbox.steps),
       setAlarm: (at) => void (this.alarmAt = at === null ? Infinity : numberArgument(at)),
       memoryUsage: () => {
-        const { heapBytes } = this.sandbox;
-        return { rss: runtimeBytes + heapBytes, heap: heapBytes };
+        const { usedBytes } = this.sandbox;
+        return { rss: runtimeBytes + usedBytes, heap: usedBytes };
       },
       exit: (code) => {
         this.exitCode = numberArgument(code) & 255;

@@ -7,9 +7,12 @@
 import type { Machine, Process } from '../../host/index.ts';
 import { showNote } from '../../host/not-simulated.ts';
 import { maxHeapBytes } from './engine/instance.ts';
+import type { Sandbox } from './engine/sandbox.ts';
 
 /** The memory of Node.js itself. */
 export const runtimeBytes = 27_000_000;
+/** The container hears only of changes of this size. */
+const minChangeBytes = 2 ** 19;
 const maxMachineBytes = 1.5 * maxHeapBytes;
 
 const programsByMachine = new WeakMap<Machine, Set<ProgramMemory>>();
@@ -18,6 +21,7 @@ export class ProgramMemory {
   private readonly process: Process;
   private readonly neighbours: Set<ProgramMemory>;
   private heapBytes = 0;
+  private usedBytes = 0;
 
   constructor(process: Process) {
     this.process = process;
@@ -31,11 +35,15 @@ export class ProgramMemory {
     return Math.min(this.containerBytes, maxHeapBytes);
   }
 
-  /** Sets the heap's size. This may kill the program, or a larger one. */
-  use(bytes: number): void {
-    if (bytes === this.heapBytes || !this.process.isRunning) return;
-    this.heapBytes = bytes;
-    this.process.cgroup?.memory.use(this.process, runtimeBytes + bytes);
+  /** Takes the heap's new size. This may kill the program, or a larger one. */
+  update(heap: Pick<Sandbox, 'heapBytes' | 'usedBytes'>): void {
+    if (!this.process.isRunning) return;
+    if (Math.abs(heap.usedBytes - this.usedBytes) >= minChangeBytes) {
+      this.usedBytes = heap.usedBytes;
+      this.process.cgroup?.memory.use(this.process, runtimeBytes + heap.usedBytes);
+    }
+    if (heap.heapBytes === this.heapBytes) return;
+    this.heapBytes = heap.heapBytes;
     const all = [...this.neighbours];
     if (all.reduce((sum, { heapBytes }) => sum + heapBytes, 0) <= maxMachineBytes) return;
     showNote(this.process, 'nodeMemory');
@@ -51,6 +59,6 @@ export class ProgramMemory {
   }
 
   private get containerBytes(): number {
-    return this.heapBytes + (this.process.cgroup?.memory.freeBytes ?? Infinity);
+    return this.usedBytes + (this.process.cgroup?.memory.freeBytes ?? Infinity);
   }
 }

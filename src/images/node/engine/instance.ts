@@ -52,6 +52,8 @@ export interface EngineExports extends Record<FunctionName, (...args: number[]) 
   /** A pointer to a function that sets `rejectedPromise` and calls `trackRejection`. */
   readonly rejectionTracker: EngineGlobal;
   readonly rejectedPromise: EngineGlobal<bigint>;
+  /** A pointer to a `malloc_usable_size`. */
+  readonly allocationSize: EngineGlobal;
 }
 
 interface Memory {

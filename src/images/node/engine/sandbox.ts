@@ -13,7 +13,12 @@ const stackBytes = 170_000;
 const spareStackBytes = 24_000;
 
 /** The offsets of fields in the pinned build's `JSRuntime`. It exports no functions for them. */
-const runtimeFields = { gcThreshold: 116, stackLimit: 136, rejectionTracker: 180 } as const;
+const runtimeFields = {
+  allocationSize: 16,
+  usedBytes: 24,
+  stackLimit: 136,
+  rejectionTracker: 180,
+} as const;
 
 let template: { readonly roots: EngineRoots; readonly image: HeapImage } | undefined;
 
@@ -40,6 +45,7 @@ function loadTemplate(): NonNullable<typeof template> {
   beginTurn(instance, { runtime: 0, context: 0, receiver: 0 }, loadingHost);
   api.initialize();
   const runtime = api.QTS_NewRuntime();
+  instance.view.setUint32(runtime + runtimeFields.allocationSize, api.allocationSize.value, true);
   api.QTS_RuntimeSetMaxStackSize(runtime, stackBytes);
   api.QTS_RuntimeEnableModuleLoader(runtime, 1);
   const context = api.QTS_NewContext(runtime, 0);
@@ -63,19 +69,18 @@ export class Sandbox {
   private readonly host: TurnHost;
   private running: EngineInstance | undefined;
   private lastSteps = 0;
-  private collectedAtBytes: number;
+  private lastUsedBytes: number;
 
   constructor(host: TurnHost) {
     template ??= loadTemplate();
     this.roots = template.roots;
     this.heap = new Heap(template.image);
-    this.heapBytes = this.collectedAtBytes = template.image.heap.length;
+    this.heapBytes = this.lastUsedBytes = template.image.heap.length;
     this.host = {
       ...host,
       growHeap: (bytes) => {
         this.heapBytes = bytes;
         host.growHeap(bytes);
-        this.collectIfGrown();
       },
     };
   }
@@ -83,6 +88,14 @@ export class Sandbox {
   /** The steps of the running turn so far, or those of the last one. */
   get steps(): number {
     return this.running ? maxSteps - this.running.exports.stepsLeft.value : this.lastSteps;
+  }
+
+  /** The part of the heap that holds data. */
+  get usedBytes(): number {
+    return (
+      this.running?.view.getUint32(this.roots.runtime + runtimeFields.usedBytes, true) ??
+      this.lastUsedBytes
+    );
   }
 
   /** Counts work that the host does for the running turn. */
@@ -105,18 +118,12 @@ export class Sandbox {
       throw problem;
     } finally {
       this.lastSteps = this.steps;
+      this.lastUsedBytes = this.usedBytes;
       this.running = instance.callbacks = undefined;
     }
   }
 
   release(): void {
     this.heap.release();
-  }
-
-  /** This build counts allocations but not their sizes, so it would keep large garbage for too long. */
-  private collectIfGrown(): void {
-    if (this.heapBytes < 1.5 * this.collectedAtBytes) return;
-    this.collectedAtBytes = this.heapBytes;
-    this.running?.view.setUint32(this.roots.runtime + runtimeFields.gcThreshold, 0, true);
   }
 }
