@@ -9,11 +9,25 @@ async function buildChunk() {
     cwd: root,
     input: 'src/node-api/main.ts',
     platform: 'browser',
+    resolve: { alias: { path: 'path-browserify', stream: 'readable-stream' } },
+    plugins: [useGlobals],
     write: false,
     output: { format: 'iife', minify: true, keepNames: true, comments: false },
   });
   return output[0];
 }
+
+/** The modules that readable-stream imports for what src/node-api has as globals. */
+const globalModules = new Map([
+  ['process/', 'module.exports = process'],
+  ['abort-controller', 'module.exports = globalThis'],
+]);
+
+const useGlobals = {
+  name: 'use-globals',
+  resolveId: (id) => (globalModules.has(id) ? `\0${id}` : null),
+  load: (id) => globalModules.get(id.slice(1)),
+};
 
 /** Returns the script. Running it counts as work, so it must be the same on every computer. */
 export const bundleApi = async () => (await buildChunk()).code;

@@ -1,20 +1,22 @@
-import { callHost, evalScript, hooks, runJobs, promiseResult } from './engine.ts';
-globalThis.log = (t) => callHost('write', 1, t + '\n');
-hooks.onRejected = (p) => log('rejected ' + promiseResult(p));
-hooks.onHandled = () => log('handled');
-hooks.resolveModule = (s) => {
-  if (s == 'bad') throw new Error('no such');
-  return s;
-};
-hooks.loadModule = () => 'export default 4';
-Error.prepareStackTrace = (e, s) =>
-  e + s.slice(0, 2).map((c) => ` at ${c.getFileName()}:${c.getLineNumber()}`);
-hooks.onEvent = (_, [{ code }]) => {
-  try {
-    evalScript(code, 'a.js');
-    runJobs();
-  } catch (e) {
-    log(e.stack);
-  }
-  callHost('exit', 0);
-};
+/** Sets up Node's globals and modules, and runs the command when a process starts. */
+// The other files use the globals while they load.
+import './globals/index.ts';
+import type { ProcessStart } from '../images/node/process-start.ts';
+import { coreModules } from './builtins/index.ts';
+import { runCommand } from './command.ts';
+import { onHostEvent } from './event-loop.ts';
+import { defineGlobals } from './globals/define.ts';
+import { seedRandom } from './globals/random.ts';
+import { registerBuiltins } from './loader/builtins.ts';
+import { Module } from './loader/commonjs.ts';
+import { networkGlobals, networkModules } from './net/index.ts';
+import { startProcess } from './process/start.ts';
+
+registerBuiltins({ ...coreModules, module: Module, ...networkModules });
+defineGlobals({ crypto: coreModules.crypto.webcrypto, ...networkGlobals });
+
+onHostEvent('start', (start: ProcessStart) => {
+  seedRandom(start.seed);
+  startProcess(start);
+  runCommand(start.command);
+});

@@ -214,6 +214,8 @@ const limitMessages = {
     'This simulated Python runs small scripts only: it does not know {word} in this place.',
   pythonFeature: 'This simulated Python runs small scripts only: it does not know {what}.',
   pythonUsage: 'This simulated Python runs small scripts (-c, or a file) and `-m http.server`.',
+  nodeMissingPackage:
+    'Kubarium has no copy of the npm package {name}. Only express can be installed.',
   nodeCode:
     'This simulated Node.js runs no code in a session from Kubarium 1.0.0 or earlier. Start a new session to use node and npm.',
   npmPackage:

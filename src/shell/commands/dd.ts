@@ -9,7 +9,7 @@ import { compute, whileBusy, noteMachineLoad } from '../../host/compute.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import type { Coroutine } from '../../kernel/index.ts';
 import { failWith, readInput, command, notSimulatedError, type ParsedArgs } from '../command.ts';
-import { appendLarge, bytesPerMs, freeBytesAt } from '../large-writes.ts';
+import { appendLarge, bytesPerMs, freeBytesAt } from '../../host/large-writes.ts';
 import { errnoMessage, fileSink } from '../streams.ts';
 import { isGnu, quoteForError } from './gnu.ts';
 

@@ -5,7 +5,7 @@ import { mountsOf, runtimeOf } from '../../host/runtime/index.ts';
 import { bytesOf, textOf } from '../../kernel/bytes.ts';
 import { formatTime } from '../../kernel/calendar.ts';
 import { command, failWith, splitLines, readOperand, notSimulatedError } from '../command.ts';
-import { freeBytesAt } from '../large-writes.ts';
+import { freeBytesAt } from '../../host/large-writes.ts';
 import { parseCount } from '../numbers.ts';
 import { errnoMessage } from '../streams.ts';
 import { accountName, ownershipOf } from './accounts.ts';

@@ -40,7 +40,8 @@ export const messages: typeof english = {
       '在 Kubarium 中，一个 Node.js 进程同时传输的 HTTP 正文最多为 16 MiB。有一个请求因超出上限而失败。',
     nodeWholeResponse:
       '这个客户端要等到 `res.end()` 之后才会收到 Node.js 服务器的响应。在 Kubarium 中，只有不经过代理的 Node.js 客户端才能逐段接收。',
-    nodeConnections: '在 Kubarium 中，Node.js 程序的每个请求都会新建连接，因此 `{option}` 不起作用。',
+    nodeConnections:
+      '在 Kubarium 中，Node.js 程序的每个请求都会新建连接，因此 `{option}` 不起作用。',
     nodeMemory:
       '这里每个 Node.js 程序最多可以有 256 MiB 数据，一台机器上的全部程序合计 384 MiB。一个程序因此以内存不足为由被终止，尽管它没有达到容器的限制。',
     selinux: '在这里，即使处于 enforcing 模式，SELinux 也不会拒绝任何操作。',
@@ -176,6 +177,7 @@ export const messages: typeof english = {
     pythonSyntax: '这里模拟的 Python 只能运行简单脚本，不支持此处的 {word}。',
     pythonFeature: '这里模拟的 Python 只能运行简单脚本，不支持 {what}。',
     pythonUsage: '这里模拟的 Python 只能运行简单脚本（-c 或文件）和 `-m http.server`。',
+    nodeMissingPackage: 'Kubarium 中没有 npm 包 {name}，只能安装 express。',
     nodeCode:
       '在 Kubarium 1.0.0 及更早版本的会话中，模拟的 Node.js 不运行代码。要使用 node 和 npm，请新建会话。',
     npmPackage: '这里的 npm 无法安装 {names}。模拟的软件源只有 express 及其依赖。',

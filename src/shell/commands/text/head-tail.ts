@@ -12,7 +12,7 @@ import {
   type ParsedArgs,
 } from '../../command.ts';
 import { endlessDevice } from '../../devices.ts';
-import { appendLarge } from '../../large-writes.ts';
+import { appendLarge } from '../../../host/large-writes.ts';
 import { chargeLongLine } from '../../long-lines.ts';
 import { hasCorrection } from '../../../lib/corrections.ts';
 import { parseCount, UsageError } from '../../numbers.ts';

@@ -1,13 +1,14 @@
 /** Writes of many bytes, which take time and can fill a file system. */
-import { type Process, select, sleep } from '../host/index.ts';
-import { largeFileText } from '../host/large-files.ts';
+import type { Process } from './process.ts';
+import { select, sleep } from './program.ts';
+import { largeFileText } from './large-files.ts';
 import {
   diskCapacityOf,
   diskUsageOf,
   type MountInfo,
   mountsOf,
   runtimeOf,
-} from '../host/runtime/index.ts';
+} from './runtime/index.ts';
 import type { Coroutine } from '../kernel/index.ts';
 import { hasCorrection } from '../lib/corrections.ts';
 
