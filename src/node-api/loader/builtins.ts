@@ -5,13 +5,14 @@ import { missingFunctions, nodeError, notSimulated } from '../errors.ts';
 const unusableModules: Readonly<Record<string, string>> = {
   async_hooks: 'AsyncLocalStorage createHook executionAsyncId',
   child_process: 'exec execFile execFileSync execSync fork spawn spawnSync',
+  diagnostics_channel: 'channel hasSubscribers subscribe unsubscribe',
   zlib: `createBrotliCompress createBrotliDecompress createDeflate createGunzip createGzip createInflate createUnzip
     brotliCompress brotliCompressSync brotliDecompress brotliDecompressSync deflate deflateSync deflateRaw deflateRawSync
     gunzip gunzipSync gzip gzipSync inflate inflateSync inflateRaw inflateRawSync unzip unzipSync`,
 };
 
 const missingModules = new Set(
-  `cluster constants dgram diagnostics_channel domain http2 inspector inspector/promises path/win32 punycode repl
+  `cluster constants dgram domain http2 inspector inspector/promises path/win32 punycode repl
   stream/web sys tls trace_events v8 vm wasi worker_threads node:sea node:sqlite node:test node:test/reporters`.split(
     /\s+/,
   ),
