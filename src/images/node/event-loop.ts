@@ -6,7 +6,7 @@ import { compute, stayBusy } from '../../host/compute.ts';
 import { Inbox, type Process, select } from '../../host/index.ts';
 import { showNote } from '../../host/not-simulated.ts';
 import { TaskGroup } from '../../host/task-group.ts';
-import type { Coroutine } from '../../kernel/index.ts';
+import { type Coroutine, roundTime } from '../../kernel/index.ts';
 import { HostCallError, type HostCalls, type NodeHost, numberArgument } from './calls/host.ts';
 import { machineCalls } from './calls/index.ts';
 import { HaltError } from './engine/instance.ts';
@@ -104,7 +104,7 @@ export class EventLoop implements NodeHost {
 
   private *nextEvent(): Coroutine<ProgramEvent> {
     const { site } = this.process;
-    while (site.now < this.alarmAt - 0.001) {
+    while (site.now < roundTime(this.alarmAt)) {
       const waitMs =
         this.alarmAt === Infinity ? undefined : Math.min(this.alarmAt - site.now, maxWaitMs);
       const found = yield* select([this.events], waitMs);
