@@ -26,6 +26,7 @@ export const coreModules = {
     ...missingFunctions('buffer.', 'Blob File isAscii transcode'),
     atob,
     btoa,
+    kStringMaxLength: 2 ** 30 - 1,
     constants: { MAX_LENGTH: buffer.kMaxLength, MAX_STRING_LENGTH: 2 ** 30 - 1 },
     isUtf8: (bytes: Uint8Array): boolean => decodeUtf8(bytes) !== undefined,
   },
