@@ -11,6 +11,9 @@ export interface LoggedException {
 const position =
   /^(?:\s+at (?:.* \(|async )?)?(?:file:\/\/)?(\/[^:]+|\[eval\]):(\d+)(?::\d+)?\)?(?: \{)?$/;
 
+/** Matches the hidden directory to which the files of a ConfigMap's volume link. */
+const versionDirectory = /\/\.\.[\d_.]+\//;
+
 /** Returns the exception with its innermost position in the user's own files, if it has one. */
 export function exceptionIn(log: readonly string[]): LoggedException | undefined {
   const lines = log.map((text) => text.slice(0, 500).trimEnd());
@@ -21,7 +24,8 @@ export function exceptionIn(log: readonly string[]): LoggedException | undefined
   const above = lines.slice(Math.max(0, at - 5), at).filter((text) => /^\S/.test(text));
   for (const text of [...above, ...lines.slice(at + 1)]) {
     const [, file, line = ''] = position.exec(text) ?? [];
-    if (file !== undefined && !file.includes('/node_modules/')) return { error, file, line };
+    if (file !== undefined && !file.includes('/node_modules/'))
+      return { error, file: file.replace(versionDirectory, '/'), line };
   }
   return undefined;
 }
