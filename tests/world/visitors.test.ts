@@ -72,6 +72,26 @@ describe('visitors of a Service', () => {
     expect(run(`kubectl logs ${pod} | grep -c kubarium-visitor`)).toBe(`${count}\n`);
   });
 
+  it('list the calls of a Node.js handler, which finishes its requests after SIGTERM', () => {
+    const { send, during, run, outcomes } = open();
+    const code = [
+      'const server = require("http").createServer(async (req, res) => {',
+      'await (await fetch("http://web")).text(); await fetch("http://web/none");',
+      'setTimeout(() => res.end(), 1500) }).listen(80);',
+      'process.on("SIGTERM", () => server.close())',
+    ].join(' ');
+    run(
+      `kubectl run app --image=node:24-alpine --restart=Never --port=80 --expose -- node -e '${code}'`,
+      'sleep 20',
+    );
+    send(5, { name: 'app' });
+    expect(outcomes()).toEqual(['app 200 > web 200 > web 404']);
+    run('kubectl exec app -- kill 1');
+    const ends = during(3).map(({ calls }) => calls[0]?.status ?? calls[0]?.problem);
+    expect(new Set(ends)).toEqual(new Set([200, 'refused']));
+    expect(run('kubectl get pod app')).toContain('Completed');
+  });
+
   it('follow it when it is deleted, created again and scaled to zero', () => {
     const { send, outcomes, run } = open();
     send(5);

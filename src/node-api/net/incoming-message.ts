@@ -1,5 +1,5 @@
 /** A request that a server receives, or a response that a client receives. */
-import { Readable } from 'readable-stream';
+import { Readable } from 'stream';
 import type { HeaderList } from '../../images/node/calls/network/protocol.ts';
 import { nodeError } from '../errors.ts';
 import type { HttpSocket } from './socket.ts';

@@ -1,5 +1,5 @@
 /** The headers and the writing side that a server's response and a client's request share. */
-import { Stream } from 'readable-stream';
+import { Stream } from 'stream';
 import { nodeError } from '../errors.ts';
 import type { HttpSocket } from './socket.ts';
 import { toWireText } from './wire-text.ts';

@@ -1,5 +1,5 @@
 /** The module `stream/web`, and the conversions between its streams and Node's. */
-import { Readable } from 'readable-stream';
+import { Readable } from 'stream';
 import { ByteLengthQueuingStrategy, CountQueuingStrategy, ReadableStream, TransformStream, WritableStream } from 'web-streams-polyfill';
 
 class TextDecoderStream extends TransformStream<Uint8Array, string> {
