@@ -1,16 +1,11 @@
 /** Completes the package `readable-stream`. */
-import { Duplex, Readable, Stream, Writable } from 'stream';
+import { Duplex, Stream, Writable } from 'stream';
 import { missingFunctions } from '../errors.ts';
 
 type Chunks = AsyncIterable<string | Uint8Array>;
 
 Object.assign(Writable, missingFunctions('Writable.', 'fromWeb toWeb'));
 Object.assign(Duplex, missingFunctions('Duplex.', 'fromWeb toWeb'));
-Object.assign(Readable, {
-  fromWeb: (source: Chunks, options?: object): Readable =>
-    Readable.from(source, { objectMode: false, ...options }),
-  toWeb: (source: Chunks): unknown => ReadableStream.from(source),
-});
 
 async function buffer(source: Chunks): Promise<Buffer> {
   const chunks: Buffer[] = [];

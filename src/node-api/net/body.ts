@@ -1,7 +1,6 @@
 /** The body of a `Request` or a `Response`. It becomes a stream of bytes, which is slow, only on demand. */
 import { ReadableStream } from 'web-streams-polyfill';
-import { bytesOf } from '../../kernel/bytes.ts';
-import { toWireText } from './wire-text.ts';
+import { toBytes, toWireText } from './wire-text.ts';
 
 export class BodyContent {
   readonly #cancel: (() => void) | undefined;
@@ -36,7 +35,7 @@ export class BodyContent {
         pull: async (controller) => {
           const piece = await this.#nextPiece();
           if (piece === undefined) controller.close();
-          else controller.enqueue(bytesOf(piece));
+          else controller.enqueue(toBytes(piece));
         },
         cancel: () => this.#cancel?.(),
       },

@@ -2,6 +2,7 @@
 import type { ClientTls, ResponseHead } from '../../images/node/calls/network/protocol.ts';
 import { byteLength } from '../../kernel/bytes.ts';
 import { abortError, nodeError } from '../errors.ts';
+import { fromHostText } from '../globals/buffer.ts';
 import { abortMessage, IncomingMessage } from './incoming-message.ts';
 import { checkPort } from './listen.ts';
 import { OutgoingMessage, validateHeaderName } from './outgoing-message.ts';
@@ -9,7 +10,6 @@ import type { RequestOptions } from './request-options.ts';
 import { HttpSocket } from './socket.ts';
 import { clientTls } from './tls-options.ts';
 import { Transfer } from './transfer.ts';
-import { toBuffer } from './wire-text.ts';
 
 export class ClientRequest extends OutgoingMessage {
   readonly method: string;
@@ -69,7 +69,7 @@ export class ClientRequest extends OutgoingMessage {
         head: (head) => this.#receiveHead(head),
         piece: (piece) => {
           this.socket.touch();
-          this.res?.push(toBuffer(piece));
+          this.res?.push(fromHostText(piece));
         },
         end: (error) => this.#receiveEnd(error),
       },

@@ -1,12 +1,11 @@
 /** The classes `Request` and `Response` of the Fetch standard. */
 import type { ReadableStream } from 'web-streams-polyfill';
-import { bytesOf } from '../../kernel/bytes.ts';
 import { missingFunctions } from '../errors.ts';
 import { BodyContent, defaultContentType } from './body.ts';
 import { parseFetchUrl } from './fetch-url.ts';
 import { Headers, type HeadersInit } from './headers.ts';
 import { refuseOptions } from './tls-options.ts';
-import { toUnicode } from './wire-text.ts';
+import { toBytes, toUnicode } from './wire-text.ts';
 
 const contents = new WeakMap<Message, BodyContent | undefined>();
 
@@ -49,7 +48,7 @@ class Message {
   }
 
   async bytes(): Promise<Uint8Array> {
-    return bytesOf(await readBody(this));
+    return toBytes(await readBody(this));
   }
 
   async arrayBuffer(): Promise<ArrayBufferLike> {

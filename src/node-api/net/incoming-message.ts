@@ -2,8 +2,8 @@
 import { Readable } from 'stream';
 import type { HeaderList } from '../../images/node/calls/network/protocol.ts';
 import { nodeError } from '../errors.ts';
+import { fromHostText } from '../globals/buffer.ts';
 import type { HttpSocket } from './socket.ts';
-import { toBuffer } from './wire-text.ts';
 
 export class IncomingMessage extends Readable {
   socket: HttpSocket;
@@ -49,7 +49,7 @@ export class IncomingMessage extends Readable {
     if (body === undefined) return;
     this.#wholeBody = undefined;
     this.complete = true;
-    if (body !== '') this.push(toBuffer(body));
+    if (body !== '') this.push(fromHostText(body));
     this.push(null);
   }
 

@@ -23,5 +23,4 @@ export const networkGlobals: Readonly<Record<string, unknown>> = {
   Request,
   Response,
   ...webStreams,
-  ...missingFunctions('', 'FormData WebSocket'),
 };
