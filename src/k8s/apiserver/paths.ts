@@ -125,7 +125,7 @@ const isNamespaceSubresource = (parts: readonly string[], at: number): boolean =
   parts.length === at + 3 && (namespaceParts.has(parts[at + 2] as string) || parts[at + 2] === '');
 
 function verbOf(method: string, isCollection: boolean): string {
-  const verb = verbs[method];
+  const verb = Object.hasOwn(verbs, method) ? verbs[method] : undefined;
   if (!isCollection) return verb ?? method.toLowerCase();
   if (verb === 'get') return 'list';
   return verb === 'delete' ? 'deletecollection' : (verb ?? method.toLowerCase());

@@ -6,6 +6,7 @@
  * ends, unless the client is a Node.js program. The proxy cannot listen on a Unix socket.
  */
 import { parseJsonWithinDepth } from '../../../lib/depth.ts';
+import { hasCorrection } from '../../../lib/corrections.ts';
 import { bindTcp, listenAddress } from '../../../host/bind.ts';
 import { errnoMessage } from '../../../host/errno.ts';
 import type { Json } from '../../../lib/json.ts';
@@ -155,7 +156,7 @@ function relayMessage({ connection, open }: PendingResponse, message: ServerMess
 }
 
 function streamHead(response: ApiResponse, request: HttpRequest): HttpResponse {
-  const whole = responseOf(response, request);
+  const whole = responseOf({ ...response, body: null }, request);
   const { 'Content-Length': _length, ...headers } = whole.headers;
   return { ...whole, headers, body: '', isStream: true };
 }
@@ -187,8 +188,8 @@ function* handleRequest(
   const path = keepsPrefix ? request.path : `/${request.path.slice(config.apiPrefix.length)}`;
   try {
     const { response, open } = yield* forward(context, incoming, path);
-    const isStream = open !== undefined && response.body === null;
-    if (isStream) {
+    const passesAll = hasCorrection(context.process.machine.revision, 'nodeRunsCode');
+    if (open !== undefined && (passesAll || response.body === null)) {
       if (request.acceptsStream) incoming.connection.send(streamHead(response, request), '200 OK');
       else context.printError(streamNote);
       return { ...incoming, open, head: response, text: '' };
