@@ -221,7 +221,7 @@ const earlierNode: readonly Row[] = [
   ['none', 'docker run -q node:22-alpine node -p 1; echo $?', 'node and npm.\n1'],
   ['none', 'docker run -q node:20.11-alpine3.19 npm -v; echo $?', 'node and npm.\n127'],
   ['none', 'docker run node:22-alpine app.js', 'executable file not found'],
-  ['none', `docker run -q alpine sh -c 'apk add nodejs; node -v' &>/dev/null; echo $?`, '127'],
+  ['packageLeftOut', 'docker run -q alpine apk add nodejs', 'is left out'],
 ];
 
 const limits: readonly Row[] = [
