@@ -78,7 +78,10 @@ function handlerOf(context: RequestContext): RequestHandler {
   // Only proxies accept HEAD.
   const isHead = context.request.method === 'HEAD';
   if (isHead && route.subresource !== 'proxy') return failWith(methodNotAllowed());
-  if (/[a-z]/.test(context.request.method) && hasCorrection(context.server.process.machine.revision, 'nodeRunsCode'))
+  if (
+    /[a-z]/.test(context.request.method) &&
+    hasCorrection(context.server.process.machine.revision, 'nodeRunsCode')
+  )
     return failWith(methodNotAllowed());
   const virtual = virtualKinds[`${route.plural}.${route.group}`];
   if (virtual !== undefined) return virtual;

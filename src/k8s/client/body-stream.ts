@@ -2,7 +2,12 @@
 import { inServerFieldOrder } from '../../api/field-order.ts';
 import { channels, type ServerMessage } from './wire.ts';
 
-export const bodyPiece = (text: string, id = 1): ServerMessage => ({ type: 'data', id, channel: channels.stdout, text });
+export const bodyPiece = (text: string, id = 1): ServerMessage => ({
+  type: 'data',
+  id,
+  channel: channels.stdout,
+  text,
+});
 
 export const bodyEnd = (id = 1): ServerMessage => ({ type: 'end', id });
 

@@ -2,7 +2,9 @@
 
 export function isIPv4(text: unknown): boolean {
   const parts = String(text).split('.');
-  return parts.length === 4 && parts.every((part) => /^(0|[1-9]\d*)$/.test(part) && Number(part) < 256);
+  return (
+    parts.length === 4 && parts.every((part) => /^(0|[1-9]\d*)$/.test(part) && Number(part) < 256)
+  );
 }
 
 export function isIPv6(text: unknown): boolean {
@@ -11,7 +13,8 @@ export function isIPv6(text: unknown): boolean {
     .replace(/[^:]+$/, (last) => (isIPv4(last) ? '0:0' : last))
     .split('::');
   const groups = halves.flatMap((half) => (half === '' ? [] : half.split(':')));
-  const hasLength = halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
+  const hasLength =
+    halves.length === 1 ? groups.length === 8 : halves.length === 2 && groups.length < 8;
   return hasLength && groups.every((group) => /^[\da-f]{1,4}$/i.test(group));
 }
 

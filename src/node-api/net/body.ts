@@ -59,7 +59,7 @@ export class BodyContent {
     this.#isRead = true;
     let text = '';
     if (this.#stream) for await (const chunk of this.#stream) text += toWireText(chunk);
-    else for (let piece; (piece = await this.#nextPiece()) !== undefined; ) text += piece;
+    else for (let piece; (piece = await this.#nextPiece()) !== undefined;) text += piece;
     return text;
   }
 
@@ -86,7 +86,8 @@ const isStreamed = (value: unknown): value is AsyncIterable<Uint8Array> =>
   typeof value === 'object' && value !== null && Symbol.asyncIterator in value;
 
 function bytesIn(value: unknown): Uint8Array | undefined {
-  if (ArrayBuffer.isView(value)) return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
+  if (ArrayBuffer.isView(value))
+    return new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
   return value instanceof ArrayBuffer ? new Uint8Array(value) : undefined;
 }
 

@@ -34,9 +34,12 @@ export class ClientRequest extends OutgoingMessage {
     this.path = options.path || '/';
     this.#port = checkPort(options.port || defaultPort, 'Port');
     if (headers) this._addHeaders(headers);
-    if (!this.hasHeader('host')) this.setHeader('Host', this.#port === defaultPort ? this.host : `${this.host}:${this.#port}`);
-    if (auth && !this.hasHeader('authorization')) this.setHeader('Authorization', `Basic ${Buffer.from(auth).toString('base64')}`);
-    if (protocol === 'https:') this.#tls = clientTls(String(this.getHeader('host')).replace(/:\d+$/, ''), options);
+    if (!this.hasHeader('host'))
+      this.setHeader('Host', this.#port === defaultPort ? this.host : `${this.host}:${this.#port}`);
+    if (auth && !this.hasHeader('authorization'))
+      this.setHeader('Authorization', `Basic ${Buffer.from(auth).toString('base64')}`);
+    if (protocol === 'https:')
+      this.#tls = clientTls(String(this.getHeader('host')).replace(/:\d+$/, ''), options);
     this.socket = new HttpSocket((error) => this.#release(error));
     this.socket.on('timeout', () => {
       this.emit('timeout');
@@ -85,7 +88,11 @@ export class ClientRequest extends OutgoingMessage {
 
   #receiveHead({ status, reason, headers }: ResponseHead): void {
     this.socket.touch();
-    this.res = Object.assign(new IncomingMessage(this.socket, undefined, headers), { statusCode: status, statusMessage: reason, req: this });
+    this.res = Object.assign(new IncomingMessage(this.socket, undefined, headers), {
+      statusCode: status,
+      statusMessage: reason,
+      req: this,
+    });
     if (!this.emit('response', this.res)) this.res.resume();
   }
 

@@ -2,7 +2,14 @@
 import type { DnsRecord } from '../../host/net/dns.ts';
 import type { NetworkFailure } from '../../images/node/calls/network/protocol.ts';
 import { callHost } from '../engine.ts';
-import { type Callback, checkCallback, invalidType, missingFunctions, nodeError, notSimulated } from '../errors.ts';
+import {
+  type Callback,
+  checkCallback,
+  invalidType,
+  missingFunctions,
+  nodeError,
+  notSimulated,
+} from '../errors.ts';
 import { Handle, onHostEvent } from '../event-loop.ts';
 import { isIP } from './addresses.ts';
 import { errorOf } from './transfer.ts';
@@ -33,9 +40,13 @@ interface Address {
   readonly family: number;
 }
 
-async function lookup(name: string, given?: number | { family?: number; all?: boolean }): Promise<Address | Address[]> {
+async function lookup(
+  name: string,
+  given?: number | { family?: number; all?: boolean },
+): Promise<Address | Address[]> {
   const options = typeof given === 'number' ? { family: given } : given;
-  if (options?.family === 6 && !isIP(name)) throw nodeError('ENOTFOUND', `getaddrinfo ENOTFOUND ${name}`);
+  if (options?.family === 6 && !isIP(name))
+    throw nodeError('ENOTFOUND', `getaddrinfo ENOTFOUND ${name}`);
   const addresses = isIP(name) ? [name] : ((await ask(name)) as string[]);
   const found = addresses.map((address) => ({ address, family: isIP(address) }));
   return options?.all ? found : (found[0] as Address);
@@ -49,12 +60,16 @@ function recordValue({ type, data }: DnsRecord): unknown {
 }
 
 async function resolve(name: string, type = 'A', options?: { ttl?: boolean }): Promise<unknown[]> {
-  if (!/^(A|AAAA|CNAME|NS|PTR|SRV|TXT)$/.test(type)) throw notSimulated(`The DNS record type ${type}`);
+  if (!/^(A|AAAA|CNAME|NS|PTR|SRV|TXT)$/.test(type))
+    throw notSimulated(`The DNS record type ${type}`);
   const records = (await ask(name, type)) as DnsRecord[];
   return records.map(options?.ttl ? ({ data, ttl }) => ({ address: data, ttl }) : recordValue);
 }
 
-const resolverFor = (type: string) => (name: string, options?: { ttl?: boolean }): Promise<unknown[]> => resolve(name, type, options);
+const resolverFor =
+  (type: string) =>
+  (name: string, options?: { ttl?: boolean }): Promise<unknown[]> =>
+    resolve(name, type, options);
 
 const queries = {
   lookup,
@@ -66,14 +81,20 @@ const queries = {
   resolvePtr: resolverFor('PTR'),
   resolveSrv: resolverFor('SRV'),
   resolveTxt: resolverFor('TXT'),
-  reverse: (ip: string): Promise<unknown[]> => resolve(`${ip.split('.').reverse().join('.')}.in-addr.arpa`, 'PTR'),
+  reverse: (ip: string): Promise<unknown[]> =>
+    resolve(`${ip.split('.').reverse().join('.')}.in-addr.arpa`, 'PTR'),
 };
 
 function withCallback(query: (...args: never[]) => Promise<Address | unknown[]>): Callback {
   const start = (...args: unknown[]): void => {
     const done = checkCallback(args.pop());
     query(...(args as never[])).then(
-      (found) => process.nextTick(done, null, ...(Array.isArray(found) ? [found] : [found.address, found.family])),
+      (found) =>
+        process.nextTick(
+          done,
+          null,
+          ...(Array.isArray(found) ? [found] : [found.address, found.family]),
+        ),
       (error: unknown) => process.nextTick(done, error),
     );
   };
@@ -81,8 +102,13 @@ function withCallback(query: (...args: never[]) => Promise<Address | unknown[]>)
 }
 
 const shared = {
-  ...missingFunctions('dns.', 'Resolver setServers lookupService resolveAny resolveCaa resolveMx resolveNaptr resolveSoa'),
-  ...Object.fromEntries(['NODATA', 'NOTFOUND', 'REFUSED', 'SERVFAIL', 'TIMEOUT'].map((name) => [name, `E${name}`])),
+  ...missingFunctions(
+    'dns.',
+    'Resolver setServers lookupService resolveAny resolveCaa resolveMx resolveNaptr resolveSoa',
+  ),
+  ...Object.fromEntries(
+    ['NODATA', 'NOTFOUND', 'REFUSED', 'SERVFAIL', 'TIMEOUT'].map((name) => [name, `E${name}`]),
+  ),
   getServers: (): string[] => callHost('nameServers'),
   /** Every order is the same, since all addresses are IPv4. */
   setDefaultResultOrder(): void {},
@@ -92,6 +118,8 @@ export const dnsPromises = { ...shared, ...queries };
 
 export const dns = {
   ...shared,
-  ...Object.fromEntries(Object.entries(queries).map(([name, query]) => [name, withCallback(query)])),
+  ...Object.fromEntries(
+    Object.entries(queries).map(([name, query]) => [name, withCallback(query)]),
+  ),
   promises: dnsPromises,
 };

@@ -9,7 +9,8 @@ import { toBytes, toUnicode } from './wire-text.ts';
 
 const contents = new WeakMap<Message, BodyContent | undefined>();
 
-export const readBody = async (message: Message): Promise<string> => (await contents.get(message)?.read()) ?? '';
+export const readBody = async (message: Message): Promise<string> =>
+  (await contents.get(message)?.read()) ?? '';
 
 function copyBody(message: Message): BodyContent | undefined {
   const [kept, copy] = contents.get(message)?.tee() ?? [];
@@ -79,7 +80,9 @@ export class Request extends Message {
     refuseOptions(init, ['dispatcher', 'integrity']);
     const method = init.method ?? base?.method ?? 'GET';
     // The standard leaves `patch` in lower case.
-    this.method = /^(delete|get|head|options|post|put)$/i.test(method) ? method.toUpperCase() : method;
+    this.method = /^(delete|get|head|options|post|put)$/i.test(method)
+      ? method.toUpperCase()
+      : method;
     this.url = base?.url ?? parseFetchUrl(String(input)).href;
     this.redirect = init.redirect ?? base?.redirect ?? 'follow';
     this.signal = init.signal ?? base?.signal ?? new AbortController().signal;
@@ -107,14 +110,16 @@ export class Response extends Message {
 
   constructor(body?: unknown, { status = 200, statusText = '', headers }: ResponseInit = {}) {
     super(body, headers);
-    if (status < 200 || status > 599) throw new RangeError('init["status"] must be in the range of 200 to 599, inclusive.');
+    if (status < 200 || status > 599)
+      throw new RangeError('init["status"] must be in the range of 200 to 599, inclusive.');
     this.status = status;
     this.statusText = statusText;
   }
 
   static json(value: unknown, init?: ResponseInit): Response {
     const response = new Response(BodyContent.from(JSON.stringify(value)), init);
-    if (!response.headers.has('content-type')) response.headers.set('content-type', 'application/json');
+    if (!response.headers.has('content-type'))
+      response.headers.set('content-type', 'application/json');
     return response;
   }
 
@@ -127,6 +132,8 @@ export class Response extends Message {
   }
 
   clone(): Response {
-    return Object.assign(new Response(copyBody(this)), this, { headers: new Headers(this.headers) });
+    return Object.assign(new Response(copyBody(this)), this, {
+      headers: new Headers(this.headers),
+    });
   }
 }

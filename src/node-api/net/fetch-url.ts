@@ -11,7 +11,8 @@ export interface FetchUrl {
 }
 
 /** Matches a URL that needs no normalizing, and so not the class `URL`, which is slow. */
-const plainUrl = /^(https?:)\/\/([a-z][a-z\d.-]*|\d+\.\d+\.\d+\.\d+)(?::([1-9]\d*))?((?:\/(?!\.)[\w.:-]*)*)(\?[\w%&=+,./:-]+)?$/;
+const plainUrl =
+  /^(https?:)\/\/([a-z][a-z\d.-]*|\d+\.\d+\.\d+\.\d+)(?::([1-9]\d*))?((?:\/(?!\.)[\w.:-]*)*)(\?[\w%&=+,./:-]+)?$/;
 
 function splitUrl(text: string, base: string | undefined): (string | undefined)[] {
   const parts = plainUrl.exec(text);
@@ -23,7 +24,9 @@ function splitUrl(text: string, base: string | undefined): (string | undefined)[
     throw new TypeError(`Failed to parse URL from ${text}`, { cause });
   }
   if (url.username || url.password)
-    throw new TypeError(`Request cannot be constructed from a URL that includes credentials: ${text}`);
+    throw new TypeError(
+      `Request cannot be constructed from a URL that includes credentials: ${text}`,
+    );
   return [url.protocol, url.hostname, url.port, url.pathname, url.search];
 }
 
@@ -33,5 +36,12 @@ export function parseFetchUrl(text: string, base?: string): FetchUrl {
   const port = Number(written || defaultPort);
   const host = port === defaultPort ? hostname : `${hostname}:${port}`;
   const path = (pathname || '/') + search;
-  return { href: host ? `${protocol}//${host}${path}` : text, protocol, host, hostname, port, path };
+  return {
+    href: host ? `${protocol}//${host}${path}` : text,
+    protocol,
+    host,
+    hostname,
+    port,
+    path,
+  };
 }

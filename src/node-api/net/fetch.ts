@@ -43,7 +43,10 @@ export async function fetch(input: unknown, init?: RequestInit): Promise<Respons
   }
 }
 
-async function followRedirects({ url, method, headers, redirect, signal }: Request, body: string): Promise<Response> {
+async function followRedirects(
+  { url, method, headers, redirect, signal }: Request,
+  body: string,
+): Promise<Response> {
   let hop: Hop = { url: parseFetchUrl(url), method, headers, body };
   for (let count = 0; count <= maxRedirects; count++) {
     signal.throwIfAborted();
@@ -74,8 +77,13 @@ function outgoingRequest({ url, method, headers: given, body }: Hop): OutgoingRe
   if (protocol !== 'http:' && protocol !== 'https:') throw new Error('unknown scheme');
   given.delete('host');
   given.delete('content-length');
-  const headers: [string, string][] = [['host', host], ...given, ...defaultHeaders.filter(([name]) => !given.has(name))];
-  if (body !== '' || method.startsWith('P')) headers.push(['content-length', String(byteLength(body))]);
+  const headers: [string, string][] = [
+    ['host', host],
+    ...given,
+    ...defaultHeaders.filter(([name]) => !given.has(name)),
+  ];
+  if (body !== '' || method.startsWith('P'))
+    headers.push(['content-length', String(byteLength(body))]);
   const tls = protocol === 'https:' ? clientTls(hostname) : undefined;
   return { host: hostname, port, method, path, headers, body, tls, isFetch: true };
 }

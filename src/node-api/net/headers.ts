@@ -8,7 +8,8 @@ type Inspect = (value: unknown, options: object) => string;
 
 function normalName(name: unknown): string {
   const text = String(name);
-  if (!httpToken.test(text)) throw new TypeError(`Headers.append: "${text}" is an invalid header name.`);
+  if (!httpToken.test(text))
+    throw new TypeError(`Headers.append: "${text}" is an invalid header name.`);
   return text.toLowerCase();
 }
 
@@ -23,7 +24,8 @@ export class Headers {
   readonly #values = new Map<string, string[]>();
 
   constructor(init: HeadersInit = []) {
-    for (const [name, value] of Symbol.iterator in init ? init : Object.entries(init)) this.append(name, value);
+    for (const [name, value] of Symbol.iterator in init ? init : Object.entries(init))
+      this.append(name, value);
   }
 
   append(name: string, value: unknown): void {

@@ -9,7 +9,8 @@ import { ServerResponse } from './server-response.ts';
 import { SecureServer, Server, type ServerOptions } from './server.ts';
 
 function createModule(protocol: string, ServerClass: typeof Server): object {
-  const createServer = (options?: ServerOptions | Callback, handler?: Callback): Server => new ServerClass(options, handler);
+  const createServer = (options?: ServerOptions | Callback, handler?: Callback): Server =>
+    new ServerClass(options, handler);
   const request = (...args: unknown[]): ClientRequest => {
     const onResponse = typeof args.at(-1) === 'function' ? (args.pop() as Callback) : undefined;
     const sent = new ClientRequest(requestOptions(args, protocol, exported.globalAgent));

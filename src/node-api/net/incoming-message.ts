@@ -64,7 +64,8 @@ export class IncomingMessage extends Readable {
   }
 }
 
-export const abortMessage = (message: IncomingMessage): void => void message.destroy(nodeError('ECONNRESET', 'aborted'));
+export const abortMessage = (message: IncomingMessage): void =>
+  void message.destroy(nodeError('ECONNRESET', 'aborted'));
 
 function joinHeaders(list: HeaderList): IncomingMessage['headers'] {
   const groups = Map.groupBy(list, ([name]) => name.toLowerCase());

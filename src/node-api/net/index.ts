@@ -13,7 +13,12 @@ export const networkModules: Readonly<Record<string, object>> = {
   https,
   dns,
   'dns/promises': dnsPromises,
-  net: { isIP, isIPv4, isIPv6, ...missingFunctions('Raw TCP with net.', 'connect createConnection createServer Server Socket') },
+  net: {
+    isIP,
+    isIPv4,
+    isIPv6,
+    ...missingFunctions('Raw TCP with net.', 'connect createConnection createServer Server Socket'),
+  },
   'stream/web': webStreams,
 };
 

@@ -19,13 +19,20 @@ export function checkPort(value: unknown, name: string): number {
   const port = value === '' ? NaN : Number(value);
   if (Number.isInteger(port) && port >= 0 && port < 65_536) return port;
   const shown = typeof value === 'string' ? `'${value}'` : String(value);
-  throw nodeError('ERR_SOCKET_BAD_PORT', `${name} should be >= 0 and < 65536. Received type ${typeof value} (${shown}).`, RangeError);
+  throw nodeError(
+    'ERR_SOCKET_BAD_PORT',
+    `${name} should be >= 0 and < 65536. Received type ${typeof value} (${shown}).`,
+    RangeError,
+  );
 }
 
 export function listenOptions([first, second]: readonly unknown[]): ListenOptions {
-  const given = (typeof first === 'object' && first !== null ? first : { port: first, host: second }) as Record<string, unknown>;
+  const given = (
+    typeof first === 'object' && first !== null ? first : { port: first, host: second }
+  ) as Record<string, unknown>;
   const path = typeof first === 'string' && Number.isNaN(Number(first)) ? first : given['path'];
-  if (typeof path === 'string') throw notSimulated(`Listening on a Unix socket ("${path}" is not a port number)`);
+  if (typeof path === 'string')
+    throw notSimulated(`Listening on a Unix socket ("${path}" is not a port number)`);
   return {
     port: checkPort(given['port'] ?? 0, 'options.port'),
     host: typeof given['host'] === 'string' ? given['host'] : '',
@@ -43,7 +50,11 @@ const bindErrors: Readonly<Record<string, readonly [errno: number, text: string]
 export function openPort({ host, port }: ListenOptions): Listening | Error {
   try {
     const bound = callHost<{ id: number; ip: string; port: number }>('listen', host, port);
-    return { id: bound.id, address: host === '' || host === '::' ? '::' : bound.ip, port: bound.port };
+    return {
+      id: bound.id,
+      address: host === '' || host === '::' ? '::' : bound.ip,
+      port: bound.port,
+    };
   } catch (problem) {
     const { code } = problem as NodeError;
     const [errno, text] = bindErrors[code] ?? [];

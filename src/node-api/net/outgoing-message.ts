@@ -5,7 +5,9 @@ import type { HttpSocket } from './socket.ts';
 import { toWireText } from './wire-text.ts';
 
 export type HeaderValue = string | number | readonly string[];
-export type GivenHeaders = Readonly<Record<string, HeaderValue>> | readonly (string | readonly string[])[];
+export type GivenHeaders =
+  | Readonly<Record<string, HeaderValue>>
+  | readonly (string | readonly string[])[];
 type Done = (error?: Error) => void;
 
 export const httpToken = /^[\w!#$%&'*+.^`|~-]+$/;
@@ -15,14 +17,26 @@ const highWaterMark = 65_536;
 
 export function validateHeaderName(name: unknown, label = 'Header name'): void {
   if (typeof name !== 'string' || !httpToken.test(name))
-    throw nodeError('ERR_INVALID_HTTP_TOKEN', `${label} must be a valid HTTP token ["${String(name)}"]`, TypeError);
+    throw nodeError(
+      'ERR_INVALID_HTTP_TOKEN',
+      `${label} must be a valid HTTP token ["${String(name)}"]`,
+      TypeError,
+    );
 }
 
 export function validateHeaderValue(name: string, value: HeaderValue | undefined): void {
   if (value === undefined)
-    throw nodeError('ERR_HTTP_INVALID_HEADER_VALUE', `Invalid value "undefined" for header "${name}"`, TypeError);
+    throw nodeError(
+      'ERR_HTTP_INVALID_HEADER_VALUE',
+      `Invalid value "undefined" for header "${name}"`,
+      TypeError,
+    );
   if (invalidInValue.test(String(value)))
-    throw nodeError('ERR_INVALID_CHAR', `Invalid character in header content ["${name}"]`, TypeError);
+    throw nodeError(
+      'ERR_INVALID_CHAR',
+      `Invalid character in header content ["${name}"]`,
+      TypeError,
+    );
 }
 
 export const headersSentError = (verb: string): Error =>
@@ -152,7 +166,8 @@ export abstract class OutgoingMessage extends Stream {
   protected _addHeaders(headers: GivenHeaders): void {
     if (Array.isArray(headers)) {
       const flat = headers.flat() as string[];
-      for (let at = 0; at < flat.length; at += 2) this.appendHeader(flat[at] as string, flat[at + 1] as string);
+      for (let at = 0; at < flat.length; at += 2)
+        this.appendHeader(flat[at] as string, flat[at + 1] as string);
     } else for (const [name, value] of Object.entries(headers)) this.setHeader(name, value);
   }
 

@@ -26,24 +26,46 @@ export class Agent extends EventEmitter {
   constructor(options: RequestOptions = {}) {
     super();
     this.options = { ...options };
-    for (const name of ['keepAlive', 'maxSockets']) if (Reflect.get(options, name)) callHost('noteAgentOption', name);
+    for (const name of ['keepAlive', 'maxSockets'])
+      if (Reflect.get(options, name)) callHost('noteAgentOption', name);
   }
 
   destroy(): void {}
 }
 
-function urlOptions({ protocol, hostname, port, pathname, search, username, password }: URL): RequestOptions {
+function urlOptions({
+  protocol,
+  hostname,
+  port,
+  pathname,
+  search,
+  username,
+  password,
+}: URL): RequestOptions {
   const auth = username || password ? decodeURIComponent(`${username}:${password}`) : '';
   return { protocol, hostname, port, path: pathname + search, auth };
 }
 
-export function requestOptions([first, second]: readonly unknown[], protocol: string, globalAgent: Agent): RequestOptions {
+export function requestOptions(
+  [first, second]: readonly unknown[],
+  protocol: string,
+  globalAgent: Agent,
+): RequestOptions {
   const url = typeof first === 'string' ? new URL(first) : first;
-  const given: RequestOptions = url instanceof URL ? { ...urlOptions(url), ...(second as object) } : { ...(url as object) };
+  const given: RequestOptions =
+    url instanceof URL ? { ...urlOptions(url), ...(second as object) } : { ...(url as object) };
   if (given.protocol && given.protocol !== protocol)
-    throw nodeError('ERR_INVALID_PROTOCOL', `Protocol "${given.protocol}" not supported. Expected "${protocol}"`, TypeError);
+    throw nodeError(
+      'ERR_INVALID_PROTOCOL',
+      `Protocol "${given.protocol}" not supported. Expected "${protocol}"`,
+      TypeError,
+    );
   if (/[^!-\xff]/.test(given.path ?? ''))
-    throw nodeError('ERR_UNESCAPED_CHARACTERS', 'Request path contains unescaped characters', TypeError);
+    throw nodeError(
+      'ERR_UNESCAPED_CHARACTERS',
+      'Request path contains unescaped characters',
+      TypeError,
+    );
   const options = { ...(given.agent || globalAgent).options, ...given, protocol };
   refuseOptions(options, ['socketPath', 'createConnection', 'lookup', 'localAddress', 'localPort']);
   return options;

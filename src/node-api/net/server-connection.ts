@@ -53,7 +53,8 @@ export class ServerConnection implements ResponseChannel {
 
   #timeOut(): void {
     const targets = [this.#response?.req, this.#response, this.server];
-    if (!targets.map((one) => one?.emit('timeout', this.socket)).includes(true)) this.socket.destroy();
+    if (!targets.map((one) => one?.emit('timeout', this.socket)).includes(true))
+      this.socket.destroy();
   }
 
   #release(): void {

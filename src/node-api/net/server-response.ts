@@ -75,11 +75,19 @@ export class ServerResponse extends OutgoingMessage {
       headers.push(['Connection', 'keep-alive'], ['Keep-Alive', `timeout=${seconds}`]);
     } else headers.push(['Connection', 'close']);
     if (this.#hasBody && !this.hasHeader('content-length') && !this.hasHeader('transfer-encoding'))
-      headers.push(this.#length === undefined ? ['Transfer-Encoding', 'chunked'] : ['Content-Length', String(this.#length)]);
+      headers.push(
+        this.#length === undefined
+          ? ['Transfer-Encoding', 'chunked']
+          : ['Content-Length', String(this.#length)],
+      );
     return headers;
   }
 }
 
-const isClose = (value: unknown): boolean => typeof value === 'string' && value.toLowerCase() === 'close';
+const isClose = (value: unknown): boolean =>
+  typeof value === 'string' && value.toLowerCase() === 'close';
 
-Object.assign(ServerResponse.prototype, missingFunctions('response.', 'addTrailers writeContinue writeEarlyHints writeProcessing'));
+Object.assign(
+  ServerResponse.prototype,
+  missingFunctions('response.', 'addTrailers writeContinue writeEarlyHints writeProcessing'),
+);

@@ -37,8 +37,12 @@ export class Server extends EventEmitter {
 
   listen(...args: unknown[]): this {
     if (this.listening)
-      throw nodeError('ERR_SERVER_ALREADY_LISTEN', 'Listen method has been called more than once without closing.');
-    if (this.listenerCount('upgrade') + this.listenerCount('connect') > 0) throw notSimulated('Upgrading an HTTP connection');
+      throw nodeError(
+        'ERR_SERVER_ALREADY_LISTEN',
+        'Listen method has been called more than once without closing.',
+      );
+    if (this.listenerCount('upgrade') + this.listenerCount('connect') > 0)
+      throw notSimulated('Upgrading an HTTP connection');
     if (typeof args.at(-1) === 'function') this.once('listening', args.pop() as Callback);
     const options = listenOptions(args);
     const opened = openPort(options);
@@ -58,11 +62,17 @@ export class Server extends EventEmitter {
   address(): { address: string; family: string; port: number } | null {
     const open = servers.get(this._id);
     if (!this.listening || open === undefined) return null;
-    return { address: open.address, family: open.address.includes(':') ? 'IPv6' : 'IPv4', port: open.port };
+    return {
+      address: open.address,
+      family: open.address.includes(':') ? 'IPv6' : 'IPv4',
+      port: open.port,
+    };
   }
 
   close(done?: Callback): this {
-    const outcome = this.listening ? [] : [nodeError('ERR_SERVER_NOT_RUNNING', 'Server is not running.')];
+    const outcome = this.listening
+      ? []
+      : [nodeError('ERR_SERVER_NOT_RUNNING', 'Server is not running.')];
     if (typeof done === 'function') this.once('close', () => done(...outcome));
     this.listening = false;
     this.closeIdleConnections();
@@ -72,7 +82,8 @@ export class Server extends EventEmitter {
   }
 
   closeIdleConnections(): void {
-    for (const { idleSince, socket } of connectionsOf(this)) if (idleSince !== undefined) socket.destroy();
+    for (const { idleSince, socket } of connectionsOf(this))
+      if (idleSince !== undefined) socket.destroy();
   }
 
   closeAllConnections(): void {
@@ -125,7 +136,8 @@ export class SecureServer extends Server {
   }
 }
 
-const connectionsOf = (server: Server): ServerConnection[] => [...connections.values()].filter((one) => one.server === server);
+const connectionsOf = (server: Server): ServerConnection[] =>
+  [...connections.values()].filter((one) => one.server === server);
 
 /** One timer serves all connections, so that a request needs none. */
 let idleCheck: NodeJS.Timeout | undefined;
@@ -134,7 +146,8 @@ function closeExpiredConnections(): void {
   const now = Date.now();
   for (const { idleSince = now, keepAliveMs, socket } of connections.values())
     if (keepAliveMs > 0 && now - idleSince > keepAliveMs) socket.destroy();
-  idleCheck = connections.size > 0 ? setTimeout(closeExpiredConnections, idleCheckMs).unref() : undefined;
+  idleCheck =
+    connections.size > 0 ? setTimeout(closeExpiredConnections, idleCheckMs).unref() : undefined;
 }
 
 function accept(id: number, serverId: number, addresses: SocketAddresses): void {
@@ -142,7 +155,8 @@ function accept(id: number, serverId: number, addresses: SocketAddresses): void 
   if (open === undefined) return;
   const { server, address } = open;
   const { socket } = new ServerConnection(server, id);
-  if (server.maxConnections && connectionsOf(server).length > server.maxConnections) return void socket.destroy();
+  if (server.maxConnections && connectionsOf(server).length > server.maxConnections)
+    return void socket.destroy();
   const prefix = address === '::' ? '::ffff:' : '';
   const isSecure = server instanceof SecureServer;
   Object.assign(socket, addresses, {
@@ -157,10 +171,13 @@ function accept(id: number, serverId: number, addresses: SocketAddresses): void 
   if (isSecure) server.emit('secureConnection', socket);
 }
 
-onHostEvent('request', (id: number, request: ReceivedRequest, accepted: [number, SocketAddresses] | null) => {
-  if (accepted) accept(id, ...accepted);
-  connections.get(id)?.receive(request);
-});
+onHostEvent(
+  'request',
+  (id: number, request: ReceivedRequest, accepted: [number, SocketAddresses] | null) => {
+    if (accepted) accept(id, ...accepted);
+    connections.get(id)?.receive(request);
+  },
+);
 
 onHostEvent('connectionClosed', (id: number) => connections.get(id)?.socket.destroy());
 

@@ -16,7 +16,8 @@ export class HttpSocket extends EventEmitter {
 
   setTimeout(ms: number, callback?: () => void): this {
     clearTimeout(this.#timer);
-    this.#timer = ms > 0 && !this.destroyed ? setTimeout(() => this.emit('timeout'), ms).unref() : undefined;
+    this.#timer =
+      ms > 0 && !this.destroyed ? setTimeout(() => this.emit('timeout'), ms).unref() : undefined;
     if (callback) this.once('timeout', callback);
     return this;
   }
@@ -32,7 +33,8 @@ export class HttpSocket extends EventEmitter {
     this.readable = this.writable = false;
     if (this.#timer) this.setTimeout(0);
     this.#release(error);
-    if (this.listenerCount('close') > 0) process.nextTick(() => this.emit('close', error !== undefined));
+    if (this.listenerCount('close') > 0)
+      process.nextTick(() => this.emit('close', error !== undefined));
     return this;
   }
 

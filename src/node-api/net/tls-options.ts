@@ -13,21 +13,37 @@ export interface TlsOptions {
   readonly rejectUnauthorized?: boolean;
 }
 
-export const pemText = (pem: Pem | undefined): string => pem ? [pem].flat().map((one) => toWireText(one)).join('\n') : '';
+export const pemText = (pem: Pem | undefined): string =>
+  pem
+    ? [pem]
+        .flat()
+        .map((one) => toWireText(one))
+        .join('\n')
+    : '';
 
 /** Throws if one of these options is set. */
 export function refuseOptions(options: object, names: readonly string[]): void {
-  for (const name of names) if (Reflect.get(options, name)) throw notSimulated(`The option ${name}`);
+  for (const name of names)
+    if (Reflect.get(options, name)) throw notSimulated(`The option ${name}`);
 }
 
-export const missingTlsOptions = ['pfx', 'crl', 'secureContext', 'checkServerIdentity', 'requestCert', 'SNICallback'];
+export const missingTlsOptions = [
+  'pfx',
+  'crl',
+  'secureContext',
+  'checkServerIdentity',
+  'requestCert',
+  'SNICallback',
+];
 
 let hasWarned = false;
 
 function verifiesByDefault(): boolean {
   if (process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0') return true;
   if (!hasWarned)
-    process.emitWarning("Setting the NODE_TLS_REJECT_UNAUTHORIZED environment variable to '0' makes TLS connections and HTTPS requests insecure by disabling certificate verification.");
+    process.emitWarning(
+      "Setting the NODE_TLS_REJECT_UNAUTHORIZED environment variable to '0' makes TLS connections and HTTPS requests insecure by disabling certificate verification.",
+    );
   hasWarned = true;
   return false;
 }

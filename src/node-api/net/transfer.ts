@@ -1,5 +1,9 @@
 /** One request in flight, for both `fetch` and `http.request`. */
-import type { NetworkFailure, OutgoingRequest, ResponseHead } from '../../images/node/calls/network/protocol.ts';
+import type {
+  NetworkFailure,
+  OutgoingRequest,
+  ResponseHead,
+} from '../../images/node/calls/network/protocol.ts';
 import { callHost } from '../engine.ts';
 import { Handle, onHostEvent } from '../event-loop.ts';
 
@@ -33,9 +37,12 @@ export class Transfer extends Handle {
   }
 }
 
-export const errorOf = ({ message, ...properties }: NetworkFailure): Error => Object.assign(new Error(message), properties);
+export const errorOf = ({ message, ...properties }: NetworkFailure): Error =>
+  Object.assign(new Error(message), properties);
 
-onHostEvent('responseHead', (id: number, head: ResponseHead) => transfers.get(id)?.listener.head(head));
+onHostEvent('responseHead', (id: number, head: ResponseHead) =>
+  transfers.get(id)?.listener.head(head),
+);
 
 onHostEvent('responseBody', (id: number) => {
   for (const text of callHost<string[]>('takeBody', id)) transfers.get(id)?.listener.piece(text);

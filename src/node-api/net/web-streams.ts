@@ -1,6 +1,12 @@
 /** The module `stream/web`, and the conversions between its streams and Node's. */
 import { Readable } from 'stream';
-import { ByteLengthQueuingStrategy, CountQueuingStrategy, ReadableStream, TransformStream, WritableStream } from 'web-streams-polyfill';
+import {
+  ByteLengthQueuingStrategy,
+  CountQueuingStrategy,
+  ReadableStream,
+  TransformStream,
+  WritableStream,
+} from 'web-streams-polyfill';
 
 class TextDecoderStream extends TransformStream<Uint8Array, string> {
   constructor(...options: ConstructorParameters<typeof TextDecoder>) {
@@ -44,4 +50,12 @@ function fromWeb(stream: ReadableStream<unknown>, options?: object): Readable {
 // The package readable-stream has these two only as placeholders.
 Object.assign(Readable, { fromWeb, toWeb: (stream: Readable) => ReadableStream.from(stream) });
 
-export const webStreams = { ByteLengthQueuingStrategy, CountQueuingStrategy, ReadableStream, TextDecoderStream, TextEncoderStream, TransformStream, WritableStream };
+export const webStreams = {
+  ByteLengthQueuingStrategy,
+  CountQueuingStrategy,
+  ReadableStream,
+  TextDecoderStream,
+  TextEncoderStream,
+  TransformStream,
+  WritableStream,
+};

@@ -4,7 +4,9 @@ import { fromHostText, toHostText } from '../globals/buffer.ts';
 
 export function toWireText(chunk: unknown, encoding?: BufferEncoding): string {
   if (typeof chunk === 'string')
-    return !encoding || encoding === 'utf8' ? chunk.toWellFormed() : toHostText(Buffer.from(chunk, encoding));
+    return !encoding || encoding === 'utf8'
+      ? chunk.toWellFormed()
+      : toHostText(Buffer.from(chunk, encoding));
   if (chunk instanceof Uint8Array) return toHostText(chunk);
   throw invalidType('chunk', 'string or an instance of Buffer or Uint8Array', chunk);
 }
@@ -12,4 +14,5 @@ export function toWireText(chunk: unknown, encoding?: BufferEncoding): string {
 export const toBytes = (text: string): Uint8Array => new Uint8Array(fromHostText(text).buffer);
 
 /** Decodes a whole body as UTF-8. */
-export const toUnicode = (text: string): string => text.isWellFormed() ? text : fromHostText(text).toString();
+export const toUnicode = (text: string): string =>
+  text.isWellFormed() ? text : fromHostText(text).toString();

@@ -6,7 +6,10 @@ await once(server.listen(0, '127.0.0.1'), 'listening');
 const url = `http://127.0.0.1:${server.address().port}`;
 const show = (error) => console.log(error.name, error.message);
 const controller = new AbortController();
-const [response, [, res]] = await Promise.all([fetch(`${url}/body`, { signal: controller.signal }), once(server, 'request')]);
+const [response, [, res]] = await Promise.all([
+  fetch(`${url}/body`, { signal: controller.signal }),
+  once(server, 'request'),
+]);
 const reading = response.text().catch(show);
 controller.abort();
 await Promise.all([reading, once(res, 'close')]);

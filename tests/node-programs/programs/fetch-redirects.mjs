@@ -13,5 +13,6 @@ for (const status of [301, 303, 307]) {
   console.log(response.redirected, response.url.replace(url, ''), await response.text());
 }
 console.log((await fetch(`${url}/302`, { redirect: 'manual' })).status);
-for (const redirect of ['error', 'follow']) await fetch(`${url}/loop`, { redirect }).catch(({ cause }) => console.log(cause.message));
+for (const redirect of ['error', 'follow'])
+  await fetch(`${url}/loop`, { redirect }).catch(({ cause }) => console.log(cause.message));
 server.close();

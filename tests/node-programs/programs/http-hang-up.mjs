@@ -1,7 +1,9 @@
 import { once } from 'node:events';
 import http from 'node:http';
 
-const server = http.createServer((req, res) => req.url === '/' ? req.socket.destroy() : res.write('a'));
+const server = http.createServer((req, res) =>
+  req.url === '/' ? req.socket.destroy() : res.write('a'),
+);
 await once(server.listen(0, '127.0.0.1'), 'listening');
 const url = `http://127.0.0.1:${server.address().port}`;
 const [error] = await once(http.get(url), 'error');

@@ -8,5 +8,5 @@ const request = http.get(url, { timeout: 20 });
 await Promise.all([once(request, 'timeout'), once(server, 'request')]);
 console.log((await once(request.destroy(new Error('too slow')), 'error'))[0].message);
 server.setTimeout(20);
-console.log((await once(http.get(url), 'error'))[0].message);
+console.log((await once(http.get(url), 'error'))[0].code);
 server.close();

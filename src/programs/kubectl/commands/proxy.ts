@@ -144,7 +144,10 @@ function bufferMessage(one: PendingResponse, message: ServerMessage | undefined)
 }
 
 /** Passes a stream message on at once. Returns true if either side has ended the stream. */
-function relayMessage({ connection, open }: PendingResponse, message: ServerMessage | undefined): boolean {
+function relayMessage(
+  { connection, open }: PendingResponse,
+  message: ServerMessage | undefined,
+): boolean {
   if ((message === undefined && open.failure !== undefined) || !connection.isOpen) {
     open.cancel();
     connection.close();

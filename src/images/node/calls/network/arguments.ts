@@ -11,14 +11,16 @@ function refuse(what: string): never {
   throw new HostCallError('ERR_INVALID_ARG_VALUE', `The ${what} is invalid or too long`);
 }
 
-const objectArgument = (value: unknown): JsonObject => isObject(value) ? value : refuse('argument');
+const objectArgument = (value: unknown): JsonObject =>
+  isObject(value) ? value : refuse('argument');
 
 function textArgument(value: unknown, what: string, pattern = line): string {
   const text = stringArgument(value);
   return text.length <= maxHeaderLength && pattern.test(text) ? text : refuse(what);
 }
 
-export const hostArgument = (value: unknown): string => textArgument(value, 'host name', /^.{0,255}$/s);
+export const hostArgument = (value: unknown): string =>
+  textArgument(value, 'host name', /^.{0,255}$/s);
 
 export function pemArgument(value: unknown): string {
   const text = stringArgument(value);
@@ -46,12 +48,22 @@ export function headArgument(value: unknown): ResponseHead {
   const { status, reason, headers } = objectArgument(value);
   const code = Math.trunc(numberArgument(status));
   if (code < 100 || code > 999) refuse('status');
-  return { status: code, reason: textArgument(reason, 'status message'), headers: headersArgument(headers) };
+  return {
+    status: code,
+    reason: textArgument(reason, 'status message'),
+    headers: headersArgument(headers),
+  };
 }
 
 function tlsArgument(value: unknown): ClientTls {
   const { ca, cert, key, servername, verifies } = objectArgument(value);
-  return { ca: pemArgument(ca), cert: pemArgument(cert), key: pemArgument(key), servername: hostArgument(servername), verifies: verifies !== false };
+  return {
+    ca: pemArgument(ca),
+    cert: pemArgument(cert),
+    key: pemArgument(key),
+    servername: hostArgument(servername),
+    verifies: verifies !== false,
+  };
 }
 
 export function requestArgument(value: unknown): OutgoingRequest {

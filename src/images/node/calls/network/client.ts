@@ -15,11 +15,25 @@ import type { Coroutine } from '../../../../kernel/index.ts';
 import { HostCallError, type HostCalls, type NodeHost } from '../host.ts';
 import { requestArgument } from './arguments.ts';
 import { lookUp } from './dns.ts';
-import { bodyTooLarge, connectFailure, fetchTimeout, fetchTimeoutsMs, notHttp, readFailure, type RequestPhase } from './failures.ts';
+import {
+  bodyTooLarge,
+  connectFailure,
+  fetchTimeout,
+  fetchTimeoutsMs,
+  notHttp,
+  readFailure,
+  type RequestPhase,
+} from './failures.ts';
 import { BodyBudget, maxSockets, stepsPerConnection, stepsPerMessage } from './limits.ts';
 import { readResponse, requestMessage } from './messages.ts';
 import type { NetworkFailure, OutgoingRequest } from './protocol.ts';
-import { clientHandshake, type Handshake, handshakeFailure, readExtraAuthorities, wrongVersion } from './tls.ts';
+import {
+  clientHandshake,
+  type Handshake,
+  handshakeFailure,
+  readExtraAuthorities,
+  wrongVersion,
+} from './tls.ts';
 
 interface Transfer {
   readonly id: number;
@@ -50,7 +64,8 @@ class HttpClient {
 
   start(request: OutgoingRequest): number {
     const { host, port, tls, body } = request;
-    if (this.transfers.size >= maxSockets) throw new HostCallError('EMFILE', `connect EMFILE ${host}:${port}`);
+    if (this.transfers.size >= maxSockets)
+      throw new HostCallError('EMFILE', `connect EMFILE ${host}:${port}`);
     this.host.spend(stepsPerMessage);
     const transfer: Transfer = {
       id: (this.lastId += 1),
@@ -61,7 +76,8 @@ class HttpClient {
       heldLength: 0,
       isRunning: true,
     };
-    if (!this.budget.take(transfer, body.length)) throw new HostCallError(bodyTooLarge.code, bodyTooLarge.message);
+    if (!this.budget.take(transfer, body.length))
+      throw new HostCallError(bodyTooLarge.code, bodyTooLarge.message);
     this.transfers.set(transfer.id, transfer);
     this.host.start(this.run(transfer));
     return transfer.id;
@@ -127,12 +143,15 @@ class HttpClient {
       if (events.isClosed) return 'complete';
       if (event === undefined) return fetchTimeout(phase, request);
       if (event.type === 'closed')
-        return phase === 'connect' ? connectFailure(event.reason, remote) : readFailure(event.reason, phase, request.isFetch);
+        return phase === 'connect'
+          ? connectFailure(event.reason, remote)
+          : readFailure(event.reason, phase, request.isFetch);
       if (event.type === 'opened') {
         phase = 'head';
         continue;
       }
-      const outcome = phase === 'body'
+      const outcome =
+        phase === 'body'
           ? this.receivePiece(transfer, bodyPart(event.payload as ServerMessage))
           : this.receiveHead(transfer, event.payload, remote);
       if (outcome !== undefined) return outcome;
@@ -159,7 +178,8 @@ class HttpClient {
   private receivePiece(transfer: Transfer, text: string | undefined): Outcome | undefined {
     if (text === undefined) return 'complete';
     if (!this.budget.take(transfer, text.length)) return bodyTooLarge;
-    if (text !== '' && transfer.pieces.push(text) === 1) this.host.emit('responseBody', transfer.id);
+    if (text !== '' && transfer.pieces.push(text) === 1)
+      this.host.emit('responseBody', transfer.id);
     return undefined;
   }
 }
@@ -168,7 +188,10 @@ export function clientCalls(host: NodeHost): HostCalls {
   const client = new HttpClient(host);
   return {
     startRequest: (request) => client.start(requestArgument(request)),
-    noteAgentOption: (name) => showNote(host.process, 'nodeConnections', { option: name === 'keepAlive' ? name : 'maxSockets' }),
+    noteAgentOption: (name) =>
+      showNote(host.process, 'nodeConnections', {
+        option: name === 'keepAlive' ? name : 'maxSockets',
+      }),
     takeBody: (id) => client.takeBody(id),
     releaseRequest(id) {
       // The work counts at the end, so that starting many requests at once is no endless loop.

@@ -17,19 +17,35 @@ export function* lookUp(process: Process, hostname: string): Coroutine<string[] 
   if (addresses.length > 0) return addresses;
   const hasTimedOut = Math.ceil(process.site.now - startedAt) >= resolverConfig(process).timeoutMs;
   const [code, errno] = hasTimedOut ? ['EAI_AGAIN', -3001] : ['ENOTFOUND', -3008];
-  return { message: `getaddrinfo ${code} ${hostname}`, errno, code, syscall: 'getaddrinfo', hostname };
+  return {
+    message: `getaddrinfo ${code} ${hostname}`,
+    errno,
+    code,
+    syscall: 'getaddrinfo',
+    hostname,
+  };
 }
 
 /** Asks the name servers for exactly this name. */
-function* query(process: Process, hostname: string, type: RecordType): Coroutine<DnsRecord[] | NetworkFailure> {
+function* query(
+  process: Process,
+  hostname: string,
+  type: RecordType,
+): Coroutine<DnsRecord[] | NetworkFailure> {
   const { servers, timeoutMs } = resolverConfig(process);
   const name = hostname.toLowerCase().replace(/\.$/, '');
   const syscall = `query${type[0]}${type.slice(1).toLowerCase()}`;
-  const failure = (code: string): NetworkFailure => ({ message: `${syscall} ${code} ${hostname}`, code, syscall, hostname });
+  const failure = (code: string): NetworkFailure => ({
+    message: `${syscall} ${code} ${hostname}`,
+    code,
+    syscall,
+    hostname,
+  });
   for (const server of servers) {
     const answer = yield* queryServer(process, server, name, type, timeoutMs);
     if (answer === undefined) continue;
-    if (answer.code !== 'NOERROR') return failure(answer.code === 'NXDOMAIN' ? 'ENOTFOUND' : `E${answer.code}`);
+    if (answer.code !== 'NOERROR')
+      return failure(answer.code === 'NXDOMAIN' ? 'ENOTFOUND' : `E${answer.code}`);
     const records = answer.records.filter((record) => record.type === type);
     return records.length > 0 ? records : failure('ENODATA');
   }
@@ -52,10 +68,13 @@ export function dnsCalls(host: NodeHost): HostCalls {
     queryDns(name, wanted) {
       const hostname = hostArgument(name);
       const type = recordTypes.find((one) => one === wanted);
-      if (started - ended >= maxSockets) throw new HostCallError('EMFILE', `getaddrinfo EMFILE ${hostname}`);
+      if (started - ended >= maxSockets)
+        throw new HostCallError('EMFILE', `getaddrinfo EMFILE ${hostname}`);
       host.spend(stepsPerConnection / 2);
       started += 1;
-      host.start(answer(started, type ? query(process, hostname, type) : lookUp(process, hostname)));
+      host.start(
+        answer(started, type ? query(process, hostname, type) : lookUp(process, hostname)),
+      );
       return started;
     },
   };

@@ -4,7 +4,11 @@ import type { NetworkFailure, OutgoingRequest } from './protocol.ts';
 
 export type RequestPhase = 'connect' | 'head' | 'body';
 
-export const fetchTimeoutsMs: Readonly<Record<RequestPhase, number>> = { connect: 10_000, head: 300_000, body: 300_000 };
+export const fetchTimeoutsMs: Readonly<Record<RequestPhase, number>> = {
+  connect: 10_000,
+  head: 300_000,
+  body: 300_000,
+};
 
 const socketErrors: Readonly<Record<CloseReason, readonly [code: string, errno: number]>> = {
   refused: ['ECONNREFUSED', -111],
@@ -14,16 +18,33 @@ const socketErrors: Readonly<Record<CloseReason, readonly [code: string, errno: 
   closed: ['ECONNRESET', -104],
 };
 
-export const bodyTooLarge: NetworkFailure = { code: 'ENOBUFS', message: 'ENOBUFS: the HTTP bodies are too large for Kubarium' };
+export const bodyTooLarge: NetworkFailure = {
+  code: 'ENOBUFS',
+  message: 'ENOBUFS: the HTTP bodies are too large for Kubarium',
+};
 
-export const notHttp: NetworkFailure = { code: 'HPE_INVALID_CONSTANT', message: 'Parse Error: Expected HTTP/, RTSP/ or ICE/' };
+export const notHttp: NetworkFailure = {
+  code: 'HPE_INVALID_CONSTANT',
+  message: 'Parse Error: Expected HTTP/, RTSP/ or ICE/',
+};
 
 export function connectFailure(reason: CloseReason, { ip, port }: Endpoint): NetworkFailure {
   const [code, errno] = socketErrors[reason];
-  return { message: `connect ${code} ${ip}:${port}`, errno, code, syscall: 'connect', address: ip, port };
+  return {
+    message: `connect ${code} ${ip}:${port}`,
+    errno,
+    code,
+    syscall: 'connect',
+    address: ip,
+    port,
+  };
 }
 
-export function readFailure(reason: CloseReason, phase: RequestPhase, isFetch: boolean): NetworkFailure {
+export function readFailure(
+  reason: CloseReason,
+  phase: RequestPhase,
+  isFetch: boolean,
+): NetworkFailure {
   const [code, errno] = socketErrors[reason];
   if (reason !== 'closed') return { message: `read ${code}`, errno, code, syscall: 'read' };
   if (isFetch) return { name: 'SocketError', code: 'UND_ERR_SOCKET', message: 'other side closed' };

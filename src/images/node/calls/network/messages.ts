@@ -1,6 +1,11 @@
 /** Converts between a program's requests and responses and the network's messages. */
 import { inServerFieldOrder } from '../../../../api/field-order.ts';
-import { type HttpRequest, type HttpResponse, httpRequest, isHttpResponse } from '../../../../host/net/http.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  httpRequest,
+  isHttpResponse,
+} from '../../../../host/net/http.ts';
 import { fromTls, overTls, parseQuery } from '../../../../k8s/client/tls-port.ts';
 import { byteLength, bytesOf, isUtf8, textOf } from '../../../../kernel/bytes.ts';
 import { canonicalHeaderName } from '../../../http-server.ts';
@@ -18,7 +23,10 @@ export interface ExactMessage {
 const rejoined = (body: string): string => (isUtf8(body) ? body : textOf(bytesOf(body)));
 
 /** Joins repeated headers. The network's bodies are never in chunks, so that header is left out. */
-function headerRecord(headers: HeaderList, spell: (name: string) => string): Record<string, string> {
+function headerRecord(
+  headers: HeaderList,
+  spell: (name: string) => string,
+): Record<string, string> {
   const joined = new Map<string, string>();
   for (const [written, value] of headers) {
     if (/^(transfer-encoding|__proto__)$/i.test(written)) continue;
@@ -29,7 +37,10 @@ function headerRecord(headers: HeaderList, spell: (name: string) => string): Rec
   return Object.fromEntries(joined);
 }
 
-export function requestMessage({ method, path, headers, body }: OutgoingRequest, handshake: Handshake | undefined): unknown {
+export function requestMessage(
+  { method, path, headers, body }: OutgoingRequest,
+  handshake: Handshake | undefined,
+): unknown {
   const fields = headerRecord(headers, (name) => name.toLowerCase());
   const plain = { ...httpRequest(method, path, fields, rejoined(body)), acceptsStream: true };
   if (handshake === undefined) return plain;
@@ -51,7 +62,10 @@ const cookieHeader = (index: number): string =>
 
 const isCookie = (name: string): boolean => name.toLowerCase() === 'set-cookie';
 
-export function responseMessage({ status, reason, headers }: ResponseHead, body: string): HttpResponse {
+export function responseMessage(
+  { status, reason, headers }: ResponseHead,
+  body: string,
+): HttpResponse {
   let cookies = 0;
   const fields = headerRecord(headers, (name) => {
     if (isCookie(name)) return cookieHeader(cookies++);
@@ -71,12 +85,19 @@ export interface ReceivedResponse {
 export function readResponse(payload: unknown): ReceivedResponse | undefined {
   const response = isHttpResponse(payload)
     ? payload
-    : fromTls(payload, (body) => body === null ? '' : `${JSON.stringify(inServerFieldOrder(body))}\n`);
+    : fromTls(payload, (body) =>
+        body === null ? '' : `${JSON.stringify(inServerFieldOrder(body))}\n`,
+      );
   if (response === undefined) return undefined;
   const { exactHead, isStream = false } = payload as ExactMessage;
   const { status, reason, body } = response;
   // A server's own header replaces a default in another spelling.
-  const headers = new Map(Object.entries(response.headers).map((pair) => [isCookie(pair[0]) ? pair[0] : pair[0].toLowerCase(), pair]));
+  const headers = new Map(
+    Object.entries(response.headers).map((pair) => [
+      isCookie(pair[0]) ? pair[0] : pair[0].toLowerCase(),
+      pair,
+    ]),
+  );
   if (isStream) headers.set('content-length', ['Transfer-Encoding', 'chunked']);
   return { head: exactHead ?? { status, reason, headers: [...headers.values()] }, body, isStream };
 }

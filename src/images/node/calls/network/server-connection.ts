@@ -7,7 +7,11 @@ import { bodyEnd, bodyPiece } from '../../../../k8s/client/body-stream.ts';
 import { fromTlsRequest, toTlsResponse } from '../../../../k8s/client/tls-port.ts';
 import { byteLength } from '../../../../kernel/bytes.ts';
 import type { Certificate } from '../../../../lib/x509/certificate.ts';
-import { handshakeProblem, opensslHandshakeProblem, type VerifyOptions } from '../../../../lib/x509/verify.ts';
+import {
+  handshakeProblem,
+  opensslHandshakeProblem,
+  type VerifyOptions,
+} from '../../../../lib/x509/verify.ts';
 import type { NodeHost } from '../host.ts';
 import type { BodyBudget } from './limits.ts';
 import { type ExactMessage, responseMessage } from './messages.ts';
@@ -64,7 +68,8 @@ export class ServerConnection implements ConnectionHandler {
 
   close(): void {
     this.connection.close();
-    for (const holder of [this.typed, ...this.exchanges.splice(0)]) this.server.budget.release(holder);
+    for (const holder of [this.typed, ...this.exchanges.splice(0)])
+      this.server.budget.release(holder);
     this.server.forget(this.id);
   }
 
@@ -95,7 +100,8 @@ export class ServerConnection implements ConnectionHandler {
     if (head) exchange.held = { head, since: process.site.now, body: '' };
     if (!exchange.held || !this.server.budget.take(exchange, text.length)) return this.drop();
     exchange.held.body += text;
-    if (process.site.now - exchange.held.since >= noticeableMs) showNote(process, 'nodeWholeResponse');
+    if (process.site.now - exchange.held.since >= noticeableMs)
+      showNote(process, 'nodeWholeResponse');
   }
 
   // oxlint-disable-next-line max-params -- the parts of a response
@@ -121,7 +127,8 @@ export class ServerConnection implements ConnectionHandler {
     const tls = fromTlsRequest(payload ?? {});
     if (tls === undefined) return this.drop();
     const problem = this.handshake(tls.trust);
-    if (problem === undefined) return this.enqueue((payload as ExactMessage).exactRequest ?? tls.request, tls.id);
+    if (problem === undefined)
+      return this.enqueue((payload as ExactMessage).exactRequest ?? tls.request, tls.id);
     this.connection.send(toTlsResponse(tls.id, httpResponse(0, problem)), 'TLS alert');
     this.drop();
   }
@@ -136,7 +143,11 @@ export class ServerConnection implements ConnectionHandler {
 
   private enqueue(request: HttpRequest, tlsId: number | undefined): void {
     const exchange = { request, tlsId, heldLength: 0 };
-    if (this.exchanges.length >= maxWaitingRequests || !this.server.budget.take(exchange, request.body.length)) return this.drop();
+    if (
+      this.exchanges.length >= maxWaitingRequests ||
+      !this.server.budget.take(exchange, request.body.length)
+    )
+      return this.drop();
     if (this.exchanges.push(exchange) === 1) this.announce(request);
   }
 
@@ -145,8 +156,18 @@ export class ServerConnection implements ConnectionHandler {
     const headers = { ...given };
     if (body !== '') headers['content-length'] ??= String(byteLength(body));
     const request: ReceivedRequest = { method, path, headers, body };
-    const addresses: SocketAddresses = { localAddress: local.ip, localPort: local.port, remoteAddress: remote.ip, remotePort: remote.port };
-    this.server.host.emit('request', this.id, request, this.isAnnounced ? null : [this.server.id, addresses]);
+    const addresses: SocketAddresses = {
+      localAddress: local.ip,
+      localPort: local.port,
+      remoteAddress: remote.ip,
+      remotePort: remote.port,
+    };
+    this.server.host.emit(
+      'request',
+      this.id,
+      request,
+      this.isAnnounced ? null : [this.server.id, addresses],
+    );
     this.isAnnounced = true;
   }
 }

@@ -84,7 +84,8 @@ class HttpServers {
   }
 
   private finishClosing({ id, listener, connectionCount }: OpenServer): void {
-    if (listener === undefined && connectionCount === 0 && this.servers.delete(id)) this.host.emit('serverClosed', id);
+    if (listener === undefined && connectionCount === 0 && this.servers.delete(id))
+      this.host.emit('serverClosed', id);
   }
 }
 

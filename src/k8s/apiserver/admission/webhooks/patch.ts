@@ -11,8 +11,16 @@ import { checkType, decodeObject, type DecodeSource } from '../../read-body.ts';
 import type { WriteOptions } from '../../write-options.ts';
 import type { AdmissionAttributes } from '../plugin.ts';
 
-const lenient: WriteOptions = { isDryRun: false, manager: '', validation: 'Ignore', isForced: false };
-const patchSource: DecodeSource = { source: 'json', toStatus: (_resource, reason) => internalError(reason) };
+const lenient: WriteOptions = {
+  isDryRun: false,
+  manager: '',
+  validation: 'Ignore',
+  isForced: false,
+};
+const patchSource: DecodeSource = {
+  source: 'json',
+  toStatus: (_resource, reason) => internalError(reason),
+};
 const identity = ['name', 'namespace', 'uid', 'resourceVersion'] as const;
 
 function fail(problem: string): never {
@@ -37,11 +45,23 @@ function patched(object: ApiObject, text: string): Json {
 }
 
 /** Returns the patched object with its defaults. A bad patch fails the request, whatever the failurePolicy. */
-export function applyWebhookPatch({ context, resource: { store }, previous }: AdmissionAttributes, object: ApiObject, encoded: string): ApiObject {
+export function applyWebhookPatch(
+  { context, resource: { store }, previous }: AdmissionAttributes,
+  object: ApiObject,
+  encoded: string,
+): ApiObject {
   const data = patched(object, decodeBase64(encoded) ?? '');
   if (!isObject(data)) fail('the patched value is not an object');
-  const result = decodeObject(context, store, checkType(store, data), lenient, previous, patchSource);
+  const result = decodeObject(
+    context,
+    store,
+    checkType(store, data),
+    lenient,
+    previous,
+    patchSource,
+  );
   const changed = identity.find((field) => result.metadata[field] !== object.metadata[field]);
-  if (changed) fail(formatNote('notSimulated', { what: `A webhook's change of metadata.${changed}` }));
+  if (changed)
+    fail(formatNote('notSimulated', { what: `A webhook's change of metadata.${changed}` }));
   return result;
 }

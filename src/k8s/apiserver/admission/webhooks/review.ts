@@ -49,7 +49,8 @@ function knownFields(value: Json, path: string, problems: string[]): Json {
     problems.push(`json: cannot unmarshal ${jsonKind(value)} into Go ${place} of type ${goType}`);
     return null;
   }
-  if (Array.isArray(value)) return value.map((item: Json) => knownFields(item, `${path}[]`, problems));
+  if (Array.isArray(value))
+    return value.map((item: Json) => knownFields(item, `${path}[]`, problems));
   if (!isObject(value)) return value;
   return Object.fromEntries(
     Object.entries(value)
@@ -74,14 +75,24 @@ function decodeReview(text: string): AdmissionReview | string {
   return `illegal base64 data at input byte ${patch.search(/[^A-Za-z\d+/]|$/)}`;
 }
 
-function reviewProblem({ apiVersion = '/', kind = '', response }: AdmissionReview, uid: string): string | undefined {
+function reviewProblem(
+  { apiVersion = '/', kind = '', response }: AdmissionReview,
+  uid: string,
+): string | undefined {
   if (response === undefined) return 'webhook response was absent';
-  if (response.uid !== uid) return `expected response.uid=${goQuote(uid)}, got ${goQuote(response.uid ?? '')}`;
-  const [expected, given] = ['admission.k8s.io/v1, Kind=AdmissionReview', `${apiVersion}, Kind=${kind}`];
+  if (response.uid !== uid)
+    return `expected response.uid=${goQuote(uid)}, got ${goQuote(response.uid ?? '')}`;
+  const [expected, given] = [
+    'admission.k8s.io/v1, Kind=AdmissionReview',
+    `${apiVersion}, Kind=${kind}`,
+  ];
   return given === expected ? undefined : `expected webhook response of ${expected}, got ${given}`;
 }
 
-function patchProblem({ patch, patchType }: AdmissionResponse, isMutating: boolean): string | undefined {
+function patchProblem(
+  { patch, patchType }: AdmissionResponse,
+  isMutating: boolean,
+): string | undefined {
   if (!patch && !patchType) return undefined;
   const [given, other] = patch ? ['patch', 'patchType'] : ['patchType', 'patch'];
   if (!isMutating) return `validating webhook may not return response.${given}`;
@@ -90,10 +101,15 @@ function patchProblem({ patch, patchType }: AdmissionResponse, isMutating: boole
 }
 
 /** Returns the webhook's response, or the error text that follows `failed calling webhook "…": `. */
-export function readReview(text: string, request: JsonObject, isMutating: boolean): AdmissionResponse | string {
+export function readReview(
+  text: string,
+  request: JsonObject,
+  isMutating: boolean,
+): AdmissionResponse | string {
   const review = decodeReview(text);
   if (typeof review === 'string') return `failed to call webhook: ${review}`;
   const { response = {} } = review;
-  const problem = reviewProblem(review, request['uid'] as string) ?? patchProblem(response, isMutating);
+  const problem =
+    reviewProblem(review, request['uid'] as string) ?? patchProblem(response, isMutating);
   return problem === undefined ? response : `received invalid webhook response: ${problem}`;
 }
