@@ -91,7 +91,7 @@ export class Request extends Message {
   }
 
   clone(): Request {
-    return new Request(this, { body: copyBody(this) });
+    return new Request(this, { method: this.method, body: copyBody(this) });
   }
 }
 
