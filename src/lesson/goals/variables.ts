@@ -13,7 +13,7 @@ import {
   resourceValue,
   resourcesOf,
 } from './resources.ts';
-import { machineKind } from './pseudo-kinds.ts';
+import { historyKind, machineKind } from './pseudo-kinds.ts';
 import { type LookUp, functionContextKey } from './scope.ts';
 import { StepHistory } from './step-history.ts';
 import { toCelObject } from './values.ts';
@@ -93,6 +93,7 @@ export class Variables {
     this.typed = [];
     this.builds = [];
     this.history = new StepHistory();
+    this.change(historyKind);
     const context = this.functionContext(copy);
     return (name) => {
       if (name === functionContextKey) return context;
