@@ -1,0 +1,32 @@
+import { apply, get, watch } from './api.mjs';
+
+const ns = 'namespaces/default';
+const sites = `/apis/example.com/v1/${ns}/sites`;
+const deploys = `/apis/apps/v1/${ns}/deployments`;
+const services = `/api/v1/${ns}/services`;
+
+watch(sites, reconcile);
+
+async function reconcile(name) {
+  const site = await get(`${sites}/${name}`);
+  if (!site) return;
+  console.log('reconcile', name, site.spec);
+
+  const labels = { site: name };
+  const image = site.spec.image;
+  const metadata = { name };
+
+  await apply(deploys, {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata,
+    spec: {
+      replicas: 1,
+      selector: { matchLabels: labels },
+      template: {
+        metadata: { labels },
+        spec: { containers: [{ name, image }] },
+      },
+    },
+  });
+}

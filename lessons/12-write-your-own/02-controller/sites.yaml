@@ -1,0 +1,15 @@
+apiVersion: example.com/v1
+kind: Site
+metadata:
+  name: blog
+spec:
+  image: nginx:1.30
+  size: 2
+---
+apiVersion: example.com/v1
+kind: Site
+metadata:
+  name: docs
+spec:
+  image: nginx:1.30
+  size: 1
