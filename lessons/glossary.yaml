@@ -1649,3 +1649,56 @@ headroom:
   zh:
     name: 预留容量
     definition: 为应对流量突增或 Pod 故障而提前留出的处理能力。
+
+# own-application
+pid-1:
+  en:
+    name: PID 1
+    definition: The first process of a container. It gets SIGTERM when the container must stop, and ignores it unless it has a handler.
+  zh:
+    name: PID 1
+    definition: 容器里的第一个进程。容器要停止时它会收到 SIGTERM；没有处理函数就会忽略该信号。
+signal-handler:
+  en:
+    name: signal handler
+    definition: A function that a program runs when it gets a signal, such as SIGTERM.
+  zh:
+    name: 信号处理函数
+    definition: 程序收到 SIGTERM 等信号时运行的函数。
+graceful-shutdown:
+  en:
+    name: graceful shutdown
+    definition: Stopping a program only after it has finished its open work.
+  zh:
+    name: 优雅关闭
+    definition: 让程序处理完手头的工作再停止。
+
+# own-webhook
+admission-webhook:
+  en:
+    name: admission webhook
+    definition: An HTTPS server that the API server asks before it stores an object.
+  zh:
+    name: 准入 Webhook
+    definition: API 服务器在保存对象之前询问的 HTTPS 服务器。
+admission-review:
+  en:
+    name: AdmissionReview
+    definition: The JSON object that carries the API server's request to a webhook, and the webhook's response.
+  zh:
+    name: AdmissionReview
+    definition: API 服务器与 Webhook 之间传递请求和响应的 JSON 对象。
+ca-bundle:
+  en:
+    name: caBundle
+    definition: The CA certificates, in base64, with which the API server verifies a webhook's certificate.
+  zh:
+    name: caBundle
+    definition: API 服务器用来验证 Webhook 证书的 CA 证书，以 base64 编码。
+failure-policy:
+  en:
+    name: failure policy
+    definition: Whether the API server refuses a request (Fail) or goes on (Ignore) when its call to a webhook fails.
+  zh:
+    name: 失败策略
+    definition: 调用 Webhook 失败时，API 服务器是拒绝请求（Fail）还是继续处理（Ignore）。

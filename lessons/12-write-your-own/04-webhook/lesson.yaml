@@ -1,0 +1,195 @@
+format: 1
+id: own-webhook
+minutes: 15
+topic: security
+difficulty: advanced
+requires: [own-application, api-request]
+teaches: [admission.webhook, admission.failure-policy]
+curriculum: {CKAD: [application-environment-configuration-and-security]}
+bullets: [D4.2]
+world: {name: desktop, seed: 1, version: 1.37}
+setup:
+  files:
+    - {path: policy/server.js, from: server.js}
+    - {path: policy/check.js, from: check.js}
+    - {path: policy/Dockerfile, from: policy.Dockerfile}
+    - policy.yaml
+    - webhook.yaml
+  run:
+    - 'kubectl create namespace policy'
+    - 'kubectl create deployment shop --image=nginx:1.30'
+    - 'kubectl create deployment blog --image=nginx:latest'
+    - 'kubectl create deployment wiki --image=nginx:1.30 --image=redis'
+  until: 'size(deployments) == 3 && deployments.all(d, isReady(d))'
+names:
+  server: 'allDeployments.filter(d, d.metadata.namespace == "policy" && d.metadata.name == "policy")'
+  config: 'validatingwebhookconfigurations.filter(c, c.metadata.name == "policy")'
+pane: application
+steps:
+  - id: start-the-server
+    open: policy/server.js
+    goals:
+      - {id: server-ready, cel: 'isReady(server)'}
+    hints:
+      - {id: in-order}
+    wait: 12s
+  - id: register-it
+    diagnosis: on-request
+    open: webhook.yaml
+    predict:
+      id: what-happens
+      done: 'config != null && deploy["blog"].metadata.generation > 1'
+      after: 2s
+      options:
+        replaced: 'deploy["blog"].status.updatedReplicas > 0'
+        old-stays: 'deploy["blog"].status.updatedReplicas == 0 && deploy["blog"].status.readyReplicas > 0'
+        none-left: 'deploy["blog"].status.updatedReplicas == 0 && deploy["blog"].status.readyReplicas == 0'
+      answer: old-stays
+    goals:
+      - id: blog-denied
+        cel: 'replicasets.exists(r, r.metadata.labels["app"] == "blog" && r.status.conditions.exists(c, c.message.contains("denied the request")))'
+        holdFor: 3s
+    hints:
+      - {id: register-first}
+      - {id: wrong-bundle, when: 'config != null && !config.webhooks.exists(w, fromBase64(w.clientConfig.caBundle).trim() == files["tls.crt"].trim())'}
+    wait: 8s
+  - id: write-the-rule
+    diagnosis: on-request
+    open: policy/check.js
+    goals:
+      - id: both-denied
+        cel: >-
+          ["wiki", "blog"].all(app, replicasets.exists(r, r.metadata.labels["app"] == app && !(r.metadata.name in start.rs)
+          && r.spec.replicas > 0 && r.status.conditions.exists(c, c.message.contains("denied the request"))))
+      - id: shop-allowed
+        cel: 'isReady(deploy["shop"]) && podsOf(deploy["shop"]).all(p, !(p.metadata.name in start.po))'
+        holdFor: 2s
+    hints:
+      - {id: loop-and-test}
+      - {id: release-commands}
+      - id: crashes
+        when: 'podsOf(server).exists(p, containerOf(p).image == containerOf(server).image && p.status.containerStatuses.exists(c, c.restartCount > 0 && !c.ready))'
+      - id: old-code
+        when: >-
+          deploy["wiki"].metadata.generation > start.deploy["wiki"].metadata.generation && isReady(server)
+          && runningContainersOf(server).exists(c, c.files["/app/check.js"] != files["policy/check.js"])
+      - id: throws
+        when: 'isReady(server) && replicasets.exists(r, r.spec.replicas > 0 && r.status.conditions.exists(c, c.message.contains("failed calling webhook")))'
+      - id: denies-shop
+        when: 'replicasets.exists(r, r.metadata.labels["app"] == "shop" && r.spec.replicas > 0 && r.status.conditions.exists(c, c.message.contains("denied the request")))'
+    wait: 12s
+  - id: stop-the-server
+    diagnosis: on-request
+    predict:
+      id: without-an-answer
+      done: 'server.spec.replicas == 0 && deploy["shop"].metadata.generation > start.deploy["shop"].metadata.generation'
+      after: 4s
+      options:
+        runs: 'deploy["shop"].status.updatedReplicas > 0 && podsOf(deploy["shop"]).all(p, p.status.phase == "Running")'
+        pending: 'deploy["shop"].status.updatedReplicas > 0 && podsOf(deploy["shop"]).exists(p, p.status.phase != "Running")'
+        not-created: 'deploy["shop"].status.updatedReplicas == 0'
+      answer: not-created
+    goals:
+      - id: tried
+        cel: >-
+          server.spec.replicas == 0
+          && replicasets.exists(r, r.metadata.labels["app"] == "shop" && r.status.conditions.exists(c, c.message.contains("failed calling webhook")))
+        holdFor: 4s
+    hints:
+      - {id: stop-first}
+    wait: 8s
+  - id: ignore-failures
+    diagnosis: on-request
+    open: webhook.yaml
+    goals:
+      - {id: ignores, cel: 'config.webhooks[0].failurePolicy == "Ignore"'}
+      - {id: rolled-out, cel: 'isReady(deploy["shop"]) && isReady(deploy["blog"])'}
+    hints:
+      - {id: where-it-goes}
+    wait: 12s
+  - id: your-turn
+    setup:
+      files: [{path: webhook.yaml, from: webhook-everywhere.yaml}]
+      run:
+        - 'kubectl -n policy scale deployment policy --replicas=0'
+        - &bundle 'sed -i "s|CERTIFICATE|$(base64 -w0 tls.crt)|" webhook.yaml'
+        - 'kubectl apply -f webhook.yaml; sleep 4'
+        - 'kubectl -n policy scale deployment policy --replicas=1; kubectl rollout restart deployment shop'
+      until: 'server.status.conditions.exists(c, c.type == "ReplicaFailure")'
+    open: webhook.yaml
+    goals:
+      - {id: recovered, cel: 'isReady(server) && isReady(deploy["shop"])'}
+      - id: can-restart
+        cel: 'config.webhooks.all(w, selects(w.namespaceSelector, ns["default"]) && !selects(w.namespaceSelector, ns["policy"]))'
+      - id: still-enforced
+        cel: >-
+          config.webhooks.exists(w, w.failurePolicy == "Fail" && ["default", "kube-public"].all(n, selects(w.namespaceSelector, ns[n]))
+          && !selects(w.namespaceSelector, ns["kube-system"]))
+          && changes(start.validatingwebhookconfigurations, ["**.namespaceSelector"]) == []
+    hints:
+      - {id: read-the-events}
+      - {id: exempt-it}
+      - {id: fails-open, when: 'config.webhooks[0].failurePolicy == "Ignore"'}
+      - {id: unregistered, when: 'config == null'}
+    wait: 20s
+solutions:
+  in-the-files:
+    start-the-server: &start
+      - >-
+        openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=policy -addext subjectAltName=DNS:policy.policy.svc
+        && kubectl -n policy create secret tls tls --cert=tls.crt --key=tls.key
+      - 'docker build -t policy:v1 policy && kubectl apply -f policy.yaml'
+    register-it: &register
+      - *bundle
+      - &apply 'kubectl apply -f webhook.yaml'
+      - {wait: 1s}
+      - &test 'kubectl rollout restart deployment shop blog wiki'
+    write-the-rule: &rule
+      - &check {write: policy/check.js, from: solutions/check.js}
+      - &release 'docker build -t policy:v2 policy && kubectl -n policy set image deployment/policy policy=policy:v2'
+      - &rollout {wait: 8s}
+      - *test
+    stop-the-server: &stop
+      - 'kubectl -n policy scale deployment policy --replicas=0 && sleep 5'
+      - 'kubectl rollout restart deployment shop'
+    ignore-failures:
+      - "echo '    failurePolicy: Ignore' >> webhook.yaml"
+      - *apply
+      - *test
+    your-turn:
+      - "sed -i 's/kube-system/policy, kube-system/' webhook.yaml"
+      - &recover 'kubectl apply -f webhook.yaml && kubectl -n policy rollout restart deployment policy && sleep 8 && kubectl rollout restart deployment shop'
+  with-patches:
+    start-the-server: *start
+    register-it: *register
+    write-the-rule: *rule
+    stop-the-server: *stop
+    ignore-failures:
+      - >-
+        kubectl patch validatingwebhookconfiguration policy -p '{"webhooks":[{"name":"tags.example.com","failurePolicy":"Ignore"}]}'
+      - *test
+    your-turn:
+      - >-
+        kubectl patch validatingwebhookconfiguration policy --type=json
+        -p '[{"op":"add","path":"/webhooks/0/namespaceSelector/matchExpressions/0/values/-","value":"policy"}]'
+rejects:
+  no-bundle:
+    register-it: {run: ['sed /caBundle/d webhook.yaml | kubectl apply -f -', *test], fails: [blog-denied], hint: wrong-bundle}
+  syntax-error:
+    write-the-rule: {run: [*check, "sed -i '/^}/d' policy/check.js", *release], fails: [both-denied, shop-allowed], hint: crashes}
+  same-tag:
+    write-the-rule: {run: [*check, 'docker build -t policy:v1 policy', *test], fails: [both-denied], hint: old-code}
+  misspelt-method:
+    write-the-rule:
+      run: [*check, 'sed -i s/includes/contains/ policy/check.js', *release, *rollout, *test]
+      fails: [both-denied, shop-allowed]
+      hint: throws
+  reversed-condition:
+    write-the-rule:
+      run: [*check, "sed -i 's/!hasTag/hasTag/' policy/check.js", *release, *rollout, *test]
+      fails: [shop-allowed]
+      hint: denies-shop
+  ignore-again:
+    your-turn: {run: ["sed -i 's/: Fail/: Ignore/' webhook.yaml", *recover], fails: [can-restart, still-enforced], hint: fails-open}
+  deleted:
+    your-turn: {run: ['kubectl delete -f webhook.yaml'], fails: [can-restart, still-enforced], hint: unregistered}
