@@ -1,0 +1,64 @@
+/**
+ * Runs each program with the simulated Node.js and with the real one. Their standard output and exit
+ * code must be the same. A program is a file, or a folder with a file named `main`.
+ */
+import { spawnSync } from 'node:child_process';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ConsoleWorld } from '../parity/worlds.ts';
+
+const programs = join(import.meta.dirname, 'programs');
+const input = 'first line\r\nzweite Zeile: ä\nlast';
+
+const filesOf = (path: string): string[] =>
+  statSync(join(programs, path)).isFile()
+    ? [path]
+    : readdirSync(join(programs, path)).flatMap((name) => filesOf(`${path}/${name}`));
+
+let world: ConsoleWorld;
+let folder: string;
+
+beforeAll(() => {
+  world = new ConsoleWorld('one-node@latest');
+  world.file('input', input);
+  folder = mkdtempSync(join(tmpdir(), 'node-programs-'));
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+// The programs print Linux's paths, signals and error numbers.
+test.runIf(process.platform === 'linux').each(readdirSync(programs))('%s', (name) => {
+  const files = filesOf(name);
+  for (const file of files) {
+    const text = readFileSync(join(programs, file), 'utf8');
+    const path = file === name ? `${name}/${name}` : file;
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+    world.script(`mkdir -p ~/${dirname(path)}`);
+    world.file(path, text);
+  }
+  const main = ['main.js', 'main.mjs'].find((file) => files.includes(`${name}/${file}`)) ?? name;
+  const real = spawnSync(process.execPath, [main, 'one', '--two'], {
+    cwd: join(folder, name),
+    env: { TZ: 'UTC', LANG: 'en_US.UTF-8' },
+    input,
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
+  const { stdout, stderr, code } = world.script(
+    `(cd ~/${name} && node ${main} one --two < ~/input)`,
+  );
+  expect(real.stdout, real.stderr).not.toBe('');
+  expect({ stdout, code }, stderr).toEqual({ stdout: real.stdout, code: real.status });
+  // A program that crashes by mistake on both sides would compare only its first part.
+  expect(code !== 1 || name.includes('uncaught'), stderr).toBe(true);
+});

@@ -1,0 +1,1 @@
+module.exports = { cycle: require('../main').early, isMain: require.main === module };

@@ -1,0 +1,2 @@
+import { EOL } from 'os';
+console.log([await Promise.resolve(EOL)], typeof module);

@@ -1,0 +1,6 @@
+process.once('uncaughtException', (error) => console.log(error.message));
+setTimeout(() => {
+  console.log('reported once');
+  throw new Error('second');
+}, 1);
+throw new Error('first');
