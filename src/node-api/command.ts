@@ -3,7 +3,7 @@ import path from 'path';
 import type { CommandLine } from '../images/node/process-start.ts';
 import { pathToFileURL } from './builtins/file-url.ts';
 import { evalModule } from './engine.ts';
-import { loopHooks } from './event-loop.ts';
+import { loopHooks, moduleLoading } from './event-loop.ts';
 import { compileCommonJs, exposeCommonJs, Module } from './loader/commonjs.ts';
 import { importModule, prepareModule } from './loader/es-modules.ts';
 import { formatOf, resolveRequire } from './loader/resolve.ts';
@@ -18,7 +18,10 @@ function awaitModule(load: () => unknown): void {
   Promise.resolve()
     .then(load)
     .finally(() => (exitState.pendingModules -= 1))
-    .catch((error: unknown) => loopHooks.onUncaught(error));
+    .catch((error: unknown) => {
+      moduleLoading.deliveredErrors.add(error);
+      loopHooks.onUncaught(error);
+    });
 }
 
 function checkModuleSyntax(text: string, name: string): void {

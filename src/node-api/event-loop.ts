@@ -19,6 +19,12 @@ const rejected = new Set<Promise<unknown>>();
 let ticks: (() => void)[] = [];
 let referencedHandles = 0;
 
+/**
+ * When an ES module throws, QuickJS also rejects a promise of its own, which nothing can handle. That
+ * one is recognized by its reason.
+ */
+export const moduleLoading = { isActive: false, deliveredErrors: new Set<unknown>() };
+
 /** Sets the one handler of an event that `images/node/calls` emits. */
 export function onHostEvent(name: string, handler: HostEventHandler): void {
   handlers.set(name, handler);
@@ -99,10 +105,17 @@ export function runTask(callback: () => void): void {
 /** Returns the world's time in ms. */
 export const now = (): number => callHost<number>('now');
 
-hooks.onRejected = (promise) => void rejected.add(promise);
-hooks.onHandled = (promise) => void rejected.delete(promise);
+hooks.onRejected = (promise) => {
+  if (!moduleLoading.deliveredErrors.has(promiseResult(promise))) rejected.add(promise);
+};
+hooks.onHandled = (promise) => {
+  if (!rejected.delete(promise) || !moduleLoading.isActive) return;
+  for (const other of rejected)
+    if (promiseResult(other) === promiseResult(promise)) rejected.delete(other);
+};
 hooks.onEvent = (name, args) => {
   runTask(() => handlers.get(name)?.(...(args as never[])));
   loopHooks.afterEvent();
+  moduleLoading.isActive = false;
   while (!isAlive()) loopHooks.onIdle();
 };

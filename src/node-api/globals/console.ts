@@ -31,7 +31,9 @@ const isObject = (value: unknown): value is Record<string, unknown> =>
 function table(data: unknown, only?: string[]): void {
   if (!isObject(data)) return log(data);
   const items = Object.entries(data instanceof Map || data instanceof Set ? [...data] : data);
-  const records = items.map(([, item]) => (isObject(item) ? item : { Values: item }));
+  const records: Record<string, unknown>[] = items.map(([, item]) =>
+    isObject(item) ? item : { Values: item },
+  );
   const columns = only ?? [...new Set(records.flatMap((record) => Object.keys(record)))];
   const head = ['(index)', ...columns];
   const rows = records.map((record, i) => [

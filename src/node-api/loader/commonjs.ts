@@ -3,6 +3,7 @@ import path from 'path';
 import { fileURLToPath } from '../builtins/file-url.ts';
 import { evalModule, promiseState } from '../engine.ts';
 import { invalidType, nodeError } from '../errors.ts';
+import { moduleLoading } from '../event-loop.ts';
 import { errorPositions } from '../stack/trace.ts';
 import { builtinModules, isBuiltin, loadBuiltin } from './builtins.ts';
 import { directoryOf, formatOf, lookupPaths, readJson, resolveRequire } from './resolve.ts';
@@ -43,8 +44,13 @@ export function compileCommonJs(
 }
 
 function requireEsModule(file: string): unknown {
-  const result = evalModule(`export * as all from ${JSON.stringify(file)}`, 'node:require');
-  if (promiseState(result) < 0) return (result as { all: unknown }).all;
+  try {
+    const result = evalModule(`export * as all from ${JSON.stringify(file)}`, 'node:require');
+    if (promiseState(result) < 0) return (result as { all: unknown }).all;
+  } catch (error) {
+    moduleLoading.deliveredErrors.add(error);
+    throw error;
+  }
   throw nodeError(
     'ERR_REQUIRE_ASYNC_MODULE',
     'require() cannot be used on an ESM graph with top-level await. Use import() instead.',

@@ -7,6 +7,7 @@ import path from 'path';
 import { fileURLToPath, pathToFileURL } from '../builtins/file-url.ts';
 import { evalScript, hooks } from '../engine.ts';
 import { notSimulated } from '../errors.ts';
+import { moduleLoading } from '../event-loop.ts';
 import { isBuiltin, loadBuiltin } from './builtins.ts';
 import { compileCommonJs, Module } from './commonjs.ts';
 import { directoryOf, formatOf, resolveImport } from './resolve.ts';
@@ -70,6 +71,7 @@ Object.defineProperty(globalThis, Symbol.for('node.loader'), { value: loader });
 hooks.resolveModule = resolveModule;
 hooks.loadModule = (name) => {
   if (name.startsWith('node:')) return wrapExports(name);
+  moduleLoading.isActive = true;
   const file = fileOf(name);
   const text = readSource(file);
   return compileCommonJs(text, file, formatOf(file))

@@ -5,7 +5,7 @@ import { readText } from '../fs/system-calls.ts';
 /** Lines and columns start at 1. */
 export interface SourcePosition {
   readonly file: string;
-  readonly line: number;
+  line: number;
   column: number;
 }
 
@@ -47,9 +47,16 @@ export function syntaxErrorOf(text: string, file: string): SyntaxError | undefin
 
 /** Converts a position of QuickJS, which counts the columns of the first line from 0. */
 export function locate(file: string, line: number, column: number): SourcePosition {
-  const shift = line === 1 ? (sources.get(file)?.prefixLength ?? 0) - 1 : 0;
+  const shift = line === 1 && column > 1 ? (sources.get(file)?.prefixLength ?? 0) - 1 : 0;
   return { file, line, column: Math.max(1, column - shift) };
 }
 
-export const sourceLine = ({ file, line }: SourcePosition): string | undefined =>
-  sources.get(file)?.text?.split('\n', line)[line - 1]?.trimEnd();
+/** Returns some lines from a position on. The sources of packages are not kept. */
+export const sourceLines = ({ file, line }: SourcePosition, count: number): string[] =>
+  sources
+    .get(file)
+    ?.text?.split('\n', line - 1 + count)
+    .slice(line - 1) ?? [];
+
+export const sourceLine = (position: SourcePosition): string | undefined =>
+  sourceLines(position, 1)[0]?.trimEnd();

@@ -1,9 +1,10 @@
 /**
  * Gives the commonest errors the messages that they have in V8, which are those that a search finds.
  *
- * Simplified (Node.js): The engine is QuickJS. Rare errors have other messages, and a column may be a little off.
+ * Simplified (Node.js): The engine is QuickJS. Rare errors have other messages, and a position may be a little early.
  */
 import { sourceLine, type SourcePosition } from '../loader/sources.ts';
+import { maxLineLength, moveToCulprit } from './culprit.ts';
 
 const wordings: readonly (readonly [RegExp, string])[] = [
   [/^cannot read property ('.*') of (\w+)$/, 'Cannot read properties of $2 (reading $1)'],
@@ -23,8 +24,6 @@ const wordings: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** A longer line is minified code, and too slow to search. */
-const maxLineLength = 500;
 const keywords = /^(if|for|while|switch|catch|function|async|return|await)$/;
 
 /** Whether a name such as `console.log` is a function among the globals. */
@@ -70,7 +69,7 @@ function wordFromSource(
   const readOnly = /^'(.*)' is read-only$/.exec(message)?.[1];
   if (readOnly && text.includes(readOnly) && !text.includes(`.${readOnly}`))
     return 'Assignment to constant variable.';
-  if (message === 'value is not iterable')
+  if (message === 'value is not iterable' || message.includes("'Symbol.iterator'"))
     return /(?:\bof |\.\.\.)([\w$.]+)[)\],]/.exec(text)?.[1]?.concat(' is not iterable');
   if (name !== 'SyntaxError') return undefined;
   const declared = /.*\b(?:let|const|class|var) ([\w$]+)/.exec(text)?.[1];
@@ -84,15 +83,6 @@ function wordFromSource(
   return undefined;
 }
 
-/** Returns the index in the line of what a message quotes, or -1. */
-function findCulprit(message: string, text: string, from: number): number {
-  if (message === 'unexpected character') return text.search(/[^\t -~]/);
-  const quoted = /^(?:cannot \w+ property|unexpected \w+[^']*) '(.+)'/i.exec(message)?.[1];
-  if (quoted === undefined) return -1;
-  if (!message.startsWith('cannot')) return text.indexOf(quoted, from);
-  return text.indexOf(`.${quoted}`, from) + 1 || -1;
-}
-
 /** @param position the place of the error, if the program's own code has caused it. */
 export function reword(error: Error, position: SourcePosition | undefined): void {
   if (!(
@@ -102,12 +92,12 @@ export function reword(error: Error, position: SourcePosition | undefined): void
   ))
     return;
   const { message } = error;
+  if (position) moveToCulprit(error, position);
   const text = position && sourceLine(position);
   let better: string | undefined;
   if (position && text !== undefined && text.length <= maxLineLength) {
     // The program has written this message itself.
     if (text.includes(message)) return;
-    position.column = findCulprit(message, text, position.column - 1) + 1 || position.column;
     better = wordFromSource(error, text, position);
   }
   const wording = wordings.find(([pattern]) => pattern.test(message));

@@ -2,6 +2,7 @@
 import { listTree, writeTree } from '../../../host/file-tree.ts';
 import { type FileEntry, normalizePath, parentOf } from '../../../host/files.ts';
 import { executeBit, isAllowed, readBit, writeBit } from '../../../host/identity.ts';
+import { isOnLaptop, withLaptopOwner } from '../../../host/laptop-files.ts';
 import { fileSize } from '../../../host/large-files.ts';
 import { reserveSpace } from './file-quota.ts';
 import {
@@ -78,7 +79,11 @@ function readingCalls(host: NodeHost): HostCalls {
       if (entry.type === 'link') return { ...common, uid: 0, gid: 0, size: entry.target.length };
       const size = entry.type === 'file' ? fileSize(entry.text) : 4096;
       if (entry.type === 'file') host.spend(entry.text.length >> 2);
-      const { mode, owner: uid = 0, group: gid = 0 } = entry;
+      const {
+        mode,
+        owner: uid = 0,
+        group: gid = 0,
+      } = (isOnLaptop(process) ? withLaptopOwner(at, entry) : entry) as typeof entry;
       return { ...common, mode: common.mode | mode, uid, gid, size };
     },
     readFile(path) {
@@ -135,7 +140,9 @@ function rename(host: NodeHost, from: string, to: string): void {
   for (const [path, entry] of tree)
     reserveSpace(host, pathArgument(to + path), entry.type === 'file' ? entry.text.length : 0);
   files.remove(to);
-  check(writeTree(files, to, tree, true)?.[1] ?? files.remove(from));
+  check(writeTree(files, to, tree, false)?.[1] ?? files.remove(from));
+  for (const [path, entry] of tree)
+    if (entry.type !== 'link') files.setAttributes(to + path, entry);
 }
 
 function writingCalls(host: NodeHost): HostCalls {
