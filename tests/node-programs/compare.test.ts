@@ -10,6 +10,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,6 +33,12 @@ beforeAll(() => {
   world = new ConsoleWorld('one-node@latest');
   world.file('input', input);
   folder = mkdtempSync(join(tmpdir(), 'node-programs-'));
+  world.script('npm install express');
+  symlinkSync(
+    join(import.meta.dirname, '../../node_modules'),
+    join(folder, 'node_modules'),
+    'junction',
+  );
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 

@@ -13,6 +13,7 @@ import { isDeepEqual } from './deep-equal.ts';
 const promisified = Symbol.for('nodejs.util.promisify.custom');
 
 // The package cannot look into a promise, and learners often print one after forgetting `await`.
+// oxlint-disable-next-line no-extend-native
 Object.defineProperty(Promise.prototype, Symbol.for('nodejs.util.inspect.custom'), {
   value(this: unknown, depth: number): string {
     const state = promiseState(this);
