@@ -1,6 +1,5 @@
 /** The modules `dns` and `dns/promises`. */
-import type { DnsRecord } from '../../host/net/dns.ts';
-import type { NetworkFailure } from '../../images/node/calls/network/protocol.ts';
+import type { DnsRecord, NetworkFailure } from '../../images/node/calls/network/protocol.ts';
 import { callHost } from '../engine.ts';
 import {
   type Callback,

@@ -7,36 +7,39 @@ import { Headers, type HeadersInit } from './headers.ts';
 import { refuseOptions } from './tls-options.ts';
 import { toBytes, toUnicode } from './wire-text.ts';
 
-const contents = new WeakMap<Message, BodyContent | undefined>();
+/** A body refers to its response through the pending fetch, so QuickJS would never free it in a WeakMap. */
+const content = Symbol('content');
 
 export const readBody = async (message: Message): Promise<string> =>
-  (await contents.get(message)?.read()) ?? '';
+  (await message[content]?.read()) ?? '';
 
 function copyBody(message: Message): BodyContent | undefined {
-  const [kept, copy] = contents.get(message)?.tee() ?? [];
-  contents.set(message, kept);
+  const [kept, copy] = message[content]?.tee() ?? [];
+  message[content] = kept;
   return copy;
 }
 
 class Message {
+  declare [content]: BodyContent | undefined;
   readonly headers: Headers;
 
   constructor(body: unknown, headers: HeadersInit | undefined) {
+    Object.defineProperty(this, content, { writable: true });
     this.headers = new Headers(headers);
-    if (body instanceof BodyContent) contents.set(this, body);
+    if (body instanceof BodyContent) this[content] = body;
     else if (body !== undefined && body !== null) {
-      contents.set(this, BodyContent.from(body));
+      this[content] = BodyContent.from(body);
       const type = defaultContentType(body);
       if (type && !this.headers.has('content-type')) this.headers.set('content-type', type);
     }
   }
 
   get body(): ReadableStream<Uint8Array> | null {
-    return contents.get(this)?.stream ?? null;
+    return this[content]?.stream ?? null;
   }
 
   get bodyUsed(): boolean {
-    return contents.get(this)?.isUsed ?? false;
+    return this[content]?.isUsed ?? false;
   }
 
   async text(): Promise<string> {
@@ -76,7 +79,7 @@ export class Request extends Message {
   constructor(input: unknown, given?: RequestInit | null) {
     const init = given ?? {};
     const base = input instanceof Request ? input : undefined;
-    super(init.body ?? (base && contents.get(base)), init.headers ?? base?.headers);
+    super(init.body ?? (base && base[content]), init.headers ?? base?.headers);
     refuseOptions(init, ['dispatcher', 'integrity']);
     const method = init.method ?? base?.method ?? 'GET';
     // The standard leaves `patch` in lower case.
@@ -86,7 +89,7 @@ export class Request extends Message {
     this.url = base?.url ?? parseFetchUrl(String(input)).href;
     this.redirect = init.redirect ?? base?.redirect ?? 'follow';
     this.signal = init.signal ?? base?.signal ?? new AbortController().signal;
-    if (contents.has(this) && ['GET', 'HEAD'].includes(this.method))
+    if (this[content] && ['GET', 'HEAD'].includes(this.method))
       throw new TypeError('Request with GET/HEAD method cannot have body.');
   }
 

@@ -53,12 +53,12 @@ export function requestMessage(
 const interpretedHeaders = /^(content-(type|length|encoding)|location|connection|cache-control)$/i;
 
 /** Cookies cannot be joined, so each one gets a header with another mix of upper and lower case. */
-const cookieHeader = (index: number): string =>
-  'Set-Cookie'.replaceAll(/[a-z]/g, (letter) => {
-    const isUpper = index % 2 === 1;
-    index >>= 1;
-    return isUpper ? letter.toUpperCase() : letter;
-  });
+function cookieHeader(index: number): string {
+  let bit = 0;
+  const spell = (letter: string): string =>
+    ((index - 1) >> bit++) & 1 ? letter.toUpperCase() : letter;
+  return index === 0 ? 'Set-Cookie' : `s${'et-cookie'.replaceAll(/\w/g, spell)}`;
+}
 
 const isCookie = (name: string): boolean => name.toLowerCase() === 'set-cookie';
 

@@ -1,5 +1,7 @@
 /** The data that a program and its machine exchange about HTTP. Bodies are text of `kernel/bytes.ts`. */
 
+export type { DnsRecord } from '../../../../host/net/dns.ts';
+
 export type HeaderList = readonly (readonly [name: string, value: string])[];
 
 export interface ResponseHead {
