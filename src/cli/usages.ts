@@ -21,6 +21,7 @@ const benchDetails = `Without --only, all benchmarks run, which takes an hour or
   waits *       waits-lesson: the next lesson, a step's restart; waits-exam: the hand-in; needs the same
   crowd *       the page while 1000 Pods start; needs the same
   visitors      20 requests a second: visitors-speed, visitors-memory (for --minutes), visitors-frames
+  node          ten Pods that run Node.js, with 20 requests a second: speed and memory, for --minutes
   load-loop     a wget loop without a pause, as in the usual autoscaling exercise
   live-figures  five figures in an article: frames, CPU out of view and memory; needs Chromium
   classroom     the board's delay and the server's memory with 100 learners; needs npm run build

@@ -22,6 +22,8 @@ export interface TrafficFigures {
   readonly servedRate: number;
   /** The live heap at the start, the middle and the end. */
   readonly heaps: readonly number[];
+  /** The memory outside that heap at the same times: WebAssembly's, and that of typed arrays. */
+  readonly externals: readonly number[];
 }
 
 /** Returns a pattern for the figures of a process whose Pods have all become Ready. */

@@ -22,6 +22,16 @@ done
 kubectl set env deployment/web UPSTREAMS=http://cart
 kubectl set env deployment/cart UPSTREAMS=http://stock`;
 
+export const nodePods = 10;
+
+const nodeServer = `kubectl create deployment web --image=node:22-alpine --replicas=${nodePods} -- node -e '
+let count = 0;
+require("http").createServer((request, response) => {
+  response.setHeader("Content-Type", "application/json");
+  response.end(JSON.stringify({ path: request.url, pod: process.env.HOSTNAME, count: ++count }));
+}).listen(8080)'
+kubectl expose deployment web --port 80 --target-port 8080`;
+
 const visitors = (kind: VisitorTarget['kind']): Input => ({
   type: 'visitors',
   to: { kind, namespace: 'default', name: 'web' },
@@ -45,6 +55,7 @@ const scenarios = {
   'wget loop': [nginx, wgetLoop],
   'curl loop': [nginx, curlLoop],
   Service: [nginx, visitors('Service')],
+  node: [nodeServer, visitors('Service')],
   Ingress: [`${nginx}\n${ingress}`, visitors('Ingress')],
   'Ingress and 3 services': [`${shop}\n${ingress}`, visitors('Ingress')],
 } as const;

@@ -21,6 +21,7 @@ engine.onEntry = ({ record }) => {
 const served = (): number => sumBuckets(engine.observer.traffic.buckets).served + curlResponses;
 const servedBefore = served();
 const heaps = [heapBytes()];
+const externals = [process.memoryUsage().external];
 const halfSeconds = Number(minutes) * 30;
 let workCpuSeconds = 0;
 for (let half = 0; half < 2; half += 1) {
@@ -31,10 +32,12 @@ for (let half = 0; half < 2; half += 1) {
   }
   workCpuSeconds = cpuSeconds() - start;
   heaps.push(heapBytes());
+  externals.push(process.memoryUsage().external);
 }
 const figures: TrafficFigures = {
   speed: halfSeconds / workCpuSeconds,
   servedRate: (served() - servedBefore) / (2 * halfSeconds),
   heaps,
+  externals,
 };
 console.log(JSON.stringify(figures));

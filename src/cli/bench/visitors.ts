@@ -8,7 +8,7 @@ import { type Measurement, measurement, median, repeat } from './measure.ts';
 import type { BenchOptions } from './options.ts';
 import type { TrafficFigures } from './process-figures.ts';
 import { openStoredSession } from './reopen.ts';
-import { benchRate, type VisitorScenario, visitorSession } from './visitor-scenarios.ts';
+import { benchRate, nodePods, type VisitorScenario, visitorSession } from './visitor-scenarios.ts';
 
 const watchedMs = 8_000;
 /** Time for the page to load its parts and to make checkpoints. */
@@ -71,7 +71,31 @@ export async function measureVisitorMemory({
   minutes,
 }: BenchOptions): Promise<readonly Measurement[]> {
   const samples = await repeat(runs, async () => (await runTraffic('Ingress', minutes)).heaps);
-  const name = `${benchRate} visitors/s, Ingress, heap`;
+  return memoryRows(`${benchRate} visitors/s, Ingress, heap`, samples, minutes);
+}
+
+/** Measures the speed and the memory, with WebAssembly's, of Pods that run a server in Node.js. */
+export async function measureNodePods({
+  runs,
+  minutes,
+}: BenchOptions): Promise<readonly Measurement[]> {
+  const samples = await repeat(runs, () => runTraffic('node', minutes));
+  const name = `${nodePods} node Pods, ${benchRate} visitors/s`;
+  const totals = samples.map(({ heaps, externals }) =>
+    heaps.map((bytes, i) => bytes + (externals[i] ?? NaN)),
+  );
+  return [
+    measurement(name, median(samples.map(({ speed }) => speed)), 's/CPU s', '>= 20'),
+    ...memoryRows(`${name}, memory`, totals, minutes),
+  ];
+}
+
+/** @param samples each run's bytes at the start, the middle and the end. */
+function memoryRows(
+  name: string,
+  samples: readonly (readonly number[])[],
+  minutes: number,
+): readonly Measurement[] {
   const growth = samples.map(([, middle = NaN, end = NaN]) => end / middle);
   return [
     ...[0, 1, 2].map((i) =>

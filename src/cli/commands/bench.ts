@@ -32,6 +32,7 @@ import { measureSeek } from '../bench/seek.ts';
 import { measureSlowLaptop } from '../bench/slow-laptop.ts';
 import {
   measureLoadLoop,
+  measureNodePods,
   measureVisitorFrames,
   measureVisitorMemory,
   measureVisitorSpeed,
@@ -65,6 +66,7 @@ const benchmarks: Readonly<Record<string, Benchmark>> = {
   'visitors-speed': (_, options) => measureVisitorSpeed(options),
   'visitors-memory': (_, options) => measureVisitorMemory(options),
   'visitors-frames': (_, options) => measureVisitorFrames(options),
+  node: (_, options) => measureNodePods(options),
   'live-figures': (_, options) => measureLiveFigures(options),
   classroom: measureClassroom,
   frames: measureFrames,
