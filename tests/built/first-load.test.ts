@@ -29,6 +29,11 @@ it.each([
   expect(firstSources.filter((source) => pattern.test(source))).toEqual([]);
 });
 
+it('the licences cover the engine, the API and the packages of Node.js', () => {
+  for (const name of ['@jitl/quickjs-ng-wasmfile-release-sync', 'buffer', 'express', 'qs'])
+    expect(read('licences.txt')).toContain(`=\n${name} `);
+});
+
 it('the build contains no test fixtures', () => {
   for (const file of assets.filter((each) => each.startsWith('assets/index')))
     expect(read(file)).not.toContain('mid-rollout');

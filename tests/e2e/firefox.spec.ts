@@ -2,12 +2,11 @@
  * The main parts of the page work in Firefox, and its engine simulates the same history as Node's.
  * Puppeteer drives it, because Playwright needs a patched Firefox.
  */
-import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { type Browser, launch } from 'puppeteer-core';
 import { findBrowser } from '../../tools/browsers.mjs';
 import { consoleText, waitUntilStored } from './page.ts';
+import { expectSameHistoryInNode, expectSameNodePods, unusualTimeZone } from './same-history.ts';
 
 let firefox: Browser | undefined;
 test.afterEach(() => firefox?.close());
@@ -19,6 +18,7 @@ test('a lesson runs in Firefox, survives a reload, and replays in Node to the sa
     browser: 'firefox',
     executablePath: findBrowser('firefox'),
     defaultViewport: { width: 1440, height: 900 },
+    env: { ...process.env, TZ: unusualTimeZone },
     timeout: 120_000,
   });
   const page = await firefox.newPage();
@@ -43,10 +43,6 @@ test('a lesson runs in Firefox, survives a reload, and replays in Node to the sa
   await expect.poll(() => consoleText(page)).toMatch(/pod\/web-\w+/);
   expect(errors).toEqual([]);
 
-  const session = await page.evaluate('kubarium.world.director.export().then(JSON.stringify)');
-  const file = test.info().outputPath('session.json');
-  writeFileSync(file, session);
-  const { at, hash } = JSON.parse(session).record.mark;
-  const replay = ['bin/kubarium.js', 'replay', file, '--until', String(at)];
-  expect(execFileSync(process.execPath, replay, { encoding: 'utf8' })).toContain(`\n${hash}\n`);
+  await expectSameHistoryInNode(page);
+  await expectSameNodePods(page);
 });

@@ -40,6 +40,10 @@ for (const [language, network] of [
     context,
   }) => {
     const errors = collectErrors(page);
+    // Only the service worker may ask for the files of Node.js, so that these lessons never wait for them.
+    page.on('request', (request) => {
+      if (/\/node-(engine|api|packages)-/.test(request.url())) errors.push(request.url());
+    });
     await page.goto(`./?lang=${language}`);
     await holdClock(page);
     if (network === 'offline') {

@@ -48,6 +48,8 @@ test.describe('hosted in a subfolder of a static web server', () => {
       // Programs that were never used work, both before and after a reload.
       await run(page, `awk 'BEGIN { print 6 * 7 }'`);
       await expect.poll(() => consoleText(page)).toMatch(/\n42\s/);
+      await run(page, 'node -p "7 * 8"');
+      await expect.poll(() => consoleText(page)).toMatch(/\n56\s/);
       await reloadHeld(page);
       await run(page, 'ssh control-plane sudo kubeadm version');
       await expect.poll(() => consoleText(page)).toContain('kubeadm version: &version.Info');

@@ -56,8 +56,10 @@ test('without --online nothing is requested, and --url gives a file for any addr
   const url = 'https://example.org/get?file=a';
   const { stdout, stderr } = await kubarium(
     ['run', '--url', `${url}=own.yaml`],
-    `kubectl apply -f ${pages}/greeting.yaml; kubectl apply -f '${url}'`,
+    `node -e 'fetch("${pages}/greeting.yaml"); fetch("${server.origin}").catch(() => console.error("no", "server"))'
+    kubectl apply -f ${pages}/greeting.yaml; kubectl apply -f '${url}'`,
   );
+  expect(stderr).toContain('no server');
   expect(stderr).toContain('with --online');
   expect(stdout).toBe('configmap/greeting created\n');
   expect(server.requests).toEqual([]);

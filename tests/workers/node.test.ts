@@ -5,11 +5,14 @@ import { promisify } from 'node:util';
 import { type StartShard, ShardWorkers } from '../../src/worker/shards/shard-workers.ts';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { InlineEngine } from '../../src/worker/engine.ts';
+import { ConsoleLog } from '../../src/cli/console-log.ts';
+import { HeadlessEngine } from '../../src/session/headless-engine.ts';
 import { threadsOf } from '../../src/cli/threads.ts';
 import { playParallel } from '../../src/worker/shards/play-parallel.ts';
 import type { ShardHandle } from '../../src/worker/shards/lockstep-protocol.ts';
 import { worldByName } from '../../src/world/index.ts';
 import { replay } from '../../src/session/replay.ts';
+import { nodeSession, nodeSessionOutput } from './node-session.ts';
 import { session } from './session.ts';
 
 const unlimited = { stopsAtInterest: false, isOver: () => false };
@@ -62,6 +65,19 @@ describe('the history hash', () => {
     },
     60_000,
   );
+  it('is the same in worker threads for Pods that run Node.js', async () => {
+    const { until, world } = nodeSession;
+    const log = new ConsoleLog();
+    const definition = worldByName(world)!;
+    const engine = new HeadlessEngine({
+      ...nodeSession,
+      definition,
+      sink: (entry) => log.take(entry),
+    });
+    engine.advance(until);
+    expect(log.text).toMatch(nodeSessionOutput);
+    expect(await playParallel(nodeSession, until, 2, startShard)).toBe(engine.world.hash);
+  });
   it.each([
     [1, 121_000],
     [2, 150_000],

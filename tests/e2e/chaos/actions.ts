@@ -36,6 +36,7 @@ export const starts: Readonly<Record<string, (user: User) => Promise<void>>> = {
 const commands: Readonly<Record<string, string>> = {
   get: 'kubectl get pods',
   create: time.createWebsite,
+  node: 'node -e "setTimeout(() => console.log(Math.random()), 500)"',
   scale: 'kubectl scale deploy web --replicas=2',
   delete: 'kubectl delete pods -l app=web --wait=false',
   typo: 'kubctl get pods',
