@@ -12,7 +12,8 @@ async function buildChunk() {
     resolve: { alias: { path: 'path-browserify', stream: 'readable-stream' } },
     plugins: [useGlobals],
     write: false,
-    output: { format: 'iife', minify: true, keepNames: true, comments: false },
+    // The packages rely on strict mode. Without it, `arguments` can also crash QuickJS's collector.
+    output: { format: 'iife', strict: true, minify: true, keepNames: true, comments: false },
   });
   return output[0];
 }
