@@ -51,7 +51,7 @@ steps:
         holdFor: 3s
     hints:
       - {id: register-first}
-      - {id: wrong-bundle, when: 'config != null && !config.webhooks.exists(w, fromBase64(w.clientConfig.caBundle).trim() == files["tls.crt"].trim())'}
+      - {id: wrong-bundle, when: 'config != null && !config.webhooks.exists(w, has(w.clientConfig.caBundle) && fromBase64(w.clientConfig.caBundle).trim() == files["tls.crt"].trim())'}
     wait: 8s
   - id: write-the-rule
     diagnosis: on-request
@@ -172,6 +172,7 @@ solutions:
       - >-
         kubectl patch validatingwebhookconfiguration policy --type=json
         -p '[{"op":"add","path":"/webhooks/0/namespaceSelector/matchExpressions/0/values/-","value":"policy"}]'
+      - 'kubectl -n policy rollout restart deployment policy && sleep 8 && kubectl rollout restart deployment shop'
 rejects:
   no-bundle:
     register-it: {run: ['sed /caBundle/d webhook.yaml | kubectl apply -f -', *test], fails: [blog-denied], hint: wrong-bundle}
