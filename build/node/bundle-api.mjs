@@ -12,7 +12,7 @@ async function buildChunk() {
     resolve: { alias: { path: 'path-browserify', stream: 'readable-stream' } },
     plugins: [useGlobals],
     write: false,
-    // The packages rely on strict mode. Without it, `arguments` can also crash QuickJS's collector.
+    // The packages rely on strict mode.
     output: { format: 'iife', strict: true, minify: true, keepNames: true, comments: false },
   });
   return output[0];

@@ -22,6 +22,7 @@ export function prepareChecks() {
     check('lint', 'oxlint/bin/oxlint --deny-warnings'),
     check('type check: workers, command line and tools', `${tsc} -p tsconfig.node.json`),
     check('type check: simulation', `${tsc} -p tsconfig.simulation.json`),
+    check('type check: the simulated Node.js', `${tsc} -p src/node-api`),
     check('formatting', 'oxfmt/bin/oxfmt --check'),
   ];
 }

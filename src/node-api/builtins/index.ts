@@ -16,7 +16,7 @@ import { readline } from './readline.ts';
 import { consumers, stream } from './stream.ts';
 import { timerPromises } from './timer-promises.ts';
 import { url } from './url.ts';
-import { util } from './util.ts';
+import { util } from './util-module.ts';
 
 export const coreModules = {
   assert,

@@ -2,7 +2,7 @@
 import type { Handle } from '../event-loop.ts';
 import { timers } from '../globals/timers.ts';
 import { type Abortable, abortable } from './events.ts';
-import { util } from './util.ts';
+import { util } from './util-module.ts';
 
 type TimerOptions = Abortable & { readonly ref?: boolean };
 

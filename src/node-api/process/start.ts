@@ -2,7 +2,7 @@
 import type EventEmitter from 'events';
 import path from 'path';
 import type { ProcessStart } from '../../images/node/process-start.ts';
-import { parseEnv } from '../builtins/util.ts';
+import { parseEnv } from '../builtins/util-module.ts';
 import { callHost } from '../engine.ts';
 import { missingFunctions, nodeError } from '../errors.ts';
 import { nextTick, now, onHostEvent } from '../event-loop.ts';

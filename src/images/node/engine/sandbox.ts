@@ -2,6 +2,7 @@
 import { readNodeAsset } from '#node-assets';
 import { Heap, type HeapImage, imageOf } from './heap.ts';
 import { EngineInstance, HaltError } from './instance.ts';
+import { adjustRuntime, runtimeFields } from './runtime-layout.ts';
 import { type EngineRoots, evalFlags, nativeFunctions, Turn, type TurnHost } from './turn.ts';
 
 /** The work of one turn. A step is a loop iteration or a call inside QuickJS, a few nanoseconds. */
@@ -11,14 +12,6 @@ export const maxSteps = 120_000_000;
 const stackBytes = 170_000;
 /** The further stack for code that does not check it. Beyond that, the program is halted. */
 const spareStackBytes = 24_000;
-
-/** The offsets of fields in the pinned build's `JSRuntime`. It exports no functions for them. */
-const runtimeFields = {
-  allocationSize: 16,
-  usedBytes: 24,
-  stackLimit: 136,
-  rejectionTracker: 180,
-} as const;
 
 let template: { readonly roots: EngineRoots; readonly image: HeapImage } | undefined;
 
@@ -45,10 +38,10 @@ function loadTemplate(): NonNullable<typeof template> {
   beginTurn(instance, { runtime: 0, context: 0, receiver: 0 }, loadingHost);
   api.initialize();
   const runtime = api.QTS_NewRuntime();
-  instance.view.setUint32(runtime + runtimeFields.allocationSize, api.allocationSize.value, true);
   api.QTS_RuntimeSetMaxStackSize(runtime, stackBytes);
   api.QTS_RuntimeEnableModuleLoader(runtime, 1);
   const context = api.QTS_NewContext(runtime, 0);
+  adjustRuntime(instance, runtime);
   const { values } = beginTurn(instance, { runtime, context, receiver: 0 }, loadingHost);
   for (const [id, name] of nativeFunctions.entries()) {
     const native = api.QTS_NewFunction(context, 0, 0, 0, id);
@@ -56,8 +49,6 @@ function loadTemplate(): NonNullable<typeof template> {
   }
   values.expectSuccess(values.evaluate(readNodeAsset('api'), 'node:internal', evalFlags.script));
   const receiver = values.evaluate('takeReceiver()', 'node:internal', evalFlags.script);
-  const tracker = api.rejectionTracker.value;
-  instance.view.setUint32(runtime + runtimeFields.rejectionTracker, tracker, true);
   return { roots: { runtime, context, receiver }, image: imageOf(instance) };
 }
 
