@@ -4,6 +4,9 @@ import { build } from 'rolldown';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
+/** A program may give these names other values, so src/node-api reads them from `apiGlobals`. */
+const keptGlobals = ['Buffer', 'Event', 'URL', 'performance', 'process', 'setTimeout'];
+
 async function buildChunk() {
   const { output } = await build({
     cwd: root,
@@ -11,6 +14,9 @@ async function buildChunk() {
     platform: 'browser',
     resolve: { alias: { path: 'path-browserify', stream: 'readable-stream' } },
     plugins: [useGlobals],
+    transform: {
+      define: Object.fromEntries(keptGlobals.map((name) => [name, `apiGlobals.${name}`])),
+    },
     write: false,
     // The packages rely on strict mode.
     output: { format: 'iife', strict: true, minify: true, keepNames: true, comments: false },
@@ -31,7 +37,7 @@ const useGlobals = {
 };
 
 /** Returns the script. Running it counts as work, so it must be the same on every computer. */
-export const bundleApi = async () => (await buildChunk()).code;
+export const bundleApi = async () => `{const apiGlobals={};${(await buildChunk()).code}}`;
 
 /** Returns the paths of the files in the script. */
 export const apiSourceFiles = async () => (await buildChunk()).moduleIds;
