@@ -20,6 +20,7 @@ export class ClientRequest extends OutgoingMessage {
   aborted = false;
   readonly #port: number;
   readonly #tls: ClientTls | undefined;
+  readonly #connection: string;
   #body = '';
   #transfer: Transfer | undefined;
 
@@ -28,6 +29,7 @@ export class ClientRequest extends OutgoingMessage {
     const { protocol, headers, auth, timeout, signal } = options;
     const defaultPort = protocol === 'https:' ? 443 : 80;
     this.protocol = protocol;
+    this.#connection = options.agent === false ? 'close' : 'keep-alive';
     this.method = (options.method || 'GET').toUpperCase();
     validateHeaderName(this.method, 'Method');
     this.host = options.hostname || options.host || 'localhost';
@@ -63,7 +65,7 @@ export class ClientRequest extends OutgoingMessage {
     const { method, host, path } = this;
     const body = this.#body;
     const headers = this._listHeaders();
-    if (!this.hasHeader('connection')) headers.push(['Connection', 'keep-alive']);
+    if (!this.hasHeader('connection')) headers.push(['Connection', this.#connection]);
     if (!this.hasHeader('content-length') && (body !== '' || method.startsWith('P')))
       headers.push(['Content-Length', String(byteLength(body))]);
     this.#transfer = new Transfer(

@@ -67,6 +67,13 @@ export function requestOptions(
       TypeError,
     );
   const options = { ...(given.agent || globalAgent).options, ...given, protocol };
-  refuseOptions(options, ['socketPath', 'createConnection', 'lookup', 'localAddress', 'localPort']);
+  refuseOptions(options, [
+    'socketPath',
+    'createConnection',
+    'lookup',
+    'localAddress',
+    'localPort',
+    'maxHeaderSize',
+  ]);
   return options;
 }

@@ -19,6 +19,7 @@ const idleCheckMs = 1_000;
 export class Server extends EventEmitter {
   timeout = 0;
   keepAliveTimeout = 5_000;
+  maxRequestsPerSocket = 0;
   maxConnections: number | undefined;
   listening = false;
   /** The machine's id for it. */
@@ -29,7 +30,7 @@ export class Server extends EventEmitter {
     super();
     if (typeof options === 'function') handler = options;
     else if (options) {
-      refuseOptions(options, ['IncomingMessage', 'ServerResponse']);
+      refuseOptions(options, ['IncomingMessage', 'ServerResponse', 'maxHeaderSize', 'blockList']);
       this.keepAliveTimeout = options.keepAliveTimeout ?? this.keepAliveTimeout;
     }
     if (handler) this.on('request', handler);
@@ -43,6 +44,7 @@ export class Server extends EventEmitter {
       );
     if (this.listenerCount('upgrade') + this.listenerCount('connect') > 0)
       throw notSimulated('Upgrading an HTTP connection');
+    refuseOptions(this, ['maxRequestsPerSocket']);
     if (typeof args.at(-1) === 'function') this.once('listening', args.pop() as Callback);
     const options = listenOptions(args);
     const opened = openPort(options);

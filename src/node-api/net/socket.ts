@@ -3,6 +3,9 @@ import { EventEmitter } from 'events';
 import { notSimulated } from '../errors.ts';
 
 export class HttpSocket extends EventEmitter {
+  declare localAddress?: string;
+  declare localPort?: number;
+  declare remoteFamily?: string;
   destroyed = false;
   readable = true;
   writable = true;
@@ -12,6 +15,11 @@ export class HttpSocket extends EventEmitter {
   constructor(release: (error?: Error) => void) {
     super();
     this.#release = release;
+  }
+
+  address(): object {
+    if (this.localAddress === undefined) throw notSimulated("The address of a client's socket");
+    return { address: this.localAddress, family: this.remoteFamily, port: this.localPort };
   }
 
   setTimeout(ms: number, callback?: () => void): this {
