@@ -86,6 +86,34 @@ describe('beside a healthy Pod', () => {
     expect(runOnLaptop(code).code).toBe(124);
   });
 
+  it('endless writes to the API are slowed down', () => {
+    cluster.file(
+      'writer.mjs',
+      `const url = 'http://127.0.0.1:8001/api/v1/namespaces/default/configmaps';
+      const headers = { 'content-type': 'application/json' };
+      const body = JSON.stringify({ metadata: { generateName: 'a' }, data: { a: 'x'.repeat(1e5) } });
+      for (;;) console.log((await fetch(url, { method: 'POST', headers, body })).status);`,
+    );
+    const created = output(
+      'timeout 11 kubectl proxy >/dev/null & sleep 1; timeout 9 node writer.mjs | grep -c 201',
+    );
+    expect(created).toBe('35');
+  });
+
+  it('signals do not pile up', () => {
+    const { stdout } = runOnLaptop(`process.on('SIGHUP', console.log);
+      const flood = () => { for (let i = 0; i < 100; i++) process.kill(process.pid, 'SIGHUP') };
+      flood(); setTimeout(flood, 100); setTimeout(() => {}, 200)`);
+    expect(stdout).toBe('SIGHUP 1\n'.repeat(2));
+  });
+
+  it.each([
+    ['maxHeaderSize', 'createServer({ maxHeaderSize: 9 })'],
+    ['reusePort', 'createServer().listen({ port: 8080, reusePort: true })'],
+  ])('an option without effect is refused: %s', (name, call) => {
+    expect(runOnLaptop(`require('http').${call}`).stderr).toContain(`${name} is not simulated`);
+  });
+
   it('a CPU limit slows the same work down', () => {
     const code = `const start = Date.now(); for (let i = 0; i < 3e5; i++) Math.sqrt(i);
       setTimeout(() => console.log(Date.now() - start))`;

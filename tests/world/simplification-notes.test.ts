@@ -67,6 +67,10 @@ const simplifications: readonly Row[] = [
     `for words in '' --port=1 'sh -c mysqld'; do docker run -m 64m mysql $words; done; docker run mysql sleep 1`,
   ],
   ['nodeEndless', `timeout 5 node -e 'for (;;);'`],
+  [
+    'nodeWriteRate',
+    `timeout 9 node -e 'for (;;) await fetch("http://localhost/api/v1/nodes", { method: "POST" }).catch(() => {})' --input-type=module`,
+  ],
   ['nodeMissingPackage', `node -e 'require("mongoose")'`],
   ['nodeMemory', `node -e 'new Uint8Array(3e8)'; echo $?`, '137'],
   ['typicalMemory', 'docker run -m 64m mysql sleep 1; echo $?', '137'],

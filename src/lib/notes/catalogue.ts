@@ -40,6 +40,8 @@ export const simplificationNotes = {
     'the only AppArmor rule that has an effect here is "deny /** w,", and not on volumes. The other rules of the profile {name} block nothing.',
   nodeEndless:
     'a Node.js program has computed for too long without waiting, so it counts as an endless loop here: it uses one CPU and does nothing more. If the calculation does end, split it with setImmediate.',
+  nodeWriteRate:
+    'A Node.js program writes to the Kubernetes API very often, so Kubarium slows it down. Does it react to its own changes, or retry without a pause?',
   nodeBodyLimit:
     'In Kubarium, a Node.js process can have 16 MiB of HTTP bodies in transit. A request that needed more has failed.',
   nodeWholeResponse:

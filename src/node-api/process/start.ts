@@ -83,9 +83,10 @@ events.on('newListener', (name: unknown) => {
 events.on('removeListener', (name: unknown) => {
   if (isSignal(name) && events.listenerCount(name) === 0) callHost('trapSignal', name, false);
 });
-onHostEvent('signal', (name: keyof typeof os.constants.signals) =>
-  events.emit(name, name, os.constants.signals[name]),
-);
+onHostEvent('signal', (name: keyof typeof os.constants.signals) => {
+  callHost('takeSignal', name);
+  events.emit(name, name, os.constants.signals[name]);
+});
 
 export function startProcess(start: ProcessStart): void {
   const { command, version, pid, ppid, uid, gid, terminals } = start;

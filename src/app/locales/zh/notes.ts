@@ -36,6 +36,8 @@ export const messages: typeof english = {
       '这里唯一生效的 AppArmor 规则是 "deny /** w,"，且不作用于卷。配置文件 {name} 中的其他规则不会阻止任何操作。',
     nodeEndless:
       '一个 Node.js 程序连续计算的时间过长，这里把它当作死循环：它会一直占用一个 CPU，不再处理任何事情。如果这段计算能够结束，请用 setImmediate 把它分成几段。',
+    nodeWriteRate:
+      '一个 Node.js 程序写入 Kubernetes API 过于频繁，Kubarium 已对它限速。它是否在响应自己的修改，或者在不停地重试？',
     nodeBodyLimit:
       '在 Kubarium 中，一个 Node.js 进程同时传输的 HTTP 正文最多为 16 MiB。有一个请求因超出上限而失败。',
     nodeWholeResponse:

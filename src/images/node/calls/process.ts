@@ -40,12 +40,18 @@ function streamCalls(host: NodeHost): HostCalls {
 function signalCalls(host: NodeHost): HostCalls {
   const { process } = host;
   const trapped = new Set<Signal>();
+  /** A signal that still waits for the program is not queued again, so the queue is bounded. */
+  const pending = new Set<unknown>();
   process.trap = (signal) => {
-    if (trapped.has(signal)) host.emit('signal', signal);
+    if (trapped.has(signal) && !pending.has(signal)) {
+      pending.add(signal);
+      host.emit('signal', signal);
+    }
     // Node.js survives these two without a listener.
     return trapped.has(signal) || signal === 'SIGUSR1' || signal === 'SIGPIPE';
   };
   return {
+    takeSignal: (name) => void pending.delete(name),
     trapSignal(name, isTrapped) {
       const signal = parseSignal(stringArgument(name));
       if (signal !== undefined)

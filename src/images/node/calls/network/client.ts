@@ -34,6 +34,7 @@ import {
   readExtraAuthorities,
   wrongVersion,
 } from './tls.ts';
+import { WriteThrottle } from './write-throttle.ts';
 
 interface Transfer {
   readonly id: number;
@@ -54,11 +55,13 @@ class HttpClient {
   private readonly transfers = new Map<unknown, Transfer>();
   private readonly budget: BodyBudget;
   private readonly extraAuthorities: string;
+  private readonly throttle: WriteThrottle;
   private lastId = 0;
 
   constructor(host: NodeHost) {
     this.host = host;
     this.budget = new BodyBudget(host.process);
+    this.throttle = new WriteThrottle(host.process);
     this.extraAuthorities = readExtraAuthorities(host.process);
   }
 
@@ -111,6 +114,7 @@ class HttpClient {
     const { request, handshake, events } = transfer;
     const { host, port, method, path } = request;
     const parentCall = process.machine.calls.current;
+    yield* this.throttle.wait(request);
     const found = yield* lookUp(process, host);
     if (!Array.isArray(found)) {
       process.machine.calls.fail(parentCall, { host, port }, 'unresolved');
