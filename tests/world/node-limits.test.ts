@@ -69,6 +69,14 @@ describe('beside a healthy Pod', () => {
     expect([reasonOf('larger'), reasonOf('smaller')]).toEqual(['OOMKilled', '']);
   });
 
+  it('one replica too many does not kill those that run', () => {
+    cluster.file(
+      'hold.js',
+      'const a = new Uint8Array(1.5e8); setTimeout(() => console.log(process.argv[2], a[0]), 5e3)',
+    );
+    expect(output('for i in 1 2 3; do node hold.js $i & sleep 1; done; sleep 6')).toBe('1 0\n2 0');
+  });
+
   it('an endless loop prints what came before it, and fails its probe', () => {
     const code = 'require("http").createServer(() => { console.log("in"); for (;;); }).listen(80)';
     const livenessProbe = { httpGet: { port: 80 }, initialDelaySeconds: 2, periodSeconds: 2 };

@@ -14,6 +14,8 @@ export const runtimeBytes = 27_000_000;
 /** The container hears only of changes of this size. */
 const minChangeBytes = 2 ** 19;
 const maxMachineBytes = 1.5 * maxHeapBytes;
+/** Among programs this close in size, the one that asks is killed. Otherwise replicas would kill each other in turn. */
+const similarBytes = 8 * 2 ** 20;
 
 const programsByMachine = new WeakMap<Machine, Set<ProgramMemory>>();
 
@@ -47,7 +49,8 @@ export class ProgramMemory {
     const all = [...this.neighbours];
     if (all.reduce((sum, { heapBytes }) => sum + heapBytes, 0) <= maxMachineBytes) return;
     showNote(this.process, 'nodeMemory');
-    all.reduce((a, b) => (b.heapBytes > a.heapBytes ? b : a)).kill();
+    const largest = all.reduce((a, b) => (b.heapBytes > a.heapBytes ? b : a));
+    (largest.heapBytes - this.heapBytes > similarBytes ? largest : this).kill();
   }
 
   /** Ends the program as the kernel's OOM killer does. */
