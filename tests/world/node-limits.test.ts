@@ -155,7 +155,7 @@ describe('beside a healthy Pod', () => {
       `let sum = 0; const timer = setInterval(() => sum += +process.argv[2], 100);
       setTimeout(() => { clearInterval(timer); console.log(sum) }, 550)`,
     );
-    const sums = output('for i in $(seq 30); do node sum.js $i & done | sort -n');
+    const sums = output('(for i in $(seq 30); do node sum.js $i & done; wait) | sort -n');
     expect(sums).toBe(Array.from({ length: 30 }, (_, index) => 5 * (index + 1)).join('\n'));
   });
 });

@@ -71,6 +71,15 @@ const simplifications: readonly Row[] = [
     'nodeWriteRate',
     `timeout 9 node -e 'for (;;) await fetch("http://localhost/api/v1/nodes", { method: "POST" }).catch(() => {})' --input-type=module`,
   ],
+  ['nodeConnections', `node -e 'new http.Agent({ keepAlive: true })'`],
+  [
+    'nodeWholeResponse',
+    `timeout 3 node -e 'http.createServer((_, r) => { r.write("a"); setTimeout(() => r.end(), 500) }).listen(8090)' & sleep 1; curl -s localhost:8090`,
+  ],
+  [
+    'nodeBodyLimit',
+    `timeout 9 node -e 'http.createServer((_, r) => setInterval(() => r.write("a".repeat(1e6)), 1)).listen(8091)' & sleep 1; curl -s localhost:8091`,
+  ],
   ['nodeMissingPackage', `node -e 'require("mongoose")'`],
   ['nodeMemory', `node -e 'new Uint8Array(3e8)'; echo $?`, '137'],
   ['typicalMemory', 'docker run -m 64m mysql sleep 1; echo $?', '137'],
