@@ -37,7 +37,7 @@ const useGlobals = {
 };
 
 /** Returns the script. Running it counts as work, so it must be the same on every computer. */
-export const bundleApi = async () => `{const apiGlobals={};${(await buildChunk()).code}}`;
+export const bundleApi = async () => `(apiGlobals=>{${(await buildChunk()).code}})({})`;
 
 /** Returns the paths of the files in the script. */
 export const apiSourceFiles = async () => (await buildChunk()).moduleIds;
