@@ -20,6 +20,7 @@ export interface Wishes {
   readonly hasInspector: boolean;
   readonly hasTask: boolean;
   readonly isTerminalEditing?: boolean;
+  readonly isEditingCode?: boolean;
   readonly isDemo?: boolean;
   readonly chart?: ChartSize | undefined;
   readonly maximised?: Pane | undefined;
@@ -54,6 +55,7 @@ export function layoutFor(window: Size, wishes: Wishes): Layout {
     hasEditor: areas.editor !== undefined,
     hasInspector: areas.inspector !== undefined,
     isTerminalEditing: wishes.isTerminalEditing,
+    isEditingCode: wishes.isEditingCode,
     isDemo: wishes.isDemo,
     chart: wishes.chart,
     shares,

@@ -29,6 +29,8 @@ export interface Arrangement {
   readonly hasInspector?: boolean;
   /** Whether the active terminal runs the editor, which then gets most of the console's room. */
   readonly isTerminalEditing?: boolean | undefined;
+  /** Whether the editor was opened for a program, whose lines are longer than a manifest's. */
+  readonly isEditingCode?: boolean | undefined;
   /** Whether the welcome screen's demo is shown, whose picture gets that room. */
   readonly isDemo?: boolean | undefined;
   readonly shares?: Shares;
@@ -84,6 +86,7 @@ export function paneSizes(
     hasEditor,
     hasInspector = false,
     isTerminalEditing,
+    isEditingCode,
     isDemo,
     chart,
     shares = {},
@@ -104,10 +107,11 @@ export function paneSizes(
     ? extent('inspector', clamp(0.25 * width, 300, 400), forInspector, forSides - panel.size)
     : CLOSED;
   const rest = width - panel.size - inspector.size;
+  const editorShare = isEditingCode ? 0.49 : 0.4075;
   const editor = hasEditor
     ? extent(
         'editor',
-        isTerminalEditing ? clamp(0.66 * rest, 320, 860) : clamp(0.4075 * rest, 320, 680),
+        isTerminalEditing ? clamp(0.66 * rest, 320, 860) : clamp(editorShare * rest, 320, 680),
         forEditor,
         rest - SMALLEST.mainWidth,
       )

@@ -11,6 +11,7 @@ import { world } from '../../state/world.svelte.ts';
 import { shell } from '../console/console.svelte.ts';
 import { shownDiagram } from '../diagrams/shown.svelte.ts';
 import { claimFocus } from '../../ui/focus.ts';
+import { otherFormatOf } from '../editor/format.ts';
 import type { EditorRequest } from '../editor/request.ts';
 import { guide } from '../guide.ts';
 import { isNarrow } from '../../ui/breakpoints.ts';
@@ -42,6 +43,8 @@ class Panes {
   isEditorOpen = $state(false);
   /** Waits here until the editor has loaded. */
   editorRequest = $state.raw<EditorRequest | undefined>();
+  /** The file for which the editor was last opened. */
+  openedPath = $state<string | undefined>();
   mayEditorTakeFocus = (): boolean => false;
   #phoneTab = $state<PhoneTab>('panel');
   #isOutputAbove = $state(false);
@@ -83,6 +86,7 @@ class Panes {
     hasEditor: this.isEditorOpen,
     hasInspector: selection.selected !== undefined,
     isTerminalEditing: shell.active.file !== undefined,
+    isEditingCode: otherFormatOf(this.openedPath ?? '') === 'javascript',
     isDemo: lifecycle.isDemo,
     hasTask: guide.current.task !== undefined,
     maximised: PANES.find((pane) => pane === settings.maximisedPane),
@@ -194,6 +198,7 @@ class Panes {
     const isSameFile = asked.path === undefined || asked.path === this.editorRequest?.path;
     this.editorRequest = isSameFile ? { ...this.editorRequest, ...asked } : asked;
     if (asked.staysHidden === true) return;
+    this.openedPath = asked.path ?? this.openedPath;
     this.isEditorOpen = true;
     this.reveal('editor');
   }

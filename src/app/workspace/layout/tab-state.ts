@@ -55,6 +55,7 @@ export function restoreTabState(key?: string, session?: SessionFile): void {
   // On a phone, the editor would cover the picture.
   if (isVisible && !isNarrow()) {
     panes.editorRequest = path === undefined ? {} : { path };
+    panes.openedPath = path;
     panes.isEditorOpen = true;
   }
   if (state === undefined) return;
