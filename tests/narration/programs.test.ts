@@ -127,6 +127,21 @@ it('names a program on the laptop behind kubectl proxy', () => {
   expect(story()).toContain('You deleted the ConfigMap local.');
 });
 
+it('picks the watch event by name when several have arrived, and otherwise names none', () => {
+  write(
+    'copy.js',
+    `const api = "http://127.0.0.1:8001/api/v1/namespaces";
+    fetch(api + "?watch=1&timeoutSeconds=1").then((watch) => watch.text()).then(() =>
+      ["default-copy", "other"].map((name) => fetch(api + "/default/configmaps", { method: "POST",
+        headers: { "content-type": "application/json" }, body: JSON.stringify({ metadata: { name } }) })))`,
+  );
+  run('node copy.js');
+  expect(story()).toContain(
+    'default-copy: just before, its watch reported ADDED for the Namespace default.',
+  );
+  expect(story()).toContain('copy.js on laptop created the ConfigMap other.');
+});
+
 it.each([
   ['throws', 'null.x', 'TypeError'],
   ['typo', 'let = = 1', 'SyntaxError'],

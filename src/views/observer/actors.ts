@@ -141,14 +141,23 @@ function remember<T>(table: Map<string, T>, key: string, value: T): void {
   if (table.set(key, value).size > maxEntries) table.delete(table.keys().next().value as string);
 }
 
-/** Returns the last event about the object, its owner or a deleted sibling; or else the last of all. */
+/**
+ * Returns the last event about the object, its owner, a deleted sibling or an object that it is named after.
+ * Any other event counts only if all are about one object.
+ */
 function eventBefore({ metadata }: ApiObject, events: readonly SentEvent[]): Reason | undefined {
   const uids = new Set([metadata, ...(metadata.ownerReferences ?? [])].map(({ uid }) => uid));
   const isRelated = ({ type, object: { metadata: other } }: SentEvent): boolean =>
     uids.has(other.uid) ||
     ((type === 'DELETED' || other.deletionTimestamp !== undefined) &&
       (other.ownerReferences ?? []).some(({ uid }) => uids.has(uid)));
-  const event = events.findLast(isRelated) ?? events.at(-1);
+  const isNamesake = ({ object }: SentEvent): boolean =>
+    `${metadata.name}-`.startsWith(`${object.metadata.name}-`);
+  const isAboutOne = new Set(events.map(({ object }) => object.metadata.uid)).size === 1;
+  const event =
+    events.findLast(isRelated) ??
+    events.findLast(isNamesake) ??
+    (isAboutOne ? events.at(-1) : undefined);
   return (
     event && [
       'its watch reported {} {} {}',
