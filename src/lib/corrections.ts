@@ -46,6 +46,8 @@ export const corrections = {
   courseImages: '1.1.0',
   /** `node` runs JavaScript, `npm` works, and the laptop and the package archives have both. */
   nodeRunsCode: '1.1.0',
+  /** A lesson's name that reads `writes` or `pages` forgets those of the previous step. */
+  namesFollowSteps: '1.1.0',
   /** `hey` runs more slowly if `-q` exceeds the limit, instead of refusing. */
   heySlowsDown: '1.1.0',
   /** MongoDB stores documents, checks logins and runs its init scripts. */
