@@ -7,7 +7,7 @@ import { lessons } from './build/lessons.ts';
 /** The files that `npm test` leaves out. They play whole clusters for long, or need a build. */
 const slowFiles = [
   'src/**/{explain-request,traffic-pacing}.test.ts',
-  'tests/{built,client-node,narration,node,parity,sessions,workers,world}/**/*.test.ts',
+  'tests/{built,client-node,narration,node,node-programs,parity,sessions,workers,world}/**/*.test.ts',
   'tests/lessons/{lessons-*,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
   'tests/lessons/{diagnosis,habits,visitors,exam-back-offs,exam-conditions,incident-check,on-call,prepared,repair-review}.test.ts',
   'src/worker/**/{director,parallel-engine,lesson-play,session-migration,what-if}.test.ts',

@@ -14,6 +14,7 @@ const sections: Readonly<Record<string, readonly string[]>> = {
   Workloads: [
     'Container images',
     'Docker',
+    'Node.js',
     'Pods',
     'CPU and memory',
     'Probes',

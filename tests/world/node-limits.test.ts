@@ -134,6 +134,12 @@ describe('beside a healthy Pod', () => {
     expect(throttled / free).toBeLessThan(13);
   });
 
+  it('process.cpuUsage counts work, and not waiting', () => {
+    const { stdout } = runOnLaptop(`const end = Date.now() + 300; while (Date.now() < end);
+      setTimeout(() => console.log(process.cpuUsage().user / 1e6), 2000)`);
+    expect(Number(stdout)).toBeCloseTo(0.3, 1);
+  });
+
   it('a loop that waits for the clock ends on time', () => {
     const before = cluster.world.now;
     expect(runOnLaptop('const end = Date.now() + 15e3; while (Date.now() < end);').code).toBe(0);

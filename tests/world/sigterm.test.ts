@@ -77,6 +77,12 @@ const servers: readonly Row[] = [
   ],
   [killed, ['python python -m http.server', 'busybox httpd -f']],
   [killed, ['registry.k8s.io/echoserver:1.10'], clean],
+  [killed, [`node node -e 'setInterval(Date, 1000)'`], lacking],
+  [
+    clean,
+    [`node node -e 'setInterval(Date, 1000); process.on("SIGTERM", () => process.exit())'`],
+    lacking,
+  ],
   // Servers that are not PID 1, or that replace a shell.
   [terminated, [asChild('python', 'python -m http.server')]],
   [terminated, [asChild(agnhost, '/agnhost liveness')], go],

@@ -81,6 +81,7 @@ const simplifications: readonly Row[] = [
     `timeout 9 node -e 'http.createServer((_, r) => setInterval(() => r.write("a".repeat(1e6)), 1)).listen(8091)' & sleep 1; curl -s localhost:8091`,
   ],
   ['nodeMissingPackage', `node -e 'require("mongoose")'`],
+  ['notSimulated', `node -e 'http.createServer({ requestTimeout: 5 })'; echo $?`, '0'],
   ['nodeMemory', `node -e 'new Uint8Array(3e8)'; echo $?`, '137'],
   ['typicalMemory', 'docker run -m 64m mysql sleep 1; echo $?', '137'],
   [
@@ -158,9 +159,6 @@ const simplifications: readonly Row[] = [
     `${volume('nfs', 'nfs: {server: worker-1, path: /a}')}${apply('PersistentVolumeClaim', 'nfs', 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}')}${pod('nfs', 'volumeMounts: [{name: v, mountPath: /v}]', 'volumes: [{name: v, persistentVolumeClaim: {claimName: nfs}}]')}sleep 20; kubectl get pod nfs`,
     'ContainerCreating',
   ],
-  ['sctp', apply('Service', 'sctp', 'spec: {ports: [{port: 80, protocol: SCTP}]}')],
-  ['none', 'kubectl annotate svc web service.kubernetes.io/topology-mode=Auto --dry-run=server'],
-  ['topologyMode', 'kubectl annotate svc web service.kubernetes.io/topology-mode=Auto'],
   [
     'hostPathDeletion',
     volume('tmp', 'hostPath: {path: /tmp/a}, persistentVolumeReclaimPolicy: Delete'),

@@ -47,6 +47,8 @@ export class EventLoop implements NodeHost {
   /** The time of the program's next timer. */
   private alarmAt = Infinity;
   private stepsAtGrowth = 0;
+  /** The CPU time that earlier turns have had. */
+  private paidMs = 0;
   private exitCode = 0;
 
   constructor(process: Process) {
@@ -129,6 +131,7 @@ export class EventLoop implements NodeHost {
       }
       if (process.isRunning) this.forCall(call, apply);
     }
+    this.paidMs += doneMs;
     clock.endTurn(totalMs - doneMs);
   }
 
@@ -185,6 +188,7 @@ export class EventLoop implements NodeHost {
     return {
       now: () => this.clock.read(this.sandbox.steps),
       setAlarm: (at) => void (this.alarmAt = at === null ? Infinity : numberArgument(at)),
+      cpuMs: () => this.paidMs + this.clock.workMs(this.sandbox.steps),
       memoryUsage: () => {
         const { usedBytes } = this.sandbox;
         return { rss: runtimeBytes + usedBytes, heap: usedBytes };

@@ -1,7 +1,7 @@
 /** Reads the arguments of `server.listen`, and opens the port. */
 import { callHost } from '../engine.ts';
 import { type NodeError, nodeError, notSimulated } from '../errors.ts';
-import { refuseOptions } from './tls-options.ts';
+import { noteOptions, refuseOptions } from './tls-options.ts';
 
 export interface ListenOptions {
   readonly port: number;
@@ -32,6 +32,7 @@ export function listenOptions([first, second]: readonly unknown[]): ListenOption
     typeof first === 'object' && first !== null ? first : { port: first, host: second }
   ) as Record<string, unknown>;
   refuseOptions(given, ['fd', 'ipv6Only', 'reusePort']);
+  noteOptions(given, ['backlog']);
   const path = typeof first === 'string' && Number.isNaN(Number(first)) ? first : given['path'];
   if (typeof path === 'string')
     throw notSimulated(`Listening on a Unix socket ("${path}" is not a port number)`);

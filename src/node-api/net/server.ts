@@ -6,7 +6,13 @@ import { type Callback, nodeError, notSimulated } from '../errors.ts';
 import { Handle, onHostEvent } from '../event-loop.ts';
 import { type Listening, listenOptions, openPort } from './listen.ts';
 import { connections, ServerConnection } from './server-connection.ts';
-import { missingTlsOptions, pemText, refuseOptions, type TlsOptions } from './tls-options.ts';
+import {
+  checkTlsOptions,
+  noteOptions,
+  pemText,
+  refuseOptions,
+  type TlsOptions,
+} from './tls-options.ts';
 
 export interface ServerOptions extends TlsOptions {
   readonly keepAliveTimeout?: number;
@@ -14,6 +20,8 @@ export interface ServerOptions extends TlsOptions {
 
 /** The servers that listen, or wait for their last connections. */
 const servers = new Map<number, Listening & { readonly server: Server; readonly handle: Handle }>();
+/** A request arrives whole, so these never expire. */
+const receiveTimeouts = ['headersTimeout', 'requestTimeout'];
 const idleCheckMs = 1_000;
 
 export class Server extends EventEmitter {
@@ -31,6 +39,7 @@ export class Server extends EventEmitter {
     if (typeof options === 'function') handler = options;
     else if (options) {
       refuseOptions(options, ['IncomingMessage', 'ServerResponse', 'maxHeaderSize', 'blockList']);
+      noteOptions(options, receiveTimeouts);
       this.keepAliveTimeout = options.keepAliveTimeout ?? this.keepAliveTimeout;
     }
     if (handler) this.on('request', handler);
@@ -57,6 +66,7 @@ export class Server extends EventEmitter {
     servers.set(opened.id, { ...opened, server: this, handle: new Handle() });
     if (!this.#isReferenced) this.unref();
     options.signal?.addEventListener('abort', () => this.close());
+    process.nextTick(noteOptions, this, receiveTimeouts);
     process.nextTick(() => this.listening && this.emit('listening'));
     return this;
   }
@@ -125,7 +135,7 @@ export class SecureServer extends Server {
   }
 
   setSecureContext(options: TlsOptions): void {
-    refuseOptions(options, missingTlsOptions);
+    checkTlsOptions(options);
     const keyPair = [pemText(options.cert), pemText(options.key)];
     callHost('setKeyPair', this._id, ...keyPair);
     this.#keyPair = keyPair;

@@ -27,7 +27,12 @@ export function refuseOptions(options: object, names: readonly string[]): void {
     if (Reflect.get(options, name)) throw notSimulated(`The option ${name}`);
 }
 
-export const missingTlsOptions = [
+/** Names those of these options that are set in the console. The program runs without them. */
+export function noteOptions(options: object, names: readonly string[]): void {
+  for (const name of names) if (Reflect.get(options, name)) notSimulated(`The option ${name}`);
+}
+
+const missingTlsOptions = [
   'pfx',
   'crl',
   'secureContext',
@@ -35,6 +40,11 @@ export const missingTlsOptions = [
   'requestCert',
   'SNICallback',
 ];
+
+export function checkTlsOptions(options: TlsOptions): void {
+  refuseOptions(options, missingTlsOptions);
+  noteOptions(options, ['ciphers', 'minVersion', 'maxVersion', 'secureProtocol', 'passphrase']);
+}
 
 let hasWarned = false;
 
@@ -49,7 +59,7 @@ function verifiesByDefault(): boolean {
 }
 
 export function clientTls(host: string, options: TlsOptions = {}): ClientTls {
-  refuseOptions(options, missingTlsOptions);
+  checkTlsOptions(options);
   return {
     ca: pemText(options.ca),
     cert: pemText(options.cert),

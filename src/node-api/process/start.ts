@@ -39,7 +39,7 @@ function emitWarning(warning: string | Error, kind?: string | { type?: string })
 Object.assign(process, {
   ...missingFunctions(
     'process.',
-    'availableMemory binding constrainedMemory cpuUsage dlopen getActiveResourcesInfo resourceUsage setegid seteuid setgid setgroups setuid',
+    'availableMemory binding constrainedMemory dlopen getActiveResourcesInfo resourceUsage setegid seteuid setgid setgroups setuid',
   ),
   title: 'node',
   argv0: 'node',
@@ -58,6 +58,10 @@ Object.assign(process, {
   uptime: () => performance.now() / 1000,
   hrtime: Object.assign(hrtime, { bigint: () => BigInt(nanoseconds()) }),
   memoryUsage: Object.assign(memoryUsage, { rss: () => memoryUsage().rss }),
+  cpuUsage: (before?: NodeJS.CpuUsage) => ({
+    user: Math.round(1000 * callHost<number>('cpuMs')) - (before?.user ?? 0),
+    system: 0,
+  }),
   getBuiltinModule: (name: string) => (isBuiltin(name) ? loadBuiltin(name) : undefined),
   loadEnvFile: (file = '.env') =>
     void Object.assign(variables, { ...parseEnv(readText(file)), ...variables }),
