@@ -42,3 +42,17 @@ export function moveToCulprit({ message, name }: Error, position: SourcePosition
     return;
   }
 }
+
+/** Returns the lists that are iterated from a position on, up to the next call. Any of them may have failed. */
+export function iteratedLists(
+  position: SourcePosition,
+): { name: string; line: number; column: number }[] {
+  const lists = [];
+  for (const [i, line] of sourceLines(position, maxLines).entries()) {
+    const code = blankTexts(line.slice(0, maxLineLength));
+    for (const { 0: name, index } of code.matchAll(/(?<=\bof |\.\.\.)[\w$.]+(?=[)\],])/g))
+      lists.push({ name, line: position.line + i, column: index + 1 });
+    if (lists.length === 0 || /\b(?!(for|if|while)\()[\w$]+\(|^\s*\}/.test(code)) break;
+  }
+  return lists;
+}

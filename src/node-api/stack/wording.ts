@@ -4,7 +4,7 @@
  * Simplified (Node.js): The engine is QuickJS. Rare errors have other messages, and a position may be a little early.
  */
 import { sourceLine, type SourcePosition } from '../loader/sources.ts';
-import { maxLineLength, moveToCulprit } from './culprit.ts';
+import { iteratedLists, maxLineLength, moveToCulprit } from './culprit.ts';
 
 const wordings: readonly (readonly [RegExp, string])[] = [
   [/^cannot read property ('.*') of (\w+)$/, 'Cannot read properties of $2 (reading $1)'],
@@ -54,6 +54,15 @@ function callsAround(text: string, column: number): { name: string; index: numbe
     .filter(({ name }) => name !== '' && !keywords.test(name) && !isGlobalFunction(name));
 }
 
+function wordNotIterable(message: string, position: SourcePosition): string | undefined {
+  const lists = iteratedLists(position);
+  // A missing list is most likely an optional field of the outer loop's item.
+  const field = lists.findLast(({ name }) => name.includes('.'));
+  if (field && message.endsWith('of undefined'))
+    Object.assign(position, { line: field.line, column: field.column });
+  return lists[0] && `${lists.map(({ name }) => name).join(' or ')} is not iterable`;
+}
+
 /** Returns a message that needs the line of code. May move the position to the culprit. */
 function wordFromSource(
   { message, name }: Error,
@@ -70,7 +79,7 @@ function wordFromSource(
   if (readOnly && text.includes(readOnly) && !text.includes(`.${readOnly}`))
     return 'Assignment to constant variable.';
   if (message === 'value is not iterable' || message.includes("'Symbol.iterator'"))
-    return /(?:\bof |\.\.\.)([\w$.]+)[)\],]/.exec(text)?.[1]?.concat(' is not iterable');
+    return wordNotIterable(message, position);
   if (name !== 'SyntaxError') return undefined;
   const declared = /.*\b(?:let|const|class|var) ([\w$]+)/.exec(text)?.[1];
   if (message.startsWith('invalid redefinition') && declared)

@@ -13,6 +13,12 @@ const mistakes = [
   () => {
     for (const item of pod.items) String(item);
   },
+  () => {
+    const pods = [pod];
+    for (const one of pods) {
+      for (const item of one.items) String(item);
+    }
+  },
   () => ({
     kind: 'a.name',
     name: pod.metadata.name,
