@@ -90,7 +90,7 @@ steps:
         eventually: >-
           pods.exists(p, selects(deploy["hello"].spec.selector, p) && has(p.metadata.deletionTimestamp)
           && !has(containerOf(p).lifecycle) && p.status.containerStatuses.exists(c, c.ready))
-        holdFor: 3s
+        holdFor: 4s
       - id: clean-rollout
         # The visitors are the clock: 100 requests take 25 seconds.
         eventually: >-
@@ -105,9 +105,14 @@ steps:
       - *same-tag
       - *old-code
       - id: stops-too-soon
+        # The count shows an early exit only for a moment. The usual causes in the code keep the hint on screen.
         when: >-
-          isReady(deploy["hello"]) && visitors.sinceRollout.total < 22 && !pods.exists(p, has(p.metadata.deletionTimestamp))
+          isReady(deploy["hello"]) && !pods.exists(p, has(p.metadata.deletionTimestamp))
           && size(replicasets.filter(r, !(r.metadata.name in start.rs) && containerOf(r).image == containerOf(deploy["hello"]).image)) > 1
+          && (visitors.sinceRollout.total < 22 || runningContainersOf(deploy["hello"]).exists(c,
+          c.files["/app/app.js"].matches("(close|exit)\\(0?\\)[\\s;})]*,\\s*[0-4]?\\d{1,3}\\s*\\)")
+          || c.files["/app/app.js"].matches("setTimeout\\(\\s*(server.close|process.exit\\(0?\\))\\s*[(,]")
+          || size(c.files["/app/app.js"].split("setTimeout")) < 3 && c.files["/app/app.js"].matches("server.close|process.exit")))
       - id: never-exits
         when: 'visitors.sinceRollout.total > 88 && pods.exists(p, selects(deploy["hello"].spec.selector, p) && has(p.metadata.deletionTimestamp))'
       - id: not-tested
@@ -164,5 +169,7 @@ rejects:
     your-turn: {run: [*graceful, *v4], fails: *both, hint: not-tested}
   closes-at-once:
     your-turn: {run: ["sed -i 's/process.exit(0)/server.close()/' hello/app.js", *v4, *test], fails: [keeps-listening], hint: stops-too-soon}
+  closes-after-two-seconds:
+    your-turn: {run: [*graceful, 'sed -i s/5000/2000/ hello/app.js', *v4, *test], fails: [keeps-listening], hint: stops-too-soon}
   empty-handler:
     your-turn: {run: ['sed -i /process.exit/d hello/app.js', *v4, *test, {wait: 14s}], fails: [clean-rollout], hint: never-exits}

@@ -83,9 +83,9 @@ steps:
     goals:
       - id: has-services
         cel: >-
-          ["blog", "shop"].all(n, svc[n].spec.selector["site"] == n
-          && svc[n].metadata.ownerReferences.exists(o, o.uid == custom["Site"].byName("default", n).metadata.uid)
+          ["blog", "shop"].all(n, svc[n].metadata.ownerReferences.exists(o, o.uid == custom["Site"].byName("default", n).metadata.uid)
           && story.matches("code \\w+ Service/" + n))
+      - {id: selects-pods, cel: '["blog", "shop"].all(n, svc[n].spec.selector["site"] == n)'}
       - {id: service-comes-back, cel: 'story.matches("hand delete Service/\\w+, code create Service/")'}
       - id: few-permissions
         cel: 'extraPermissions(account, ["* sites.example.com,deployments,services in default"]) == []'
@@ -94,6 +94,7 @@ steps:
       - {id: three-parts}
       - {id: service-shape}
       - {id: services-forbidden, when: 'story.contains("ConfigMap/site-controller") && !["create", "patch", "watch"].all(v, can(account, v, "services", "default"))'}
+      - {id: wrong-selector, when: 'services.exists(s, s.metadata.name in ["blog", "shop"] && s.spec.selector != deploy[s.metadata.name].spec.template.metadata.labels)'}
       - {id: service-by-hand, when: 'story.matches("hand create Service/(blog|shop)$")'}
       - {id: service-stays-away, when: 'story.matches("hand delete Service/(blog|shop)$") && can(account, "watch", "services", "default")'}
       - {id: too-powerful, when: 'can(account, "patch", "secrets", "default")'}
@@ -144,16 +145,21 @@ rejects:
   deleted-too-early:
     owner: {run: ['kubectl delete site docs'], fails: [blog-is-owned, docs-is-gone], hint: left-behind}
   exposed-by-hand:
-    your-turn: {run: ['kubectl expose deployment blog --port=80'], fails: [has-services, service-comes-back], hint: service-by-hand}
+    your-turn: {run: ['kubectl expose deployment blog --port=80'], fails: [has-services, selects-pods, service-comes-back], hint: service-by-hand}
   old-role:
-    your-turn: {run: [*program, 'sh run.sh'], fails: [has-services, service-comes-back], hint: services-forbidden}
+    your-turn: {run: [*program, 'sh run.sh'], fails: [has-services, selects-pods, service-comes-back], hint: services-forbidden}
   services-not-watched:
     your-turn:
       run: [*role, *program, "sed -i '/^watch(services/d' controller.mjs && kubectl apply -f role.yaml && sh run.sh", 'kubectl delete service blog']
-      fails: [has-services, service-comes-back]
+      fails: [has-services, selects-pods, service-comes-back]
       hint: service-stays-away
+  wrong-selector:
+    your-turn:
+      run: [*role, *program, "sed -i 's/selector: labels/selector: { app: name }/' controller.mjs && kubectl apply -f role.yaml && sh run.sh", 'kubectl delete service blog']
+      fails: [selects-pods]
+      hint: wrong-selector
   cluster-admin:
     your-turn:
       run: ['kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:site-controller']
-      fails: [has-services, service-comes-back, few-permissions]
+      fails: [has-services, selects-pods, service-comes-back, few-permissions]
       hint: too-powerful

@@ -130,6 +130,7 @@ steps:
       - {id: read-the-events}
       - {id: exempt-it}
       - {id: fails-open, when: 'config.webhooks[0].failurePolicy == "Ignore"'}
+      - {id: exempt-by-label, when: 'config.webhooks.exists(w, size(w.objectSelector.matchExpressions) + size(w.objectSelector.matchLabels) > 0)'}
       - {id: unregistered, when: 'config == null'}
     wait: 20s
 solutions:
@@ -192,5 +193,10 @@ rejects:
       hint: denies-shop
   ignore-again:
     your-turn: {run: ["sed -i 's/: Fail/: Ignore/' webhook.yaml", *recover], fails: [can-restart, still-enforced], hint: fails-open}
+  exempt-by-label:
+    your-turn:
+      run: ["echo '    objectSelector: {matchExpressions: [{key: app, operator: NotIn, values: [policy]}]}' >> webhook.yaml", *recover]
+      fails: [can-restart, still-enforced]
+      hint: exempt-by-label
   deleted:
     your-turn: {run: ['kubectl delete -f webhook.yaml'], fails: [can-restart, still-enforced], hint: unregistered}
