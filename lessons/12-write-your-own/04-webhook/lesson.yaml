@@ -200,3 +200,5 @@ rejects:
       hint: exempt-by-label
   deleted:
     your-turn: {run: ['kubectl delete -f webhook.yaml'], fails: [can-restart, still-enforced], hint: unregistered}
+waive:
+  G4 ignore-failures/drop-3: The ReplicaSets retry by themselves. The restart only shortens the wait.
