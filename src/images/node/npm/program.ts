@@ -56,6 +56,9 @@ function* main(process: Process, nodeMajor: number): Coroutine<number> {
     process.print(`${releases.find(([major]) => nodeMajor >= major)?.[1]}\n`);
     return 0;
   }
+  const [flag] = settings.otherFlags;
+  if (name === undefined && flag !== undefined)
+    throw limitError('notSimulated', { what: `"npm ${flag}"` });
   if (name === undefined || name === 'help' || settings.isOn('help')) {
     const lines = commands.map(([[first = ''], , help]) => `npm ${first.padEnd(11)}${help}\n`);
     process.print(`npm <command>\n\nUsage:\n\n${lines.join('')}`);
@@ -67,7 +70,6 @@ function* main(process: Process, nodeMajor: number): Coroutine<number> {
     throw new StartError(
       `Unknown command: "${name}"\n\nTo see a list of supported npm commands, run:\n  npm help`,
     );
-  const [flag] = settings.otherFlags;
   if (flag !== undefined) throw limitError('notSimulated', { what: `"npm ${name} ${flag}"` });
   if (settings.isOn('force') && !settings.isSilent)
     process.printError('npm warn using --force Recommended protections disabled.\n');
