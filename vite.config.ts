@@ -2,13 +2,14 @@ import { fileURLToPath } from 'node:url';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vite';
 import { currentCommit } from './build/commit.ts';
-import { CSP, csp } from './build/csp.ts';
+import { csp } from './build/csp.ts';
 import { descriptions } from './build/descriptions.mjs';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
 import { licences } from './build/licences.ts';
 import { downloadedNodeAssets, embeddedNodeAssets } from './build/node/plugins.ts';
 import { offline } from './build/offline.ts';
+import { precompress } from './build/precompress.ts';
 import { resolveWidths } from './src/app/ui/widths.ts';
 
 /** monaco-editor's export map has no `esm/vs`, which its YAML companion still asks for. */
@@ -49,6 +50,7 @@ export default defineConfig({
     visit.page,
     credits.main,
     offline('src/app/sw.js'),
+    precompress(),
   ],
   worker: {
     format: 'es',
@@ -73,5 +75,4 @@ export default defineConfig({
       output: { codeSplitting: { groups: [{ name: 'first', tags: ['$initial'] }] } },
     },
   },
-  preview: { headers: { 'Content-Security-Policy': CSP } },
 });

@@ -15,8 +15,8 @@ export function offline(source: string): Plugin {
   };
 }
 
-/** The page is verified by its id. A teacher edits packs.json, so it must come from the web server. */
-const unlisted = /^(index\.html|sw\.js|packs\.json)$|\.map$|(^|\/)\./;
+/** The page is verified by its id. A host edits the two JSON files, so they must come from the web server. */
+const unlisted = /^(index\.html|sw\.js|(packs|bug-reports)\.json)$|\.(map|br|gz)$|(^|\/)\./;
 
 /** Writes `sw.js` with the hashes of a folder's files, and gives it and the page the same build id. */
 export function addServiceWorker(folder: string, source: string): void {

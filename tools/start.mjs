@@ -1,53 +1,38 @@
 /** `npm start`: sets up, builds, serves, and prints the page's address. */
-import { spawn } from 'node:child_process';
-import { createServer } from 'node:net';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { installPackages, root, tool } from './set-up.mjs';
+import { fail, installPackages, root, tool } from './set-up.mjs';
+
+const host = '127.0.0.1';
+const firstPort = Number(process.env.PORT || 4173);
+if (!Number.isInteger(firstPort) || firstPort < 0 || firstPort > 65_535)
+  fail(`PORT must be a whole number up to 65535, not ${process.env.PORT}`);
 
 installPackages();
 console.log('Building…');
 tool('vite/bin/vite.js', ['build', '--logLevel', 'warn']);
 
-const port = await freePort(Number(process.env.PORT ?? 4173));
-const server = spawn(
-  process.execPath,
-  [
-    join(root, 'node_modules/vite/bin/vite.js'),
-    'preview',
-    '--host',
-    '127.0.0.1',
-    '--port',
-    String(port),
-    '--strictPort',
-    '--logLevel',
-    'warn',
-  ],
-  { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] },
-);
-server.on('exit', (code) => process.exit(code ?? 0));
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => server.kill(signal));
+// Loading TypeScript needs the installed packages.
+await import('./register-strip-types.mjs');
+const { CSP } = await import('../build/csp.ts');
+const { isOwnHost } = await import('../src/cli/bridge/host-names.ts');
+const { sendFile } = await import('../src/cli/bridge/static-files.ts');
 
-/** The wait below needs no timeout: this process exits if the server fails to start. */
-const url = `http://127.0.0.1:${port}/`;
-while (
-  !(await fetch(url).then(
-    ({ ok }) => ok,
-    () => false,
-  ))
-) {
-  await new Promise((done) => setTimeout(done, 100));
-}
-console.log(`\nKubarium is running: ${url}\n(Ctrl-C stops it)`);
+const server = createServer((request, out) => {
+  if (!isOwnHost(request, host))
+    return void out.writeHead(403).end('open the address that npm start printed\n');
+  if (request.method !== 'GET' && request.method !== 'HEAD')
+    return void out.writeHead(405, { allow: 'GET, HEAD' }).end();
+  out.setHeader('Content-Security-Policy', CSP);
+  void sendFile(join(root, 'dist'), request.url, out);
+});
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(0));
 
-/** Returns the first free port, starting at `from`. */
-async function freePort(from) {
-  for (let at = from; ; at += 1) {
-    const probe = createServer();
-    const isFree = await new Promise((done) => {
-      probe.once('error', () => done(false)).listen(at, '127.0.0.1', () => done(true));
-    });
-    if (!isFree && at < from + 100) continue;
-    await new Promise((done) => probe.close(done));
-    return at;
-  }
+const lastPort = Math.min(firstPort + 100, 65_535);
+for (let port = firstPort; !server.listening; port += 1) {
+  await once(server.listen(port, host), 'listening').catch(({ message }) => {
+    if (port === lastPort) fail(`${message}. Set PORT to a free port.`);
+  });
 }
+console.log(`\nKubarium is running: http://${host}:${server.address().port}/\n(Ctrl-C stops it)`);

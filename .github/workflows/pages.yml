@@ -31,9 +31,10 @@ jobs:
       - run: npm ci
       - run: npm run build
       - name: Write the site
-        run: node bin/kubarium.js site www --url "$SITE_URL"
+        run: node bin/kubarium.js site www --url "$SITE_URL" --bug-reports "$BUG_REPORTS" --no-precompress
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
+          BUG_REPORTS: ${{ vars.BUG_REPORTS || (github.event.repository.has_issues && format('{0}/issues', github.event.repository.html_url)) || 'none' }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: www

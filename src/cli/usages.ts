@@ -49,6 +49,8 @@ const lessonDetails = `  new        create a small lesson that works
 lessons/FORMAT.md describes the options.
 `;
 
+const bugAddressHelp = 'an https:// address, an e-mail address, or none';
+
 export const usages = {
   run: {
     usage:
@@ -118,7 +120,7 @@ export const usages = {
       'lesson preview ID [--port P]',
       'lesson freeze RELEASE',
       'lesson pack ID... [--out FILE]',
-      `lesson scorm ID... [--out FILE] [--seed N] [--lang ${languageCodes.join('|')}]`,
+      `lesson scorm ID... [--out FILE] [--seed N] [--lang ${languageCodes.join('|')}] [--bug-reports ADDRESS]`,
       'lesson record SESSION',
       'lesson sync [ID...] [--accept]',
       'lesson results FILE... [--verify] [--csv [NAME.csv]]',
@@ -144,27 +146,32 @@ export const usages = {
       threads: 'the most lessons to check at the same time',
       seed: 'the seed of an exam, a task, a drill or the mistakes',
       cause: 'one of the causes of an exam task',
+      'bug-reports': bugAddressHelp,
     },
   },
   site: {
-    usage: 'site DIR [PACK...] [--url ADDRESS] [--no-lesson-pages]',
+    usage:
+      'site DIR [PACK...] [--url ADDRESS] [--bug-reports ADDRESS] [--no-lesson-pages] [--no-precompress]',
     about:
       'Write the page to DIR, as static files for any web server, with the lesson packs in its catalogue. Run it again to update them; your own files in DIR are kept.',
     details:
-      "Each lesson also gets a plain page for search engines, in DIR/learn, unless you give\n--no-lesson-pages. With --url, the site's public address, there are also a sitemap and\nlink previews. A later run keeps that address.\n",
+      "Each lesson also gets a plain page for search engines, in DIR/learn, unless you give\n--no-lesson-pages. With --url, the site's public address, there are also a sitemap and\nlink previews. A later run keeps that address.\n\nWith --bug-reports, the page tells learners to send bug reports to this https:// address or\ne-mail address. A later run keeps it, and --bug-reports none removes it.\n\nThe files in DIR/assets get .br and .gz copies for your web server, unless you give\n--no-precompress.\n",
     flags: {
       url: "the site's public address, such as https://example.org/kubarium/",
+      'bug-reports': bugAddressHelp,
       'no-lesson-pages': true,
+      'no-precompress': true,
     },
   },
   classroom: {
-    usage: 'classroom [PACK...] [--host ADDRESS] [--port P] [--data DIR]',
+    usage: 'classroom [PACK...] [--host ADDRESS] [--port P] [--data DIR] [--bug-reports ADDRESS]',
     about:
       "Serve the page and the lesson packs to a class, with a board that shows each learner's progress. Other computers can join only with --host, such as --host 0.0.0.0. The class is kept in DIR (kubarium-classroom).",
     flags: {
       host: 'an address to listen on; 0.0.0.0 for the local network',
       port: 'a port',
       data: "a folder for the board's secret and the learners' data",
+      'bug-reports': bugAddressHelp,
     },
   },
   charts: {

@@ -1,7 +1,4 @@
-/**
- * Playwright's global setup: serves `dist` as `kubarium serve` does, with the headers of `npm start`.
- * `vite preview` would compress each file again for each test.
- */
+/** Playwright's global setup: serves `dist` as `npm start` does. */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';

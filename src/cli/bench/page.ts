@@ -44,7 +44,7 @@ export function measurePageLoads(root: string, bareMs: number): Promise<readonly
     const weight = (name: string, bytes: number): Measurement => ({
       name,
       value: bytes / 1_000,
-      unit: 'kB gzip',
+      unit: 'kB Brotli',
       bareSteps: 0,
     });
     return [

@@ -1,10 +1,9 @@
-/** Serves the built page with gzip, optionally throttled, and counts the bytes sent. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+/** Serves the built page as `npm start` does, optionally throttled, and counts the bytes sent. */
+import { readdirSync } from 'node:fs';
 import http, { type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { contentTypeOf } from '../bridge/static-files.ts';
+import { fileResponse } from '../bridge/static-files.ts';
+import { isCompressible } from '../compression/encodings.ts';
 
 export interface NetworkSpeed {
   readonly bytesPerSecond: number;
@@ -21,7 +20,6 @@ export class ThrottledServer {
   private readonly server: Server;
   private readonly root: string;
   private readonly speed: NetworkSpeed | undefined;
-  private readonly bodies = new Map<string, Buffer>();
   /** The time at which all queued bytes will have been sent. */
   private freeAt = 0;
 
@@ -33,6 +31,9 @@ export class ThrottledServer {
 
   /** Listens on a free port and returns the page's URL. */
   async listen(): Promise<string> {
+    // An earlier release has no compressed copies, and compressing must not count as loading.
+    for (const name of readdirSync(`${this.root}/assets`).filter(isCompressible))
+      await fileResponse(this.root, `/assets/${name}`, { 'accept-encoding': 'br' });
     await new Promise<void>((done) => this.server.listen(0, '127.0.0.1', done));
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/`;
   }
@@ -42,17 +43,13 @@ export class ThrottledServer {
   }
 
   private async respond(url: string, out: ServerResponse): Promise<void> {
-    const { pathname } = new URL(url, 'http://localhost');
-    const file = this.root + (pathname === '/' ? '/index.html' : pathname);
     if (this.speed !== undefined) await pause(this.speed.latencyMs);
-    if (!existsSync(file) || !statSync(file).isFile()) return void out.writeHead(404).end();
-    const body = this.bodyOf(file);
-    out.writeHead(200, {
-      'content-type': contentTypeOf(file),
-      'content-length': body.length,
-      'cache-control': file.includes('/assets/') ? 'max-age=31536000, immutable' : 'no-cache',
-      ...(isCompressed(file) ? {} : { 'content-encoding': 'gzip' }),
-    });
+    const {
+      status,
+      headers,
+      body = Buffer.of(),
+    } = await fileResponse(this.root, url, out.req.headers);
+    out.writeHead(status, headers);
     for (let at = 0; at < body.length; at += chunkBytes) {
       const part = body.subarray(at, at + chunkBytes);
       await this.throttle(part.length);
@@ -60,15 +57,6 @@ export class ThrottledServer {
       out.write(part);
     }
     out.end();
-  }
-
-  private bodyOf(file: string): Buffer {
-    const known = this.bodies.get(file);
-    if (known !== undefined) return known;
-    const text = readFileSync(file);
-    const body = isCompressed(file) ? text : gzipSync(text, { level: 9 });
-    this.bodies.set(file, body);
-    return body;
   }
 
   /** Waits until this many more bytes have been sent. */
@@ -79,7 +67,5 @@ export class ThrottledServer {
     await pause(this.freeAt - now);
   }
 }
-
-const isCompressed = (file: string): boolean => extname(file) === '.woff2';
 
 const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));

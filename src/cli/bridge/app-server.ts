@@ -63,7 +63,7 @@ export function appServer(root: string, { live, token, host, tls }: AppOptions):
     if (!isAllowed(message)) return plain(out, 403, 'open the address that kubarium serve printed');
     if (url.pathname === '/' && !url.searchParams.has('served')) return redirect(out, []);
     if (url.pathname === '/sw.js') return script(out, unregisteringWorker);
-    void sendFile(root, url.pathname, out);
+    void sendFile(root, url.href, out);
   });
   server.on('upgrade', (message: IncomingMessage, socket: Duplex, head: Buffer) => {
     socket.on('error', () => socket.destroy());

@@ -13,7 +13,7 @@ export function readPacks(files: readonly string[]): ReadonlyMap<string, string>
   if (files.length === 0) return new Map();
   const folder = mkdtempSync(join(tmpdir(), 'kubarium-packs-'));
   try {
-    const site = ['site', '--no-lesson-pages', folder, ...files];
+    const site = ['site', '--no-lesson-pages', '--no-precompress', folder, ...files];
     const args = [...process.execArgv, process.argv[1] ?? '', ...site];
     const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
     if (status !== 0) throw new UsageError(stderr.replace(/^kubarium: /, ''), 1);

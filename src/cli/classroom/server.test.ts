@@ -16,7 +16,11 @@ let root, server, store, port, now, warnings;
 
 async function start() {
   store = await ClassStore.open(join(root, 'data'));
-  const files = new PageFiles(join(root, 'page'), new Map([['week 1.json', 'a pack']]));
+  const files = new PageFiles(
+    join(root, 'page'),
+    new Map([['week 1.json', 'a pack']]),
+    'it@example.org',
+  );
   const host = '127.0.0.1';
   const warn = (problem) => warnings.push(problem);
   server = classroomServer({ host, store, files, joinAddresses: () => [], now: () => now, warn });
@@ -35,6 +39,7 @@ beforeEach(async () => {
   writeFileSync(join(root, 'page/index.html'), 'the page');
   writeFileSync(join(root, 'page/assets/a-12345678.js'), 'a script');
   writeFileSync(join(root, 'page/assets/a-12345678.js.map'), '{}');
+  writeFileSync(join(root, 'page/assets/a-12345678.js.br'), '');
   writeFileSync(join(root, 'page/licences.txt'), '©');
   await start();
 });
@@ -267,6 +272,7 @@ it("serves the page as a learner's, with its packs and compressed files", async 
   expect((await send('GET /?class')).text).toBe('the page');
   const [pack] = (await send('GET /packs.json')).json();
   expect((await send(`GET /${pack}`)).text).toBe('a pack');
+  expect((await send('GET /bug-reports.json')).json()).toEqual({ address: 'it@example.org' });
   const [asset] = (await send('GET /class/assets')).json();
   const { bytes, headers } = await send(`GET /${asset}`, '', '', { 'accept-encoding': 'gzip' });
   expect(String(gunzipSync(bytes))).toBe('a script');

@@ -151,7 +151,7 @@ export function classroomServer(options: ClassroomOptions): Server {
     if (request.method !== 'GET' && request.method !== 'HEAD') throw notFound();
     const isPage = url.pathname === '/' || url.pathname === '/index.html';
     if (!isPage || pageModes.some((mode) => url.searchParams.has(mode)))
-      return files.send(url, request, out);
+      return files.send(url, out);
     const location = `/?class${url.search.replace('?', '&')}`;
     out.writeHead(302, { location, 'cache-control': 'no-store' }).end();
   }

@@ -2,6 +2,7 @@
 import { resolve } from 'node:path';
 import { hostsInUrl, isLoopback } from '../bridge/host-names.ts';
 import { listen } from '../bridge/listen.ts';
+import { bugAddressFlag } from '../bug-address-flag.ts';
 import { builtPage } from '../built-page.ts';
 import { PageFiles } from '../classroom/page-files.ts';
 import { readPacks } from '../classroom/read-packs.ts';
@@ -18,7 +19,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   if (!Number.isInteger(wanted) || wanted > 65_535)
     throw new UsageError('--port must be a whole number up to 65535');
   const folder = resolve(textFlag(args, 'data') ?? 'kubarium-classroom');
-  const files = new PageFiles(builtPage(), readPacks(args.positional));
+  const files = new PageFiles(builtPage(), readPacks(args.positional), bugAddressFlag(args));
   const store = await ClassStore.open(folder).catch((problem: unknown) => {
     throw new UsageError(`cannot use ${folder}: ${describeSystemError(problem)}`, 1);
   });

@@ -2,6 +2,7 @@
 import { basename } from 'node:path';
 import type { Problem } from '../../lesson/read/index.ts';
 import { UsageError, numberFlag, textFlag, type ParsedArguments } from '../command.ts';
+import { bugAddressFlag } from '../bug-address-flag.ts';
 import { builtPage } from '../built-page.ts';
 import { usages } from '../usages.ts';
 import { checkAll } from '../lesson/check-all.ts';
@@ -42,6 +43,8 @@ export async function run(args: ParsedArguments): Promise<number> {
     throw new UsageError('--cause is only for lesson play');
   if (cause !== undefined && 'seed' in args.flags)
     throw new UsageError('--cause cannot be combined with --seed, which also chooses the cause');
+  if ('bug-reports' in args.flags && what !== 'scorm')
+    throw new UsageError('--bug-reports is only for lesson scorm');
   switch (what) {
     case 'check':
       return args.flags['watch'] === true
@@ -110,6 +113,7 @@ async function scorm(
   if (ids.length === 0) throw new UsageError('usage: kubarium lesson scorm ID... --out FILE');
   const { writeScormPackage } = await import('../lesson/scorm/write-package.ts');
   return writeScormPackage(ids, textFlag(args, 'out') ?? `${ids[0]}.scorm.zip`, {
+    bugAddress: bugAddressFlag(args),
     built: builtPage(),
     bundled: bundledLessons(),
     folder,

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { writeSite } from './site.ts';
+import { bugAddressIn, writeSite } from './site.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'kubarium-site-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -47,6 +47,15 @@ it('copies the licences and the source maps', () => {
   writeSite(built, site);
   expect(readFileSync(join(site, 'licences.txt'), 'utf8')).toBe('credits');
   expect(readFileSync(join(site, 'assets/new.js.map'), 'utf8')).toBe('a map');
+});
+
+it('finds the address for bug reports of an earlier run, and refuses a damaged one', () => {
+  const site = join(root, 'reports');
+  expect(bugAddressIn(site)).toBeUndefined();
+  writeSite(built, site, new Map(), undefined, 'it@example.org');
+  expect(bugAddressIn(site)).toBe('it@example.org');
+  folderWith('reports', { 'bug-reports.json': '{"address": "room 12"}' });
+  expect(() => bugAddressIn(site)).toThrow('has no valid address');
 });
 
 it('refuses to overwrite another page', () => {

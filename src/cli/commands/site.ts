@@ -4,8 +4,15 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readPack } from '../../lesson/pack.ts';
 import type { LessonSource } from '../../lesson/read/index.ts';
+import {
+  bugAddressFile,
+  formatBugAddressFile,
+  parseBugAddressFile,
+} from '../../lib/bug-address.ts';
+import { bugAddressFlag } from '../bug-address-flag.ts';
 import { builtPage } from '../built-page.ts';
 import { type ParsedArguments, textFlag, UsageError } from '../command.ts';
+import { isCompressedCopy, writeCompressedCopies } from '../compression/copies.ts';
 import { describeSystemError, readText } from '../files.ts';
 import { bundledLessons } from '../lesson/folder.ts';
 import { pagesFolder, parseSiteAddress } from '../site/address.ts';
@@ -25,6 +32,7 @@ export async function run(args: ParsedArguments): Promise<number> {
   if (url !== undefined && !hasPages)
     throw new UsageError('--url cannot be used with --no-lesson-pages');
   const address = url === undefined ? undefined : parseSiteAddress(url);
+  const bugAddress = 'bug-reports' in args.flags ? bugAddressFlag(args) : bugAddressIn(folder);
   const packs = new Map<string, string>();
   const ids: string[] = [];
   for (const file of files) {
@@ -37,7 +45,12 @@ export async function run(args: ParsedArguments): Promise<number> {
   }
   const built = builtPage();
   const pages = hasPages ? pageOptionsFor(bundledLessons(), folder, packs, address) : undefined;
-  const skipped = writeSite(built, folder, packs, pages);
+  const skipped = writeSite(built, folder, packs, pages, bugAddress);
+  if (args.flags['no-precompress'] !== true) {
+    await writeCompressedCopies(built, folder).catch((problem: unknown) => {
+      throw writeError(folder, problem);
+    });
+  }
   console.log(`Wrote the page to ${folder}. Copy that folder to any web server.`);
   for (const id of ids) console.log(`  #lesson=${id}`);
   if (pages !== undefined) {
@@ -48,6 +61,8 @@ export async function run(args: ParsedArguments): Promise<number> {
         : `The sitemap and the link previews are for ${pages.address}`,
     );
   }
+  if (bugAddress !== undefined)
+    console.log(`Learners are asked to send bug reports to ${bugAddress}`);
   for (const path of skipped)
     console.log(
       `Kept your own ${join(folder, path)}. To get Kubarium's, delete it and run this again.`,
@@ -79,6 +94,18 @@ export function pageOptionsFor(
   return { sections: readSections(lessons, added), address, previewFile };
 }
 
+/** Returns the address for bug reports that an earlier run or the host has written. */
+export function bugAddressIn(folder: string): string | undefined {
+  try {
+    return parseBugAddressFile(textAt(folder, bugAddressFile) || '{}')?.text;
+  } catch {
+    throw new UsageError(
+      `${join(folder, bugAddressFile)} has no valid address: give one with --bug-reports, or delete the file`,
+      1,
+    );
+  }
+}
+
 /** Returns the text at a relative URL in the folder, or '' if it cannot be read. */
 function textAt(folder: string, url: string): string {
   try {
@@ -99,6 +126,7 @@ export function writeSite(
   folder: string,
   packs: ReadonlyMap<string, string> = new Map(),
   pages?: PageOptions,
+  bugAddress?: string,
 ): string[] {
   const own = readdirSync(built);
   const files = createFiles(built, pages);
@@ -112,19 +140,24 @@ export function writeSite(
       throw new UsageError(`${index} is not Kubarium's page; choose another folder`, 1);
     const listed = new Set([...listedPacks(folder), ...[...packs.keys()].map(encodeURIComponent)]);
     // The folder may be online, so a file is written before the files that refer to it.
-    const last = ['index.html', 'sw.js', listFile];
+    const last = ['index.html', 'sw.js', listFile, bugAddressFile];
+    const filter = (path: string): boolean => !isCompressedCopy(path);
     for (const name of own.filter((each) => !last.includes(each)))
-      cpSync(join(built, name), join(folder, name), { recursive: true });
+      cpSync(join(built, name), join(folder, name), { recursive: true, filter });
     for (const [name, text] of packs) writeFileSync(join(folder, name), text);
     writeFileSync(join(folder, listFile), `${JSON.stringify([...listed])}\n`);
+    writeFileSync(join(folder, bugAddressFile), formatBugAddressFile(bugAddress));
     const skipped = writeFiles(folder, files);
     cpSync(join(built, 'sw.js'), join(folder, 'sw.js'));
     return skipped;
   } catch (problem) {
     if (problem instanceof UsageError) throw problem;
-    throw new UsageError(`cannot write ${folder}: ${describeSystemError(problem)}`, 1);
+    throw writeError(folder, problem);
   }
 }
+
+const writeError = (folder: string, problem: unknown): UsageError =>
+  new UsageError(`cannot write ${folder}: ${describeSystemError(problem)}`, 1);
 
 function listedPacks(folder: string): string[] {
   const file = join(folder, listFile);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createPack } from '../../../lesson/pack.ts';
 import { isOwnHost } from '../../bridge/host-names.ts';
 import { parseRequestTarget } from '../../bridge/http-head.ts';
-import { contentTypeOf, sendFile } from '../../bridge/static-files.ts';
+import { sendFile, sendText } from '../../bridge/static-files.ts';
 import { contentsOf, readerOf } from '../folder.ts';
 import { redirectToReplay, replayPath } from './replay-link.ts';
 
@@ -40,9 +40,7 @@ export function previewServer(page: string, folder: string): Server {
     } else {
       const file = pathname === '/' ? '/index.html' : pathname;
       const text = generatedFile(page, folder, file);
-      if (text === undefined) return void sendFile(page, pathname, out);
-      out.writeHead(200, { 'content-type': contentTypeOf(file), 'cache-control': 'no-store' });
-      out.end(text);
+      void (text === undefined ? sendFile(page, url.href, out) : sendText(file, text, out));
     }
   });
   return server.on('close', () => watcher.close());

@@ -12,7 +12,13 @@ afterAll(() => rmSync(root, { recursive: true }));
 const options = { built: join(root, 'built'), bundled: 'lessons', folder: join(root, 'own') };
 cpSync('public', options.built, { recursive: true });
 mkdirSync(join(options.built, 'assets'));
-const builtFiles = ['licences.txt', 'assets/a.js', 'assets/a.js.map'];
+const builtFiles = [
+  'licences.txt',
+  'assets/a.js',
+  'assets/a.js.map',
+  'assets/a.js.br',
+  'assets/a.js.gz',
+];
 for (const path of builtFiles) writeFileSync(join(options.built, path), path);
 const pack = JSON.parse(readFileSync('tests/fixtures/pack-version-1.json', 'utf8'));
 for (const [path, text] of Object.entries(pack.files)) {
@@ -37,7 +43,7 @@ it("lists every file in the manifest, and packs only the teacher's own lessons",
   expect(JSON.parse(strFromU8(files[packFile])).lessons).toEqual(['scale-web']);
 });
 
-it('packs the licences, and leaves out the source maps', () => {
+it('packs the licences, and leaves out source maps and compressed copies', () => {
   const files = scormFiles(['your-first-pod'], options);
   expect(builtFiles.filter((path) => path in files)).toEqual(['licences.txt', 'assets/a.js']);
 });
@@ -50,6 +56,11 @@ it('gives exams and practice sets the seed, and refuses one that has no effect',
   expect(pageOf('kcna', 0)).toContain(' data-exam data-seed="0">');
   expect(() => pageOf('kcna', 1e9)).toThrow('at most nine digits');
   expect(() => pageOf('your-first-pod', 42)).toThrow('only for mock exams and practice sets');
+});
+
+it('packs the address for bug reports', () => {
+  const files = scormFiles(['your-first-pod'], { ...options, bugAddress: 'it@example.org' });
+  expect(JSON.parse(strFromU8(files['bug-reports.json']))).toEqual({ address: 'it@example.org' });
 });
 
 it('keeps a title as text', () => {

@@ -4,7 +4,9 @@ import { join, sep } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { setCodeOfExam } from '../../../lesson/exam/exam-mark.ts';
 import { examFile, readExam, readExamEntry, valueOf } from '../../../lesson/exam/read/read-exam.ts';
+import { bugAddressFile, formatBugAddressFile } from '../../../lib/bug-address.ts';
 import { UsageError } from '../../command.ts';
+import { isCompressedCopy } from '../../compression/copies.ts';
 import { describeSystemError } from '../../files.ts';
 import { packLessons, warnOfBuiltInId } from '../author/pack.ts';
 import { loadLesson } from '../author/playthrough.ts';
@@ -28,6 +30,7 @@ export interface ScormOptions {
   readonly language?: string | undefined;
   /** The seed of the exams and practice sets. Without it, each attempt is drawn anew. */
   readonly seed?: number | undefined;
+  readonly bugAddress?: string | undefined;
 }
 
 const manifestFile = 'imsmanifest.xml';
@@ -55,7 +58,7 @@ export function writeScormPackage(
 /** Returns the package's files by path. */
 export function scormFiles(
   requested: readonly string[],
-  { built, bundled, folder, language, seed }: ScormOptions,
+  { built, bundled, folder, language, seed, bugAddress }: ScormOptions,
 ): Record<string, Uint8Array> {
   if (language !== undefined && !isLanguage(language))
     throw new UsageError(`--lang must be ${languageCodes.join(' or ')}`);
@@ -88,6 +91,7 @@ export function scormFiles(
   if (seed !== undefined && !lessons.some(({ isExam }) => isExam))
     throw new UsageError('in a package, --seed is only for mock exams and practice sets');
   const page = pageFiles(built);
+  page[bugAddressFile] = strToU8(formatBugAddressFile(bugAddress));
   const own = ids.filter((id) => !isBuiltIn(id));
   page['packs.json'] = strToU8(JSON.stringify(own.length > 0 ? [packFile] : []));
   if (own.length > 0) page[packFile] = strToU8(packLessons(folder, own));
@@ -99,10 +103,11 @@ export function scormFiles(
   return { [manifestFile]: manifest, ...Object.fromEntries(launchPages), ...page };
 }
 
-/** Returns the page's files without its source maps, because platforms limit an upload's size. */
+/** Returns the page's files without source maps and compressed copies, because platforms limit an upload's size. */
 function pageFiles(built: string): Record<string, Uint8Array> {
   const paths = readdirSync(built, { recursive: true, encoding: 'utf8' })
-    .filter((path) => !path.endsWith('.map') && statSync(join(built, path)).isFile())
+    .filter((path) => !path.endsWith('.map') && !isCompressedCopy(path))
+    .filter((path) => statSync(join(built, path)).isFile())
     .map((path) => path.replaceAll(sep, '/'));
   if (!paths.includes(launchScript))
     throw new UsageError('the built page is out of date: run `npm run build` first', 1);
