@@ -7,6 +7,7 @@ import { exposeTestHooks } from './page/test-hooks.ts';
 import { openingRoute, currentRoute, onNavigate } from './route/address.ts';
 import { can } from './route/capabilities.ts';
 import { pageOptions } from './route/page-options.ts';
+import { refreshBugAddress } from './session/bug-address.svelte.ts';
 import { watchPageErrors } from './session/bug-report.ts';
 import { lifecycle } from './state/lifecycle.svelte.ts';
 import { followAddress } from './state/navigation.svelte.ts';
@@ -20,6 +21,7 @@ import { showNotice } from './ui/notices.svelte.ts';
 
 addEventListener('vite:preloadError', () => showNotice(missingFileNotice()));
 watchPageErrors(world);
+if (can.interact && navigator.onLine) void lifecycle.started.then(refreshBugAddress);
 
 if (navigator.webdriver) exposeTestHooks();
 

@@ -38,10 +38,13 @@ test('a worker crash shows a dialog that saves a bug report or continues from be
 }) => {
   await run(page, 'kubectl create deployment web --image=nginx:1.27');
   await expect(inClusterView(page, /^Deployment web/)).toBeAttached();
+  const address = 'https://example.org/issues';
+  await page.route('**/bug-reports.json', (route) => route.fulfill({ json: { address } }));
   await startCommand(page, 'echo boom');
 
   const dialog = page.getByRole('dialog', { name: 'The simulation stopped' });
   await expect(dialog).toContainText('the trap was sprung');
+  await expect(dialog.getByRole('link', { name: address })).toHaveAttribute('href', address);
   expect(await saveBugReport(page)).toMatchObject({
     format: 'kubarium-session',
     inputs: [{}, {}],

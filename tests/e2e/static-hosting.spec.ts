@@ -35,9 +35,13 @@ test.describe('hosted in a subfolder of a static web server', () => {
     context,
     host,
   }) => {
+    const nameBugAddress = (address?: string) =>
+      host.answers.set('bug-reports.json', { body: JSON.stringify({ address }) });
+    const mailLink = page.locator('dialog a[href^="mailto:"]');
+    nameBugAddress('first@example.org');
     await openHeld(page);
     await waitForServiceWorker(page);
-    expect(readFileSync('dist/sw.js', 'utf8')).not.toContain('.map"');
+    expect(readFileSync('dist/sw.js', 'utf8')).not.toMatch(/\.(map|br|gz)"/);
 
     await test.step('the page works offline after the first visit', async () => {
       // Only the service worker may answer, and not the HTTP cache.
@@ -77,8 +81,26 @@ test.describe('hosted in a subfolder of a static web server', () => {
       await licences.close();
       await page.keyboard.press('Escape');
     });
+    await test.step('the help saves a bug report and names its address, also offline', async () => {
+      await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+      await expect(mailLink).toHaveText('first@example.org');
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Save a bug report' }).click();
+      expect(readFileSync(await (await download).path(), 'utf8')).toContain('kubarium-session');
+      await page.keyboard.press('Escape');
+    });
     host.isUnreachable = false;
     await context.setOffline(false);
+
+    await test.step('the host changes the address, and removes it', async () => {
+      for (const addresses of [['second@example.org'], []]) {
+        nameBugAddress(addresses[0]);
+        await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+        await expect(page.getByRole('button', { name: 'Save a bug report' })).toBeVisible();
+        await expect(mailLink).toHaveText(addresses);
+        await page.keyboard.press('Escape');
+      }
+    });
 
     host.answers.set('week1/notes.html', { body: '<h1>Week 1</h1>' });
     const notes = await context.newPage();

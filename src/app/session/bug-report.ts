@@ -4,6 +4,7 @@ import type { Director, SessionFile } from '../../worker/protocol.ts';
 import { download } from '../ui/download.ts';
 import { i18n } from '../locales/i18n.svelte.ts';
 import { currentNotice, showNotice } from '../ui/notices.svelte.ts';
+import { bugAddress } from './bug-address.svelte.ts';
 
 /** The part of the page's state that a bug report needs. */
 interface PageState {
@@ -13,7 +14,7 @@ interface PageState {
 /** The errors that have been offered. A program that restarts would repeat its error forever. */
 const offered = new Set<string>();
 
-export function saveBugReport(details: string, session: SessionFile | undefined): void {
+export function saveBugReport(details: string | undefined, session: SessionFile | undefined): void {
   const report = { ...session, crash: details, browser: navigator.userAgent };
   download('kubarium-bug-report.json', JSON.stringify(report));
 }
@@ -25,7 +26,9 @@ export function offerBugReport(page: PageState, details: string): void {
   // The user may open another session before saving.
   const session = page.director?.export(true).catch(() => undefined);
   const run = async (): Promise<void> => saveBugReport(details, await session);
-  const text = i18n.current.internalError(details.slice(0, 200).split('\n')[0] ?? '');
+  const error = i18n.current.internalError(details.slice(0, 200).split('\n')[0] ?? '');
+  const address = bugAddress();
+  const text = address ? `${error}\n${i18n.current.sendBugReportTo} ${address.text}` : error;
   showNotice({ text, kind: 'bad', action: { text: i18n.current.saveBugReport, run } });
 }
 

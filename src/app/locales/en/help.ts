@@ -44,6 +44,8 @@ export const messages = {
     'The water level is the share of a node’s CPU that its Pods reserve with requests. The dashed line is the same for memory. Neither shows actual usage.',
   legendBuoy:
     'A card with a ring is a Service: one stable address for a group of Pods. It does not run on any node.',
+  reportBug:
+    'Found a bug in Kubarium? A bug report is a file with this session’s commands and files, and your browser’s version. The page does not send it.',
   legendTank:
     'A large box is a machine, usually a node. It is hatched when it is powered off or unreachable.',
   legendDone: 'A Pod with a double border has completed. A Pod with a crack has failed.',

@@ -296,6 +296,7 @@ export const messages = {
     'The saved session could not be opened, so a new one was started. The old one is kept.',
   internalError: (message: string) =>
     `Kubarium had an internal error. A bug report contains its details, and your commands and files.\n${message}`,
+  sendBugReportTo: 'Save a bug report, and send the file to:',
   saveBugReport: 'Save a bug report',
   fileMissing: 'Part of the page could not be loaded. Check your network connection.',
   reload: 'Reload the page',

@@ -37,6 +37,8 @@ export const messages: typeof english = {
   legendRing: '圆环是倒计时：距离容器重启、宽限期结束或镜像拉取完成还有多久。',
   legendWater: '水位表示节点的 CPU 被 Pod 的资源请求预留了多少，虚线表示内存。两者都不是实际用量。',
   legendBuoy: '带圆环的卡片表示 Service：一组 Pod 的固定地址。它不运行在任何节点上。',
+  reportBug:
+    '发现了 Kubarium 的问题？错误报告是一个文件，包含本次会话的命令、文件和你的浏览器版本。页面不会自动发送它。',
   legendTank: '大方框表示一台机器，通常就是节点。有斜线表示它已关机或失联。',
   legendDone: '双层边框表示 Pod 已完成，裂纹表示 Pod 失败。',
   legendGlow: '最新一条讲解里执行操作的组件会亮起。',

@@ -301,6 +301,7 @@ export const messages: PageMessages = {
   saveDamaged: '保存的会话无法打开，已新建一个会话。原来的会话仍然保留着。',
   internalError: (message) =>
     `Kubarium 发生了内部错误。错误报告包含错误详情，以及你的命令和文件。\n${message}`,
+  sendBugReportTo: '请保存错误报告，并把文件发送到：',
   saveBugReport: '保存错误报告',
   fileMissing: '页面有一部分加载失败，请检查网络连接。',
   reload: '重新加载页面',

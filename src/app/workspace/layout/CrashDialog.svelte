@@ -18,6 +18,7 @@
   import { i18n } from '../../locales/i18n.svelte.ts';
   import Button from '../../ui/Button.svelte';
   import Dialog from '../../ui/Dialog.svelte';
+  import BugAddress from './BugAddress.svelte';
 
   function recover(option: RecoveryOption, keepsOriginal: boolean): void {
     // The line that caused the crash will never be echoed.
@@ -37,6 +38,7 @@
     {:else}
       <p>{crashMessages.current.crashText}</p>
       <pre>{crash.message}</pre>
+      <BugAddress />
     {/if}
     {#snippet footer()}
       {#if obstacle}

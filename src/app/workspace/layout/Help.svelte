@@ -3,6 +3,7 @@
   import type { Snippet } from 'svelte';
   import { currentRelease } from '../../../lib/release.ts';
   import Dialog from '../../ui/Dialog.svelte';
+  import ReportBug from './ReportBug.svelte';
   import { settings } from '../../state/settings.svelte.ts';
   import { helpMessages } from './help-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
@@ -163,6 +164,7 @@
       </label>
     </section>
   </div>
+  <ReportBug />
 </Dialog>
 
 <style>
