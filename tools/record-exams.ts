@@ -1,7 +1,7 @@
 /**
  * Records the exams of a release: each blueprint that has changed, in `lessons/practice/released`,
  * and the order of each question's options, for tests/lessons/exam-releases.test.ts.
- * lessons/practice/FORMAT.md has the command. An argument replaces the name of the release.
+ * docs/maintaining-lessons.md has the command. An argument replaces the name of the release.
  */
 import { appendFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';

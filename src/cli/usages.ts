@@ -46,7 +46,8 @@ const lessonDetails = `  new        create a small lesson that works
   pack       write lessons into one file for a class
   scorm      write lessons, mock exams or practice sets into a package for a learning platform
   results    list the marks in learners' files; --verify replays them
-lessons/FORMAT.md describes the options.
+docs/lesson-recipes.md has examples, and explains the usual findings of check.
+lessons/FORMAT.md describes every option.
 `;
 
 const bugAddressHelp = 'an https:// address, an e-mail address, or none';
@@ -126,7 +127,7 @@ export const usages = {
       'lesson results FILE... [--verify] [--csv [NAME.csv]]',
     ].join('\n  kubarium '),
     about:
-      'Create, check and preview lessons (see lessons/README.md), or summarize the result files that learners submit.',
+      'Create, check and preview lessons (see docs/lessons.md), or summarize the result files that learners submit.',
     details: lessonDetails,
     flags: {
       folder: 'the folder that contains the lessons',

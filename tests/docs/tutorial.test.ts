@@ -6,7 +6,9 @@ import { bytesOf } from '../../src/kernel/bytes.ts';
 import { formatProblem, readCourse, readLesson } from '../../src/lesson/read/index.ts';
 
 const id = 'scale-web';
-const tutorial = readFileSync('docs/lessons.md', 'utf8');
+const tutorial = ['docs/lessons.md', 'docs/maintaining-lessons.md']
+  .map((file) => readFileSync(file, 'utf8'))
+  .join('');
 const [step = '', solutions = '', reject = '', english = '', chinese = '', course = ''] = [
   ...tutorial.matchAll(/^```(?:yaml|markdown)\n(.*?)^```/gms),
 ].map(([, block]) => block);

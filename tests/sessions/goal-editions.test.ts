@@ -97,7 +97,7 @@ test('no frozen edition of any goals has changed', async () => {
   const recorded = readFileSync(file, 'utf8').split('\n').filter(Boolean);
   expect(
     recorded.filter((line) => !editions.includes(line)),
-    'stored marks would change: see "Changing a released lesson" in lessons/FORMAT.md',
+    'stored marks would change: see "Changing a released lesson" in docs/maintaining-lessons.md',
   ).toEqual([]);
   await expect(`${editions.join('\n')}\n`).toMatchFileSnapshot(file);
 });
