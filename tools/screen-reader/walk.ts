@@ -1,0 +1,187 @@
+/** The keys for the first two lessons, and what must be heard. Playwright only observes the page. */
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { chromium } from '@playwright/test';
+import { CHROMIUM_ARGUMENTS } from '../../build/chromium.ts';
+import { sendFile } from '../../src/cli/bridge/static-files.ts';
+import { Orca } from './orca.ts';
+
+const built = process.argv[2] ?? 'dist';
+const server = createServer(({ url = '/' }, out) => void sendFile(built, url, out));
+await once(server.listen(0, '127.0.0.1'), 'listening');
+const windowManager = spawn('openbox', { stdio: 'ignore' });
+const orca = new Orca();
+process.on('exit', () => {
+  orca.stop();
+  windowManager.kill();
+});
+if (!(await orca.says(/Screen reader on/, 0, 60_000))) throw new Error('Orca did not start');
+const browser = await chromium.launch({
+  // The tests prefer Chromium's headless shell, which has no window.
+  executablePath: execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim(),
+  headless: false,
+  args: [...CHROMIUM_ARGUMENTS, '--force-renderer-accessibility', '--start-maximized'],
+});
+const page = await browser.newPage({ viewport: null, reducedMotion: 'reduce', serviceWorkers: 'block' });
+page.setDefaultTimeout(40_000);
+
+const results: boolean[] = [];
+let checkedUntil = 0;
+
+/** Waits for an element, and checks that each pattern was spoken since the previous check. */
+async function hear(selector: string, ...patterns: RegExp[]): Promise<void> {
+  await page.locator(selector).first().waitFor({ state: 'attached' });
+  const heard = await Promise.all(patterns.map((each) => orca.says(each, checkedUntil, 4000)));
+  await orca.waitForSilence(900);
+  for (const pattern of patterns.filter((_, at) => !heard[at])) console.log(`SILENT ${pattern}`);
+  results.push(...heard);
+  checkedUntil = orca.utterances.length;
+}
+
+async function pressUntil(key: string, selector: string): Promise<void> {
+  for (let presses = 0; (await page.locator(selector).count()) === 0; presses += 1) {
+    if (presses === 25) throw new Error(`${key} does not reach ${selector}`);
+    await orca.press(key);
+  }
+}
+
+const goTo = (pane: string): Promise<void> => pressUntil('F6', `[data-pane=${pane}] :focus`);
+const panelWith = (text: string): string => `.reader:has-text("${text}")`;
+const consoleWith = (text: string): string => `.xterm-rows:has-text("${text}")`;
+
+async function tabTo(selector: string): Promise<void> {
+  const isAhead = await page.locator(`:focus, ${selector}`).first().and(page.locator(':focus')).count();
+  await pressUntil(isAhead ? 'Tab' : 'shift+Tab', `${selector}:focus`);
+}
+
+async function choose(text: string): Promise<void> {
+  await goTo('panel');
+  await tabTo(`.reader button:has-text("${text}")`);
+  await orca.press('Return');
+}
+
+async function run(command: string): Promise<void> {
+  await goTo('console');
+  await orca.type(command);
+  await orca.press('Return');
+}
+
+async function next(text: string, ...patterns: RegExp[]): Promise<void> {
+  await pressUntil('F9', '.reader .foot:not(:has(.unread))');
+  await orca.press('F9');
+  await hear(panelWith(text), new RegExp(text), ...patterns);
+}
+
+async function goToLine(line: number): Promise<void> {
+  await goTo('editor');
+  await pressUntil('Tab', '.monaco-editor :focus');
+  await orca.press('ctrl+Home', ...Array<string>(line - 2).fill('Down'));
+  await orca.press('Down');
+}
+
+async function apply(): Promise<void> {
+  await orca.press('F6');
+  await orca.press('shift+F6');
+  await tabTo('.apply');
+  await orca.press('Return');
+}
+
+async function playFirstLesson(): Promise<void> {
+  await hear('.said[data-open=true]', /Learn Kubernetes by using it/);
+  await choose('Begin');
+  await hear('.goals', /A busy website/, /You have listed the nodes/);
+  await run('kubctl get nodes');
+  await hear('.help-message', /command not found/, /kubectl/);
+  await run('kubectl get nodes');
+  await hear('.outcome', /worker-2.*Ready/, /You have listed the nodes/, /Step complete/, /F9/);
+  await next('is a package with a program', /Where will nginx run/);
+  await choose('On your laptop');
+  await run('kubectl run web --image=nginx');
+  await hear('.goals .met', /web created/, /The Pod web/);
+  await run('kubectl get pods');
+  await hear('.outcome', /Running/, /On your laptop/, /Step complete/);
+  await next('tell the new terms apart', /a second time/);
+  await choose('Two images');
+  await hear('.verdict p', /both Pods use the same one/);
+  await choose('One image');
+  await hear('.verdict .good', /any number of containers/);
+  await next('Step complete');
+  await next('Our website needs Redis');
+  await choose('stuck');
+  await orca.press('Return');
+  await hear('.help-message, .hints p', /needs the name|in the same way/);
+  await run('kubectl run cache --image=redis');
+  await hear('.outcome', /cache created/, /Step complete/);
+  await next('Lesson finished', /Recap/);
+}
+
+async function playSecondLesson(): Promise<void> {
+  await choose('Next lesson');
+  await hear('.monaco-editor', /is a file that describes/);
+  await goToLine(2);
+  await hear('body', /kind: Deployment/);
+  await apply();
+  await hear('.outcome', /web created/, /Step complete/);
+  await next('Question 1');
+  await choose('To one item');
+  await hear('.verdict .good', /line up after/);
+  await next('Question 2');
+  await choose('matchLabels');
+  await hear('.verdict .good', /marks the Pods/);
+  await next('Step complete');
+  await next('More visitors are coming');
+  await goToLine(6);
+  await hear('body', /replicas: 2/);
+  await orca.press('End', 'BackSpace', '3');
+  await apply();
+  await hear('.outcome', /web configured/, /declarative/);
+  await next('without touching the file', /How many Pods/);
+  await choose('Three');
+  await run('kubectl scale deployment web --replicas=5');
+  await hear('.goals .met', /web scaled/, /You have scaled/);
+  await run('kubectl apply -f web.yaml');
+  await hear('.outcome', /web configured/, /undid your change/);
+  await next('it has two mistakes');
+  await run('kubectl apply -f shop.yaml');
+  await hear(consoleWith('line 16'), /line 16/);
+  await run('kubectl explain deployment.spec');
+  await hear('.goals .met', /FIELDS/);
+  await goToLine(17);
+  await orca.press('space');
+  await goToLine(6);
+  await orca.press('End', 'Left', 'Left', 'Left', 's');
+  await apply();
+  await hear('.outcome', /shop created/, /found the first mistake/);
+  await next('Visitors cannot reach');
+  await run('kubectl apply -f service.yaml');
+  await hear('.goals .met', /web created/);
+  await choose('worker-1:30080');
+  await hear('.outcome', /Welcome to nginx/, /Your request reached/);
+  await next('put our blog online');
+  await run('(cat web.yaml; echo ---; cat service.yaml) > blog.yaml');
+  await run("sed -i 's/web/blog/; s/30080/30081/; s/nginx:.*/httpd:2.4/; s/s: 3/s: 2/' blog.yaml");
+  await run('kubectl apply -f blog.yaml');
+  await hear('.goals .met:has-text("httpd")', /blog created/, /Two blog Pods/);
+  await goTo('main');
+  await tabTo('.browser input');
+  await orca.press('ctrl+a');
+  await orca.type('worker-1:30081');
+  await orca.press('Return');
+  await hear('.outcome', /start page of httpd/);
+  await next('Lesson finished', /Recap/);
+}
+
+try {
+  await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+  await playFirstLesson();
+  await playSecondLesson();
+} finally {
+  const silent = results.filter((isHeard) => !isHeard).length;
+  const words = orca.utterances.join(' ').split(' ').length;
+  console.log(`${silent} of ${results.length} expected texts were silent`);
+  console.log(`${orca.utterances.length} utterances, ${words} words`);
+  await browser.close();
+}
+process.exit(results.includes(false) ? 1 : 0);
