@@ -31,7 +31,7 @@ const project: Files = {
 };
 
 async function buildLicences(files: Files): Promise<string> {
-  const root = realpathSync(mkdtempSync(join(tmpdir(), 'kubarium-licences-')));
+  const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'kubarium-licences-')));
   onTestFinished(() => rmSync(root, { recursive: true }));
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });

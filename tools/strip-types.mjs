@@ -3,9 +3,10 @@
  * right. Vitest's workers load the simulation through it (vitest.config.ts), because a native module
  * runs faster than one that Vitest has rewritten.
  */
-import { createHash, randomUUID } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { writeCacheFile } from './write-cache-file.mjs';
 
 const cache = fileURLToPath(new URL('../node_modules/.kubarium/stripped/', import.meta.url));
 
@@ -19,11 +20,8 @@ async function stripTypes(source, url) {
     const stripped = blankSpace(source, () => {
       throw new Error(`${url} has TypeScript syntax that cannot be erased`);
     });
-    // Another worker may read the file meanwhile.
-    const temporary = `${file}.${randomUUID()}`;
     mkdirSync(cache, { recursive: true });
-    writeFileSync(temporary, stripped);
-    renameSync(temporary, file);
+    writeCacheFile(file, stripped);
     return stripped;
   }
 }

@@ -1,5 +1,5 @@
 /** `node make-asset.mjs NAME FILE` writes one of the files that the simulated Node.js loads. */
-import { renameSync, writeFileSync } from 'node:fs';
+import { writeCacheFile } from '../../tools/write-cache-file.mjs';
 
 const makers = {
   engine: async () => (await import('./instrument-engine.mjs')).instrumentEngine(),
@@ -8,6 +8,4 @@ const makers = {
 };
 
 const [name, file] = process.argv.slice(2);
-// Another process may read the file meanwhile.
-writeFileSync(`${file}.${process.pid}`, await makers[name]());
-renameSync(`${file}.${process.pid}`, file);
+writeCacheFile(file, await makers[name]());

@@ -34,6 +34,12 @@ it('the licences cover the engine, the API and the packages of Node.js', () => {
     expect(read('licences.txt')).toContain(`=\n${name} `);
 });
 
+it('the first scripts have compressed copies', () => {
+  expect(assets).toEqual(
+    expect.arrayContaining([`${firstScripts[0]}.br`, `${firstScripts[0]}.gz`]),
+  );
+});
+
 it('the build contains no test fixtures', () => {
   for (const file of assets.filter((each) => each.startsWith('assets/index')))
     expect(read(file)).not.toContain('mid-rollout');

@@ -1,6 +1,7 @@
 /** Runs every statechart in the source, compiled and in XState's interpreter, on the same random events. */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { type AnyStateMachine, type AnyStateNode, createActor, createMachine } from 'xstate';
@@ -15,7 +16,7 @@ const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
 
 const found: { id: string; chart: Chart<AnyStateMachine>; fields: string[] }[] = [];
 for (const { file, text } of sources) {
-  const exported = Object.values((await import(path.resolve('src', file))) as object);
+  const exported = Object.values((await import(pathToFileURL(`src/${file}`).href)) as object);
   // Inputs and events get a random value for every field that the file's types declare.
   const fields = [...new Set([...text.matchAll(/(\w+)\??: [^{[\s]/g)].map((match) => match[1]!))];
   for (const chart of exported)

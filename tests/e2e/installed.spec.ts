@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { consoleText } from './page.ts';
+import { scriptIn } from './static-host.ts';
 
 const root = process.cwd();
 const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
@@ -82,6 +83,9 @@ for (const [name, source] of [
     for (const file of ['LICENSE', 'NOTICE'])
       expect(readInstalled(file)).toBe(readFileSync(file, 'utf8'));
     expect(readInstalled('dist-node/licences.txt')).toMatch(/^xstate \S+ \(MIT\)$/m);
+    expect(() =>
+      readInstalled(`dist/${scriptIn(join(cwd, 'node_modules/kubarium/dist'))}.br`),
+    ).toThrow('ENOENT');
     writeFileSync(join(cwd, 'script.sh'), 'kubectl get nodes -o name');
     const run = ['exec', '--', 'kubarium', 'run', 'script.sh', '--save', 'saved.json'];
     expect(npm(cwd, run)).toContain('node/worker-2\n');

@@ -36,7 +36,10 @@ const disk = Object.fromEntries([
   ...readdirSync(charts, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name))
-    .map((file) => [`${home}/${path.relative(charts, file)}`, readFileSync(file, 'utf8')]),
+    .map((file) => [
+      `${home}/${path.relative(charts, file).replaceAll(path.sep, '/')}`,
+      readFileSync(file, 'utf8'),
+    ]),
 ]);
 
 const transcriptOf = (stdout: string, stderr: string, code: number | null): string =>

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, normalize } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { freezeRelease } from '../../src/cli/lesson/author/freeze.ts';
 import { contentsOf, LessonFolder, readerOf } from '../../src/cli/lesson/folder.ts';
@@ -156,9 +156,9 @@ describe('a frozen lesson', () => {
       "seed: 1, version: 1.37, earlierVersions: [{version: 1.33, replace: {'1.30': '1.2'}}]",
       'would change frozen goals on v1.33.1',
     ],
-    [frozen, '1.30', '1.31', `${frozen}:1: this frozen file has been changed`],
+    [frozen, '1.30', '1.31', `${normalize(frozen)}:1: this frozen file has been changed`],
     [index, 'spring', 'winter', 'this frozen file is missing'],
-    [index, /^/, '<<<<<<< HEAD\n', `${index}:1: this line is damaged`],
+    [index, /^/, '<<<<<<< HEAD\n', `${normalize(index)}:1: this line is damaged`],
     [index, /.*\n/, '$&$&', 'expected edition 2 of "make"'],
   ])('refuses %s with %s changed to %j', (path, old, by, cause) => {
     edit(path, old, by);

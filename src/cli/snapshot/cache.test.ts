@@ -58,9 +58,13 @@ test('there is no snapshot if the folder cannot be created', () => {
   expect(snapshotOf(printing)).toBeUndefined();
 });
 
-test('a folder that other users can write to is not used', () => {
-  fs.mkdirSync(folder, { recursive: true });
-  fs.chmodSync(folder, 0o777);
-  expect(snapshotOf(printing)).toBeUndefined();
-  expect(fs.readdirSync(folder)).toEqual([]);
-});
+// Windows has no file modes.
+test.skipIf(process.platform === 'win32')(
+  'a folder that other users can write to is not used',
+  () => {
+    fs.mkdirSync(folder, { recursive: true });
+    fs.chmodSync(folder, 0o777);
+    expect(snapshotOf(printing)).toBeUndefined();
+    expect(fs.readdirSync(folder)).toEqual([]);
+  },
+);

@@ -1,5 +1,5 @@
 /** `lesson preview` outside a clone: serves the built page with the lesson as a pack. */
-import { readFileSync, watch } from 'node:fs';
+import { readFileSync, realpathSync, watch } from 'node:fs';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { createPack } from '../../../lesson/pack.ts';
@@ -24,7 +24,8 @@ new EventSource('preview-changes').onmessage = () => {
 export function previewServer(page: string, folder: string): Server {
   const listeners = new Set<ServerResponse>();
   let timer: NodeJS.Timeout | undefined;
-  const watcher = watch(folder, { recursive: true }, () => {
+  // On Windows, Node can crash if a watched path has a short name, such as RUNNER~1.
+  const watcher = watch(realpathSync.native(folder), { recursive: true }, () => {
     clearTimeout(timer);
     timer = setTimeout(() => listeners.forEach((out) => out.write('data: saved\n\n')), debounceMs);
   });
