@@ -34,14 +34,6 @@ function readEscape(text: string): string {
   throw new ParseError(`invalid field selector: ${problem}`);
 }
 
-/** Escapes `\`, `,` and `=` in a value with a backslash. */
-export const escapeFieldValue = (value: string): string => value.replace(/[\\,=]/g, '\\$&');
-
-export const formatFieldSelector = (selector: FieldSelector): string =>
-  selector
-    .map(({ field, isEqual, value }) => `${field}${isEqual ? '=' : '!='}${escapeFieldValue(value)}`)
-    .join(',');
-
 /** Whether fields satisfy the selector. A missing field counts as empty. */
 export const matchesFields = (
   selector: FieldSelector,

@@ -79,9 +79,6 @@ function showing(
   return { message, messageIn };
 }
 
-/** A validation function. `previous` is set only for updates. */
-export type Validate<T> = (next: T, previous: T | undefined) => readonly FieldError[];
-
 /** Returns the error for a missing or empty value. */
 export const required = (field: string, detail = ''): FieldError => ({
   type: 'FieldValueRequired',

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   exactValue,
   fieldSelectorProblem,
-  formatFieldSelector,
   matchesFields,
   parseFieldSelector,
 } from './field-selectors.ts';
@@ -169,14 +168,16 @@ describe('LabelSelector objects', () => {
 });
 
 describe('field selectors', () => {
+  const term = (field, value, isEqual = true) => ({ field, isEqual, value });
+
   it.each([
-    ['a=b,c!=d', 'a=b,c!=d'],
-    ['c==d,a=b', 'a=b,c=d'],
-    ['', ''],
-    ['a=x\\,y\\=z', 'a=x\\,y\\=z'],
-    ['spec.nodeName=', 'spec.nodeName='],
-  ])('%s is parsed and formatted as %s', (text, expected) => {
-    expect(formatFieldSelector(parseFieldSelector(text))).toBe(expected);
+    ['a=b,c!=d', [term('a', 'b'), term('c', 'd', false)]],
+    ['c==d,a=b', [term('a', 'b'), term('c', 'd')]],
+    ['', []],
+    ['a=x\\,y\\=z', [term('a', 'x,y=z')]],
+    ['spec.nodeName=', [term('spec.nodeName', '')]],
+  ])('%s is parsed into sorted terms', (text, expected) => {
+    expect(parseFieldSelector(text)).toEqual(expected);
   });
   it.each([
     ['a', "invalid selector: 'a'; can't understand 'a'"],

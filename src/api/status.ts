@@ -221,15 +221,6 @@ export function deniedRequestText(request: DeniedRequest): string {
 export const unauthorized = (message = 'Unauthorized'): Status =>
   failure(401, 'Unauthorized', message);
 
-/** `patch is not supported on resources of kind "pods"`. */
-export const methodNotSupported = (resource: ResourceName, action: string): Status =>
-  failure(
-    405,
-    'MethodNotAllowed',
-    `${action} is not supported on resources of kind ${goQuote(resourceText(resource))}`,
-    detailsOf(resource, ''),
-  );
-
 /** For a verb that the path does not support. */
 export const methodNotAllowed = (): Status =>
   failure(
@@ -246,8 +237,6 @@ export const expired = (message: string): Status => failure(410, 'Expired', mess
 export const tooOldResourceVersion = (asked: string, oldest: string): Status =>
   expired(`too old resource version: ${asked} (${oldest})`);
 
-export const gone = (message: string): Status => failure(410, 'Gone', message);
-
 /** For example, for an eviction that a disruption budget currently forbids. */
 export const tooManyRequests = (
   message: string,
@@ -261,22 +250,6 @@ export const tooManyRequests = (
 
 export const serviceUnavailable = (message: string): Status =>
   failure(503, 'ServiceUnavailable', message);
-
-export const serverTimeout = (
-  resource: ResourceName,
-  operation: string,
-  retryAfterSeconds: number,
-): Status =>
-  failure(
-    500,
-    'ServerTimeout',
-    `The ${operation} operation against ${resourceText(resource)} ` +
-      'could not be completed at this time, please try again.',
-    {
-      ...detailsOf(resource, operation),
-      ...(retryAfterSeconds === 0 ? {} : { retryAfterSeconds }),
-    },
-  );
 
 /** `Timeout: request did not complete within the allotted timeout`. */
 export const timeout = (message: string, retryAfterSeconds = 0): Status =>
@@ -304,12 +277,4 @@ export const unsupportedMediaType = (accepted: readonly string[]): Status =>
     'UnsupportedMediaType',
     'the body of the request was in an unknown format - ' +
       `accepted media types include: ${accepted.join(', ')}`,
-  );
-
-/** For an Accept header that the server cannot satisfy. */
-export const notAcceptable = (accepted: readonly string[]): Status =>
-  failure(
-    406,
-    'NotAcceptable',
-    'only the following media types are accepted: ' + accepted.join(', '),
   );

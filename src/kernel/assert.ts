@@ -14,8 +14,3 @@ export function assert(
 ): asserts condition {
   if (!condition) throw new AssertionError([message, ...values].join(' '));
 }
-
-/** Marks a branch that the types prove unreachable. */
-export function unreachable(value: never): never {
-  throw new AssertionError(`unreachable: ${JSON.stringify(value)}`);
-}

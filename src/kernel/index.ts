@@ -2,8 +2,8 @@
  * The simulation kernel: time, random numbers, events, statecharts, coroutines, the trace and
  * shards. It does not depend on Kubernetes.
  */
-export { assert, AssertionError, unreachable } from './assert.ts';
-export { type Ms, timeResolution, hour, minute, second, roundTime } from './time.ts';
+export { assert, AssertionError } from './assert.ts';
+export { type Ms, timeResolution, minute, second, roundTime } from './time.ts';
 export { SeededRandom } from './random.ts';
 export { type RecordedChoices, Choices } from './choices.ts';
 export { RunningHash, wordOf } from './hash.ts';

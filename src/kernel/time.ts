@@ -6,7 +6,6 @@ export type Ms = number;
 
 export const second: Ms = 1_000;
 export const minute: Ms = 60_000;
-export const hour: Ms = 3_600_000;
 
 /** The smallest step of simulated time. */
 export const timeResolution: Ms = 1 / 64;

@@ -173,15 +173,7 @@ export const kinds: readonly Kind[] = [
   storageVersionMigration,
 ];
 
-// Reversed, so that the first (preferred) version of a resource wins.
-const byResource = new Map(
-  kinds.toReversed().map((kind) => [`${kind.plural}.${kind.group}`, kind]),
-);
 const byGvk = new Map(kinds.map((kind) => [`${apiVersionOf(kind)}/${kind.kind}`, kind]));
-
-/** The kind of `/apis/<group>/…/<plural>`, in its preferred version. */
-export const kindByResource = (group: string, plural: string): Kind | undefined =>
-  byResource.get(`${plural}.${group}`);
 
 /** The kind that a manifest names. */
 export const kindByGvk = (apiVersion: string, kind: string): Kind | undefined =>

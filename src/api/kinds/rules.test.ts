@@ -4,7 +4,7 @@ import { freeze } from '../freeze.ts';
 import type { Kind } from '../kind.ts';
 import type { ApiObject } from '../object.ts';
 import type { JsonObject } from '../../lib/json.ts';
-import { kindByGvk, kindByResource, kindByName, kinds } from './index.ts';
+import { kindByGvk, kindByName, kinds } from './index.ts';
 import { baseRelease } from '../../lib/kubernetes/releases.ts';
 
 /** Builds a frozen, defaulted object from a spec and optional other top-level fields. */
@@ -495,7 +495,7 @@ describe('names', () => {
   });
 
   test('the preferred version is found first', () => {
-    expect(kindByResource('autoscaling', 'horizontalpodautoscalers')?.version).toBe('v2');
+    expect(kindByName('horizontalpodautoscalers')?.version).toBe('v2');
     expect(kindByName('events')?.group).toBe('');
   });
 

@@ -4,9 +4,7 @@ import { freeze } from '../freeze.ts';
 import { nameIsDnsSubdomain } from '../names.ts';
 import type { ObjectMeta } from '../object.ts';
 import {
-  validateDryRun,
   validateFieldManager,
-  validateFieldValidation,
   validateImmutable,
   validateObjectMeta,
   validateObjectMetaUpdate,
@@ -152,20 +150,12 @@ describe('validateObjectMetaUpdate', () => {
   });
 });
 
-it('validates fieldManager, dryRun and fieldValidation', () => {
+it('validates fieldManager', () => {
   expect(validateFieldManager('a\nb', 'fieldManager').map(fieldErrorText)).toEqual([
     'fieldManager: Invalid value: "a\\nb": invalid character U+000A (at position 1)',
   ]);
   expect(validateFieldManager('x'.repeat(129), 'fieldManager').map(fieldErrorText)).toEqual([
     'fieldManager: Too long: may not be more than 128 bytes',
-  ]);
-  expect(validateDryRun(['All'])).toEqual([]);
-  expect(validateDryRun(['x']).map(fieldErrorText)).toEqual([
-    'dryRun: Unsupported value: []string{"x"}: supported values: "All"',
-  ]);
-  expect(validateFieldValidation('x').map(fieldErrorText)).toEqual([
-    'fieldValidation: Unsupported ' +
-      'value: "x": supported values: "", "Ignore", "Strict", "Warn"',
   ]);
 });
 

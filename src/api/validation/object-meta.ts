@@ -5,15 +5,7 @@
 import { byteLength } from '../../kernel/bytes.ts';
 import { releaseHas } from '../../lib/kubernetes/differences.ts';
 import { isDeepEqual } from '../equal.ts';
-import {
-  child,
-  forbidden,
-  invalid,
-  notSupported,
-  required,
-  tooLong,
-  type FieldError,
-} from '../field.ts';
+import { child, forbidden, invalid, required, tooLong, type FieldError } from '../field.ts';
 import { goStrings, goText, type FieldErrorValue, goTimeText } from '../../lib/go/text.ts';
 import { isLabelValue, isQualifiedName, nameIsDnsLabel, type NameRule } from '../names.ts';
 import type { ManagedFieldsEntry, ObjectMeta, OwnerReference } from '../object.ts';
@@ -312,14 +304,3 @@ export function validateFieldManager(manager: string, path: string): readonly Fi
     reject(manager, problems, path),
   ]);
 }
-
-export const validateDryRun = (values: readonly string[], path = 'dryRun'): readonly FieldError[] =>
-  values.every((value) => value === 'All') ? none : [notSupported(path, values, ['All'])];
-
-export const validateFieldValidation = (
-  value: string,
-  path = 'fieldValidation',
-): readonly FieldError[] =>
-  ['', 'Ignore', 'Strict', 'Warn'].includes(value)
-    ? none
-    : [notSupported(path, value, ['', 'Ignore', 'Strict', 'Warn'])];

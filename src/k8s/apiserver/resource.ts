@@ -147,10 +147,4 @@ export class ResourceRegistry {
   named(name: string): Resource | undefined {
     return this.byPlural.get(name);
   }
-
-  isGroup(group: string, version?: string): boolean {
-    return this.all.some(
-      ({ kind }) => kind.group === group && (version === undefined || kind.version === version),
-    );
-  }
 }

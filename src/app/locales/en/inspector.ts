@@ -12,7 +12,6 @@ export const messages = {
   deletedIt: 'deleted it',
   gone: 'This object no longer exists.',
   actions: 'Actions',
-  stateNow: 'now',
   openInEditor: 'Open in the editor',
   hollowNode:
     'The control plane treats it like any other node: it renews its Lease and reports the status of its Pods. But no container runs on it, so ssh, logs and exec are not possible.',

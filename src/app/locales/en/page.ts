@@ -126,7 +126,6 @@ export const messages = {
   cards: 'Configuration, storage and other objects',
   waitingPods: 'Pods without a node',
   more: (count: number) => `${count} more`,
-  onMachine: (machine: string) => `on ${machine}`,
   poweredOff: 'powered off',
   stageOff: 'off',
   stageCordoned: 'cordoned',

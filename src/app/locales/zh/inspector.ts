@@ -12,7 +12,6 @@ export const messages: typeof english = {
   deletedIt: '删除了它',
   gone: '这个对象已不存在。',
   actions: '操作',
-  stateNow: '当前',
   openInEditor: '在编辑器中打开',
   hollowNode:
     '控制平面把它当作普通节点：它会续约 Lease，也会上报 Pod 的状态。但它上面不运行任何容器，所以无法使用 ssh、logs 和 exec。',

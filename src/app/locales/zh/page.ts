@@ -148,7 +148,6 @@ export const messages: PageMessages = {
   cards: '配置、存储及其他对象',
   waitingPods: '尚未调度的 Pod',
   more: (count) => `还有 ${count} 个`,
-  onMachine: (machine) => `在 ${machine} 上`,
   poweredOff: '已断电',
   stageOff: '断电',
   stageCordoned: '不可调度',
