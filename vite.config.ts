@@ -7,6 +7,7 @@ import { descriptions } from './build/descriptions.mjs';
 import { firstVisit } from './build/first-visit.ts';
 import { lessons } from './build/lessons.ts';
 import { licences } from './build/licences.ts';
+import { manual } from './build/manual/plugin.ts';
 import { downloadedNodeAssets, embeddedNodeAssets } from './build/node/plugins.ts';
 import { offline } from './build/offline.ts';
 import { precompress } from './build/precompress.ts';
@@ -48,6 +49,7 @@ export default defineConfig({
     { ...embeddedNodeAssets(), apply: 'serve' },
     csp(),
     visit.page,
+    manual([credits.worker]),
     credits.main,
     offline('src/app/sw.js'),
     precompress(),

@@ -30,7 +30,7 @@ Under BSD-2-Clause, whose text is in the NOTICE above:
 - glob-to-regexp, Copyright (c) 2013, Nick Fitzgerald. All rights reserved.`,
 };
 
-/** Returns one plugin for a build and one for its workers. */
+/** Returns one plugin for a build and one for the bundles inside it, such as workers. */
 export function licences(): { readonly main: Plugin; readonly worker: Plugin } {
   const packages = new Set<string>();
   const addPackageOf = (file: string): undefined => {

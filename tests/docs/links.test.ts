@@ -1,41 +1,35 @@
-/** Checks the links between the documents. */
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { posix } from 'node:path';
+/** Checks the links between the documents, as GitHub shows them. */
+import { existsSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { sectionsOf } from '../../build/manual/sections.ts';
+import { readSources, targetOf } from '../../build/manual/sources.ts';
 
-const documents = ['.', 'docs', 'lessons', 'src'].flatMap((folder) =>
-  readdirSync(folder, { recursive: folder === 'src', encoding: 'utf8' })
-    .filter((name) => name.endsWith('.md'))
-    .map((name) => posix.join(folder, name.replaceAll('\\', '/'))),
+const others = ['lessons', 'src'].flatMap((folder) =>
+  readdirSync(folder, { recursive: folder === 'src', encoding: 'utf8' }).map(
+    (name) => `${folder}/${name.replaceAll('\\', '/')}`,
+  ),
 );
+const sources = readSources('.', others);
 
-/** Returns a document's text without its code blocks. */
-const proseOf = (file: string): string =>
-  readFileSync(file, 'utf8').replaceAll(/^(`{3,}).*?^\1$/gms, '');
+function exists({ file, hash }: { file: string; hash: string }): boolean {
+  if (hash === '') return existsSync(file);
+  const source = sources.get(file);
+  const anchor = decodeURIComponent(hash.slice(1));
+  return source !== undefined && sectionsOf(source).some(({ anchors }) => anchors.includes(anchor));
+}
 
-/** Returns the anchors of a document's headings, as GitHub generates them. */
-const anchorsOf = (file: string): string[] =>
-  [...proseOf(file).matchAll(/^#+ (.*)/gm)].map(([, title = '']) =>
-    title
-      .toLowerCase()
-      .replaceAll(/[^\w -]/g, '')
-      .replaceAll(' ', '-'),
+test.each([
+  ['relative link leads to an existing file and heading', 'link_open'],
+  ['picture exists', 'image'],
+])('each %s', (_, wanted) => {
+  const targets = [...sources.values()].flatMap(({ file: from, tokens }) =>
+    tokens
+      .flatMap(({ children }) => children ?? [])
+      .filter(({ type }) => type === wanted)
+      .flatMap((token) => targetOf(token, from) ?? [])
+      .map((target) => ({ from, ...target })),
   );
-
-test('each relative link leads to an existing file and heading', () => {
-  const links = documents.flatMap((file) =>
-    [...proseOf(file).matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)].map(
-      ([, path = '', anchor]) => ({
-        file,
-        target: path === '' ? file : posix.join(posix.dirname(file), path),
-        anchor,
-      }),
-    ),
-  );
-  expect(links).not.toEqual([]);
-  const broken = links.filter(
-    ({ target, anchor }) =>
-      !existsSync(target) || (anchor !== undefined && !anchorsOf(target).includes(anchor)),
-  );
-  expect(broken).toEqual([]);
+  expect(targets).not.toEqual([]);
+  const broken = targets.filter((target) => !exists(target));
+  expect(broken.map(({ from, file, hash }) => `${from}: ${file}${decodeURI(hash)}`)).toEqual([]);
 });

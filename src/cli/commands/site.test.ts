@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { listManualPages, manualSignature } from '../site/manual-files.ts';
 import { bugAddressIn, writeSite } from './site.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'kubarium-site-'));
@@ -23,6 +24,9 @@ const built = folderWith('built', {
   'assets/new.js': 'new',
   'assets/new.js.map': 'a map',
   'licences.txt': 'credits',
+  'manual/index.html': manualSignature,
+  'manual/en/using.html': `${manualSignature}new`,
+  'manual/zh/using.html': `${manualSignature}<link rel="canonical" href="../en/using.html">`,
 });
 
 it("updates a site, and keeps the teacher's files and the earlier assets", () => {
@@ -56,6 +60,23 @@ it('finds the address for bug reports of an earlier run, and refuses a damaged o
   expect(bugAddressIn(site)).toBe('it@example.org');
   folderWith('reports', { 'bug-reports.json': '{"address": "room 12"}' });
   expect(() => bugAddressIn(site)).toThrow('has no valid address');
+});
+
+it("updates the manual, and keeps a teacher's pages in its folder", () => {
+  const site = folderWith('own', {
+    'manual/index.html': 'mine',
+    'manual/lab.html': 'mine',
+    'manual/en/using.html': `${manualSignature}old`,
+  });
+  expect(writeSite(built, site)).toEqual(['manual/index.html']);
+  const texts = ['index', 'lab', 'en/using'].map((name) =>
+    readFileSync(join(site, `manual/${name}.html`), 'utf8'),
+  );
+  expect(texts).toEqual(['mine', 'mine', `${manualSignature}new`]);
+});
+
+it("lists the manual's pages for the sitemap, without the untranslated copies", () => {
+  expect(listManualPages(built)).toEqual(['manual/en/using.html', 'manual/index.html']);
 });
 
 it('refuses to overwrite another page', () => {

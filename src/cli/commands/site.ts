@@ -17,6 +17,7 @@ import { describeSystemError, readText } from '../files.ts';
 import { bundledLessons } from '../lesson/folder.ts';
 import { pagesFolder, parseSiteAddress } from '../site/address.ts';
 import { addressIn } from '../site/documents.ts';
+import { copyManual, manualFolder } from '../site/manual-files.ts';
 import { readSections } from '../site/sections.ts';
 import { createFiles, type PageOptions, writeFiles } from '../site/write-pages.ts';
 import { usages } from '../usages.ts';
@@ -140,14 +141,14 @@ export function writeSite(
       throw new UsageError(`${index} is not Kubarium's page; choose another folder`, 1);
     const listed = new Set([...listedPacks(folder), ...[...packs.keys()].map(encodeURIComponent)]);
     // The folder may be online, so a file is written before the files that refer to it.
-    const last = ['index.html', 'sw.js', listFile, bugAddressFile];
+    const last = ['index.html', 'sw.js', listFile, bugAddressFile, manualFolder];
     const filter = (path: string): boolean => !isCompressedCopy(path);
     for (const name of own.filter((each) => !last.includes(each)))
       cpSync(join(built, name), join(folder, name), { recursive: true, filter });
     for (const [name, text] of packs) writeFileSync(join(folder, name), text);
     writeFileSync(join(folder, listFile), `${JSON.stringify([...listed])}\n`);
     writeFileSync(join(folder, bugAddressFile), formatBugAddressFile(bugAddress));
-    const skipped = writeFiles(folder, files);
+    const skipped = [...copyManual(built, folder), ...writeFiles(folder, files)];
     cpSync(join(built, 'sw.js'), join(folder, 'sw.js'));
     return skipped;
   } catch (problem) {

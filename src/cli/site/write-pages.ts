@@ -20,6 +20,7 @@ import {
   renderSitemap,
   signature,
 } from './documents.ts';
+import { listManualPages } from './manual-files.ts';
 import { pagesOf } from './pages.ts';
 import type { Section } from './sections.ts';
 import { stylesheetFor } from './stylesheet.ts';
@@ -66,7 +67,8 @@ export function createFiles(built: string, options: PageOptions | undefined): Si
   for (const page of pages)
     documents.set(`${page.path}index.html`, renderPage(page, stylesheet, site));
   if (address) {
-    documents.set('sitemap.xml', renderSitemap(address, ['', ...pages.map(({ path }) => path)]));
+    const paths = ['', ...pages.map(({ path }) => path), ...listManualPages(built)];
+    documents.set('sitemap.xml', renderSitemap(address, paths));
     // Crawlers look for this file only at the root of a host.
     if (new URL(address).pathname === '/') documents.set('robots.txt', renderRobots(address));
   }
