@@ -22,15 +22,27 @@ const unlisted = /^(index\.html|sw\.js|(packs|bug-reports)\.json)$|\.(map|br|gz)
 export function addServiceWorker(folder: string, source: string): void {
   const hashes: Record<string, string> = {};
   for (const name of listFiles(folder).filter((each) => !unlisted.test(each)))
-    hashes[name] = shortHash(readFileSync(join(folder, name)), 'base64');
+    hashes[name] = name.endsWith('.html')
+      ? markPage(join(folder, name))
+      : shortHash(readFileSync(join(folder, name)), 'base64');
   const page = readFileSync(join(folder, 'index.html'), 'utf8');
   const worker = readFileSync(source, 'utf8');
   const id = shortHash(JSON.stringify([hashes, page, worker]), 'hex');
-  // The id comes last, so a truncated page lacks it.
-  const marked = page.replace('</body>', `<template data-build="${id}"></template></body>`);
-  writeFileSync(join(folder, 'index.html'), marked);
+  writeFileSync(join(folder, 'index.html'), withId(page, id));
   const script = worker.replace('__BUILD__', () => JSON.stringify({ id, hashes }));
   writeFileSync(join(folder, 'sw.js'), script);
+}
+
+/** Adds an id at the end of a page, so that a truncated page lacks it. */
+const withId = (page: string, id: string): string =>
+  page.replace('</body>', `<template data-build="${id}"></template></body>`);
+
+/** Gives a page of the manual the hash of its content as an id, and returns that. */
+function markPage(file: string): string {
+  const page = readFileSync(file, 'utf8');
+  const id = shortHash(page, 'hex');
+  writeFileSync(file, withId(page, id));
+  return id;
 }
 
 const shortHash = (content: string | Uint8Array, encoding: 'base64' | 'hex'): string =>

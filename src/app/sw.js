@@ -5,38 +5,44 @@
 
 /**
  * Written by build/offline.ts. `hashes` has the start of each file's SHA-256, except the page's.
+ * For a page of the manual it has the id that the page contains.
  * @type {{ id: string, hashes: Record<string, string> }}
  */
 const BUILD = __BUILD__;
 const PAGE = './';
-const FILES = [...Object.keys(BUILD.hashes), PAGE];
+/** The manual is optional: a host that lacks or changes its files must not stop a release. */
+const MANUAL = Object.keys(BUILD.hashes).filter((file) => file.startsWith('manual/'));
+const FILES = [...Object.keys(BUILD.hashes).filter((file) => !MANUAL.includes(file)), PAGE];
 const FOLDER = new URL(PAGE, location).href;
 // Copies of the site in other folders of this host use the same cache storage.
 const CACHE = `kubarium-${BUILD.id} ${FOLDER}`;
 /** An empty cache entry, which exists while no file is known to be missing. */
 const COMPLETE = 'sw.js?complete';
 const PARALLEL_DOWNLOADS = 16;
+const PARALLEL_MANUAL_DOWNLOADS = 6;
 
 /** @type {(file: string) => boolean} */
 const isAsset = (file) => file.startsWith('assets/');
+/** @type {(file: string) => boolean} */
+const isHtml = (file) => file === PAGE || file.endsWith('.html');
 
 /**
  * Returns whether a browser accepts the response's content type for this file.
  * @type {(file: string, response: Response) => boolean}
  */
 function hasUsableType(file, { headers }) {
-  const wanted = file === PAGE ? 'html' : { js: 'script', css: 'css' }[file.split('.').at(-1)];
+  const wanted = isHtml(file) ? 'html' : { js: 'script', css: 'css' }[file.split('.').at(-1)];
   return new RegExp(wanted ?? '', 'i').test(headers.get('content-type') ?? '');
 }
 
 /**
- * Returns whether a response is this release's file. A site may add tags to the page, so the page only
- * needs the build's id, which is in its last element.
+ * Returns whether a response is this release's file. A site may add tags to a page, so a page only
+ * needs its id, which is in its last element.
  * @type {(file: string, response: Response) => Promise<boolean>}
  */
 async function verify(file, response) {
   if (response.status !== 200 || !hasUsableType(file, response)) return false;
-  if (file === PAGE) return (await response.clone().text()).includes(BUILD.id);
+  if (isHtml(file)) return (await response.clone().text()).includes(BUILD.hashes[file] ?? BUILD.id);
   const digest = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
   return btoa(String.fromCharCode(...new Uint8Array(digest))).startsWith(BUILD.hashes[file]);
 }
@@ -91,6 +97,24 @@ async function fillCache() {
   await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, storeAssets));
   for (const [index, file] of unhashed.entries()) await cache.put(file, responses[index]);
   await cache.put(COMPLETE, new Response());
+  await storeManual(
+    cache,
+    MANUAL.filter((file) => !cached.has(FOLDER + file)),
+  );
+}
+
+/**
+ * Adds files of the manual. Each failure ends one of the parallel downloads, so a host without a manual
+ * gets few requests. Pictures come last, because some hosts change all of them.
+ * @type {(cache: Cache, files: string[]) => Promise<void>}
+ */
+async function storeManual(cache, files) {
+  const pictures = files.filter((file) => /\.(webp|png|gif)$/.test(file));
+  const queue = [...files.filter((file) => !pictures.includes(file)), ...pictures].values();
+  const store = async () => {
+    for (const file of queue) await cache.put(file, await download(file));
+  };
+  await Promise.allSettled(Array.from({ length: PARALLEL_MANUAL_DOWNLOADS }, store));
 }
 
 /**
@@ -163,6 +187,18 @@ async function serve(file, request) {
   throw new Error(`${file} is not cached`);
 }
 
+/**
+ * Returns a file of the manual, also for a folder's address, and for one from which a host removed `.html`.
+ * @type {(path: string, request: Request) => Promise<Response> | undefined}
+ */
+function serveManual(path, request) {
+  if (MANUAL.includes(`${path}/index.html`))
+    return fetch(request).catch(() => Response.redirect(`${FOLDER}${path}/`));
+  const file = [path, `${path}.html`, `${path}index.html`].find((each) => MANUAL.includes(each));
+  if (file === undefined) return undefined;
+  return keepVerified(file, readCache(file, CACHE)).then((cached) => cached ?? fetch(request));
+}
+
 // If the install fails, the previous worker stays, and the browser tries again on the next visit.
 self.addEventListener('install', (event) =>
   event.waitUntil(fillCache().then(() => void self.skipWaiting())),
@@ -174,6 +210,8 @@ self.addEventListener('fetch', (event) => {
   const { request, resultingClientId } = event;
   if (request.method !== 'GET' || !request.url.startsWith(FOLDER)) return;
   const path = request.url.slice(FOLDER.length).replace(/[?#].*/, '');
+  const manual = serveManual(path, request);
+  if (manual) return event.respondWith(manual);
   const file = path === '' || path === 'index.html' ? PAGE : path;
   // Other files in the folder are lesson pages or a teacher's own.
   if (!isAsset(file) && !FILES.includes(file)) return;

@@ -21,8 +21,10 @@ function build(name: string, folder = test.info().outputPath(name)): string {
     [`assets/${name}.js`]: script,
     [`assets/lazy-${name}.js`]: name,
     'assets/shared.js': 'shared',
+    'manual/index.html': `<body>home ${name}</body>`,
+    'manual/using.html': `<body>using ${name}</body>`,
   };
-  mkdirSync(join(folder, 'assets'), { recursive: true });
+  for (const each of ['assets', 'manual']) mkdirSync(join(folder, each), { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(join(folder, file), text);
   addServiceWorker(folder, 'src/app/sw.js');
   return folder;
@@ -120,6 +122,25 @@ test('a page with added tags is installed, also behind a redirect', async ({ pag
   await expectInstall(page);
   await expectOffline(page, host, 'two');
   await expect(page).toHaveTitle('Class 7b');
+});
+
+test("the manual allows added tags and redirects, and a teacher's page in it stops no update", async ({
+  page,
+  host,
+}) => {
+  host.folder = build('two');
+  const body = `<title>Class 7b</title>${String(fileIn(host.folder, 'manual/using.html').body)}`;
+  host.answers.set('manual/using', { headers: html, body });
+  host.answers.set('manual/using.html', { status: 308, headers: { location: 'using' } });
+  host.answers.set('manual/index.html', { body: 'mine' });
+  await expectInstall(page);
+  expect(await fetchText(page, 'manual/')).toBe('mine');
+  await expectOffline(page, host, 'two');
+  host.isUnreachable = true;
+  for (const address of ['manual/using.html', 'manual/using']) {
+    await page.goto(address);
+    await expect(page.locator('body')).toHaveText('using two');
+  }
 });
 
 test('an update reuses unchanged files, and can be rolled back', async ({ page, host }) => {
