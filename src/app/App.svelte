@@ -225,7 +225,7 @@
   <Lazy load={() => import('./teaching/embed/Embed.svelte')} onact={act} />
 {/if}
 {#if isHelpOpen}
-  {#await import('./workspace/layout/Help.svelte') then { default: Help }}<Help
+  {#await import('./page/PageHelp.svelte') then { default: Help }}<Help
       bind:isOpen={isHelpOpen}
     />{/await}
 {/if}

@@ -5,6 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { slug } from 'github-slugger';
 import { expect, test } from 'vitest';
 import { root, sourceFiles } from './declarations.ts';
 import { noteTexts, simplificationNotes } from '../../src/lib/notes/catalogue.ts';
@@ -152,6 +153,14 @@ test('the comments name every simplification of the catalogue, and no unknown id
   const named = notes.flatMap(({ ids = [] }) => ids);
   expect(named.filter((id) => !(id in noteTexts))).toEqual([]);
   expect(Object.keys(simplificationNotes).filter((id) => !named.includes(id))).toEqual([]);
+});
+
+test("the console links each note to its feature's section", async () => {
+  const pairs = notes.flatMap(({ ids = [], feature }) => ids.map((id) => [id, slug(feature)]));
+  const sorted = pairs.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
+  await expect(`${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`).toMatchFileSnapshot(
+    '../../src/app/workspace/console/note-features.gen.json',
+  );
 });
 
 test('docs/simplified.md lists every note under its feature', async () => {

@@ -16,6 +16,8 @@ test('the panel lists a setting that is not simulated for as long as a program r
   await restart('worker-2', '--oom-score-adj=5');
   await expect(note).toContainText('Kubarium does not simulate 1 setting');
   await expect(note.getByRole('listitem')).toHaveText(/^kubelet\s+--oom-score-adj/);
+  const address = 'manual/en/settings.html#program-kubelet';
+  await expect(note.getByRole('link')).toHaveAttribute('href', address);
   await restart('worker-1', '');
   await expect(note).toBeVisible();
   await run(page, 'ssh worker-2 poweroff');

@@ -73,12 +73,37 @@ test.describe('hosted in a subfolder of a static web server', () => {
       const text = await licences.locator('pre').textContent();
       for (const file of ['NOTICE', 'LICENSE'])
         expect(text).toContain(readFileSync(file, 'utf8').trim());
-      // From the page, the simulation's worker, the editor's worker, and a style sheet.
-      for (const name of ['svelte', 'xstate', 'jsonc-parser', '@fontsource-variable/inter'])
+      // From the page, the simulation's worker, the editor's worker, the manual, and a style sheet.
+      for (const name of [
+        'svelte',
+        'xstate',
+        'jsonc-parser',
+        'minisearch',
+        '@fontsource-variable/inter',
+      ])
         expect(text).toContain(`=\n${name} `);
       for (const inMonaco of ['Codicons', 'DOMPurify', 'markedjs'])
         expect(text).toContain(inMonaco);
       await licences.close();
+    });
+
+    await test.step('the help opens the manual, which is searched offline in both languages', async () => {
+      const opened = context.waitForEvent('page');
+      await page.getByRole('link', { name: 'Working through a lesson' }).click();
+      const manual = await opened;
+      const errors = collectErrors(manual);
+      await expect(manual.locator(':target')).toHaveId('in-a-lesson');
+      const results = manual.getByRole('search').getByRole('link');
+      await manual.getByRole('searchbox').fill('kubectl drain');
+      await results.first().click();
+      await expect(manual).toHaveURL(`${host.url}manual/en/simplified.html#kubectl-drain`);
+      await manual.goto('manual/zh');
+      await expect(manual.locator('article img').first()).not.toHaveJSProperty('naturalWidth', 0);
+      await manual.getByRole('searchbox').fill('简化之处');
+      await results.first().click();
+      await expect(manual.getByText('本页还没有中文版')).toBeVisible();
+      expect(errors).toEqual([]);
+      await manual.close();
       await page.keyboard.press('Escape');
     });
     await test.step('the help saves a bug report and names its address, also offline', async () => {

@@ -72,12 +72,20 @@ function translateLine(line: string, translation: NoteTranslation): string {
   });
 }
 
-/** Translates the lines of a console's text that are notes. */
-export const translateNotes = (text: string, translation: NoteTranslation): string =>
+/**
+ * Translates the lines of a console's text that are notes.
+ * @param suffixOf returns what to append to a note, from its English text.
+ */
+export const translateNotes = (
+  text: string,
+  translation: NoteTranslation,
+  suffixOf: (line: string) => string = () => '',
+): string =>
   text.includes('ubarium') || text.includes('This simulated ')
     ? text.replaceAll(
         noteLine,
-        (_, prefix: string, line: string) => `${prefix}${translateLine(line, translation)}\n`,
+        (_, prefix: string, line: string) =>
+          `${prefix}${translateLine(line, translation)}${suffixOf(line)}\n`,
       )
     : text;
 

@@ -10,6 +10,7 @@
   import { stepsOfPath } from './path-steps.ts';
   import Section from './Section.svelte';
   import { learner, linkTarget } from './state.svelte.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
   let { path, next }: { path: LearningPath; next: CatalogueEntry | undefined } = $props();
 
@@ -39,7 +40,7 @@
       </div>
     {:else if commands}
       <pre><code>{commands.join('\n')}</code></pre>
-      <small>{words.commandPlace}</small>
+      <small>{words.commandPlace} <ManualLink to="teaching" /></small>
     {:else}
       <div>
         {#each path.courses as course (course.id)}

@@ -3,6 +3,7 @@
   import { messages } from './messages.ts';
   import { world } from '../../state/world.svelte.ts';
   import { hasColumn } from '../../ui/breakpoints.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
   const views = $derived.by(() => {
     void world.version;
@@ -20,7 +21,7 @@
       <ul>
         {#each views as { program, subject, settings } (`${program} ${subject}`)}
           <li>
-            {subject === '' ? program : subject}
+            <ManualLink to={{ program }} text={subject === '' ? program : subject} />
             {#each settings as setting (setting)}<code>{setting}</code>{/each}
           </li>
         {/each}

@@ -145,8 +145,7 @@ export const messages = {
         'Start from a working lesson, check it, and pack it into a file that any Kubarium page opens.',
     },
   },
-  commandPlace:
-    'Run this on your own computer, in a folder where Kubarium is installed. Its docs/teaching.md explains how.',
+  commandPlace: 'Run this on your own computer, in a folder where Kubarium is installed.',
   // Search and filters
   search: 'Search the catalogue',
   searchExample: 'Search titles, terms, commands',

@@ -6,6 +6,20 @@ export const messages = {
   helpIntro:
     'A simulated Kubernetes cluster runs in this tab. Type kubectl commands in the console, ' +
     'and the cluster view shows what the cluster does.',
+  manualTopics: {
+    lesson: 'Working through a lesson',
+    sandbox: 'Using the page',
+    catalogue: 'Finding a lesson',
+    exam: 'Mock exams',
+    dailyReview: 'Daily review',
+    onCall: 'On call',
+    presenting: 'Presenting a demo',
+    marks: 'Marking homework',
+    class: 'A live class',
+    teaching: 'Teaching',
+    differences: 'Differences from a real cluster',
+    home: 'All pages and search',
+  },
   shortcuts: 'Shortcuts',
   keysType: 'What you type goes to the console, even after you click somewhere else.',
   keysOnStage: 'In the cluster view (reach it with F6 or Tab)',

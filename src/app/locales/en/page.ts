@@ -96,6 +96,7 @@ export const messages = {
   themeToAbyss: 'Switch to the dark theme',
   help: 'Help and shortcuts',
   close: 'Close',
+  manual: 'Manual',
   cancel: 'Cancel',
   go: 'Continue',
   moreControls: 'More controls',

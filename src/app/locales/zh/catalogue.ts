@@ -118,8 +118,7 @@ export const messages: typeof english = {
       about: '从一节能运行的课改起，检查之后打包成文件，任何 Kubarium 页面都能打开。',
     },
   },
-  commandPlace:
-    '请在你自己的电脑上、装有 Kubarium 的目录中运行。安装方法见项目的 docs/teaching.md。',
+  commandPlace: '请在你自己的电脑上、装有 Kubarium 的目录中运行。',
   search: '搜索课程目录',
   searchExample: '搜索标题、术语或命令',
   clearSearch: '清除搜索内容',

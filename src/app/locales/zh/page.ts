@@ -119,6 +119,7 @@ export const messages: PageMessages = {
   themeToAbyss: '切换到深色主题',
   help: '帮助与快捷键',
   close: '关闭',
+  manual: '手册',
   cancel: '取消',
   go: '继续',
   moreControls: '更多控件',

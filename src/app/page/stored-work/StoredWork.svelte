@@ -27,6 +27,7 @@
   import ProgressButtons from '../../learning/progress/ProgressButtons.svelte';
   import StorageWarning from '../../learning/progress/StorageWarning.svelte';
   import { minorOfWorld } from '../../../lib/kubernetes/world-name.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
   let { onclose }: { onclose: () => void } = $props();
 
@@ -94,6 +95,7 @@
 </script>
 
 <Dialog title={words.title} width={620} bind:this={dialog} {onclose}>
+  {#snippet tools()}<ManualLink to="storedWork" />{/snippet}
   <p>{words.about}</p>
   <div class="file"><ProgressButtons onimport={() => dialog.close()} /></div>
   <StorageWarning />

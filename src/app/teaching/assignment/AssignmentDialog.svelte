@@ -7,6 +7,7 @@
   import { assignmentMessages } from './messages.ts';
   import Sharing from './Sharing.svelte';
   import { languages, lessonLanguages } from '../../../lib/languages.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
   let { draft, onclose }: { draft: AssignmentDraft; onclose: () => void } = $props();
   let dialog: Dialog;
@@ -30,6 +31,7 @@
   bind:this={dialog}
   {onclose}
 >
+  {#snippet tools()}<ManualLink to="assignment" />{/snippet}
   {#if !isReady}
     <p role="status">
       {#if draft.failure !== undefined}{words.failure(draft.failure)}

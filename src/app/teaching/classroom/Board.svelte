@@ -14,6 +14,7 @@
   import Predictions from './Predictions.svelte';
   import type { RequestProblem } from './request.ts';
   import { askAsTeacher } from './teacher.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
   const STUCK_MINUTES = [1, 3, 5, 10];
 
@@ -105,6 +106,7 @@
       </p>
     {/if}
     <div class="tools">
+      <ManualLink to="board" />
       <Button disabled={isCollecting} onclick={() => collect('markWork')}>{words.marks}</Button>
       {#if rows.length > 0}
         <Button disabled={isCollecting} onclick={() => collect('downloadWork')}>
@@ -190,6 +192,8 @@
   }
   .tools {
     display: flex;
+    align-items: center;
+    gap: var(--s1);
     margin-left: auto;
   }
   .problem {

@@ -17,6 +17,7 @@
   import { type Figure, figureFragment, iframeCode, sessionAsShown } from './link.ts';
   import { subjectOfKey } from './lookups.ts';
   import { messages } from './messages.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
   let { session, onclose }: { session: SessionFile; onclose: () => void } = $props();
 
@@ -66,6 +67,7 @@
 </script>
 
 <Dialog class="make-figure" title={words.title} width={1120} {onclose}>
+  {#snippet tools()}<ManualLink to="figure" />{/snippet}
   <div class="body">
     <p class="about">{words.about}</p>
     <div>

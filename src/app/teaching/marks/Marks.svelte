@@ -10,6 +10,7 @@
   import MarkRow from './MarkRow.svelte';
   import { markMessages } from './messages.ts';
   import Review from './Review.svelte';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
   let { title }: { title: string } = $props();
 
@@ -58,7 +59,7 @@
   <div class="hero">
     <div class="columns">
       <h1>{title}</h1>
-      <p>{words.about}</p>
+      <p>{words.about} <ManualLink to="marks" /></p>
     </div>
   </div>
   <div class="columns">

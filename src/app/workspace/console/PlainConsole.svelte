@@ -23,7 +23,8 @@
     scrollTargetOf,
   } from './output.ts';
   import ScrollCue from './ScrollCue.svelte';
-  import { withTranslatedNotes } from './notes.ts';
+  import { type LinkedLine, splitAtLink } from './note-links.ts';
+  import { withLinkedNotes } from './notes.ts';
 
   let { terminal, onopen }: { terminal: ConsoleTerminal; onopen: (address: string) => void } =
     $props();
@@ -31,7 +32,7 @@
   let log: HTMLElement;
   let field: HTMLInputElement;
   let value = $state(untrack(() => terminal.editor.line.text));
-  let lines = $state.raw<readonly { id: number; text: string }[]>([]);
+  let lines = $state.raw<readonly ({ id: number } & LinkedLine)[]>([]);
   let position = $state.raw<ScrollPosition>({ above: 0, isAtEnd: true });
   const isTableRow = $derived(markTableRows(lines.map(({ text }) => text)));
   /** The index of the first line of the last command's output. */
@@ -65,12 +66,12 @@
 
   function read(transcript: string): void {
     isCut = lifecycle.isScrubbing;
-    const output = withTranslatedNotes(isCut ? lastLines(transcript, LINES_SCRUBBED) : transcript);
+    const output = withLinkedNotes(isCut ? lastLines(transcript, LINES_SCRUBBED) : transcript);
     // Lines that were sent are shown before the shell echoes them.
     const all = (output + streamed + terminal.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
     const command = outputStart((index) => all[index] ?? '', all.length - 1, terminal.prompt) - 1;
     const first = Math.max(0, all.length - LINES_MAX, Math.min(command, all.length - LINES_KEPT));
-    lines = all.slice(first).map((text, index) => ({ id: first + index, text }));
+    lines = all.slice(first).map((text, index) => ({ id: first + index, ...splitAtLink(text) }));
     void tick().then(follow);
   }
 
@@ -211,7 +212,14 @@
             </button>{:else}{text}{/if}{/each}{#each line.text.match(TOKEN) ?? [] as token, index (index)}<Lazy
             load={() => import('../browser/CopyToken.svelte')}
             {token}
-          />{/each}
+          />{/each}{#if line.link}<a
+            class="address"
+            href={line.link.address}
+            target="_blank"
+            rel="noopener"
+          >
+            {line.link.label}
+          </a>{/if}
       </div>{/each}
   </div>
   <form
@@ -311,6 +319,7 @@
     }
   }
   .address {
+    color: inherit;
     text-align: left;
     text-decoration: underline;
     text-underline-offset: 3px;

@@ -1,8 +1,17 @@
-/** Links in the terminal. A click opens an address in the laptop's browser, or copies a token. */
+/** Links in the terminal. A click opens an address in the laptop's browser or the manual in a tab, or copies a token. */
 import type { ILink, Terminal } from '@xterm/xterm';
 import { splitAtAddresses, TOKEN } from './addresses.ts';
+import { isManualAddress } from './note-links.ts';
 
 export function linkAddresses(terminal: Terminal, open: (address: string) => void): void {
+  terminal.options.linkHandler = {
+    // The manual's addresses are relative.
+    allowNonHttpProtocols: true,
+    activate(_event, address) {
+      if (isManualAddress(address)) window.open(address, '_blank', 'noopener');
+      else if (/^https?:/.test(address)) open(address);
+    },
+  };
   terminal.registerLinkProvider({
     provideLinks: (y, found) => {
       const line = terminal.buffer.active.getLine(y - 1);

@@ -5,10 +5,12 @@
   import Dialog from '../../ui/Dialog.svelte';
   import ReportBug from './ReportBug.svelte';
   import { settings } from '../../state/settings.svelte.ts';
-  import { helpMessages } from './help-messages.ts';
+  import { helpMessages, type HelpTopic } from './help-messages.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
+  import ManualLink from '../../ui/ManualLink.svelte';
 
-  let { isOpen = $bindable(false) }: { isOpen: boolean } = $props();
+  let { isOpen = $bindable(false), topics }: { isOpen: boolean; topics: readonly HelpTopic[] } =
+    $props();
 
   const messages = $derived({ ...i18n.current, ...helpMessages.current });
 
@@ -128,6 +130,13 @@
     <a class="small" href="licences.txt" target="_blank" rel="noopener">{messages.licences}</a>
   {/snippet}
   <p>{messages.helpIntro}</p>
+  <nav aria-label={messages.manual}>
+    <b>{messages.manual}</b>
+    {#each topics as topic (topic)}<ManualLink
+        to={topic}
+        text={messages.manualTopics[topic]}
+      />{/each}
+  </nav>
   <div class="columns">
     <section>
       <h3>{messages.legend}</h3>
@@ -168,6 +177,11 @@
 </Dialog>
 
 <style>
+  nav {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 18px;
+  }
   h3 {
     margin: 16px 0 6px;
     font-size: var(--type-small);

@@ -5,3 +5,5 @@ export const helpMessages = translated(
   english,
   import.meta.glob('../../locales/*/help.ts', { eager: true }),
 );
+
+export type HelpTopic = keyof typeof english.manualTopics;

@@ -6,7 +6,7 @@ import type { Screen } from '../screen.ts';
 import type { ConsoleTerminal } from '../terminal.svelte.ts';
 import { tintLabels } from '../tint.ts';
 import { Paging } from './paging.ts';
-import { withTranslatedNotes } from '../notes.ts';
+import { withLinkedNotes } from '../notes.ts';
 
 /** After a reload, writing more characters than this would delay the other panes. */
 const LONG_TEXT = 20_000;
@@ -17,7 +17,7 @@ export const connectPaging = (terminal: ConsoleTerminal, screen: Screen): Paging
   new Paging({
     size: () => screen,
     write(printed, isWhole) {
-      const text = withTranslatedNotes(printed);
+      const text = withLinkedNotes(printed);
       if (isWhole && (lifecycle.isPreviewing || (!lifecycle.hasStarted && text.length > LONG_TEXT)))
         screen.preview(tint(lastLines(text, screen.rows)), () => tint(text));
       else screen.write(tint(text), isWhole);
