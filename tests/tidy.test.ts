@@ -235,6 +235,14 @@ describe('references to files', () => {
     all.flatMap((file) => file.split('/').map((_, i, parts) => parts.slice(i).join('/'))),
   );
 
+  it('no two names are the same on macOS and Windows, which ignore letter case', () => {
+    // TypeScript looks for an imported component first under its name with the suffix of a module.
+    const names = all
+      .map((file) => file.toLowerCase().replace(/(?<=\.svelte)\.ts$/, ''))
+      .toSorted();
+    expect(names.filter((name, i) => name === names[i - 1])).toEqual([]);
+  });
+
   it('each source file is used by something other than a test', () => {
     const used = new Set<string>();
     for (const file of code.filter((name) => !/^tests\/|\.test\.ts$/.test(name))) {

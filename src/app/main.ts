@@ -33,7 +33,7 @@ if (!mixesColors) void import('./older-browsers/color-mix.ts');
 // Load the language first, so that the first render is already translated.
 void setLanguage(settings.language).then(async () => {
   if (pageOptions.kind === 'audience')
-    mount((await import('./teaching/present/Audience.svelte')).default, { target });
+    mount((await import('./teaching/present/AudiencePage.svelte')).default, { target });
   else if (pageOptions.kind === 'handout')
     mount((await import('./teaching/handout/Handout.svelte')).default, { target });
   else if (pageOptions.kind === 'figure')

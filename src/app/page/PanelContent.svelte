@@ -5,7 +5,7 @@
   import type { Action } from '../workspace/actions/actions.ts';
   import { world } from '../state/world.svelte.ts';
   import FreePlay from '../learning/free-play/FreePlay.svelte';
-  import Lesson from '../learning/lesson/Lesson.svelte';
+  import LessonReader from '../learning/lesson/LessonReader.svelte';
   import { lesson } from '../learning/lesson/lesson.svelte.ts';
   import NotSimulated from '../learning/lesson/NotSimulated.svelte';
 
@@ -27,9 +27,9 @@
         />{/key}{/if}
   {/await}
 {:else if world.lessonId !== undefined && lesson.isDemo}
-  {#await import('../teaching/present/Demo.svelte') then { default: Demo }}
-    {#if world.lessonId !== undefined}<Demo id={world.lessonId} {onact} />{/if}
+  {#await import('../teaching/present/DemoPanel.svelte') then { default: DemoPanel }}
+    {#if world.lessonId !== undefined}<DemoPanel id={world.lessonId} {onact} />{/if}
   {/await}
-{:else if world.lessonId !== undefined}<Lesson id={world.lessonId} {onact} />
+{:else if world.lessonId !== undefined}<LessonReader id={world.lessonId} {onact} />
 {:else}<FreePlay {onact} />{/if}
 <NotSimulated />

@@ -9,7 +9,7 @@
   import { isNarrow } from '../../ui/breakpoints.ts';
   import Blocks from '../lesson/text/Blocks.svelte';
   import { demonstration } from '../lesson/actions/demonstration.svelte.ts';
-  import Demonstration from '../lesson/actions/Demonstration.svelte';
+  import DemonstrationPanel from '../lesson/actions/DemonstrationPanel.svelte';
   import { lesson } from '../lesson/lesson.svelte.ts';
   import NextButton from '../lesson/NextButton.svelte';
   import PanelPlace from '../lesson/PanelPlace.svelte';
@@ -112,7 +112,7 @@
   />
 </header>
 
-{#if step && isReady && world.lesson?.isShown}<Demonstration words={step} {onact} />
+{#if step && isReady && world.lesson?.isShown}<DemonstrationPanel words={step} {onact} />
 {:else}
   {#if lifecycle.isInPast}<PastBanner />{/if}
   <ScrollingText bind:this={scroller}>

@@ -21,7 +21,7 @@
   import { prepareLesson } from '../library/prepare-lesson.ts';
   import { showCatalogue } from '../../state/navigation.svelte.ts';
   import { progress } from '../progress/progress.svelte.ts';
-  import Demonstration from './actions/Demonstration.svelte';
+  import DemonstrationPanel from './actions/DemonstrationPanel.svelte';
   import SessionBanner from '../progress/SessionBanner.svelte';
   import Step from './Step.svelte';
   import StepProgress from './StepProgress.svelte';
@@ -156,7 +156,7 @@
             {messages.current.preparing}
           </p>{/if}
       </div>
-    {:else if step && world.lesson?.isShown}<Demonstration words={step} {onact} />
+    {:else if step && world.lesson?.isShown}<DemonstrationPanel words={step} {onact} />
     {:else if step}
       {#if lifecycle.isInPast && !lesson.isPreparing}<PastBanner />{/if}
       {#key `${id}/${stepId}`}<Step {step} {onact} />{/key}
