@@ -4,6 +4,9 @@ import { CHROMIUM_ARGUMENTS, CHROMIUM_PATH } from './build/chromium.ts';
 /** The files that `npm test` runs. `npm run test:full` runs the others. */
 const mainPaths = /(newcomer|main-workflow|opening)\.spec/;
 
+/** Only `npm run test:release` runs a test with this tag in its title. */
+const releaseTag = /@release/;
+
 /** Gives classroom.spec.ts a local address that is not a secure context. */
 const insecureLoopback = ['--no-proxy-server', '--host-resolver-rules=MAP 0.0.0.0 127.0.0.1'];
 
@@ -12,8 +15,9 @@ export default defineConfig({
   testDir: 'tests/e2e',
   globalSetup: './tests/e2e/serve-build.ts',
   projects: [
-    { name: 'main', testMatch: mainPaths },
-    { name: 'features', testIgnore: mainPaths },
+    { name: 'main', testMatch: mainPaths, grepInvert: releaseTag },
+    { name: 'features', testIgnore: mainPaths, grepInvert: releaseTag },
+    { name: 'release', grep: releaseTag },
   ],
   fullyParallel: true,
   // One per core of the smallest machine: tests that advance simulated time rarely wait.

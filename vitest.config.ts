@@ -9,18 +9,26 @@ const slowFiles = [
   'src/**/{explain-request,traffic-pacing}.test.ts',
   'tests/{built,client-node,narration,node,node-programs,parity,sessions,workers,world}/**/*.test.ts',
   'tests/lessons/{lessons-*,gates,check,author,observe,syllabus,exam-check,exam-releases,exam-results}.test.ts',
-  'tests/lessons/{diagnosis,habits,visitors,exam-back-offs,exam-conditions,exam-draw,incident-check,on-call,prepared,repair-review}.test.ts',
+  'tests/lessons/{visitors,exam-back-offs,exam-conditions,exam-draw,on-call,prepared,repair-review}.test.ts',
   'src/worker/**/{director,parallel-engine,lesson-play,session-migration,what-if}.test.ts',
   'tests/lessons/{assignment,automatic-hints,dead-ends,editions,guessing,help-messages,missed-goals,request-goal,results}.test.ts',
-  'tests/lessons/{house-rules,learning-paths,what-if-suggestions}.test.ts',
+  'tests/lessons/{house-rules,learning-paths}.test.ts',
   'src/{views/diagnosis,views/diagrams,worker/restore}/**/*.test.ts',
   'src/views/command-help/explain.test.ts',
   'tests/{application,figures}/**/*.test.ts',
   'tests/{golden,helm,kubeadm}/releases.test.ts',
 ];
 
-/** The files that only `npm run test:release` runs. */
-const releaseFiles = ['tests/transcripts/transcripts.test.ts'];
+/** The files that only `npm run test:release` runs: second plays, endurance, and the slow gates. */
+const releaseFiles = [
+  'tests/transcripts/transcripts.test.ts',
+  'tests/lessons/{diagnosis,habits,incident-check,what-if-suggestions}.test.ts',
+  'tests/sessions/random-saves.test.ts',
+  'tests/world/kept-views-memory.test.ts',
+];
+
+/** The files that depend most on Node's version. The full run gives them to `$OLD_NODE`. */
+const commandLineFiles = ['tests/node/cli.test.ts', 'tests/workers/node.test.ts'];
 
 /** The files that take longest, in the order in which they start. All others follow. */
 const longest = [
@@ -86,7 +94,8 @@ export default defineConfig({
         ['{src,tests}/**/*.test.ts'],
         ['tests/{browser,outside}/**', ...slowFiles, ...releaseFiles],
       ),
-      inNode('slow', slowFiles),
+      inNode('slow', slowFiles, [...commandLineFiles, ...releaseFiles]),
+      inNode('command-line', commandLineFiles),
       inNode('release', releaseFiles),
       ...(process.env['OUTSIDE_FOLDER'] ? [inNode('outside', ['tests/outside/*.test.ts'])] : []),
       './vitest.browser.config.ts',

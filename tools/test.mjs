@@ -27,20 +27,22 @@ const quickSteps = () => [
 /** Of the steps that share the cores, the longest come first, so that they end together. */
 const fullSteps = () => [
   vitestOnOneCore('components in Chromium', '--project=browser'),
-  ...(process.env.OLD_NODE ? oldNodeSteps(process.env.OLD_NODE) : [buildPage, buildCommandLine]),
+  ...nodeSteps(process.env.OLD_NODE || process.execPath),
   playwright('the page in Chromium and Firefox', '--project=features'),
   vitest('all lessons and transcripts, stored sessions and long scenarios', '--project=slow'),
 ];
 
-/** Returns the builds and a short test, run by another Node. */
-function oldNodeSteps(node) {
+/** Returns the builds and the tests that depend most on Node's version, run by this Node. */
+function nodeSteps(node) {
   const version = run(node, ['--version'], { stdio: 'pipe', encoding: 'utf8' }).stdout.trim();
-  const onOldNode = (step) => ({ ...step, name: `${step.name}, with Node ${version}`, node });
+  const onNode = (step) => ({ ...step, name: `${step.name}, with Node ${version}`, node });
+  // Without these, Vitest would also set up the browser's project.
+  const projects = ['--project=command-line', '--project=unit'];
   const files = ['tests/node/cli.test', 'tests/workers/node.test', 'tests/transcripts/sample.test'];
-  const test = vitestOnOneCore('the command line and history hashes', ...files);
-  const commandLine = onOldNode(buildCommandLine);
-  const page = { ...onOldNode(buildPage), after: commandLine };
-  return [commandLine, page, { ...onOldNode(test), after: page }];
+  const test = vitestOnOneCore('the command line and history hashes', ...projects, ...files);
+  const commandLine = onNode(buildCommandLine);
+  const page = { ...onNode(buildPage), after: commandLine };
+  return [commandLine, page, { ...onNode(test), after: page }];
 }
 
 const isFull = process.argv.includes('--full');

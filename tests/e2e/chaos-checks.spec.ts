@@ -7,7 +7,9 @@ import { toggleVisitors } from './chaos/time-travel.ts';
 import { editFile, startEditing, typeHalfLine } from './chaos/typing.ts';
 import { User } from './chaos/user.ts';
 
-test('the chaos test notices lost work, and reads every part of the page', async ({ browser }) => {
+test('the chaos test notices lost work, and reads every part of the page @release', async ({
+  browser,
+}) => {
   const user = await User.create(browser, { width: 1366, height: 650 });
   const expectBroken = async (name) => expect(await invariants[name](user), name).not.toBe(true);
   await user.open(`./#lesson=${firstLesson}`);

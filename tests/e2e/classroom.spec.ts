@@ -111,7 +111,10 @@ test('a class of 1.0.0 keeps its learner, with their marks', async ({ page }) =>
   );
 });
 
-test("a second tab, a restart and a classmate's link change no mark", async ({ page, context }) => {
+test("a second tab, a restart and a classmate's link change no mark @release", async ({
+  page,
+  context,
+}) => {
   const address = await start('0');
   const errors = collectExceptions(page);
   await page.goto(address.origin + firstLesson);
@@ -146,7 +149,7 @@ test("a second tab, a restart and a classmate's link change no mark", async ({ p
   expect(errors).toEqual([]);
 });
 
-test('two classes share a browser, and leaving deletes work only on request', async ({
+test('two classes share a browser, and leaving deletes work only on request @release', async ({
   page,
   context,
 }) => {
@@ -235,7 +238,7 @@ test('every attempt at an exam reaches the board, also one handed in offline', a
   expect(errors).toEqual([]);
 });
 
-test('the board and the marks tell practice sets apart', async ({ page, context }) => {
+test('the board and the marks tell practice sets apart @release', async ({ page, context }) => {
   const address = await start('0');
   await page.goto(address.origin);
   await joinAs(page, 'Anna');

@@ -59,7 +59,9 @@ test('a worker crash shows a dialog that saves a bug report or continues from be
   await expect.poll(() => consoleText(page)).toMatch(/\nall is well\s/);
 });
 
-test('a panic ends only its program, and its bug report leads to the source', async ({ page }) => {
+test('a panic ends only its program, and its bug report leads to the source @release', async ({
+  page,
+}) => {
   await run(page, 'echo panic$((6 * 7)) | sort');
   await expect.poll(() => consoleText(page)).toContain('sort: Kubarium cannot simulate this');
   await expect(page.getByText('sort: TypeError: the text is a trap')).toBeVisible();

@@ -129,7 +129,7 @@ test.describe('stored by 63f09cf5', () => {
     await expectProgress(page);
   });
 
-  test('one file moves everything to another browser, where a restart keeps the result', async ({
+  test('one file moves everything to another browser, where a restart keeps the result @release', async ({
     page,
     browser,
   }) => {
@@ -295,7 +295,7 @@ test.describe('stored by 1.0.0', () => {
     expect(await downloadOriginal(page)).toEqual(stored.session);
   });
 
-  test('another branch reports its differences when it is shown', async ({ page }) => {
+  test('another branch reports its differences when it is shown @release', async ({ page }) => {
     const session = JSON.parse(read('b20d641b/what-if.json'));
     const branch = withLostObject(session.branches[0]);
     await page.goto(`./${toFragment({ ...session, branches: [branch] })}`);

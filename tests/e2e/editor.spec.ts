@@ -22,7 +22,7 @@ const keys =
     ? { start: 'Meta+ArrowUp', end: 'Meta+ArrowDown', replace: 'Meta+Alt+f' }
     : { start: 'Control+Home', end: 'Control+End', replace: 'Control+h' };
 
-test('the editor opens the manifest of each starting point', async ({ page }) => {
+test('the editor opens the manifest of each starting point @release', async ({ page }) => {
   await page.goto('./?lang=en#start=database');
   await expect(page.locator('.try')).toContainText('Redis keeps its data');
   await page.getByRole('button', { name: 'Editor', exact: true }).click();
@@ -192,7 +192,7 @@ test('New file asks for a name, suggests fields, and does not overwrite an exist
   await expect(lines).toContainText('kind: ResourceQuota');
 });
 
-test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson", async ({
+test("a lesson's draft survives Show me, a restart of the step and a reload, and stays in its lesson @release", async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -243,7 +243,9 @@ test("a lesson's draft survives Show me, a restart of the step and a reload, and
   expect(errors).toEqual([]);
 });
 
-test('the console and the editor follow a theme change, even while hidden', async ({ page }) => {
+test('the console and the editor follow a theme change, even while hidden @release', async ({
+  page,
+}) => {
   await openHeld(page);
   const backgroundOf = (of: string): Promise<string> =>
     page
@@ -374,7 +376,7 @@ test('every command saves the drafts first, except one whose file has changed', 
   expect(await editorLines(page)).toEqual(['two-mine!']);
 });
 
-test("two tabs' drafts of one file are both kept", async ({ page, context }) => {
+test("two tabs' drafts of one file are both kept @release", async ({ page, context }) => {
   const other = await context.newPage();
   await openEditor(page);
   await openEditor(other);

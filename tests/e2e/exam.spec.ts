@@ -204,7 +204,7 @@ test('without the Clipboard API, a click copies a name, and dragging selects it'
   await expect(path).toHaveAttribute('tabindex', '0');
 });
 
-test('a task is scored when it is left, and again after a change', async ({ page }) => {
+test('a task is scored when it is left, and again after a change @release', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true }).last();
   await page.goto('./?lang=en#exam=ckad-1&seed=7');
   const judged = await page.evaluateHandle(() => {

@@ -79,7 +79,7 @@ test('the message belongs to the moment that the timeline shows', async ({ page 
   await expect(messageOn(page)).toContainText('kubctl');
 });
 
-test('in a challenge, the narration does not name a failed pull', async ({ page }) => {
+test('in a challenge, the narration does not name a failed pull @release', async ({ page }) => {
   await openLesson(page, 'never-heard-of-it');
   await run(page, 'kubectl run extra --image=nosuch; sleep 20; kubectl get pod extra');
   await expect.poll(() => consoleText(page)).toContain('ImagePull');

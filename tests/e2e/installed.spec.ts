@@ -72,7 +72,7 @@ function commit(): string {
 
 for (const [name, source] of [
   ['a packed package', pack],
-  ['a git address', commit],
+  ['a git address @release', commit],
 ] as const) {
   test(`the command runs in another project when installed from ${name}`, async ({ page }) => {
     test.slow();

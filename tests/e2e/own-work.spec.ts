@@ -73,7 +73,7 @@ test('the best result survives a reset of the lesson, is handed in, and can be r
   expect(errors).toEqual([]);
 });
 
-test('on plain HTTP, two tabs share their progress, and the lesson opens where the learner worked', async ({
+test('on plain HTTP, two tabs share their progress, and the lesson opens where the learner worked @release', async ({
   page,
   context,
   baseURL,
@@ -104,7 +104,7 @@ test('on plain HTTP, two tabs share their progress, and the lesson opens where t
   expect(await storeText(page)).toContain('echo first tab');
 });
 
-test('a link earns nothing in another browser, and is its author’s own work', async ({
+test('a link earns nothing in another browser, and is its author’s own work @release', async ({
   page,
   browser,
 }) => {

@@ -129,7 +129,9 @@ test('a SCORM package reports the score, resumes, and keeps learners apart', asy
   expect(errors).toEqual([]);
 });
 
-test('a package with a seed reports only its own practice set, as completed', async ({ page }) => {
+test('a package with a seed reports only its own practice set, as completed @release', async ({
+  page,
+}) => {
   const errors = await openPlatform(page, ['cka-practice-15'], 42);
   const set = await launchItem(page, 'launch-cka-practice-15.html', 'ada');
   const start = set.locator('.start').getByRole('button', { name: /^Start/ });

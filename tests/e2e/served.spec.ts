@@ -58,7 +58,9 @@ test('the page shows the served cluster and shares changes with API clients', as
   await expect(page.locator('.notice')).toContainText('connection to the cluster is lost');
 });
 
-test('a lesson that is started from a served page runs in its own cluster', async ({ page }) => {
+test('a lesson that is started from a served page runs in its own cluster @release', async ({
+  page,
+}) => {
   const printed = await serve();
   await page.goto(printed.get('app') ?? '');
   const [own] = await Promise.all([

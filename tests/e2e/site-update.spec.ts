@@ -112,7 +112,7 @@ async function changeRecordHashes(): Promise<number> {
   return count;
 }
 
-test('a lesson with two busy terminals survives an update with stale and missing files', async ({
+test('a lesson with two busy terminals survives an update with stale and missing files @release', async ({
   page,
   host,
 }) => {
@@ -141,7 +141,7 @@ test('a lesson with two busy terminals survives an update with stale and missing
   await finishLesson(page, pods);
 });
 
-test('a white page of 1.0.0 recovers, and its lesson survives a changed simulation', async ({
+test('a white page of 1.0.0 recovers, and its lesson survives a changed simulation @release', async ({
   page,
   host,
 }) => {

@@ -41,7 +41,9 @@ test('one click starts two Pods during a watch, and covers another tag after a r
   await expect(page.locator('span.stand-in')).toHaveText('stand-in');
 });
 
-test('one click repeats a failed docker pull, and keeps a half-typed line', async ({ page }) => {
+test('one click repeats a failed docker pull, and keeps a half-typed line @release', async ({
+  page,
+}) => {
   await openHeld(page);
   await run(page, 'docker pull jane/shop:1.0');
   await page.keyboard.insertText('echo $((6 * 7))');

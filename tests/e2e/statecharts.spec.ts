@@ -33,7 +33,9 @@ test("arming a state of the scheduler's chart pauses when a Pod enters it", asyn
   expect(errors).toEqual([]);
 });
 
-test('a lesson shows the tallest chart whole, also beside the editor', async ({ page }) => {
+test('a lesson shows the tallest chart whole, also beside the editor @release', async ({
+  page,
+}) => {
   await openLesson(page, 'api-request');
   const viewport = page.locator('[data-diagram=statechart] .viewport').first();
   await expect(viewport.locator('[data-state=answered]')).toBeInViewport({ ratio: 1 });

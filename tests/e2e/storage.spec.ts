@@ -42,7 +42,9 @@ test('two tabs continue the same session without overwriting each other', async 
   await expect(inClusterView(other, /^Deployment third/)).toBeAttached();
 });
 
-test('the database is reopened after the browser closes it in the background', async ({ page }) => {
+test('the database is reopened after the browser closes it in the background @release', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
     const open = IDBFactory.prototype.open;
     const opened: IDBDatabase[] = [];
@@ -75,7 +77,7 @@ test('the page opens even if IndexedDB never responds', async ({ page }) => {
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('"text":"echo still here"');
 });
 
-test('the session is restored even if IndexedDB responds slowly', async ({ page }) => {
+test('the session is restored even if IndexedDB responds slowly @release', async ({ page }) => {
   await openHeld(page);
   await create(page, 'mine');
   await page.addInitScript(() => {

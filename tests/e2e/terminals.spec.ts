@@ -115,7 +115,9 @@ test('another terminal works while an editor waits, and closing a terminal ends 
   await expect(terminal(page, 1).locator('textarea')).toBeFocused();
 });
 
-test('a terminal that was hidden while the window shrank shows its prompt', async ({ page }) => {
+test('a terminal that was hidden while the window shrank shows its prompt @release', async ({
+  page,
+}) => {
   // As on a busy computer: the page has no idle time, and learns late what has come into view.
   await page.addInitScript(`
     requestIdleCallback = (run) => setTimeout(run, 1000, { timeRemaining: () => 50 });
@@ -141,7 +143,9 @@ test('a terminal that was hidden while the window shrank shows its prompt', asyn
   await expect(allRows.last()).toContainText('learner@laptop');
 });
 
-test('a line can be edited after a rewind has closed the terminal beside it', async ({ page }) => {
+test('a line can be edited after a rewind has closed the terminal beside it @release', async ({
+  page,
+}) => {
   await openHeld(page);
   await advance(page, 2_000);
   await run(page, 'true');

@@ -37,7 +37,7 @@ async function pressInVim(page: Page, keys: readonly string[]): Promise<void> {
   await expect(vimOf(page)).toHaveCount(0);
 }
 
-test('three exam tasks are solved in vim, without the mouse', async ({ page }) => {
+test('three exam tasks are solved in vim, without the mouse @release', async ({ page }) => {
   test.slow();
   const errors = collectErrors(page);
   const { keyboard } = page;

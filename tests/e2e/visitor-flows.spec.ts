@@ -33,7 +33,7 @@ test("a Service's button starts visitors, and a failure leads to its cause", asy
   expect(errors).toEqual([]);
 });
 
-test('traffic covers no text in either view, and Pods have their version’s colour', async ({
+test('traffic covers no text in either view, and Pods have their version’s colour @release', async ({
   page,
 }) => {
   await openHeld(page);

@@ -1,6 +1,6 @@
 /**
  * Plays every lesson, challenge, exam, task, drill and cause of an incident through its gates. Except
- * for challenges and exams, the slow gates are left to `npm run test:release`.
+ * for exams and one challenge, the slow gates are left to `npm run test:release`.
  */
 import { availableParallelism } from 'node:os';
 import { describe, it } from 'vitest';
@@ -37,7 +37,7 @@ export function testLessons(testFile: string): void {
         '%s passes the quick gates',
         { timeout: 600_000, concurrent: false },
         async (id, context) => {
-          const hasMutants = challenges.includes(id) || id.startsWith('exams/');
+          const hasMutants = id === challenges[0] || id.startsWith('exams/');
           // All plays together are a gigabyte of JSON. One challenge is enough to try writing them.
           const use = id === challenges[0] ? withCache : inChromium;
           const { problems } = await use(context, (checker) => checker.check(id, hasMutants));
