@@ -4,6 +4,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   writeFileSync,
@@ -15,11 +16,13 @@ import { pageOptionsFor, writeSite } from '../../src/cli/commands/site.ts';
 import { templateFiles } from '../../src/cli/lesson/author/lesson-template.ts';
 import { LessonFolder } from '../../src/cli/lesson/folder.ts';
 import { parseSiteAddress } from '../../src/cli/site/address.ts';
+import { imageSize } from '../../src/cli/site/images.ts';
 import { bytesOf } from '../../src/kernel/bytes.ts';
 import { createPack } from '../../src/lesson/pack.ts';
 import { plainText, sentencesIn } from '../../src/lesson/plain-text.ts';
 import { readLesson } from '../../src/lesson/read/index.ts';
 import { lessonLanguages } from '../../src/lib/languages.ts';
+import { picturedStep } from '../../tools/screenshots/pictured-step.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'kubarium-site-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -166,6 +169,76 @@ it("neither replaces nor deletes a teacher's files", () => {
   writeSite(built, join(root, 'own'));
   expect(existsSync(join(root, 'own/learn/zh'))).toBe(false);
   for (const path of own) expect(read(`own/${path}`)).toBe('mine');
+});
+
+describe("the lessons' pictures", () => {
+  const pictures = join(root, 'pictures');
+  const picture = join(pictures, 'zh/probes.webp');
+  mkdirSync(join(pictures, 'zh'), { recursive: true });
+  let options: ReturnType<typeof pageOptionsFor>;
+  function writeWith(name: string, file: string): void {
+    cpSync(file, picture);
+    options ??= { ...pageOptionsFor('lessons', root, new Map(), address), pictures };
+    writeSite(built, join(root, name), new Map(), options);
+  }
+
+  it('shows a picture with its size and a description, also as the link preview', () => {
+    const file = 'docs/images/zh/lesson.webp';
+    writeWith('shown', file);
+    const html = read('shown/learn/zh/probes/index.html');
+    const [path] = all(
+      html,
+      /src="(?:\.\.\/)+(.*)" alt="[^"]*探针[^"]*" width="1024" height="640"/g,
+    );
+    expect(readFileSync(join(root, 'shown', path)).equals(readFileSync(file))).toBe(true);
+    expect(all(html, /"og:image(?::width)?" content="(.*)"/g)).toEqual([address + path, '1024']);
+
+    const without = read('shown/learn/en/probes/index.html');
+    expect(without).not.toContain('class="picture"');
+    expect(without).toMatch(/"og:image" content=".*\.png">\n.*"1366">\n.*"650"/);
+  });
+
+  it("replaces a changed picture, and deletes it with the pages, but not a teacher's", () => {
+    const stored = () =>
+      readdirSync(join(root, 'updated/learn/zh')).filter((name) => name.endsWith('.webp'));
+    writeWith('updated', 'docs/images/zh/lesson.webp');
+    const before = stored();
+    writeWith('updated', 'docs/images/zh/board.webp');
+    expect(stored()).toHaveLength(1);
+    expect(stored()).not.toEqual(before);
+    writeFileSync(join(root, 'updated/learn/zh/site-map.webp'), 'mine');
+    writeSite(built, join(root, 'updated'));
+    expect(stored()).toEqual(['site-map.webp']);
+  });
+
+  it('names a file that is not an image, and writes nothing', () => {
+    expect(() => writeWith('damaged', 'LICENSE')).toThrow('probes.webp is not a PNG');
+    expect(existsSync(join(root, 'damaged'))).toBe(false);
+  });
+
+  it('reads the size of a WebP file without its extended header', () => {
+    const file = readFileSync('docs/images/en/lesson.webp');
+    const simple = Buffer.concat([file.subarray(0, 12), file.subarray(file.indexOf('VP8 '))]);
+    expect(imageSize(simple)).toEqual({ width: 1024, height: 640 });
+  });
+
+  it.each(lessonLanguages)('has none in %s for a challenge or a removed lesson', (language) => {
+    const allowed = new Set(lessons.ids('lessons').map((id) => `${id}.webp`));
+    const names = readdirSync(`docs/images/lessons/${language}`);
+    expect(names.filter((name) => !allowed.has(name))).toEqual([]);
+  });
+
+  it.each([
+    ['nodes nodes nodes diagram', 1],
+    ['diagram nodes nodes your-turn', 0],
+    ['nodes your-turn diagram nodes', 0],
+    ['diagram', -1],
+  ])('of the steps "%s", shows step %i', (names, index) => {
+    const steps = names
+      .split(' ')
+      .map((id) => ({ id, pane: id === 'diagram' ? id : 'nodes' }) as const);
+    expect(picturedStep(steps)).toBe(index);
+  });
 });
 
 it.each([

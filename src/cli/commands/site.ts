@@ -17,6 +17,7 @@ import { describeSystemError, readText } from '../files.ts';
 import { bundledLessons } from '../lesson/folder.ts';
 import { pagesFolder, parseSiteAddress } from '../site/address.ts';
 import { addressIn } from '../site/documents.ts';
+import { picturesFolder } from '../site/images.ts';
 import { copyManual, manualFolder } from '../site/manual-files.ts';
 import { readSections } from '../site/sections.ts';
 import { createFiles, type PageOptions, writeFiles } from '../site/write-pages.ts';
@@ -92,7 +93,8 @@ export function pageOptionsFor(
     return [];
   });
   const previewFile = join(lessons, '../docs/kubarium.png');
-  return { sections: readSections(lessons, added), address, previewFile };
+  const pictures = join(lessons, '..', picturesFolder);
+  return { sections: readSections(lessons, added), address, previewFile, pictures };
 }
 
 /** Returns the address for bug reports that an earlier run or the host has written. */

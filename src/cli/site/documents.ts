@@ -1,6 +1,7 @@
 /** The site's documents: HTML with link previews (ogp.me), and the sitemap (sitemaps.org). */
 import { fallbackLanguage, languages, lessonLanguages } from '../../lib/languages.ts';
 import { indexPath } from './address.ts';
+import type { SiteImage } from './images.ts';
 import { type Markup, markup } from './markup.ts';
 import { type PageSummary, type PageVersion, type PlainPage, rootFrom } from './pages.ts';
 import { texts } from './texts.ts';
@@ -10,7 +11,8 @@ export const signature = 'Written by kubarium site, which replaces this file.';
 
 export interface PublicSite {
   readonly address: string;
-  readonly image: { readonly path: string; readonly width: number; readonly height: number };
+  /** The link preview of the pages that have no picture. */
+  readonly image: SiteImage;
 }
 
 export function renderPage(
@@ -82,8 +84,10 @@ export const addressIn = (mainPage: string): string | undefined =>
     ?.replaceAll(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
 
 /** Returns the tags that need absolute addresses. */
-function publicTags(page: PageSummary, { address, image }: PublicSite): Markup {
+function publicTags(page: PageSummary, site: PublicSite): Markup {
+  const { address } = site;
   const { locale, previewAlt } = texts[page.language];
+  const image = page.picture ?? { ...site.image, alt: previewAlt };
   const properties = Object.entries({
     type: 'website',
     site_name: 'Kubarium',
@@ -94,7 +98,7 @@ function publicTags(page: PageSummary, { address, image }: PublicSite): Markup {
     image: address + image.path,
     'image:width': image.width,
     'image:height': image.height,
-    'image:alt': previewAlt,
+    'image:alt': image.alt,
   }).map(([name, value]) => markup`<meta property="og:${name}" content="${value}">\n`);
   const alternates = page.versions.map(({ language, path }) =>
     [languages[language].tag, ...(language === fallbackLanguage ? ['x-default'] : [])].map(

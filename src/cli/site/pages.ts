@@ -3,6 +3,7 @@ import type { LessonSource } from '../../lesson/read/index.ts';
 import { languagesOf } from '../../lesson/read/languages.ts';
 import { languages, type LessonLanguage, lessonLanguages } from '../../lib/languages.ts';
 import { indexPath, lessonPath } from './address.ts';
+import type { SiteImage } from './images.ts';
 import { type Markup, markup } from './markup.ts';
 import { renderRecap } from './recap.ts';
 import type { Section } from './sections.ts';
@@ -19,6 +20,7 @@ export interface PageSummary extends PageVersion {
   readonly description: string;
   /** The page in each of its languages, including this one. */
   readonly versions: readonly PageVersion[];
+  readonly picture?: (SiteImage & { readonly alt: string }) | undefined;
 }
 
 export interface PlainPage extends PageSummary {
@@ -28,11 +30,16 @@ export interface PlainPage extends PageSummary {
 /** Returns the relative address of the site's folder. Relative links let the folder be moved. */
 export const rootFrom = ({ path }: PageVersion): string => path.replaceAll(/[^/]+/g, '..');
 
-export const pagesOf = (sections: readonly Section[]): PlainPage[] => [
+export const pagesOf = (
+  sections: readonly Section[],
+  pictureOf: (language: LessonLanguage, id: string) => SiteImage | undefined,
+): PlainPage[] => [
   ...lessonLanguages.map((language) => indexPage(sections, language)),
   ...sections.flatMap((section) =>
     section.lessons.flatMap((source) =>
-      versionsOf(source).map((page) => lessonPage(page, source, section, sections)),
+      versionsOf(source).map((page) =>
+        lessonPage(page, source, section, sections, pictureOf(page.language, source.lesson.id)),
+      ),
     ),
   ),
 ];
@@ -98,11 +105,13 @@ function lessonPage(
   source: LessonSource,
   section: Section,
   sections: readonly Section[],
+  image: SiteImage | undefined,
 ): PlainPage {
   const { language } = page;
   const text = texts[language];
   const { id, kind = 'lesson', minutes, difficulty, requires = [] } = source.lesson;
   const { title, about } = source.words[language];
+  const picture = image && { ...image, alt: text.pictureAlt(title) };
   const facts = [
     section.isCourse && text.position(section.lessons.indexOf(source) + 1, section.lessons.length),
     difficulty && text.difficulties[difficulty],
@@ -128,11 +137,13 @@ function lessonPage(
     title,
     description: about,
     versions: versionsOf(source),
+    picture,
     content: markup`<p class="quiet"><a href="../#${section.id}">${section.title[language]}</a> · ${facts.join(' · ')}</p>
 <h1>${title}</h1>
 <p class="summary">${about}</p>
 ${kind === 'challenge' && markup`<p>${text.challengeAbout}</p>`}
 ${startButton(page, text.start[kind === 'task' ? 'lesson' : kind], `#lesson=${id}`)}
+${picture && markup`<img class="picture" src="${rootFrom(page)}${picture.path}" alt="${picture.alt}" width="${picture.width}" height="${picture.height}">`}
 ${recap && markup`<h2>${text.recap}</h2>\n${recap}`}
 ${prerequisites.length > 0 && markup`<h2>${text.requires}</h2>\n<ul>${prerequisites}</ul>`}
 ${series.length > 1 && markup`<nav class="neighbours" aria-label="${text.neighbours}">${neighbours}</nav>`}`,

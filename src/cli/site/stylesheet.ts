@@ -46,6 +46,7 @@ h2 { margin: 40px 0 12px; font-size: 1.25rem; scroll-margin-top: 16px; }
 .summary { font-size: 1.125rem; }
 .start { display: flex; flex-wrap: wrap; align-items: center; gap: 12px 16px; margin: 24px 0; }
 .start a { padding: 10px 28px; border: 1px solid transparent; border-radius: 10px; background: var(--accent); color: var(--on-accent); font-weight: 600; }
+.picture { display: block; box-sizing: border-box; max-width: 100%; height: auto; border: 1px solid var(--hairline); border-radius: 10px; }
 ul, ol { padding-left: 20px; }
 li { margin: 6px 0; }
 code { font: 0.875rem/1.6 'JetBrains Mono', ui-monospace, Menlo, Consolas, var(--chinese), monospace; font-variant-ligatures: none; }
