@@ -12,15 +12,27 @@ const host = '0.0.0.0';
 
 let server: ChildProcess | undefined;
 
-/** Starts `kubarium classroom`, and returns the board's address. */
+/** Starts a class in the test's folder, and returns the board's address on an insecure host. */
 export async function start(port: string, packs: string[] = [], folder = 'class'): Promise<URL> {
-  const words = ['classroom', ...packs, '--port', port, '--data', test.info().outputPath(folder)];
-  const child = spawn(process.execPath, ['bin/kubarium.js', ...words], {
+  const board = await serveClass([
+    ...packs,
+    '--port',
+    port,
+    '--data',
+    test.info().outputPath(folder),
+  ]);
+  board.hostname = host;
+  return board;
+}
+
+/** Starts `kubarium classroom`, and returns the board's address. */
+export async function serveClass(args: readonly string[]): Promise<URL> {
+  const child = spawn(process.execPath, ['bin/kubarium.js', 'classroom', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   server = child;
   const [printed] = await Promise.race([once(child.stdout, 'data'), once(child, 'exit')]);
-  return new URL(/^board +(\S+)/m.exec(String(printed))?.[1]?.replace('127.0.0.1', host) ?? '');
+  return new URL(/^board +(\S+)/m.exec(String(printed))?.[1] ?? '');
 }
 
 /** Stops the server as a crash does. */
@@ -34,7 +46,7 @@ export const button = (page: Page, name: string): Locator =>
 export async function joinAs(page: Page, name: string): Promise<void> {
   await page.getByLabel('Your name').fill(name);
   await button(page, 'Join').click();
-  await expect(button(page, `In class: ${name}`)).toBeVisible();
+  await button(page, `In class: ${name}`).waitFor();
   await holdClock(page);
 }
 

@@ -1,7 +1,7 @@
 /** The page with its clock held, driven through its test hooks and not through its markup. */
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Browser, CDPSession, Page, ViewportSize } from '@playwright/test';
+import type { Browser, CDPSession, Page, Request, ViewportSize } from '@playwright/test';
 import type {
   BrowserView,
   Director,
@@ -54,8 +54,11 @@ export class HeldPage {
   private constructor(page: Page, devTools: CDPSession) {
     this.page = page;
     this.devTools = devTools;
-    page.on('request', () => (this.downloads += 1));
-    page.on('requestfinished', () => (this.downloads += 1));
+    // A class's pages poll their server all the time, so requests for data do not count.
+    const count = (request: Request): void => {
+      if (request.resourceType() !== 'fetch') this.downloads += 1;
+    };
+    page.context().on('request', count).on('requestfinished', count);
   }
 
   static async create(
@@ -65,6 +68,7 @@ export class HeldPage {
   ): Promise<HeldPage> {
     const page = await browser.newPage({
       viewport,
+      locale: 'en-US',
       reducedMotion: 'reduce',
       serviceWorkers: 'block',
     });
@@ -179,7 +183,8 @@ export class HeldPage {
     await this.waitUntilDrawn();
   }
 
-  private async waitForDownloads(): Promise<void> {
+  /** Waits until the page and the windows that it opened have stopped loading code and fonts. */
+  async waitForDownloads(): Promise<void> {
     do {
       this.settledDownloads = this.downloads;
       await sleep(settleMs);

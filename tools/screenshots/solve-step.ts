@@ -88,7 +88,7 @@ async function perform(page: HeldPage, action: LearnerAction): Promise<void> {
   return page.move({ do: 'tell', goal: action.tell, answer });
 }
 
-async function runCommand(page: HeldPage, command: string): Promise<void> {
+export async function runCommand(page: HeldPage, command: string): Promise<void> {
   const { text, afterMs } = parseInterruption(command);
   const { prompts: before = 0 } = page.status;
   await page.act({ type: 'line', terminal, text });
