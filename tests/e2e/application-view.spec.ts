@@ -63,7 +63,7 @@ test('the application view works with the pointer and the keyboard, as text and 
   expect(errors).toEqual([]);
 });
 
-test('Pods start from their place in the other view', async ({ page }) => {
+test('Pods start from their place in the other view @release', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openHeld(page, '&view=application');
   await run(page, 'kubectl run web --image=nginx');
@@ -97,7 +97,7 @@ test('Pods start from their place in the other view', async ({ page }) => {
   }
 });
 
-test('a challenge marks a broken reference only on request', async ({ page }) => {
+test('a challenge marks a broken reference only on request @release', async ({ page }) => {
   await openLesson(page, 'site-answers-503');
   await openTab(page, 'Application');
   await run(page, 'kubectl create service clusterip lonely --tcp=80');

@@ -9,7 +9,7 @@ import {
   waitUntilStored,
 } from './page.ts';
 
-test('a solved challenge is ticked in the catalogue, and Surprise me opens another', async ({
+test('a solved challenge is ticked in the catalogue, and Surprise me opens another @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);

@@ -203,7 +203,7 @@ test('two classes share a browser, and leaving deletes work only on request @rel
   expect(errors).toEqual([]);
 });
 
-test('every attempt at an exam reaches the board, also one handed in offline', async ({
+test('every attempt at an exam reaches the board, also one handed in offline @release', async ({
   page,
   context,
 }) => {
@@ -291,7 +291,9 @@ test('a member of 63f09cf5 keeps their work, and sends what the class lacks', as
   await context.close();
 });
 
-test("importing a classmate's progress and removing a learner both ask first", async ({ page }) => {
+test("importing a classmate's progress and removing a learner both ask first @release", async ({
+  page,
+}) => {
   const address = await start('0');
   const dialog = page.getByRole('dialog');
   const answer = (name) => dialog.getByRole('button', { name }).click();

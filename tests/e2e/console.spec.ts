@@ -266,7 +266,7 @@ test.describe('on a laptop', () => {
     await expect(page.getByRole('log').getByText('700', { exact: true })).toBeInViewport();
   });
 
-  test('resizing keeps the output and the typed line', async ({ page }) => {
+  test('resizing keeps the output and the typed line @release', async ({ page }) => {
     await openHeld(page);
     // Without a final line break, the prompt is on the output's wrapped line.
     const output = 'abcdefghij'.repeat(15);

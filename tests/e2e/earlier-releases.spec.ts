@@ -284,7 +284,9 @@ test.describe('stored by 1.0.0', () => {
     return downloadJson(page, row.getByRole('button', { name: 'Download' }));
   }
 
-  test('a lesson that differs now says so, and its original stays stored', async ({ page }) => {
+  test('a lesson that differs now says so, and its original stays stored @release', async ({
+    page,
+  }) => {
     const storage = readJson('browser-stores.json');
     const { keys, values } = storage.databases.kubarium.stores.sessions;
     const stored = values[keys.indexOf('lesson/persistent-volumes')];

@@ -140,7 +140,7 @@ const editorLines = async (page: Page): Promise<string[]> => {
   );
 };
 
-test('New file asks for a name, suggests fields, and does not overwrite an existing file', async ({
+test('New file asks for a name, suggests fields, and does not overwrite an existing file @release', async ({
   page,
 }) => {
   await openHeld(page);
@@ -301,7 +301,7 @@ async function typeAtEnd(page: Page, text: string): Promise<void> {
   await page.keyboard.insertText(text);
 }
 
-test('Enter and a dash indent a list, and a full-width colon is explained and fixed', async ({
+test('Enter and a dash indent a list, and a full-width colon is explained and fixed @release', async ({
   page,
 }) => {
   const errors = collectErrors(page);
@@ -395,7 +395,7 @@ test("two tabs' drafts of one file are both kept @release", async ({ page, conte
   await expect.poll(() => editorLines(other)).toContain('#first');
 });
 
-test("without vim as a condition, an exam's editor shows kubectl's syntax error, and offers no fix", async ({
+test("without vim as a condition, an exam's editor shows kubectl's syntax error, and offers no fix @release", async ({
   page,
 }) => {
   await page.goto('./?lang=en#exam=ckad-1&seed=7');

@@ -113,7 +113,7 @@ test('an exam keeps its clock and each task’s work over a reload, and is score
   expect(errors).toEqual([]);
 });
 
-test('practice mode relaxes a condition, needs no mouse, and its review names the habit', async ({
+test('practice mode relaxes a condition, needs no mouse, and its review names the habit @release', async ({
   page,
 }) => {
   const { keyboard } = page;

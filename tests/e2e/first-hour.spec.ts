@@ -46,7 +46,9 @@ test('the panel explains a stuck object and suggests a command; a rollout marks 
   expect(errors).toEqual([]);
 });
 
-test('a challenge names its cause only on request, and counts that as a hint', async ({ page }) => {
+test('a challenge names its cause only on request, and counts that as a hint @release', async ({
+  page,
+}) => {
   await openLesson(page, 'the-morning-after');
   await run(page, 'kubectl get pods; sleep 20');
   const reader = page.getByRole('region', { name: 'Lesson' });

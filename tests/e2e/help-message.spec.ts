@@ -66,7 +66,7 @@ test('a mistake gets one whole message, which survives a reload, and whose actio
   expect(errors).toEqual([]);
 });
 
-test('the message belongs to the moment that the timeline shows', async ({ page }) => {
+test('the message belongs to the moment that the timeline shows @release', async ({ page }) => {
   await openLesson(page, 'what-is-kubernetes');
   await run(page, 'sleep 5');
   await run(page, 'kubctl get nodes');
@@ -103,7 +103,7 @@ test('"I’m stuck" leads from the hints to the cause, and then to Show me', asy
   await expect(button(page, 'Stop and let me try')).toBeVisible();
 });
 
-test('in a lesson, the message has the editor’s error and its fix', async ({ page }) => {
+test('in a lesson, the message has the editor’s error and its fix @release', async ({ page }) => {
   await openLesson(page, 'your-first-manifest');
   await editorShows(page, 'web.yaml');
   await pasteManifest(

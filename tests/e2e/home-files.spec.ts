@@ -35,7 +35,9 @@ test('a dropped folder reaches the laptop, and comes back in the downloaded home
   expect(strFromU8(files['kubarium-home/.replaced/shop/首页.html']!)).toBe('mine\n');
 });
 
-test('a large zip asks for chapters, and a later chapter joins the first', async ({ page }) => {
+test('a large zip asks for chapters, and a later chapter joins the first @release', async ({
+  page,
+}) => {
   await openHeld(page);
   await page.getByRole('button', { name: 'Session' }).click();
   const chooser = page.waitForEvent('filechooser');

@@ -72,9 +72,11 @@ function commit(): string {
 
 for (const [name, source] of [
   ['a packed package', pack],
-  ['a git address @release', commit],
+  ['a git address', commit],
 ] as const) {
-  test(`the command runs in another project when installed from ${name}`, async ({ page }) => {
+  test(`the command runs in another project when installed from ${name} @release`, async ({
+    page,
+  }) => {
     test.slow();
     const cwd = createProject();
     npm(cwd, ['install', source()]);

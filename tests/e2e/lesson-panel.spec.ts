@@ -211,7 +211,7 @@ test("a lesson does not change the user's own cluster, and the user can return t
   await expect(inClusterView(page, /^Deployment mine/)).toBeAttached();
 });
 
-test('a new step opens at its task, without the diagnosis of an unrelated object', async ({
+test('a new step opens at its task, without the diagnosis of an unrelated object @release', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -229,7 +229,9 @@ test('a new step opens at its task, without the diagnosis of an unrelated object
   await expect(inPanel(page, '.task p').first()).toBeInViewport({ ratio: 1 });
 });
 
-test('a very low panel scrolls, and does not cover the tabs below it', async ({ page }) => {
+test('a very low panel scrolls, and does not cover the tabs below it @release', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 750 });
   await openLesson(page, 'what-is-kubernetes');
   await atStep(page, 0);

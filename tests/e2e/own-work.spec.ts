@@ -150,7 +150,7 @@ test('a full store says so, and the progress file has the unsaved work', async (
   expect(sessions[`lesson/${lesson}/best`].reached).toHaveLength(1);
 });
 
-test('an exam moves between two tabs with its answers, and is handed in once', async ({
+test('an exam moves between two tabs with its answers, and is handed in once @release', async ({
   page,
   context,
 }) => {

@@ -54,7 +54,7 @@ test('a drag moves the picture and the console, and keeps the typed line and the
   expect(errors).toEqual([]);
 });
 
-test('text from an input method arrives once while the console is being replaced', async ({
+test('text from an input method arrives once while the console is being replaced @release', async ({
   page,
 }) => {
   await openHeld(page);
@@ -72,7 +72,7 @@ test('text from an input method arrives once while the console is being replaced
   expect(await consoleText(page)).toContain('$ echo once only');
 });
 
-test('a held key moves through time, and closes an editor only when it is released', async ({
+test('a held key moves through time, and closes an editor only when it is released @release', async ({
   page,
 }) => {
   const editor = page.locator('[data-editor-of]');

@@ -22,7 +22,9 @@ const create = async (page: Page, name: string): Promise<void> => {
   await waitUntilStored(page, `deployment ${name}`);
 };
 
-test('two tabs continue the same session without overwriting each other', async ({ page }) => {
+test('two tabs continue the same session without overwriting each other @release', async ({
+  page,
+}) => {
   await openHeld(page);
   await create(page, 'first');
   const other = await page.context().newPage();
@@ -125,7 +127,9 @@ test('a corrupt saved session starts a new cluster and can still be downloaded',
   expect((await download).suggestedFilename()).toBe('kubarium-damaged.json');
 });
 
-test('a rewound session reopens at that time and keeps its later history', async ({ page }) => {
+test('a rewound session reopens at that time and keeps its later history @release', async ({
+  page,
+}) => {
   await openHeld(page);
   await create(page, 'early');
   await page.getByRole('button', { name: 'Pause', exact: true }).click();

@@ -67,7 +67,9 @@ test('tabs keep their lines, mark new output, close, and have a limit', async ({
   await expect(rows(page, 1, /\$\sdraft/)).toBeVisible();
 });
 
-test('a waiting command moves to a new terminal, which the audience sees', async ({ page }) => {
+test('a waiting command moves to a new terminal, which the audience sees @release', async ({
+  page,
+}) => {
   await openLesson(page, 'one-goes-one-comes');
   await startCommand(page, 'sleep 900');
   await advance(page, 100);
@@ -94,7 +96,7 @@ test('a waiting command moves to a new terminal, which the audience sees', async
   await expect(projector.locator('.mirrored')).toContainText('sleep 900');
 });
 
-test('another terminal works while an editor waits, and closing a terminal ends its editor', async ({
+test('another terminal works while an editor waits, and closing a terminal ends its editor @release', async ({
   page,
 }) => {
   await openHeld(page);

@@ -104,7 +104,7 @@ test('the review of a task of 1.33 plays the solution on the new version @releas
   await expectWorld(page, 'three-nodes');
 });
 
-test('an exam that was started on 1.33 opens its upgrade task there', async ({ page }) => {
+test('an exam that was started on 1.33 opens its upgrade task there @release', async ({ page }) => {
   const now = Date.now();
   const attempt = {
     ...{ version: 1, exam: 'cka-1', seed: 1, isPractice: false, startedAt: now },
