@@ -14,12 +14,19 @@ if (!existsSync(join(built, 'index.html')))
   fail(`there is no built page in ${built}: run \`npm run build\` first`);
 for (const program of ['orca', 'chromium', 'xvfb-run', 'xdotool', 'openbox', 'dbus-run-session'])
   if (spawnSync('which', [program]).status !== 0)
-    fail(`${program} is missing: on Debian, run \`apt install orca chromium xvfb xdotool openbox dbus\``);
+    fail(
+      `${program} is missing: on Debian, run \`apt install orca chromium xvfb xdotool openbox dbus\``,
+    );
 
 // With a display and a session bus of its own, no key reaches the user's desktop.
 const desktop = ['-a', '-s', '-screen 0 1440x1000x24', 'dbus-run-session'];
 const walk = ['--import', './tools/register-strip-types.mjs', 'tools/screen-reader/walk.ts'];
-const { WAYLAND_DISPLAY: _display, AT_SPI_BUS_ADDRESS: _bus, XDG_RUNTIME_DIR: _sockets, ...env } = process.env;
+const {
+  WAYLAND_DISPLAY: _display,
+  AT_SPI_BUS_ADDRESS: _bus,
+  XDG_RUNTIME_DIR: _sockets,
+  ...env
+} = process.env;
 const { status } = spawnSync('xvfb-run', [...desktop, process.execPath, ...walk, resolve(built)], {
   cwd: root,
   stdio: 'inherit',

@@ -33,6 +33,7 @@
   import { i18n } from './locales/i18n.svelte.ts';
   import LoadingProgress from './workspace/cluster-view/LoadingProgress.svelte';
   import { world } from './state/world.svelte.ts';
+  import { receiveAnnouncements } from './ui/announcer.ts';
 
   /** Commands whose effect is seen in the cluster view, rather than read in the console. */
   const CHANGES_CLUSTER =
@@ -233,9 +234,13 @@
   <Lazy load={() => import('./workspace/layout/CrashDialog.svelte')} />
 {/if}
 <Notice />
+<div id="announcements" class="unseen" aria-live="polite" {@attach receiveAnnouncements}></div>
 {#if isDropping}<div class="drop">{i18n.current.dropHere}</div>{/if}
 
 <style>
+  #announcements {
+    top: 0;
+  }
   .only-tabs {
     height: 36px;
     padding-right: 36px;

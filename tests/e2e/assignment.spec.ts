@@ -32,7 +32,7 @@ test('an assignment is made from a session, checked, and opened by its link', as
   await holdClock(page);
   await atStep(page, 0);
   await expect(page).toHaveTitle(/^Blue <b> #1/);
-  await expect(page.getByText('把 {colour} 改为 blue')).toBeVisible();
+  await expect(page.locator('.reader').getByText('把 {colour} 改为 blue')).toBeVisible();
   await run(page, 'kubectl get cm page -o yaml | sed s/red/blue/ | kubectl replace -f -');
   await finishStep(page);
   await expect(inPanel(page, '.banner')).toBeVisible();

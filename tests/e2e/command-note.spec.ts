@@ -3,7 +3,7 @@ import { collectErrors, consoleText, openHeld, run, untilFinished } from './page
 
 test('a failed command is explained, and its correction keeps what was typed', async ({ page }) => {
   const errors = collectErrors(page);
-  const note = page.locator('[aria-live] .command-note');
+  const note = page.locator('main .command-note');
   await openHeld(page);
   await run(page, 'Kubectl get nodes');
   await expect(note).toContainText('Upper and lower case matter');

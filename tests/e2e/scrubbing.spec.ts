@@ -35,12 +35,12 @@ test('a drag moves the picture and the console, and keeps the typed line and the
   await moveTo(page, 'start');
   await expect(deployment).toHaveCount(0);
   await expect.poll(() => consoleText(page)).not.toContain('1100');
-  await expect(page.locator('p.unseen[aria-live=polite]')).toHaveCount(0);
+  await expect(page.locator('#announcements[aria-live=polite]')).toHaveCount(0);
   await moveTo(page, 'end');
   await expect(deployment).not.toHaveCount(0);
   await expect.poll(() => consoleText(page)).toMatch(/1100\s+\S+ kubectl get dep/);
   await page.mouse.up();
-  await expect(page.locator('p.unseen[aria-live=polite]')).toHaveCount(1);
+  await expect(page.locator('#announcements[aria-live=polite]')).toHaveCount(1);
   await expect(page.locator('.xterm-accessibility-tree')).toContainText('1100');
   await expect(async () => {
     await consoleField(page).press('Alt+ArrowUp');

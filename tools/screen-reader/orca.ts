@@ -19,7 +19,10 @@ export class Orca {
   #hasSpoken = false;
 
   constructor() {
-    copyFileSync(join(import.meta.dirname, CUSTOMIZATIONS), join(this.#preferences, CUSTOMIZATIONS));
+    copyFileSync(
+      join(import.meta.dirname, CUSTOMIZATIONS),
+      join(this.#preferences, CUSTOMIZATIONS),
+    );
     const orca = spawn('orca', ['--user-prefs', this.#preferences], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });

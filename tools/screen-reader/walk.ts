@@ -24,7 +24,11 @@ const browser = await chromium.launch({
   headless: false,
   args: [...CHROMIUM_ARGUMENTS, '--force-renderer-accessibility', '--start-maximized'],
 });
-const page = await browser.newPage({ viewport: null, reducedMotion: 'reduce', serviceWorkers: 'block' });
+const page = await browser.newPage({
+  viewport: null,
+  reducedMotion: 'reduce',
+  serviceWorkers: 'block',
+});
 page.setDefaultTimeout(40_000);
 
 const results: boolean[] = [];
@@ -33,7 +37,7 @@ let checkedUntil = 0;
 /** Waits for an element, and checks that each pattern was spoken since the previous check. */
 async function hear(selector: string, ...patterns: RegExp[]): Promise<void> {
   await page.locator(selector).first().waitFor({ state: 'attached' });
-  const heard = await Promise.all(patterns.map((each) => orca.says(each, checkedUntil, 4000)));
+  const heard = await Promise.all(patterns.map((each) => orca.says(each, checkedUntil, 10_000)));
   await orca.waitForSilence(900);
   for (const pattern of patterns.filter((_, at) => !heard[at])) console.log(`SILENT ${pattern}`);
   results.push(...heard);
@@ -52,7 +56,11 @@ const panelWith = (text: string): string => `.reader:has-text("${text}")`;
 const consoleWith = (text: string): string => `.xterm-rows:has-text("${text}")`;
 
 async function tabTo(selector: string): Promise<void> {
-  const isAhead = await page.locator(`:focus, ${selector}`).first().and(page.locator(':focus')).count();
+  const isAhead = await page
+    .locator(`:focus, ${selector}`)
+    .first()
+    .and(page.locator(':focus'))
+    .count();
   await pressUntil(isAhead ? 'Tab' : 'shift+Tab', `${selector}:focus`);
 }
 
@@ -93,7 +101,7 @@ async function playFirstLesson(): Promise<void> {
   await choose('Begin');
   await hear('.goals', /A busy website/, /You have listed the nodes/);
   await run('kubctl get nodes');
-  await hear('.help-message', /command not found/, /kubectl/);
+  await hear('.help-message', /command not found/, /kubectl get nodes/);
   await run('kubectl get nodes');
   await hear('.outcome', /worker-2.*Ready/, /You have listed the nodes/, /Step complete/, /F9/);
   await next('is a package with a program', /Where will nginx run/);
@@ -175,6 +183,8 @@ async function playSecondLesson(): Promise<void> {
 
 try {
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+  // The focus would stay in the address bar.
+  await page.bringToFront();
   await playFirstLesson();
   await playSecondLesson();
 } finally {

@@ -7,12 +7,18 @@
 
 {#each splitAtBreaks(text) as parts, word (word)}
   {#each parts as part, index (index)}
-    {#if index > 0}<wbr />{/if}{#if staysWhole(part)}<span>{part}</span>{:else}{part}{/if}
+    {#if index > 0}<wbr />{/if}{#if staysWhole(part)}<span class="unbroken">
+        {part}
+      </span>{:else if part === ' '}<span class="gap">{part}</span>{:else}{part}{/if}
   {/each}
 {/each}
 
 <style>
-  span {
+  /* Chromium hides a collapsible space between Svelte's comments from screen readers. */
+  .gap {
+    white-space-collapse: preserve;
+  }
+  .unbroken {
     white-space: nowrap;
   }
 </style>

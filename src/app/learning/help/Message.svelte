@@ -16,6 +16,7 @@
   import { currentMessage } from './current-message.svelte.ts';
   import { helpLevels, nextLevel } from './levels.ts';
   import { helpTexts } from '../../locales/help-texts.ts';
+  import { readChanges, readOnce } from '../../ui/read-aloud.ts';
 
   let { message, onact }: { message: HelpMessage; onact: (action: Action) => void } = $props();
 
@@ -106,7 +107,7 @@
   }
 </script>
 
-<div class="help-message" data-message={message.is} aria-live={isCounting ? 'off' : undefined}>
+<div class="help-message" data-message={message.is} {@attach isCounting ? readOnce : readChanges}>
   <ConsoleNote isNeutral={message.isNeutral} closeLabel={words.command.close} onclose={dismiss}>
     <Blocks {blocks} {onact} />
     {#if offer}

@@ -18,6 +18,7 @@
   import RichText from './text/RichText.svelte';
   import { keyOf } from './object-name.ts';
   import { messages } from './messages.ts';
+  import { readChanges } from '../../ui/read-aloud.ts';
 
   let {
     cue,
@@ -53,8 +54,8 @@
   });
 </script>
 
-<div class="cue">
-  <p role="status"><RichText spans={words[cue.id] ?? []} /></p>
+<div class="cue" {@attach readChanges}>
+  <p><RichText spans={words[cue.id] ?? []} /></p>
   {#if pausedAt !== undefined && !world.playback.isPlaying}
     <p class="still">
       {messages.current.standsStill}

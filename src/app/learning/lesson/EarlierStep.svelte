@@ -26,7 +26,7 @@
 <div class="layer earlier">
   <p class="about" role="status">{messages.current.rereading(index + 1)}</p>
   {#key index}
-    <ScrollingText>
+    <ScrollingText isReadAloud>
       <Blocks blocks={words?.task ?? []} look="earlier" {onact} />
       {#each step?.questions ?? [] as { id, type, options, answer } (id)}
         {@const asked = words?.questions?.[id]}

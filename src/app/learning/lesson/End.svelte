@@ -15,6 +15,7 @@
   import Button from '../../ui/Button.svelte';
   import ScrollingText from './text/ScrollingText.svelte';
   import { messages } from './messages.ts';
+  import { readOnce } from '../../ui/read-aloud.ts';
 
   let { onact }: { onact: (action: Action) => void } = $props();
   let heading: HTMLElement;
@@ -29,8 +30,8 @@
   });
 </script>
 
-<ScrollingText>
-  <div class="banner">
+<ScrollingText isReadAloud>
+  <div class="banner" data-unspoken>
     <svg viewBox="0 0 48 48" aria-hidden="true">
       <circle class="ripple" cx="24" cy="24" r="20" />
       <circle cx="24" cy="24" r="20" />
@@ -59,13 +60,13 @@
     <Lazy load={() => import('../daily/DueReview.svelte')} />
   {/if}
   {#if lesson.isLast}<ChallengesLink />{/if}
-  <div class="others">
+  <div class="others" data-unspoken>
     <Button onclick={() => goToLesson(undefined)}>{messages.current.sandbox}</Button>
     <Button onclick={() => void restartLesson()}>{messages.current.anew}</Button>
   </div>
   {#if can.keepResults}<StorageWarning hasButton />{/if}
 </ScrollingText>
-<div class="foot">
+<div class="foot" {@attach readOnce}>
   {#if next}
     <Button variant="strong" size="big" class="next" onclick={() => goToLesson(next.id)}>
       <small>

@@ -7,13 +7,14 @@
   import { lesson } from './lesson.svelte.ts';
   import Note from './text/Note.svelte';
   import { messages } from './messages.ts';
+  import { readChanges } from '../../ui/read-aloud.ts';
 
   let { words, onact }: { words: StepWords['hints']; onact: (action: Action) => void } = $props();
 
   const count = $derived(world.lesson?.hints.length ?? 0);
 </script>
 
-<div class="hints" aria-live="polite">
+<div class="hints" {@attach readChanges}>
   {#each lesson.hints as hint, index (hint)}
     <Note kind="hint" title={messages.current.hintOf(index + 1, count)}>
       <Blocks blocks={words[hint] ?? []} {onact} />

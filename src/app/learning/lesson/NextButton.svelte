@@ -4,6 +4,7 @@
   import Button from '../../ui/Button.svelte';
   import { messages } from './messages.ts';
   import type ScrollingText from './text/ScrollingText.svelte';
+  import { announcer } from '../../ui/announcer.ts';
 
   interface Props {
     text: string;
@@ -18,9 +19,16 @@
   let button = $state<HTMLElement>();
   const hasUnread = $derived(scroller?.hasUnread() === true);
 
+  $effect(() => announcer.say(() => (button ? messages.current.pressF9(text) : ''), 'key'));
+
+  function readOn(): void {
+    scroller?.readOn();
+    announcer.sayNow(messages.current.scrolled);
+  }
+
   function proceed({ detail }: UIEvent): void {
     if (scroller !== undefined && !panes.isShown('panel')) panes.reveal('panel');
-    else if (hasUnread) scroller?.readOn();
+    else if (hasUnread) readOn();
     // A double click must not leave the text that its first half has shown.
     else if (scroller === undefined || detail <= 1) onclick();
   }

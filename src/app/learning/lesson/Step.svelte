@@ -35,6 +35,9 @@
   import Button from '../../ui/Button.svelte';
   import DiagnosisNote from '../diagnosis/DiagnosisNote.svelte';
   import StuckButton from '../help/StuckButton.svelte';
+  import { announcer } from '../../ui/announcer.ts';
+  import { readOnce, spokenText } from '../../ui/read-aloud.ts';
+  import { i18n } from '../../locales/i18n.svelte.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 
@@ -81,6 +84,16 @@
   let task = $state<HTMLElement>();
   let foot = $state<HTMLElement>();
 
+  /** Returns the step as it is read aloud. The first one also has the title and the key for the panes. */
+  function describeStep(): string {
+    if (!task) return '';
+    const { stepIndex, steps, words } = lesson;
+    const start = stepIndex === 0 ? [words?.title, i18n.current.pressF6] : [];
+    const position = steps.length > 1 ? messages.current.stepOf(stepIndex + 1, steps.length) : '';
+    return [...start, position, spokenText(task)].join('\n');
+  }
+  $effect(() => announcer.say(describeStep, 'task'));
+
   /** Leads from the guess to the action that it was about. */
   function returnToTask(): void {
     const button = task?.querySelector<HTMLElement>(':is(.lesson-button, .fault):enabled');
@@ -115,7 +128,7 @@
 <ScrollingText bind:this={scroller}>
   <VersionNote />
   {#if lesson.stepIndex === 0}<Prerequisite />{#if !isSolved}<NewSteps />{/if}{/if}
-  {#if leftOpen}<p role="status">
+  {#if leftOpen}<p {@attach readOnce}>
       <strong>{messages.current.stillOpen(leftOpen.name ?? leftOpen.path)}</strong>
     </p>{/if}
   <div class="blocks task" bind:this={task}>
@@ -156,7 +169,7 @@
 <div class="foot" bind:this={foot}>
   {#if !lesson.isSandbox && !lesson.isPreparing}<StuckButton {onact} />{/if}
   {#if lesson.isPreparing}
-    <p class="busy" role="status">{messages.current.preparingStep}</p>
+    <p class="busy" {@attach readOnce}>{messages.current.preparingStep}</p>
   {:else if lesson.isSandbox}
     <Button onclick={() => void restartLesson()}>{messages.current.sandboxAnew}</Button>
     <AskForDiagnosis isInFoot />
@@ -179,7 +192,7 @@
       />
     {:else}<NextButton {scroller} text={nextLabel} onclick={() => void lesson.advance()} />{/if}
   {:else if isSolved && !lifecycle.isInPast}
-    <p class="busy" role="status">{messages.current.watch}</p>
+    <p class="busy" {@attach readOnce}>{messages.current.watch}</p>
   {/if}
 </div>
 

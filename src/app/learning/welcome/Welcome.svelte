@@ -11,11 +11,19 @@
   import Button from '../../ui/Button.svelte';
   import { prepareLesson } from '../library/prepare-lesson.ts';
   import SelfHealing from './SelfHealing.svelte';
+  import { announcer } from '../../ui/announcer.ts';
 
   const isBeginning = $derived(lessonInAddress() === FIRST_LESSON);
 
   // A lesson can continue from an empty cluster, but not from the demo's.
   $effect(() => (lifecycle.isDemo ? prepareLesson(FIRST_LESSON, { delayMs: 0 }) : undefined));
+
+  // The console takes the focus, so a screen reader would not come here.
+  $effect(() => {
+    const { welcome, welcomeWhat, pressF6 } = i18n.current;
+    if (lifecycle.hasStarted && !isBeginning)
+      announcer.say([welcome, welcomeWhat, pressF6].join('\n'));
+  });
 
   function lookAround(): void {
     settings.hasLookedAround = true;

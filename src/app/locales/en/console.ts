@@ -3,6 +3,8 @@ export const messages = {
   linesAbove: (count: number) => `${count} more ${count === 1 ? 'line' : 'lines'} above`,
   toStart: 'Go to the start of the output',
   toPrompt: 'Back to the prompt',
+  outputCut: 'The output continues. The console’s Plain text view has all of it.',
+  space: 'space',
   terminals: 'Terminals',
   nextTerminal: 'Next terminal',
   closeTerminal: (number: number) => `Close terminal ${number}`,

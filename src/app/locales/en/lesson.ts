@@ -65,6 +65,10 @@ export const messages = {
   later: (what: string) => `Move down: ${what}`,
   // Goals
   goals: 'Goals',
+  goalMet: 'Goal reached:',
+  pressF9: (button: string) => `${button}: press F9.`,
+  scrolled: 'The text has scrolled. Press again.',
+  lessonText: 'Text',
   met: 'reached',
   broken: (when: string) => `This failed at ${when}.`,
   goThere: 'Go to that moment',

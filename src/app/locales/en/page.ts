@@ -231,6 +231,7 @@ export const messages = {
   commandLine: 'Command',
   run: 'Run',
   consoleLog: 'Console output',
+  pressF6: 'F6 moves between the lesson, the console and the other panes.',
   consoleKeys:
     'In the console, Tab completes commands. To leave the console, press F6, or Ctrl+M and then Tab.',
   notInThisStep: (command: string) => `Not run: “${command}” is not allowed in this step.`,

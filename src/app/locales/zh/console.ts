@@ -4,6 +4,8 @@ export const messages: typeof english = {
   linesAbove: (count) => `上方还有 ${count} 行`,
   toStart: '跳到输出的开头',
   toPrompt: '回到提示符',
+  outputCut: '后面还有输出。完整内容可以在控制台的“纯文本”视图里阅读。',
+  space: '空格',
   terminals: '终端',
   nextTerminal: '下一个终端',
   closeTerminal: (number) => `关闭终端 ${number}`,

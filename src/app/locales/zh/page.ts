@@ -246,6 +246,7 @@ export const messages: PageMessages = {
   commandLine: '命令',
   run: '运行',
   consoleLog: '控制台输出',
+  pressF6: '按 F6 可以在课程、控制台和其他窗格之间切换。',
   consoleKeys: '在控制台里，Tab 键用于补全命令。要离开控制台，请按 F6，或先按 Ctrl+M 再按 Tab。',
   notInThisStep: (command) => `没有执行：这一步不能用“${command}”。`,
   pasteTooLarge: (size) =>

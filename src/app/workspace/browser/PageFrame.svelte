@@ -9,6 +9,7 @@
   import { linkForKey, requestOf, restoreFields, saveFields } from './forms.ts';
   import { linkNumber, sandboxPage } from './sandboxed-page.ts';
   import { messages } from './messages.ts';
+  import { announcer } from '../../ui/announcer.ts';
 
   let {
     page,
@@ -24,6 +25,9 @@
   const sandboxed = $derived(sandboxPage(page));
   /** The page's document. Its fields can still be read after the frame has left it. */
   let shown: { readonly document: Document; readonly key: string } | undefined;
+
+  const title = $derived(sandboxed.title || messages.current.page);
+  $effect(() => announcer.say(title, 'output'));
 
   const saveTyped = (): void => shown && saveFields(shown.document, shown.key);
   onDestroy(saveTyped);
@@ -67,7 +71,7 @@
 
 <iframe
   bind:this={frame}
-  title={sandboxed.title || messages.current.page}
+  {title}
   class:themed={sandboxed.hasDarkTheme}
   sandbox="allow-same-origin"
   referrerpolicy="no-referrer"

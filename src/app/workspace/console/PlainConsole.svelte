@@ -21,10 +21,12 @@
     type ScrollPosition,
     type ScrollTarget,
     scrollTargetOf,
+    withoutEscapes,
   } from './output.ts';
   import ScrollCue from './ScrollCue.svelte';
   import { type LinkedLine, splitAtLink } from './note-links.ts';
   import { withLinkedNotes } from './notes.ts';
+  import { announceOutput } from './speech.ts';
 
   let { terminal, onopen }: { terminal: ConsoleTerminal; onopen: (address: string) => void } =
     $props();
@@ -52,8 +54,6 @@
     ['↓', 'newer', '\x1b[B'],
     ['Ctrl+C', 'interrupt', '\x03'],
   ] as const;
-  // oxlint-disable-next-line no-control-regex
-  const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
 
   /** The text of a pager that is still reading, as from `kubectl logs -f`. It prints only at the end. */
   let streamed = '';
@@ -68,7 +68,7 @@
     isCut = lifecycle.isScrubbing;
     const output = withLinkedNotes(isCut ? lastLines(transcript, LINES_SCRUBBED) : transcript);
     // Lines that were sent are shown before the shell echoes them.
-    const all = (output + streamed + terminal.sent.join('\n')).replaceAll(ESCAPES, '').split('\n');
+    const all = withoutEscapes(output + streamed + terminal.sent.join('\n')).split('\n');
     const command = outputStart((index) => all[index] ?? '', all.length - 1, terminal.prompt) - 1;
     const first = Math.max(0, all.length - LINES_MAX, Math.min(command, all.length - LINES_KEPT));
     lines = all.slice(first).map((text, index) => ({ id: first + index, ...splitAtLink(text) }));
@@ -156,6 +156,8 @@
     };
   });
 
+  onMount(() => announceOutput(terminal));
+
   function press(event: KeyboardEvent): void {
     if (isInputMethodKey(event)) return;
     const keys: Record<string, string> = { Enter: '\r', ArrowUp: '\x1b[A', ArrowDown: '\x1b[B' };
@@ -196,7 +198,7 @@
   <div
     class="log"
     role="log"
-    aria-live="polite"
+    aria-live="off"
     aria-label={i18n.current.consoleLog}
     tabindex="0"
     bind:this={log}

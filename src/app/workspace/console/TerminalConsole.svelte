@@ -25,11 +25,13 @@
   onMount(() => {
     let stop = (): void => undefined;
     let isGone = false;
-    void Promise.all([import('./screen.ts'), import('./pager/connect.ts')]).then(
-      ([{ createScreen }, { connectPaging }]) => {
-        if (!isGone) stop = open(createScreen, connectPaging);
-      },
-    );
+    void Promise.all([
+      import('./screen.ts'),
+      import('./pager/connect.ts'),
+      import('./speech.ts'),
+    ]).then(([{ createScreen }, { connectPaging }, speech]) => {
+      if (!isGone) stop = open(createScreen, connectPaging, speech);
+    });
     return () => {
       isGone = true;
       stop();
@@ -39,10 +41,11 @@
   function open(
     createScreen: typeof import('./screen.ts').createScreen,
     connectPaging: typeof import('./pager/connect.ts').connectPaging,
+    speech: typeof import('./speech.ts'),
   ): () => void {
     const made = createScreen(host, {
       // Keys that follow a switch at once arrive here before the focus has moved.
-      data: (data) => shell.handleInput(data),
+      data: speech.handleInputAloud,
       isPageKey: (event) => terminal.isPageKey(event),
       leave: onleave,
       resized: () => terminal.view?.paging?.update(),
@@ -78,6 +81,7 @@
       if (!isWhole) terminal.sent = [];
       paging.takeOutput(text, isWhole);
     });
+    const stopAnnouncing = speech.announceOutput(terminal);
     const observer = new ResizeObserver(() => made.fit());
     observer.observe(host);
     isReady = true;
@@ -87,6 +91,7 @@
     return () => {
       paging.quit();
       unsubscribe();
+      stopAnnouncing();
       observer.disconnect();
       made.dispose();
       terminal.view = undefined;

@@ -6,6 +6,11 @@ export type LineReader = (index: number) => string;
 /** The default prompts. bash's may follow output that has no final line break. */
 const PROMPT = /\w@[\w.-]+:[~/][^\s$#]*[$#] |^(?:\[\S+@\S+ \S+\]|bash-[\d.]+|[~/]\S* )[$#] /;
 
+// oxlint-disable-next-line no-control-regex
+const ESCAPES = /\x1b\[[0-9;?]*[A-Za-z]|\x1b[()][A-Z0-9]|\x1b[78=>]|\r/g;
+
+export const withoutEscapes = (text: string): string => text.replaceAll(ESCAPES, '');
+
 /** Returns where a line's command starts, or undefined if the line has no prompt. */
 export function commandStart(line: string, ownPrompt = ''): number | undefined {
   const found = PROMPT.exec(line);

@@ -80,6 +80,9 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
   terminal.loadAddon(fitting);
   terminal.open(host);
   terminal.textarea?.setAttribute('aria-describedby', 'console-keys');
+  /** xterm's own region interrupts, and repeats the typed line. speech.ts takes its place. */
+  const removeLiveRegion = (): void => host.querySelector('.live-region')?.remove();
+  removeLiveRegion();
   let tail = '';
   /** Whether the cursor is at the end of the typed line. */
   let isAtEnd = true;
@@ -112,7 +115,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
     else if (text !== '') terminal.write(page ? LEAVE_PAGE + text + enterPage() : text);
   }
 
-  /** Replaces the output and keeps the typed line. A screen reader does not read it as new output. */
+  /** Replaces the output and keeps the typed line. The rows for screen readers are built once. */
   function replaceSilently(text: string): void {
     setReadable(false);
     send(RESET + text + (tail === '' ? '' : drawing));
@@ -123,6 +126,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
   function setReadable(isOn: boolean): void {
     terminal.write('', () => {
       if (host.isConnected) terminal.options.screenReaderMode = isOn;
+      removeLiveRegion();
     });
   }
 
@@ -236,7 +240,7 @@ export function createScreen(host: HTMLElement, handlers: ScreenHandlers): Scree
       // Place the cursor by rewriting the text before it, since only xterm knows character widths.
       const head = isAtEnd ? '' : RESTORE_CURSOR + prefix + text.slice(0, cursor);
       drawing = shown === '' ? '' : SAVE_CURSOR + shown + head;
-      // Write only the appended text: it is faster, and a screen reader does not repeat the line.
+      // Write only the appended text: it is faster.
       const isAppended = tail !== '' && wasAtEnd && isAtEnd && shown.startsWith(tail);
       send(isAppended ? shown.slice(tail.length) : eraseLine() + drawing);
       tail = shown;

@@ -14,6 +14,7 @@ import { i18n } from '../../locales/i18n.svelte.ts';
 import type { EditorAction } from './line-editor.ts';
 import { LineEditor } from './line-editor.ts';
 import type { Paging } from './pager/paging.ts';
+import { announcer } from '../../ui/announcer.ts';
 
 /** A larger paste is offered to the editor instead. */
 export const PASTE_MAX = 64 * 1024;
@@ -353,6 +354,8 @@ export class ConsoleTerminal {
     if (found === undefined || this.editor.line.text !== line.text) return;
     const { line: next, choices } = applyCompletion(line, found);
     this.editor.set(next.text, next.cursor);
+    const word = /\S*(?= ?$)/.exec(next.text.slice(0, next.cursor))?.[0] ?? '';
+    announcer.sayNow(choices.length > 0 ? choices.join(', ') : word);
     if (choices.length > 0) this.view?.note(formatColumns(choices, this.view.columns));
     this.view?.redraw();
   }

@@ -23,6 +23,7 @@
   import type { EditorRequest } from './request.ts';
   import './sheet.css';
   import Status from './Status.svelte';
+  import { announcer } from '../../ui/announcer.ts';
 
   let {
     request = $bindable(),
@@ -286,7 +287,7 @@
     if (diff === undefined) return;
     message = '';
     answer = diff.error ? { text: diff.error, isError: true } : undefined;
-    if (answer !== undefined) return;
+    if (answer !== undefined) return announcer.say(answer.text);
     const changed = diff.objects.filter((each) => each.before !== each.after);
     if (changed.length === 0) return void (message = messages.current.diffNothing);
     comparison = changed;

@@ -39,7 +39,7 @@
 </script>
 
 <div class="status">
-  <div role="status">
+  <div>
     {#if answer}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <pre class="answer" class:error={answer.isError} tabindex="0">{answer.text}</pre>

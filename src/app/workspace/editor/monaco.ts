@@ -109,6 +109,9 @@ const LINES_AFTER_CHANGE = 8;
 
 const EDITOR_OPTIONS = {
   automaticLayout: true,
+  // A text area gives screen readers the text. An EditContext needs a mode that changes the wrapping.
+  editContext: false,
+  accessibilityPageSize: 100,
   minimap: { enabled: false },
   fontFamily: '"JetBrains Mono Variable", ui-monospace, Menlo, monospace',
   fontSize: 13,

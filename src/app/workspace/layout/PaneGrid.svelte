@@ -76,7 +76,7 @@
         />
       </div>{/if}
     {@render place('console')}
-    <div class="help" aria-live="polite" bind:offsetHeight={helpHeight}>
+    <div class="help" bind:offsetHeight={helpHeight}>
       {@render content.help()}
     </div>
     {@render place('inspector')}
@@ -212,7 +212,7 @@
   }
   /* The on-screen keyboard is open, and the bars give their room to the panes. */
   @media (--upright-phone) and (max-height: 500px) and (pointer: coarse) {
-    .page:has(:global(:is(input, textarea, .native-edit-context):focus)) :is(.top, .playback) {
+    .page:has(:global(:is(input, textarea):focus)) :is(.top, .playback) {
       display: none;
     }
   }

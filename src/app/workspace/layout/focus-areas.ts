@@ -9,10 +9,10 @@ const AREAS = [
     '.pane-tabs [aria-selected=true]',
   ],
   ['aside [role=tab][aria-selected=true]'],
-  ['.option:enabled', '.command:enabled', '.big', '.button'].map(
+  ['.option:enabled', '.command:enabled', '.big', '.scroller', '.button'].map(
     (each) => `[data-pane=panel] ${each}`,
   ),
-  ['.awaited :is(.native-edit-context, .inputarea)', '.editor select', '.editor .strong'],
+  ['.awaited .inputarea', '.editor select', '.editor .strong'],
   ['.active .editor-cover', '.active .screen textarea', '.active .plain input'],
 ] as const;
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** Announces new sentences to screen readers. After a burst, only the last ones are read. */
+  /** Offers the newest sentence to screen readers. It is read only if nothing else is. */
   import type { Activity } from '../../../worker/protocol.ts';
   import { i18n } from '../../locales/i18n.svelte.ts';
   import { plain } from '../../locales/phrases.ts';
@@ -7,12 +7,11 @@
   import { world } from '../../state/world.svelte.ts';
   import { guide } from '../guide.ts';
   import { sentences } from './sentences.ts';
+  import { announcer } from '../../ui/announcer.ts';
 
-  /** Real ms between announcements, so that a screen reader can finish. */
+  /** Real ms for which a burst of sentences is collected. */
   const PAUSE_MS = 2_200;
-  const AT_ONCE = 2;
 
-  let announcement = $state('');
   let lastAnnouncedId: number | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -35,15 +34,8 @@
     const last = activities.at(-1)?.id ?? 0;
     // After seeking back, old sentences are not announced again.
     const known = lastAnnouncedId ?? last;
-    const fresh = activities.filter(({ id }) => id > known);
+    const newest = activities.findLast(({ id }) => id > known);
     lastAnnouncedId = last;
-    if (fresh.length === 0) return;
-    const more = fresh.length - AT_ONCE;
-    announcement = [
-      ...(more > 0 ? [i18n.current.more(more) + i18n.current.fullStop] : []),
-      ...fresh.slice(-AT_ONCE).map(spoken),
-    ].join(' ');
+    if (newest) announcer.sayWhenIdle(spoken(newest));
   }
 </script>
-
-<p class="unseen" aria-live="polite">{announcement}</p>

@@ -52,6 +52,6 @@
 >
   <CommandText {command} />
   {#if !isOver}
-    <span class="do">{label}</span>
+    <span class="do" data-unspoken>{label}</span>
   {/if}
 </button>

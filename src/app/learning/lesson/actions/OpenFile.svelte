@@ -10,6 +10,7 @@
 
 <button
   class="file lesson-button"
+  data-unspoken
   onclick={() => onact({ id: 'lesson', text: path, editor: { path, takesFocus: true } })}
 >
   <code>{path}</code>

@@ -26,5 +26,7 @@
     needsGuess ? lesson.guessAgain() : onact({ id: 'lesson', text: url, visit: url })}
 >
   <code>{url}</code>
-  <span class="do">{needsGuess ? messages.current.guessFirst : messages.current.visit}</span>
+  <span class="do" data-unspoken>
+    {needsGuess ? messages.current.guessFirst : messages.current.visit}
+  </span>
 </button>

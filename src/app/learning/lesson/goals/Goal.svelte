@@ -1,5 +1,6 @@
 <script lang="ts">
   /** One item of the checklist. If the goal failed for good, a button seeks to that time. */
+  import { untrack } from 'svelte';
   import type { GoalView, StepWords } from '../../../../worker/protocol.ts';
   import { lifecycle } from '../../../state/lifecycle.svelte.ts';
   import { formatClock } from '../../../ui/format-time.ts';
@@ -11,6 +12,8 @@
   import { describeEffects } from '../../../locales/describe-review.ts';
   import { reviewWords } from '../../review/messages.ts';
   import { lesson } from '../lesson.svelte.ts';
+  import { announcer } from '../../../ui/announcer.ts';
+  import { readOnce, spokenText } from '../../../ui/read-aloud.ts';
 
   let {
     goal,
@@ -32,6 +35,17 @@
   );
   const secondsLeft = $derived(Math.ceil(((goal.heldUntil ?? 0) - world.now) / 1000));
   const isThere = $derived(lifecycle.isInPast && Math.abs(world.now - (brokenAt ?? 0)) < 1);
+
+  let label = $state<HTMLElement>();
+  let wasMet = untrack(() => isMet);
+  $effect(() => {
+    if (isMet && !wasMet)
+      announcer.say(
+        () => (label ? `${messages.current.goalMet} ${spokenText(label)}` : ''),
+        'goal',
+      );
+    wasMet = isMet;
+  });
 </script>
 
 <li
@@ -47,10 +61,10 @@
     {:else if isMet}<path d="m5.500 9.300 2.400 2.400 4.700-5" />{/if}
   </svg>
   <div>
-    <span id={uid}><RichText spans={words.goals[goal.id] ?? [goal.id]} /></span>
+    <span id={uid} bind:this={label}><RichText spans={words.goals[goal.id] ?? [goal.id]} /></span>
     {#if isMet}<span class="unseen">({messages.current.met})</span>{/if}
     {#if brokenAt !== undefined}
-      <small>
+      <small {@attach readOnce}>
         {messages.current.broken(formatClock(brokenAt))}
         {#if !isThere && world.lesson?.isShown !== true}
           <button class="there" onclick={() => world.seek(brokenAt)}>
@@ -59,14 +73,14 @@
         {/if}
       </small>
     {:else if goal.heldUntil !== undefined && secondsLeft > 0}
-      <small aria-live="off">{messages.current.held(secondsLeft)}</small>
+      <small data-unspoken>{messages.current.held(secondsLeft)}</small>
     {/if}
     {#if goal.why?.is === 'side-effects'}
       {#each describeEffects(goal.why.effects, reviewWords.current) as text (text)}
-        <small><RichText spans={toSpans(text)} /></small>
+        <small {@attach readOnce}><RichText spans={toSpans(text)} /></small>
       {/each}
     {:else if isWorkaround}
-      <small class="workaround">
+      <small class="workaround" {@attach readOnce}>
         {world.lesson?.visitors
           ? reviewWords.current.servedWorkaround
           : reviewWords.current.verdicts.workaround}

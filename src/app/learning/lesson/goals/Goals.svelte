@@ -6,6 +6,8 @@
   import Goal from './Goal.svelte';
   import { lesson } from '../lesson.svelte.ts';
   import { messages } from '../messages.ts';
+  import { announcer } from '../../../ui/announcer.ts';
+  import { spokenText } from '../../../ui/read-aloud.ts';
 
   let { words }: { words: Pick<StepWords, 'goals'> } = $props();
 
@@ -21,6 +23,10 @@
       lesson.goals.find(({ isMet }) => !isMet),
   );
   const currentIndex = $derived(current ? lesson.goals.indexOf(current) : -1);
+
+  $effect(() =>
+    announcer.say(() => (list ? `${messages.current.goals}\n${spokenText(list)}` : '')),
+  );
 
   // A list that is too long scrolls to the next goal.
   $effect(() => {
@@ -40,7 +46,7 @@
     </button>
   </h3>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <ul class="goals" tabindex="0" aria-live="polite" aria-relevant="text additions" bind:this={list}>
+  <ul class="goals" tabindex="0" aria-label={messages.current.goals} bind:this={list}>
     {#each lesson.goals as goal (goal.id)}
       <Goal {goal} {words} isHidden={isFolded && goal !== current} />
     {/each}

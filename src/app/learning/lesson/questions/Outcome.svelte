@@ -11,11 +11,12 @@
   import { reveal } from '../text/reveal.ts';
   import { messages } from '../messages.ts';
   import { world } from '../../../state/world.svelte.ts';
+  import { readChanges } from '../../../ui/read-aloud.ts';
 
   let { step, onact }: { step: StepWords; onact: (action: Action) => void } = $props();
 </script>
 
-<div class="blocks outcome" aria-live="polite" {@attach reveal}>
+<div class="blocks outcome" {@attach readChanges} {@attach reveal}>
   <div class="solved">
     <h3>
       <svg viewBox="0 0 18 18" aria-hidden="true">

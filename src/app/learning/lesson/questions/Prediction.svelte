@@ -8,6 +8,8 @@
   import RichText from '../text/RichText.svelte';
   import { offerFocus } from '../focus.ts';
   import { messages } from '../messages.ts';
+  import { announcer } from '../../../ui/announcer.ts';
+  import { spokenText } from '../../../ui/read-aloud.ts';
 
   let { question }: { question: NonNullable<StepWords['predict']> } = $props();
 
@@ -18,6 +20,7 @@
     if (lesson.guessRequests > 0) reveal(card);
     offerFocus(card);
   });
+  $effect(() => announcer.say(() => spokenText(card), 'question'));
 </script>
 
 <div
@@ -40,7 +43,7 @@
       <span><RichText spans={question.options[option] ?? [option]} isInControl /></span>
     </button>
   {/each}
-  <button class="skip" onclick={() => lesson.skip()}>{messages.current.skip}</button>
+  <button class="skip" data-unspoken onclick={() => lesson.skip()}>{messages.current.skip}</button>
 </div>
 
 <style>

@@ -12,6 +12,8 @@
   import RichText from '../text/RichText.svelte';
   import { offerFocus } from '../focus.ts';
   import { messages } from '../messages.ts';
+  import { announcer } from '../../../ui/announcer.ts';
+  import { spokenText } from '../../../ui/read-aloud.ts';
 
   let {
     quiz,
@@ -49,6 +51,11 @@
   $effect(() => {
     if (tries > 0) reveal(verdict);
     else if (isRevealed) reveal(card);
+  });
+
+  $effect(() => {
+    const news = tries > 0 ? verdict : card;
+    announcer.say(() => spokenText(news), 'question');
   });
 
   const answer = (options: readonly string[]): void =>
@@ -147,7 +154,7 @@
       {messages.current.answer}
     </Button>
   {/if}
-  <div class="verdict" role="status" bind:this={verdict}>
+  <div class="verdict" bind:this={verdict}>
     {#if quiz.answer !== undefined}
       <p class="word" class:good={quiz.isRight}>
         {quiz.isRight ? messages.current.quizRight : messages.current.quizWrong}

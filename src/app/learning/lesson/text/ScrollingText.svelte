@@ -8,8 +8,15 @@
   import { settings } from '../../../state/settings.svelte.ts';
   import { messages } from '../messages.ts';
   import * as geometry from './scroll-geometry.ts';
+  import { readOnce } from '../../../ui/read-aloud.ts';
 
-  let { children }: { children: Snippet } = $props();
+  interface Props {
+    /** Whether a screen reader gets the whole text when it appears. */
+    isReadAloud?: boolean;
+    children: Snippet;
+  }
+
+  let { isReadAloud = false, children }: Props = $props();
 
   let box: HTMLElement;
   let flow: HTMLElement;
@@ -77,8 +84,15 @@
 
 <div class="scrolling" style:--button="{geometry.BUTTON}px" style:--end="{geometry.END}px">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="scroller" tabindex="0" bind:this={box} onscroll={update}>
-    <div class="flow" bind:this={flow}>{@render children()}</div>
+  <div
+    class="scroller"
+    role="article"
+    aria-label={messages.current.lessonText}
+    tabindex="0"
+    bind:this={box}
+    onscroll={update}
+  >
+    <div class="flow" bind:this={flow} {@attach isReadAloud && readOnce}>{@render children()}</div>
   </div>
   {#if quote}
     <button

@@ -7,6 +7,7 @@ import type { ConsoleTerminal } from '../terminal.svelte.ts';
 import { tintLabels } from '../tint.ts';
 import { Paging } from './paging.ts';
 import { withLinkedNotes } from '../notes.ts';
+import { announcePage } from '../speech.ts';
 
 /** After a reload, writing more characters than this would delay the other panes. */
 const LONG_TEXT = 20_000;
@@ -24,6 +25,7 @@ export const connectPaging = (terminal: ConsoleTerminal, screen: Screen): Paging
       terminal.view?.redraw();
     },
     show(rows) {
+      announcePage(terminal.pagerRows, rows);
       terminal.pagerRows = rows;
       screen.showPage(rows);
     },

@@ -64,6 +64,11 @@ export class Paging {
     return this.#runs.length > 0 || this.#startTimer !== undefined;
   }
 
+  /** Whether a pager has text to show. */
+  get hasPager(): boolean {
+    return this.#runs.some(({ text, isShown }) => isShown || text !== '');
+  }
+
   /** Notes a line that goes to the shell. */
   entered(line: string): void {
     this.#hasEntered = true;
