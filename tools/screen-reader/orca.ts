@@ -15,6 +15,7 @@ export class Orca {
   readonly #preferences = mkdtempSync(join(tmpdir(), 'kubarium-orca-'));
   readonly #process: ChildProcess;
   #activeAt = 0;
+  #countAtKey = 0;
   /** Whether Orca has spoken since the last key. A key always stops the speech. */
   #hasSpoken = false;
 
@@ -45,6 +46,7 @@ export class Orca {
   async #send(command: 'key' | 'type', values: readonly string[]): Promise<void> {
     this.#print(`${command} ${values.join(' ')}`);
     this.#hasSpoken = false;
+    this.#countAtKey = this.utterances.length;
     await run('xdotool', [command, '--delay', '40', '--', ...values]);
     this.#activeAt = performance.now();
     await this.waitForSilence(400);
@@ -60,14 +62,22 @@ export class Orca {
     while (performance.now() < Math.min(end, this.#activeAt + ms)) await sleep(50);
   }
 
-  /** Returns whether the speech from the utterance `start` on matches within `ms`. */
-  async says(pattern: RegExp, start: number, ms: number): Promise<boolean> {
+  /** Returns whether the speech since the last keys matches within `ms`. */
+  async says(pattern: RegExp, ms: number): Promise<boolean> {
     const end = performance.now() + ms;
-    while (!pattern.test(this.utterances.slice(start).join(' '))) {
+    while (!pattern.test(this.utterances.slice(this.#countAtKey).join(' '))) {
       if (performance.now() > end) return false;
       await sleep(100);
     }
     return true;
+  }
+
+  /** Waits until Orca passes letters to the page. In browse mode, they are its own commands. */
+  async waitForFocusMode(): Promise<void> {
+    await this.waitForSilence(800);
+    const mode = this.utterances.findLast((text) => /^(Focus|Browse) mode/.test(text));
+    if (mode?.startsWith('Focus') || (await this.says(/Focus mode/, 10_000))) return;
+    await this.press('Insert+a');
   }
 
   stop(): void {

@@ -17,7 +17,7 @@ process.on('exit', () => {
   orca.stop();
   windowManager.kill();
 });
-if (!(await orca.says(/Screen reader on/, 0, 60_000))) throw new Error('Orca did not start');
+if (!(await orca.says(/Screen reader on/, 60_000))) throw new Error('Orca did not start');
 const browser = await chromium.launch({
   // The tests prefer Chromium's headless shell, which has no window.
   executablePath: execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim(),
@@ -32,16 +32,14 @@ const page = await browser.newPage({
 page.setDefaultTimeout(40_000);
 
 const results: boolean[] = [];
-let checkedUntil = 0;
 
-/** Waits for an element, and checks that each pattern was spoken since the previous check. */
+/** Waits for an element, and checks that each pattern was spoken since the last keys. */
 async function hear(selector: string, ...patterns: RegExp[]): Promise<void> {
   await page.locator(selector).first().waitFor({ state: 'attached' });
-  const heard = await Promise.all(patterns.map((each) => orca.says(each, checkedUntil, 10_000)));
+  const heard = await Promise.all(patterns.map((each) => orca.says(each, 10_000)));
   await orca.waitForSilence(900);
   for (const pattern of patterns.filter((_, at) => !heard[at])) console.log(`SILENT ${pattern}`);
   results.push(...heard);
-  checkedUntil = orca.utterances.length;
 }
 
 async function pressUntil(key: string, selector: string): Promise<void> {
@@ -72,6 +70,7 @@ async function choose(text: string): Promise<void> {
 
 async function run(command: string): Promise<void> {
   await goTo('console');
+  await orca.waitForFocusMode();
   await orca.type(command);
   await orca.press('Return');
 }
@@ -85,6 +84,7 @@ async function next(text: string, ...patterns: RegExp[]): Promise<void> {
 async function goToLine(line: number): Promise<void> {
   await goTo('editor');
   await pressUntil('Tab', '.monaco-editor :focus');
+  await orca.waitForFocusMode();
   await orca.press('ctrl+Home', ...Array<string>(line - 2).fill('Down'));
   await orca.press('Down');
 }
@@ -126,6 +126,7 @@ async function playFirstLesson(): Promise<void> {
 }
 
 async function playSecondLesson(): Promise<void> {
+  await goTo('console');
   await choose('Next lesson');
   await hear('.monaco-editor', /is a file that describes/);
   await goToLine(2);
@@ -143,7 +144,7 @@ async function playSecondLesson(): Promise<void> {
   await goToLine(6);
   await hear('body', /replicas: 2/);
   await orca.press('End', 'BackSpace', '3');
-  await apply();
+  await run('kubectl apply -f web.yaml');
   await hear('.outcome', /web configured/, /declarative/);
   await next('without touching the file', /How many Pods/);
   await choose('Three');
@@ -160,7 +161,7 @@ async function playSecondLesson(): Promise<void> {
   await orca.press('space');
   await goToLine(6);
   await orca.press('End', 'Left', 'Left', 'Left', 's');
-  await apply();
+  await run('kubectl apply -f shop.yaml');
   await hear('.outcome', /shop created/, /found the first mistake/);
   await next('Visitors cannot reach');
   await run('kubectl apply -f service.yaml');
@@ -174,6 +175,7 @@ async function playSecondLesson(): Promise<void> {
   await hear('.goals .met:has-text("httpd")', /blog created/, /Two blog Pods/);
   await goTo('main');
   await tabTo('.browser input');
+  await orca.waitForFocusMode();
   await orca.press('ctrl+a');
   await orca.type('worker-1:30081');
   await orca.press('Return');

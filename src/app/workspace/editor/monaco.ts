@@ -109,7 +109,7 @@ const LINES_AFTER_CHANGE = 8;
 
 const EDITOR_OPTIONS = {
   automaticLayout: true,
-  // A text area gives screen readers the text. An EditContext needs a mode that changes the wrapping.
+  // A textarea gives screen readers the text, and vim/input.ts its events. An EditContext does not.
   editContext: false,
   accessibilityPageSize: 100,
   minimap: { enabled: false },

@@ -34,8 +34,6 @@ export class MonacoScreen implements Screen {
     this.#status = new StatusLine(host.status);
     this.#resizing = editor.onDidLayoutChange(() => this.#reveal(editor.getPosition()));
     editor.updateOptions({
-      // input.ts needs the events of a textarea.
-      editContext: false,
       cursorBlinking: 'solid',
       folding: false,
       dragAndDrop: false,
