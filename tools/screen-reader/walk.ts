@@ -100,8 +100,14 @@ async function playFirstLesson(): Promise<void> {
   await hear('.said[data-open=true]', /Learn Kubernetes by using it/);
   await choose('Begin');
   await hear('.goals', /A busy website/, /You have listed the nodes/);
+  await goTo('panel');
+  await orca.press('Down');
+  await hear('body', /busy website|your programs/);
   await run('kubctl get nodes');
   await hear('.help-message', /command not found/, /kubectl get nodes/);
+  await orca.press('Up');
+  await hear('body', /kubctl get nodes/);
+  await orca.press('ctrl+u');
   await run('kubectl get nodes');
   await hear('.outcome', /worker-2.*Ready/, /You have listed the nodes/, /Step complete/, /F9/);
   await next('is a package with a program', /Where will nginx run/);
@@ -130,7 +136,7 @@ async function playSecondLesson(): Promise<void> {
   await choose('Next lesson');
   await hear('.monaco-editor', /is a file that describes/);
   await goToLine(2);
-  await hear('body', /kind: Deployment/);
+  await hear('body', /kind colon Deployment/);
   await apply();
   await hear('.outcome', /web created/, /Step complete/);
   await next('Question 1');
@@ -142,7 +148,7 @@ async function playSecondLesson(): Promise<void> {
   await next('Step complete');
   await next('More visitors are coming');
   await goToLine(6);
-  await hear('body', /replicas: 2/);
+  await hear('body', /replicas colon 2/);
   await orca.press('End', 'BackSpace', '3');
   await run('kubectl apply -f web.yaml');
   await hear('.outcome', /web configured/, /declarative/);
@@ -173,6 +179,10 @@ async function playSecondLesson(): Promise<void> {
   await run("sed -i 's/web/blog/; s/30080/30081/; s/nginx:.*/httpd:2.4/; s/s: 3/s: 2/' blog.yaml");
   await run('kubectl apply -f blog.yaml');
   await hear('.goals .met:has-text("httpd")', /blog created/, /Two blog Pods/);
+  await goTo('panel');
+  await tabTo('.pane-tabs [aria-selected=true]');
+  await pressUntil('Right', '#tab-browser:focus');
+  await page.locator('.browser input').waitFor();
   await goTo('main');
   await tabTo('.browser input');
   await orca.waitForFocusMode();

@@ -34,3 +34,11 @@ test('narration is dropped when something else is said', () => {
   vi.runAllTimers();
   expect(said).toEqual(['Step complete.']);
 });
+
+test('narration does not wait for speech that a key has stopped', () => {
+  announcer.sayNow('word '.repeat(40));
+  announcer.interrupt();
+  announcer.sayWhenIdle('started');
+  vi.advanceTimersByTime(1000);
+  expect(said.at(-1)).toBe('started');
+});

@@ -45,6 +45,12 @@ export class Announcer {
     this.write?.(text);
   }
 
+  /** Notes a key press, at which a screen reader stops speaking. */
+  interrupt(): void {
+    clearTimeout(this.#idleTimer);
+    this.#speaksUntil = 0;
+  }
+
   #flush(): void {
     const pending = this.#pending.splice(0);
     const lines = KINDS.flatMap((kind) => pending.filter((each) => each.kind === kind))
@@ -66,5 +72,10 @@ export function receiveAnnouncements(region: HTMLElement): () => void {
     paragraph.textContent = text;
     setTimeout(() => paragraph.remove(), KEPT_MS);
   };
-  return () => (announcer.write = undefined);
+  const interrupt = (): void => announcer.interrupt();
+  addEventListener('keydown', interrupt, true);
+  return () => {
+    removeEventListener('keydown', interrupt, true);
+    announcer.write = undefined;
+  };
 }

@@ -2,7 +2,7 @@
 import { announcer } from './announcer.ts';
 
 const SKIPPED = '[aria-hidden=true], [hidden], [data-unspoken], svg, select';
-const BLOCKS = 'p, div, li, h2, h3, header, button, label, div > code, button > code';
+const BLOCKS = 'p, div, li, h2, h3, header, button, label, .comment, div > code, button > code';
 
 /** Returns a node's text, with a line for each block. Unlike `innerText`, it needs no layout. */
 export function spokenText(node: Node | null | undefined): string {

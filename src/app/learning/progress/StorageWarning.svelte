@@ -4,6 +4,7 @@
   import { sessionParts } from '../../state/parts.ts';
   import { storageMessages } from '../../storage/messages.ts';
   import { storageProblems } from '../../storage/problems.ts';
+  import { announcer } from '../../ui/announcer.ts';
 
   let { hasButton = false }: { hasButton?: boolean } = $props();
 
@@ -17,6 +18,7 @@
   /** Firefox shows a permission prompt for this, so only a button calls it. */
   async function requestPersistence(): Promise<void> {
     answer = (await navigator.storage.persist().catch(() => false)) ? 'granted' : 'refused';
+    announcer.say(words.persistence[answer]);
   }
 </script>
 
@@ -32,11 +34,11 @@
         </Button>
       {/if}
       {#if canAsk}
-        <span class="request">
+        <span class="request" data-unspoken>
           {#if answer !== 'granted'}
             <Button variant="underlined" onclick={requestPersistence}>{words.persist}</Button>
           {/if}
-          <span aria-live="polite">{words.persistence[answer]}</span>
+          <span>{words.persistence[answer]}</span>
         </span>
       {/if}
     </p>

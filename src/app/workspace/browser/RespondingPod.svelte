@@ -6,6 +6,7 @@
   import { selection } from '../../state/selection.svelte.ts';
   import { world } from '../../state/world.svelte.ts';
   import { messages } from './messages.ts';
+  import { readOnce } from '../../ui/read-aloud.ts';
 
   let { by, at }: { by: readonly RequestHop[]; at: number } = $props();
 
@@ -38,7 +39,7 @@
 
 {#if last !== undefined}
   {@const [stem, end] = parts(shortPodName(last.name))}
-  <p class="answer" role="status">
+  <p class="answer" {@attach readOnce}>
     <span class="light" aria-hidden="true"></span>
     <span class="unseen">{messages.current.answeredBy}</span>
     <button

@@ -21,6 +21,8 @@ export const PASTE_MAX = 64 * 1024;
 const TYPING_MS = 420;
 /** A busy worker must not hold up typing for longer than this. */
 const COMPLETION_MAX_MS = 5000;
+/** The number of completions that a screen reader gets. */
+const SPOKEN_CHOICES = 12;
 
 const noop = (): void => undefined;
 
@@ -355,7 +357,9 @@ export class ConsoleTerminal {
     const { line: next, choices } = applyCompletion(line, found);
     this.editor.set(next.text, next.cursor);
     const word = /\S*(?= ?$)/.exec(next.text.slice(0, next.cursor))?.[0] ?? '';
-    announcer.sayNow(choices.length > 0 ? choices.join(', ') : word);
+    const more = choices.length - SPOKEN_CHOICES;
+    const spoken = choices.slice(0, SPOKEN_CHOICES).concat(more > 0 ? i18n.current.more(more) : []);
+    announcer.sayNow(spoken.join(', ') || word);
     if (choices.length > 0) this.view?.note(formatColumns(choices, this.view.columns));
     this.view?.redraw();
   }

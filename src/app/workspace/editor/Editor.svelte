@@ -279,6 +279,8 @@
     isApplying = false;
     if (key !== applied.key) return;
     answer = output === undefined ? undefined : answerIn(output);
+    // "Saved" would come back, and be read aloud, when the answer goes.
+    if (answer) message = '';
     if (answer?.isError !== true) onapplied?.();
   }
 
