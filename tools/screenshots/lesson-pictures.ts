@@ -34,8 +34,8 @@ export async function showView(page: Page, view: string): Promise<void> {
 export const lessonPictures: readonly Picture[] = folder.ids('lessons').map((id) => ({
   name: id,
   files: filesIn(picturesFolder, id),
-  viewport: { width: 1120, height: 600 },
-  crop: '[data-area=main], [data-area=console], main > .chart',
+  viewport: { width: 1120, height: 760 },
+  crop: '[data-area=main], main > .chart',
   async arrange({ held, page, url }) {
     const source = lessonNamed(id);
     const { steps } = source.lesson;

@@ -35,6 +35,10 @@ export async function takePictures(
   try {
     for (const [index, picture] of pictures.entries()) {
       const { name, setUp } = picture;
+      if (!browser.isConnected()) {
+        failed.push(name);
+        continue;
+      }
       const isNew = fixture === undefined;
       fixture ??= await openFixture(browser, url, picture);
       try {
