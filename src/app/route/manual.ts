@@ -4,7 +4,7 @@ import type { LessonLanguage } from '../../lib/languages.ts';
 export const manualTopics = {
   home: 'home.md',
   lesson: 'using.md#in-a-lesson',
-  sandbox: 'using.md#the-parts-of-the-page',
+  sandbox: 'using.md#try-things-yourself',
   catalogue: 'using.md#the-catalogue',
   storedWork: 'using.md#your-stored-work',
   exam: 'exams.md#mock-exams',

@@ -8,7 +8,7 @@ export const messages = {
     'and the cluster view shows what the cluster does.',
   manualTopics: {
     lesson: 'Working through a lesson',
-    sandbox: 'Using the page',
+    sandbox: 'Trying things yourself',
     catalogue: 'Finding a lesson',
     exam: 'Mock exams',
     dailyReview: 'Daily review',

@@ -7,7 +7,7 @@ export const messages: typeof english = {
     '这个标签页里运行着一个模拟的 Kubernetes 集群。在控制台输入 kubectl 命令，集群视图就会显示集群的变化。',
   manualTopics: {
     lesson: '学习一节课',
-    sandbox: '使用页面',
+    sandbox: '自己动手',
     catalogue: '查找课程',
     exam: '模拟考试',
     dailyReview: '每日复习',
